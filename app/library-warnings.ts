@@ -1,11 +1,11 @@
 // The warning that Node 24 and later print when kafkajs sets a timer with a negative delay. It is silenced because it
 // clutters the output and the user cannot act on it.
 
-const silenced = 'TimeoutNegativeWarning';
+const silencedWarningName = 'TimeoutNegativeWarning';
 
 export function silenceLibraryWarnings(): void {
   const emitWarning = process.emitWarning.bind(process) as (warning: string | Error, ...rest: unknown[]) => void;
   process.emitWarning = (warning: string | Error, ...rest: unknown[]): void => {
-    if (rest[0] !== silenced) emitWarning(warning, ...rest);
+    if (rest[0] !== silencedWarningName) emitWarning(warning, ...rest);
   };
 }

@@ -27,15 +27,15 @@ if (!target) throw new Error('index.html has no #app');
 
 const link = await createEngineLink(window);
 const notices = new Notices();
-const stored = new PreferenceStore({
+const preferenceStore = new PreferenceStore({
   link,
   scope: 'app',
-  onRefused: (what, refusal) => notices.refused(what, refusal),
+  onRefused: (title, refusal) => notices.refused(title, refusal),
   imported: readBrowserPreferences(window),
 });
-addEventListener('pagehide', () => void stored.flush());
-stored.follow();
-await Promise.race([stored.loaded, new Promise((resolve) => setTimeout(resolve, preferencesWaitMs))]);
+addEventListener('pagehide', () => void preferenceStore.flush());
+preferenceStore.follow();
+await Promise.race([preferenceStore.loaded, new Promise((resolve) => setTimeout(resolve, preferencesWaitMs))]);
 mount(App, {
   target,
   props: {
@@ -43,10 +43,10 @@ mount(App, {
       link,
       kept: new UnsavedInput(),
       notices,
-      appPreferences: stored,
-      preferences: new Preferences(stored),
+      appPreferences: preferenceStore,
+      preferences: new Preferences(preferenceStore),
       router: new Router(),
-      schemas: new SavedSchemas(stored),
+      schemas: new SavedSchemas(preferenceStore),
       workspaces: new WorkspacesState(link),
       workspaceActions: new WorkspaceActions(link.bridge, notices),
     },

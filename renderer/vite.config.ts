@@ -26,8 +26,8 @@ function contentSecurityPolicy(): Plugin {
  * time, which took a tenth of the time to open a screen.
  */
 function staticLucideIcons(): Plugin {
-  const attributes = (of: Readonly<Record<string, string>>): string =>
-    Object.entries(of)
+  const attributes = (values: Readonly<Record<string, string>>): string =>
+    Object.entries(values)
       .map(([name, value]) => ` ${name}="${value}"`)
       .join('');
   return {
@@ -39,7 +39,7 @@ function staticLucideIcons(): Plugin {
         const data = /const iconData = (\{.*\});/.exec(code)?.[1];
         if (data === undefined) this.error('the icon’s source has an unexpected format: see renderer/vite.config.ts');
         const { node } = JSON.parse(data) as { node: readonly [string, Readonly<Record<string, string>>][] };
-        const shapes = node.map(([tag, of]) => `<${tag}${attributes(of)} />`).join('');
+        const shapes = node.map(([tag, values]) => `<${tag}${attributes(values)} />`).join('');
         return `<script>const { size = 24, color = 'currentColor' } = $props();</script>
 <svg width={size} height={size} viewBox="0 0 24 24" fill="none" stroke={color} stroke-width="2" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">${shapes}</svg>`;
       },

@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto';
  * How long a one-time login code stays valid. It is generous because the browser may be slow to start and load the
  * page.
  */
-const validMs = 5 * 60_000;
+const codeLifetimeMs = 5 * 60_000;
 /** The maximum number of one-time codes kept in memory. Issuing one more drops the oldest. */
 const codesMax = 64;
 
@@ -21,7 +21,7 @@ export class OneTimeCodes {
 
   issue(): string {
     const code = randomBytes(24).toString('base64url');
-    this.#endsMs.set(code, this.#nowMs() + validMs);
+    this.#endsMs.set(code, this.#nowMs() + codeLifetimeMs);
     const [oldest] = this.#endsMs.keys();
     if (this.#endsMs.size > codesMax && oldest !== undefined) this.#endsMs.delete(oldest);
     return code;

@@ -40,13 +40,13 @@ afterAll(async () => {
 
 function get(path: string, headers: Record<string, string> = {}): Promise<{ status: number; body: string }> {
   return new Promise((resolve, reject) => {
-    const asked = request({ host: '127.0.0.1', port: url.port, path, headers }, (response) => {
+    const outgoing = request({ host: '127.0.0.1', port: url.port, path, headers }, (response) => {
       let body = '';
       response.on('data', (chunk: Buffer) => (body += chunk.toString()));
       response.on('end', () => resolve({ status: response.statusCode ?? 0, body }));
     });
-    asked.on('error', reject);
-    asked.end();
+    outgoing.on('error', reject);
+    outgoing.end();
   });
 }
 
@@ -74,31 +74,31 @@ test.each(['/../server.ts', '/%2e%2e/%2e%2e/etc/passwd', '/missing.js'])('does n
 async function enter(address: string): Promise<{ status: number; body: string }> {
   const { searchParams } = new URL(address, url);
   const code = searchParams.get('code') ?? '';
-  const answer = await fetch(`${url.origin}/enter?code=${code}`, { method: 'POST', headers: { origin: url.origin } });
-  return { status: answer.status, body: await answer.text() };
+  const response = await fetch(`${url.origin}/enter?code=${code}`, { method: 'POST', headers: { origin: url.origin } });
+  return { status: response.status, body: await response.text() };
 }
 
 test('redirects a URL with the access token to a URL with a single-use code', async () => {
   const token = url.searchParams.get('token') ?? '';
-  const answer = await fetch(url, { redirect: 'manual' });
-  const location = answer.headers.get('location') ?? '';
-  expect([answer.status, location]).toEqual([303, expect.stringMatching(/^\/\?code=[\w-]{32}$/)]);
+  const response = await fetch(url, { redirect: 'manual' });
+  const location = response.headers.get('location') ?? '';
+  expect([response.status, location]).toEqual([303, expect.stringMatching(/^\/\?code=[\w-]{32}$/)]);
   expect(await enter(location)).toEqual({ status: 200, body: token });
   expect((await enter(location)).status).toBe(403);
   expect(await enter(server.oneTimeUrl())).toEqual({ status: 200, body: token });
 });
 
 test('redirects a URL with a wrong access token to / without logging the browser in', async () => {
-  const answer = await fetch(`${url.origin}/?token=${'x'.repeat(32)}`, { redirect: 'manual' });
-  expect([answer.status, answer.headers.get('location')]).toEqual([303, '/']);
+  const response = await fetch(`${url.origin}/?token=${'x'.repeat(32)}`, { redirect: 'manual' });
+  expect([response.status, response.headers.get('location')]).toEqual([303, '/']);
 });
 
 test('accepts a one-time code only in a same-origin POST request', async () => {
   const address = server.oneTimeUrl().replace('/?', '/enter?');
-  const ask = (origin: string) => fetch(address, { method: 'POST', headers: { origin } });
-  expect((await ask('http://evil.example')).status).toBe(403);
+  const postFrom = (origin: string) => fetch(address, { method: 'POST', headers: { origin } });
+  expect((await postFrom('http://evil.example')).status).toBe(403);
   expect((await fetch(address)).status).toBe(404);
-  expect((await ask(url.origin)).status).toBe(200);
+  expect((await postFrom(url.origin)).status).toBe(200);
 });
 
 test('still serves the page when many idle connections are open', async () => {
@@ -122,29 +122,29 @@ test('accepts a WebSocket only with the right Origin, Host and token', async () 
 test('rejects WebSocket requests with an unknown endpoint or invalid input, and gives the reason', async () => {
   const socket = new WebSocket(`ws://127.0.0.1:${url.port}/api${url.search}`, { origin: url.origin });
   await new Promise((resolve) => socket.on('open', resolve));
-  const answers = new Map<number, unknown>();
+  const responses = new Map<number, unknown>();
   const all = new Promise<void>((resolve) => {
     socket.on('message', (data) => {
       const message = JSON.parse(String(data)) as { id: number };
-      answers.set(message.id, message);
-      if (answers.size === 3) resolve();
+      responses.set(message.id, message);
+      if (responses.size === 3) resolve();
     });
   });
   socket.send(JSON.stringify({ type: 'request', id: 1, endpoint: 'cluster.explode', input: {} }));
   socket.send(JSON.stringify({ type: 'request', id: 2, endpoint: 'broker.kill', input: { brokerId: 'all' } }));
   socket.send(JSON.stringify({ type: 'request', id: 3, endpoint: 'workload.stop', input: {} }));
   await all;
-  expect(answers.get(1)).toMatchObject({ type: 'refusal', refusal: { code: 'UNKNOWN_ENDPOINT' } });
-  expect(answers.get(2)).toMatchObject({
+  expect(responses.get(1)).toMatchObject({ type: 'refusal', refusal: { code: 'UNKNOWN_ENDPOINT' } });
+  expect(responses.get(2)).toMatchObject({
     type: 'refusal',
     refusal: { code: 'BAD_INPUT', message: expect.stringContaining('brokerId') },
   });
-  expect(answers.get(3)).toMatchObject({ type: 'answer', output: null });
+  expect(responses.get(3)).toMatchObject({ type: 'answer', output: null });
   socket.close();
 });
 
 /** Sends raw text and returns everything received until the connection closes. */
-function raw(text: string, { reset = false } = {}): Promise<string> {
+function sendRaw(text: string, { reset = false } = {}): Promise<string> {
   return new Promise((resolve) => {
     const socket = connectTcp(Number(url.port), '127.0.0.1', () => {
       socket.write(text);
@@ -157,20 +157,20 @@ function raw(text: string, { reset = false } = {}): Promise<string> {
   });
 }
 
-const upgrade = (path: string, more = '') =>
+const upgrade = (path: string, extraHeaders = '') =>
   `GET ${path} HTTP/1.1\r\nHost: ${url.host}\r\nOrigin: ${url.origin}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n` +
-  `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n${more}\r\n`;
+  `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n${extraHeaders}\r\n`;
 
 test.each(['//', 'http://[', '/api?token=%ff', '/api?token', '/other', `/${'a'.repeat(10_000)}`])(
   'rejects a WebSocket upgrade request for the path %s and keeps serving',
   async (path) => {
-    expect(await raw(upgrade(path))).toContain('403 Forbidden');
+    expect(await sendRaw(upgrade(path))).toContain('403 Forbidden');
     expect((await get('/')).status).toBe(200);
   },
 );
 
 test('keeps serving after clients reset the connection during a rejected WebSocket upgrade', async () => {
-  for (let count = 0; count < 20; count++) await raw(upgrade('//'), { reset: true });
+  for (let count = 0; count < 20; count++) await sendRaw(upgrade('//'), { reset: true });
   expect((await get('/')).status).toBe(200);
 });
 
@@ -181,26 +181,26 @@ test.each([
   'POST / HTTP/1.1\r\nHost: x\r\nContent-Length: -1\r\n\r\n',
   `GET / HTTP/1.1\r\nX: ${'a'.repeat(100_000)}\r\n\r\n`,
 ])('survives malformed HTTP requests (case %#)', async (text) => {
-  void raw(text, { reset: text === 'GET' });
+  void sendRaw(text, { reset: text === 'GET' });
   expect((await get('/')).status).toBe(200);
 });
 
-async function session(): Promise<WebSocket> {
+async function openSession(): Promise<WebSocket> {
   const socket = new WebSocket(`ws://127.0.0.1:${url.port}/api${url.search}`, { origin: url.origin });
   await new Promise((resolve) => socket.on('open', resolve));
   return socket;
 }
 
-const next = (socket: WebSocket) =>
+const nextMessage = (socket: WebSocket) =>
   new Promise<Record<string, unknown>>((resolve) => {
     socket.once('message', (data) => resolve(JSON.parse(String(data)) as Record<string, unknown>));
   });
 
-const closed = (socket: WebSocket) => new Promise<number>((resolve) => socket.once('close', resolve));
+const waitForClose = (socket: WebSocket) => new Promise<number>((resolve) => socket.once('close', resolve));
 
 test('survives malformed, malicious and oversized WebSocket messages', async () => {
-  const socket = await session();
-  const wrong = [
+  const socket = await openSession();
+  const malformedMessages = [
     null,
     1,
     'x',
@@ -211,35 +211,35 @@ test('survives malformed, malicious and oversized WebSocket messages', async () 
     { type: 'subscribe', channel: '__proto__' },
     { type: 'subscribe', channel: ['events'] },
   ];
-  for (const message of wrong) socket.send(JSON.stringify(message));
+  for (const message of malformedMessages) socket.send(JSON.stringify(message));
   socket.send(
     '{"type":"request","id":1,"endpoint":"workload.stop","input":{"__proto__":{"polluted":true}},"__proto__":{"x":1}}',
   );
-  expect(await next(socket)).toMatchObject({ id: 1 });
+  expect(await nextMessage(socket)).toMatchObject({ id: 1 });
   for (const endpoint of ['__proto__', 'constructor', 'toString', 'hasOwnProperty']) {
     socket.send(JSON.stringify({ type: 'request', id: 2, endpoint, input: {} }));
-    expect(await next(socket)).toMatchObject({ type: 'refusal', refusal: { code: 'UNKNOWN_ENDPOINT' } });
+    expect(await nextMessage(socket)).toMatchObject({ type: 'refusal', refusal: { code: 'UNKNOWN_ENDPOINT' } });
   }
   expect(({} as { polluted?: boolean }).polluted).toBeUndefined();
-  const over = closed(socket);
+  const over = waitForClose(socket);
   socket.send('{');
   expect(await over).toBe(1007);
-  const giant = await session();
+  const giant = await openSession();
   giant.on('error', () => undefined);
-  const gone = closed(giant);
+  const closeCode = waitForClose(giant);
   giant.send(Buffer.alloc(messageToEngineBytesMax + 1));
-  expect(await gone).toBe(1009);
+  expect(await closeCode).toBe(1009);
   expect((await get('/')).status).toBe(200);
 });
 
 test('limits the number of pending requests', async () => {
-  const socket = await session();
-  const answered = next(socket);
+  const socket = await openSession();
+  const response = nextMessage(socket);
   const input = { messagesPerSecond: 1 };
   for (let id = 0; id < 300; id++) {
     socket.send(JSON.stringify({ type: 'request', id, endpoint: 'workload.start', input }));
   }
-  const first = await answered;
+  const first = await response;
   expect([first['id'], first['refusal']]).toMatchObject([256, { code: 'TOO_MANY_REQUESTS' }]);
   socket.terminate();
 });
@@ -265,12 +265,12 @@ test('rejects the 33rd page with a reason, and accepts a page again after one cl
 });
 
 test('disconnects and unsubscribes a client that stops reading', async () => {
-  const socket = await session();
+  const socket = await openSession();
   for (let count = 0; count < 50; count++) socket.send(JSON.stringify({ type: 'subscribe', channel: 'cluster.delta' }));
   socket.send(JSON.stringify({ type: 'request', id: 1, endpoint: 'nothing', input: {} }));
-  await next(socket);
+  await nextMessage(socket);
   expect(pushes.size).toBe(1);
-  const over = closed(socket);
+  const over = waitForClose(socket);
   socket.pause();
   const [push] = [...pushes];
   const payload = 'x'.repeat(1024 * 1024);

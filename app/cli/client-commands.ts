@@ -5,7 +5,7 @@ import { defineCommandWithSubcommands, type CommandDefinition } from './command-
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
 import { confirmationOptions, jsonOption, registryOption, clusterSelectionOptions } from './shared-options.ts';
 
-const confirmOptionNames = Object.keys(confirmationOptions);
+const confirmationOptionNames = Object.keys(confirmationOptions);
 const positionForms =
   'A position is earliest, latest, an offset, a date such as 2026-01-31T08:00Z, an age such as 15m, or @EPOCH_MS.';
 
@@ -23,12 +23,12 @@ const topic = defineCommandWithSubcommands({
     alter: {
       operands: 'TOPIC',
       description: 'Changes the given settings and leaves the others as they are, or adds partitions.',
-      options: ['partitions', 'config', 'unset', ...confirmOptionNames],
+      options: ['partitions', 'config', 'unset', ...confirmationOptionNames],
     },
     delete: {
       operands: 'TOPIC…',
       description: 'Deletes topics with their records.',
-      options: ['if-exists', 'allow-internal', ...confirmOptionNames],
+      options: ['if-exists', 'allow-internal', ...confirmationOptionNames],
     },
   },
   options: {
@@ -55,9 +55,9 @@ const group = defineCommandWithSubcommands({
     reset: {
       operands: 'GROUP',
       description: 'Moves the committed offsets of a group that has no members.',
-      options: ['to', 'shift', 'topic', 'partition', ...confirmOptionNames],
+      options: ['to', 'shift', 'topic', 'partition', ...confirmationOptionNames],
     },
-    delete: { operands: 'GROUP…', description: 'Deletes groups with their offsets.', options: confirmOptionNames },
+    delete: { operands: 'GROUP…', description: 'Deletes groups with their offsets.', options: confirmationOptionNames },
   },
   options: {
     to: valueOption('POSITION', 'the new position'),
@@ -104,10 +104,10 @@ const acl = defineCommandWithSubcommands({
   summary: 'list, add, remove ACLs',
   subcommands: {
     list: { description: 'Lists the ACLs that match the options.' },
-    add: { description: 'Adds ACLs for a principal.', options: ['producer', 'consumer', ...confirmOptionNames] },
+    add: { description: 'Adds ACLs for a principal.', options: ['producer', 'consumer', ...confirmationOptionNames] },
     remove: {
       description: 'Removes the ACLs that match the options.',
-      options: ['producer', 'consumer', ...confirmOptionNames],
+      options: ['producer', 'consumer', ...confirmationOptionNames],
     },
   },
   options: {

@@ -19,7 +19,10 @@ import { selectTarget } from './target/select-target.ts';
 const timeoutMs = 3000;
 
 export async function run(words: string[], io = createStdioConsole()): Promise<number> {
-  const names = await Promise.race([namesAfter(rejoin(words).map(unquote)), pause(timeoutMs, [], { ref: false })]);
+  const names = await Promise.race([
+    fetchCandidateNames(rejoin(words).map(unquote)),
+    pause(timeoutMs, [], { ref: false }),
+  ]);
   if (names.length > 0) io.print(names.toSorted().join('\n'));
   return 0;
 }
@@ -45,7 +48,7 @@ function unquote(word: string): string {
   );
 }
 
-async function namesAfter([name, ...args]: string[]): Promise<readonly string[]> {
+async function fetchCandidateNames([name, ...args]: string[]): Promise<readonly string[]> {
   if (!isCommandName(name)) return [];
   const command: CommandDefinition = commands[name];
   const optionName = /^--([a-z-]+)=?$/.exec(args.at(-1) ?? '')?.[1] ?? '';

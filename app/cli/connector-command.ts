@@ -4,7 +4,7 @@ import { defineCommandWithSubcommands } from './command-definition.ts';
 import { flagOption, valueOption } from './parse-options.ts';
 import { confirmationOptions, jsonOption, loginOptions, clusterSelectionOptions } from './shared-options.ts';
 
-const confirmed = Object.keys(confirmationOptions);
+const confirmationOptionNames = Object.keys(confirmationOptions);
 
 export const connectorCommand = defineCommandWithSubcommands({
   task: 'inspect',
@@ -24,20 +24,24 @@ export const connectorCommand = defineCommandWithSubcommands({
     pause: {
       operands: 'NAME',
       description: 'Pauses the tasks. Asks for confirmation on a production cluster.',
-      options: confirmed,
+      options: confirmationOptionNames,
     },
     resume: { operands: 'NAME', description: 'Resumes a paused or stopped connector.' },
     stop: {
       operands: 'NAME',
       description: 'Stops the tasks. Asks for confirmation on a production cluster.',
-      options: confirmed,
+      options: confirmationOptionNames,
     },
     restart: {
       operands: 'NAME',
       description: 'Restarts the connector and tasks that have failed.',
       options: ['all', 'task'],
     },
-    delete: { operands: 'NAME', description: 'Deletes a connector.', options: ['with-offsets', ...confirmed] },
+    delete: {
+      operands: 'NAME',
+      description: 'Deletes a connector.',
+      options: ['with-offsets', ...confirmationOptionNames],
+    },
   },
   options: {
     trace: flagOption('also prints the stack traces'),

@@ -60,7 +60,7 @@ export function parseEngineOptions(
     ...(startTimeout === undefined ? {} : { startTimeoutMs: startTimeout * 1000 }),
     certificates: { hosts: advertise === undefined ? hosts : [advertise, ...hosts] },
     configs: parseConfigOptions(parsed),
-    firstTopics: { topics: topics(parsed), offsetsTopic: parsed.values['offsets-topic'] === true },
+    firstTopics: { topics: parseTopics(parsed), offsetsTopic: parsed.values['offsets-topic'] === true },
     onBrokerEnd: reportBrokerExit,
     ephemeral,
   };
@@ -99,7 +99,7 @@ function advertisedHost(parsed: ParsedArguments): string | undefined {
 }
 
 /** Parses `--topic NAME[:PARTITIONS[:REPLICAS]]`. */
-function topics(parsed: ParsedArguments): FirstTopic[] {
+function parseTopics(parsed: ParsedArguments): FirstTopic[] {
   return repeatedOptionValues(parsed, 'topic').map((given) => {
     const match = /^([\w.-]+)(?::(\d+)(?::(\d+))?)?$/.exec(given);
     if (match === null)

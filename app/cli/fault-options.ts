@@ -50,8 +50,8 @@ function kindsWith(option: string): string {
 /** Lists each fault kind with its options and its effect. */
 export const faultKindsHelp = [
   'Kinds of faults:',
-  ...faultKindNames.map((kind) => entry(kind, faultKindSynopsis(kind), faultKindDefinition(kind).does)),
-  entry(powerLoss, '[--torn]', 'kills the process and discards unsynced data; takes --broker 1,2 or all'),
+  ...faultKindNames.map((kind) => formatHelpEntry(kind, faultKindSynopsis(kind), faultKindDefinition(kind).does)),
+  formatHelpEntry(powerLoss, '[--torn]', 'kills the process and discards unsynced data; takes --broker 1,2 or all'),
   '  PEER is the ID of a broker, brokers, clients or everyone. Directions are relative to the broker: in is incoming traffic.',
 ].join('\n');
 
@@ -88,8 +88,8 @@ export function parseFaultKind(name: string, parsed: ParsedArguments): FaultKind
   const allowed = ['data', 'json', 'broker', ...kindOptions];
   const foreign = Object.keys(parsed.values).find((each) => !allowed.includes(each));
   if (foreign === undefined) return kind;
-  const takes = ['broker', ...kindOptions].map((each) => `--${each}`).join(', ');
-  throw new UsageError(`fault ${kind} does not take --${foreign}; it takes ${takes}`);
+  const allowedOptions = ['broker', ...kindOptions].map((each) => `--${each}`).join(', ');
+  throw new UsageError(`fault ${kind} does not take --${foreign}; it takes ${allowedOptions}`);
 }
 
 export function buildFaultFromOptions(kind: FaultKind, brokerId: number, parsed: ParsedArguments): Fault {
@@ -102,13 +102,13 @@ export function buildFaultFromOptions(kind: FaultKind, brokerId: number, parsed:
     throw new UsageError(`fault ${kind} needs ${kindOptions.map(([, { option }]) => `--${option}`).join(' or ')}`);
   const values = kindOptions.map(([name, amount]) => [
     name,
-    valueOf(kind, amount, stringOption(parsed, amount.option)),
+    parseParameterValue(kind, amount, stringOption(parsed, amount.option)),
   ]);
-  const target = { brokerId, peer: peerOf(kind, parsed), direction: directionOf(parsed) };
+  const target = { brokerId, peer: parsePeer(kind, parsed), direction: parseDirection(parsed) };
   return makeFault(kind, target, Object.fromEntries(values));
 }
 
-function entry(kind: string, options: string, does: string): string {
+function formatHelpEntry(kind: string, options: string, does: string): string {
   return `  ${kind.padEnd(12)}${options}\n${' '.repeat(14)}${does}`;
 }
 
@@ -131,14 +131,14 @@ function placeholderOf(amount: FaultParameter): string {
   }
 }
 
-function valueOf(kind: FaultKind, amount: FaultParameter, given: string | undefined): unknown {
+function parseParameterValue(kind: FaultKind, amount: FaultParameter, given: string | undefined): unknown {
   if (given === undefined) {
     if (amount.otherwise !== undefined) return amount.otherwise;
     throw new UsageError(`fault ${kind} needs --${amount.option} ${placeholderOf(amount)}`);
   }
   switch (amount.form) {
     case 'number':
-      return numberOf(amount, given);
+      return parseNumericParameter(amount, given);
     case 'text':
       return given;
     case 'word':
@@ -146,19 +146,21 @@ function valueOf(kind: FaultKind, amount: FaultParameter, given: string | undefi
       throw new UsageError(`--${amount.option} must be ${amount.words.join(' or ')}, not "${given}"`);
     case 'words': {
       const words = given.split(',');
-      const wrong = words.find((each) => !amount.words.includes(each));
-      if (wrong === undefined) return words;
-      throw new UsageError(`--${amount.option} takes ${amount.words.join(', ')}, separated by commas, not "${wrong}"`);
+      const invalidWord = words.find((each) => !amount.words.includes(each));
+      if (invalidWord === undefined) return words;
+      throw new UsageError(
+        `--${amount.option} takes ${amount.words.join(', ')}, separated by commas, not "${invalidWord}"`,
+      );
     }
   }
 }
 
-function numberOf({ option, unit }: NumericFaultParameter, given: string): number {
+function parseNumericParameter({ option, unit }: NumericFaultParameter, given: string): number {
   if (!/^-?\d+(\.\d+)?$/.test(given)) throw new UsageError(`--${option} must be a number, not "${given}"`);
   return unit === 'percent' ? Number(given) / 100 : Number(given);
 }
 
-function peerOf(kind: FaultKind, parsed: ParsedArguments): FaultPeer {
+function parsePeer(kind: FaultKind, parsed: ParsedArguments): FaultPeer {
   const given = stringOption(parsed, 'peer');
   if (given === undefined) return defaultFaultPeer(kind);
   if (given === 'brokers' || given === 'clients' || given === 'everyone') return given;
@@ -166,7 +168,7 @@ function peerOf(kind: FaultKind, parsed: ParsedArguments): FaultPeer {
   throw new UsageError(`--peer must be a broker's id, brokers, clients or everyone, not "${given}"`);
 }
 
-function directionOf(parsed: ParsedArguments): FaultDirection {
+function parseDirection(parsed: ParsedArguments): FaultDirection {
   const given = stringOption(parsed, 'direction') ?? 'both';
   if (given === 'both' || given === 'in' || given === 'out') return given;
   throw new UsageError(`--direction must be both, in or out (as the broker sees it), not "${given}"`);

@@ -13,7 +13,7 @@ import { faultKindSynopsis } from './fault-options.ts';
 
 const pathOf = (name: string): string => fileURLToPath(new URL(`../../docs/${name}`, import.meta.url));
 
-async function formatted(text: string, path: string): Promise<string> {
+async function formatText(text: string, path: string): Promise<string> {
   return prettier.format(text, { ...(await prettier.resolveConfig(path)), filepath: path });
 }
 
@@ -23,7 +23,7 @@ test.each([
 ])('docs/%s is up to date with the validation schema in the code', async (name, source) => {
   const path = pathOf(name);
   const schema = toJsonSchema(source, { typeMode: 'input', errorMode: 'ignore' });
-  await expect(await formatted(JSON.stringify(schema, null, 2), path)).toMatchFileSnapshot(path);
+  await expect(await formatText(JSON.stringify(schema, null, 2), path)).toMatchFileSnapshot(path);
 });
 
 test('docs/FAULTS.md lists every fault kind with its options and settings', async () => {
@@ -38,5 +38,5 @@ test('docs/FAULTS.md lists every fault kind with its options and settings', asyn
   const current = readFileSync(path, 'utf8');
   const text = current.replace(/(?<=<!-- kinds -->\n)[^]*(?=<!-- end of kinds -->)/, `\n${table.join('\n')}\n\n`);
   expect(text).toContain('| `cut`');
-  await expect(await formatted(text, path)).toMatchFileSnapshot(path);
+  await expect(await formatText(text, path)).toMatchFileSnapshot(path);
 });

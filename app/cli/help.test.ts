@@ -25,8 +25,8 @@ test('the overview names every command and fits a terminal of 80 by 24 character
 test.each<[string, CommandDefinition]>(Object.entries(commands))(
   'the help for the %s command lists exactly the accepted options',
   (name, command) => {
-    const named = new Set(formatHelp(name).match(/(?<=--)[a-z][a-z-]*/g));
-    expect(named).toEqual(new Set(Object.keys(command.options)));
+    const documentedOptions = new Set(formatHelp(name).match(/(?<=--)[a-z][a-z-]*/g));
+    expect(documentedOptions).toEqual(new Set(Object.keys(command.options)));
   },
 );
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { OnCallSession } from '../../main/rehearsal/incidents/on-call.ts';
 import { InteractiveIncidentPrompt } from './interactive-incident-prompt.ts';
 
-function desk() {
+function createFixture() {
   const printed: string[] = [];
   const done: string[] = [];
   const onCall = new OnCallSession({
@@ -10,9 +10,9 @@ function desk() {
     places: { broker: ['1', '2'], topic: ['payments'], client: ['checkout'] },
     nowMs: () => 1000,
     addNote: () => undefined,
-    repair: (repair, place) => {
-      if (place === '2') return Promise.reject(new Error('it does not start'));
-      done.push(`${repair} ${place}`);
+    repair: (repair, target) => {
+      if (target === '2') return Promise.reject(new Error('it does not start'));
+      done.push(`${repair} ${target}`);
       return Promise.resolve();
     },
   });
@@ -22,7 +22,7 @@ function desk() {
 }
 
 test('records a diagnosis such as "cause slow-disk broker 1", and rejects an unknown client', async () => {
-  const { terminal, onCall, printed } = desk();
+  const { terminal, onCall, printed } = createFixture();
   await terminal.handleLine('cause slow-disk broker 1');
   await terminal.handleLine('cause quota checkout');
   expect(onCall.view().diagnoses).toMatchObject([
@@ -35,7 +35,7 @@ test('records a diagnosis such as "cause slow-disk broker 1", and rejects an unk
 });
 
 test('when the repair command fails to restart a broker, the error is printed and recorded', async () => {
-  const { terminal, onCall, printed, done } = desk();
+  const { terminal, onCall, printed, done } = createFixture();
   await terminal.handleLine('repair clock 1');
   await terminal.handleLine('repair restart-broker 2');
   expect(done).toEqual(['clock 1']);
@@ -44,7 +44,7 @@ test('when the repair command fails to restart a broker, the error is printed an
 });
 
 test('prints the help or the available choices for unknown input', async () => {
-  const { terminal, printed } = desk();
+  const { terminal, printed } = createFixture();
   await terminal.handleLine('what now');
   expect(printed.at(-1)).toContain('cause KIND WHERE');
   await terminal.handleLine('cause');

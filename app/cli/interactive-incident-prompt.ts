@@ -128,8 +128,8 @@ ${help}
 
 function choicesText(
   choices: Readonly<Record<string, { readonly say: string; readonly at: IncidentTargetKind }>>,
-  places: IncidentTargets,
+  targets: IncidentTargets,
 ): string {
-  const rows = Object.entries(choices).map(([kind, { say, at }]) => [kind, say, places[at].join(', ')]);
+  const rows = Object.entries(choices).map(([kind, { say, at }]) => [kind, say, targets[at].join(', ')]);
   return formatTable(['kind', 'what', 'where'], rows);
 }

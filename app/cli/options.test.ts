@@ -49,15 +49,15 @@ it('--users-file accepts Windows text encodings, and rejects a file that lists n
 });
 
 it('treats an empty $HIGHWATER_DATA or $HIGHWATER_HOME as unset, and rejects an empty --data', () => {
-  const none = parseArguments([], commands.up);
+  const emptyArguments = parseArguments([], commands.up);
   vi.stubEnv('HIGHWATER_DATA', '');
   vi.stubEnv('HIGHWATER_HOME', '');
-  expect(resolveDataDir(none)).toMatch(/\.highwater.default$/);
+  expect(resolveDataDir(emptyArguments)).toMatch(/\.highwater.default$/);
   expect(resolveWorkspacesDir()).toMatch(/\.highwater$/);
   expect(() => resolveDataDir(parseArguments(['--data', ''], commands.up))).toThrow('--data needs a directory');
   // A relative path is resolved to an absolute one.
   vi.stubEnv('HIGHWATER_DATA', 'kafka-data');
-  expect(resolveDataDir(none)).toBe(resolve('kafka-data'));
+  expect(resolveDataDir(emptyArguments)).toBe(resolve('kafka-data'));
 });
 
 it('warns about likely mistakes in a users file without printing passwords', () => {

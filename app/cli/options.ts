@@ -45,8 +45,8 @@ export function choiceOption<Choice extends string>(
 /** Returns the partitions of `--partition 0 --partition 1,2`, or null if the option was not given. */
 export function partitionsOption(parsed: ParsedArguments): number[] | null {
   const given = repeatedOptionValues(parsed, 'partition').flatMap((value) => value.split(','));
-  const wrong = given.find((value) => !/^\d{1,9}$/.test(value));
-  if (wrong !== undefined) throw new UsageError(`--partition must be a whole number, not "${wrong}"`);
+  const invalidValue = given.find((value) => !/^\d{1,9}$/.test(value));
+  if (invalidValue !== undefined) throw new UsageError(`--partition must be a whole number, not "${invalidValue}"`);
   return given.length === 0 ? null : [...new Set(given.map(Number))];
 }
 
@@ -100,14 +100,14 @@ const clientAuths = ['none', 'requested', 'required'] as const;
  */
 export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | undefined {
   const users: Record<string, string> = {};
-  const add = (pair: string, where: string): void => {
+  const add = (pair: string, source: string): void => {
     const colon = pair.indexOf(':');
-    if (colon < 1 || colon === pair.length - 1) throw new UsageError(`${where} needs name:password`);
+    if (colon < 1 || colon === pair.length - 1) throw new UsageError(`${source} needs name:password`);
     users[pair.slice(0, colon)] = pair.slice(colon + 1);
   };
   const file = stringOption(parsed, 'users-file');
   if (file !== undefined) {
-    const lines = linesOf(file);
+    const lines = readLines(file);
     for (const [index, line] of lines.entries()) if (isUsersFileEntry(line)) add(line, `line ${index + 1} of ${file}`);
     for (const warning of checkUsersFile(lines, file)) console.error(`highwater: ${warning}`);
     if (Object.keys(users).length === 0) {
@@ -144,9 +144,9 @@ export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | u
 
 /** Returns the names, or throws UsageError if one is not a valid host name or address for a certificate. */
 export function validateHostNames(names: readonly string[], option: string): readonly string[] {
-  const wrong = names.find((name) => !isHostName(name));
-  if (wrong === undefined) return names;
-  throw new UsageError(`${option} needs a host name or an address, not "${wrong}"`);
+  const invalidName = names.find((name) => !isHostName(name));
+  if (invalidName === undefined) return names;
+  throw new UsageError(`${option} needs a host name or an address, not "${invalidName}"`);
 }
 
 /** Returns a list with this machine's host name, or an empty list if that name is not valid in a certificate. */
@@ -159,7 +159,7 @@ export function repeatedOptionValues(parsed: ParsedArguments, name: string): rea
   return Array.isArray(values) ? (values as string[]) : [];
 }
 
-function linesOf(file: string): string[] {
+function readLines(file: string): string[] {
   try {
     return decodeTextFile(readFileSync(file)).split(/\r\n|\r|\n/);
   } catch (error) {

@@ -14,8 +14,8 @@ const pollIntervalMs = 500;
 const wrapperCommand =
   /^(?:npm|npx|pnpm|yarn) |\b(?:npm|npx|pnpm|yarn)(?:-cli)?\.c?js\b|^\S*sh -c \S*(?:highwater|npm|npx)\b/;
 
-/** Calls `onGone` when the program that started this one has ended. */
-export function watchParentExit(onGone: () => void): void {
+/** Calls `onParentExit` when the program that started this one has ended. */
+export function watchParentExit(onParentExit: () => void): void {
   const direct = process.ppid;
   const launcherPid = skipWrapperProcesses(direct);
   const timer = setInterval(() => {
@@ -23,7 +23,7 @@ export function watchParentExit(onGone: () => void): void {
     // old one on Windows.
     if (process.ppid === direct && isProcessRunning(direct) && isProcessRunning(launcherPid)) return;
     clearInterval(timer);
-    onGone();
+    onParentExit();
   }, pollIntervalMs);
   timer.unref();
 }

@@ -118,9 +118,9 @@ export class AppWindow {
 
   #recover(window: BrowserWindow, reason: string): void {
     const nowMs = Date.now();
-    const again = nowMs - this.#crashedAtMs < crashIntervalMs;
+    const isRepeatCrash = nowMs - this.#crashedAtMs < crashIntervalMs;
     this.#crashedAtMs = nowMs;
-    if (!again) return window.webContents.reload();
+    if (!isRepeatCrash) return window.webContents.reload();
     const question = {
       type: 'error' as const,
       message: 'The page crashed again',

@@ -12,33 +12,33 @@ import {
 
 const broker = (id: number, process: BrokerView['process']) => ({ id, process }) as BrokerView;
 const event = (entry: JournalEntry) => ({ entry }) as JournalEvent;
-const died = (wanted: boolean) =>
+const exitEvent = (wanted: boolean) =>
   event({ kind: 'process.exited', brokerId: 2, pid: 7, signal: 'SIGSEGV', code: null, wanted });
 
-function watch(): ClusterStatusTracker {
+function createTracker(): ClusterStatusTracker {
   const view = { state: 'ready', bootstrap: 'a:1', brokers: [broker(1, 'running'), broker(2, 'running')] };
   return new ClusterStatusTracker(view as unknown as ClusterView);
 }
 
 test('updates the status from cluster deltas', () => {
-  const cluster = watch();
+  const cluster = createTracker();
   expect(formatClusterStatus(cluster.status())).toBe('ready, 2 of 2 brokers up');
   cluster.apply({ number: 1, cluster: { state: 'degraded' }, brokers: [broker(2, 'killed')] });
   expect(cluster.status()).toEqual({ state: 'degraded', brokersUp: 1, brokerCount: 2, bootstrap: 'a:1' });
 });
 
 test('excludes a removed broker from the broker counts in the cluster status', () => {
-  const cluster = watch();
+  const cluster = createTracker();
   cluster.apply({ number: 1, brokers: [broker(3, 'running')] });
   cluster.apply({ number: 2, removedBrokers: [3] });
   expect(formatClusterStatus(cluster.status())).toBe('ready, 2 of 2 brokers up');
 });
 
 test('raises an alert for a broker that exits unexpectedly, but not for one that the user killed', () => {
-  expect(alertsForEvent(died(false))).toEqual([
+  expect(alertsForEvent(exitEvent(false))).toEqual([
     { title: 'Broker 2 died', body: 'Its process was terminated by SIGSEGV.', hash: '#/events' },
   ]);
-  expect(alertsForEvent(died(true))).toEqual([]);
+  expect(alertsForEvent(exitEvent(true))).toEqual([]);
 });
 
 test('raises an alert with the result of a failure drill only after the drill has ended', () => {

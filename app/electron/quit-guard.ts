@@ -52,7 +52,7 @@ export class QuitGuard {
     const { settings, brokersUp } = this.#options;
     if (settings.quit === 'stop' || brokersUp() === 0) return this.#stop();
     this.#phase = 'asking';
-    const { response, checkboxChecked } = await dialog.showMessageBox(question(brokersUp()));
+    const { response, checkboxChecked } = await dialog.showMessageBox(buildQuitDialog(brokersUp()));
     // A signal may have started the shutdown while the dialog was open.
     if (this.#phase !== 'asking') return;
     this.#phase = 'running';
@@ -85,7 +85,7 @@ export class QuitGuard {
   }
 }
 
-function question(brokersUp: number): MessageBoxOptions {
+function buildQuitDialog(brokersUp: number): MessageBoxOptions {
   return {
     type: 'question',
     message: `${brokersUp} broker${brokersUp === 1 ? ' is' : 's are'} running`,

@@ -20,8 +20,11 @@ test('restores saved window bounds separately for each workspace', () => {
   expect(settings.placementOf('default')).toEqual(placement(1));
   expect(settings.placementOf('orders')).toBeNull();
   settings.rememberPlacement('orders', placement(2));
-  const again = new DesktopSettings(path, 'default');
-  expect([again.placementOf('default'), again.placementOf('orders')]).toEqual([placement(1), placement(2)]);
+  const reloadedSettings = new DesktopSettings(path, 'default');
+  expect([reloadedSettings.placementOf('default'), reloadedSettings.placementOf('orders')]).toEqual([
+    placement(1),
+    placement(2),
+  ]);
 });
 
 test('keeps the bounds of only the 100 most recently saved windows', () => {

@@ -97,8 +97,8 @@ export class DesktopIntegration {
    */
   openLink(link: DeepLink | null): void {
     if (link === null || link.cluster === null) return this.#windows.showCurrent(link?.hash ?? null);
-    const named = this.#workspaceNamed(link.cluster);
-    if (named !== null) return this.#windows.show(named.id, link.hash);
+    const linkedWorkspace = this.#workspaceNamed(link.cluster);
+    if (linkedWorkspace !== null) return this.#windows.show(linkedWorkspace.id, link.hash);
     this.#windows.showCurrent();
     const body = `The link refers to the cluster "${link.cluster}", which does not exist in this app.`;
     this.#notify({ title: 'Cluster not found', body }, () => this.#windows.showCurrent());

@@ -3,13 +3,13 @@ import { parseWindowPlacement, restoreWindowBounds } from './window-bounds.ts';
 
 const laptop = { x: 0, y: 0, width: 1440, height: 900 };
 const external = { x: 1440, y: -200, width: 2560, height: 1440 };
-const at = (x: number, y: number, width = 1280, height = 800) => ({
+const placementAt = (x: number, y: number, width = 1280, height = 800) => ({
   bounds: { x, y, width, height },
   maximized: false,
 });
 
 test('restores the saved bounds', () => {
-  expect(restoreWindowBounds(at(1600, -100), [laptop, external])).toEqual({
+  expect(restoreWindowBounds(placementAt(1600, -100), [laptop, external])).toEqual({
     x: 1600,
     y: -100,
     width: 1280,
@@ -18,22 +18,27 @@ test('restores the saved bounds', () => {
 });
 
 test('ignores saved window bounds that are no longer on any screen', () => {
-  expect(restoreWindowBounds(at(1600, -100), [laptop])).toBeNull();
-  expect(restoreWindowBounds(at(100, 890), [laptop])).toBeNull();
-  expect(restoreWindowBounds(at(1400, 10), [laptop])).toBeNull();
+  expect(restoreWindowBounds(placementAt(1600, -100), [laptop])).toBeNull();
+  expect(restoreWindowBounds(placementAt(100, 890), [laptop])).toBeNull();
+  expect(restoreWindowBounds(placementAt(1400, 10), [laptop])).toBeNull();
   expect(restoreWindowBounds(null, [laptop])).toBeNull();
 });
 
 test('shrinks a window that is larger than all connected screens together', () => {
-  expect(restoreWindowBounds(at(0, 0, 2560, 1400), [laptop])).toEqual(laptop);
-  expect(restoreWindowBounds(at(20, 0, 2560, 850), [laptop])).toEqual({ x: 0, y: 0, width: 1440, height: 850 });
-  expect(restoreWindowBounds(at(1600, 0, 2560, 1400), [laptop])).toBeNull();
-  const both = at(100, 0, 3000, 850);
+  expect(restoreWindowBounds(placementAt(0, 0, 2560, 1400), [laptop])).toEqual(laptop);
+  expect(restoreWindowBounds(placementAt(20, 0, 2560, 850), [laptop])).toEqual({
+    x: 0,
+    y: 0,
+    width: 1440,
+    height: 850,
+  });
+  expect(restoreWindowBounds(placementAt(1600, 0, 2560, 1400), [laptop])).toBeNull();
+  const both = placementAt(100, 0, 3000, 850);
   expect(restoreWindowBounds(both, [laptop, external])).toEqual(both.bounds);
 });
 
 test('enforces the minimum window size', () => {
-  expect(restoreWindowBounds(at(0, 0, 10, 10), [laptop])).toEqual({ x: 0, y: 0, width: 900, height: 600 });
+  expect(restoreWindowBounds(placementAt(0, 0, 10, 10), [laptop])).toEqual({ x: 0, y: 0, width: 900, height: 600 });
 });
 
 test('rejects malformed stored bounds', () => {
@@ -41,6 +46,6 @@ test('rejects malformed stored bounds', () => {
     bounds: { x: 1, y: 2, width: 3, height: 4 },
     maximized: true,
   });
-  for (const wrong of [null, 1, {}, { bounds: null }, { bounds: { x: 'a', y: 0, width: 1, height: 1 } }])
-    expect(parseWindowPlacement(wrong)).toBeNull();
+  for (const invalidPlacement of [null, 1, {}, { bounds: null }, { bounds: { x: 'a', y: 0, width: 1, height: 1 } }])
+    expect(parseWindowPlacement(invalidPlacement)).toBeNull();
 });

@@ -41,7 +41,7 @@ test('a consumer group alert from an external cluster links to that group', () =
   expect(alerts).toEqual([{ workspaceId: 'work', title: 'Group a/b has stalled', body: '', hash: '#/groups/a%2Fb' }]);
 });
 
-const died: JournalEntry = {
+const exitEntry: JournalEntry = {
   kind: 'process.exited',
   brokerId: 2,
   pid: 7,
@@ -50,7 +50,7 @@ const died: JournalEntry = {
   wanted: false,
 };
 
-function following(...workspaces: [string, WorkspaceView['state']][]): { app: FakeApp; told: WorkspaceAlert[] } {
+function watchWorkspaces(...workspaces: [string, WorkspaceView['state']][]): { app: FakeApp; told: WorkspaceAlert[] } {
   const app = new FakeApp();
   app.become(...workspaces);
   const alerts: WorkspaceAlert[] = [];
@@ -59,8 +59,8 @@ function following(...workspaces: [string, WorkspaceView['state']][]): { app: Fa
 }
 
 test('raises an alert with the cluster name and a link when a broker dies or a drill ends', () => {
-  const { app, told: alerts } = following(['home', 'running'], ['dev', 'running']);
-  app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: died }] });
+  const { app, told: alerts } = watchWorkspaces(['home', 'running'], ['dev', 'running']);
+  app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: exitEntry }] });
   app.push('drill.progress', 'dev', { isOver: true, state: 'passed', title: 'A leader dies', runId: 'r' });
   expect(alerts).toEqual([
     {
@@ -79,24 +79,24 @@ test('raises an alert with the cluster name and a link when a broker dies or a d
 });
 
 test('omits the cluster name when there is only one cluster', () => {
-  const { app, told: alerts } = following(['home', 'running']);
-  app.push('cluster.delta', 'home', { number: 1, events: [{ entry: died }] });
+  const { app, told: alerts } = watchWorkspaces(['home', 'running']);
+  app.push('cluster.delta', 'home', { number: 1, events: [{ entry: exitEntry }] });
   expect(alerts.map(({ title }) => title)).toEqual(['Broker 2 died']);
 });
 
 test('subscribes once to a new cluster and unsubscribes from a deleted one', () => {
-  const { app, told: alerts } = following(['home', 'running']);
+  const { app, told: alerts } = watchWorkspaces(['home', 'running']);
   app.become(['home', 'running'], ['dev', 'stopped']);
   app.become(['home', 'running'], ['dev', 'running']);
-  app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: died }] });
+  app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: exitEntry }] });
   expect(alerts.map(({ workspaceId }) => workspaceId)).toEqual(['dev']);
   app.become(['home', 'running']);
-  app.push('cluster.delta', 'dev', { number: 2, events: [{ entry: died }] });
+  app.push('cluster.delta', 'dev', { number: 2, events: [{ entry: exitEntry }] });
   expect(alerts).toHaveLength(1);
 });
 
 test('raises one alert when a cluster fails, and no alert for a cluster that had already failed', () => {
-  const { app, told: alerts } = following(['home', 'starting'], ['old', 'failed']);
+  const { app, told: alerts } = watchWorkspaces(['home', 'starting'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);
   expect(alerts).toEqual([

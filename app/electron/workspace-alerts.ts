@@ -7,7 +7,7 @@ import { type DesktopAlert, alertsForEvent, alertForFinishedDrill } from './clus
 
 export type WorkspaceAlert = DesktopAlert & { readonly workspaceId: string };
 
-type Source = {
+type WorkspaceSource = {
   list(): { readonly workspaces: readonly WorkspaceView[] };
   subscribe<Name extends PushChannel>(
     channel: Name,
@@ -17,11 +17,11 @@ type Source = {
 };
 
 export class WorkspaceAlerts {
-  readonly #source: Source;
+  readonly #source: WorkspaceSource;
   readonly #notify: (alert: WorkspaceAlert) => void;
   readonly #followed = new Map<string, { readonly end: () => void; state: WorkspaceView['state'] }>();
 
-  constructor(source: Source, notify: (alert: WorkspaceAlert) => void) {
+  constructor(source: WorkspaceSource, notify: (alert: WorkspaceAlert) => void) {
     this.#source = source;
     this.#notify = notify;
     this.#follow(source.list().workspaces);

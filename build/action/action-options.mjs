@@ -1,8 +1,8 @@
 // Splits the `options` input of action.yml into arguments at whitespace, except inside quotes. Backslashes and `$` have
 // no special meaning, so passwords and paths can contain them.
 
-const quoted = `(?<![^\\s=])(?:"([^"]*)"|'([^']*)')`;
-const word = new RegExp(`(?:${quoted}|\\S)+`, 'g');
+const quotedPattern = `(?<![^\\s=])(?:"([^"]*)"|'([^']*)')`;
+const wordPattern = new RegExp(`(?:${quotedPattern}|\\S)+`, 'g');
 
 /**
  * Splits the text into arguments. An opening quotation mark is recognized only at the start of an argument or right
@@ -10,5 +10,5 @@ const word = new RegExp(`(?:${quoted}|\\S)+`, 'g');
  * @param {string} text
  */
 export function splitActionOptions(text) {
-  return (text.match(word) ?? []).map((each) => each.replace(new RegExp(quoted, 'g'), '$1$2'));
+  return (text.match(wordPattern) ?? []).map((each) => each.replace(new RegExp(quotedPattern, 'g'), '$1$2'));
 }

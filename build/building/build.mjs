@@ -9,15 +9,15 @@ import { root } from '../root.mjs';
 
 const isPackage = process.argv.includes('--package');
 /** @type {Set<string>} */
-const inPage = new Set();
+const rendererModules = new Set();
 const [inBundles] = await Promise.all([
   bundleNodeEntryPoints({ isPackage }),
   viteBuild({
     configFile: join(root, 'renderer/vite.config.ts'),
     logLevel: 'warn',
-    plugins: [createModuleCollectorPlugin(inPage)],
+    plugins: [createModuleCollectorPlugin(rendererModules)],
   }),
 ]);
 if (isPackage) (await import('./declarations.mjs')).writeDeclarations(root);
 else await writeBytecode(root);
-writeLicenses(root, [...inBundles, ...inPage], join(root, 'dist/THIRD-PARTY-LICENSES.txt'));
+writeLicenses(root, [...inBundles, ...rendererModules], join(root, 'dist/THIRD-PARTY-LICENSES.txt'));

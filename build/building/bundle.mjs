@@ -21,7 +21,7 @@ const external = [
 ];
 
 /** @type {import('esbuild').BuildOptions} */
-const common = {
+const commonOptions = {
   absWorkingDir: root,
   bundle: true,
   platform: 'node',
@@ -51,12 +51,12 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
     rmSync(join(root, 'dist', name), { recursive: true, force: true });
   mkdirSync(join(root, 'dist'), { recursive: true });
   const cjs = {
-    ...common,
+    ...commonOptions,
     sourcemap: /** @type {const} */ (isPackage ? false : 'linked'),
     format: /** @type {const} */ ('cjs'),
     outExtension: { '.js': '.cjs' },
     outdir: 'dist',
-    define: { ...common.define, 'import.meta.url': '__filename_url' },
+    define: { ...commonOptions.define, 'import.meta.url': '__filename_url' },
     banner: { js: "const __filename_url = require('node:url').pathToFileURL(__filename).href;" },
   };
   const jobs = [

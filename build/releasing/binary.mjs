@@ -66,19 +66,19 @@ const files = gzipSync(
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const id = `${version}-${createHash('sha256').update(files).digest('hex').slice(0, 12)}`;
 
-const work = mkdtempSync(join(tmpdir(), 'highwater-binary-'));
+const workDir = mkdtempSync(join(tmpdir(), 'highwater-binary-'));
 try {
-  const assets = { id: join(work, 'id'), files: join(work, 'files') };
+  const assets = { id: join(workDir, 'id'), files: join(workDir, 'files') };
   writeFileSync(assets.id, id);
   writeFileSync(assets.files, files);
   const config = {
     main: join(root, 'build/releasing/binary-main.cjs'),
-    output: join(work, 'blob'),
+    output: join(workDir, 'blob'),
     disableExperimentalSEAWarning: true,
     assets,
   };
-  writeFileSync(join(work, 'config.json'), JSON.stringify(config));
-  execFileSync(process.execPath, ['--experimental-sea-config', join(work, 'config.json')], { stdio: 'inherit' });
+  writeFileSync(join(workDir, 'config.json'), JSON.stringify(config));
+  execFileSync(process.execPath, ['--experimental-sea-config', join(workDir, 'config.json')], { stdio: 'inherit' });
   const target = join(root, 'release', `highwater-${process.platform}-${process.arch}${isWindows ? '.exe' : ''}`);
   mkdirSync(dirname(target), { recursive: true });
   rmSync(target, { force: true });
@@ -92,5 +92,5 @@ try {
   if (isMac) execFileSync('codesign', ['--sign', '-', target]);
   console.log(`${relative(root, target)}: ${(readFileSync(target).length / 1e6).toFixed(0)} MB`);
 } finally {
-  rmSync(work, { recursive: true, force: true });
+  rmSync(workDir, { recursive: true, force: true });
 }

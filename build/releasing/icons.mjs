@@ -10,18 +10,18 @@ mkdirSync(join(resources, 'tray'), { recursive: true });
 
 const bar = (x, height, rest = '') =>
   `<rect x="${x}" y="${14 - height}" width="3" height="${height}" rx=".6" ${rest}/>`;
-const hollow = 'fill="none" stroke="currentColor" stroke-width="1"';
+const outlineAttributes = 'fill="none" stroke="currentColor" stroke-width="1"';
 /**
  * The tray icon for each cluster state, mostly drawn as three bars that represent brokers. The icons differ in shape,
  * so that they are recognizable without color.
  */
-const pictures = {
+const trayIcons = {
   ready: bar(2, 12) + bar(6.5, 9) + bar(11, 12),
-  degraded: bar(2, 12) + bar(6.5, 9) + `<rect x="11.500" y="5.500" width="2" height="8" rx=".4" ${hollow}/>`,
+  degraded: bar(2, 12) + bar(6.5, 9) + `<rect x="11.500" y="5.500" width="2" height="8" rx=".4" ${outlineAttributes}/>`,
   failed: '<path d="M3 3l10 10M13 3L3 13" stroke="currentColor" stroke-width="2.400" stroke-linecap="round"/>',
   busy: bar(2, 3) + bar(6.5, 3) + bar(11, 3),
 };
-const tray = (drawing, colour, plate) =>
+const traySvg = (drawing, colour, plate) =>
   `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16" style="color:${colour}" fill="currentColor">${plate}${drawing}</svg>`;
 const plate = '<rect width="16" height="16" rx="3.500" fill="#0b0e13"/>';
 
@@ -39,14 +39,14 @@ async function draw(svg, size, path) {
 }
 
 await draw(readFileSync(join(root, 'renderer/icon.svg'), 'utf8'), 1024, 'icon.png');
-for (const [name, drawing] of Object.entries(pictures)) {
+for (const [name, drawing] of Object.entries(trayIcons)) {
   for (const scale of [1, 2]) {
     const suffix = scale === 1 ? '' : '@2x';
     // macOS uses black template images, which the menu bar tints. Other systems get an icon with a filled background,
     // which is visible on both light and dark panels.
-    await draw(tray(drawing, '#000', ''), 16 * scale, `tray/${name}Template${suffix}.png`);
+    await draw(traySvg(drawing, '#000', ''), 16 * scale, `tray/${name}Template${suffix}.png`);
     await draw(
-      tray(`<g transform="translate(2 2) scale(.75)">${drawing}</g>`, '#5db8f0', plate),
+      traySvg(`<g transform="translate(2 2) scale(.75)">${drawing}</g>`, '#5db8f0', plate),
       16 * scale,
       `tray/${name}${suffix}.png`,
     );

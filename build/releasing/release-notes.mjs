@@ -12,8 +12,8 @@ import { root } from '../root.mjs';
  */
 export function extractReleaseNotes(changelog, version) {
   const sections = changelog.split(/^## /m).slice(1);
-  const own = sections.find((section) => section.split(/[\s\]]/, 1)[0]?.replace('[', '') === version);
-  const text = own?.slice(own.indexOf('\n')).trim() ?? '';
+  const versionSection = sections.find((section) => section.split(/[\s\]]/, 1)[0]?.replace('[', '') === version);
+  const text = versionSection?.slice(versionSection.indexOf('\n')).trim() ?? '';
   if (text === '') throw new Error(`CHANGELOG.md has no section "## ${version}"`);
   return `${text}\n`;
 }

@@ -12,10 +12,11 @@ const { createServer } = await import('vite');
 const { bundleNodeEntryPoints } = await import('../building/bundle.mjs');
 
 const args = process.argv.slice(2);
-const fixtureAt = args.indexOf('--fixture');
-const scenario = fixtureAt < 0 ? null : (args.splice(fixtureAt, 2)[1] ?? 'healthy');
-const data = args.includes('--data') || args.includes('--ephemeral') ? [] : ['--data', join(root, '.highwater/dev')];
-const clusterPort = args.includes('--cluster-port') ? [] : ['--cluster-port', '0'];
+const fixtureIndex = args.indexOf('--fixture');
+const scenario = fixtureIndex < 0 ? null : (args.splice(fixtureIndex, 2)[1] ?? 'healthy');
+const dataArgs =
+  args.includes('--data') || args.includes('--ephemeral') ? [] : ['--data', join(root, '.highwater/dev')];
+const clusterPortArgs = args.includes('--cluster-port') ? [] : ['--cluster-port', '0'];
 
 /** @type {import('node:child_process').ChildProcess | null} */
 let engine = null;
@@ -33,8 +34,8 @@ async function start() {
           '--no-open',
           '--port',
           String(enginePort),
-          ...data,
-          ...clusterPort,
+          ...dataArgs,
+          ...clusterPortArgs,
           ...args,
         ]
       : ['--import', './build/typescript/register.mjs', 'renderer/dev/serve.ts', scenario, String(enginePort)];
@@ -61,14 +62,14 @@ async function stop() {
   });
 }
 
-const first = await start();
-enginePort = Number(first.port);
+const initialUrl = await start();
+enginePort = Number(initialUrl.port);
 const target = `http://127.0.0.1:${enginePort}`;
 // Rewrite the Origin header when proxying, because the backend accepts API requests only from its own origin.
-const toEngine = { target, changeOrigin: true, ws: true, rewriteWsOrigin: true, headers: { origin: target } };
+const engineProxy = { target, changeOrigin: true, ws: true, rewriteWsOrigin: true, headers: { origin: target } };
 const vite = await createServer({
   configFile: join(root, 'renderer/vite.config.ts'),
-  server: { host: '127.0.0.1', proxy: { '/api': toEngine, '/enter': toEngine } },
+  server: { host: '127.0.0.1', proxy: { '/api': engineProxy, '/enter': engineProxy } },
   plugins: [
     {
       name: 'next-engine',
@@ -85,7 +86,7 @@ const vite = await createServer({
 });
 await vite.listen();
 const page = vite.resolvedUrls?.local[0] ?? '';
-console.log(`\nThe page is at ${page}${first.search}`);
+console.log(`\nThe page is at ${page}${initialUrl.search}`);
 
 /**
  * True while the backend restarts. Restarts never overlap: a source change during a restart triggers one more restart

@@ -5,17 +5,19 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../root.mjs';
 
-const modules = join(root, 'node_modules/electron');
-const names = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' };
+const electronDir = join(root, 'node_modules/electron');
+const binaryNames = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' };
 
 export function findElectronBinary() {
   const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH;
-  const pathFile = join(modules, 'path.txt');
+  const pathFile = join(electronDir, 'path.txt');
   // Electron's installer writes path.txt last. If that file is missing, the installation is incomplete even if the
   // binary exists.
   if (overrideFolder === undefined && !existsSync(pathFile)) return null;
-  const folder = overrideFolder ?? join(modules, 'dist');
-  const name = existsSync(pathFile) ? readFileSync(pathFile, 'utf8').trim() : (names[process.platform] ?? 'electron');
+  const folder = overrideFolder ?? join(electronDir, 'dist');
+  const name = existsSync(pathFile)
+    ? readFileSync(pathFile, 'utf8').trim()
+    : (binaryNames[process.platform] ?? 'electron');
   const path = join(folder, name);
   return existsSync(path) ? path : null;
 }

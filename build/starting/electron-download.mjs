@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const hooks = pathToFileURL(join(dirname(fileURLToPath(import.meta.url)), 'electron-installer-hooks.mjs')).href;
-const rememberedForMs = 24 * 60 * 60 * 1000;
+const failureCacheTtlMs = 24 * 60 * 60 * 1000;
 
 /** Resolves with null on success, or with the reason for the failure. Prints progress to stderr. */
 export async function downloadElectron(root) {
@@ -48,7 +48,7 @@ function cachedFailure(file, version) {
   try {
     const refusal = JSON.parse(readFileSync(file, 'utf8'));
     const ageMs = Date.now() - refusal.atMs;
-    return refusal.version === version && ageMs >= 0 && ageMs < rememberedForMs ? String(refusal.reason) : null;
+    return refusal.version === version && ageMs >= 0 && ageMs < failureCacheTtlMs ? String(refusal.reason) : null;
   } catch {
     return null;
   }

@@ -9,7 +9,7 @@ import { areDependenciesInstalled, checkNodeVersion } from './install.mjs';
 let root: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'highwater-install-'));
-  lock('package-lock.json', {
+  writeLockFile('package-lock.json', {
     '': { version: '1.0.0' },
     'node_modules/a': { version: '1.2.3' },
     'node_modules/for-windows': { version: '2.0.0', optional: true },
@@ -17,13 +17,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-function lock(file: string, packages: Record<string, { version: string; optional?: boolean }>): void {
+function writeLockFile(file: string, packages: Record<string, { version: string; optional?: boolean }>): void {
   writeFileSync(join(root, file), JSON.stringify({ packages }));
 }
 
-function installed(packages: Record<string, { version: string }>): void {
+function installPackages(packages: Record<string, { version: string }>): void {
   mkdirSync(join(root, 'node_modules'));
-  lock('node_modules/.package-lock.json', packages);
+  writeLockFile('node_modules/.package-lock.json', packages);
 }
 
 test('a fresh clone needs its dependencies installed', () => {
@@ -31,17 +31,17 @@ test('a fresh clone needs its dependencies installed', () => {
 });
 
 test('missing optional packages for other platforms do not trigger an install', () => {
-  installed({ 'node_modules/a': { version: '1.2.3' } });
+  installPackages({ 'node_modules/a': { version: '1.2.3' } });
   expect(areDependenciesInstalled(root)).toBe(true);
 });
 
 test('a package with a different version than the lock file needs an install', () => {
-  installed({ 'node_modules/a': { version: '1.2.2' } });
+  installPackages({ 'node_modules/a': { version: '1.2.2' } });
   expect(areDependenciesInstalled(root)).toBe(false);
 });
 
 test('areDependenciesInstalled returns false if a required package is missing', () => {
-  installed({});
+  installPackages({});
   expect(areDependenciesInstalled(root)).toBe(false);
 });
 
@@ -51,10 +51,10 @@ test('keeps the installed packages and prints a message when updating dependenci
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const registry = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   await new Promise((resolve) => server.close(resolve));
-  const about = { name: 'some-app', version: '1.0.0' };
+  const manifest = { name: 'some-app', version: '1.0.0' };
   const lockOf = (version: string, rest: object) =>
     JSON.stringify({
-      ...about,
+      ...manifest,
       lockfileVersion: 3,
       requires: true,
       packages: {
@@ -63,8 +63,8 @@ test('keeps the installed packages and prints a message when updating dependenci
       },
     });
   const write = (path: string, text: string): void => writeFileSync(join(root, path), text);
-  write('package.json', JSON.stringify({ ...about, dependencies: { a: '1.2.3' } }));
-  write('package-lock.json', lockOf('1.2.3', { '': { ...about, dependencies: { a: '1.2.3' } } }));
+  write('package.json', JSON.stringify({ ...manifest, dependencies: { a: '1.2.3' } }));
+  write('package-lock.json', lockOf('1.2.3', { '': { ...manifest, dependencies: { a: '1.2.3' } } }));
   mkdirSync(join(root, 'node_modules/a'), { recursive: true });
   write('node_modules/.package-lock.json', lockOf('1.2.2', {}));
   write('node_modules/a/package.json', JSON.stringify({ name: 'a', version: '1.2.2' }));

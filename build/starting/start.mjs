@@ -16,19 +16,19 @@ const startupFailureWindowMs = 10_000;
 /** `--no-sandbox` is a Chromium switch, so it must not be passed to `highwater app`. */
 const noSandboxFlag = '--no-sandbox';
 
-const given = process.argv.slice(2);
-const args = given.filter((each) => each !== '--browser');
+const rawArgs = process.argv.slice(2);
+const args = rawArgs.filter((each) => each !== '--browser');
 const isBrowserWanted =
   // When the user types `npm start --browser` without `--`, npm consumes the flag and sets npm_config_browser instead.
-  given.includes('--browser') || process.env.npm_config_browser === 'true' || given.includes('--no-open');
+  rawArgs.includes('--browser') || process.env.npm_config_browser === 'true' || rawArgs.includes('--no-open');
 
 /** @type {Set<import('node:child_process').ChildProcess>} */
 const children = new Set();
-let isEnding = false;
+let isShuttingDown = false;
 let isOpen = false;
 for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
   process.on(signal, () => {
-    isEnding = true;
+    isShuttingDown = true;
     for (const child of children) child.kill(signal);
     // If the app has not been opened yet, exit immediately. Otherwise wait for the app to shut down its cluster.
     if (!isOpen) process.exit(130);
@@ -62,8 +62,8 @@ async function browserFallbackReason() {
 }
 
 function openBrowser() {
-  const own = args.filter((each) => each !== noSandboxFlag);
-  return run(process.execPath, [join(root, 'dist/cli/main.js'), 'app', ...own]);
+  const forwardedArgs = args.filter((each) => each !== noSandboxFlag);
+  return run(process.execPath, [join(root, 'dist/cli/main.js'), 'app', ...forwardedArgs]);
 }
 
 /**
@@ -72,10 +72,10 @@ function openBrowser() {
  */
 async function openDesktop() {
   const { ELECTRON_RUN_AS_NODE: _, ...environment } = process.env;
-  const beganMs = performance.now();
+  const startedAtMs = performance.now();
   const ended = await run(findElectronBinary(), [root, ...args], environment);
   const isBroken = ended.signal !== null || ended.code >= 126;
-  if (!isBroken || isEnding || performance.now() - beganMs > startupFailureWindowMs) return ended;
+  if (!isBroken || isShuttingDown || performance.now() - startedAtMs > startupFailureWindowMs) return ended;
   console.error('Opening the browser: Electron exited immediately; see its messages above.');
   return openBrowser();
 }

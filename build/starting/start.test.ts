@@ -148,8 +148,8 @@ test("downloads Electron through the proxy in npm's configuration", async () => 
   // was requested.
   server.on('connect', (request, socket) => {
     tunnelTargets.push(request.url ?? '');
-    const there = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 OK\r\n\r\n'));
-    socket.pipe(there).pipe(socket);
+    const upstream = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 OK\r\n\r\n'));
+    socket.pipe(upstream).pipe(socket);
   });
   const elsewhere = createServer((_request, response) => response.writeHead(500).end());
   await new Promise<void>((resolve) => elsewhere.listen(0, '127.0.0.1', resolve));

@@ -2,7 +2,7 @@
 // violation is an error.
 const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
 const tests = '\\.test\\.ts$';
-const main = (...places) => `^main/(${places.join('|')})/`;
+const mainPathPattern = (...folders) => `^main/(${folders.join('|')})/`;
 
 /** Matches main/broker/contract.ts, which defines the messages that a broker and its supervisor exchange. */
 const brokerContract = '^main/broker/contract\\.ts$';
@@ -65,56 +65,56 @@ module.exports = {
     rule(
       'registry-server-is-not-a-client',
       'The registry server and the client for remote registries share only the schema formats.',
-      { path: main('registry/server'), pathNot: tests },
-      { path: main('registry/client') },
+      { path: mainPathPattern('registry/server'), pathNot: tests },
+      { path: mainPathPattern('registry/client') },
     ),
     rule(
       'codecs-are-pure',
       'Codecs do no I/O, so that they can be fuzzed and simulated.',
-      { path: main('wire/protocol', 'wire/records'), pathNot: tests },
-      { path: main('runtime', 'wire/net') },
+      { path: mainPathPattern('wire/protocol', 'wire/records'), pathNot: tests },
+      { path: mainPathPattern('runtime', 'wire/net') },
     ),
     rule(
       'storage-does-not-import-roles',
       'Log, raft, metadata and access must not import the code that uses them. Their report types are in contract.ts.',
-      { path: main('broker/(log|raft|metadata|access)'), pathNot: tests },
-      { path: '^main/broker/', pathNot: [brokerContract, main('broker/(log|raft|metadata|access)')] },
+      { path: mainPathPattern('broker/(log|raft|metadata|access)'), pathNot: tests },
+      { path: '^main/broker/', pathNot: [brokerContract, mainPathPattern('broker/(log|raft|metadata|access)')] },
     ),
     rule(
       'roles-are-composed-by-the-broker',
       'Controller, replication, coordinators and share groups are composed in broker/ itself, for both real and simulated processes.',
-      { path: main('broker/(controller|replication|coordinators|share-delivery)'), pathNot: tests },
+      { path: mainPathPattern('broker/(controller|replication|coordinators|share-delivery)'), pathNot: tests },
       {
         path: '^main/broker/',
         pathNot: [
           brokerContract,
-          main('broker/(log|raft|metadata|access|controller|replication|coordinators|share-delivery)'),
+          mainPathPattern('broker/(log|raft|metadata|access|controller|replication|coordinators|share-delivery)'),
         ],
       },
     ),
     rule(
       'broker-internals-are-private',
       'Code outside the broker uses only broker/contract.ts and the Kafka protocol, like any client.',
-      { path: main('contract', 'cluster', 'registry', 'connect', 'rehearsal'), pathNot: tests },
+      { path: mainPathPattern('contract', 'cluster', 'registry', 'connect', 'rehearsal'), pathNot: tests },
       { path: '^main/broker/', pathNot: brokerContract },
     ),
     rule(
       'inspection-reads-bytes',
       "Inspection parses a broker's files independently, so that it shows the bytes on disk rather than the log's state.",
-      { path: main('cluster/inspection'), pathNot: tests },
+      { path: mainPathPattern('cluster/inspection'), pathNot: tests },
       {
         path: '^main/',
-        pathNot: main('core', 'runtime', 'wire/records', 'wire/protocol', 'contract', 'cluster/inspection'),
+        pathNot: mainPathPattern('core', 'runtime', 'wire/records', 'wire/protocol', 'contract', 'cluster/inspection'),
       },
     ),
     rule(
       'page-code-is-pure',
       'The page runs this code, too: it may import only other pure code and the key partitioner.',
-      { path: main('serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'), pathNot: tests },
+      { path: mainPathPattern('serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'), pathNot: tests },
       {
         path: '^main/',
         pathNot: [
-          main('core', 'serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'),
+          mainPathPattern('core', 'serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'),
           '^main/wire/protocol/partitioning\\.ts$',
         ],
       },
@@ -125,7 +125,7 @@ module.exports = {
       { path: '^renderer/', pathNot: '^renderer/dev/' },
       {
         path: '^(main|app)/',
-        pathNot: main('core', 'serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'),
+        pathNot: mainPathPattern('core', 'serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'),
       },
     ),
     rule(

@@ -7,23 +7,23 @@ import { root } from '../root.mjs';
 
 const cli = join(root, 'dist/cli/main.js');
 const seed = '7';
-const drill = (...args) => spawnSync(process.execPath, [cli, 'drill', ...args], { encoding: 'utf8' });
+const runDrillCommand = (...args) => spawnSync(process.execPath, [cli, 'drill', ...args], { encoding: 'utf8' });
 
-const listed = drill('list', '--json');
-if (listed.status !== 0) {
-  console.error(listed.stderr);
+const listResult = runDrillCommand('list', '--json');
+if (listResult.status !== 0) {
+  console.error(listResult.stderr);
   process.exit(1);
 }
-const known = JSON.parse(listed.stdout).map(({ name }) => name);
-const wanted = process.argv.length > 2 ? process.argv.slice(2) : known;
+const knownDrills = JSON.parse(listResult.stdout).map(({ name }) => name);
+const selectedDrills = process.argv.length > 2 ? process.argv.slice(2) : knownDrills;
 
 const columns = ['drill', 'outcome', 's', 'acked', 'lost', 'dup', 'outage ms', 'election ms', 'max lag'];
 const widths = [28, 8, 6, 8, 6, 6, 13, 12, 8];
 const row = (cells) => cells.map((cell, index) => String(cell ?? '–').padEnd(widths[index])).join(' ');
 console.log(row(columns));
 let failures = 0;
-for (const name of wanted) {
-  const result = drill('run', name, '--seed', seed, '--json');
+for (const name of selectedDrills) {
+  const result = runDrillCommand('run', name, '--seed', seed, '--json');
   let run = null;
   try {
     run = JSON.parse(result.stdout);
@@ -39,5 +39,5 @@ for (const name of wanted) {
   failures += 1;
   console.log(`  ${run?.verdict?.summary ?? result.stderr}`);
 }
-console.log(`${wanted.length - failures} passed, ${failures} failed`);
+console.log(`${selectedDrills.length - failures} passed, ${failures} failed`);
 process.exit(failures === 0 ? 0 : 1);

@@ -4,7 +4,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The files that take ten seconds or more on two idle cores, longest first. The rest follow in Vitest's order. */
-const longest = [
+const slowestFiles = [
   'simulation/seeds-second-half',
   'simulation/seeds-first-half',
   'processes/drills',
@@ -37,8 +37,8 @@ const longest = [
 ];
 
 function rankOf({ moduleId }: TestSpecification): number {
-  const index = longest.findIndex((name) => moduleId.endsWith(`/${name}.test.ts`));
-  return index === -1 ? longest.length : index;
+  const index = slowestFiles.findIndex((name) => moduleId.endsWith(`/${name}.test.ts`));
+  return index === -1 ? slowestFiles.length : index;
 }
 
 export class LongestFirstSequencer extends BaseSequencer {

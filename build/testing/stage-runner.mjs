@@ -13,13 +13,13 @@ import { summarizePlaywrightReport, summarizeVitestReport } from './test-outcome
  * short.
  */
 const listedFailuresMax = 12;
-const results = join(root, 'test-results');
+const resultsDir = join(root, 'test-results');
 let passed = 0;
 const failures = [];
 
 /** The TMPDIR that all stages share. It holds clusters and browser profiles, and is removed on exit. */
-const temporary = mkdtempSync(join(canUseSharedMemory() ? '/dev/shm' : tmpdir(), 'hw-'));
-process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));
+const tempDir = mkdtempSync(join(canUseSharedMemory() ? '/dev/shm' : tmpdir(), 'hw-'));
+process.on('exit', () => rmSync(tempDir, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
 
 /**
@@ -50,7 +50,7 @@ async function run(title, command, args, { env = {}, isBackground = false }) {
   const child = spawn(command, args, {
     cwd: root,
     stdio: ['ignore', stdio, stdio],
-    env: { ...process.env, TMPDIR: temporary, PWTEST_CACHE_DIR: join(root, 'node_modules/.cache/playwright'), ...env },
+    env: { ...process.env, TMPDIR: tempDir, PWTEST_CACHE_DIR: join(root, 'node_modules/.cache/playwright'), ...env },
     shell: command.endsWith('.cmd'),
   });
   // Set the priority before the command starts child processes, which inherit it.
@@ -76,7 +76,7 @@ export async function runCheckCommand(title, command, args) {
 }
 
 /** Runs a test runner and counts the tests in its JSON report. A crash or an empty report also fails the run. */
-async function suite(title, command, args, reportFile, parseReport, options) {
+async function runSuite(title, command, args, reportFile, parseReport, options) {
   const code = await run(title, command, args, options);
   if (!existsSync(reportFile)) return fail(`${title}: no report`);
   const outcome = parseReport(JSON.parse(readFileSync(reportFile, 'utf8')), root);
@@ -88,16 +88,16 @@ async function suite(title, command, args, reportFile, parseReport, options) {
 }
 
 export function runVitest(title, reportName, args, { isBackground = false } = {}) {
-  const report = join(results, `${reportName}.json`);
+  const report = join(resultsDir, `${reportName}.json`);
   const all = ['run', ...args, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  return suite(title, resolveDependencyExecutable('vitest'), all, report, summarizeVitestReport, { isBackground });
+  return runSuite(title, resolveDependencyExecutable('vitest'), all, report, summarizeVitestReport, { isBackground });
 }
 
 export function runPlaywright(title, reportName, args) {
-  const report = join(results, `${reportName}.json`);
-  const all = ['test', ...args, `--output=${join(results, reportName)}`, '--reporter=line,json'];
+  const report = join(resultsDir, `${reportName}.json`);
+  const all = ['test', ...args, `--output=${join(resultsDir, reportName)}`, '--reporter=line,json'];
   const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report };
-  return suite(title, resolveDependencyExecutable('playwright'), all, report, summarizePlaywrightReport, { env });
+  return runSuite(title, resolveDependencyExecutable('playwright'), all, report, summarizePlaywrightReport, { env });
 }
 
 /**
@@ -107,8 +107,8 @@ export function runPlaywright(title, reportName, args) {
  * c at the same time, and run d when all three have finished.
  */
 export async function runStages(stages, steps) {
-  rmSync(results, { recursive: true, force: true });
-  mkdirSync(results, { recursive: true });
+  rmSync(resultsDir, { recursive: true, force: true });
+  mkdirSync(resultsDir, { recursive: true });
   const durations = [];
   const runLane = async (names) => {
     for (const name of names) {

@@ -9,8 +9,8 @@ mkdirSync(cache, { recursive: true });
 /** The URLs of the folders whose TypeScript files these hooks compile, or null for all folders. */
 let folders = null;
 
-export function initialize(only) {
-  folders = only?.folders ?? null;
+export function initialize(options) {
+  folders = options?.folders ?? null;
 }
 
 export async function load(url, context, nextLoad) {

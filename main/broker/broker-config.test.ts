@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { errorMessage } from '../core/error-message.ts';
 import { parseBrokerSettings, readRaftConfig } from './broker-config.ts';
 
-const refusalOf = (properties: Readonly<Record<string, string>>): string => {
+const configErrorOf = (properties: Readonly<Record<string, string>>): string => {
   try {
     parseBrokerSettings({ 'node.id': '1', ...properties });
     return 'none';
@@ -16,45 +16,45 @@ const refusalOf = (properties: Readonly<Record<string, string>>): string => {
 describe('parseBrokerSettings', () => {
   it('rejects disabling the classic group protocol', () => {
     const name = 'group.coordinator.rebalance.protocols';
-    expect(refusalOf({ [name]: 'consumer' })).toBe("Disabling the 'classic' protocol is not supported.");
-    expect(refusalOf({ [name]: 'classic' })).toBe('none');
+    expect(configErrorOf({ [name]: 'consumer' })).toBe("Disabling the 'classic' protocol is not supported.");
+    expect(configErrorOf({ [name]: 'classic' })).toBe('none');
   });
 
   it('rejects a consumer assignor class other than Kafka’s built-in ones', () => {
     const name = 'group.consumer.assignors';
-    expect(refusalOf({ [name]: 'org.example.RackAwareAssignor' })).toMatch(
+    expect(configErrorOf({ [name]: 'org.example.RackAwareAssignor' })).toMatch(
       /^group\.consumer\.assignors: Class org\.example\.RackAwareAssignor cannot be found\./,
     );
-    expect(refusalOf({ [name]: 'range,org.apache.kafka.coordinator.group.assignor.UniformAssignor' })).toBe('none');
+    expect(configErrorOf({ [name]: 'range,org.apache.kafka.coordinator.group.assignor.UniformAssignor' })).toBe('none');
   });
 
   it('rejects a custom share group assignor class', () => {
     const name = 'group.share.assignors';
-    expect(refusalOf({ [name]: 'org.example.RackAwareAssignor' })).toMatch(
+    expect(configErrorOf({ [name]: 'org.example.RackAwareAssignor' })).toMatch(
       /^group\.share\.assignors: Class org\.example\.RackAwareAssignor cannot be found\./,
     );
-    expect(refusalOf({ [name]: 'simple' })).toBe('none');
-    expect(refusalOf({ [name]: 'org.apache.kafka.coordinator.group.assignor.SimpleAssignor' })).toBe('none');
+    expect(configErrorOf({ [name]: 'simple' })).toBe('none');
+    expect(configErrorOf({ [name]: 'org.apache.kafka.coordinator.group.assignor.SimpleAssignor' })).toBe('none');
   });
 
   it.each(['create.topic.policy.class.name', 'alter.config.policy.class.name', 'client.quota.callback.class'])(
     'rejects a plugin class in %s, because Java classes cannot be loaded',
     (name) => {
-      expect(refusalOf({ [name]: 'org.example.Policy' })).toMatch(
+      expect(configErrorOf({ [name]: 'org.example.Policy' })).toMatch(
         `Invalid value org.example.Policy for configuration ${name}: Class org.example.Policy could not be found.`,
       );
-      expect(refusalOf({ [name]: '' })).toBe('none');
+      expect(configErrorOf({ [name]: '' })).toBe('none');
     },
   );
 
   it('rejects inconsistent combinations of settings', () => {
-    expect(refusalOf({ 'replica.fetch.wait.max.ms': '40000' })).toBe(
+    expect(configErrorOf({ 'replica.fetch.wait.max.ms': '40000' })).toBe(
       'requirement failed: replica.socket.timeout.ms should always be at least replica.fetch.wait.max.ms to prevent unnecessary socket timeouts',
     );
-    expect(refusalOf({ 'log.cleaner.dedupe.buffer.size': '2097152', 'log.cleaner.threads': '2' })).toBe(
+    expect(configErrorOf({ 'log.cleaner.dedupe.buffer.size': '2097152', 'log.cleaner.threads': '2' })).toBe(
       'requirement failed: log.cleaner.dedupe.buffer.size must be at least 1MB per cleaner thread.',
     );
-    expect(refusalOf({ 'queued.max.request.bytes': '1000' })).toContain(
+    expect(configErrorOf({ 'queued.max.request.bytes': '1000' })).toContain(
       'must be larger or equal to socket.request.max',
     );
   });

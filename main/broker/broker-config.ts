@@ -31,7 +31,7 @@ export function parseBrokerSettings(properties: Readonly<Record<string, string>>
         'max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides property is set.',
       );
     }
-    checkCordoned(settings);
+    checkCordonedDirectories(settings);
     checkGroups(settings);
     checkPolicies(settings);
     const ruleError = findBrokerSettingsConflict((name) => settings.number(name));
@@ -212,7 +212,7 @@ function checkPolicies(settings: BrokerSettings): void {
 }
 
 /** Validates `cordoned.log.dirs`. Throws InvalidSettingsError with Kafka's messages. */
-function checkCordoned(settings: BrokerSettings): void {
+function checkCordonedDirectories(settings: BrokerSettings): void {
   const cordoned = settings.list('cordoned.log.dirs');
   if (cordoned.includes('*')) {
     if (cordoned.length === 1) return;

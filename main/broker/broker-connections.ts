@@ -14,7 +14,7 @@ export type BrokerConnectionsOptions = Pick<NodeConnectionsOptions, 'security' |
   readonly requestTimeoutMs: number;
 };
 
-const shared = { connectTimeoutMs: 1000, reconnectBackoffMs: 20, reconnectBackoffMsMax: 500 };
+const commonOptions = { connectTimeoutMs: 1000, reconnectBackoffMs: 20, reconnectBackoffMsMax: 500 };
 
 export class BrokerConnections {
   readonly fetches: NodeConnections;
@@ -33,7 +33,7 @@ export class BrokerConnections {
     const endpointOf = (id: number) => metadata.endpoint(id as BrokerId);
     const open = (purpose: string): NodeConnections => {
       const clientId = `broker-${nodeId}-${purpose}`;
-      return new NodeConnections({ clock, network, random, clientId, endpointOf, ...shared, ...options });
+      return new NodeConnections({ clock, network, random, clientId, endpointOf, ...commonOptions, ...options });
     };
     this.fetches = open('fetcher');
     this.offsets = open('offsets');

@@ -31,12 +31,12 @@ export type LogDirectoriesOptions = {
 
 export function openLogDirectories(options: LogDirectoriesOptions): LogDirectories {
   const [mainPath = '', ...otherPaths] = logDirectoryPaths(options.settings);
-  const main = openOne(options, mainPath, null);
+  const main = openDirectory(options, mainPath, null);
   const directories = [main];
   const offlinePaths: string[] = [];
   for (const path of otherPaths) {
     try {
-      directories.push(openOne(options, path, main.environment));
+      directories.push(openDirectory(options, path, main.environment));
     } catch (error) {
       if (!(error instanceof StartupError) || !(rootCause(error) instanceof DiskError)) throw error;
       options.log(`${error.message}: continuing without it`);
@@ -59,7 +59,11 @@ function logDirectoryPaths(settings: BrokerSettings): string[] {
 }
 
 /** Opens one directory, formatting it first if necessary. Throws StartupError. */
-function openOne(options: LogDirectoriesOptions, path: string, environment: SharedLogResources | null): LogDirectory {
+function openDirectory(
+  options: LogDirectoriesOptions,
+  path: string,
+  environment: SharedLogResources | null,
+): LogDirectory {
   const { runtime, settings, clusterId, lockFile, image, topicConfigs, journal, log } = options;
   const { disk, clock, random } = runtime;
   const { nodeId } = settings;

@@ -41,9 +41,9 @@ function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: ReconcileL
 function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: ReconcileLogsWithMetadataOptions): void {
   for (const each of [...logs.logs(), ...logs.futures()]) {
     const topic = each.topicId === null ? image.topics.byName.get(each.topic) : image.topics.byId.get(each.topicId);
-    const isOurs =
+    const isAssignedLocally =
       topic?.name === each.topic && topic.partitions.get(each.partition)?.replicas.includes(nodeId) === true;
-    if (isOurs) continue;
+    if (isAssignedLocally) continue;
     log(`${each.name} is no longer assigned to this broker: deleting ${each.directory}`);
     const directory = logs.directoryOf(each);
     try {

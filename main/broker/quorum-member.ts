@@ -40,7 +40,7 @@ export type QuorumMemberOptions = {
 };
 
 /** How long raft waits at shutdown for another node to take over leadership. */
-const handOverMs = 300;
+const handoverTimeoutMs = 300;
 
 export class QuorumMember {
   readonly raft: RaftNode<MetadataRecord>;
@@ -144,7 +144,7 @@ export class QuorumMember {
    * because other components may still use them.
    */
   async shutdown(): Promise<void> {
-    await this.raft.shutdown(handOverMs);
+    await this.raft.shutdown(handoverTimeoutMs);
   }
 
   close(): void {

@@ -74,12 +74,12 @@ export class ShareStateClient implements ShareStateStore {
 
   initialize(request: InitializeShareGroupStateRequest): Promise<InitializeShareGroupStateResponse> {
     const { coordinator } = this.#options;
-    return this.#send(initializeShareGroupStateApi, request, (own) => coordinator.initialize(own));
+    return this.#send(initializeShareGroupStateApi, request, (localRequest) => coordinator.initialize(localRequest));
   }
 
   read(request: ReadShareGroupStateRequest): Promise<ReadShareGroupStateResponse> {
     const { coordinator } = this.#options;
-    return this.#send(readShareGroupStateApi, request, (own) => coordinator.read(own), {
+    return this.#send(readShareGroupStateApi, request, (localRequest) => coordinator.read(localRequest), {
       stateEpoch: 0,
       startOffset: -1,
       stateBatches: [],
@@ -88,17 +88,17 @@ export class ShareStateClient implements ShareStateStore {
 
   write(request: WriteShareGroupStateRequest): Promise<WriteShareGroupStateResponse> {
     const { coordinator } = this.#options;
-    return this.#send(writeShareGroupStateApi, request, (own) => coordinator.write(own));
+    return this.#send(writeShareGroupStateApi, request, (localRequest) => coordinator.write(localRequest));
   }
 
   delete(request: DeleteShareGroupStateRequest): Promise<DeleteShareGroupStateResponse> {
     const { coordinator } = this.#options;
-    return this.#send(deleteShareGroupStateApi, request, (own) => coordinator.delete(own));
+    return this.#send(deleteShareGroupStateApi, request, (localRequest) => coordinator.delete(localRequest));
   }
 
   readSummary(request: ReadShareGroupStateSummaryRequest): Promise<ReadShareGroupStateSummaryResponse> {
     const { coordinator } = this.#options;
-    return this.#send(readShareGroupStateSummaryApi, request, (own) => coordinator.readSummary(own), {
+    return this.#send(readShareGroupStateSummaryApi, request, (localRequest) => coordinator.readSummary(localRequest), {
       stateEpoch: 0,
       leaderEpoch: 0,
       startOffset: -1,
@@ -124,7 +124,7 @@ export class ShareStateClient implements ShareStateStore {
           const { partition } = each;
           const key = { groupId, topicId, partition };
           const outcome = await this.#retry(() => this.#sendOnce(api, key, request, local));
-          return typeof outcome === 'number' ? { ...errorDefaults, ...failed(partition, outcome) } : outcome;
+          return typeof outcome === 'number' ? { ...errorDefaults, ...errorRow(partition, outcome) } : outcome;
         }),
       ),
     }));
@@ -182,6 +182,6 @@ function isRetriable(errorCode: number): boolean {
   }
 }
 
-function failed(partition: number, errorCode: number): Row {
+function errorRow(partition: number, errorCode: number): Row {
   return { partition, errorCode, errorMessage: errorName(errorCode) };
 }

@@ -57,11 +57,11 @@ type PendingVerification = {
   readonly producer: TransactionalProducer;
   readonly operation: TransactionVerificationMode;
   readonly partitions: TransactionPartitions;
-  readonly resolve: (codes: Codes) => void;
+  readonly resolve: (codes: ErrorCodes) => void;
 };
 
 /** Error codes by partition name, or a single code for all partitions. */
-type Codes = ReadonlyMap<string, number> | number;
+type ErrorCodes = ReadonlyMap<string, number> | number;
 type Coordinator = { pending: PendingVerification[]; isBusy: boolean };
 
 /** The limit on queued verifications per coordinator. Further ones fail with a retriable error. */
@@ -88,7 +88,7 @@ export class TransactionVerifier {
     targets: readonly TransactionalAppendTarget[],
     waits: boolean,
   ): PartitionVerificationResult[] | Promise<PartitionVerificationResult[]> {
-    const found = targets.map((target) => start(producer, operation, target));
+    const found = targets.map((target) => startVerification(producer, operation, target));
     if (found.every(({ guard }) => guard === null)) return found;
     return this.#confirm(producer, operation, targets, found, waits);
   }
@@ -97,12 +97,12 @@ export class TransactionVerifier {
     producer: TransactionalProducer,
     operation: TransactionVerificationMode,
     targets: readonly TransactionalAppendTarget[],
-    begun: PartitionVerificationResult[],
+    initialResults: PartitionVerificationResult[],
     waits: boolean,
   ): Promise<PartitionVerificationResult[]> {
     const { clock, retryBackoffMs, retryMsMax } = this.#options;
     const deadlineMs = clock.monotonicMs() + retryMsMax;
-    for (let found = begun; ;) {
+    for (let found = initialResults; ;) {
       const codes = await this.#enqueue(producer, operation, partitionsToVerify(targets, found));
       const isTooLate = clock.monotonicMs() >= deadlineMs;
       const shouldRetry = waits && operation === 'add' && !isTooLate && hasConcurrentTransactions(codes);
@@ -110,7 +110,7 @@ export class TransactionVerifier {
         await pause(clock, retryBackoffMs);
       }
       const before = found;
-      found = targets.map((target) => start(producer, operation, target));
+      found = targets.map((target) => startVerification(producer, operation, target));
       // A verification guard, as in Kafka, is a token that ties a verification to one transaction. If it changed while
       // the coordinator was being queried, the partition must be verified again. This happens when the previous
       // transaction's marker is appended in the meantime.
@@ -132,7 +132,7 @@ export class TransactionVerifier {
     producer: TransactionalProducer,
     operation: TransactionVerificationMode,
     partitions: TransactionPartitions,
-  ): Promise<Codes> {
+  ): Promise<ErrorCodes> {
     const brokerId = this.#options.coordinatorOf(producer.transactionalId);
     if (brokerId === null) return Promise.resolve(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     let coordinator = this.#coordinators.get(brokerId);
@@ -227,7 +227,7 @@ function partitionsToVerify(
   return requested;
 }
 
-function start(
+function startVerification(
   { producerId, producerEpoch }: TransactionalProducer,
   operation: TransactionVerificationMode,
   { partition, baseSequence }: TransactionalAppendTarget,
@@ -283,7 +283,7 @@ function toProducerErrorCode(code: number, operation: TransactionVerificationMod
   return code;
 }
 
-function hasConcurrentTransactions(codes: Codes): boolean {
+function hasConcurrentTransactions(codes: ErrorCodes): boolean {
   if (typeof codes === 'number') return codes === ErrorCode.CONCURRENT_TRANSACTIONS;
   for (const code of codes.values()) if (code === ErrorCode.CONCURRENT_TRANSACTIONS) return true;
   return false;

@@ -13,8 +13,8 @@ test('an authorization error message that contains a request dump is shortened, 
   const code = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
   expect(clusterErrorFromCode(code, dump).message).toBe('this user lacks the DESCRIBE permission on the cluster');
   expect(clusterErrorFromCode(code, 'Cluster authorization failed.').message).toBe('Cluster authorization failed.');
-  for (const nothing of [null, '']) {
-    expect(clusterErrorFromCode(code, nothing).message).toBe('this user lacks a permission on the cluster');
-    expect(clusterErrorFromCode(ErrorCode.NOT_CONTROLLER, nothing).message).toBe('NOT_CONTROLLER');
+  for (const emptyMessage of [null, '']) {
+    expect(clusterErrorFromCode(code, emptyMessage).message).toBe('this user lacks a permission on the cluster');
+    expect(clusterErrorFromCode(ErrorCode.NOT_CONTROLLER, emptyMessage).message).toBe('NOT_CONTROLLER');
   }
 });

@@ -10,18 +10,18 @@ import { hiddenSecretPlaceholder as mask, isSecretSetting } from '../core/secret
 export type SecretKeyPredicate = (key: string) => boolean;
 
 /** Matches key names that plugins use for secrets. Kafka's own secret settings are recognized by `isSecretSetting`. */
-const secretName =
+const secretNamePattern =
   /(?:^|[._-])(?:pass|passwd|pwd|authorization|keyfile|user\.info|(?:api|access|account|private|secret|sas)[_-]?key|(?:password|secret|credentials?)[._-](?:json|value|base64)|connection[._-]?string)$/i;
 
-export const hasSecretName: SecretKeyPredicate = (key) => isSecretSetting(key) || secretName.test(key);
+export const hasSecretName: SecretKeyPredicate = (key) => isSecretSetting(key) || secretNamePattern.test(key);
 
-const placeholder = /\$\{[^}:]+:[^}]*\}/;
-export const hasConfigProviderPlaceholder = (value: string): boolean => placeholder.test(value);
+const placeholderPattern = /\$\{[^}:]+:[^}]*\}/;
+export const hasConfigProviderPlaceholder = (value: string): boolean => placeholderPattern.test(value);
 /**
  * Whether the whole value is a config provider's placeholder, such as `${env:DB_PASSWORD}`. A placeholder only refers
  * to a secret, so it need not be masked.
  */
-const isPlaceholder = (value: string): boolean => placeholder.exec(value)?.[0] === value.trim();
+const isPlaceholder = (value: string): boolean => placeholderPattern.exec(value)?.[0] === value.trim();
 const unquote = (text: string): string => text.replaceAll(/^["']|["']$/g, '');
 
 /**

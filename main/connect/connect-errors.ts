@@ -19,10 +19,10 @@ export type ConnectRequestFailure = {
   readonly error: ClusterError;
 };
 
-const rebalance = /stale configuration|conflicting operation|rebalance is expected|no known leader/i;
-const leaderIsDown = /trying to forward.*(Connection refused|Connect Timeout|NoRouteToHost|UnresolvedAddress)/is;
-const groupHasMembers = /tasks haven't stopped completely yet/;
-const noResult = /^Request timed out|^Request interrupted|trying to forward/i;
+const rebalancePattern = /stale configuration|conflicting operation|rebalance is expected|no known leader/i;
+const leaderDownPattern = /trying to forward.*(Connection refused|Connect Timeout|NoRouteToHost|UnresolvedAddress)/is;
+const groupHasMembersPattern = /tasks haven't stopped completely yet/;
+const noResultPattern = /^Request timed out|^Request interrupted|trying to forward/i;
 
 /**
  * Returns the message of a Connect error response. Returns null if the body is in another format, for example a proxy's
@@ -57,15 +57,15 @@ export function classifyErrorResponse(status: number, body: string, host: string
     const text = `${host} returned ${status}: it is still starting, or it is not a Connect worker`;
     return failure(status >= 500 ? 'uncertain' : 'unavailable', 'NOT_CONNECT', text, 'check the address');
   }
-  if ((status === 409 || status === 500) && (rebalance.test(message) || leaderIsDown.test(message))) {
+  if ((status === 409 || status === 500) && (rebalancePattern.test(message) || leaderDownPattern.test(message))) {
     return failure('transient', 'CONNECT_REBALANCING', message, 'the workers are rebalancing: try again shortly');
   }
-  if (status === 500 && groupHasMembers.test(message)) {
+  if (status === 500 && groupHasMembersPattern.test(message)) {
     const advice =
       'try again shortly: a task of a dead worker stays in the group for its session timeout (45 s by default)';
     return failure('transient', 'GROUP_NOT_EMPTY', 'the connector’s consumer group still has members', advice);
   }
-  if (status === 500 && noResult.test(message)) {
+  if (status === 500 && noResultPattern.test(message)) {
     return failure('uncertain', 'CONNECT_TIMEOUT', message, 'check that the workers can reach Kafka and each other');
   }
   return failure('final', code, withoutPluginList(message));
@@ -78,11 +78,13 @@ export function classifyErrorResponse(status: number, body: string, host: string
 const withoutPluginList = (message: string): string =>
   message.replace(/, available connectors are:.*/s, '').replace(/^(org\.apache\.kafka\.[\w.]+Exception: )+/, '');
 
-const neverConnected = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
+const neverConnectedCodes = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
 
 export function classifyNetworkError(error: NetworkError): ConnectRequestFailure {
   const isUnsent =
-    error.code === 'refused' || error.code === 'handshake' || neverConnected.has(systemErrorCode(error.cause) ?? '');
+    error.code === 'refused' ||
+    error.code === 'handshake' ||
+    neverConnectedCodes.has(systemErrorCode(error.cause) ?? '');
   const advice = 'check that the workers are running and that their addresses are correct';
   return {
     kind: isUnsent ? 'unavailable' : 'uncertain',

@@ -14,27 +14,27 @@ import { createConnectHandlers } from './connect-handlers.ts';
 import { checkConnectWorkerAddresses } from './test-connect.ts';
 
 let worker: FakeConnectWorker;
-let other: FakeConnectWorker;
+let otherWorker: FakeConnectWorker;
 beforeEach(async () => {
-  [worker, other] = await Promise.all([FakeConnectWorker.start(), FakeConnectWorker.start()]);
+  [worker, otherWorker] = await Promise.all([FakeConnectWorker.start(), FakeConnectWorker.start()]);
 });
-afterEach(() => Promise.all([worker.stop(), other.stop()]));
+afterEach(() => Promise.all([worker.stop(), otherWorker.stop()]));
 
 const environment = { clock: nodeRuntime().clock, clusterTls: null };
 const accessTo = (
   settings: Partial<ConnectSettings> = {},
   password: string | null = null,
 ): ConnectSettingsWithSecrets => ({
-  settings: { url: `${worker.url},${other.url}`, login: 'none', user: '', readOnly: false, ...settings },
+  settings: { url: `${worker.url},${otherWorker.url}`, login: 'none', user: '', readOnly: false, ...settings },
   secrets: { password, privateKey: null },
 });
-const open = (access = accessTo()) => createConnectHandlers(() => access, environment);
-const describeConnector = (name: string) => open()['connect.describe']({ name });
+const createHandlers = (access = accessTo()) => createConnectHandlers(() => access, environment);
+const describeConnector = (name: string) => createHandlers()['connect.describe']({ name });
 const source = { 'connector.class': 'demo.DemoSource', topic: 'rows' };
 
 describe('connector state', () => {
   test("the connector list is sorted by name, and each state is derived from the connector's tasks", async () => {
-    const { connectors } = await open()['connect.list']({});
+    const { connectors } = await createHandlers()['connect.list']({});
     expect(connectors.map(({ name, state }) => `${name}: ${state}`)).toEqual([
       'a/b c%ü: idle',
       'db: degraded',
@@ -63,23 +63,24 @@ describe('connector state', () => {
   });
 
   test('a RUNNING connector is shown as unknown while no worker passes its health check', async () => {
-    for (const each of [worker, other]) each.override('GET /health', findRecordedExchange('Kafka is down', '/health'));
+    for (const each of [worker, otherWorker])
+      each.override('GET /health', findRecordedExchange('Kafka is down', '/health'));
     const { connector, workers } = await describeConnector('fw');
     expect(connector.state).toBe('unknown');
     expect(workers[0]?.problem).toContain('flushing updates to the status topic');
   });
 
   test('a RUNNING task on a dead worker is shown as unknown', async () => {
-    for (const task of other.connector('fw').status.tasks) task.worker_id = new URL(worker.url).host;
+    for (const task of otherWorker.connector('fw').status.tasks) task.worker_id = new URL(worker.url).host;
     await worker.stop();
-    const { connectors, workers } = await open()['connect.list']({});
+    const { connectors, workers } = await createHandlers()['connect.list']({});
     expect(workers.map(({ health }) => health)).toEqual(['unreachable', 'healthy']);
     expect(connectors.filter(({ state }) => state === 'unknown').map(({ name }) => name)).toEqual(['fw']);
   });
 
   test('a RUNNING status is trusted if the worker has no health endpoint', async () => {
     worker.override('GET /health', findRecordedExchange('removed in 4.0'));
-    const { connector } = await open(accessTo({ url: worker.url }))['connect.describe']({ name: 'fw' });
+    const { connector } = await createHandlers(accessTo({ url: worker.url }))['connect.describe']({ name: 'fw' });
     expect(connector.state).toBe('running');
   });
 
@@ -87,9 +88,9 @@ describe('connector state', () => {
     for (const route of ['GET /health', 'GET /connectors', 'PUT /connectors/fw/pause']) {
       worker.override(route, findRecordedExchange('while the worker starts, accepting JSON'));
     }
-    expect((await open()['connect.list']({})).workers[0]?.problem).toContain('still starting');
-    await open()['connect.pause']({ name: 'fw' });
-    expect(other.changes).toHaveLength(1);
+    expect((await createHandlers()['connect.list']({})).workers[0]?.problem).toContain('still starting');
+    await createHandlers()['connect.pause']({ name: 'fw' });
+    expect(otherWorker.changes).toHaveLength(1);
   });
 
   test('a connector that has no status yet is shown as starting, not as missing', async () => {
@@ -100,15 +101,15 @@ describe('connector state', () => {
 
   test('a failed list request throws instead of returning an empty list', async () => {
     worker.override('GET /connectors?expand=status&expand=info', { status: 200, body: '<html>' });
-    await expect(open()['connect.list']({})).rejects.toMatchObject({ code: 'NOT_CONNECT' });
-    await Promise.all([worker.stop(), other.stop()]);
-    await expect(open()['connect.list']({})).rejects.toMatchObject({ code: 'CONNECT_UNREACHABLE' });
+    await expect(createHandlers()['connect.list']({})).rejects.toMatchObject({ code: 'NOT_CONNECT' });
+    await Promise.all([worker.stop(), otherWorker.stop()]);
+    await expect(createHandlers()['connect.list']({})).rejects.toMatchObject({ code: 'CONNECT_UNREACHABLE' });
   });
 });
 
 describe('errors', () => {
   const restartRoute = 'POST /connectors/db/restart?includeTasks=true&onlyFailed=true';
-  const create = () => open()['connect.create']({ name: 'late', config: source, stopped: false });
+  const create = () => createHandlers()['connect.create']({ name: 'late', config: source, stopped: false });
 
   test.each([
     ['during rebalances', 'includeTasks=true'],
@@ -117,16 +118,19 @@ describe('errors', () => {
     ['leader killed: a write', ''],
   ])('a write request is retried after a transient error: %s %s', async (note, path) => {
     worker.override(restartRoute, findRecordedExchange(note, path), 1);
-    expect(await open()['connect.restart']({ name: 'db', scope: 'failed' })).toEqual({ restarting: 1 });
+    expect(await createHandlers()['connect.restart']({ name: 'db', scope: 'failed' })).toEqual({ restarting: 1 });
     expect(worker.changes).toHaveLength(2);
   });
 
   test('a write request is sent to the next worker if the first worker is starting or down', async () => {
     worker.override('PUT /connectors/fw/pause', findRecordedExchange('while the worker starts'));
-    await open()['connect.pause']({ name: 'fw' });
+    await createHandlers()['connect.pause']({ name: 'fw' });
     await worker.stop();
-    await open()['connect.resume']({ name: 'fw' });
-    expect(other.changes.map(({ route }) => route)).toEqual(['PUT /connectors/fw/pause', 'PUT /connectors/fw/resume']);
+    await createHandlers()['connect.resume']({ name: 'fw' });
+    expect(otherWorker.changes.map(({ route }) => route)).toEqual([
+      'PUT /connectors/fw/pause',
+      'PUT /connectors/fw/resume',
+    ]);
   });
 
   test.each([
@@ -136,7 +140,7 @@ describe('errors', () => {
   ])('after %s, the outcome is unknown and the write request is not repeated', async (_, response) => {
     worker.override('POST /connectors', response, 1);
     await expect(create()).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
-    expect([...worker.changes, ...other.changes]).toHaveLength(1);
+    expect([...worker.changes, ...otherWorker.changes]).toHaveLength(1);
   });
 
   test.each([
@@ -147,34 +151,36 @@ describe('errors', () => {
   ])('the Connect error response "%s" is reported without a retry', async (note, message) => {
     worker.override('POST /connectors', findRecordedExchange(note));
     await expect(create()).rejects.toThrow(message);
-    expect([...worker.changes, ...other.changes]).toHaveLength(1);
+    expect([...worker.changes, ...otherWorker.changes]).toHaveLength(1);
   });
 
   test.each(['a/b', '50%', '..', ' '])(
     'the invalid connector name "%s" is rejected without sending a request',
     async (name) => {
       const refusal = { code: 'BAD_CONNECTOR_NAME' };
-      await expect(open()['connect.create']({ name, config: source, stopped: false })).rejects.toMatchObject(refusal);
-      await expect(open()['connect.delete']({ name, withOffsets: false })).rejects.toMatchObject(refusal);
+      await expect(createHandlers()['connect.create']({ name, config: source, stopped: false })).rejects.toMatchObject(
+        refusal,
+      );
+      await expect(createHandlers()['connect.delete']({ name, withOffsets: false })).rejects.toMatchObject(refusal);
       expect(worker.requests).toEqual([]);
     },
   );
 
   test('the restart of a stopped connector is rejected', async () => {
-    await expect(open()['connect.restart']({ name: 'snk', scope: 'all' })).rejects.toThrow('snk is stopped');
+    await expect(createHandlers()['connect.restart']({ name: 'snk', scope: 'all' })).rejects.toThrow('snk is stopped');
     expect(worker.changes).toEqual([]);
-    await open()['connect.restart']({ name: 'db', scope: 'all' });
+    await createHandlers()['connect.restart']({ name: 'db', scope: 'all' });
     expect(worker.changes).toHaveLength(1);
   });
 
   test('secret redaction does not garble the address in an unreachable-worker error', async () => {
-    await Promise.all([worker.stop(), other.stop()]);
-    const validation = open()['connect.validate']({ config: { ...source, batch: '1' }, existing: null });
-    await expect(validation).rejects.toThrow(new URL(other.url).host);
+    await Promise.all([worker.stop(), otherWorker.stop()]);
+    const validation = createHandlers()['connect.validate']({ config: { ...source, batch: '1' }, existing: null });
+    await expect(validation).rejects.toThrow(new URL(otherWorker.url).host);
   });
 
   test('in read-only mode, reads and validation are allowed and changes are rejected', async () => {
-    const handlers = open(accessTo({ readOnly: true }));
+    const handlers = createHandlers(accessTo({ readOnly: true }));
     await handlers['connect.validate']({ config: source, existing: null });
     await expect(handlers['connect.resume']({ name: 'snk' })).rejects.toMatchObject({ code: 'READ_ONLY' });
     expect(worker.changes).toEqual([]);
@@ -191,12 +197,16 @@ describe('passwords', () => {
     const details = await describeConnector('db');
     expect(details.config).toMatchObject({ 'db.password': '[hidden]', topic: 'rows' });
     expect(details.connector.reason).toBe('Login with [hidden] failed');
-    expect(JSON.stringify([details, await open()['connect.list']({})])).not.toContain(recordedConnectorPassword);
+    expect(JSON.stringify([details, await createHandlers()['connect.list']({})])).not.toContain(
+      recordedConnectorPassword,
+    );
     worker.override('PATCH /connectors/db/config', {
       status: 400,
       body: { message: `bad ${recordedConnectorPassword}` },
     });
-    await expect(open()['connect.update']({ name: 'db', changes: { topic: 'x' } })).rejects.toThrow('bad [hidden]');
+    await expect(createHandlers()['connect.update']({ name: 'db', changes: { topic: 'x' } })).rejects.toThrow(
+      'bad [hidden]',
+    );
   });
 
   test('a connector or transformation setting of type PASSWORD is masked regardless of its name', async () => {
@@ -215,13 +225,15 @@ describe('passwords', () => {
     worker.override('GET /connector-plugins/Old/config', { status: 200, body: [{ name: 'pin', type: 'PASSWORD' }] });
     worker.connector('db').info.config = { 'connector.class': 'Old', pin: '1234' };
     const value = { name: 'pin', recommended_values: [], errors: ['Invalid value 1234'], visible: true };
-    const validate = () => open()['connect.validate']({ config: { ...source, pin: '[hidden]' }, existing: 'db' });
+    const validate = () =>
+      createHandlers()['connect.validate']({ config: { ...source, pin: '[hidden]' }, existing: 'db' });
     worker.override(validateRoute, { status: 200, body: { groups: [], configs: [{ value }] } });
     expect((await validate()).fields[0]?.errors).toEqual(['Invalid value [hidden]']);
     worker.override(validateRoute, { status: 400, body: { message: 'bad 1234' } });
     await expect(validate()).rejects.toThrow('bad [hidden]');
 
-    const update = (changes: Record<string, string | null>) => open()['connect.update']({ name: 'db', changes });
+    const update = (changes: Record<string, string | null>) =>
+      createHandlers()['connect.update']({ name: 'db', changes });
     await expect(update(source)).rejects.toMatchObject({ code: 'EXPOSED_PASSWORD' });
     expect(worker.changes).toEqual([]);
     await update({ ...source, pin: null });
@@ -236,12 +248,17 @@ describe('passwords', () => {
   });
 
   test('an update sends only the changed keys, and rejects password placeholders such as [hidden]', async () => {
-    const update = (changes: Record<string, string | null>) => open()['connect.update']({ name: 'db', changes });
+    const update = (changes: Record<string, string | null>) =>
+      createHandlers()['connect.update']({ name: 'db', changes });
     await update({ topic: 'orders', fail: null });
     for (const mask of ['[hidden]', 'x[hidden]', '********']) {
       await expect(update({ 'db.password': mask })).rejects.toMatchObject({ code: 'HIDDEN_VALUE' });
     }
-    const copy = open()['connect.create']({ name: 'copy', config: { ...source, a: '[hidden]' }, stopped: false });
+    const copy = createHandlers()['connect.create']({
+      name: 'copy',
+      config: { ...source, a: '[hidden]' },
+      stopped: false,
+    });
     await expect(copy).rejects.toMatchObject({ code: 'HIDDEN_VALUE' });
     expect(worker.changes).toMatchObject([
       { route: 'PATCH /connectors/db/config', body: '{"topic":"orders","fail":null}' },
@@ -250,7 +267,7 @@ describe('passwords', () => {
 
   test('an update keeps the stored password on a worker that does not support PATCH', async () => {
     worker.override('PATCH /connectors/db/config', findRecordedExchange('wrong method'));
-    await open()['connect.update']({ name: 'db', changes: { topic: 'orders' } });
+    await createHandlers()['connect.update']({ name: 'db', changes: { topic: 'orders' } });
     expect(worker.connector('db').info.config).toMatchObject({
       topic: 'orders',
       'db.password': recordedConnectorPassword,
@@ -258,7 +275,7 @@ describe('passwords', () => {
   });
 
   test('validation uses the stored password in place of its mask', async () => {
-    const result = await open()['connect.validate']({
+    const result = await createHandlers()['connect.validate']({
       config: { ...source, 'db.password': '[hidden]' },
       existing: 'db',
     });
@@ -269,13 +286,13 @@ describe('passwords', () => {
   test('validation does not reveal what a placeholder resolves to', async () => {
     const recording = findRecordedExchange('validate: a provider is resolved and echoed');
     worker.override(validateRoute, recording);
-    const result = await open()['connect.validate']({ config: recording.request.body ?? {}, existing: null });
+    const result = await createHandlers()['connect.validate']({ config: recording.request.body ?? {}, existing: null });
     expect(JSON.stringify(recording.body)).toContain('made-up-from-env');
     expect(JSON.stringify(result)).not.toContain('made-up-from-env');
 
     const invalid = findRecordedExchange('validate: wrong types, a password, an unknown key');
     worker.override(validateRoute, invalid);
-    const { fields } = await open()['connect.validate']({
+    const { fields } = await createHandlers()['connect.validate']({
       config: { ...source, 'db.port': '${env:X}' },
       existing: null,
     });
@@ -288,7 +305,7 @@ describe('passwords', () => {
     const recording = findRecordedExchange('validate: wrong types, a password, an unknown key');
     worker.override(validateRoute, recording);
     const config = { ...recording.request.body, 'tasks.maxx': '1', 'value.converter.schemas.enable': 'false' };
-    const { fields, unknownKeys } = await open()['connect.validate']({ config, existing: null });
+    const { fields, unknownKeys } = await createHandlers()['connect.validate']({ config, existing: null });
     expect(fields[0]?.name).toBe('topic');
     expect(fields.find(({ name }) => name === 'tasks.max')?.errors).toEqual([expect.stringContaining('Not a number')]);
     expect(unknownKeys.map(({ name }) => name)).toEqual(['tpoic', 'tasks.maxx']);
@@ -299,11 +316,14 @@ describe('passwords', () => {
 describe('offsets', () => {
   test('numbers above 2^53 are read and written exactly', async () => {
     const partition = '{"table":"t0"}';
-    expect(await open()['connect.offsets']({ name: 'db' })).toEqual([
+    expect(await createHandlers()['connect.offsets']({ name: 'db' })).toEqual([
       { partition, offset: '{"lsn":9007199254740993}' },
     ]);
-    await open()['connect.stop']({ name: 'db' });
-    await open()['connect.alterOffsets']({ name: 'db', offsets: [{ partition, offset: '{"lsn":9007199254740995}' }] });
+    await createHandlers()['connect.stop']({ name: 'db' });
+    await createHandlers()['connect.alterOffsets']({
+      name: 'db',
+      offsets: [{ partition, offset: '{"lsn":9007199254740995}' }],
+    });
     expect(worker.changes.at(-1)?.body).toBe(
       '{"offsets":[{"partition":{"table":"t0"},"offset":{"lsn":9007199254740995}}]}',
     );
@@ -313,13 +333,13 @@ describe('offsets', () => {
     const message =
       "Failed to reset consumer group offsets for connector snk either because its tasks haven't stopped completely yet";
     worker.override('DELETE /connectors/snk/offsets', { status: 500, body: { error_code: 500, message } }, 1);
-    await open()['connect.resetOffsets']({ name: 'snk' });
-    expect(await open()['connect.offsets']({ name: 'snk' })).toEqual([]);
+    await createHandlers()['connect.resetOffsets']({ name: 'snk' });
+    expect(await createHandlers()['connect.offsets']({ name: 'snk' })).toEqual([]);
   });
 
   test('a connector is stopped but not deleted if the requested removal of its offsets fails', async () => {
     worker.override('DELETE /connectors/db/offsets', findRecordedExchange('alter: the plugin refuses'), 1);
-    const remove = () => open()['connect.delete']({ name: 'db', withOffsets: true });
+    const remove = () => createHandlers()['connect.delete']({ name: 'db', withOffsets: true });
     await expect(remove()).rejects.toThrow('db was stopped, but the next step failed');
     expect(worker.connectors.has('db')).toBe(true);
     await remove();
@@ -339,5 +359,5 @@ test('the connection test of a secured worker reports a missing CA certificate o
   expect(await messageOf(accessTo({ url: worker.url, tls }))).toContain('rejected the login');
   const access = accessTo({ url: worker.url, tls, login: 'basic', user: 'ann' }, 'hush');
   expect(await messageOf(access)).toBe('Kafka Connect 4.3.1, 8 connectors');
-  expect((await open(access)['connect.list']({})).connectors).toHaveLength(8);
+  expect((await createHandlers(access)['connect.list']({})).connectors).toHaveLength(8);
 });

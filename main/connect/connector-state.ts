@@ -74,8 +74,10 @@ export function buildConnectorView(
  * not configured cannot be checked, so its status counts as stale only if none of the configured workers responds.
  */
 function isStale(workerId: string | null, workers: readonly ConnectWorkerView[]): boolean {
-  const own = workers.find(({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId));
-  return own === undefined ? !workers.some(isWorkerResponsive) : !isWorkerResponsive(own);
+  const assignedWorker = workers.find(
+    ({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId),
+  );
+  return assignedWorker === undefined ? !workers.some(isWorkerResponsive) : !isWorkerResponsive(assignedWorker);
 }
 
 function hostAndPort(url: string): string {
@@ -112,8 +114,8 @@ function deriveState(
   const unassigned = inState('UNASSIGNED');
   if (unassigned.length > 0) {
     const count = unassigned.filter(({ task }) => task !== null).length;
-    const what = count === 0 ? 'the connector' : `${count} of ${tasks.length} tasks`;
-    return { state: 'unassigned', reason: `No worker is running ${what}.` };
+    const subject = count === 0 ? 'the connector' : `${count} of ${tasks.length} tasks`;
+    return { state: 'unassigned', reason: `No worker is running ${subject}.` };
   }
   if (inState('PAUSED').length === all.length) return { state: 'paused', reason: null };
   if (inState('RUNNING').length === all.length) {

@@ -13,9 +13,9 @@ type Setting = readonly [name: string, value: string];
 
 /** Appears in generated settings in place of the real secret. */
 export const passwordPlaceholder = 'PASSWORD';
-const security = 'org.apache.kafka.common.security';
-const iam = 'software.amazon.msk.auth.iam';
-const callback = `${security}.oauthbearer.OAuthBearerLoginCallbackHandler`;
+const securityPackage = 'org.apache.kafka.common.security';
+const iamPackage = 'software.amazon.msk.auth.iam';
+const callbackHandlerClass = `${securityPackage}.oauthbearer.OAuthBearerLoginCallbackHandler`;
 
 /** Returns the SASL properties for the Java client and Kafka's command-line tools. */
 export function javaSaslSettings({ mechanism, user, token }: ClientLogin): Setting[] {
@@ -30,27 +30,29 @@ export function javaSaslSettings({ mechanism, user, token }: ClientLogin): Setti
       // These classes come from aws-msk-iam-auth, which locates the AWS credentials itself.
       return [
         ['sasl.mechanism', mechanism],
-        jaas(`${iam}.IAMLoginModule`, {}),
-        ['sasl.client.callback.handler.class', `${iam}.IAMClientCallbackHandler`],
+        jaas(`${iamPackage}.IAMLoginModule`, {}),
+        ['sasl.client.callback.handler.class', `${iamPackage}.IAMClientCallbackHandler`],
       ];
     case 'OAUTHBEARER': {
       const { url = '', scope = '', extensions = {} } = token ?? {};
-      const named = Object.fromEntries(Object.entries(extensions).map(([name, value]) => [`extension_${name}`, value]));
+      const extensionOptions = Object.fromEntries(
+        Object.entries(extensions).map(([name, value]) => [`extension_${name}`, value]),
+      );
       const clientCredentials =
         url === '' ? {} : { clientId: user, clientSecret: passwordPlaceholder, ...(scope && { scope }) };
       return [
         ['sasl.mechanism', mechanism],
         // Without a token endpoint, the Java client reads a static token from a file.
         ['sasl.oauthbearer.token.endpoint.url', url === '' ? 'file:///PATH/TO/TOKEN' : url],
-        ['sasl.login.callback.handler.class', callback],
-        jaas(`${security}.oauthbearer.OAuthBearerLoginModule`, { ...clientCredentials, ...named }),
+        ['sasl.login.callback.handler.class', callbackHandlerClass],
+        jaas(`${securityPackage}.oauthbearer.OAuthBearerLoginModule`, { ...clientCredentials, ...extensionOptions }),
       ];
     }
     default: {
       const module = mechanism === 'PLAIN' ? 'plain.PlainLoginModule' : 'scram.ScramLoginModule';
       return [
         ['sasl.mechanism', mechanism],
-        jaas(`${security}.${module}`, { username: user, password: passwordPlaceholder }),
+        jaas(`${securityPackage}.${module}`, { username: user, password: passwordPlaceholder }),
       ];
     }
   }

@@ -39,13 +39,13 @@ export function defaultClientSecurity({ protocol, users, tls, login }: SecuredLi
 export function javaSecuritySettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): Setting[] {
   return [
     ['security.protocol', protocol],
-    ...store('ssl.truststore', authorityFile),
-    ...store('ssl.keystore', clientFile),
+    ...storeSettings('ssl.truststore', authorityFile),
+    ...storeSettings('ssl.keystore', clientFile),
     ...(login === null ? [] : javaSaslSettings(login)),
   ];
 }
 
-function store(name: string, file: string | null): Setting[] {
+function storeSettings(name: string, file: string | null): Setting[] {
   return file === null
     ? []
     : [

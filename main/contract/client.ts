@@ -9,7 +9,7 @@ import type { EngineTransport, PushChannel, MessageToEngine, MessageFromEngine, 
  */
 export const channelKey = (channel: string, workspace: string | undefined): string => `${workspace ?? ''} ${channel}`;
 
-type Pending = { resolve(output: unknown): void; reject(error: unknown): void };
+type PendingRequest = { resolve(output: unknown): void; reject(error: unknown): void };
 type Subscription = {
   readonly scope: { readonly channel: PushChannel; readonly workspace?: string };
   readonly receivers: Set<(payload: never) => void>;
@@ -18,7 +18,7 @@ type Subscription = {
 export class EngineApiClient implements EngineTransport {
   readonly #send: (message: MessageToEngine) => void;
   readonly #toError: (refusal: ErrorResponse) => unknown;
-  readonly #pending = new Map<number, Pending>();
+  readonly #pending = new Map<number, PendingRequest>();
   readonly #subscriptions = new Map<string, Subscription>();
   #lastId = 0;
 

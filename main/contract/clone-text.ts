@@ -10,16 +10,16 @@ export const cloneDifferenceHeadings: Readonly<Record<CloneDifference['kind'], s
   changed: 'Different from the source',
 };
 
-const counted = (count: number, noun: string): string =>
+const formatCountWithNoun = (count: number, noun: string): string =>
   `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
 
 export function describeCloneContents({ brokers, topics, partitions, groups, subjects }: CloneSummary): string {
   const racks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size;
   return [
-    `${counted(brokers.length, 'broker')}${racks === 0 ? '' : ` in ${counted(racks, 'rack')}`}`,
-    `${counted(topics.length, 'topic')} with ${counted(partitions, 'partition')}`,
-    ...(subjects === null ? [] : [counted(subjects, 'schema subject')]),
-    counted(groups, 'group'),
+    `${formatCountWithNoun(brokers.length, 'broker')}${racks === 0 ? '' : ` in ${formatCountWithNoun(racks, 'rack')}`}`,
+    `${formatCountWithNoun(topics.length, 'topic')} with ${formatCountWithNoun(partitions, 'partition')}`,
+    ...(subjects === null ? [] : [formatCountWithNoun(subjects, 'schema subject')]),
+    formatCountWithNoun(groups, 'group'),
   ].join(', ');
 }
 
@@ -38,8 +38,8 @@ export function describeCloneDifference(
 }
 
 export function describeComparison({ differences, notCompared, topics, subjects }: ClusterComparison): string {
-  const scope = `${counted(topics, 'topic')}${subjects === null ? '' : ` and ${counted(subjects, 'schema subject')}`}`;
-  const result = differences.length === 0 ? 'No differences' : counted(differences.length, 'difference');
+  const scope = `${formatCountWithNoun(topics, 'topic')}${subjects === null ? '' : ` and ${formatCountWithNoun(subjects, 'schema subject')}`}`;
+  const result = differences.length === 0 ? 'No differences' : formatCountWithNoun(differences.length, 'difference');
   if (notCompared.length > 0) return `${result} in ${scope}, but not everything could be compared.`;
   return `${result} in ${scope}.${subjects === null ? ' No schema registry is known for either cluster.' : ''}`;
 }

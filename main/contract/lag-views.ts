@@ -119,8 +119,8 @@ export function listLagWarnings(group: Pick<GroupView, 'partitions' | 'uncommitt
   const warnings: string[] = [];
   const warn = (applies: (partition: GroupPartitionView) => boolean, sentence: (names: string) => string): void => {
     const names = partitions.filter(applies).map(({ topic, partition }) => `${topic}-${partition}`);
-    const more = names.length > namesMax ? ` and ${names.length - namesMax} more` : '';
-    if (names.length > 0) warnings.push(sentence(names.slice(0, namesMax).join(', ') + more));
+    const suffix = names.length > namesMax ? ` and ${names.length - namesMax} more` : '';
+    if (names.length > 0) warnings.push(sentence(names.slice(0, namesMax).join(', ') + suffix));
   };
   const deleted = partitions.reduce((sum, { deletedUnread = 0 }) => sum + deletedUnread, 0);
   const loss =

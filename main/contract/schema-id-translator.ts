@@ -38,7 +38,7 @@ type TranslatorOptions = {
  * its id, and a string is the reason why the record cannot be copied.
  */
 type Translation = number | string | null;
-type Registered = { readonly id: number; readonly version: number };
+type RegisteredVersion = { readonly id: number; readonly version: number };
 
 const cacheEntriesMax = 1000;
 const noRegistry = 'no-registry';
@@ -68,11 +68,11 @@ export class SchemaIdTranslator {
       // Check whether the target cluster has a registry before querying the source's. Without a target registry,
       // records are copied unchanged, so the copy works even while the source's registry is down.
       if (this.#hasTargetRegistry && this.#sourceSchemas.size === 0) {
-        this.#hasTargetRegistry = (await resolve(this.#options.target, part, reference)) !== noRegistry;
+        this.#hasTargetRegistry = (await resolveSchema(this.#options.target, part, reference)) !== noRegistry;
       }
       if (!this.#hasTargetRegistry) return record;
       const schema = await getOrLoad(this.#sourceSchemas, key, async () => {
-        const found = await resolve(source, part, reference);
+        const found = await resolveSchema(source, part, reference);
         return found === noRegistry ? null : found;
       });
       const lookup =
@@ -91,24 +91,26 @@ export class SchemaIdTranslator {
     schema: SchemaForDecoding | null,
   ): Promise<Translation> {
     const { source, target, registers } = this.#options;
-    const targetSchemaWithSameId = await resolve(target, part, reference);
-    const isTaken = targetSchemaWithSameId !== null && targetSchemaWithSameId !== noRegistry;
+    const targetSchemaWithSameId = await resolveSchema(target, part, reference);
+    const isIdUsedInTarget = targetSchemaWithSameId !== null && targetSchemaWithSameId !== noRegistry;
     if (schema === null) {
-      return isTaken ? 'has a schema id that is unknown in the source and means another schema in the target' : null;
+      return isIdUsedInTarget
+        ? 'has a schema id that is unknown in the source and means another schema in the target'
+        : null;
     }
-    if (isTaken && targetSchemaWithSameId.kind === schema.kind && targetSchemaWithSameId.text === schema.text)
+    if (isIdUsedInTarget && targetSchemaWithSameId.kind === schema.kind && targetSchemaWithSameId.text === schema.text)
       return null;
     const name = schema.subject.replace(/^:[^:]*:/, '');
     const subject = name === `${source.topic}-${part}` ? `${target.topic}-${part}` : name;
     const described = `has version ${schema.version} of the schema ${schema.subject}`;
-    const sent = await this.#withTargetReferences(schema).catch(asReason);
+    const sent = await this.#withTargetReferences(schema).catch(toRejectionReason);
     if (typeof sent === 'string') return `${described}, whose references the target’s registry rejects: ${sent}`;
     for (const candidate of sent === null ? [] : new Set([subject, name])) {
       const known = sent && (await this.#find({ ...sent, subject: candidate }));
       if (known) return known.id;
     }
     if (sent === null || !registers) return `${described}, which the target’s registry does not have`;
-    const registered = await target.request('schemas.register', { ...sent, subject }).catch(asReason);
+    const registered = await target.request('schemas.register', { ...sent, subject }).catch(toRejectionReason);
     return typeof registered === 'string'
       ? `${described}, which could not be registered as ${subject}: ${registered}`
       : registered.id;
@@ -148,7 +150,7 @@ export class SchemaIdTranslator {
    * Finds the schema in the target registry, or returns null. The registry does the comparison, because different
    * registries format the same schema differently.
    */
-  async #find(sent: InputOf<'schemas.check'>): Promise<Registered | null> {
+  async #find(sent: InputOf<'schemas.check'>): Promise<RegisteredVersion | null> {
     const { request } = this.#options.target;
     const { known: version } = await request('schemas.check', sent);
     if (version === null) return null;
@@ -163,12 +165,12 @@ const codeOf = (error: unknown): unknown => (error instanceof Error && 'code' in
  * Converts a registry's rejection into a reason for skipping the record. Any other error is rethrown, so that an
  * unavailable registry does not cause records to be skipped.
  */
-function asReason(error: unknown): string {
+function toRejectionReason(error: unknown): string {
   if (!/^(?:INVALID_SCHEMA|READ_ONLY|REGISTRY_(?:403|404|409|422))/.test(String(codeOf(error)))) throw error;
   return errorMessage(error);
 }
 
-async function resolve(
+async function resolveSchema(
   { request, topic }: Side,
   part: RecordPart,
   reference: SchemaIdOrGuid,

@@ -9,10 +9,10 @@ const otherReasons = 'other reasons';
 
 export function mergeDecodeFailureCounts(
   counts: readonly DecodeFailureCount[],
-  more: readonly DecodeFailureCount[],
+  additionalCounts: readonly DecodeFailureCount[],
 ): readonly DecodeFailureCount[] {
   const sums = new Map<string, number>();
-  for (const { reason, count } of [...counts, ...more]) {
+  for (const { reason, count } of [...counts, ...additionalCounts]) {
     const name = sums.has(reason) || sums.size < reasonsMax ? reason : otherReasons;
     sums.set(name, (sums.get(name) ?? 0) + count);
   }

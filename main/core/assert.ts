@@ -10,8 +10,8 @@ export function assert(condition: boolean, message: string): asserts condition {
 }
 
 /** Asserts that a value is neither null nor undefined, where the types cannot prove it. */
-export function assertDefined<T>(value: T | null | undefined, what: string): T {
-  if (value === null || value === undefined) throw new AssertionFailure(`${what} is missing`);
+export function assertDefined<T>(value: T | null | undefined, description: string): T {
+  if (value === null || value === undefined) throw new AssertionFailure(`${description} is missing`);
   return value;
 }
 

@@ -28,9 +28,9 @@ test.each([
 ] as const)('writes like Buffer.%s, and throws the same errors', (method, put) => {
   for (const at of positions) {
     for (const value of [0, -0, -1, 0x01020304, 1.5, Number.NaN, Infinity, ...edges]) {
-      const [ours, nodes] = [Buffer.from(bytes), Buffer.from(bytes)];
-      expect(outcome(() => put(ours, at, value))).toBe(outcome(() => void nodes[method](value, at)));
-      expect(ours).toEqual(nodes);
+      const [actual, nodes] = [Buffer.from(bytes), Buffer.from(bytes)];
+      expect(outcome(() => put(actual, at, value))).toBe(outcome(() => void nodes[method](value, at)));
+      expect(actual).toEqual(nodes);
     }
   }
 });

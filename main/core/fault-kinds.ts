@@ -92,7 +92,7 @@ type FaultKindRow<F extends Fault> = {
   : unknown);
 
 const longestMs = 600_000;
-const ms = (
+const durationParameter = (
   option: string,
   setting: string,
   name: string,
@@ -122,7 +122,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
     on: 'link',
     does: 'alternates between cut and connected every N ms, starting with cut',
     // The flap interval has a lower limit, because shorter intervals would be indistinguishable from timer jitter.
-    amounts: { everyMs: ms('ms', 'every', 'the interval of a flapping link', { least: 10 }) },
+    amounts: { everyMs: durationParameter('ms', 'every', 'the interval of a flapping link', { least: 10 }) },
     state: ({ everyMs }) => `flaps every ${everyMs} ms`,
     step: ({ everyMs }, { traffic }) => `Cut and restore ${traffic} every ${formatFaultDuration(everyMs)}`,
     cell: ({ everyMs }) => `flaps ${formatFaultDuration(everyMs)}`,
@@ -131,8 +131,8 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
     on: 'link',
     does: 'everything arrives later, in order; a new connection takes a round trip',
     amounts: {
-      delayMs: ms('ms', 'by', 'the delay'),
-      jitterMs: ms('jitter', 'jitter', 'the jitter', { otherwise: 0 }),
+      delayMs: durationParameter('ms', 'by', 'the delay'),
+      jitterMs: durationParameter('jitter', 'jitter', 'the jitter', { otherwise: 0 }),
     },
     state: ({ delayMs, jitterMs }) => `delayed by ${delayMs} ms${jitterMs > 0 ? ` ± ${jitterMs} ms` : ''}`,
     step: ({ delayMs }, { traffic }) => `Delay ${traffic} by ${formatFaultDuration(delayMs)}`,
@@ -160,7 +160,9 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
   bandwidth: {
     on: 'link',
     does: 'one bandwidth limit, shared by all connections on the link',
-    amounts: { bytesPerSecond: bytes('bytes-per-second', 'bytesPerSecond', 'the bandwidth in bytes per second', 1) },
+    amounts: {
+      bytesPerSecond: bytesParameter('bytes-per-second', 'bytesPerSecond', 'the bandwidth in bytes per second', 1),
+    },
     state: ({ bytesPerSecond }) => `limited to ${bytesText(bytesPerSecond)}/s`,
     step: ({ bytesPerSecond }, { traffic }) => `Limit ${traffic} to ${bytesPerSecond} bytes/s`,
     cell: ({ bytesPerSecond }) => `${bytesText(bytesPerSecond)}/s`,
@@ -178,7 +180,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
         setting: 'message',
         otherwise: 'request',
       },
-      forMs: ms('ms', 'for', 'how long a message is held', { least: 100, otherwise: 30_000 }),
+      forMs: durationParameter('ms', 'for', 'how long a message is held', { least: 100, otherwise: 30_000 }),
     },
     state: () => 'held',
     step: ({ api, message, forMs }, { broker, others }) =>
@@ -210,7 +212,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
   'disk-full': {
     on: 'disk',
     does: 'files stop growing after N more bytes; the last write is truncated',
-    amounts: { freeBytes: { ...bytes('free-bytes', 'freeBytes', 'the free bytes', 0), otherwise: 0 } },
+    amounts: { freeBytes: { ...bytesParameter('free-bytes', 'freeBytes', 'the free bytes', 0), otherwise: 0 } },
     state: ({ freeBytes }) => `disk full${freeBytes > 0 ? ` after ${bytesText(freeBytes)} more` : ''}`,
     step: ({ freeBytes }, { broker }) =>
       `Fill the disk of ${broker}${freeBytes > 0 ? `: ${bytesText(freeBytes)} left` : ''}`,
@@ -219,8 +221,8 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
     on: 'disk',
     does: 'syncs and writes take longer; the metadata quorum adapts its timeouts',
     amounts: {
-      syncMs: ms('sync-ms', 'by', 'the sync delay', { otherwise: 0 }),
-      writeMs: ms('write-ms', 'write', 'the write delay', { otherwise: 0 }),
+      syncMs: durationParameter('sync-ms', 'by', 'the sync delay', { otherwise: 0 }),
+      writeMs: durationParameter('write-ms', 'write', 'the write delay', { otherwise: 0 }),
     },
     requiresAnyParameter: true,
     state: ({ syncMs, writeMs }) => `slow disk: sync + ${syncMs} ms${writeMs > 0 ? `, write + ${writeMs} ms` : ''}`,
@@ -253,7 +255,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
     on: 'clock',
     does: 'the wall clock is N ms off, or runs N times as fast; timers use the monotonic clock',
     amounts: {
-      offsetMs: ms('offset-ms', 'by', 'the offset of the clock', {
+      offsetMs: durationParameter('offset-ms', 'by', 'the offset of the clock', {
         least: -100 * 365 * 86_400_000,
         most: 100 * 365 * 86_400_000,
         otherwise: 0,
@@ -350,8 +352,8 @@ function failedRequestsText({ api, code, topic, clientId, count, fail }: FaultPa
   ].join(' ');
 }
 
-function bytes(option: string, setting: string, name: string, least: number): NumericFaultParameter {
-  return { form: 'number', unit: 'bytes', option, setting, least, most: Number.MAX_SAFE_INTEGER, name };
+function bytesParameter(option: string, setting: string, name: string, min: number): NumericFaultParameter {
+  return { form: 'number', unit: 'bytes', option, setting, least: min, most: Number.MAX_SAFE_INTEGER, name };
 }
 
 export function formatFaultDuration(milliseconds: number): string {

@@ -4,7 +4,7 @@
 
 import { encodeUtf8, decodeUtf8 } from './bytes.ts';
 
-const escaped = /[\udc80-\udcff]/gu;
+const escapedBytePattern = /[\udc80-\udcff]/gu;
 const characterBytesMax = 4;
 
 export function decodeHeaderName(bytes: Uint8Array): string {
@@ -28,14 +28,14 @@ function characterAt(bytes: Uint8Array, at: number): readonly [string, number] {
 }
 
 export function encodeHeaderName(name: string): Uint8Array<ArrayBuffer> {
-  if (name.search(escaped) < 0) return encodeUtf8(name);
+  if (name.search(escapedBytePattern) < 0) return encodeUtf8(name);
   const parts = Array.from(name, (character) =>
-    character.search(escaped) < 0 ? [...encodeUtf8(character)] : [character.charCodeAt(0) - 0xdc00],
+    character.search(escapedBytePattern) < 0 ? [...encodeUtf8(character)] : [character.charCodeAt(0) - 0xdc00],
   );
   return Uint8Array.from(parts.flat());
 }
 
 /** Formats a name for display, with invalid bytes as escapes like \xff. */
 export function formatHeaderName(name: string): string {
-  return name.replace(escaped, (byte) => `\\x${(byte.charCodeAt(0) - 0xdc00).toString(16)}`);
+  return name.replace(escapedBytePattern, (byte) => `\\x${(byte.charCodeAt(0) - 0xdc00).toString(16)}`);
 }

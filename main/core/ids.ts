@@ -17,8 +17,8 @@ export type LeaderEpoch = number & Brand<'LeaderEpoch'>;
 /** Topic id: 22 characters of url-safe base64, as Kafka prints it. */
 export type TopicId = string & Brand<'TopicId'>;
 
-function requireInteger(value: number, least: number, what: string): void {
-  if (!Number.isSafeInteger(value) || value < least) throw new AssertionFailure(`${what} out of range: ${value}`);
+function requireInteger(value: number, min: number, name: string): void {
+  if (!Number.isSafeInteger(value) || value < min) throw new AssertionFailure(`${name} out of range: ${value}`);
 }
 
 export function toBrokerId(value: number): BrokerId {

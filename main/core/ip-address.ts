@@ -40,8 +40,8 @@ function parseIpv4(address: string): Buffer | null {
 }
 
 function parseIpv6(address: string): Buffer | null {
-  const [head = '', tail, ...more] = address.replace(/%.*$/, '').split('::');
-  if (more.length > 0) return null;
+  const [head = '', tail, ...extraParts] = address.replace(/%.*$/, '').split('::');
+  if (extraParts.length > 0) return null;
   const before = head === '' ? [] : head.split(':');
   const after = tail === undefined || tail === '' ? [] : tail.split(':');
   const groups = [...before, ...after];

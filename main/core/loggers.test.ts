@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import { LoggerRegistry, type LogLevel } from './loggers.ts';
 
-function loggers() {
+function createLoggers() {
   const written: string[] = [];
   const all = new LoggerRegistry(['kafka.log.A', 'org.b'], { kafka: 'INFO', 'kafka.loud': 'WARN' }, (text) =>
     written.push(text),
   );
-  const say = (name: string, level: LogLevel): string[] => {
+  const logAndCapture = (name: string, level: LogLevel): string[] => {
     all.get(name)?.log(level, 'said');
     return written.splice(0);
   };
-  return { all, say };
+  return { all, say: logAndCapture };
 }
 
 it('a logger uses its own level, or else the level of its nearest ancestor', () => {
-  const { all, say } = loggers();
+  const { all, say } = createLoggers();
   expect(say('kafka.log.A', 'INFO')).toEqual(['said']);
   expect(say('kafka.log.A', 'DEBUG')).toEqual([]);
   expect(say('kafka.loud', 'INFO')).toEqual([]);

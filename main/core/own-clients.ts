@@ -1,10 +1,10 @@
 // Matches the client ids that Highwater's UI and supervisor use on a local cluster. Producers and consumers that
 // Highwater runs to generate load do not match.
 
-const ownClients = /^highwater(-(ui|supervisor|quorum-reader)(-|$)|$)/;
+const internalClientIdPattern = /^highwater(-(ui|supervisor|quorum-reader)(-|$)|$)/;
 
 export function isHighwaterClientId(clientId: string | null): boolean {
-  return clientId !== null && ownClients.test(clientId);
+  return clientId !== null && internalClientIdPattern.test(clientId);
 }
 
 const drillOrLabNamePattern = /^(drill-|highwater-(trial|lab)-|lab-(compaction|retention)$)/;

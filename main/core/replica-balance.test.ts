@@ -4,11 +4,11 @@ import type { PartitionPlacement } from './replica-spread.ts';
 
 const brokers = [1, 2, 3, 4].map((id) => ({ id, rack: null }));
 
-function placed(...all: readonly (readonly number[])[]): PartitionPlacement[] {
+function toPlacements(...all: readonly (readonly number[])[]): PartitionPlacement[] {
   return all.map((replicas, partition) => ({ topic: 'orders', partition, replicas }));
 }
 
-function after(
+function applyMoves(
   before: readonly PartitionPlacement[],
   moves: readonly PartitionPlacement[],
 ): readonly (readonly number[])[] {
@@ -17,37 +17,41 @@ function after(
   );
 }
 
-function counts(all: readonly (readonly number[])[], place?: number): readonly number[] {
+function counts(all: readonly (readonly number[])[], replicaIndex?: number): readonly number[] {
   return brokers.map(
-    ({ id }) => all.filter((replicas) => (place === undefined ? replicas.includes(id) : replicas[place] === id)).length,
+    ({ id }) =>
+      all.filter((replicas) => (replicaIndex === undefined ? replicas.includes(id) : replicas[replicaIndex] === id))
+        .length,
   );
 }
 
 test('balances replicas and preferred leaders while moving the fewest replicas', () => {
-  const before = placed([1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2]);
+  const before = toPlacements([1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2]);
   const moves = planBalancedReplicas(before, brokers);
-  expect(counts(after(before, moves))).toEqual([4, 4, 4, 4]);
-  expect(counts(after(before, moves), 0)).toEqual([2, 2, 2, 2]);
+  expect(counts(applyMoves(before, moves))).toEqual([4, 4, 4, 4]);
+  expect(counts(applyMoves(before, moves), 0)).toEqual([2, 2, 2, 2]);
   const copies = moves.flatMap(({ partition, replicas }) =>
     replicas.filter((id) => before[partition]?.replicas.includes(id) === false),
   );
   expect(copies).toHaveLength(8);
-  expect(planBalancedReplicas(placed([1, 2], [2, 3], [3, 4], [4, 1]), brokers)).toEqual([]);
+  expect(planBalancedReplicas(toPlacements([1, 2], [2, 3], [3, 4], [4, 1]), brokers)).toEqual([]);
 });
 
 test('keeps a partition’s replicas in different racks', () => {
   const racks = brokers.map(({ id }) => ({ id, rack: id <= 2 ? 'a' : 'b' }));
-  const before = placed([1, 3], [1, 3], [1, 3], [1, 3]);
-  const all = after(before, planBalancedReplicas(before, racks));
+  const before = toPlacements([1, 3], [1, 3], [1, 3], [1, 3]);
+  const all = applyMoves(before, planBalancedReplicas(before, racks));
   expect(counts(all)).toEqual([2, 2, 2, 2]);
   expect(all.every((replicas) => replicas.some((id) => id <= 2) && replicas.some((id) => id > 2))).toBe(true);
 });
 
 test('adds replicas on the least loaded brokers, and keeps the leader when removing replicas', () => {
-  expect(planReplicationFactorChange(placed([1, 2], [1, 2]), 3, brokers).map(({ replicas }) => replicas)).toEqual([
-    [1, 2, 3],
-    [1, 2, 4],
-  ]);
-  expect(planReplicationFactorChange(placed([2, 1, 3]), 1, brokers)).toMatchObject([{ replicas: [2] }]);
-  expect(planReplicationFactorChange(placed([1, 2, 3, 4]), 5, brokers)).toEqual([]);
+  expect(planReplicationFactorChange(toPlacements([1, 2], [1, 2]), 3, brokers).map(({ replicas }) => replicas)).toEqual(
+    [
+      [1, 2, 3],
+      [1, 2, 4],
+    ],
+  );
+  expect(planReplicationFactorChange(toPlacements([2, 1, 3]), 1, brokers)).toMatchObject([{ replicas: [2] }]);
+  expect(planReplicationFactorChange(toPlacements([1, 2, 3, 4]), 5, brokers)).toEqual([]);
 });

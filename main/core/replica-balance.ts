@@ -17,7 +17,7 @@ export function planBalancedReplicas(
   const loads = new BrokerReplicaCounts(partitions);
   const placed = [...partitions];
   // Each move reduces the imbalance, so the loop terminates.
-  while (moveOne(placed, brokers, loads));
+  while (moveOneReplica(placed, brokers, loads));
   for (let isChanged = true; isChanged;) {
     isChanged = false;
     for (const [index, partition] of placed.entries()) {
@@ -27,14 +27,14 @@ export function planBalancedReplicas(
       isChanged = true;
     }
   }
-  return changed(partitions, placed);
+  return changedPlacements(partitions, placed);
 }
 
 /**
  * Moves one replica from a more loaded broker to a less loaded one, trying the least loaded target first. Returns false
  * if no move improves the balance without reducing a partition's rack spread.
  */
-function moveOne(
+function moveOneReplica(
   placed: PartitionPlacement[],
   brokers: readonly BrokerWithRack[],
   loads: BrokerReplicaCounts,
@@ -76,10 +76,10 @@ export function planReplicationFactorChange(
     }
     return { ...partition, replicas };
   });
-  return changed(partitions, placed);
+  return changedPlacements(partitions, placed);
 }
 
-function changed(
+function changedPlacements(
   before: readonly PartitionPlacement[],
   after: readonly PartitionPlacement[],
 ): readonly PartitionPlacement[] {

@@ -9,22 +9,25 @@ function topic(name: string, count: number, ids: readonly number[], factor = 3):
   return Array.from({ length: count }, (_, partition) => ({
     topic: name,
     partition,
-    replicas: Array.from({ length: factor }, (_unused, place) => ids[(partition + place) % ids.length] ?? 0),
+    replicas: Array.from(
+      { length: factor },
+      (_unused, replicaIndex) => ids[(partition + replicaIndex) % ids.length] ?? 0,
+    ),
   }));
 }
 
-function after(before: readonly PartitionPlacement[], moves: readonly PartitionPlacement[]): PartitionPlacement[] {
+function applyMoves(before: readonly PartitionPlacement[], moves: readonly PartitionPlacement[]): PartitionPlacement[] {
   return before.map(
     (each) => moves.find((move) => move.topic === each.topic && move.partition === each.partition) ?? each,
   );
 }
 
 function counts(partitions: readonly PartitionPlacement[], ids: readonly number[]) {
-  const of = (wanted: (replicas: readonly number[], id: number) => boolean) =>
+  const countPerBroker = (wanted: (replicas: readonly number[], id: number) => boolean) =>
     ids.map((id) => partitions.filter(({ replicas }) => wanted(replicas, id)).length);
   return {
-    replicas: of((replicas, id) => replicas.includes(id)),
-    preferredLeaderships: of((replicas, id) => replicas[0] === id),
+    replicas: countPerBroker((replicas, id) => replicas.includes(id)),
+    preferredLeaderships: countPerBroker((replicas, id) => replicas[0] === id),
   };
 }
 
@@ -33,20 +36,20 @@ describe('planBrokerAddition', () => {
     const before = [...topic('orders', 12, [1, 2, 3]), ...topic('payments', 4, [1, 2, 3])];
     const moves = planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3]));
     expect(moves).toHaveLength(12);
-    const result = after(before, moves);
+    const result = applyMoves(before, moves);
     expect(counts(result, [1, 2, 3, 4])).toEqual({ replicas: [12, 12, 12, 12], preferredLeaderships: [4, 4, 4, 4] });
     expect(result.every(({ replicas }) => new Set(replicas).size === 3)).toBe(true);
   });
 
   test('gives the new broker its share across many small topics', () => {
     const before = Array.from({ length: 40 }, (_, index) => topic(`t${index}`, 1, [1, 2, 3])).flat();
-    const result = after(before, planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3])));
+    const result = applyMoves(before, planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3])));
     expect(counts(result, [4])).toEqual({ replicas: [30], preferredLeaderships: [10] });
   });
 
   test('plans no moves for a broker that already has its share', () => {
     const before = topic('orders', 12, [1, 2, 3]);
-    const result = after(before, planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3])));
+    const result = applyMoves(before, planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3])));
     expect(planBrokerAddition(result, { id: 4, rack: null }, brokers([1, 2, 3]))).toEqual([]);
   });
 
@@ -55,7 +58,7 @@ describe('planBrokerAddition', () => {
     const before = topic('orders', 12, [1, 2, 3]);
     const moves = planBrokerAddition(before, { id: 4, rack: 'a' }, brokers([1, 2, 3], rackOf));
     expect(moves.length).toBeGreaterThan(0);
-    for (const { replicas } of after(before, moves)) expect(new Set(replicas.map(rackOf)).size).toBe(3);
+    for (const { replicas } of applyMoves(before, moves)) expect(new Set(replicas.map(rackOf)).size).toBe(3);
   });
 });
 
@@ -64,7 +67,7 @@ describe('planBrokerRemoval', () => {
     const before = topic('orders', 12, [1, 2, 3, 4]);
     const { moves, stuck } = planBrokerRemoval(before, 4, brokers([1, 2, 3]));
     expect(stuck).toEqual([]);
-    expect(counts(after(before, moves), [1, 2, 3, 4])).toEqual({
+    expect(counts(applyMoves(before, moves), [1, 2, 3, 4])).toEqual({
       replicas: [12, 12, 12, 0],
       preferredLeaderships: [4, 4, 4, 0],
     });

@@ -74,8 +74,8 @@ export function planBrokerRemoval(
   for (const partition of partitions) {
     const replicaIndex = partition.replicas.indexOf(leaving);
     if (replicaIndex < 0) continue;
-    const staying = partition.replicas.filter((id) => id !== leaving);
-    const best = chooseBrokerForReplica(staying, replicaIndex, others, loads);
+    const remainingReplicas = partition.replicas.filter((id) => id !== leaving);
+    const best = chooseBrokerForReplica(remainingReplicas, replicaIndex, others, loads);
     if (best === undefined) {
       stuck.push(partition);
       continue;
@@ -100,10 +100,12 @@ export function swapPreferredLeaderForBalance(
 ): readonly number[] {
   const [first, ...others] = replicas;
   if (replicaIndex > 0 || first === undefined) return replicas;
-  const [least = first] = others.toSorted((a, b) => loads.preferredLeaderships(a) - loads.preferredLeaderships(b));
-  if (loads.preferredLeaderships(least) + 1 >= loads.preferredLeaderships(first)) return replicas;
-  loads.movePreferredLeadership(first, least);
-  return [least, ...others.map((id) => (id === least ? first : id))];
+  const [leastLoaded = first] = others.toSorted(
+    (a, b) => loads.preferredLeaderships(a) - loads.preferredLeaderships(b),
+  );
+  if (loads.preferredLeaderships(leastLoaded) + 1 >= loads.preferredLeaderships(first)) return replicas;
+  loads.movePreferredLeadership(first, leastLoaded);
+  return [leastLoaded, ...others.map((id) => (id === leastLoaded ? first : id))];
 }
 
 /**
@@ -178,8 +180,10 @@ export function canMoveReplica(
   brokers: readonly BrokerWithRack[],
 ): boolean {
   if (!replicas.includes(from.id) || replicas.includes(to.id)) return false;
-  const staying = replicas.filter((id) => id !== from.id);
-  return isRackUnusedByReplicas(to, staying, brokers) || !isRackUnusedByReplicas(from, staying, brokers);
+  const remainingReplicas = replicas.filter((id) => id !== from.id);
+  return (
+    isRackUnusedByReplicas(to, remainingReplicas, brokers) || !isRackUnusedByReplicas(from, remainingReplicas, brokers)
+  );
 }
 
 /**

@@ -15,7 +15,7 @@ export function isSecretSetting(name: string): boolean {
 }
 
 export function hideSecretValues(configs: Configs): Record<string, string> {
-  return mapped(configs, (name, value) => (isSecretSetting(name) ? hiddenSecretPlaceholder : value));
+  return mapValues(configs, (name, value) => (isSecretSetting(name) ? hiddenSecretPlaceholder : value));
 }
 
 export function omitSecretSettings(configs: Configs): Record<string, string> {
@@ -32,9 +32,9 @@ export function replaceSecretPlaceholders(
   unknown: (name: string) => string,
 ): Configs {
   const isHidden = (name: string, value: string) => value === hiddenSecretPlaceholder && isSecretSetting(name);
-  return mapped(configs, (name, value) => (isHidden(name, value) ? (known[name] ?? unknown(name)) : value));
+  return mapValues(configs, (name, value) => (isHidden(name, value) ? (known[name] ?? unknown(name)) : value));
 }
 
-function mapped(configs: Configs, valueOf: (name: string, value: string) => string): Record<string, string> {
+function mapValues(configs: Configs, valueOf: (name: string, value: string) => string): Record<string, string> {
   return Object.fromEntries(Object.entries(configs).map(([name, value]) => [name, valueOf(name, value)]));
 }

@@ -32,7 +32,7 @@ export function decodeSnappyBlock<Output extends Uint8Array>(block: Uint8Array, 
       if (length > 60) {
         const lengthBytes = length - 60;
         if (at + lengthBytes > end) throw new Error('FAILED_TO_UNCOMPRESS: truncated inside a length');
-        length = littleEndian(block, at, lengthBytes) + 1;
+        length = readLittleEndian(block, at, lengthBytes) + 1;
         at += lengthBytes;
       }
       if (at + length > end || filled + length > declared) throw new Error('FAILED_TO_UNCOMPRESS: literal too long');
@@ -41,7 +41,7 @@ export function decodeSnappyBlock<Output extends Uint8Array>(block: Uint8Array, 
     } else {
       const offsetBytes = kind === 3 ? 4 : kind;
       if (at + offsetBytes > end) throw new Error('FAILED_TO_UNCOMPRESS: truncated inside an offset');
-      const low = littleEndian(block, at, offsetBytes);
+      const low = readLittleEndian(block, at, offsetBytes);
       at += offsetBytes;
       const offset = kind === 1 ? ((tag >>> 5) << 8) | low : low;
       length = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
@@ -67,7 +67,7 @@ function copyLiteral(block: Uint8Array, at: number, length: number, output: Uint
   for (let index = 0; index < length; index++) output[filled + index] = byteAt(block, at + index);
 }
 
-function littleEndian(bytes: Uint8Array, at: number, length: number): number {
+function readLittleEndian(bytes: Uint8Array, at: number, length: number): number {
   let value = 0;
   for (let index = length - 1; index >= 0; index--) value = value * 256 + byteAt(bytes, at + index);
   return value;

@@ -32,7 +32,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const plain: ExternalSettings = {
+const baseSettings: ExternalSettings = {
   bootstrap: '',
   protocol: 'SASL_PLAINTEXT',
   mechanism: 'OAUTHBEARER',
@@ -109,7 +109,7 @@ function createClients() {
   const clientsOf = (settings: Partial<ExternalSettings>, password = secrets.password) => {
     const sources = { clock, variable: () => undefined, readFile: () => new Uint8Array() };
     const { bootstrap, credentials } = resolveConnectionSettings(
-      { ...plain, ...settings },
+      { ...baseSettings, ...settings },
       { ...secrets, password },
       sources,
     );
@@ -257,7 +257,7 @@ test.each([
     return null;
   });
   const loginFrom = { from: 'file', path: '~/keys', profile: '' } as const;
-  const settings = { ...plain, bootstrap, mechanism: 'AWS_MSK_IAM', awsRegion: 'eu-west-1', loginFrom } as const;
+  const settings = { ...baseSettings, bootstrap, mechanism: 'AWS_MSK_IAM', awsRegion: 'eu-west-1', loginFrom } as const;
   const { runtime } = createClients();
   const client = new ClusterClient({ runtime, clientId: 'test', ...resolveConnectionSettings(settings, secrets) });
   onTestFinished(() => client.close());
@@ -273,7 +273,7 @@ test('all clients of an external cluster share a limit of two logins per second 
     ...real.network,
     connect: (options) => (opened.push(clock.monotonicMs()), real.network.connect(options)),
   };
-  const settings = { ...plain, bootstrap: await startBroker(), mechanism: 'PLAIN' } as const;
+  const settings = { ...baseSettings, bootstrap: await startBroker(), mechanism: 'PLAIN' } as const;
   const cluster = await ExternalCluster.open({ runtime: { ...real, clock, network }, settings, secrets, path: null });
   onTestFinished(() => cluster.stop());
   await expect.poll(() => opened.length, { timeout: 20_000 }).toBeGreaterThanOrEqual(3);
@@ -294,7 +294,7 @@ test('keeps at most four connections to a broker, including those to the bootstr
     return Object.assign(connection, { destroy: () => (open.delete(connection), destroy()) });
   };
   const network = Object.assign(Object.create(runtime.network) as Network, { connect });
-  const settings = { ...plain, bootstrap: 'node-1:19092', protocol: 'PLAINTEXT' } as const;
+  const settings = { ...baseSettings, bootstrap: 'node-1:19092', protocol: 'PLAINTEXT' } as const;
   const cluster = await world.settle(
     ExternalCluster.open({ runtime: { ...runtime, network }, settings, secrets, path: null }),
   );

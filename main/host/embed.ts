@@ -127,7 +127,7 @@ export type RunningCluster = {
    * Simulates a power loss, which kills the broker and discards its unsynced writes. With `torn`, only a random part of
    * them is lost.
    */
-  powerLoss(brokerId: number, how?: PowerLossOptions): Promise<void>;
+  powerLoss(brokerId: number, options?: PowerLossOptions): Promise<void>;
   /**
    * Runs a drill (a scripted failure scenario) on this cluster, and resolves with its results. Pass the name of a
    * built-in drill or the path of a drill file. The drill's topics and groups are prefixed with `drill-`. Throws if the
@@ -331,7 +331,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     clearFault: (faultId) => supervisor.clearFault(faultId),
     dropMessage: (faultId) => supervisor.dropMessage(faultId),
     clearFaults: () => supervisor.clearFaults(),
-    powerLoss: (brokerId, how) => supervisor.powerLoss(brokerId, how),
+    powerLoss: (brokerId, powerLossOptions) => supervisor.powerLoss(brokerId, powerLossOptions),
     runDrill: (nameOrFile, { seed = 1 } = {}) => engine.runDrill(nameOrFile, seed),
     probe: async (requested) => runProbeOnExistingCluster(engine.drillEnvironment(''), probeSettings(requested)),
     view: () => engine.view(),

@@ -176,7 +176,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
    * failure.
    */
   static async open(options: ExternalClusterOptions): Promise<ExternalCluster> {
-    const cluster = new ExternalCluster(options, options.schemas ?? (await schemasOf(options)));
+    const cluster = new ExternalCluster(options, options.schemas ?? (await openSchemaRegistry(options)));
     const { clock } = options.runtime;
     const startedMs = clock.monotonicMs();
     try {
@@ -324,7 +324,11 @@ export class ExternalCluster implements LocalOrExternalCluster {
 /**
  * Opens the connection's schema registry, if it has one. The schema parsers are loaded on demand. Throws ClusterError.
  */
-async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions): Promise<SchemaHandlers | null> {
+async function openSchemaRegistry({
+  settings,
+  secrets,
+  runtime,
+}: ExternalClusterOptions): Promise<SchemaHandlers | null> {
   if (settings.registry === undefined) return null;
   const { createRemoteRegistryHandlers } = await import('../registry/client/open-registry.ts');
   const clusterTls = resolveConnectionSettings(settings, secrets).tls;
@@ -362,12 +366,12 @@ const viewChangingEndpoint = /^(topics?|partitions?|groups)\./;
  * `refreshView` is called so that the UI shows it at once.
  */
 function guardHandlers(
-  own: Partial<EndpointHandlers>,
+  implementedHandlers: Partial<EndpointHandlers>,
   settings: ExternalSettings,
   refreshView: () => Promise<void>,
 ): EndpointHandlers {
   type Handler = (input: unknown) => unknown;
-  const served = own as Readonly<Record<string, Handler | undefined>>;
+  const served = implementedHandlers as Readonly<Record<string, Handler | undefined>>;
   const handlers = Object.keys(endpointInputSchemas).map((endpoint): [string, Handler] => [
     endpoint,
     (input) => {

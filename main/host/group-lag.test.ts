@@ -171,29 +171,29 @@ test('lag alerts for a group stay enabled after reconnecting, and a stall raises
   const first = await connect();
   await first.handlers['groups.watch']({ groupId: 'billing', isWatched: true });
   await first.external.stop();
-  const stayFor = await join('billing');
-  await stayFor(5000);
+  const heartbeatFor = await join('billing');
+  await heartbeatFor(5000);
   const { subscribe, group } = await connect();
   const alerts: GroupAlert[] = [];
   subscribe('groups.alert', (alert) => alerts.push(alert));
-  await stayFor(130_000);
+  await heartbeatFor(130_000);
   expect(alerts).toMatchObject([{ groupId: 'billing', status: 'stalled' }]);
   expect(await group('billing')).toMatchObject({ status: 'stalled', isWatched: true });
 });
 
 test('a group that has never committed is reported as stalled only after new records arrive', async () => {
   const { cluster, topic, join, connect } = await startCluster(10);
-  const stayFor = await join('billing');
-  await stayFor(5000);
+  const heartbeatFor = await join('billing');
+  await heartbeatFor(5000);
   const { handlers, subscribe, group } = await connect();
   await handlers['groups.watch']({ groupId: 'billing', isWatched: true });
   const alerts: GroupAlert[] = [];
   subscribe('groups.alert', (alert) => alerts.push(alert));
-  await stayFor(130_000);
+  await heartbeatFor(130_000);
   expect(await group('billing')).toMatchObject({ status: null });
   const partitionData = [{ index: 0, records: buildBatch({}, [{ key: null, value: null, timestamp: 0 }]) }];
   await cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
-  await stayFor(160_000);
+  await heartbeatFor(160_000);
   expect(alerts).toMatchObject([{ status: 'stalled', body: expect.stringContaining('The lag is unknown.') as string }]);
 });
 

@@ -23,8 +23,10 @@ const partitionsDefault = 2;
  */
 export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
   const { project } = readProgramSetupFiles(nodeRuntime().disk, plan);
-  const own = project?.topics.filter(({ name }) => [...plan.inputs, ...plan.outputs].includes(name)) ?? [];
-  const counts = own.flatMap(({ partitions, replicaAssignment }) => partitions ?? replicaAssignment?.length ?? []);
+  const probedTopics = project?.topics.filter(({ name }) => [...plan.inputs, ...plan.outputs].includes(name)) ?? [];
+  const counts = probedTopics.flatMap(
+    ({ partitions, replicaAssignment }) => partitions ?? replicaAssignment?.length ?? [],
+  );
   return given ?? Math.min(partitionsDefault, ...counts);
 }
 
@@ -69,11 +71,11 @@ export async function runProbeOnExistingCluster(
   if (settings.plan.port !== null || settings.plan.registryPort !== null) {
     throw new ClusterError('BAD_PORT', 'a running cluster keeps its ports', 'pass the port to startCluster instead');
   }
-  const own = new DrillChangeTracker(world);
+  const changeTracker = new DrillChangeTracker(world);
   try {
-    return await runProbe({ ...world, control: own.control }, settings);
+    return await runProbe({ ...world, control: changeTracker.control }, settings);
   } finally {
-    await own.heal();
+    await changeTracker.heal();
   }
 }
 

@@ -46,10 +46,10 @@ function securedAddress(
   };
 }
 
-function clientTls(network: Runtime['network'], trusted: string, own: string) {
+function clientTls(network: Runtime['network'], trusted: string, identityPem: string) {
   return network.clientTlsContext({
     trusted,
-    identity: { certificateChain: own, privateKey: own, keyPassword: null },
+    identity: { certificateChain: identityPem, privateKey: identityPem, keyPassword: null },
     checksHost: false,
     oldestVersion: 'TLSv1.2',
     newestVersion: 'TLSv1.3',

@@ -8,35 +8,37 @@ const sliceMs = 8;
 /** The length of a new task's first time slice if other tasks are already queued. */
 const contendedSliceMs = 2;
 
-type Work = {
+type Task = {
   readonly steps: Iterator<unknown>;
   readonly stepsPerTurn: number;
   resolve(): void;
   reject(error: unknown): void;
 };
 
-const queueByClock = new WeakMap<Clock, Work[]>();
+const queueByClock = new WeakMap<Clock, Task[]>();
 
 /**
  * Runs an iterator's steps in time slices. Other code runs between slices, and may change any state that the steps
  * read. Returns undefined instead of a promise if the first slice finishes the work.
  *
- * `stepsPerTurn` also ends a slice after that many steps. Simulated tests need this limit, because their clock does not
+ * `stepsPerSlice` also ends a slice after that many steps. Simulated tests need this limit, because their clock does not
  * advance while code runs.
  */
 export function runInTimeSlices(
   clock: Clock,
   steps: Iterable<unknown>,
-  stepsPerTurn = Infinity,
+  stepsPerSlice = Infinity,
 ): Promise<void> | undefined {
   const left = steps[Symbol.iterator]();
   const isContended = (queueByClock.get(clock)?.length ?? 0) > 0;
   const endMs = clock.monotonicMs() + (isContended ? contendedSliceMs : sliceMs);
-  if (runSlice(clock, left, stepsPerTurn, endMs)) return undefined;
-  return new Promise((resolve, reject) => wait(clock, { steps: left, stepsPerTurn, resolve, reject }));
+  if (runSlice(clock, left, stepsPerSlice, endMs)) return undefined;
+  return new Promise((resolve, reject) =>
+    enqueue(clock, { steps: left, stepsPerTurn: stepsPerSlice, resolve, reject }),
+  );
 }
 
-function wait(clock: Clock, work: Work): void {
+function enqueue(clock: Clock, work: Task): void {
   const waiting = queueByClock.get(clock);
   if (waiting !== undefined) return void waiting.push(work);
   queueByClock.set(clock, [work]);

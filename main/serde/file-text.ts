@@ -38,7 +38,7 @@ export function detectUtf16(beginning: Uint8Array): 'utf-16le' | 'utf-16be' | nu
     if (beginning[at] === 0) evenZeros += 1;
     if (beginning[at + 1] === 0) oddZeros += 1;
   }
-  const most = length * 0.35;
-  if (oddZeros > most && evenZeros === 0) return 'utf-16le';
-  return evenZeros > most && oddZeros === 0 ? 'utf-16be' : null;
+  const zeroCountThreshold = length * 0.35;
+  if (oddZeros > zeroCountThreshold && evenZeros === 0) return 'utf-16le';
+  return evenZeros > zeroCountThreshold && oddZeros === 0 ? 'utf-16be' : null;
 }

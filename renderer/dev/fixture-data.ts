@@ -107,17 +107,17 @@ export class FixtureTopicEndpoints {
         const results = unpackRecords(Buffer.from(String(input['records']), 'base64')).map(
           ({ partition, key, value }) => {
             const base64 = (bytes: Uint8Array | null) => bytes && Buffer.from(bytes).toString('base64');
-            const made = this.#produce(topic, { partition, key: base64(key), value: base64(value) });
-            return { partition: made.partition, offset: made.baseOffset ?? -1 };
+            const produced = this.#produce(topic, { partition, key: base64(key), value: base64(value) });
+            return { partition: produced.partition, offset: produced.baseOffset ?? -1 };
           },
         );
         return summarizeImport(results, Number(input['firstTold']));
       }
       case 'messages.copy':
         return {
-          results: (input['places'] as Input[]).map((place) => {
-            const from = this.#partition(topic, Number(place['partition']));
-            const { key, value } = this.#message(from, Number(place['offset']), Infinity, new RecordDecoder(topic));
+          results: (input['places'] as Input[]).map((source) => {
+            const from = this.#partition(topic, Number(source['partition']));
+            const { key, value } = this.#message(from, Number(source['offset']), Infinity, new RecordDecoder(topic));
             const { partition, baseOffset } = this.#produce(String(input['target']), { key, value });
             return { partition, offset: baseOffset ?? -1 };
           }),
@@ -133,7 +133,7 @@ export class FixtureTopicEndpoints {
 
   #partition(topic: string, number: number): FixturePartition {
     const found = this.#partitions(topic).find((one) => one.partition === number);
-    if (!found) throw refusal('UNKNOWN_TOPIC_OR_PARTITION', `There is no ${topic}-${number}.`);
+    if (!found) throw requestError('UNKNOWN_TOPIC_OR_PARTITION', `There is no ${topic}-${number}.`);
     return found;
   }
 
@@ -141,9 +141,9 @@ export class FixtureTopicEndpoints {
     const replicationFactor = Number(input['replicationFactor']);
     const topic = String(input['topic']);
     if (this.#world.topics.some((one) => one.topic === topic))
-      throw refusal('TOPIC_ALREADY_EXISTS', `Topic '${topic}' already exists.`);
+      throw requestError('TOPIC_ALREADY_EXISTS', `Topic '${topic}' already exists.`);
     if (replicationFactor > 3)
-      throw refusal(
+      throw requestError(
         'INVALID_REPLICATION_FACTOR',
         `Unable to replicate the partition ${replicationFactor} time(s): The target replication factor of ${replicationFactor} cannot be reached because only 3 broker(s) are registered.`,
       );
@@ -151,11 +151,11 @@ export class FixtureTopicEndpoints {
   }
 
   #configs(topic: string): readonly ConfigView[] {
-    const own = this.#overrides.get(topic);
+    const overrides = this.#overrides.get(topic);
     return topicConfigDefinitions
       .filter((definition) => definition.isInternal !== true)
       .map((definition): ConfigView => {
-        const override = own?.get(definition.name);
+        const override = overrides?.get(definition.name);
         const inherited =
           definition.name === 'min.insync.replicas'
             ? { name: definition.name, value: '2', source: 'static' as const }
@@ -181,16 +181,16 @@ export class FixtureTopicEndpoints {
   }
 
   #alterConfigs(topic: string, input: Input): null {
-    const own = new Map(this.#overrides.get(topic));
+    const overrides = new Map(this.#overrides.get(topic));
     for (const [name, value] of Object.entries(input['set'] as Record<string, string>)) {
       const definition = topicConfigDefinitions.find((one) => one.name === name);
-      if (!definition) throw refusal('INVALID_CONFIG', `Unknown topic config name: ${name}`);
+      if (!definition) throw requestError('INVALID_CONFIG', `Unknown topic config name: ${name}`);
       const problem = findConfigValueError(definition, value);
-      if (problem !== null) throw refusal('INVALID_CONFIG', problem);
-      own.set(name, value);
+      if (problem !== null) throw requestError('INVALID_CONFIG', problem);
+      overrides.set(name, value);
     }
-    for (const name of input['unset'] as string[]) own.delete(name);
-    if (input['validateOnly'] !== true) this.#overrides.set(topic, own);
+    for (const name of input['unset'] as string[]) overrides.delete(name);
+    if (input['validateOnly'] !== true) this.#overrides.set(topic, overrides);
     return null;
   }
 
@@ -198,7 +198,7 @@ export class FixtureTopicEndpoints {
     const now = this.#partitions(topic).length;
     const count = Number(input['count']);
     if (count <= now)
-      throw refusal(
+      throw requestError(
         'INVALID_PARTITIONS',
         `The topic ${topic} currently has ${now} partition(s); ${count} would not be an increase.`,
       );
@@ -266,12 +266,12 @@ export class FixtureTopicEndpoints {
     }));
     const from = input['from'] as { kind: string; offset?: number; count?: number };
     const positions = bounds.map(({ partition, logStartOffset, endOffset }) => {
-      const back = Math.ceil((from.count ?? 0) / Math.max(1, bounds.length));
+      const countPerPartition = Math.ceil((from.count ?? 0) / Math.max(1, bounds.length));
       const offset =
         from.kind === 'oldest'
           ? logStartOffset
           : from.kind === 'last' || from.kind === 'time'
-            ? endOffset - (from.kind === 'time' ? 60 : back)
+            ? endOffset - (from.kind === 'time' ? 60 : countPerPartition)
             : from.kind === 'offset'
               ? Math.min(endOffset, from.offset ?? 0)
               : endOffset;
@@ -351,7 +351,7 @@ export class FixtureTopicEndpoints {
     const base = offset - (offset % recordsPerBatch);
     const batch = new RecordBatch(this.#batch(partition, base));
     for (const record of readBatchRecords(batch)) if (record.offset === offset) return { batch, record };
-    throw refusal('NO_RECORD', `There is no record at offset ${offset}.`);
+    throw requestError('NO_RECORD', `There is no record at offset ${offset}.`);
   }
 
   /**
@@ -393,7 +393,7 @@ export class FixtureTopicEndpoints {
 
   async #inspect(endpoint: string, input: Input): Promise<unknown> {
     const partition = this.#partition(String(input['topic']), Number(input['partition']));
-    const place = {
+    const location = {
       topic: partition.topic,
       partition: partition.partition,
       brokerId: Number(input['brokerId']),
@@ -402,19 +402,20 @@ export class FixtureTopicEndpoints {
     };
     try {
       if (endpoint === 'partition.replicas') return this.#replicas(partition);
-      this.#write(partition, place.brokerId);
-      if (endpoint === 'partition.segments') return this.#inspector.segments(place);
-      if (endpoint === 'partition.compaction') return await this.#inspector.compaction(place);
-      if (endpoint === 'segment.batches') return this.#inspector.batches(place, place.position, Number(input['limit']));
-      if (endpoint === 'segment.indexes') return this.#inspector.indexes(place);
-      if (endpoint === 'segment.find') return this.#inspector.find(place, Number(input['offset']));
-      if (endpoint === 'segment.batch') return await this.#inspector.batch(place);
-      if (endpoint === 'segment.record') return await this.#inspector.record(place, Number(input['index']));
+      this.#write(partition, location.brokerId);
+      if (endpoint === 'partition.segments') return this.#inspector.segments(location);
+      if (endpoint === 'partition.compaction') return await this.#inspector.compaction(location);
+      if (endpoint === 'segment.batches')
+        return this.#inspector.batches(location, location.position, Number(input['limit']));
+      if (endpoint === 'segment.indexes') return this.#inspector.indexes(location);
+      if (endpoint === 'segment.find') return this.#inspector.find(location, Number(input['offset']));
+      if (endpoint === 'segment.batch') return await this.#inspector.batch(location);
+      if (endpoint === 'segment.record') return await this.#inspector.record(location, Number(input['index']));
     } catch (error) {
-      if (error instanceof InspectionError) throw refusal(error.code, error.message);
+      if (error instanceof InspectionError) throw requestError(error.code, error.message);
       throw error;
     }
-    throw refusal('UNKNOWN_ENDPOINT', `There is no ${endpoint}.`);
+    throw requestError('UNKNOWN_ENDPOINT', `There is no ${endpoint}.`);
   }
 
   #replicas(partition: FixturePartition): SegmentEndpointOutputs['partition.replicas'] {
@@ -475,9 +476,9 @@ export class FixtureTopicEndpoints {
     }
     const index = Buffer.alloc(entries.length * 8);
     const times = Buffer.alloc(entries.length * 12);
-    for (const [at, [offset = 0, where = 0, time = 0]] of entries.entries()) {
+    for (const [at, [offset = 0, entryPosition = 0, time = 0]] of entries.entries()) {
       index.writeInt32BE(offset, at * 8);
-      index.writeInt32BE(where, at * 8 + 4);
+      index.writeInt32BE(entryPosition, at * 8 + 4);
       times.writeBigInt64BE(BigInt(time), at * 12);
       times.writeInt32BE(offset, at * 12 + 8);
     }
@@ -506,6 +507,6 @@ function problemOf(expression: string): string | null {
   }
 }
 
-function refusal(code: string, message: string): FixtureRequestError {
+function requestError(code: string, message: string): FixtureRequestError {
   return new FixtureRequestError({ code, message, advice: null });
 }

@@ -26,11 +26,11 @@ export function handleFixtureFaultRequest(
     world.record('supervisor', { kind: 'fault.added', faultId: active.id, fault }, 'request: fault.add');
     return active;
   }
-  const gone = world.faults.filter((each) => endpoint === 'fault.clearAll' || each.id === input['faultId']);
-  if (endpoint === 'fault.clear' && gone.length === 0)
+  const clearedFaults = world.faults.filter((each) => endpoint === 'fault.clearAll' || each.id === input['faultId']);
+  if (endpoint === 'fault.clear' && clearedFaults.length === 0)
     throw new FixtureRequestError({ code: 'UNKNOWN_FAULT', message: 'There is no such fault.', advice: null });
-  world.faults = world.faults.filter((each) => !gone.includes(each));
-  for (const { id, fault } of gone)
+  world.faults = world.faults.filter((each) => !clearedFaults.includes(each));
+  for (const { id, fault } of clearedFaults)
     world.record('supervisor', { kind: 'fault.cleared', faultId: id, fault }, 'request: fault.clear');
-  return endpoint === 'fault.clear' ? null : { cleared: gone.length };
+  return endpoint === 'fault.clear' ? null : { cleared: clearedFaults.length };
 }

@@ -34,9 +34,9 @@ export class FixtureViews {
   }
 
   brokerView(broker: FixtureBroker): BrokerView {
-    const led = this.#world.partitions.filter((partition) => partition.leader === broker.id);
+    const ledPartitions = this.#world.partitions.filter((partition) => partition.leader === broker.id);
     const alive = this.#world.isAlive(broker.id);
-    const messages = alive ? led.reduce((sum, partition) => sum + this.partitionRate(partition), 0) : 0;
+    const messages = alive ? ledPartitions.reduce((sum, partition) => sum + this.partitionRate(partition), 0) : 0;
     return {
       id: broker.id,
       pid: broker.pid,
@@ -55,7 +55,7 @@ export class FixtureViews {
       bytesInPerSecond: messages * 1_062,
       bytesOutPerSecond: messages * 2_140,
       messagesInPerSecond: messages,
-      leaderCount: led.length,
+      leaderCount: ledPartitions.length,
       replicaCount: this.#world.partitions.filter((partition) => findReplica(partition, broker.id) !== null).length,
       startedWallMs: broker.startedWallMs,
       longestPauseMs: this.#isBusy ? 266 : null,

@@ -4,7 +4,7 @@ import { bufferedDeltasMax, SnapshotSync } from './snapshot-sync.ts';
 
 const delta = (number: number): { number: number } => ({ number });
 
-function following(number: number): SnapshotSync {
+function createSyncAt(number: number): SnapshotSync {
   const sync = new SnapshotSync();
   sync.onConnected();
   sync.onSnapshot(number, buildTestClusterView());
@@ -27,7 +27,7 @@ test('buffers deltas until the snapshot arrives, then applies only those that ar
 });
 
 test('requests a new snapshot after a gap in the delta numbers', () => {
-  const sync = following(10);
+  const sync = createSyncAt(10);
   expect(sync.onDelta(delta(11))).toMatchObject({ do: 'apply' });
   expect(sync.onDelta(delta(13))).toEqual({ do: 'request-snapshot' });
   expect(sync.onDelta(delta(14))).toEqual({ do: 'nothing' });
@@ -41,13 +41,13 @@ test('requests another snapshot if there is a gap between the snapshot and the b
 });
 
 test('applies a duplicate delta only once', () => {
-  const sync = following(10);
+  const sync = createSyncAt(10);
   sync.onDelta(delta(11));
   expect(sync.onDelta(delta(11))).toEqual({ do: 'nothing' });
 });
 
 test('ignores deltas and snapshots while disconnected', () => {
-  const sync = following(10);
+  const sync = createSyncAt(10);
   sync.onDisconnected();
   expect(sync.onDelta(delta(11))).toEqual({ do: 'nothing' });
   expect(sync.onSnapshot(11, buildTestClusterView())).toEqual({ do: 'nothing' });

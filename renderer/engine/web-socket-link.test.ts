@@ -45,7 +45,7 @@ function fakeBrowser() {
   };
 }
 
-function connected() {
+function createConnectedLink() {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: ConnectionState[] = [];
@@ -57,7 +57,7 @@ function connected() {
 }
 
 test("a request resolves with the server's response, or rejects with the server's error", async () => {
-  const { world, link, receive } = connected();
+  const { world, link, receive } = createConnectedLink();
   const first = link.bridge.request('broker.kill', { brokerId: 1 });
   const second = link.bridge.request('broker.start', { brokerId: 1 });
   expect(world.sockets[0]?.sent).toMatchObject([{ type: 'request', id: 1, endpoint: 'broker.kill' }, { id: 2 }]);
@@ -72,7 +72,7 @@ test("a request resolves with the server's response, or rejects with the server'
 });
 
 test('resubscribes to channels after a reconnect', () => {
-  const { world, link, receive } = connected();
+  const { world, link, receive } = createConnectedLink();
   const numbers: number[] = [];
   link.bridge.subscribe('cluster.delta', (delta) => numbers.push(delta.number));
   world.sockets[0]?.fire('close', { code: 1006, reason: '' });
@@ -84,7 +84,7 @@ test('resubscribes to channels after a reconnect', () => {
 });
 
 test('backs off between reconnect attempts and keeps the time of the original disconnect', () => {
-  const { world, seen } = connected();
+  const { world, seen } = createConnectedLink();
   world.pass(1_000);
   world.sockets[0]?.fire('close', { code: 1006, reason: '' });
   world.pass(250);
@@ -96,7 +96,7 @@ test('backs off between reconnect attempts and keeps the time of the original di
 });
 
 test('rejects pending and new requests after the connection is lost', async () => {
-  const { world, link } = connected();
+  const { world, link } = createConnectedLink();
   const pendingRequest = link.bridge.request('workload.stop', {});
   world.sockets[0]?.fire('close', { code: 1006, reason: '' });
   await expect(pendingRequest).rejects.toMatchObject({ refusal: { code: 'DISCONNECTED' } });
@@ -104,14 +104,14 @@ test('rejects pending and new requests after the connection is lost', async () =
 });
 
 test('times out a request that gets no response', async () => {
-  const { world, link } = connected();
+  const { world, link } = createConnectedLink();
   const pendingRequest = link.bridge.request('workload.stop', {});
   world.pass(30_000);
   await expect(pendingRequest).rejects.toMatchObject({ refusal: { code: 'TIMED_OUT' } });
 });
 
 test('stops reconnecting when the host rejects the token', () => {
-  const { world, seen } = connected();
+  const { world, seen } = createConnectedLink();
   world.sockets[0]?.fire('close', { code: 4401, reason: 'old token' });
   world.pass(60_000);
   expect(seen.at(-1)).toEqual({ phase: 'rejected', reason: 'old token' });

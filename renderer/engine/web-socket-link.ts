@@ -118,7 +118,7 @@ class WebSocketLink {
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>, workspace?: string): Promise<OutputOf<Name>> {
     if (this.#connection.phase !== 'connected') {
       return Promise.reject(
-        refused(
+        requestError(
           'DISCONNECTED',
           'The engine is not reachable right now.',
           'Wait until the page has reconnected, then try again.',
@@ -127,14 +127,18 @@ class WebSocketLink {
     }
     if (this.#pendingCount >= pendingRequestsMax) {
       return Promise.reject(
-        refused('BUSY', `${pendingRequestsMax} requests are already waiting for the engine.`, 'Try again in a moment.'),
+        requestError(
+          'BUSY',
+          `${pendingRequestsMax} requests are already waiting for the engine.`,
+          'Try again in a moment.',
+        ),
       );
     }
     this.#pendingCount += 1;
     return new Promise<OutputOf<Name>>((resolve, reject) => {
       const cancelTimeout = this.#environment.after(requestTimeoutMs, () => {
         reject(
-          refused(
+          requestError(
             'TIMED_OUT',
             `The engine did not respond to ${endpoint} within ${requestTimeoutMs / 1000} s.`,
             'The action can still succeed. Check the events.',
@@ -148,7 +152,7 @@ class WebSocketLink {
   #handleClose(opened: boolean, event: CloseEvent): void {
     this.#socket = null;
     this.client.rejectPending(
-      refused(
+      requestError(
         'DISCONNECTED',
         'The connection to the engine was lost before it responded.',
         'The action may have succeeded. Check before you repeat it.',
@@ -193,7 +197,7 @@ class WebSocketLink {
   #send(message: MessageToEngine): void {
     const text = JSON.stringify(message);
     if (text.length > messageToEngineBytesMax) {
-      throw refused(
+      throw requestError(
         'TOO_LARGE',
         `The request is ${Math.ceil(text.length / 2 ** 20)} MB; the page can send at most ${messageToEngineBytesMax / 2 ** 20} MB.`,
         'Use a Kafka client for records of this size.',
@@ -208,6 +212,6 @@ class WebSocketLink {
   }
 }
 
-function refused(code: string, message: string, advice: string): RequestRefused {
+function requestError(code: string, message: string, advice: string): RequestRefused {
   return new RequestRefused({ code, message, advice });
 }

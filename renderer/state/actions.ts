@@ -63,12 +63,16 @@ export class ClusterActions {
     const text = brokerActionTexts[verb];
     const reply = await this.#requestOrNotify(`broker.${verb}`, { brokerId }, `Broker ${brokerId} ${text.failed}`);
     if (reply === undefined) return;
-    const back: BrokerAction | null = verb === 'kill' || verb === 'stop' ? 'start' : verb === 'pause' ? 'resume' : null;
+    const undoAction: BrokerAction | null =
+      verb === 'kill' || verb === 'stop' ? 'start' : verb === 'pause' ? 'resume' : null;
     this.#notices.done(
       `Broker ${brokerId} ${text.done}.`,
-      back === null
+      undoAction === null
         ? null
-        : { label: `${brokerActionTexts[back].label} broker ${brokerId}`, run: () => void this.broker(back, brokerId) },
+        : {
+            label: `${brokerActionTexts[undoAction].label} broker ${brokerId}`,
+            run: () => void this.broker(undoAction, brokerId),
+          },
       `broker ${brokerId}`,
     );
   }
@@ -181,8 +185,8 @@ export class ClusterActions {
   /** Runs preferred leader elections topic by topic, and stops at the first refused request. */
   async electAllPreferred(partitions: ReadonlyMap<string, readonly number[]>): Promise<void> {
     let elected = 0;
-    for (const [topic, some] of partitions) {
-      const input = { topic, partitions: [...some], unclean: false };
+    for (const [topic, partitionNumbers] of partitions) {
+      const input = { topic, partitions: [...partitionNumbers], unclean: false };
       const response = await this.#requestOrNotify('topic.electLeaders', input, `No election for ${topic}`);
       if (response === undefined) return;
       elected += response.results.filter(({ code }) => code === 'NONE').length;
@@ -191,15 +195,15 @@ export class ClusterActions {
   }
 
   async deleteTopics(topics: readonly string[]): Promise<void> {
-    const what = topics.length === 1 ? `Topic ${topics[0]}` : plural(topics.length, 'topic');
+    const topicsLabel = topics.length === 1 ? `Topic ${topics[0]}` : plural(topics.length, 'topic');
     const response = await this.#requestOrNotify(
       'topics.delete',
       { topics: [...topics] },
-      `${what} could not be deleted`,
+      `${topicsLabel} could not be deleted`,
     );
     if (response === undefined) return;
     const [first] = response.refused;
-    if (first === undefined) this.#notices.done(`${what} ${topics.length === 1 ? 'was' : 'were'} deleted.`);
+    if (first === undefined) this.#notices.done(`${topicsLabel} ${topics.length === 1 ? 'was' : 'were'} deleted.`);
     else {
       const others = response.refused.length === 1 ? '' : ` and ${response.refused.length - 1} more`;
       const { code, message } = first;
@@ -218,11 +222,11 @@ export class ClusterActions {
   }
 
   /** Shows a notice about a change to a group's offsets, with an Undo button if the change can be undone. */
-  async offsetsChanged(groupId: string, what: string): Promise<void> {
+  async offsetsChanged(groupId: string, message: string): Promise<void> {
     const change = await this.#bridge.request('groups.lastOffsetChange', { groupId }).catch(() => null);
     const undo =
       change?.problem === null ? { label: 'Undo', run: () => void this.undoOffsets(groupId, change.number) } : null;
-    this.#notices.done(what, undo, `offsets of ${groupId}`);
+    this.#notices.done(message, undo, `offsets of ${groupId}`);
   }
 
   async undoOffsets(groupId: string, number: number): Promise<void> {
@@ -236,12 +240,12 @@ export class ClusterActions {
     await this.#requestOrNotify('incident.notice', {}, 'The problem could not be reported');
   }
 
-  async diagnose(cause: IncidentCauseKind, place: string): Promise<void> {
-    await this.#requestOrNotify('incident.diagnose', { cause, place }, 'The diagnosis could not be saved');
+  async diagnose(cause: IncidentCauseKind, target: string): Promise<void> {
+    await this.#requestOrNotify('incident.diagnose', { cause, place: target }, 'The diagnosis could not be saved');
   }
 
-  async requestRepair(repair: RepairKind, place: string): Promise<void> {
-    const reply = await this.#requestOrNotify('incident.repair', { repair, place }, 'The repair failed');
+  async requestRepair(repair: RepairKind, target: string): Promise<void> {
+    const reply = await this.#requestOrNotify('incident.repair', { repair, place: target }, 'The repair failed');
     if (reply !== undefined) this.#notices.done('Done. Watch the clients to see whether it helped.');
   }
 

@@ -6,7 +6,7 @@ import { describeEventBurst } from '../features/events/burst-sentences.ts';
 import { groupEventsIntoBursts } from './bursts.ts';
 import { describeLatestEvent } from '../features/events/narrator.ts';
 
-const all = new Set(eventFamilies);
+const allFamilies = new Set(eventFamilies);
 const killed: JournalEntry = { kind: 'process.killed', brokerId: 2, pid: 7 };
 const elected = (partition: number, leader: number): JournalEntry => ({
   kind: 'partition.leaderElected',
@@ -31,7 +31,7 @@ test('groups interleaved events by kind', () => {
   const events = [killed, shrunk(0), elected(0, 1), shrunk(1), elected(1, 3)].map((entry, index) =>
     buildTestJournalEvent(index, index === 0 ? 0 : 1_000 + index, entry),
   );
-  const bursts = groupEventsIntoBursts(events, all);
+  const bursts = groupEventsIntoBursts(events, allFamilies);
   expect(bursts.map((burst) => [burst.events[0].entry.kind, burst.events.length])).toEqual([
     ['process.killed', 1],
     ['partition.isrShrunk', 2],
@@ -45,15 +45,18 @@ test('groups interleaved events by kind', () => {
 
 test('does not group events of the same kind that are far apart in time', () => {
   expect(
-    groupEventsIntoBursts([buildTestJournalEvent(0, 0, shrunk(0)), buildTestJournalEvent(1, 5_000, shrunk(1))], all),
+    groupEventsIntoBursts(
+      [buildTestJournalEvent(0, 0, shrunk(0)), buildTestJournalEvent(1, 5_000, shrunk(1))],
+      allFamilies,
+    ),
   ).toHaveLength(2);
 });
 
 test('a burst of related events keeps the same `key` as more events join it', () => {
   const first = buildTestJournalEvent(0, 0, shrunk(0));
-  const [alone] = groupEventsIntoBursts([first], all);
-  const [grown] = groupEventsIntoBursts([first, buildTestJournalEvent(1, 20, shrunk(1))], all);
-  expect(grown?.key).toBe(alone?.key);
+  const [initialBurst] = groupEventsIntoBursts([first], allFamilies);
+  const [grown] = groupEventsIntoBursts([first, buildTestJournalEvent(1, 20, shrunk(1))], allFamilies);
+  expect(grown?.key).toBe(initialBurst?.key);
 });
 
 test("reports an event's delay since the preceding fault even if the filter hides the fault", () => {
@@ -68,7 +71,7 @@ test('`sinceFaultMs` is null for an event that occurs a minute after the last fa
   expect(
     groupEventsIntoBursts(
       [buildTestJournalEvent(0, 0, killed), buildTestJournalEvent(1, 60_000, elected(0, 1))],
-      all,
+      allFamilies,
     )[1]?.sinceFaultMs,
   ).toBeNull();
 });
@@ -85,7 +88,7 @@ test('counts a broker crash as a fault, and counts a kill and the resulting exit
   const after = (entries: readonly JournalEntry[]): (number | null)[] =>
     groupEventsIntoBursts(
       entries.map((entry, index) => buildTestJournalEvent(index, index * 400, entry)),
-      all,
+      allFamilies,
     ).map((burst) => burst.sinceFaultMs);
   expect(after([killed, exit, elected(0, 1)])).toEqual([null, 400, 800]);
   expect(after([exit, elected(0, 1)])).toEqual([null, 400]);
@@ -106,7 +109,7 @@ test('groups the repeated errors of one client', () => {
   };
   const [burst, ...others] = groupEventsIntoBursts(
     [0, 600, 1_200].map((atMs, index) => buildTestJournalEvent(index, atMs, error)),
-    all,
+    allFamilies,
   );
   expect(others).toEqual([]);
   expect(burst && describeEventBurst(burst)).toBe('The producer got REQUEST_TIMED_OUT 3 times: no answer.');
@@ -125,7 +128,7 @@ test('lists a granted vote and a denied vote as separate entries', () => {
   expect(
     groupEventsIntoBursts(
       [buildTestJournalEvent(0, 0, vote(2, true)), buildTestJournalEvent(1, 1, vote(3, false))],
-      all,
+      allFamilies,
     ),
   ).toHaveLength(2);
 });

@@ -17,7 +17,7 @@ type DraftStore = { drills: ReadonlyMap<string, DrillDraft> };
 type Check = (source: string) => Promise<Pick<DrillDraft, 'problems' | 'summary'>>;
 
 /** Returns a validation result with a size error if the drill source exceeds the engine's limit, otherwise null. */
-function tooLong({ length }: string): Pick<DrillDraft, 'problems' | 'summary'> | null {
+function checkLengthLimit({ length }: string): Pick<DrillDraft, 'problems' | 'summary'> | null {
   if (length <= drillFileCharactersMax) return null;
   const problem = `the file has ${formatCount(length)} characters, ${formatCount(drillFileCharactersMax)} are allowed`;
   return { problems: [problem], summary: null };
@@ -46,7 +46,7 @@ export class DrillDrafts {
   async write(name: string, source: string): Promise<DrillDraft> {
     this.note(name, source);
     const before = this.all.get(name);
-    const { problems, summary } = tooLong(source) ?? (await this.#check(source));
+    const { problems, summary } = checkLengthLimit(source) ?? (await this.#check(source));
     const draft = { source, problems, summary: summary ?? before?.summary ?? null };
     // Store the validation result only if the source is unchanged. A newer source gets its own validation.
     if (this.all.get(name)?.source === source) this.#set(name, draft);

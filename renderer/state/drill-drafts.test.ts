@@ -6,8 +6,8 @@ test('keeps an edited drill file across a cluster switch', async () => {
   const kept = new UnsavedInput();
   const check = () => Promise.resolve({ problems: [], summary: null });
   await new DrillDrafts(check, kept).write('kill-leader', 'title: Mine');
-  const afterwards = new DrillDrafts(check, kept);
-  expect(afterwards.all.get('kill-leader')?.source).toBe('title: Mine');
-  afterwards.forget('kill-leader');
+  const restoredDrafts = new DrillDrafts(check, kept);
+  expect(restoredDrafts.all.get('kill-leader')?.source).toBe('title: Mine');
+  restoredDrafts.forget('kill-leader');
   expect(kept.drills.size).toBe(0);
 });

@@ -14,7 +14,7 @@ export type MessageGeneratorOptions = {
   readonly forMs: number | null;
 };
 
-const rateOverMs = 5000;
+const rateWindowMs = 5000;
 
 export class MessageGeneratorRun {
   readonly choices: MessageGeneratorOptions;
@@ -22,7 +22,7 @@ export class MessageGeneratorRun {
   failed = $state(0);
   /** Error message of the latest failure. It is cleared by the next successful batch. */
   problem = $state<string | null>(null);
-  /** The measured records per second over the last `rateOverMs`, or null until there are two samples. */
+  /** The measured records per second over the last `rateWindowMs`, or null until there are two samples. */
   perSecond = $state<number | null>(null);
   isRunning = $state(true);
   tookMs = $state(0);
@@ -84,7 +84,7 @@ export class MessageGeneratorRun {
   #measure(): void {
     const atMs = performance.now();
     this.#samples.push({ atMs, written: this.written });
-    this.#samples = this.#samples.filter((sample) => atMs - sample.atMs <= rateOverMs);
+    this.#samples = this.#samples.filter((sample) => atMs - sample.atMs <= rateWindowMs);
     const [first] = this.#samples;
     if (first !== undefined && atMs > first.atMs) {
       this.perSecond = ((this.written - first.written) / (atMs - first.atMs)) * 1000;

@@ -12,22 +12,22 @@ const plan: MessageGeneratorOptions['plan'] = {
 type Input = { readonly from: number; readonly count: number; readonly atLeastMs: number };
 
 /** A fake engine that fails the calls selected by `refuses`. */
-function engine(refuses: (call: number) => boolean = () => false) {
-  const asked: Input[] = [];
+function fakeEngine(refuses: (call: number) => boolean = () => false) {
+  const requests: Input[] = [];
   const request = async (_endpoint: string, input: Input) => {
-    asked.push(input);
-    if (refuses(asked.length)) throw Object.assign(new Error('no broker answers'), { code: 'X', advice: null });
+    requests.push(input);
+    if (refuses(requests.length)) throw Object.assign(new Error('no broker answers'), { code: 'X', advice: null });
     await new Promise((resolve) => setTimeout(resolve, input.atLeastMs));
     return { written: input.count, failed: 0, bytes: input.count, problem: null };
   };
-  return { asked, generations: new MessageGeneratorManager({ request } as unknown as EngineTransport) };
+  return { asked: requests, generations: new MessageGeneratorManager({ request } as unknown as EngineTransport) };
 }
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 test('a run writes at the requested rate for the requested duration, and numbers messages consecutively', async () => {
-  const { asked, generations } = engine();
+  const { asked, generations } = fakeEngine();
   const started = generations.start({ topic: 'orders', plan, perSecond: 100, forMs: 2000 });
   await vi.advanceTimersByTimeAsync(1900);
   await started;
@@ -40,13 +40,13 @@ test('a run writes at the requested rate for the requested duration, and numbers
 });
 
 test('a message generator fails to start if its first request is rejected, but continues after later rejections', async () => {
-  const refused = engine(() => true);
+  const refused = fakeEngine(() => true);
   await expect(refused.generations.start({ topic: 'orders', plan, perSecond: 100, forMs: null })).rejects.toThrow(
     'no broker',
   );
   expect(refused.generations.runs).toEqual([]);
 
-  const { generations } = engine((call) => call === 3);
+  const { generations } = fakeEngine((call) => call === 3);
   void generations.start({ topic: 'orders', plan, perSecond: 100, forMs: null });
   await vi.advanceTimersByTimeAsync(3000);
   const [run] = generations.runs;

@@ -28,9 +28,14 @@ const { topics, partitions } = buildClusterModel(
     ],
   }),
 );
-const everything: ReplicaMatrixRowOptions = { filter: '', condition: 'all', showInternal: false, folded: new Set() };
+const defaultOptions: ReplicaMatrixRowOptions = {
+  filter: '',
+  condition: 'all',
+  showInternal: false,
+  folded: new Set(),
+};
 const keys = (choice: Partial<ReplicaMatrixRowOptions>): string[] =>
-  buildReplicaMatrixRows(topics, partitions, { ...everything, ...choice }).map((row) => row.key);
+  buildReplicaMatrixRows(topics, partitions, { ...defaultOptions, ...choice }).map((row) => row.key);
 
 test('lists each topic above its partitions and hides internal topics by default', () => {
   expect(keys({})).toEqual(['orders', 'orders-0', 'orders-1', 'payments', 'payments-0']);
@@ -61,7 +66,9 @@ test('shows offline partitions of internal topics even while internal topics are
   const lost = new Map(partitions).set('__consumer_offsets', [
     buildTestPartitionView('__consumer_offsets', 0, { leader: -1 }),
   ]);
-  const offline = buildReplicaMatrixRows(topics, lost, { ...everything, condition: 'offline' }).map((row) => row.key);
+  const offline = buildReplicaMatrixRows(topics, lost, { ...defaultOptions, condition: 'offline' }).map(
+    (row) => row.key,
+  );
   expect(offline).toEqual(['payments', 'payments-0', '__consumer_offsets', '__consumer_offsets-0']);
 });
 
@@ -96,12 +103,14 @@ test("replicaLag returns a replica's lag in records, or null if its log end offs
 
 test('findPreferredLeaderElectionCandidates finds partitions whose preferred leader is in sync but not leading', () => {
   const moved = { leader: 2, inSyncReplicas: [2, 1, 3] };
-  const some = [
+  const topicPartitions = [
     buildTestPartitionView('orders', 0),
     buildTestPartitionView('orders', 1, moved),
     buildTestPartitionView('orders', 2, { ...moved, inSyncReplicas: [2, 3] }),
   ];
-  expect(findPreferredLeaderElectionCandidates(new Map([['orders', some]]))).toEqual(new Map([['orders', [1]]]));
+  expect(findPreferredLeaderElectionCandidates(new Map([['orders', topicPartitions]]))).toEqual(
+    new Map([['orders', [1]]]),
+  );
 });
 
 test('the empty-list message names the text filter and the health filter', () => {

@@ -51,8 +51,8 @@ export function buildReplicaMatrixRows(
     if (!isTopicSearched(topic, words, choice)) continue;
     const matching = (partitions.get(topic.topic) ?? []).filter(
       (partition) =>
-        meets(partition, choice.condition) &&
-        words.every((word) => names(topic.topic, partition.partition).includes(word)),
+        matchesFilter(partition, choice.condition) &&
+        words.every((word) => searchableName(topic.topic, partition.partition).includes(word)),
     );
     if (matching.length === 0 && (words.length > 0 || choice.condition !== 'all')) continue;
     // Expand collapsed topics while a text filter is set, so that matches are visible.
@@ -102,11 +102,11 @@ export function topicLayoutCacheKey(
     .join();
 }
 
-function names(topic: string, partition: number): string {
+function searchableName(topic: string, partition: number): string {
   return `${topic}-${partition}`.toLowerCase();
 }
 
-function meets(partition: PartitionView, condition: HealthFilter): boolean {
+function matchesFilter(partition: PartitionView, condition: HealthFilter): boolean {
   if (condition === 'offline') return isLeaderless(partition);
   if (condition === 'under-replicated') return isUnderReplicated(partition);
   return true;
@@ -150,8 +150,8 @@ export function findPreferredLeaderElectionCandidates(
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
 ): ReadonlyMap<string, readonly number[]> {
   const found = new Map<string, readonly number[]>();
-  for (const [topic, some] of partitions) {
-    const misplaced = some.filter((each) => {
+  for (const [topic, topicPartitions] of partitions) {
+    const misplaced = topicPartitions.filter((each) => {
       const preferred = preferredLeader(each);
       return each.leader !== preferred && each.inSyncReplicas.includes(preferred);
     });
@@ -169,8 +169,8 @@ export function diskUsageByBroker(
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
 ): ReadonlyMap<number, number> {
   const bytes = new Map<number, number>();
-  for (const some of partitions.values()) {
-    for (const { brokerId, sizeBytes } of some.flatMap(({ replicas }) => replicas)) {
+  for (const topicPartitions of partitions.values()) {
+    for (const { brokerId, sizeBytes } of topicPartitions.flatMap(({ replicas }) => replicas)) {
       if (sizeBytes !== null) bytes.set(brokerId, (bytes.get(brokerId) ?? 0) + sizeBytes);
     }
   }

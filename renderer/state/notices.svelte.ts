@@ -36,7 +36,7 @@ export function withErrorNotices(bridge: EngineTransport, notices: Notifier) {
 }
 
 const noticesMax = 4;
-const doneForMs = 7_000;
+const autoDismissMs = 7_000;
 
 export class Notices {
   list = $state.raw<readonly Notice[]>([]);
@@ -53,7 +53,7 @@ export class Notices {
   done(title: string, action: Notice['action'] = null, subject: string | null = null): void {
     if (subject !== null) this.list = this.list.filter((notice) => notice.subject !== subject);
     const id = this.#add({ tone: 'done', title, detail: null, action, subject });
-    setTimeout(() => (this.#isHeld ? this.#overdue.add(id) : this.dismiss(id)), doneForMs);
+    setTimeout(() => (this.#isHeld ? this.#overdue.add(id) : this.dismiss(id)), autoDismissMs);
   }
 
   /**
@@ -65,12 +65,12 @@ export class Notices {
   }
 
   /** Shows an error notice, which has no timeout, so that the user does not miss it. */
-  refused(what: string, refusal: ErrorResponse): void {
+  refused(title: string, refusal: ErrorResponse): void {
     const code = refusal.code === 'REQUEST_FAILED' ? '' : ` (${refusal.code})`;
     this.#add({
       tone: 'refused',
       // After a timeout the action may still have succeeded.
-      title: `${['TIMED_OUT', 'OUTCOME_UNKNOWN'].includes(refusal.code) ? 'Outcome unknown' : what}${code}`,
+      title: `${['TIMED_OUT', 'OUTCOME_UNKNOWN'].includes(refusal.code) ? 'Outcome unknown' : title}${code}`,
       detail: refusal.advice === null ? refusal.message : `${refusal.message} ${refusal.advice}`,
       action: null,
       subject: null,
@@ -139,8 +139,8 @@ export class ClusterNotices implements Notifier {
     this.#all.warn(this.#withClusterName(title), detail, this.#hasLeft ? null : action, subject);
   }
 
-  refused(what: string, refusal: ErrorResponse): void {
-    this.#all.refused(this.#withClusterName(what), refusal);
+  refused(title: string, refusal: ErrorResponse): void {
+    this.#all.refused(this.#withClusterName(title), refusal);
   }
 
   leave(): void {

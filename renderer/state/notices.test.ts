@@ -53,14 +53,14 @@ test('does not dismiss a success notice while it is hovered or focused', () => {
 test("leaving a cluster's page removes its undo notices, and later notices from that cluster include its name", () => {
   const all = new Notices();
   const shop = new ClusterNotices(all, () => 'Shop');
-  const back = { label: 'Start broker 1', run: () => undefined };
-  shop.done('Broker 1 was killed.', back);
+  const undoAction = { label: 'Start broker 1', run: () => undefined };
+  shop.done('Broker 1 was killed.', undoAction);
   shop.refused('Topic a could not be deleted', refusal);
-  all.done('Billing has stopped.', { ...back, label: 'Start it' });
+  all.done('Billing has stopped.', { ...undoAction, label: 'Start it' });
   all.hold(true);
   shop.leave();
   expect(titles(all)).toEqual(['Topic a could not be deleted (POLICY_VIOLATION)', 'Billing has stopped.']);
-  shop.done('5 of 5 messages written to b.', back);
+  shop.done('5 of 5 messages written to b.', undoAction);
   expect(all.list.at(-1)).toMatchObject({ title: 'Shop: 5 of 5 messages written to b.', action: null });
   // `shop.leave()` cancelled the earlier `hold(true)`, so the success notices expire.
   vi.runAllTimers();

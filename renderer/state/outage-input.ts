@@ -28,7 +28,7 @@ export function buildOutagePredictorInput(model: ClusterModel): ClusterBeforeOut
       name,
       // Use the largest value that any partition reports. Each leader caps min.insync.replicas at its partition's
       // replica count, so a smaller value may not be the topic's setting.
-      minInSyncReplicas: partitions.reduce((most, { inSyncMin = 0 }) => Math.max(most, inSyncMin), 0) || null,
+      minInSyncReplicas: partitions.reduce((max, { inSyncMin = 0 }) => Math.max(max, inSyncMin), 0) || null,
       allowsUncleanElection: null,
       partitions: partitions.map(({ partition, leader, replicas, inSyncReplicas }) => ({
         partition,

@@ -26,7 +26,7 @@ export type PreferencesToImport = {
 type Options = {
   readonly link: EngineLink;
   readonly scope: PreferenceScope;
-  readonly onRefused: (what: string, refusal: ErrorResponse) => void;
+  readonly onRefused: (title: string, refusal: ErrorResponse) => void;
   readonly imported?: PreferencesToImport | null;
 };
 
@@ -154,8 +154,8 @@ export class PreferenceStore {
   }
 
   /** Reports a lasting problem, such as a full disk, once instead of at every keystroke. */
-  #report(what: string, refusal: ErrorResponse): void {
-    if (refusal.code !== this.#lastRefusalCode) this.#options.onRefused(what, refusal);
+  #report(title: string, refusal: ErrorResponse): void {
+    if (refusal.code !== this.#lastRefusalCode) this.#options.onRefused(title, refusal);
     this.#lastRefusalCode = refusal.code;
   }
 }

@@ -32,7 +32,7 @@ function fakeEngine(isPersistent = true) {
     retry: () => undefined,
   };
   async function openPage(imported: PreferencesToImport | null = null): Promise<PreferenceStore> {
-    const onRefused = (what: string): void => void state.reported.push(what);
+    const onRefused = (title: string): void => void state.reported.push(title);
     const store = new PreferenceStore({ link, scope: 'app', onRefused, imported });
     store.follow();
     await vi.runAllTimersAsync();

@@ -12,7 +12,7 @@ export type DestructiveActionPrompt = {
   readonly answer: (isConfirmed: boolean) => void;
 };
 
-const notConfirmed = {
+const notConfirmedError = {
   code: 'NOT_CONFIRMED',
   message: 'Nothing was changed: the cluster’s name was not typed.',
   advice: null,
@@ -56,6 +56,6 @@ export class ProductionClusterGuard {
     });
     // Close the confirmation dialog, unless a newer request has already reused it.
     if (number === this.#latestConfirmation) this.question = null;
-    if (!isConfirmed) throw new RequestRefused(notConfirmed);
+    if (!isConfirmed) throw new RequestRefused(notConfirmedError);
   }
 }

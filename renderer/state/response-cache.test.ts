@@ -4,8 +4,10 @@ import { ResponseCache } from './response-cache.ts';
 
 /** Creates a cache on top of a fake backend, which responds with the request's sequence number. */
 function createCache(): ResponseCache {
-  let asked = 0;
-  const bridge = { request: () => Promise.resolve({ configs: [], asked: ++asked }) } as unknown as EngineTransport;
+  let requestCount = 0;
+  const bridge = {
+    request: () => Promise.resolve({ configs: [], asked: ++requestCount }),
+  } as unknown as EngineTransport;
   return new ResponseCache(bridge);
 }
 

@@ -69,13 +69,13 @@ export class WorkspaceActions {
     const { id, name } = workspace;
     const stopped = await this.#requestOrNotify('workspaces.stop', { id }, `${name} could not be stopped`);
     if (stopped === undefined) return;
-    const again = () => void this.start(workspace);
+    const retry = () => void this.start(workspace);
     if (workspace.settings.kind === 'external') {
       this.#notices.done(`Disconnected from ${name}; the cluster itself is not affected.`, {
         label: 'Reconnect',
-        run: again,
+        run: retry,
       });
-    } else this.#notices.done(`${name} has stopped.`, { label: 'Start it', run: again });
+    } else this.#notices.done(`${name} has stopped.`, { label: 'Start it', run: retry });
   }
 
   async export({ id, name }: WorkspaceView, withSecrets = false): Promise<void> {

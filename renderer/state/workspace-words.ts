@@ -114,7 +114,7 @@ export function workspaceActionDisabledReason(
    * Count `starting` as running, so that the user can cancel a slow start, such as a connection to an unresponsive
    * address.
    */
-  const isTaken = runs || state === 'starting';
+  const isActive = runs || state === 'starting';
   if (workspace.clone === 'building') return 'is being cloned';
   if (workspace.clone === 'incomplete' && verb !== 'delete') return 'the clone is incomplete';
   if (verb === 'read') {
@@ -123,14 +123,14 @@ export function workspaceActionDisabledReason(
   if (workspace.settings.kind === 'external') {
     if (verb === 'reset') return 'external cluster';
     if (verb === 'start') return runs ? 'connected' : state === 'starting' ? 'is connecting' : null;
-    if (verb === 'stop') return isTaken ? null : 'not connected';
-    return verb !== 'duplicate' && isTaken ? 'disconnect first' : null;
+    if (verb === 'stop') return isActive ? null : 'not connected';
+    return verb !== 'duplicate' && isActive ? 'disconnect first' : null;
   }
   if (runBy !== null && verb !== 'duplicate') return `in use by pid ${runBy}`;
   if (verb === 'start') return runs ? 'already running' : state === 'starting' ? 'is starting' : null;
-  if (verb === 'stop') return !isTaken ? 'not running' : state === 'stopping' ? 'is stopping' : null;
+  if (verb === 'stop') return !isActive ? 'not running' : state === 'stopping' ? 'is stopping' : null;
   if (verb === 'duplicate') return null;
-  if (isTaken) return 'stop it first';
+  if (isActive) return 'stop it first';
   if (verb === 'delete' && isAdopted) return 'given on the command line';
   return null;
 }

@@ -2,9 +2,9 @@
 
 import type { ConfigSource, ConfigView } from '../../main/contract/endpoints/topics.ts';
 
-type SourceWords = { readonly word: string; readonly meaning: string; readonly order: number };
+type SourceDescription = { readonly word: string; readonly meaning: string; readonly order: number };
 
-export const configSourceLabels: Readonly<Record<ConfigSource, SourceWords>> = {
+export const configSourceLabels: Readonly<Record<ConfigSource, SourceDescription>> = {
   topic: { word: 'this topic', meaning: 'Overridden for this topic (DYNAMIC_TOPIC_CONFIG)', order: 0 },
   broker: { word: 'one broker', meaning: 'Set at run time for one broker (DYNAMIC_BROKER_CONFIG)', order: 1 },
   cluster: {
@@ -17,7 +17,7 @@ export const configSourceLabels: Readonly<Record<ConfigSource, SourceWords>> = {
   unknown: { word: 'unknown', meaning: 'Not reported by the broker', order: 5 },
 };
 
-type Inherited = { readonly name: string; readonly value: string | null; readonly source: ConfigSource };
+type InheritedConfig = { readonly name: string; readonly value: string | null; readonly source: ConfigSource };
 
 /**
  * Factors that convert broker configs in hours or minutes to milliseconds, the unit of the corresponding topic configs.
@@ -30,13 +30,13 @@ const unitMs: Readonly<Record<string, number>> = {
 };
 
 /** Returns the value that applies without a topic override, in the topic config's unit, or null if it is unknown. */
-export function findInheritedConfig(config: ConfigView): Inherited | null {
+export function findInheritedConfig(config: ConfigView): InheritedConfig | null {
   const below = config.synonyms.find((synonym) => synonym.source !== 'topic');
   if (below) {
     const unit = unitMs[below.name];
     if (unit === undefined || below.value === null) return below;
-    const own = Number(below.value);
-    return { ...below, value: String(own < 0 ? -1 : own * unit) };
+    const amount = Number(below.value);
+    return { ...below, value: String(amount < 0 ? -1 : amount * unit) };
   }
   return config.source === 'topic' ? null : { name: config.name, value: config.value, source: config.source };
 }

@@ -39,14 +39,14 @@ export const protocolDescriptions: Readonly<Record<SecurityProtocol, string>> = 
   SASL_SSL: 'Authenticated and encrypted.',
 };
 
-type MechanismWords = {
+type MechanismLabels = {
   readonly label: string;
   readonly meaning: string;
   readonly user: string;
   readonly secret: string;
 };
 
-export const mechanismLabels: Readonly<Record<ExternalSettings['mechanism'], MechanismWords>> = {
+export const mechanismLabels: Readonly<Record<ExternalSettings['mechanism'], MechanismLabels>> = {
   'SCRAM-SHA-512': {
     label: 'SCRAM-SHA-512',
     meaning: 'The password itself is never sent.',

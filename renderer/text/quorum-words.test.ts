@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ExternalClusterStatus, QuorumView } from '../../main/contract/views.ts';
 import { describeQuorum } from './quorum-words.ts';
 
-const none: QuorumView = { leaderId: null, epoch: 0, highWatermark: null, nodes: [] };
+const emptyQuorum: QuorumView = { leaderId: null, epoch: 0, highWatermark: null, nodes: [] };
 const node = { id: 3, role: 'leader', epoch: 7, votedFor: null, logEndOffset: 9, deadlineInMs: null };
 const external: ExternalClusterStatus = {
   environment: 'test',
@@ -13,11 +13,11 @@ const external: ExternalClusterStatus = {
 };
 
 test.each([
-  ['an external cluster that does not report its quorum', external, none, 'not reported', false, ''],
+  ['an external cluster that does not report its quorum', external, emptyQuorum, 'not reported', false, ''],
   [
     'an external cluster whose controllers do not respond',
     { ...external, isControllerSilent: true },
-    none,
+    emptyQuorum,
     'no controller',
     true,
     '',
@@ -25,7 +25,7 @@ test.each([
   [
     'an external cluster in ZooKeeper mode',
     external,
-    { ...none, leaderId: 2 },
+    { ...emptyQuorum, leaderId: 2 },
     'broker 2 is the controller',
     false,
     '',
@@ -33,12 +33,12 @@ test.each([
   [
     'an external cluster with a quorum leader',
     external,
-    { ...none, leaderId: 3, epoch: 7, nodes: [node] },
+    { ...emptyQuorum, leaderId: 3, epoch: 7, nodes: [node] },
     'node 3 leads',
     false,
     ', epoch 7',
   ],
-  ['a local cluster without a quorum leader', null, none, 'no leader', true, ', epoch 0'],
+  ['a local cluster without a quorum leader', null, emptyQuorum, 'no leader', true, ', epoch 0'],
 ])('describeQuorum summarizes %s', (_name, facts, quorum, leader, isLeaderless, epoch) => {
   expect(describeQuorum({ external: facts, quorum })).toEqual({ leader, isLeaderless, epoch });
 });

@@ -42,9 +42,9 @@ export function compatibilityLevelText({ level, builtInLevel }: Levels, globalLe
 export function describeCompatibilityLevelRemoval(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} now uses the default.`;
   const inForce = now?.level ?? now?.builtInLevel;
-  const why =
+  const explanation =
     inForce === undefined ? '' : ` Because it has other settings, ${inForce} applies regardless of the default.`;
-  return `${subject} no longer has its own compatibility level.${why}`;
+  return `${subject} no longer has its own compatibility level.${explanation}`;
 }
 
 /** Parses schema references, one `NAME = SUBJECT VERSION` per line, for example `customer.proto = customer.proto 1`. */

@@ -2,18 +2,18 @@
 
 export type TimeZone = 'local' | 'utc';
 
-let chosen: () => TimeZone = () => 'local';
+let getTimeZone: () => TimeZone = () => 'local';
 
 /**
  * Registers the getter for the selected time zone. The getter is called whenever a time is formatted, so displayed
  * times update when the selection changes.
  */
 export function setTimeZoneSource(choice: () => TimeZone): void {
-  chosen = choice;
+  getTimeZone = choice;
 }
 
 export function timeZoneLabel(): string {
-  return chosen() === 'utc' ? 'UTC' : 'your time zone';
+  return getTimeZone() === 'utc' ? 'UTC' : 'your time zone';
 }
 
 /**
@@ -21,16 +21,16 @@ export function timeZoneLabel(): string {
  * another zone.
  */
 export function selectedTimeZoneName(): string {
-  return chosen() === 'utc' ? 'UTC' : Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return getTimeZone() === 'utc' ? 'UTC' : Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
 
 /** Returns a shifted Date whose UTC fields give the time in the selected zone. */
 export function shiftToSelectedZone(wallMs: number): Date {
   const at = new Date(wallMs);
-  return chosen() === 'utc' ? at : new Date(wallMs - at.getTimezoneOffset() * 60_000);
+  return getTimeZone() === 'utc' ? at : new Date(wallMs - at.getTimezoneOffset() * 60_000);
 }
 
 /** Parses the value of a `datetime-local` input in the selected zone. Returns NaN for an empty value. */
 export function parseDateTimeInput(text: string): number {
-  return new Date(chosen() === 'utc' && text !== '' ? `${text}Z` : text).getTime();
+  return new Date(getTimeZone() === 'utc' && text !== '' ? `${text}Z` : text).getTime();
 }

@@ -4,9 +4,9 @@
  * The delay before deferred content renders. It is long enough for the first frames to paint, and too short to notice
  * when scrolling.
  */
-const laterMs = 150;
+const delayMs = 150;
 
 export function deferRendering(run: () => void): () => void {
-  const timer = setTimeout(run, laterMs);
+  const timer = setTimeout(run, delayMs);
   return () => clearTimeout(timer);
 }

@@ -3,7 +3,7 @@
 import type { Attachment } from 'svelte/attachments';
 
 const flashMs = 600;
-const stillMarkMs = 2_000;
+const reducedMotionMarkMs = 2_000;
 
 /** Returns an attachment that flashes whenever `read()` changes, but not on the first render. */
 export function flashOnChange(read: () => string, colour: string): Attachment<HTMLElement> {
@@ -14,15 +14,15 @@ export function flashOnChange(read: () => string, colour: string): Attachment<HT
     const first = known === null;
     known = value;
     if (first) return;
-    const still =
+    const isReducedMotion =
       matchMedia('(prefers-reduced-motion: reduce)').matches ||
       document.documentElement.dataset['motion'] === 'reduced';
     const mark = `inset 0 0 0 1px ${colour}, inset 0 0 0 40px color-mix(in srgb, ${colour} 28%, transparent)`;
     element.animate(
-      still
+      isReducedMotion
         ? [{ boxShadow: mark }, { boxShadow: mark }]
         : [{ boxShadow: mark }, { boxShadow: 'inset 0 0 0 1px transparent, inset 0 0 0 40px transparent' }],
-      { duration: still ? stillMarkMs : flashMs, easing: 'ease-out' },
+      { duration: isReducedMotion ? reducedMotionMarkMs : flashMs, easing: 'ease-out' },
     );
   };
 }

@@ -5,4 +5,4 @@ import { createContext } from 'svelte';
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 
 export const [getFallbackErrorReporter, setFallbackErrorReporter] =
-  createContext<(what: string, refusal: ErrorResponse) => void>();
+  createContext<(title: string, refusal: ErrorResponse) => void>();

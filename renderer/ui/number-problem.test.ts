@@ -1,9 +1,18 @@
 import { expect, test } from 'vitest';
 import { numberValidationMessage } from './number-problem.ts';
 
-const fine = { valid: false, badInput: false, valueMissing: false, rangeOverflow: false, rangeUnderflow: false };
-const problem = (wrong: Partial<typeof fine>, bounds: { min?: string; max?: string; step?: string } = {}) =>
-  numberValidationMessage({ min: '', max: '', step: '', ...bounds, validity: { ...fine, ...wrong } });
+const baseValidity = {
+  valid: false,
+  badInput: false,
+  valueMissing: false,
+  rangeOverflow: false,
+  rangeUnderflow: false,
+};
+const problem = (
+  validityFlags: Partial<typeof baseValidity>,
+  bounds: { min?: string; max?: string; step?: string } = {},
+) =>
+  numberValidationMessage({ min: '', max: '', step: '', ...bounds, validity: { ...baseValidity, ...validityFlags } });
 
 test('numberValidationMessage describes the accepted values when the input is invalid', () => {
   expect(problem({ valid: true })).toBeNull();

@@ -46,7 +46,7 @@ export function splitIntoHighlightSpans(text: string, { isJson, search, countMax
     }
     addUntil(end, 'plain');
   };
-  for (const match of matches(text, search, countMax)) {
+  for (const match of findMatches(text, search, countMax)) {
     colorUntil(match.start);
     addUntil(match.end, 'match');
   }
@@ -56,11 +56,11 @@ export function splitIntoHighlightSpans(text: string, { isJson, search, countMax
 
 function jsonTokens(text: string, countMax: number): readonly Range[] {
   const tokens: Range[] = [];
-  for (const { 0: whole, 1: quoted, 2: colon, 3: number, index } of text.matchAll(tokenPattern)) {
+  for (const { 0: token, 1: quoted, 2: colon, 3: number, index } of text.matchAll(tokenPattern)) {
     if (tokens.length === countMax) break;
     const unquotedKind = number === undefined ? 'literal' : 'number';
     const quotedKind = colon === undefined ? 'string' : 'name';
-    tokens.push({ start: index, end: index + (quoted ?? whole).length, kind: quoted ? quotedKind : unquotedKind });
+    tokens.push({ start: index, end: index + (quoted ?? token).length, kind: quoted ? quotedKind : unquotedKind });
   }
   return tokens;
 }
@@ -69,7 +69,7 @@ function jsonTokens(text: string, countMax: number): readonly Range[] {
  * Finds the search matches with a case-insensitive regular expression. Lowercasing the text instead would shift the
  * offsets, because it changes the length of some characters.
  */
-function matches(text: string, search: string, countMax: number): readonly Range[] {
+function findMatches(text: string, search: string, countMax: number): readonly Range[] {
   if (search === '' || search.length > text.length) return [];
   const ranges: Range[] = [];
   for (const { 0: found, index } of text.matchAll(new RegExp(search.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'giu'))) {

@@ -4,11 +4,11 @@
 /** An interval, in time or in chart coordinates. */
 export type TimeGap = [from: number, to: number];
 
-/** Returns each pair of consecutive times whose difference exceeds `mostApart`. */
-export function findTimeGaps(times: readonly number[], mostApart: number): TimeGap[] {
+/** Returns each pair of consecutive times whose difference exceeds `maxGap`. */
+export function findTimeGaps(times: readonly number[], maxGap: number): TimeGap[] {
   return times.flatMap((time, index): TimeGap[] => {
     const before = times[index - 1];
-    return before !== undefined && time - before > mostApart ? [[before, time]] : [];
+    return before !== undefined && time - before > maxGap ? [[before, time]] : [];
   });
 }
 

@@ -57,7 +57,7 @@ function poll(port: number): void {
   socket.on('connect', next);
 }
 
-function work(): void {
+function runWorker(): void {
   const server: Server = createServer(respond).listen(0, '127.0.0.1', () => {
     const address = server.address();
     process.send?.({ port: typeof address === 'object' ? address?.port : 0 });
@@ -98,9 +98,9 @@ async function measure(): Promise<void> {
     const startedMs = performance.now();
     const done = nextMessages();
     for (const [index, worker] of workers.entries()) {
-      const own = join(directory, String(index));
-      mkdirSync(own);
-      worker.send({ kind: 'files', directory: own } satisfies Task);
+      const workerDirectory = join(directory, String(index));
+      mkdirSync(workerDirectory);
+      worker.send({ kind: 'files', directory: workerDirectory } satisfies Task);
     }
     await done;
     const seconds = (performance.now() - startedMs) / 1000;
@@ -114,5 +114,5 @@ async function measure(): Promise<void> {
   }
 }
 
-if (process.argv[2] === 'worker') work();
+if (process.argv[2] === 'worker') runWorker();
 else await measure();

@@ -17,7 +17,7 @@ const warmUpCount = 200;
 
 /** Encodes and decodes an idle follower's Fetch request, and returns the time taken in microseconds. */
 function timePoll(): number {
-  const beganMs = performance.now();
+  const startedMs = performance.now();
   const { chunks } = encodeRequest(
     fetchApi,
     version,
@@ -27,7 +27,7 @@ function timePoll(): number {
   const reader = new WireReader(Buffer.concat(chunks).subarray(4));
   readRequestHeader(reader);
   fetchApi.request.decode(reader, version);
-  return (performance.now() - beganMs) * 1000;
+  return (performance.now() - startedMs) * 1000;
 }
 
 for (let count = 0; count < warmUpCount; count++) timePoll();

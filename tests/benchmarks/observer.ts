@@ -139,9 +139,9 @@ export class ClusterObserver {
     const view = await pollUntil(`leaders of ${name}`, 30_000, () => this.topic(name));
     const ends = new Map<number, number>();
     for (const { id } of this.#nodes) {
-      const led = view.partitions.filter((each) => each.leaderId === id);
-      if (led.length === 0) continue;
-      const partitions = led.map(({ partitionIndex }) => ({ partitionIndex, timestamp: latest }));
+      const ledPartitions = view.partitions.filter((each) => each.leaderId === id);
+      if (ledPartitions.length === 0) continue;
+      const partitions = ledPartitions.map(({ partitionIndex }) => ({ partitionIndex, timestamp: latest }));
       const response = await this.#request(id, (connection) =>
         connection.send(listOffsetsApi, { replicaId: -1, topics: [{ name, partitions }], timeoutMs: 10_000 }),
       );
@@ -181,7 +181,7 @@ export async function findActiveController(
   nodes: readonly NodeAddress[],
 ): Promise<{ id: number; epoch: number } | null> {
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-  const answers = await Promise.all(
+  const leaders = await Promise.all(
     nodes.map(async ({ host, controllerPort }) => {
       let connection: RpcClient | null = null;
       try {
@@ -197,5 +197,5 @@ export async function findActiveController(
       }
     }),
   );
-  return answers.find((response) => response !== null) ?? null;
+  return leaders.find((response) => response !== null) ?? null;
 }

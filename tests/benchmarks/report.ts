@@ -27,7 +27,9 @@ export function formatResultTable(figures: readonly BenchmarkMetric[], results: 
 /** Formats the median, followed by the range if the samples differ. */
 export function formatSamples(samples: readonly number[]): string {
   const [min, max] = [Math.min(...samples), Math.max(...samples)];
-  return min < max ? `${show(median(samples))} (${show(min)}–${show(max)})` : show(median(samples));
+  return min < max
+    ? `${formatValue(median(samples))} (${formatValue(min)}–${formatValue(max)})`
+    : formatValue(median(samples));
 }
 
 /**
@@ -46,7 +48,7 @@ function ratio({ key, better }: BenchmarkMetric, results: SamplesByProduct): str
   return advantage >= 1 ? `${advantage.toFixed(1)} × better` : `${(1 / advantage).toFixed(1)} × worse`;
 }
 
-function show(value: number): string {
+function formatValue(value: number): string {
   if (!Number.isFinite(value)) return '';
   return value >= 100 ? value.toFixed(0) : value >= 10 ? value.toFixed(1) : value.toFixed(2);
 }

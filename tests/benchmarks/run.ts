@@ -90,8 +90,8 @@ const backgroundLoad: BenchmarkMetric = {
   unit: '% of a core',
   better: 'less',
 };
-const othersSampleMs = 3000;
-const othersPercentMax = 10;
+const backgroundSampleMs = 3000;
+const backgroundPercentMax = 10;
 
 type Configs = Readonly<Record<string, string>>;
 
@@ -131,25 +131,25 @@ async function main(): Promise<number> {
     // Alternate whether Highwater or Kafka runs first.
     const order = round % 2 === 1 ? [...products] : [...products].reverse();
     for (const [name, start] of order) {
-      const say = (text: string): void => console.error(`[${round}/${rounds} ${name}] ${text}`);
+      const log = (text: string): void => console.error(`[${round}/${rounds} ${name}] ${text}`);
       const samples: SamplesByMetric = results.get(name) ?? new Map();
       for (const each of ['kafka', 'laptop'] as const) {
         const now = chosen.filter((part) => (profile ?? part.profile) === each);
         for (const group of groupByCluster(now))
-          failures += await runOnce(() => start(brokerConfigProfiles[each]), group, options, samples, say);
+          failures += await runOnce(() => start(brokerConfigProfiles[each]), group, options, samples, log);
       }
     }
   }
   const figures = [...chosen.flatMap((part) => part.figures), backgroundLoad];
   const failureNote = failures === 0 ? '' : `\n**${failures} parts failed, so some figures have fewer samples.**`;
-  const circumstances = describeConditions(results, rounds, profile ?? null) + failureNote;
+  const conditions = describeConditions(results, rounds, profile ?? null) + failureNote;
   const table = formatResultTable(figures, results);
-  console.log(`${circumstances}\n\n${table}`);
+  console.log(`${conditions}\n\n${table}`);
   if (values.json !== undefined) writeFileSync(values.json, formatResultsAsJson(figures, results));
   const pages = new Set(chosen.map(({ report }) => report ?? 'benchmarks'));
   const report = pages.size === 1 ? ([...pages][0] ?? 'benchmarks') : 'benchmarks';
   if (values['write-docs'] === true)
-    writeFiguresToReport(report, `npm run bench -- ${shownArguments()}`, `${circumstances}\n\n${table}`);
+    writeFiguresToReport(report, `npm run bench -- ${shownArguments()}`, `${conditions}\n\n${table}`);
   return failures === 0 ? 0 : 1;
 }
 
@@ -181,23 +181,23 @@ async function runOnce(
   chosen: readonly Benchmark[],
   options: BenchmarkOptions,
   samples: SamplesByMetric,
-  say: (text: string) => void,
+  log: (text: string) => void,
 ): Promise<number> {
   const note = (figure: BenchmarkMetric, value: number): void => {
     samples.set(figure.key, [...(samples.get(figure.key) ?? []), value]);
-    say(`${figure.title}: ${value.toFixed(2)} ${figure.unit}`);
+    log(`${figure.title}: ${value.toFixed(2)} ${figure.unit}`);
   };
   let failures = 0;
-  note(backgroundLoad, await measureMachineCpuPercent(othersSampleMs));
+  note(backgroundLoad, await measureMachineCpuPercent(backgroundSampleMs));
   const cluster = await start();
   const observer = new ClusterObserver(cluster.nodes);
   try {
     for (const part of chosen) {
       try {
-        await part.run({ cluster, observer, options, recordSample: note, log: say });
+        await part.run({ cluster, observer, options, recordSample: note, log });
       } catch (error) {
         failures++;
-        say(`${part.name} FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+        log(`${part.name} FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
       }
     }
   } finally {
@@ -224,7 +224,7 @@ function describeConditions(
 ): string {
   const line = `Median and range of ${rounds} ${rounds === 1 ? 'round' : 'rounds'}${profile === null ? '' : `, profile ${profile}`}.`;
   const noise = Math.max(...[...results.values()].flatMap((samples) => samples.get(backgroundLoad.key) ?? []));
-  if (noise <= othersPercentMax) return line;
+  if (noise <= backgroundPercentMax) return line;
   return `${line}\n**Other processes used up to ${noise.toFixed(0)} % of a core: these figures are not to be relied on.**`;
 }
 

@@ -7,31 +7,33 @@ import { median } from './parts/figures.ts';
 import { readPssBytes } from './processes.ts';
 
 const rounds = 10;
-const restMs = 1000;
+const settleMs = 1000;
 
 type Cost = { readonly ms: number; readonly megabytes: number };
 
-async function costOf(...options: string[]): Promise<Cost> {
+async function measureStart(...options: string[]): Promise<Cost> {
   const startedMs = performance.now();
   const cluster = await TestCluster.up('--ephemeral', ...options);
   const ms = performance.now() - startedMs;
-  await pause(restMs);
+  await pause(settleMs);
   const { supervisorPid, brokers } = cluster.ready;
   const bytes = readPssBytes([supervisorPid, ...brokers.map(({ pid }) => pid)]);
   await cluster.down();
   return { ms, megabytes: bytes / 1e6 };
 }
 
-const without: Cost[] = [];
+const withoutRegistry: Cost[] = [];
 const withRegistry: Cost[] = [];
 for (let round = 0; round < rounds; round++) {
-  without.push(await costOf());
-  withRegistry.push(await costOf('--schema-registry'));
+  withoutRegistry.push(await measureStart());
+  withRegistry.push(await measureStart('--schema-registry'));
 }
 for (const [name, unit] of [
   ['ms', 'ms until ready'],
   ['megabytes', 'MB of memory (PSS)'],
 ] as const) {
-  const [plain, more] = [without, withRegistry].map((costs) => median(costs.map((cost) => cost[name])));
-  console.log(`${unit}: ${plain?.toFixed(0)} without, ${more?.toFixed(0)} with a schema registry`);
+  const [plain, registryMedian] = [withoutRegistry, withRegistry].map((costs) =>
+    median(costs.map((cost) => cost[name])),
+  );
+  console.log(`${unit}: ${plain?.toFixed(0)} without, ${registryMedian?.toFixed(0)} with a schema registry`);
 }

@@ -121,8 +121,8 @@ class Campaign {
       if (event.sequence <= this.#watchedSequence) break;
       const { entry } = event;
       if (entry.kind !== 'process.exited' || entry.wanted) continue;
-      const what = `broker ${entry.brokerId}, code ${entry.code ?? '–'}, signal ${entry.signal ?? '–'}`;
-      this.#deaths.push({ pid: entry.pid, what });
+      const description = `broker ${entry.brokerId}, code ${entry.code ?? '–'}, signal ${entry.signal ?? '–'}`;
+      this.#deaths.push({ pid: entry.pid, what: description });
     }
     this.#watchedSequence = events.findLast((event) => event.source === 'supervisor')?.sequence ?? 0;
   }
@@ -180,7 +180,7 @@ class Campaign {
     };
   }
 
-  #addViolation(rule: string, what: string): void {
-    this.#violations.push(`${rule}: ${what}`);
+  #addViolation(rule: string, detail: string): void {
+    this.#violations.push(`${rule}: ${detail}`);
   }
 }

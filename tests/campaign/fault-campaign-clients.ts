@@ -182,12 +182,12 @@ export class FaultCampaignClients {
   async readBack(): Promise<FinalLog[]> {
     const logs: FinalLog[] = [];
     for (const topic of topics) {
-      const own = new HistoryRecorder(
+      const recorder = new HistoryRecorder(
         () => 0,
         () => undefined,
       );
       const options = { topic, reader: 'final', group: null, isolation: 'read_uncommitted', waitMs: 0 } as const;
-      const fetcher = new TopicFetcher(this.#watcher, options, own);
+      const fetcher = new TopicFetcher(this.#watcher, options, recorder);
       await this.#watcher.refresh(topic);
       const partitions = this.#watcher.partitionsOf(topic);
       for (const partition of partitions) fetcher.positions.set(partition, 0);
@@ -197,7 +197,7 @@ export class FaultCampaignClients {
       };
       while (!partitions.every(isRead)) await fetcher.poll();
       for (const partition of partitions) {
-        const records = own.events.flatMap((event) =>
+        const records = recorder.events.flatMap((event) =>
           event.type === 'read' && event.partition === partition ? event.records : [],
         );
         const highWatermark = fetcher.highWatermarks.get(partition) ?? 0;

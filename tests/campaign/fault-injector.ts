@@ -100,9 +100,9 @@ export class FaultInjector {
       try {
         await this.#inject(kind, brokerIds);
       } catch (error) {
-        const what = `${kind} of ${brokerIds.join(', ')}: ${error instanceof Error ? error.message : String(error)}`;
-        note(what);
-        this.failures.push(what);
+        const message = `${kind} of ${brokerIds.join(', ')}: ${error instanceof Error ? error.message : String(error)}`;
+        note(message);
+        this.failures.push(message);
       } finally {
         for (const id of brokerIds) this.#busy.delete(id);
       }

@@ -18,10 +18,10 @@ export function readRequestedVersions(): Readonly<Record<string, RequestedVersio
 }
 
 /** Saves the API versions that a client requested, replacing the entry for any other release of that client. */
-export function saveRequestedVersions(client: string, asked: RequestedVersions): void {
+export function saveRequestedVersions(client: string, requested: RequestedVersions): void {
   const [name = ''] = client.split(' ');
   const others = Object.entries(readRequestedVersions()).filter(([each]) => each.split(' ')[0] !== name);
-  const rows = [...others, [client, asked] as const].sort(([a], [b]) => a.localeCompare(b));
+  const rows = [...others, [client, requested] as const].sort(([a], [b]) => a.localeCompare(b));
   const lines = rows.map(([each, versions]) => {
     const apis = Object.entries(versions).map(([api, list]) => `    ${JSON.stringify(api)}: [${list.join(', ')}]`);
     return `  ${JSON.stringify(each)}: {\n${apis.join(',\n')}\n  }`;

@@ -99,12 +99,12 @@ function keepTail(child: ChildProcess): () => string {
   return () => text.trim();
 }
 
-function exitOf(child: ChildProcess, timeoutMs: number, what: readonly string[]): Promise<number | string> {
+function exitOf(child: ChildProcess, timeoutMs: number, args: readonly string[]): Promise<number | string> {
   if (child.exitCode !== null) return Promise.resolve(child.exitCode);
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
       child.kill('SIGKILL');
-      reject(new Error(`${what.join(' ')} did not end within ${timeoutMs} ms`));
+      reject(new Error(`${args.join(' ')} did not end within ${timeoutMs} ms`));
     }, timeoutMs);
     child.on('error', reject);
     child.on('close', (code, signal) => {

@@ -9,8 +9,8 @@ import { RawClient } from '../support/raw-client.ts';
 type Ranges = ReadonlyMap<number, string>;
 
 export async function renderProtocolTable(clientAddress: string, controllerAddress: string): Promise<string> {
-  const onClient = await advertised(clientAddress);
-  const onController = await advertised(controllerAddress);
+  const onClient = await fetchAdvertisedRanges(clientAddress);
+  const onController = await fetchAdvertisedRanges(controllerAddress);
   const kafka = { client: kafkaRanges('broker'), controller: kafkaRanges('controller') };
   const lines = [...apis]
     .sort((a, b) => a.key - b.key)
@@ -48,7 +48,7 @@ function formatClientsByVersion(apiName: string): string {
   return rows.length === 0 ? '–' : rows.map(([version, names]) => `${version} ${names.sort().join(', ')}`).join('; ');
 }
 
-async function advertised(address: string): Promise<Ranges> {
+async function fetchAdvertisedRanges(address: string): Promise<Ranges> {
   const client = await RawClient.connect(address);
   const { apiKeys } = await client.request(apiVersionsApi, 3, {
     clientSoftwareName: 'table',

@@ -9,11 +9,16 @@ export type ClientMatrixRow =
   | { readonly name: string; readonly version: string; readonly outcomes: OutcomesByStep }
   | { readonly name: string; readonly version: null; readonly missing: string };
 
-const words: Record<StepOutcome['is'], string> = { ok: 'ok', failed: 'FAILED', without: '–', 'not-reached': '…' };
+const outcomeLabels: Record<StepOutcome['is'], string> = {
+  ok: 'ok',
+  failed: 'FAILED',
+  without: '–',
+  'not-reached': '…',
+};
 
 function cells(row: ClientMatrixRow): string[] {
   if ('missing' in row) return [row.name, 'not available', ...clientCompatibilitySteps.map(() => '')];
-  return [row.name, row.version, ...clientCompatibilitySteps.map((step) => words[row.outcomes[step].is])];
+  return [row.name, row.version, ...clientCompatibilitySteps.map((step) => outcomeLabels[row.outcomes[step].is])];
 }
 
 export function formatClientMatrixTable(rows: readonly ClientMatrixRow[]): string {
@@ -78,10 +83,10 @@ export function formatDifferenceList(differences: readonly OutputDifference[]): 
   if (differences.length === 0) return 'There were no differences in the output.';
   return differences
     .map(({ program, case: name, ours, kafkas, reason }) => {
-      const shown = (lines: readonly string[], whose: string): string[] => {
-        const most = reason === null ? lines.length : explainedLinesMax;
-        const more = lines.length > most ? [`    - and ${lines.length - most} more lines`] : [];
-        return [...lines.slice(0, most).map((line) => `    - ${whose}: ${line}`), ...more];
+      const shown = (lines: readonly string[], label: string): string[] => {
+        const limit = reason === null ? lines.length : explainedLinesMax;
+        const truncationNote = lines.length > limit ? [`    - and ${lines.length - limit} more lines`] : [];
+        return [...lines.slice(0, limit).map((line) => `    - ${label}: ${line}`), ...truncationNote];
       };
       const lines = [...shown(ours, 'ours'), ...shown(kafkas, 'Kafka')];
       return [`- **${program}, ${name}**: ${reason ?? 'NOT EXPLAINED'}`, ...lines].join('\n');

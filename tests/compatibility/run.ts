@@ -83,17 +83,18 @@ async function main(): Promise<number> {
     if (values.json === undefined) return;
     writeFileSync(values.json, `${JSON.stringify({ product, rows, results, differences }, null, 2)}\n`);
   };
-  const runPrograms = async (whose: BrokerImplementation): Promise<readonly ProgramResult[]> => {
+  const runPrograms = async (implementation: BrokerImplementation): Promise<readonly ProgramResult[]> => {
     const wanted = thirdPartyPrograms.filter(({ name }) => only.includes(name));
     if (values.bootstrap !== undefined) return [];
     const found: ProgramResult[] = [];
     for (const program of wanted) {
       // Each program gets a fresh cluster, because some make irreversible changes such as upgrading kraft.version.
-      const target = await start(whose, setting, brokerConfigsForProgramTests);
+      const target = await start(implementation, setting, brokerConfigsForProgramTests);
       try {
         if (target.cluster === null) return [];
         // Save after every case, so that an interrupted run keeps its results.
-        const keep = whose === product ? (own: ProgramResult) => save([...found, own]) : () => {};
+        const keep =
+          implementation === product ? (partialResult: ProgramResult) => save([...found, partialResult]) : () => {};
         const options = { cases: new RegExp(values.cases ?? ''), log: (line: string) => console.log(line), keep };
         const run = (cluster: BenchmarkCluster) => runProgram(program, cluster, setting, options);
         found.push(await (values.versions ? runRecordingVersions(program, target.cluster, run) : run(target.cluster)));
@@ -172,7 +173,7 @@ async function runMatrix(
     for (const client of wanted) {
       const startedMs = performance.now();
       const { bootstrap: direct } = target;
-      const row = await rowOf(client, setting, {
+      const row = await runClient(client, setting, {
         bootstrap: direct,
         programBootstrap: tap?.bootstrap ?? direct,
         observer,
@@ -180,7 +181,7 @@ async function runMatrix(
       if (tap !== null && row.version !== null) saveRequestedVersions(`${client.name} ${row.version}`, tap.take());
       rows.push(row);
       console.log(`${client.name} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
-      for (const line of complaints(row)) console.log(`  ${line}`);
+      for (const line of failureMessages(row)) console.log(`  ${line}`);
     }
   } finally {
     tap?.close();
@@ -198,10 +199,10 @@ async function start(
   return startTargetCluster(product, product === 'Highwater' ? null : await ensureKafkaJars(setting), configs);
 }
 
-async function rowOf(
+async function runClient(
   client: (typeof clientsUnderTest)[number],
   setting: InstallOptions,
-  around: Omit<ClientCompatibilityContext, 'suffix'>,
+  context: Omit<ClientCompatibilityContext, 'suffix'>,
 ): Promise<ClientMatrixRow> {
   try {
     const program = await client.prepare(setting);
@@ -210,14 +211,14 @@ async function rowOf(
     return {
       name: client.name,
       version,
-      outcomes: await runClientCompatibilitySteps(client, program, { ...around, suffix }),
+      outcomes: await runClientCompatibilitySteps(client, program, { ...context, suffix }),
     };
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
+    const reason = error instanceof Error ? error.message : String(error);
     return {
       name: client.name,
       version: null,
-      missing: error instanceof MissingPrerequisiteError ? why : `could not be prepared: ${why}`,
+      missing: error instanceof MissingPrerequisiteError ? reason : `could not be prepared: ${reason}`,
     };
   }
 }
@@ -225,7 +226,7 @@ async function rowOf(
 const allStepsPassed = (row: ClientMatrixRow): boolean =>
   'outcomes' in row && Object.values(row.outcomes).every(({ is }) => is === 'ok' || is === 'without');
 
-function complaints(row: ClientMatrixRow): string[] {
+function failureMessages(row: ClientMatrixRow): string[] {
   if ('missing' in row) return [`not available: ${row.missing}`];
   return Object.entries(row.outcomes).flatMap(([step, outcome]) =>
     outcome.is === 'failed' ? [`${step} FAILED: ${outcome.why}`] : [],

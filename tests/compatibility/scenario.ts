@@ -32,7 +32,7 @@ export type OutcomesByStep = Record<ClientCompatibilityStep, StepOutcome>;
 
 const partitionCount = 4;
 const recordsPerProduce = 200;
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 const padding = '0'.repeat(200);
 
 export type ClientCompatibilityContext = {
@@ -47,12 +47,12 @@ export type ClientCompatibilityContext = {
 export async function runClientCompatibilitySteps(
   client: ClientUnderTest,
   program: ClientCommand,
-  around: ClientCompatibilityContext,
+  context: ClientCompatibilityContext,
 ): Promise<OutcomesByStep> {
   const outcomes = Object.fromEntries(
     clientCompatibilitySteps.map((step) => [step, { is: 'not-reached' }]),
   ) as OutcomesByStep;
-  const journey = new Journey(client, program, around);
+  const journey = new ClientScenario(client, program, context);
   /** Runs a step, records its outcome, and returns whether it passed. */
   const attempt = async (step: ClientCompatibilityStep, action: () => Promise<void>): Promise<boolean> => {
     try {
@@ -79,19 +79,19 @@ export async function runClientCompatibilitySteps(
   }
   if (client.hasTransactions) {
     await attempt('transactions', () =>
-      checkTransactions(program, { ...around, topic: `${journey.topic}-transactions` }),
+      checkTransactions(program, { ...context, topic: `${journey.topic}-transactions` }),
     );
   } else outcomes.transactions = { is: 'without' };
   if (client.canDelete) {
     await attempt('delete', () => journey.delete());
   } else {
     outcomes.delete = { is: 'without' };
-    await around.observer.deleteTopic(journey.topic);
+    await context.observer.deleteTopic(journey.topic);
   }
   return outcomes;
 }
 
-class Journey {
+class ClientScenario {
   readonly topic: string;
   readonly #group: string;
   readonly #program: ClientCommand;
@@ -102,11 +102,11 @@ class Journey {
   #nextNumber = 0;
   #partitions = partitionCount;
 
-  constructor({ name }: ClientUnderTest, program: ClientCommand, around: ClientCompatibilityContext) {
-    this.topic = `matrix-${name}-${around.suffix}`;
+  constructor({ name }: ClientUnderTest, program: ClientCommand, context: ClientCompatibilityContext) {
+    this.topic = `matrix-${name}-${context.suffix}`;
     this.#group = `group-of-${this.topic}`;
     this.#program = program;
-    this.#context = around;
+    this.#context = context;
   }
 
   async create(): Promise<void> {
@@ -152,9 +152,13 @@ class Journey {
     if (first === undefined) throw new Error('no first member');
     const both = [first, second];
     await this.#until('both members to hold partitions, each partition once', () => {
-      const held = both.flatMap((member) => [...(member.assigned ?? [])]);
+      const assignedPartitions = both.flatMap((member) => [...(member.assigned ?? [])]);
       const isShared = both.every((member) => (member.assigned?.size ?? 0) > 0);
-      return isShared && held.length === this.#partitions && new Set(held).size === this.#partitions;
+      return (
+        isShared &&
+        assignedPartitions.length === this.#partitions &&
+        new Set(assignedPartitions).size === this.#partitions
+      );
     });
     await this.produce('none');
     await this.#untilRead(both);
@@ -226,20 +230,25 @@ class Journey {
     );
   }
 
-  async #until(what: string | (() => string), isSo: () => boolean | Promise<boolean>): Promise<void> {
+  async #until(description: string | (() => string), isSo: () => boolean | Promise<boolean>): Promise<void> {
     try {
-      await pollUntil('', patienceMs, async () => {
+      await pollUntil('', waitTimeoutMs, async () => {
         for (const member of this.#members) member.check();
         return (await isSo()) ? true : null;
       });
     } catch (error) {
       if (error instanceof Error && !error.message.startsWith('not within')) throw error;
-      const held = this.#members.map((member) => `[${[...(member.assigned ?? ['nothing yet'])].join(' ')}]`);
-      const said = this.#members.map((member) => `${member.stderr} ${member.unparsedLines.join(' | ')}`).join(' ');
-      const text = typeof what === 'string' ? what : what();
-      throw new Error(`waited ${patienceMs} ms for ${text}; members hold ${held.join(' ')}; they say: ${said}`, {
-        cause: error,
-      });
+      const assignments = this.#members.map((member) => `[${[...(member.assigned ?? ['nothing yet'])].join(' ')}]`);
+      const memberOutput = this.#members
+        .map((member) => `${member.stderr} ${member.unparsedLines.join(' | ')}`)
+        .join(' ');
+      const text = typeof description === 'string' ? description : description();
+      throw new Error(
+        `waited ${waitTimeoutMs} ms for ${text}; members hold ${assignments.join(' ')}; they say: ${memberOutput}`,
+        {
+          cause: error,
+        },
+      );
     }
   }
 
@@ -252,13 +261,14 @@ class Journey {
     const seen = new Set<number>();
     for (const { partition, offset, key, value, header } of records) {
       const n = Number(key.slice('key-'.length));
-      const where = `partition ${partition} offset ${offset}`;
-      if (seen.has(n)) throw new Error(`record ${n} came twice, again at ${where}`);
+      const location = `partition ${partition} offset ${offset}`;
+      if (seen.has(n)) throw new Error(`record ${n} came twice, again at ${location}`);
       seen.add(n);
       const codec = this.#written.get(n);
-      if (codec === undefined || n < first) throw new Error(`${where} holds ${key}, which was not expected`);
-      if (value !== `value-${n}-${padding}`) throw new Error(`${where} holds a changed value: ${value.slice(0, 80)}`);
-      if (header !== `codec=${codec}`) throw new Error(`${where} holds the header ${header}, not codec=${codec}`);
+      if (codec === undefined || n < first) throw new Error(`${location} holds ${key}, which was not expected`);
+      if (value !== `value-${n}-${padding}`)
+        throw new Error(`${location} holds a changed value: ${value.slice(0, 80)}`);
+      if (header !== `codec=${codec}`) throw new Error(`${location} holds the header ${header}, not codec=${codec}`);
     }
     const missing = expected.filter(([n]) => !seen.has(n)).map(([n]) => n);
     if (missing.length > 0) throw new Error(`${missing.length} records are missing, first ${missing[0]}`);

@@ -92,14 +92,14 @@ export class VersionRecordingProxy {
   /** Returns the response frame with its length prefix and with broker ports replaced. */
   #rewriteResponse(frame: Buffer, waiting: Map<number, PendingRequest>): Buffer {
     const correlationId = peekCorrelationId(frame);
-    const asked = waiting.get(correlationId);
-    if (asked === undefined) {
+    const pendingRequest = waiting.get(correlationId);
+    if (pendingRequest === undefined) {
       const length = Buffer.alloc(4);
       length.writeInt32BE(frame.length);
       return Buffer.concat([length, frame]);
     }
     waiting.delete(correlationId);
-    const { api, version } = asked;
+    const { api, version } = pendingRequest;
     const reader = new WireReader(frame);
     readResponseHeader(reader, api, version);
     const body = this.#replacePorts(api.response.decode(reader, version));
@@ -112,8 +112,8 @@ export class VersionRecordingProxy {
     if (typeof value !== 'object' || value === null || value instanceof Buffer) return value;
     return Object.fromEntries(
       Object.entries(value).map(([name, each]) => {
-        const own = name === 'port' ? this.#portFor.get(Number(each)) : undefined;
-        return [name, own ?? this.#replacePorts(each)];
+        const proxyPort = name === 'port' ? this.#portFor.get(Number(each)) : undefined;
+        return [name, proxyPort ?? this.#replacePorts(each)];
       }),
     );
   }

@@ -10,7 +10,7 @@ import type { ClientCommand } from './clients.ts';
 import { runClientSubcommand } from './member.ts';
 import type { ClientCompatibilityContext } from './scenario.ts';
 
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 const abortedTransactions = ['t1', 't4', 't7'];
 const committedCount = 71;
 /**
@@ -59,7 +59,7 @@ async function untilOffsets(kafka: Kafka, groupId: string, topic: string): Promi
   await admin.connect();
   let found = '';
   try {
-    await pollUntil('', patienceMs, async () => {
+    await pollUntil('', waitTimeoutMs, async () => {
       const [response] = await admin.fetchOffsets({ groupId, topics: [topic] });
       const partitions = (response?.partitions ?? []).toSorted((a, b) => a.partition - b.partition);
       found = partitions.map(({ partition, offset }) => `${partition}:${offset}`).join(' ');
@@ -97,7 +97,7 @@ async function read(kafka: Kafka, topic: string, readUncommitted: boolean, count
         return Promise.resolve();
       },
     });
-    await pollUntil(`${count} records of ${topic}`, patienceMs, () =>
+    await pollUntil(`${count} records of ${topic}`, waitTimeoutMs, () =>
       Promise.resolve(values.length >= count ? true : null),
     );
   } finally {

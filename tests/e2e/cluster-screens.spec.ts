@@ -22,19 +22,19 @@ const test = base.extend<{ app: Page }, { cluster: TestCluster }>({
     { scope: 'worker', timeout: 90_000 },
   ],
   app: async ({ page, cluster }, use) => {
-    const complaints: string[] = [];
-    page.on('pageerror', (error) => complaints.push(error.message));
+    const browserErrors: string[] = [];
+    page.on('pageerror', (error) => browserErrors.push(error.message));
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/cluster`);
     await expect(page.getByRole('contentinfo')).toContainText('of 3 brokers up');
     await use(page);
-    expect(complaints).toEqual([]);
+    expect(browserErrors).toEqual([]);
   },
 });
 
 test.describe.configure({ mode: 'serial' });
 test.setTimeout(150_000);
 
-async function go(page: Page, screen: string): Promise<void> {
+async function openScreen(page: Page, screen: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen }).click();
 }
 
@@ -42,7 +42,7 @@ test('an offset reset is refused while the group has members, and an empty group
   app,
   cluster,
 }) => {
-  await go(app, 'Groups');
+  await openScreen(app, 'Groups');
   await app.getByRole('button', { name: 'Start the demo workload' }).click();
   await app.getByRole('link', { name: 'billing' }).click();
   await expect(app.getByRole('figure', { name: /Lag over the last/ })).toContainText('Lag');
@@ -110,7 +110,7 @@ test('an offset reset is refused while the group has members, and an empty group
 
 test('labels a share group as â€œshareâ€, and shows no lag before the group has fetched', async ({ app, cluster }) => {
   const member = await ShareMember.join(cluster.ready.bootstrap, 'couriers', 'orders');
-  await go(app, 'Groups');
+  await openScreen(app, 'Groups');
   const row = app.getByRole('grid', { name: 'Consumer groups' }).getByRole('row', { name: /couriers/ });
   await expect(row).toContainText('share');
   await expect(row).toContainText('1');
@@ -141,7 +141,7 @@ test('a rebalance shows the member that joined, the moved partitions and how lon
   };
   const first = await join('packer');
   const second = await join('sorter');
-  await go(app, 'Groups');
+  await openScreen(app, 'Groups');
   await app.getByRole('link', { name: 'shipping' }).click();
   await app.getByRole('tab', { name: 'Rebalances' }).click();
   const newest = app
@@ -172,7 +172,7 @@ test('the broker page validates and saves a config change, and shows the brokerâ
   app,
   cluster,
 }) => {
-  await go(app, 'Brokers');
+  await openScreen(app, 'Brokers');
   await app.getByRole('link', { name: 'Broker 1' }).click();
   await expect(app.getByRole('figure', { name: 'Resident memory' })).toContainText('MB');
   await expectAccessible(app);
@@ -190,11 +190,11 @@ test('the broker page validates and saves a config change, and shows the brokerâ
   await expect(app.getByRole('grid', { name: /Configs/ })).toContainText('this broker');
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
-  const told = await admin.describeConfigs({
+  const described = await admin.describeConfigs({
     includeSynonyms: false,
     resources: [{ type: 4, name: '1', configNames: ['log.cleaner.threads'] }],
   });
-  expect(told.resources[0]?.configEntries[0]?.configValue).toBe('2');
+  expect(described.resources[0]?.configEntries[0]?.configValue).toBe('2');
   await admin.disconnect();
 
   await app.getByRole('tab', { name: 'Log directories' }).click();
@@ -204,7 +204,7 @@ test('the broker page validates and saves a config change, and shows the brokerâ
 });
 
 test('the Quorum and Events screens show the elections that follow killing the active controller', async ({ app }) => {
-  await go(app, 'Quorum');
+  await openScreen(app, 'Quorum');
   const nodes = app.getByRole('table');
   const leading = nodes.getByRole('row').filter({ hasText: 'leader' });
   await expect(leading).toHaveCount(1);
@@ -233,7 +233,7 @@ test('the Quorum and Events screens show the elections that follow killing the a
   await log.getByRole('row').nth(1).click();
   await expect(app.getByRole('complementary', { name: 'Selected record' })).toContainText('"leader"');
 
-  await go(app, 'Events');
+  await openScreen(app, 'Events');
   await app.getByLabel('Search by text, partition, kind or id').fill('leader elected');
   const events = app.getByRole('grid', { name: 'Events, newest first' });
   await events.getByRole('row').nth(1).click();
@@ -255,7 +255,7 @@ test('the Producers screen benchmarks a producer config preset, and the Settings
   app,
   cluster,
 }) => {
-  await go(app, 'Producers');
+  await openScreen(app, 'Producers');
   const presets = app.getByRole('region', { name: 'Presets side by side' });
   await expect(presets.getByRole('checkbox')).toHaveCount(8);
   for (const box of (await presets.getByRole('checkbox').all()).slice(1)) await box.uncheck();
@@ -269,7 +269,7 @@ test('the Producers screen benchmarks a producer config preset, and the Settings
   await expect(rate).toHaveText(/^[\d,]{2,}|\d+ k/, { timeout: 60_000 });
   await expectAccessible(app);
 
-  await go(app, 'Settings');
+  await openScreen(app, 'Settings');
   await app.getByRole('button', { name: 'Go', exact: true }).click();
   const code = app.getByLabel('Code for Go');
   await expect(code).toContainText('kgo.AllISRAcks()');
@@ -289,7 +289,7 @@ test('the Producers screen shows an open transaction, and its Fence button abort
   await producer.connect();
   const transaction = await producer.transaction();
   await transaction.send({ topic: 'orders', messages: [{ partition: 0, value: 'half' }] });
-  await go(app, 'Producers');
+  await openScreen(app, 'Producers');
   await app.getByRole('tab', { name: 'Transactions' }).click();
   const row = app.getByRole('row', { name: /settlement/ });
   await expect(row).toContainText('Open');
@@ -305,7 +305,7 @@ test('the Producers screen shows an open transaction, and its Fence button abort
 });
 
 test('the Access screen adds a quota and a SCRAM user, and warns that there is no authorizer', async ({ app }) => {
-  await go(app, 'Access');
+  await openScreen(app, 'Access');
   await app.getByRole('button', { name: 'Add quotaâ€¦' }).first().click();
   const dialog = app.getByRole('dialog');
   await dialog.getByLabel('Client id').fill('reporting');

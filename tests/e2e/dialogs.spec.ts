@@ -7,15 +7,15 @@ import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixtu
 import { FixtureRequestError } from '../../renderer/dev/fixture-world.ts';
 import { countWebSocketFrames } from '../support/count-frames.ts';
 
-const test = base.extend<{ server: FixtureServer; open: (place: string) => Promise<void> }>({
+const test = base.extend<{ server: FixtureServer; open: (route: string) => Promise<void> }>({
   server: async ({}, use) => {
     const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
     await use(server);
     await server.close();
   },
   open: async ({ page, server }, use) => {
-    await use(async (place) => {
-      await page.goto(`${server.url}${place}`);
+    await use(async (route) => {
+      await page.goto(`${server.url}${route}`);
       await expect(page.getByRole('contentinfo')).toBeVisible();
     });
   },
@@ -285,8 +285,13 @@ test('a replica’s “leader” label is not clipped next to a six-digit offset
   const isWhole = await cell.evaluate((element) => {
     const [word, end] = [element.querySelector('.word'), element.querySelector('.end')];
     if (end) end.textContent = '888,888';
-    const [room, text] = [word?.getBoundingClientRect(), word?.querySelector('span')?.getBoundingClientRect()];
-    return room !== undefined && text !== undefined && text.bottom <= room.bottom + 1 && text.right <= room.right + 1;
+    const [container, text] = [word?.getBoundingClientRect(), word?.querySelector('span')?.getBoundingClientRect()];
+    return (
+      container !== undefined &&
+      text !== undefined &&
+      text.bottom <= container.bottom + 1 &&
+      text.right <= container.right + 1
+    );
   });
   expect(isWhole).toBe(true);
 });

@@ -188,8 +188,8 @@ test('the drill timeline shows that a zombie producer’s transaction is aborted
   await expect(page.getByTestId('verdict')).toContainText('Passed', { timeout: 90_000 });
   const timeline = page.getByRole('img', { name: 'Timeline' });
   await expect(timeline).toContainText('txn exact');
-  const told = page.getByRole('list', { name: 'Timeline as a list' });
-  await expect(told).toContainText('aborted because a new producer took over');
-  await expect(told).toContainText('A new producer took over drill-exact');
+  const timelineList = page.getByRole('list', { name: 'Timeline as a list' });
+  await expect(timelineList).toContainText('aborted because a new producer took over');
+  await expect(timelineList).toContainText('A new producer took over drill-exact');
   await expectAccessible(page, 'transactions');
 });

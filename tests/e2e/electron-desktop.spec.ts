@@ -23,8 +23,8 @@ test.setTimeout(120_000);
 
 test.beforeAll(async () => {
   mkdirSync(userData);
-  const place = { bounds: { x: 40, y: 50, width: 1300, height: 820 }, maximized: true };
-  writeFileSync(join(userData, 'shell.json'), JSON.stringify({ window: place }));
+  const windowState = { bounds: { x: 40, y: 50, width: 1300, height: 820 }, maximized: true };
+  writeFileSync(join(userData, 'shell.json'), JSON.stringify({ window: windowState }));
   const cluster = [`--data=${data}`, '--cluster-port=0', '--brokers=1', '--no-demo'];
   app = await launchOnElectronDouble({ args: [`--user-data-dir=${userData}`, ...cluster] });
   page = await app.window();
@@ -218,14 +218,16 @@ test('offers free ports when the cluster’s ports are in use', async () => {
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
   const { port } = other.address() as AddressInfo;
   const cluster = [`--data=${join(temporary.path, 'moved')}`, `--cluster-port=${port}`, '--brokers=1', '--no-demo'];
-  const asking = await launchOnElectronDouble({
+  const promptingApp = await launchOnElectronDouble({
     args: [`--user-data-dir=${join(temporary.path, 'third-user')}`, ...cluster],
   });
   await expect
-    .poll(() => asking.evaluate(({ double }) => double.questions.map(({ box }) => box.buttons)))
+    .poll(() => promptingApp.evaluate(({ double }) => double.questions.map(({ box }) => box.buttons)))
     .toEqual([[expect.stringMatching(/^Start on port \d+$/), 'Quit']]);
-  await asking.evaluate(({ double }) => double.questions[0]?.answer({ response: 0, checkboxChecked: false }) ?? null);
-  await expect(new ClusterPage(await asking.window()).header()).toContainText('Ready');
-  await asking.dispose();
+  await promptingApp.evaluate(
+    ({ double }) => double.questions[0]?.answer({ response: 0, checkboxChecked: false }) ?? null,
+  );
+  await expect(new ClusterPage(await promptingApp.window()).header()).toContainText('Ready');
+  await promptingApp.dispose();
   other.close();
 });

@@ -12,7 +12,7 @@ import { ClusterPage } from './pages/cluster-page.ts';
 
 test.setTimeout(180_000);
 
-const wanted = [
+const requiredFiles = [
   'package.json',
   'dist/electron/main.cjs',
   'dist/electron/preload.cjs',
@@ -20,23 +20,23 @@ const wanted = [
   'dist/renderer/index.html',
   'node_modules/kafkajs/package.json',
 ];
-const wantedUnpacked = [
+const requiredUnpacked = [
   'package.json',
   'dist/broker/process.js',
   'dist/broker/process.cjs',
   'node_modules/@node-rs/crc32/index.js',
 ];
 const allowed = /^(package\.json$|dist\/(electron|broker|drills|renderer)\/|node_modules\/)/;
-const foreign = /\.(map|ts|mts|cts|md)$|(^|\/)(test|tests|__tests__)\/|dist\/cli|snappyjs|valibot/;
+const forbidden = /\.(map|ts|mts|cts|md)$|(^|\/)(test|tests|__tests__)\/|dist\/cli|snappyjs|valibot/;
 
 test('the packaged app contains only the required files, and starts a cluster @extended', async () => {
   const temporary = createTemporaryDirectory();
   try {
     const packaged = await packageAppWithStubElectron(temporary.path);
     const all = [...packaged.packed, ...packaged.unpacked];
-    expect(all).toEqual(expect.arrayContaining(wanted));
-    expect(packaged.unpacked).toEqual(expect.arrayContaining(wantedUnpacked));
-    expect(all.filter((path) => !allowed.test(path) || foreign.test(path))).toEqual([]);
+    expect(all).toEqual(expect.arrayContaining(requiredFiles));
+    expect(packaged.unpacked).toEqual(expect.arrayContaining(requiredUnpacked));
+    expect(all.filter((path) => !allowed.test(path) || forbidden.test(path))).toEqual([]);
     expect(packaged.packed.filter((path) => path.endsWith('.node'))).toEqual([]);
     expect(packaged.resources).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE', 'THIRD-PARTY-LICENSES.txt']));
     expect(packaged.debian.join(' ')).toMatch(/--name highwater .*--url \S+ .*=\/opt\/Highwater /s);

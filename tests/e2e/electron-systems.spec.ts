@@ -75,11 +75,11 @@ test('on Windows, data is stored outside the roaming profile, and logging out qu
   const data = join(local, 'Highwater/clusters/default');
   const pid = readFirstBrokerPid(data);
   expect(existsSync(join(userData, 'clusters'))).toBe(false);
-  const told = await shell.evaluate(({ app: electron }) => ({
+  const appSettings = await shell.evaluate(({ app: electron }) => ({
     userModelId: (electron as unknown as { userModelId: string }).userModelId,
     sessionData: electron.getPath('sessionData'),
   }));
-  expect(told).toEqual({ userModelId: 'io.highwater.app', sessionData: join(local, 'Highwater') });
+  expect(appSettings).toEqual({ userModelId: 'io.highwater.app', sessionData: join(local, 'Highwater') });
   await shell.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.emit('query-session-end') ?? null);
   expect(await shell.exited).toBe(0);
   expectCleanShutdown(data, pid);

@@ -15,7 +15,7 @@ const temporary = createTemporaryDirectory();
 const userData = join(temporary.path, 'user-data');
 const data = join(temporary.path, 'rehearsal');
 const args = [`--user-data-dir=${userData}`, `--data=${data}`, '--cluster-port=0', '--brokers=1', '--no-demo'];
-const place = { bounds: { x: 40, y: 50, width: 1300, height: 820 }, maximized: true };
+const windowState = { bounds: { x: 40, y: 50, width: 1300, height: 820 }, maximized: true };
 let app: RunningDesktopApp;
 let page: Page;
 
@@ -24,7 +24,7 @@ test.setTimeout(120_000);
 
 test.beforeAll(async ({}, testInfo) => {
   mkdirSync(userData);
-  writeFileSync(join(userData, 'shell.json'), JSON.stringify({ window: place }));
+  writeFileSync(join(userData, 'shell.json'), JSON.stringify({ window: windowState }));
   app = await selectLauncherForPlaywrightProject(testInfo.project.name)({ args });
   page = await app.window();
   await expect(new ClusterPage(page).header()).toContainText('Ready');
@@ -52,7 +52,7 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
           bounds: window.getNormalBounds(),
         })),
     );
-  const places = async () => (await windows()).map(({ place }) => place);
+  const windowStates = async () => (await windows()).map(({ place }) => place);
   const focused = async () => (await windows()).findIndex(({ isFocused }) => isFocused);
   const newest = async () => (await windows()).at(-1)?.id ?? 0;
   const link = (url: string) =>
@@ -66,11 +66,11 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
   await requestThroughBridge(page, 'workspaces.create', { name: 'Orders dev', settings });
   await menuClick('go-cluster');
   await link('highwater://cluster/orders-dev/topics');
-  await expect.poll(places).toEqual(['#/cluster', '#/@orders-dev/topics']);
+  await expect.poll(windowStates).toEqual(['#/cluster', '#/@orders-dev/topics']);
   await expect.poll(focused).toBe(1);
   // A deep link or menu item focuses the window that already shows its cluster. The other window stays on its screen.
   await link('highwater://cluster/rehearsal/groups');
-  await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/topics']);
+  await expect.poll(windowStates).toEqual(['#/groups', '#/@orders-dev/topics']);
   await expect.poll(focused).toBe(0);
   await menuClick('workspace-orders-dev');
   await expect.poll(focused).toBe(1);
@@ -79,7 +79,7 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
     .toEqual([expect.stringContaining('cluster ready'), 'Highwater: Orders dev, stopped']);
   // The Go menu navigates in the focused window.
   await menuClick('go-events');
-  await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/events']);
+  await expect.poll(windowStates).toEqual(['#/groups', '#/@orders-dev/events']);
   // Closing the window of the cluster "Orders dev" leaves the app and the other window running. When that cluster is
   // opened again, its window has the same bounds as before.
   const bounds = { x: 90, y: 95, width: 1100, height: 760 };
@@ -88,9 +88,9 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
     bounds,
   ] as const);
   await close(await newest());
-  await expect.poll(places).toEqual(['#/groups']);
+  await expect.poll(windowStates).toEqual(['#/groups']);
   await link('highwater://cluster/orders-dev');
-  await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/cluster']);
+  await expect.poll(windowStates).toEqual(['#/groups', '#/@orders-dev/cluster']);
   expect((await windows()).at(-1)?.bounds).toEqual(bounds);
   await close(await newest());
   // After the user switches to another cluster inside a window, deep links to that cluster reuse the window.
@@ -99,11 +99,11 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
       (globalThis as unknown as { location: { hash: string } }).location.hash = to;
     }, address);
   await goTo('#/@orders-dev/topics');
-  await expect.poll(places).toEqual(['#/@orders-dev/topics']);
+  await expect.poll(windowStates).toEqual(['#/@orders-dev/topics']);
   await link('highwater://cluster/orders-dev/quorum');
-  await expect.poll(places).toEqual(['#/@orders-dev/quorum']);
+  await expect.poll(windowStates).toEqual(['#/@orders-dev/quorum']);
   await goTo('#/cluster');
-  await expect.poll(places).toEqual(['#/cluster']);
+  await expect.poll(windowStates).toEqual(['#/cluster']);
 });
 
 test('restores the window’s bounds and maximized state, and quits on SIGTERM without prompting @signals', async ({}, testInfo) => {
@@ -122,7 +122,7 @@ test('restores the window’s bounds and maximized state, and quits on SIGTERM w
   const preferences = () => readFileSync(join(userData, 'clusters', 'preferences.json'), 'utf8');
   await expect.poll(preferences).toContain('#/cluster');
   await quit();
-  expect(remembered()).toEqual(place);
+  expect(remembered()).toEqual(windowState);
 
   app = await selectLauncherForPlaywrightProject(testInfo.project.name)({ args });
   await expect(new ClusterPage(await app.window()).header()).toContainText('Ready');

@@ -95,11 +95,11 @@ test('the page has no access to Node.js or other origins, and the preload API ex
         (response) => response.status,
         () => 'refused',
       );
-    const own = await fetch('/');
+    const sameOriginResponse = await fetch('/');
     return {
       api: Object.keys(scope.highwater),
       node: [typeof scope['require'], typeof scope['process'], typeof scope['module']],
-      policy: own.headers.get('content-security-policy'),
+      policy: sameOriginResponse.headers.get('content-security-policy'),
       outside: await status(outside),
       above: await status('/%2e%2e/electron/main.cjs'),
       notifications: scope.Notification.permission,
@@ -133,8 +133,8 @@ test('the page cannot navigate to another origin or open windows', async () => {
     (globalThis as unknown as { location: { href: string } }).location.href = address;
   }, otherOriginUrl());
   await expect.poll(() => record('asked')).toEqual([`${otherOriginUrl()} refused`]);
-  const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
-  expect(await place()).toMatch(/^app:\/\/highwater\//);
+  const currentUrl = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
+  expect(await currentUrl()).toMatch(/^app:\/\/highwater\//);
   // Reload the page. Otherwise Playwright keeps waiting for the blocked navigation when it runs against real Electron.
   // Retry, because the Electron mock may cancel the reload along with that navigation.
   await expect(async () => void (await page.reload())).toPass();
@@ -152,30 +152,30 @@ test('the page cannot navigate to another origin or open windows', async () => {
 });
 
 test('IPC responds only to the main frame of the app’s own page', async () => {
-  const answers = await app.evaluate(async ({ ipcMain }) => {
+  const responseCounts = await app.evaluate(async ({ ipcMain }) => {
     let lastId = 1000;
-    const ask = async (senderFrame: object | null) => {
-      let answered = 0;
+    const countResponses = async (senderFrame: object | null) => {
+      let responseCount = 0;
       const sender = {
         id: (lastId += 1),
         isDestroyed: () => false,
         on: () => undefined,
         once: () => undefined,
-        send: () => (answered += 1),
+        send: () => (responseCount += 1),
       };
       ipcMain.emit('highwater', { sender, senderFrame }, { type: 'request', id: 1, endpoint: 'x', input: null });
       await new Promise((resolve) => setImmediate(resolve));
-      return answered;
+      return responseCount;
     };
     return {
-      own: await ask({ url: 'app://highwater/', parent: null }),
-      frameWithin: await ask({ url: 'app://highwater/', parent: {} }),
-      elsewhere: await ask({ url: 'https://evil.example/', parent: null }),
-      lookalike: await ask({ url: 'app://highwater.evil/', parent: null }),
-      gone: await ask(null),
+      own: await countResponses({ url: 'app://highwater/', parent: null }),
+      frameWithin: await countResponses({ url: 'app://highwater/', parent: {} }),
+      elsewhere: await countResponses({ url: 'https://evil.example/', parent: null }),
+      lookalike: await countResponses({ url: 'app://highwater.evil/', parent: null }),
+      gone: await countResponses(null),
     };
   });
-  expect(answers).toEqual({ own: 1, frameWithin: 0, elsewhere: 0, lookalike: 0, gone: 0 });
+  expect(responseCounts).toEqual({ own: 1, frameWithin: 0, elsewhere: 0, lookalike: 0, gone: 0 });
 });
 
 test('the quit dialog can cancel, keep the app in the tray, or stop the brokers cleanly', async () => {

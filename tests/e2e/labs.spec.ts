@@ -67,8 +67,8 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
   await admin.disconnect();
   // Check that the lab's consumer worker-1 left the group explicitly and was not removed by a session timeout.
   await navigateToHash(page, '#/events');
-  const gone = page.getByRole('row', { name: /highwater-lab-keys lost member worker-1/ });
-  await expect(gone.first()).toContainText('left the group');
+  const lostMemberRow = page.getByRole('row', { name: /highwater-lab-keys lost member worker-1/ });
+  await expect(lostMemberRow.first()).toContainText('left the group');
 });
 
 test('the delivery lab shows that lost responses cause duplicates without idempotence @extended', async ({
@@ -77,7 +77,8 @@ test('the delivery lab shows that lost responses cause duplicates without idempo
 }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/delivery`);
   await page.getByRole('button', { name: 'Run Responses lost' }).click();
-  const cell = (way: string) => page.getByRole('button', { name: new RegExp(`^${way}, Responses lost: `) });
+  const cell = (producerLabel: string) =>
+    page.getByRole('button', { name: new RegExp(`^${producerLabel}, Responses lost: `) });
   await expect(cell('acks=all, idempotent')).toContainText('each once', { timeout: 90_000 });
   await expect(cell('acks=all, not idempotent')).toContainText(/^\s*\d+ twice/);
   const name = (await cell('acks=all, not idempotent').getAttribute('aria-label')) ?? '';

@@ -20,7 +20,7 @@ const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes)
 const values = [Buffer.from('ten bytes!'), randomBytes(1_000_000), Buffer.from(randomBytes(7_500_000).toString('hex'))];
 const hashes = values.map(hashOf);
 
-async function downloaded(page: Page, button: Locator): Promise<string> {
+async function downloadFile(page: Page, button: Locator): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
   return download.path();
 }
@@ -30,7 +30,7 @@ async function exportedHashes(page: Page): Promise<string[]> {
   await page.getByRole('button', { name: 'Export', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Export messages' });
   await dialog.getByLabel(/All, from/).check();
-  const path = await downloaded(page, dialog.getByRole('button', { name: 'Save' }));
+  const path = await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
   await dialog.getByRole('button', { name: 'Close' }).first().click();
   const records = readFileSync(path, 'utf8').trimEnd().split('\n').map(parseJsonRecord);
   return records
@@ -69,7 +69,7 @@ test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, expo
     if (save === undefined || load === undefined) throw new Error('two names, two buttons');
     await expect(save.or(load)).toBeVisible();
     if (await load.isVisible()) await load.click();
-    expect(hashOf(readFileSync(await downloaded(page, save)))).toBe(hash);
+    expect(hashOf(readFileSync(await downloadFile(page, save)))).toBe(hash);
   }
   expect(await exportedHashes(page)).toEqual(hashes);
 
@@ -130,7 +130,7 @@ test('reports the missing offsets when records are deleted before they can be pa
   await page.getByRole('button', { name: 'Export', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Export messages' });
   await dialog.getByLabel(/All, from/).check();
-  await downloaded(page, dialog.getByRole('button', { name: 'Save' }));
+  await downloadFile(page, dialog.getByRole('button', { name: 'Save' }));
   await expect(dialog).toContainText('100 messages of 100 read saved');
   await expect(dialog).toContainText('Deleted before they could be read: offsets 0 to 1499 of partition 0.');
   await dialog.getByRole('button', { name: 'Close' }).first().click();

@@ -10,11 +10,11 @@ import { expectAccessible } from '../support/accessible.ts';
 const test = base.extend<{ server: FixtureServer }>({
   server: async ({ page }, use) => {
     const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
-    const complaints: string[] = [];
-    page.on('pageerror', (error) => complaints.push(error.message));
+    const browserErrors: string[] = [];
+    page.on('pageerror', (error) => browserErrors.push(error.message));
     await use(server);
     await server.close();
-    expect(complaints).toEqual([]);
+    expect(browserErrors).toEqual([]);
   },
 });
 

@@ -41,10 +41,10 @@ test('`highwater app` opens the browser with a single-use login link, stored in 
     await expect(page.getByRole('heading', { name: 'Clusters' }).first()).toBeVisible();
     await expect(page.getByRole('alert')).toHaveCount(0);
 
-    const stranger = await browser.newPage();
-    await stranger.goto(given);
-    await expect(stranger.getByText('The engine refused this page.')).toBeVisible();
-    await stranger.close();
+    const unauthorizedPage = await browser.newPage();
+    await unauthorizedPage.goto(given);
+    await expect(unauthorizedPage.getByText('The engine refused this page.')).toBeVisible();
+    await unauthorizedPage.close();
   } finally {
     app.kill('SIGTERM');
     await ended;

@@ -49,11 +49,11 @@ test('killing a leader shows a new leader and a smaller ISR, and restarting the 
   const shown = Number(/^Broker (\d+)/.exec((await cluster.leader(row).getAttribute('aria-label')) ?? '')?.[1]);
   const admin = createKafkaJsClient(app.ready.bootstrap).admin();
   await admin.connect();
-  const told = async () => {
+  const fetchPartition = async () => {
     const { topics } = await admin.fetchTopicMetadata({ topics: ['orders'] });
     return topics[0]?.partitions.find((each) => each.partitionId === 0);
   };
-  await expect.poll(told).toMatchObject({ leader: shown, isr: expect.not.arrayContaining([leader]) });
+  await expect.poll(fetchPartition).toMatchObject({ leader: shown, isr: expect.not.arrayContaining([leader]) });
 
   await cluster.brokerAction(leader, 'Start');
   await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/, { timeout: 30_000 });

@@ -38,12 +38,12 @@ test('kafkajs sees a reassignment made in the UI, and the throttle is removed af
   await dialog.getByLabel('Preferred leader of partition 0').selectOption('broker 3');
   await dialog.getByLabel('Throttle, MB/s').fill('5');
   await dialog.getByRole('button', { name: 'Move' }).click();
-  const told = async () => {
+  const fetchReplicas = async () => {
     const { topics } = await admin.fetchTopicMetadata({ topics: ['moving'] });
     const [partition] = topics[0]?.partitions ?? [];
     return { replicas: partition?.replicas, isr: partition?.isr.toSorted() };
   };
-  await expect.poll(told).toEqual({ replicas: [3, 2], isr: [2, 3] });
+  await expect.poll(fetchReplicas).toEqual({ replicas: [3, 2], isr: [2, 3] });
   await expect(dialog.getByRole('alert')).toHaveCount(0);
   // Leave the UI. The throttle must still be removed once the reassignment has ended.
   await page.goto('about:blank');
@@ -123,9 +123,9 @@ test('a topic, config and record created in the UI are visible to clients, and t
   await consumer.disconnect();
   await admin.disconnect();
 
-  const where = page.getByRole('combobox', { name: 'Filter expression' });
-  await where.fill('value.weight >= 12 and key == "box-7"');
-  await where.press('Enter');
+  const filterInput = page.getByRole('combobox', { name: 'Filter expression' });
+  await filterInput.fill('value.weight >= 12 and key == "box-7"');
+  await filterInput.press('Enter');
   await page.getByRole('grid', { name: 'Messages of shipments' }).getByRole('row', { name: /box-7/ }).click();
   await page.getByRole('button', { name: 'In segment' }).click();
   const fields = page.getByRole('list', { name: 'Fields of the header' });

@@ -23,13 +23,13 @@ class RegistryProxy {
   }
 
   async open(): Promise<void> {
-    const server = createServer((asked, answer) => {
-      const { method, headers, url = '/' } = asked;
+    const server = createServer((incoming, response) => {
+      const { method, headers, url = '/' } = incoming;
       const passed = request(new URL(url, this.#target), { method, headers }, (given) => {
-        answer.writeHead(given.statusCode ?? 500, given.headers);
-        given.pipe(answer);
+        response.writeHead(given.statusCode ?? 500, given.headers);
+        given.pipe(response);
       });
-      asked.pipe(passed);
+      incoming.pipe(passed);
     });
     await new Promise<void>((resolve) => server.listen(this.#port, '127.0.0.1', resolve));
     this.#port = (server.address() as AddressInfo).port;
@@ -56,10 +56,10 @@ const test = base.extend<{ cluster: TestCluster; door: RegistryProxy }>({
     await cluster.down();
   },
   door: async ({ cluster }, use) => {
-    const door = new RegistryProxy(cluster.ready.schemaRegistryUrl ?? '');
-    await door.open();
-    await use(door);
-    await door.close();
+    const proxy = new RegistryProxy(cluster.ready.schemaRegistryUrl ?? '');
+    await proxy.open();
+    await use(proxy);
+    await proxy.close();
   },
 });
 

@@ -20,15 +20,15 @@ const test = base.extend<Fixtures>({
     for (const server of servers) await server.close();
   },
   clusterPage: async ({ page }, use) => {
-    const complaints: string[] = [];
-    page.on('pageerror', (error) => complaints.push(error.message));
+    const browserErrors: string[] = [];
+    page.on('pageerror', (error) => browserErrors.push(error.message));
     page.on('console', (message) => {
       // Ignore connection failures. The browser itself logs them, and the app cannot suppress that.
       const unreachable = /WebSocket|net::ERR_/.test(message.text());
-      if (message.type() === 'error' && !unreachable) complaints.push(message.text());
+      if (message.type() === 'error' && !unreachable) browserErrors.push(message.text());
     });
     await use(new ClusterPage(page));
-    expect(complaints).toEqual([]);
+    expect(browserErrors).toEqual([]);
   },
 });
 
@@ -316,7 +316,7 @@ test('the Cluster screen has no axe violations in either theme @extended', async
   test.setTimeout(240_000);
   const server = await start('healthy');
   await clusterPage.open(server.url);
-  const inspect = (what: string, within = 'body') => expectAccessibleInBothThemes(page, what, within);
+  const inspect = (label: string, selector = 'body') => expectAccessibleInBothThemes(page, label, selector);
   await inspect('healthy');
   await clusterPage.brokerAction(2, 'Kill');
   await expect(clusterPage.event('Broker 2 left the ISR')).toBeVisible();

@@ -152,7 +152,7 @@ test('the Requests screen can hold a Produce request, explain the effect on the 
 }) => {
   void sender;
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);
-  const held = page.getByRole('region', { name: 'Held messages' });
+  const heldMessages = page.getByRole('region', { name: 'Held messages' });
   const requests = page.getByRole('grid', { name: 'Requests, newest first' });
   await page.getByRole('button', { name: 'Hold a message' }).click();
   const dialog = page.getByRole('dialog', { name: 'Hold a message' });
@@ -160,19 +160,19 @@ test('the Requests screen can hold a Produce request, explain the effect on the 
   // The dialog preselects the only broker that this client writes to.
   await expect(dialog.getByLabel('To')).toHaveValue(`${await leaderOf(cluster)}`);
   await dialog.getByRole('button', { name: 'Hold the next one' }).click();
-  await expect(held.getByText(/^Produce from parcel-service to broker \d for parcels-0$/)).toBeVisible();
-  await expect(held).toContainText('The producer waits for request.timeout.ms');
-  await expect(held.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
+  await expect(heldMessages.getByText(/^Produce from parcel-service to broker \d for parcels-0$/)).toBeVisible();
+  await expect(heldMessages).toContainText('The producer waits for request.timeout.ms');
+  await expect(heldMessages.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
   // Limit the accessibility check to the "Held messages" region. A check of the whole page could outlast the 30 s for
   // which the request is held.
   await expectAccessible(page, 'held', '[aria-label="Held messages"]');
-  await held.getByRole('button', { name: 'Release' }).click();
+  await heldMessages.getByRole('button', { name: 'Release' }).click();
   // After the request is released, the "Held messages" region stays open, shows the outcome and takes the keyboard
   // focus.
-  await expect(held).toContainText(/was released after .*parcel-service sent Produce to broker \d/);
-  await expect(held).toBeFocused();
-  await held.getByRole('button', { name: 'Close the held message' }).click();
-  await expect(held).toHaveCount(0);
+  await expect(heldMessages).toContainText(/was released after .*parcel-service sent Produce to broker \d/);
+  await expect(heldMessages).toBeFocused();
+  await heldMessages.getByRole('button', { name: 'Close the held message' }).click();
+  await expect(heldMessages).toHaveCount(0);
   const rows = requests.getByRole('row', { name: /Produce.*parcels-0/ });
   await rows.first().click();
 
@@ -180,8 +180,8 @@ test('the Requests screen can hold a Produce request, explain the effect on the 
   // producer retries.
   const details = page.getByRole('complementary', { name: 'Selected request' });
   await details.getByRole('button', { name: 'Hold the next' }).click();
-  await held.getByRole('button', { name: 'Drop' }).click();
-  await expect(held).toContainText(/was dropped after .*parcel-service sent Produce to broker \d.*: ok/);
+  await heldMessages.getByRole('button', { name: 'Drop' }).click();
+  await expect(heldMessages).toContainText(/was dropped after .*parcel-service sent Produce to broker \d.*: ok/);
 });
 
 test('the Requests screen compares how two clients react to the same fault @extended', async ({

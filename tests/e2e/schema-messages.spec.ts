@@ -52,9 +52,9 @@ async function produce(dialog: Locator, value: string): Promise<void> {
 async function expectReadable(page: Page, expression: string, kept: string, other: string): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).first().click();
   for (const text of [kept, other]) await expect(page.getByRole('row', { name: text })).toBeVisible();
-  const where = page.getByRole('combobox', { name: 'Filter expression' });
-  await where.fill(expression);
-  await where.press('Enter');
+  const filterInput = page.getByRole('combobox', { name: 'Filter expression' });
+  await filterInput.fill(expression);
+  await filterInput.press('Enter');
   await expect(page.getByRole('row', { name: other })).toBeHidden();
   await expect(page.getByRole('row', { name: kept })).toBeVisible();
   await page.getByRole('button', { name: 'Export' }).click();
@@ -137,10 +137,10 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
     // "Produce again" shows the value decoded with its schema, ready for editing.
     await page.getByRole('row', { name: '{"id":5,"status":"sent"}' }).click();
     await page.getByRole('button', { name: /Produce again/ }).click();
-    const again = page.getByRole('dialog', { name: 'Produce to parcels' });
-    await expect(again.getByRole('textbox', { name: 'Value' })).toContainText('"status": "sent"');
-    await produce(again, '{"id": 4, "status": "new"}');
-    await again.getByRole('button', { name: 'Close' }).first().click();
+    const reopenedDialog = page.getByRole('dialog', { name: 'Produce to parcels' });
+    await expect(reopenedDialog.getByRole('textbox', { name: 'Value' })).toContainText('"status": "sent"');
+    await produce(reopenedDialog, '{"id": 4, "status": "new"}');
+    await reopenedDialog.getByRole('button', { name: 'Close' }).first().click();
     await expect(page.getByRole('row', { name: '{"id":4,"status":"new"}' })).toBeVisible();
   } finally {
     await cluster.down();

@@ -5,20 +5,20 @@ import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
 import { expectAccessible } from '../support/accessible.ts';
 
-const test = base.extend<{ server: FixtureServer; open: (place: string) => Promise<void> }>({
+const test = base.extend<{ server: FixtureServer; open: (route: string) => Promise<void> }>({
   server: async ({}, use) => {
     const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
     await use(server);
     await server.close();
   },
   open: async ({ page, server }, use) => {
-    const complaints: string[] = [];
-    page.on('pageerror', (error) => complaints.push(error.message));
-    await use(async (place) => {
-      await page.goto(`${server.url}${place}`);
+    const browserErrors: string[] = [];
+    page.on('pageerror', (error) => browserErrors.push(error.message));
+    await use(async (route) => {
+      await page.goto(`${server.url}${route}`);
       await expect(page.getByRole('contentinfo')).toBeVisible();
     });
-    expect(complaints).toEqual([]);
+    expect(browserErrors).toEqual([]);
   },
 });
 
@@ -200,17 +200,20 @@ test('the Forecast tab does not request the compaction forecast again when clust
   page,
   open,
 }) => {
-  let asked = 0;
+  let requestCount = 0;
   let deltas = 0;
   page.on('websocket', (socket) => {
-    socket.on('framesent', ({ payload }) => (asked += String(payload).includes('"partition.compaction"') ? 1 : 0));
+    socket.on(
+      'framesent',
+      ({ payload }) => (requestCount += String(payload).includes('"partition.compaction"') ? 1 : 0),
+    );
     socket.on('framereceived', ({ payload }) => (deltas += String(payload).includes('"cluster.delta"') ? 1 : 0));
   });
   await open('#/topics/orders/0?tab=forecast');
   await expect(page.getByText('Dirty ratio')).toBeVisible();
   deltas = 0;
   await expect.poll(() => deltas).toBeGreaterThan(20);
-  expect(asked).toBe(1);
+  expect(requestCount).toBe(1);
 });
 
 test('a partition’s Forecast tab predicts what retention and compaction will remove @extended', async ({
@@ -239,12 +242,12 @@ test('opens a message’s details, filters messages by expression, and exports t
   await expect(details).toContainText('Leader epoch');
   await expectAccessible(page, 'messages');
 
-  const where = page.getByRole('combobox', { name: 'Filter expression' });
-  await where.fill('value.amount >');
-  await where.press('Enter');
+  const filterInput = page.getByRole('combobox', { name: 'Filter expression' });
+  await filterInput.fill('value.amount >');
+  await filterInput.press('Enter');
   await expect(page.getByRole('alert')).toContainText('the expression is incomplete');
-  await where.fill('value.amount > 850 and value.items == 3');
-  await where.press('Enter');
+  await filterInput.fill('value.amount > 850 and value.items == 3');
+  await filterInput.press('Enter');
   await expect(page.getByRole('status').filter({ hasText: 'searched' })).toBeVisible();
   const smallest = async (): Promise<number> => {
     const texts = await grid.getByRole('row').filter({ hasText: 'amount' }).allTextContents();

@@ -17,7 +17,7 @@ const rights: readonly (readonly string[])[] = [
   ['TOPIC', 'GROUP', 'TRANSACTIONAL_ID'].map((type) => `ALLOW User:alice DESCRIBE on ${type} *`),
   ['ALLOW User:alice ALL on GROUP *', 'ALLOW User:alice ALL on TRANSACTIONAL_ID *'],
 ];
-const words = { texts: ['a', 'b'], uuids: [`a${'0'.repeat(20)}A`], blobs: [] };
+const knownValues = { texts: ['a', 'b'], uuids: [`a${'0'.repeat(20)}A`], blobs: [] };
 const requestsPerVersion = 12;
 
 const cases = (['client', 'controller'] as const).flatMap((listener) =>
@@ -32,18 +32,18 @@ it.each(cases)(
     const random = seededRandom(7, `access ${name} ${listener}`);
     const make = (side: 'request' | 'response', version: number): unknown => {
       const message = api[side];
-      const value = generateRandomStruct(message.fields, version, random, words) as never;
+      const value = generateRandomStruct(message.fields, version, random, knownValues) as never;
       return message.decodeFrom(message.encodeToBuffer(version, value), version);
     };
     for (const acls of rights) {
       const access = await createTestAccessControl({ acls, topics: ['a'] });
       for (let apiVersion = api.versions.min; apiVersion <= api.versions.max; apiVersion++) {
         for (let count = 0; count < requestsPerVersion; count++) {
-          const asking = { principal: 'User:alice', clientAddress: '127.0.0.1', apiVersion };
+          const requestContext = { principal: 'User:alice', clientAddress: '127.0.0.1', apiVersion };
           const request = make('request', apiVersion);
           const serve = (): never => make('response', apiVersion) as never;
           try {
-            const response = await authorizeAndServeRequest(access, listener, api.key, asking, request, serve);
+            const response = await authorizeAndServeRequest(access, listener, api.key, requestContext, request, serve);
             expect(api.response.encodeToBuffer(apiVersion, response as never).length).toBeGreaterThan(0);
           } catch (error) {
             // Produce with acks=0 can only report an error by closing the connection.

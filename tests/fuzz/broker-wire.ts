@@ -62,7 +62,7 @@ class RequestFrames {
 }
 
 /** Realistic contents for byte fields: record batches, subscriptions and assignments. */
-function someBlobs(): Buffer[] {
+function sampleBlobs(): Buffer[] {
   const rows = [{ key: Buffer.from('k'), value: Buffer.from('v'), timestamp: 1_767_225_600_000 }];
   const version = Buffer.from([0, 1]);
   return [
@@ -145,7 +145,7 @@ class HostileSession {
     const { topics } = await this.#request(metadataApi, { topics: null });
     this.#normalTopicId = topics.find(({ name }) => name === goodTopic)?.topicId ?? '';
     const fuzzed = topics.find(({ name }) => name === 'fuzzed')?.topicId ?? '';
-    this.vocabulary = { ...this.vocabulary, uuids: [fuzzed], blobs: someBlobs() };
+    this.vocabulary = { ...this.vocabulary, uuids: [fuzzed], blobs: sampleBlobs() };
     for (let round = 0; round < hostileRounds; round++) {
       await this.#attack();
       await this.#checkNormalClient(round);
@@ -196,15 +196,15 @@ class HostileSession {
   async #wellFormedConnection(): Promise<Connection> {
     const known = this.#open[this.#random.below(30)];
     if (known !== undefined) return known;
-    const made = await this.#connect(false);
-    this.#open.push(made);
-    return made;
+    const newConnection = await this.#connect(false);
+    this.#open.push(newConnection);
+    return newConnection;
   }
 
   #connect(isController: boolean): Promise<Connection> {
     const { network } = this.#world.runtimeFor(hostileNode);
     const port = isController ? controllerPortOf(brokerId) : clientPortOf(brokerId);
-    const made = network.connect({ host: 'node-1', port, timeoutMs: 5000 }).then((connection) => {
+    const connecting = network.connect({ host: 'node-1', port, timeoutMs: 5000 }).then((connection) => {
       connection.handle({
         onData: () => {
           this.responseCount++;
@@ -219,7 +219,7 @@ class HostileSession {
       if (this.#random.below(8) === 0) connection.pause();
       return connection;
     });
-    return this.#world.settle(made, 6000);
+    return this.#world.settle(connecting, 6000);
   }
 
   #corruptedFrame(isController: boolean): Buffer {
@@ -249,9 +249,9 @@ class HostileSession {
       timeoutMs: 5000,
       topicData: [{ topicId: this.#normalTopicId, name: goodTopic, partitionData: [{ index: 0, records }] }],
     });
-    const [answer] = produced.responses[0]?.partitionResponses ?? [];
-    if (answer?.errorCode !== ErrorCode.NONE || answer.baseOffset !== this.#acknowledged.length) {
-      throw this.#createFinding(`round ${round}: produce was answered ${JSON.stringify(answer)}`);
+    const [partitionResponse] = produced.responses[0]?.partitionResponses ?? [];
+    if (partitionResponse?.errorCode !== ErrorCode.NONE || partitionResponse.baseOffset !== this.#acknowledged.length) {
+      throw this.#createFinding(`round ${round}: produce was answered ${JSON.stringify(partitionResponse)}`);
     }
     this.#acknowledged.push(text);
     const fetched = await this.#request(fetchApi, {

@@ -59,16 +59,16 @@ const mutationsPerMessage = 12;
  * Runs `decode` and returns its result, or null if it throws ProtocolError. Throws a FuzzFinding on any other error, or
  * if it takes too long.
  */
-export function tryDecode<T>(what: string, bytes: Buffer, decode: () => T): T | null {
+export function tryDecode<T>(label: string, bytes: Buffer, decode: () => T): T | null {
   const startMs = readProcessCpuMs();
   try {
     return decode();
   } catch (error) {
     if (error instanceof ProtocolError) return null;
-    throw new FuzzFinding(`${what}: ${String(error)} for ${bytes.toString('hex').slice(0, 400)}`, { cause: error });
+    throw new FuzzFinding(`${label}: ${String(error)} for ${bytes.toString('hex').slice(0, 400)}`, { cause: error });
   } finally {
     const tookMs = readProcessCpuMs() - startMs;
-    if (tookMs > decodeMsMax) throw new FuzzFinding(`${what}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
+    if (tookMs > decodeMsMax) throw new FuzzFinding(`${label}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
   }
 }
 
@@ -76,12 +76,12 @@ function roundTrip(message: MessageSchema<unknown>, version: number, random: Ran
   const value = generateRandomStruct(message.fields, version, random);
   const bytes = message.encodeToBuffer(version, value);
   const decoded = message.decodeFrom(bytes, version);
-  const what = `${message.name} version ${version}`;
+  const label = `${message.name} version ${version}`;
   if (!isDeepStrictEqual(plain(decoded), plain(value))) {
-    throw new FuzzFinding(`${what}: ${show(value)} decodes to ${show(decoded)}`);
+    throw new FuzzFinding(`${label}: ${stringify(value)} decodes to ${stringify(decoded)}`);
   }
   if (!message.encodeToBuffer(version, decoded as object).equals(bytes)) {
-    throw new FuzzFinding(`${what}: encodes differently after decoding: ${bytes.toString('hex')}`);
+    throw new FuzzFinding(`${label}: encodes differently after decoding: ${bytes.toString('hex')}`);
   }
   return bytes;
 }
@@ -92,15 +92,15 @@ function plain(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(plain);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, each]) => [key, plain(key === 'unknownTaggedFields' ? inOrder(each) : each)]),
+    Object.entries(value).map(([key, each]) => [key, plain(key === 'unknownTaggedFields' ? sortedByTag(each) : each)]),
   );
 }
 
-function inOrder(tags: unknown): unknown {
+function sortedByTag(tags: unknown): unknown {
   return Array.isArray(tags) ? (tags as { tag: number }[]).toSorted((a, b) => a.tag - b.tag) : tags;
 }
 
-function show(value: unknown): string {
+function stringify(value: unknown): string {
   return JSON.stringify(plain(value), (_, each: unknown) => (typeof each === 'bigint' ? String(each) : each)).slice(
     0,
     600,
@@ -108,15 +108,16 @@ function show(value: unknown): string {
 }
 
 function decodeCorrupted(message: MessageSchema<unknown>, version: number, bytes: Buffer): void {
-  const what = `${message.name} version ${version}`;
-  const value = tryDecode(what, bytes, () => message.decodeFrom(bytes, version));
+  const label = `${message.name} version ${version}`;
+  const value = tryDecode(label, bytes, () => message.decodeFrom(bytes, version));
   if (value === null) return;
   // Any value that decodes must also encode, and must then decode to the same value.
-  const again = tryDecode(what, bytes, () => message.encodeToBuffer(version, value));
-  if (again === null) throw new FuzzFinding(`${what}: what was decoded can't be encoded: ${bytes.toString('hex')}`);
-  const second = message.decodeFrom(again, version);
+  const reencoded = tryDecode(label, bytes, () => message.encodeToBuffer(version, value));
+  if (reencoded === null)
+    throw new FuzzFinding(`${label}: what was decoded can't be encoded: ${bytes.toString('hex')}`);
+  const second = message.decodeFrom(reencoded, version);
   if (!isDeepStrictEqual(plain(second), plain(value))) {
-    throw new FuzzFinding(`${what}: ${show(value)} becomes ${show(second)}`);
+    throw new FuzzFinding(`${label}: ${stringify(value)} becomes ${stringify(second)}`);
   }
 }
 

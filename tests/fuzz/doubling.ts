@@ -29,14 +29,14 @@ const excludedApis: ReadonlySet<number> = new Set([
   ApiKey.SaslAuthenticate,
 ]);
 
-function isThere(field: Field, version: number): boolean {
+function existsInVersion(field: Field, version: number): boolean {
   return includesVersion(parseVersions(field.versions), version);
 }
 
 function listsOf(api: Api, fields: Fields, path: readonly string[] = []): List[] {
   const version = latestStableVersion(api);
   return Object.entries(fields).flatMap(([name, field]) => {
-    if (field.kind !== 'array' || !isThere(field, version)) return [];
+    if (field.kind !== 'array' || !existsInVersion(field, version)) return [];
     const here = [...path, name];
     const inner = typeof field.element === 'object' && field.element !== null ? listsOf(api, field.element, here) : [];
     return [{ api, path: here }, ...inner];
@@ -55,7 +55,8 @@ function buildRequestWithList(
   count: number,
 ): Record<string, unknown> {
   const values: Record<string, unknown> = { ...structDefaults(fields) };
-  for (const [name, field] of Object.entries(fields)) if (!isThere(field, version)) values[name] = field.default;
+  for (const [name, field] of Object.entries(fields))
+    if (!existsInVersion(field, version)) values[name] = field.default;
   const [next, ...rest] = path;
   const element = next === undefined ? null : (fields[next]?.element ?? null);
   if (next === undefined || element === null) return values;
@@ -78,7 +79,7 @@ function numbered(kind: string, index: number): unknown {
 function numberedStruct(fields: Fields, version: number, index: number): Record<string, unknown> {
   const values: Record<string, unknown> = { ...structDefaults(fields) };
   const first = Object.entries(fields).find(
-    ([, each]) => isThere(each, version) && ['string', 'uuid', 'int32'].includes(each.kind),
+    ([, each]) => existsInVersion(each, version) && ['string', 'uuid', 'int32'].includes(each.kind),
   );
   if (first !== undefined) values[first[0]] = numbered(first[1].kind, index);
   return values;
@@ -89,15 +90,15 @@ class SingleBroker {
   readonly #errors: string[] = [];
 
   async start(): Promise<void> {
-    const none = (): void => undefined;
+    const noop = (): void => undefined;
     const brokers = new SimulatedBrokers({
       world: this.#world,
       brokerCount: 1,
       properties: { 'offsets.topic.replication.factor': '1', 'default.replication.factor': '1' },
-      onTelemetry: none,
-      onRegistered: none,
-      onStart: none,
-      note: none,
+      onTelemetry: noop,
+      onRegistered: noop,
+      onStart: noop,
+      note: noop,
       onBrokenBroker: (_, error) => this.#errors.push(String(error)),
     });
     brokers.ensureStarted(brokerId);
@@ -115,14 +116,14 @@ class SingleBroker {
     const { network } = this.#world.runtimeFor(clientNode);
     const to = { host: `node-${brokerId}`, port: clientPortOf(brokerId), timeoutMs: 5000 };
     const connection = await this.#world.settle(network.connect(to), 6000);
-    let isAnswered = false;
-    const answered = (): void => {
-      isAnswered = true;
+    let isDone = false;
+    const markDone = (): void => {
+      isDone = true;
     };
-    connection.handle({ onData: answered, onClose: answered, onDrain: () => undefined });
+    connection.handle({ onData: markDone, onClose: markDone, onDrain: () => undefined });
     const startMs = readProcessCpuMs();
     this.#world.runtimeFor(clientNode).clock.soon(() => connection.write(chunks));
-    await this.#world.runUntil(() => isAnswered, 60_000).catch(() => undefined);
+    await this.#world.runUntil(() => isDone, 60_000).catch(() => undefined);
     const tookMs = readProcessCpuMs() - startMs;
     connection.destroy();
     if (this.#errors.length > 0)
@@ -136,26 +137,26 @@ class SingleBroker {
  * `growthMax`. Times that are too short to compare are ignored. Returns the number of requests sent.
  */
 async function checkListScaling(broker: SingleBroker, list: List): Promise<number> {
-  let asked = 0;
+  let requestCount = 0;
   let before = Infinity;
   for (let count = firstCount; count <= countMax; count *= 2) {
     const tookMs = await broker.cost(list, count);
-    asked++;
+    requestCount++;
     if (tookMs > measurableMsMin && before > measurableMsMin / 4 && before < Infinity && tookMs > before * growthMax) {
       // Measure again, in case the machine was busy.
-      const [half, whole] = [await broker.cost(list, count / 2), await broker.cost(list, count)];
-      asked += 2;
-      if (whole > half * growthMax && whole > measurableMsMin) {
-        const what = `${list.api.name} ${list.path.join('.')}`;
+      const [half, fullMs] = [await broker.cost(list, count / 2), await broker.cost(list, count)];
+      requestCount += 2;
+      if (fullMs > half * growthMax && fullMs > measurableMsMin) {
+        const label = `${list.api.name} ${list.path.join('.')}`;
         throw new FuzzFinding(
-          `${what}: ${count / 2} take ${Math.round(half)} ms, ${count} take ${Math.round(whole)} ms`,
+          `${label}: ${count / 2} take ${Math.round(half)} ms, ${count} take ${Math.round(fullMs)} ms`,
         );
       }
     }
     if (tookMs > measurableMsMin * 4) break;
     before = tookMs;
   }
-  return asked;
+  return requestCount;
 }
 
 export const quadraticCostFuzzTarget: FuzzTarget = {

@@ -6,7 +6,7 @@ import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { fuzzTargets } from './targets.ts';
 
 /** The number of seeds for targets that do not use `seedsDefault`. Expensive targets get fewer. */
-const seedsOf: Readonly<Record<string, number>> = {
+const seedCountByTarget: Readonly<Record<string, number>> = {
   'decode:messages': 3,
   'decode:every-version': 5,
   'decode:raw-bytes': 5,
@@ -23,7 +23,7 @@ const seedsDefault = 4;
 describe('fuzz targets', () => {
   // Skip the targets that compare timings, which are unreliable while other tests are running.
   for (const target of fuzzTargets.filter(({ name }) => !name.startsWith('cost:'))) {
-    const seeds = seedsOf[target.name] ?? seedsDefault;
+    const seeds = seedCountByTarget[target.name] ?? seedsDefault;
     test(`the fuzz target ${target.name} finds no bug in ${seeds} seeds`, async () => {
       let cases = 0;
       for (let seed = 1; seed <= seeds; seed++) cases += await target.run(seededRandom(seed, target.name));

@@ -132,7 +132,7 @@ function readAll(log: PartitionLog, maxBytes: number, visit: (bytes: Buffer, bas
   }
 }
 
-function remember(directory: LogDirectory): Written {
+function captureContents(directory: LogDirectory): Written {
   const bodies = new Map<string, ReadonlyMap<string, number>>();
   const order = new Map<string, readonly string[]>();
   for (const log of directory.logs.values()) {
@@ -230,7 +230,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
 }
 
 /** Uses the recovered log as a broker would: it runs lookups, sometimes truncates, and appends a batch. */
-function use(log: PartitionLog, random: Random, nowMs: number): void {
+function exerciseLog(log: PartitionLog, random: Random, nowMs: number): void {
   const guarded = (action: () => unknown): void => {
     try {
       action();
@@ -297,7 +297,7 @@ function runOnce(random: Random): number {
     );
   }
   for (let step = 0; step < 20; step++) first.maintain(nowMs + 60_000 * step);
-  const written = remember(first);
+  const written = captureContents(first);
   if (random.below(3) === 0) first.getLog('plain', toPartitionId(0))?.incrementLogStartOffset(toOffset(2));
   first.checkpointNow();
   if (random.below(2) === 0) first.close(5);
@@ -332,18 +332,18 @@ function openAndExamine(
   for (const log of directory.logs.values()) {
     if (log.topic in topicIds) examine(log, written, corruption, random);
   }
-  for (const log of directory.logs.values()) use(log, random, nowMs);
+  for (const log of directory.logs.values()) exerciseLog(log, random, nowMs);
   const ends = new Map([...directory.logs.values()].map((log) => [log.name, log.logEndOffset]));
   directory.close(6);
-  const again = open(runtime, segmentBytes);
-  for (const log of again.logs.values()) {
+  const reopened = open(runtime, segmentBytes);
+  for (const log of reopened.logs.values()) {
     const end = ends.get(log.name);
     // The log end offset must survive a second restart, unless a segment file was corrupted. Recovery can miss damage
     // in the middle of a segment if the index has an entry after the damaged bytes.
     if (end !== log.logEndOffset && !isLogDamage(corruption))
       throw new FuzzFinding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
   }
-  again.abandon();
+  reopened.abandon();
 }
 
 export const logRecoveryFuzzTarget: FuzzTarget = {

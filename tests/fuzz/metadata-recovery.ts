@@ -16,7 +16,7 @@ const waitMs = 20_000;
 type Committed = ReadonlyMap<number, string>;
 type RecordedQuorum = { readonly files: ReadonlyMap<string, Buffer>; readonly committed: Committed };
 
-function snapshot({ node, listener }: RaftGroupMember): void {
+function createSnapshot({ node, listener }: RaftGroupMember): void {
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }
 
@@ -35,7 +35,7 @@ async function runQuorum(random: Random, config: Readonly<Record<string, number>
     );
     const last = group.append(leader, ...records);
     await group.world.runUntil(() => leader.listener.nextOffset > last, waitMs);
-    if (random.below(6) === 0) snapshot(leader);
+    if (random.below(6) === 0) createSnapshot(leader);
     if (random.below(10) === 0) {
       group.kill(nodeId);
       group.start(nodeId);
@@ -53,7 +53,7 @@ async function runQuorum(random: Random, config: Readonly<Record<string, number>
   };
 }
 
-function put(disk: Disk, files: RecordedQuorum['files']): void {
+function writeFiles(disk: Disk, files: RecordedQuorum['files']): void {
   disk.makeDirectory(`${root}/__cluster_metadata-0`);
   for (const [path, bytes] of files) overwriteFile(disk, path, bytes);
 }
@@ -79,7 +79,7 @@ async function runOnce(random: Random): Promise<number> {
     config,
     isContinued: true,
     prepareDisk: (disk) => {
-      put(disk, files);
+      writeFiles(disk, files);
       corruption = corruptFile(disk, root, random);
     },
     onFailure: (_, error) => errors.push(error),

@@ -9,20 +9,20 @@ const pageBytes = 4096;
 
 type Mutation = (bytes: Buffer, random: Random, donor: Buffer) => Buffer;
 
-function at(bytes: Buffer, random: Random): number {
+function randomPosition(bytes: Buffer, random: Random): number {
   return random.below(Math.max(1, bytes.length));
 }
 
 const mutations: Readonly<Record<string, Mutation>> = {
   flip: (bytes, random) => {
     const copy = Buffer.from(bytes);
-    const index = at(bytes, random);
+    const index = randomPosition(bytes, random);
     if (copy.length > 0) copy[index] = (copy[index] ?? 0) ^ (1 << random.below(8));
     return copy;
   },
   byte: (bytes, random) => {
     const copy = Buffer.from(bytes);
-    if (copy.length > 0) copy[at(bytes, random)] = pickRandom(random, boundaryBytes);
+    if (copy.length > 0) copy[randomPosition(bytes, random)] = pickRandom(random, boundaryBytes);
     return copy;
   },
   int: (bytes, random) => {
@@ -33,19 +33,19 @@ const mutations: Readonly<Record<string, Mutation>> = {
   },
   cut: (bytes, random) => Buffer.from(bytes.subarray(0, random.below(bytes.length + 1))),
   drop: (bytes, random) => {
-    const start = at(bytes, random);
+    const start = randomPosition(bytes, random);
     return Buffer.concat([bytes.subarray(0, start), bytes.subarray(start + 1 + random.below(8))]);
   },
   repeat: (bytes, random) => {
-    const start = at(bytes, random);
+    const start = randomPosition(bytes, random);
     const end = start + random.below(bytes.length - start + 1);
     return Buffer.concat([bytes.subarray(0, end), bytes.subarray(start)]);
   },
   splice: (bytes, random, donor) =>
-    Buffer.concat([bytes.subarray(0, at(bytes, random)), donor.subarray(at(donor, random))]),
+    Buffer.concat([bytes.subarray(0, randomPosition(bytes, random)), donor.subarray(randomPosition(donor, random))]),
   zeroPage: (bytes, random) => {
     const copy = Buffer.from(bytes);
-    const start = Math.floor(at(bytes, random) / pageBytes) * pageBytes;
+    const start = Math.floor(randomPosition(bytes, random) / pageBytes) * pageBytes;
     copy.fill(0, start, Math.min(copy.length, start + pageBytes));
     return copy;
   },
@@ -66,6 +66,6 @@ export function mutateBytes(bytes: Buffer, random: Random, donor: Buffer = bytes
 
 /** Applies one random mutation, and returns the result together with the mutation's name. */
 export function mutateBytesOnce(bytes: Buffer, random: Random): { readonly how: string; readonly bytes: Buffer } {
-  const how = pickRandom(random, names);
-  return { how, bytes: mutations[how]?.(bytes, random, bytes) ?? bytes };
+  const mutationName = pickRandom(random, names);
+  return { how: mutationName, bytes: mutations[mutationName]?.(bytes, random, bytes) ?? bytes };
 }

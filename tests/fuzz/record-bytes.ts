@@ -23,7 +23,7 @@ import { mutateBytes } from './mutate.ts';
 /** The index of a codec is its id in the attributes of a batch. */
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 const outputBytesMax = 1024 * 1024;
-const takesMsMax = 2000;
+const durationMsMax = 2000;
 const nowMs = 1_750_000_000_000;
 
 const settings = {
@@ -40,7 +40,7 @@ const settings = {
   decompressedBytesMax: outputBytesMax,
 } as const;
 
-function someRecords(random: Random): NewRecord[] {
+function randomRecords(random: Random): NewRecord[] {
   return Array.from({ length: random.below(6) }, () => ({
     key: random.below(3) === 0 ? null : Buffer.from(random.bytes(random.below(20))),
     value: random.below(5) === 0 ? null : Buffer.from('ab'.repeat(random.below(200))),
@@ -75,7 +75,7 @@ function legacyMessages(random: Random, magic: number): Buffer {
   return one(compress(codec, Buffer.concat(plain)), codecs.indexOf(codec), plain.length - 1);
 }
 
-function someBytes(random: Random): Buffer {
+function randomRecordBytes(random: Random): Buffer {
   if (random.below(4) === 0) return legacyMessages(random, random.below(2));
   if (random.below(8) === 0) {
     return buildEndTransactionMarker({
@@ -88,23 +88,23 @@ function someBytes(random: Random): Buffer {
       coordinatorEpoch: 1,
     });
   }
-  return Buffer.from(buildBatch({ compression: pickRandom(random, codecs) }, someRecords(random)));
+  return Buffer.from(buildBatch({ compression: pickRandom(random, codecs) }, randomRecords(random)));
 }
 
 /**
  * Checks that `action` finishes in time and throws only RecordsError (or ProtocolError, from a control record's body).
  */
-function checkSafe(what: string, bytes: Buffer, action: () => void): void {
+function checkSafe(label: string, bytes: Buffer, action: () => void): void {
   const startMs = readProcessCpuMs();
   try {
     action();
   } catch (error) {
     if (!(error instanceof RecordsError) && !(error instanceof ProtocolError)) {
-      throw new FuzzFinding(`${what}: ${String(error)} for ${bytes.toString('hex').slice(0, 600)}`, { cause: error });
+      throw new FuzzFinding(`${label}: ${String(error)} for ${bytes.toString('hex').slice(0, 600)}`, { cause: error });
     }
   }
   const tookMs = readProcessCpuMs() - startMs;
-  if (tookMs > takesMsMax) throw new FuzzFinding(`${what}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
+  if (tookMs > durationMsMax) throw new FuzzFinding(`${label}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
 }
 
 /** Repairs the length, magic and checksum of a mutated batch, so that the code after those checks is exercised. */
@@ -178,8 +178,8 @@ const batches: FuzzTarget = {
   run: async (random) => {
     await loadCompressionCodec('zstd');
     for (let count = 0; count < 40; count++) {
-      const whole = someBytes(random);
-      const corrupted = count === 0 ? whole : mutateBytes(whole, random, someBytes(random));
+      const original = randomRecordBytes(random);
+      const corrupted = count === 0 ? original : mutateBytes(original, random, randomRecordBytes(random));
       for (const bytes of [corrupted, withChecksum(corrupted)]) {
         readEverything(bytes);
         appendAsLeader(bytes, random);

@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { fuzzTargets } from './targets.ts';
 
-const progressEveryMs = 10_000;
+const progressIntervalMs = 10_000;
 const findingsShownMax = 20;
 
 const { values } = parseArgs({
@@ -25,16 +25,16 @@ const minutes = Number(values.minutes ?? 'Infinity');
 // With --minutes but no --seeds, keep going until the time is up.
 const last = values.seeds === undefined && Number.isFinite(minutes) ? Infinity : Number(range[2] ?? range[1]);
 const startedMs = performance.now();
-const endsMs = startedMs + minutes * 60_000;
+const deadlineMs = startedMs + minutes * 60_000;
 const counts = new Map<string, number>();
 const findings: string[] = [];
-let nextProgressMs = startedMs + progressEveryMs;
+let nextProgressMs = startedMs + progressIntervalMs;
 
 function total(): number {
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
 }
 
-for (let seed = first; seed <= last && performance.now() < endsMs; seed++) {
+for (let seed = first; seed <= last && performance.now() < deadlineMs; seed++) {
   for (const target of chosen) {
     try {
       const cases = await target.run(seededRandom(seed, target.name));
@@ -45,7 +45,7 @@ for (let seed = first; seed <= last && performance.now() < endsMs; seed++) {
       if (findings.length <= findingsShownMax) console.log(`FINDING ${target.name} seed ${seed}: ${text}\n`);
     }
     if (performance.now() > nextProgressMs) {
-      nextProgressMs = performance.now() + progressEveryMs;
+      nextProgressMs = performance.now() + progressIntervalMs;
       const seconds = Math.round((performance.now() - startedMs) / 1000);
       console.log(`seed ${seed}, ${total()} cases in ${seconds} s, ${findings.length} findings`);
     }

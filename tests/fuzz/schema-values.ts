@@ -7,15 +7,15 @@ import { includesVersion, parseVersions } from '../../main/wire/protocol/version
 import { pickRandom } from './fuzz-target.ts';
 
 const arrayLengthMax = 3;
-const deepestArrays = 4;
+const fullArrayDepthMax = 4;
 const texts = ['', 'a', 'größe', 'x'.repeat(200), '\u0000', '🙂', '__proto__'];
 
 function existsIn(versions: string | null, version: number): boolean {
   return versions !== null && includesVersion(parseVersions(versions), version);
 }
 
-function integer(random: Random, least: number, most: number): number {
-  return pickRandom(random, [0, 1, least, most, least + random.below(100), Math.floor(random.next() * most)]);
+function integer(random: Random, min: number, max: number): number {
+  return pickRandom(random, [0, 1, min, max, min + random.below(100), Math.floor(random.next() * max)]);
 }
 
 const primitives: Readonly<Record<string, (random: Random) => unknown>> = {
@@ -46,13 +46,13 @@ export type RealisticFieldValues = {
   readonly blobs: readonly Buffer[];
 };
 
-const noWords: RealisticFieldValues = { texts: [], uuids: [], blobs: [] };
+const noKnownValues: RealisticFieldValues = { texts: [], uuids: [], blobs: [] };
 
 export function generateRandomStruct(
   fields: Fields,
   version: number,
   random: Random,
-  words: RealisticFieldValues = noWords,
+  words: RealisticFieldValues = noKnownValues,
   depth = 0,
 ): Record<string, unknown> {
   const values: Record<string, unknown> = {};
@@ -75,7 +75,7 @@ function randomValue(
   if (mayBeNull && random.below(4) === 0) return null;
   if (random.below(5) === 0 && (field.default !== null || mayBeNull)) return fieldDefault(field);
   if (field.kind === 'array') {
-    const count = depth > deepestArrays ? random.below(2) : random.below(arrayLengthMax + 1);
+    const count = depth > fullArrayDepthMax ? random.below(2) : random.below(arrayLengthMax + 1);
     return Array.from({ length: count }, () => randomElement(field, version, random, words, depth + 1));
   }
   return randomElement(field, version, random, words, depth);

@@ -33,22 +33,22 @@ import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts'
 import { readProcessCpuMs, FuzzFinding, isProgrammingError, pickRandom, type FuzzTarget } from './fuzz-target.ts';
 import { mutateBytes } from './mutate.ts';
 
-const takesMsMax = 1000;
+const durationMsMax = 1000;
 const inputsPerSeed = 40;
 
 /** Checks that `read` finishes in time, and that `isRefusal` returns true for any error that it throws. */
-function checkParser(what: string, text: string, isRefusal: (error: unknown) => boolean, read: () => unknown): void {
+function checkParser(label: string, text: string, isRefusal: (error: unknown) => boolean, read: () => unknown): void {
   const startMs = readProcessCpuMs();
   try {
     read();
   } catch (error) {
     if (!isRefusal(error)) {
-      throw new FuzzFinding(`${what}: ${String(error)} for ${JSON.stringify(text.slice(0, 300))}`, { cause: error });
+      throw new FuzzFinding(`${label}: ${String(error)} for ${JSON.stringify(text.slice(0, 300))}`, { cause: error });
     }
   }
   const tookMs = readProcessCpuMs() - startMs;
-  if (tookMs > takesMsMax)
-    throw new FuzzFinding(`${what}: ${Math.round(tookMs)} ms for ${JSON.stringify(text.slice(0, 300))}`);
+  if (tookMs > durationMsMax)
+    throw new FuzzFinding(`${label}: ${Math.round(tookMs)} ms for ${JSON.stringify(text.slice(0, 300))}`);
 }
 
 /** Joins random words, repeating some of them many times, and sometimes corrupts the result. */

@@ -18,16 +18,16 @@ const drillMsMax = 60_000;
  */
 const readingMs = 2_500;
 
-const beganMs = performance.now();
+const startedMs = performance.now();
 const steps: { readonly what: string; readonly atMs: number; readonly readingMs: number }[] = [];
-let read = 0;
+let totalReadingMs = 0;
 const rows = ['| # | step | app | with reading |', '| - | - | -: | -: |'];
 
-function reached(what: string, sentences = 0): void {
-  read += sentences * readingMs;
-  const atMs = performance.now() - beganMs;
-  steps.push({ what, atMs, readingMs: read });
-  rows.push(`| ${steps.length} | ${what} | ${seconds(atMs)} | ${seconds(atMs + read)} |`);
+function recordStep(description: string, sentences = 0): void {
+  totalReadingMs += sentences * readingMs;
+  const atMs = performance.now() - startedMs;
+  steps.push({ what: description, atMs, readingMs: totalReadingMs });
+  rows.push(`| ${steps.length} | ${description} | ${seconds(atMs)} | ${seconds(atMs + totalReadingMs)} |`);
   console.log(rows.at(-1));
 }
 
@@ -45,14 +45,14 @@ app.stdout.on('data', (part: Buffer) => (output += part.toString()));
 const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   await eventually('the address is printed', () => /Highwater is at http\S+/.test(output), 60_000);
-  reached('`npm start` has built and prints the address');
+  recordStep('`npm start` has built and prints the address');
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
   await page.goto(/Highwater is at (http\S+)/.exec(output)?.[1] ?? '');
   await page.getByRole('banner').getByText('Ready', { exact: true }).waitFor();
-  reached('the page shows three brokers, ready', 1);
-  await firstDrill(page);
+  recordStep('the page shows three brokers, ready', 1);
+  await runFirstDrill(page);
   const drillMs = steps.at(-1)?.atMs ?? 0;
-  await byHand(page);
+  await runManualSteps(page);
   const last = steps.at(-1);
   if (last === undefined || last.atMs + last.readingMs > understoodMsMax) throw new Error('it took too long');
   const ready = steps[1]?.atMs ?? 0;
@@ -66,37 +66,37 @@ try {
 }
 if (process.argv.includes('--write-docs')) writeFiguresToReport('onboarding', 'npm run onboarding', rows.join('\n'));
 
-async function firstDrill(page: Page): Promise<void> {
+async function runFirstDrill(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Start the first drill' }).click();
   await page.getByRole('heading', { name: 'A leader dies' }).first().waitFor();
-  reached('“Start the first drill” is pressed; the story is there', 2);
+  recordStep('“Start the first drill” is pressed; the story is there', 2);
   const questions = page.getByRole('group').filter({ has: page.getByRole('radio') });
   for (let index = 0; index < (await questions.count()); index++) {
     await questions.nth(index).getByRole('radio').first().check();
   }
-  reached('the prediction questions are answered', 2);
+  recordStep('the prediction questions are answered', 2);
   await page.getByRole('button', { name: 'Run it' }).click();
   await page.getByRole('button', { name: 'Stop and heal' }).waitFor();
-  reached('the drill runs');
+  recordStep('the drill runs');
   await page
     .getByText(/was killed/i)
     .first()
     .waitFor();
-  reached('the leader is killed, and the page says so', 1);
+  recordStep('the leader is killed, and the page says so', 1);
   await page.getByTestId('verdict').waitFor({ timeout: 90_000 });
-  reached('the verdict: nothing lost, how long nobody could write, why', 3);
+  recordStep('the verdict: nothing lost, how long nobody could write, why', 3);
 }
 
-async function byHand(page: Page): Promise<void> {
+async function runManualSteps(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();
   await page.getByRole('button', { name: 'Actions for broker 1', exact: true }).click();
   await page.getByRole('menuitem', { name: /^Kill / }).click();
-  reached('by hand: broker 1 is killed from its menu', 1);
+  recordStep('by hand: broker 1 is killed from its menu', 1);
   await page.getByRole('region', { name: 'Stage' }).getByText('Killed', { exact: true }).waitFor();
   await page
     .locator('.narrator p')
     .filter({ hasText: /Broker 1|leads|leader|Writes resumed/ })
     .first()
     .waitFor();
-  reached('the status line explains the effect', 1);
+  recordStep('the status line explains the effect', 1);
 }

@@ -77,17 +77,17 @@ async function whileRunning(
 }
 
 async function useInstalledPackage(project: string, node: string): Promise<void> {
-  const on = `Node ${await runCommand(project, node, ['--version'])}`;
+  const nodeLabel = `Node ${await runCommand(project, node, ['--version'])}`;
   const highwater = (args: readonly string[]) => runCommand(project, 'npx', ['--no', 'highwater', ...args], node);
-  await check(`${on}: npx highwater version`, () => highwater(['version']));
-  await check(`${on}: highwater up`, () =>
+  await check(`${nodeLabel}: npx highwater version`, () => highwater(['version']));
+  await check(`${nodeLabel}: highwater up`, () =>
     whileRunning(project, node, ['up', '--json', '--ephemeral', '--port', '0'], /^(\{.*\})\n/m, (line) => {
       const { readyMs, brokers } = JSON.parse(line) as { readyMs: number; brokers: unknown[] };
       return `${brokers.length} brokers in ${readyMs} ms`;
     }),
   );
   const appArguments = ['app', '--no-open', '--ephemeral', '--port', '0', '--cluster-port', '0'];
-  await check(`${on}: highwater app`, () =>
+  await check(`${nodeLabel}: highwater app`, () =>
     whileRunning(project, node, appArguments, /Highwater is at (http\S+)/, async (url) => {
       const page = await fetch(url);
       const text = await page.text();
@@ -95,11 +95,11 @@ async function useInstalledPackage(project: string, node: string): Promise<void>
       return 'the page is served';
     }),
   );
-  await check(`${on}: highwater drill run`, async () =>
+  await check(`${nodeLabel}: highwater drill run`, async () =>
     extractDrillSummary(await highwater(leaderCrashDrillArguments)),
   );
-  await check(`${on}: startCluster() by import`, () => runCommand(project, node, ['import.mjs'], node));
-  await check(`${on}: startCluster() by require`, () => runCommand(project, node, ['require.cjs'], node));
+  await check(`${nodeLabel}: startCluster() by import`, () => runCommand(project, node, ['import.mjs'], node));
+  await check(`${nodeLabel}: startCluster() by require`, () => runCommand(project, node, ['require.cjs'], node));
 }
 
 async function checkInstall(name: string, source: string, nodesToUse: readonly string[]): Promise<void> {

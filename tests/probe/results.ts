@@ -69,12 +69,12 @@ const verdictHead = ['passed', 'broken', 'undecided', 'wrong', 'drill fails', 'f
 function verdictCells(results: readonly ServiceTestResult[]): (string | number)[] {
   const ofKind = (kind: ServiceTestRun['kind']): ServiceTestResult[] => results.filter((each) => each.kind === kind);
   const probes = ofKind('probe');
-  const wrong = probes.filter((each) => each.wrong !== null).length;
+  const wrongCount = probes.filter((each) => each.wrong !== null).length;
   const share = (runs: readonly ServiceTestResult[], verdict: ServiceTestVerdict): string =>
     runs.length === 0 ? '' : `${count(runs, verdict)} of ${runs.length}`;
   return [
     ...(['passed', 'broken', 'undecided'] as const).map((verdict) => count(probes, verdict)),
-    wrong === 0 ? 0 : `**${wrong}**`,
+    wrongCount === 0 ? 0 : `**${wrongCount}**`,
     share(ofKind('drill'), 'broken'),
     share(ofKind('fixed-drill'), 'passed'),
   ];
@@ -85,27 +85,29 @@ export function formatResults(results: readonly ServiceTestResult[]): string {
   const resultsOf = (name: string): ServiceTestResult[] => results.filter(({ service }) => service === name);
   const totals = [false, true].flatMap((isLoaded) =>
     (['sound', 'weak', 'untestable'] as const).flatMap((truth) => {
-      const own = probedServices
+      const matching = probedServices
         .flatMap((service) => (service.truth === truth ? resultsOf(service.name) : []))
         .filter((each) => each.isLoaded === isLoaded);
-      return own.length === 0 ? [] : [row([isLoaded ? 'yes' : 'no', truth, ...verdictCells(own)])];
+      return matching.length === 0 ? [] : [row([isLoaded ? 'yes' : 'no', truth, ...verdictCells(matching)])];
     }),
   );
   const rows = probedServices.flatMap(({ name, about, truth }) => {
-    const own = resultsOf(name);
-    const seconds = own.flatMap((each) => (each.kind === 'probe' ? [each.seconds] : [])).sort((a, b) => a - b);
+    const serviceResults = resultsOf(name);
+    const seconds = serviceResults
+      .flatMap((each) => (each.kind === 'probe' ? [each.seconds] : []))
+      .sort((a, b) => a - b);
     const median = seconds[Math.floor(seconds.length / 2)];
-    return median === undefined ? [] : [row([name, about, truth, ...verdictCells(own), median])];
+    return median === undefined ? [] : [row([name, about, truth, ...verdictCells(serviceResults), median])];
   });
-  const wrong = results.flatMap(({ service, kind, wrong: why }) =>
-    why === null ? [] : [`- ${service}, ${kind}: ${why}`],
+  const wrongVerdicts = results.flatMap(({ service, kind, wrong: reason }) =>
+    reason === null ? [] : [`- ${service}, ${kind}: ${reason}`],
   );
   const missing = probedServices.map(({ name }) => name).filter((name) => resultsOf(name).length === 0);
   return [
     `Measured at ${[...new Set(results.map(({ commit }) => commit))].join(', ')}.`,
     table(['with --load', 'truth', ...verdictHead], totals),
     table(['service', 'behavior', 'truth', ...verdictHead, 'median seconds'], rows),
-    ...(wrong.length === 0 ? [] : ['Wrong results:', [...new Set(wrong)].join('\n')]),
+    ...(wrongVerdicts.length === 0 ? [] : ['Wrong results:', [...new Set(wrongVerdicts)].join('\n')]),
     ...(missing.length === 0 ? [] : [`Not run: ${missing.join(', ')}.`]),
   ].join('\n\n');
 }

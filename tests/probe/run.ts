@@ -39,9 +39,9 @@ const { values } = parseArgs({
   },
 });
 
-function parseIntegerOption(option: string, text: string, least: number): number {
-  if (/^\d+$/.test(text) && Number(text) >= least) return Number(text);
-  throw new Error(`--${option} must be a whole number from ${least}, not "${text}"`);
+function parseIntegerOption(option: string, text: string, min: number): number {
+  if (/^\d+$/.test(text) && Number(text) >= min) return Number(text);
+  throw new Error(`--${option} must be a whole number from ${min}, not "${text}"`);
 }
 
 const runs = parseIntegerOption('runs', values.runs, 0);
@@ -82,8 +82,8 @@ type Job = { readonly run: ServiceTestRun; readonly start: () => Promise<Service
  * Lists the test jobs for one sample service: first the `highwater probe` runs, then replays of the failure scenario
  * (drill) that exposed the service's deliberate bug, if a probe has already found one.
  */
-function listJobs(own: ProbedServiceSetup): Job[] {
-  const { name, truth, fixedBy, runsMin = 0 } = own.service;
+function listJobs(setup: ProbedServiceSetup): Job[] {
+  const { name, truth, fixedBy, runsMin = 0 } = setup.service;
   const { signal } = stopping;
   const series = (
     kind: ServiceTestRun['kind'],
@@ -95,11 +95,11 @@ function listJobs(own: ProbedServiceSetup): Job[] {
       return { run, start: () => start(run) };
     });
   const probes = series('probe', runs === 0 ? 0 : Math.max(runs, runsMin), (run) =>
-    runProbe(own, run, values.for, signal),
+    runProbe(setup, run, values.for, signal),
   );
   const broken = results.filter((each) => each.service === name && each.kind === 'probe' && each.verdict === 'broken');
   if (truth !== 'weak' || broken.length === 0) return probes;
-  const saved = broken.map((probe) => findSavedDrill(own, probe)).find((file) => file !== null) ?? null;
+  const saved = broken.map((probe) => findSavedDrill(setup, probe)).find((file) => file !== null) ?? null;
   if (saved === null) {
     const missing: ServiceTestOutcome = { verdict: 'error', detail: '', wrong: 'the probe saved no drill' };
     return [...probes, ...series('drill', Math.min(drills, 1), () => Promise.resolve(missing))];
@@ -107,8 +107,8 @@ function listJobs(own: ProbedServiceSetup): Job[] {
   const fixed = fixedBy === undefined ? null : { service: findService(fixedBy), command: commands.get(fixedBy) ?? [] };
   return [
     ...probes,
-    ...series('drill', drills, (run) => runDrill(own, run, saved, null, signal)),
-    ...series('fixed-drill', fixed === null ? 0 : drills, (run) => runDrill(own, run, saved, fixed, signal)),
+    ...series('drill', drills, (run) => runDrill(setup, run, saved, null, signal)),
+    ...series('fixed-drill', fixed === null ? 0 : drills, (run) => runDrill(setup, run, saved, fixed, signal)),
   ];
 }
 
@@ -116,7 +116,7 @@ function listJobs(own: ProbedServiceSetup): Job[] {
  * The names of the sample services that are being tested right now. Two tests of one service must not overlap, because
  * they share a working directory and any database.
  */
-const busy = new Set<string>();
+const busyServices = new Set<string>();
 
 /**
  * Picks the next test to run, skipping sample services that are already being tested. First runs take priority over
@@ -125,18 +125,18 @@ const busy = new Set<string>();
 function nextJob(): Job | undefined {
   const rank = ({ run }: Job): number => run.number * 2 + (run.kind === 'probe' ? 0 : 1);
   return [...prepared.values()]
-    .flatMap((each) => (busy.has(each.service.name) ? [] : listJobs(each)))
+    .flatMap((each) => (busyServices.has(each.service.name) ? [] : listJobs(each)))
     .filter(({ run }) => !results.some((result) => isSameRun(result, run)))
     .sort((a, b) => rank(a) - rank(b))[0];
 }
 
-async function work(): Promise<void> {
+async function runWorker(): Promise<void> {
   for (let job = nextJob(); job !== undefined && !stopping.signal.aborted; job = nextJob()) {
     const { service, kind, number } = job.run;
     const startMs = performance.now();
-    busy.add(service);
+    busyServices.add(service);
     const observation = await job.start();
-    busy.delete(service);
+    busyServices.delete(service);
     if (stopping.signal.aborted) return;
     const result = { ...job.run, ...observation, seconds: Math.round((performance.now() - startMs) / 1000), commit };
     results.push(result);
@@ -170,7 +170,7 @@ try {
     });
   }
   if (isLoaded) stopLoad.push(...startLoad());
-  await Promise.all(Array.from({ length: parallel }, work));
+  await Promise.all(Array.from({ length: parallel }, runWorker));
 } finally {
   stopping.abort();
   for (const stop of stopLoad) stop();
@@ -180,7 +180,11 @@ try {
 const limit = values.for === undefined ? '' : ` --for ${values.for}`;
 const command = `npm run probes -- --runs ${runs} --drills ${drills} --parallel ${parallel}${limit}${isLoaded ? ' --load' : ''}`;
 if (results.length > 0) writeFiguresToReport('probes', command, formatResults(results));
-const wrong = results.filter((each) => each.wrong !== null && selected.some(({ name }) => name === each.service));
-const open = nextJob() === undefined ? '' : ' The campaign is not finished; the same command continues it.';
-console.log(`${results.length} results in ${resultsFile}; ${wrong.length} of the selected are wrong.${open}`);
-process.exitCode = wrong.length === 0 && open === '' ? 0 : 1;
+const wrongResults = results.filter(
+  (each) => each.wrong !== null && selected.some(({ name }) => name === each.service),
+);
+const unfinishedNote = nextJob() === undefined ? '' : ' The campaign is not finished; the same command continues it.';
+console.log(
+  `${results.length} results in ${resultsFile}; ${wrongResults.length} of the selected are wrong.${unfinishedNote}`,
+);
+process.exitCode = wrongResults.length === 0 && unfinishedNote === '' ? 0 : 1;

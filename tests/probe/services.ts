@@ -70,7 +70,7 @@ const define =
   (
     name: string,
     [program, ...args]: readonly [ProgramName, ...string[]],
-    about: string,
+    description: string,
     details: Details = {},
   ): ProbedService => ({
     name,
@@ -78,7 +78,7 @@ const define =
     args,
     options: topics,
     truth,
-    about,
+    about: description,
     ...details,
   });
 const [sound, weak, untestable] = [define('sound'), define('weak'), define('untestable')];

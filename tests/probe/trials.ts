@@ -94,8 +94,12 @@ export async function runProbe(
     service.prints?.test(stdout + stderr) === false ? `the output lacks ${service.prints.source}` : null,
   ];
   const reason = isBroken ? causes.join(', ') : (report.failure ?? report.undecided ?? '');
-  const wrong = problems.find((each) => each !== null) ?? null;
-  return { verdict, detail: `${report.moments.length} moments${reason === '' ? '' : `; ${firstLine(reason)}`}`, wrong };
+  const problem = problems.find((each) => each !== null) ?? null;
+  return {
+    verdict,
+    detail: `${report.moments.length} moments${reason === '' ? '' : `; ${firstLine(reason)}`}`,
+    wrong: problem,
+  };
 }
 
 /**
@@ -128,13 +132,13 @@ export async function runDrill(
       : (JSON.parse(finished.stdout) as { verdict: DrillVerdict | null }).verdict?.failure;
   const verdict = finished.verdict === 'broken' && typeof failure === 'string' ? 'undecided' : finished.verdict;
   const expected = fixed === null ? 'broken' : 'passed';
-  const wrong =
+  const problem =
     verdict !== expected
       ? `expected ${expected}, but was ${verdict}`
       : survivors > 0
         ? `${survivors} processes survived the drill`
         : null;
-  return { verdict, detail: firstLine(failure ?? ''), wrong };
+  return { verdict, detail: firstLine(failure ?? ''), wrong: problem };
 }
 
 const firstLine = (text: string): string => text.trim().split('\n')[0] ?? '';
@@ -181,9 +185,9 @@ async function countSurvivors(directory: string, earlier: readonly string[]): Pr
 }
 
 function listProcessesIn(directory: string): string[] {
-  const own = realpathSync(directory);
+  const realDirectory = realpathSync(directory);
   const entries = process.platform === 'linux' ? readdirSync('/proc') : [];
-  return entries.filter((pid) => /^\d+$/.test(pid) && directoryOf(pid) === own);
+  return entries.filter((pid) => /^\d+$/.test(pid) && directoryOf(pid) === realDirectory);
 }
 
 function directoryOf(pid: string): string | null {

@@ -96,11 +96,11 @@ test('ACLs survive a broker kill and restart', async () => {
   expect(killed.code).toBe(0);
   const started = await runHighwaterCli('broker', 'start', '1', '--data', cluster.ready.dataDir);
   expect(started.code).toBe(0);
-  const own = createKafkaJsClient(cluster.brokerAddresses[0] ?? '').admin();
-  await own.connect();
-  const { resources } = await own.describeAcls({ ...entry, principal: 'User:alice' });
+  const aclAdmin = createKafkaJsClient(cluster.brokerAddresses[0] ?? '').admin();
+  await aclAdmin.connect();
+  const { resources } = await aclAdmin.describeAcls({ ...entry, principal: 'User:alice' });
   expect(resources).toMatchObject([{ resourceName: 'orders', acls: [{ principal: 'User:alice', host: '10.0.0.1' }] }]);
-  await own.disconnect();
+  await aclAdmin.disconnect();
 });
 
 test('the cluster refuses to start if super.users omits the principal of its own nodes', async () => {

@@ -5,13 +5,13 @@ import { expect, test } from 'vitest';
 import { runFaultCampaign } from '../campaign/campaign.ts';
 
 test('30 seconds of random faults cause no lost, duplicated or reordered records @extended', async () => {
-  const story: string[] = [];
+  const notes: string[] = [];
   const { counts, faultCounts, violations } = await runFaultCampaign({
     seed: 4,
     durationMs: 30_000,
-    note: (text) => story.push(text),
+    note: (text) => notes.push(text),
   });
-  expect(violations, story.join('\n')).toEqual([]);
+  expect(violations, notes.join('\n')).toEqual([]);
   expect(counts.acknowledged).toBeGreaterThan(500);
   expect(counts.read).toBeGreaterThan(500);
   expect(counts.commits).toBeGreaterThan(0);

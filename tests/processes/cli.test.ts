@@ -241,10 +241,10 @@ test.each([
   [['up', '--nonsense'], '--nonsense'],
   [['broker', 'explode', '1'], 'it has add, start, stop, kill, pause, resume'],
   [['fly'], 'fly'],
-])('%j is refused with an error that names the problem', async (args, named) => {
+])('%j is refused with an error that names the problem', async (args, expectedText) => {
   const result = await runHighwaterCli(...args, ...(args[0] === 'up' ? ['--data', directory(), '--port', '0'] : []));
   expect(result.code).toBeGreaterThan(0);
-  expect(result.stderr).toContain(named);
+  expect(result.stderr).toContain(expectedText);
 });
 
 test('status reflects a broker being stopped, started, paused and resumed', async () => {

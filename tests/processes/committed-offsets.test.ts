@@ -102,12 +102,12 @@ class GroupClient {
 
   /** Returns the committed offset, or null if the request fails. */
   async fetchFrom(client: RawClient, requireStable: boolean): Promise<number | null> {
-    const least = this.acknowledged;
+    const minOffset = this.acknowledged;
     const request = { groupId: this.groupId, topics: [{ name: topic, partitionIndexes: [0] }], requireStable };
     const response = await client.request(offsetFetchApi, 7, request).catch(() => null);
     if (response?.errorCode !== ErrorCode.NONE) return null;
     const shown = response.topics[0]?.partitions[0]?.committedOffset ?? -2;
-    if (shown < least) this.problems.push(`${this.groupId}: ${shown} shown after ${least} was acknowledged`);
+    if (shown < minOffset) this.problems.push(`${this.groupId}: ${shown} shown after ${minOffset} was acknowledged`);
     return shown;
   }
 
@@ -128,7 +128,7 @@ function withTimeout<T>(response: Promise<T>): Promise<T | null> {
 }
 
 /** Starts clients that keep committing and fetching offsets in all groups until `stop` is called. */
-function traffic(): { groups: GroupClient[]; progress(count: number): Promise<void>; stop(): Promise<void> } {
+function startTraffic(): { groups: GroupClient[]; progress(count: number): Promise<void>; stop(): Promise<void> } {
   const groups = groupIds.map((groupId) => new GroupClient(groupId));
   let isStopped = false;
   const loops = groups.map(async (group, index) => {
@@ -158,7 +158,7 @@ const allInSync = () =>
   cluster.until('all replicas in sync', (status) => status.partitions.every(({ isr }) => isr.length === 3), 60_000);
 
 test('killing a coordinator loses no acknowledged commit', async () => {
-  const { groups, progress, stop } = traffic();
+  const { groups, progress, stop } = startTraffic();
   await progress(20);
   for (let round = 0; round < 3; round++) {
     await allInSync();

@@ -18,7 +18,7 @@ const topic = 'orders';
 const directory = createTemporaryDirectory();
 let externalCluster: TestCluster;
 let connected: ExternalCluster;
-let endPage: () => void;
+let unsubscribe: () => void;
 
 function settings(changes: Partial<ExternalSettings> = {}): ExternalSettings {
   return {
@@ -48,11 +48,11 @@ beforeAll(async () => {
   await createTopic(createKafkaJsClient(externalCluster.ready.bootstrap), topic, 3);
   connected = await open();
   // Subscribe as an open page would, so that the cluster is polled frequently.
-  endPage = connected.api().subscribe('cluster.delta', () => undefined);
+  unsubscribe = connected.api().subscribe('cluster.delta', () => undefined);
 });
 
 afterAll(async () => {
-  endPage();
+  unsubscribe();
   await connected.stop();
   await externalCluster.down();
   directory.remove();
@@ -134,8 +134,8 @@ test('detects a broker failure, the resulting elections and ISR changes, and the
   await eventually('it is gone, and its partitions have other leaders', async () => {
     const { brokers, partitions } = await view();
     const broker = brokers.find(({ id }) => id === 1);
-    const isGone = broker?.process === 'absent' || broker?.registration === 'fenced';
-    return isGone && partitions.every(({ leader, inSyncReplicas }) => leader > 1 && !inSyncReplicas.includes(1));
+    const isDown = broker?.process === 'absent' || broker?.registration === 'fenced';
+    return isDown && partitions.every(({ leader, inSyncReplicas }) => leader > 1 && !inSyncReplicas.includes(1));
   });
   expect(await kinds()).toEqual(
     expect.arrayContaining(['broker.fenced', 'partition.leaderElected', 'partition.isrShrunk']),

@@ -52,12 +52,12 @@ async function holdResponses(
     await eventually(
       'the answer went on or was lost',
       async () => {
-        const own = (await faults()).find((each) => each.id === id);
-        if (own?.held !== undefined && !isLost && (counts.late + counts.lost) % lostOneIn === lostOneIn - 1) {
+        const activeFault = (await faults()).find((each) => each.id === id);
+        if (activeFault?.held !== undefined && !isLost && (counts.late + counts.lost) % lostOneIn === lostOneIn - 1) {
           isLost = true;
           await sendRequestToRunningCluster(dataDir, 'fault.drop', { faultId: id });
         }
-        return own === undefined || isDone();
+        return activeFault === undefined || isDone();
       },
       120_000,
     );
@@ -74,17 +74,17 @@ test('a forwarded admin request is not retried, and the client receives either t
   const senders = await Promise.all(
     Array.from({ length: adminCount }, async () => {
       const clients = await Promise.all(brokerAddresses.map((address) => RawClient.connect(address)));
-      const ask: RoundRobinRequestSender = (turn, api, request) => {
-        const client = clients[turn % clients.length];
+      const send: RoundRobinRequestSender = (index, api, request) => {
+        const client = clients[index % clients.length];
         if (client === undefined) throw new Error('no broker');
         return client.request(api, latestStableVersion(api as Api), request);
       };
-      return ask;
+      return send;
     }),
   );
   let isDone = false;
   const counts = { late: 0, lost: 0 };
-  const trouble = holdResponses(ready.dataDir, controller, counts, () => isDone);
+  const holdLoop = holdResponses(ready.dataDir, controller, counts, () => isDone);
   const admins: TopicAdminWorkload[] = [];
   // Keep sending rounds of requests until more than five responses have been delayed. On a fast machine, one round is
   // not enough.
@@ -94,10 +94,11 @@ test('a forwarded admin request is not retried, and the client receives either t
     await Promise.all(round.map((admin) => admin.run(topics)));
   }
   isDone = true;
-  await trouble;
+  await holdLoop;
   const { late, lost } = counts;
   expect(admins.flatMap((admin) => admin.unexpectedErrors)).toEqual([]);
-  const total = (of: (admin: TopicAdminWorkload) => number): number => admins.reduce((sum, each) => sum + of(each), 0);
+  const total = (countOf: (admin: TopicAdminWorkload) => number): number =>
+    admins.reduce((sum, each) => sum + countOf(each), 0);
   expect(total((admin) => admin.requestCount)).toBeGreaterThan(900);
   expect(late).toBeGreaterThan(5);
   expect(total((admin) => admin.unknownCount)).toBeLessThanOrEqual(lost);

@@ -114,8 +114,11 @@ test('copies the last N committed records unchanged, and translates group offset
   expect(await read(target, 'slice')).toEqual(before.slice(-6));
   expect(result.groupOffsets.map(({ offset }) => offset)).toEqual([0, 1, 3]);
   expect(result.topics[0]?.changedSettings).toEqual({ 'retention.ms': '-1' });
-  const own = (await target('topic.configs', { topic: 'slice' })).configs.filter((one) => one.source === 'topic');
-  expect(Object.fromEntries(own.map(({ name, value }) => [name, value]))).toEqual({ ...configs, 'retention.ms': '-1' });
+  const overrides = (await target('topic.configs', { topic: 'slice' })).configs.filter((one) => one.source === 'topic');
+  expect(Object.fromEntries(overrides.map(({ name, value }) => [name, value]))).toEqual({
+    ...configs,
+    'retention.ms': '-1',
+  });
 });
 
 test('a copy filters by start time and expression, masks the records, and counts the records that cannot be masked', async () => {

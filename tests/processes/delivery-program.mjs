@@ -76,8 +76,8 @@ async function copy(messages, offset, partition) {
   if (semantics === 'at-least-once') await consumer.commitOffsets([position]);
 }
 
-let doing = 'connecting';
-const idleTimer = setTimeout(() => giveUp(new Error(`nothing for ${idleTimeoutMs} ms, while ${doing}`)), idleTimeoutMs);
+let phase = 'connecting';
+const idleTimer = setTimeout(() => giveUp(new Error(`nothing for ${idleTimeoutMs} ms, while ${phase}`)), idleTimeoutMs);
 
 /**
  * Returns true if the group's committed offset is already at the end of the input, as it can be after a restart.
@@ -93,7 +93,7 @@ async function isAllCopied() {
       return committed?.partitions.some(({ offset }) => Number(offset) === Number(count)) === true;
     } catch (error) {
       // Retry the request. kafkajs does not retry it when a new coordinator is still loading its offsets.
-      doing = `asking for the committed offsets: ${error.message}`;
+      phase = `asking for the committed offsets: ${error.message}`;
       await pause(100);
     }
   }
@@ -104,7 +104,7 @@ async function copyAll() {
   await producer.connect();
   await consumer.connect();
   await consumer.subscribe({ topic: input, fromBeginning: true });
-  doing = 'waiting for the first batch';
+  phase = 'waiting for the first batch';
   await new Promise((resolve, reject) => {
     // After a retriable error, such as a coordinator that is still loading, kafkajs restarts the consumer itself.
     consumer.on(consumer.events.CRASH, ({ payload }) => {
@@ -115,13 +115,13 @@ async function copyAll() {
       eachBatchAutoResolve: false,
       eachBatch: async ({ batch, resolveOffset, heartbeat }) => {
         idleTimer.refresh();
-        doing = `copying ${batch.firstOffset()}..${batch.lastOffset()}`;
+        phase = `copying ${batch.firstOffset()}..${batch.lastOffset()}`;
         // If copying fails, some of the batch may have been written. Exit, so that the next process resumes from the
         // committed offsets.
         await copy(batch.messages.map(asMessage), String(Number(batch.lastOffset()) + 1), batch.partition).catch(
           giveUp,
         );
-        doing = `waiting for what follows ${batch.lastOffset()}`;
+        phase = `waiting for what follows ${batch.lastOffset()}`;
         resolveOffset(batch.lastOffset());
         // Check for completion before the heartbeat, which throws if the group is rebalancing.
         if (batch.messages.some(({ value }) => Number(value) === Number(count) - 1)) resolve(undefined);

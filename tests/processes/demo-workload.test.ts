@@ -16,8 +16,8 @@ afterEach(async () => {
 async function start(options: Partial<EngineOptions> = {}): Promise<Engine> {
   const directory = createTemporaryDirectory();
   cleanUps.push(directory.remove);
-  const place = { dataDir: join(directory.path, 'data'), ephemeral: true, port: 0, brokers: 1, brokerScript };
-  const engine = await Engine.prepare({ ...place, ...options });
+  const baseOptions = { dataDir: join(directory.path, 'data'), ephemeral: true, port: 0, brokers: 1, brokerScript };
+  const engine = await Engine.prepare({ ...baseOptions, ...options });
   cleanUps.push(() => engine.stop());
   await engine.start();
   return engine;
@@ -123,6 +123,6 @@ test('the demo workload shows the write error while it retries, and clears the e
 }, 120_000);
 
 function endOf(engine: Engine, topic: string): number {
-  const own = engine.view().partitions.filter((each) => each.topic === topic);
-  return own.reduce((sum, { logEndOffset }) => sum + (logEndOffset ?? 0), 0);
+  const partitions = engine.view().partitions.filter((each) => each.topic === topic);
+  return partitions.reduce((sum, { logEndOffset }) => sum + (logEndOffset ?? 0), 0);
 }

@@ -29,10 +29,10 @@ async function doctor(...options: string[]): Promise<{ code: number; report: Con
   return { code, report: JSON.parse(stdout) as ConnectionReport, text: stdout + stderr };
 }
 
-function login(file: string, ...more: string[]): string[] {
+function login(file: string, ...extraArgs: string[]): string[] {
   const authority = join(cluster.ready.dataDir, 'highwater', 'tls', 'ca.pem');
   const secured = ['--bootstrap', cluster.ready.securedBootstrap ?? '', '--protocol', 'SASL_SSL', '--ca', authority];
-  return [...secured, '--user', 'alice', '--password-file', join(directory, file), ...more];
+  return [...secured, '--user', 'alice', '--password-file', join(directory, file), ...extraArgs];
 }
 
 test('doctor passes with PLAIN and both SCRAM mechanisms, and never prints the password', async () => {
@@ -54,8 +54,8 @@ test('with a wrong password, only the SASL step of doctor fails', async () => {
 
 test('doctor lists the listener’s SASL mechanisms in its advice to a client without credentials', async () => {
   const authority = join(cluster.ready.dataDir, 'highwater', 'tls', 'ca.pem');
-  const where = ['--bootstrap', cluster.ready.securedBootstrap ?? '', '--protocol', 'SSL', '--ca', authority];
-  const { report } = await doctor(...where);
+  const connectionArgs = ['--bootstrap', cluster.ready.securedBootstrap ?? '', '--protocol', 'SSL', '--ca', authority];
+  const { report } = await doctor(...connectionArgs);
   expect(report.steps.at(-1)).toMatchObject({ stage: 'metadata', outcome: 'failed' });
   expect(report.steps.at(-1)?.advice).toContain('SCRAM-SHA-512');
 });

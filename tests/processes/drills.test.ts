@@ -96,17 +96,17 @@ test('a drill’s rebalance timeline and summary agree on how long a crashed mem
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
-  const death = rebalanceEvents.find(({ name }) => name === 'dies');
-  if (death === undefined) throw new Error('the rebalance lab has no "dies" event');
+  const crashEvent = rebalanceEvents.find(({ name }) => name === 'dies');
+  if (crashEvent === undefined) throw new Error('the rebalance lab has no "dies" event');
   const file = join(directory(), 'death.yaml');
-  writeFileSync(file, generateRebalanceComparisonDrill(death));
+  writeFileSync(file, generateRebalanceComparisonDrill(crashEvent));
   const run = await engine.runDrill(file, 1);
   expect(run.state).toBe('passed');
-  const turns = findRebalancesInRun(run);
-  expect(turns).toHaveLength(3);
+  const rebalances = findRebalancesInRun(run);
+  expect(rebalances).toHaveLength(3);
   const crashes = run.marks.filter(({ kind }) => kind === 'crashed');
   expect(crashes).toHaveLength(3);
-  for (const { groupId, moved, unowned, longestMs } of turns) {
+  for (const { groupId, moved, unowned, longestMs } of rebalances) {
     const group = run.verdict?.groups.find((each) => each.groupId === groupId);
     expect(group?.partitionsMoved).toBe(moved);
     expect(run.verdict?.measures[`partitionsUnowned.${group?.group}`]).toBe(unowned);
@@ -225,10 +225,10 @@ ${extra}expect: { lost: { atLeast: 1 } }
   expect(broken.stdout).toContain('✗ lost: 0');
   expect(broken.code).toBe(1);
   writeFileSync(mine, drill('  - kil: leader of payments-0\n'));
-  const wrong = await runHighwaterCli('drill', 'run', mine);
-  expect(wrong.code).toBe(1);
-  expect(wrong.stderr).toContain('line 10');
-  expect(wrong.stderr).toContain('kil');
+  const invalidRun = await runHighwaterCli('drill', 'run', mine);
+  expect(invalidRun.code).toBe(1);
+  expect(invalidRun.stderr).toContain('line 10');
+  expect(invalidRun.stderr).toContain('kil');
 });
 
 test('the program under test is stopped even if the final check of its results fails', async () => {
@@ -268,8 +268,8 @@ test('the program under test is stopped even if the final check of its results f
 });
 
 test('removeLeftoverDrillTopic keeps a topic if a leader is down, since the topic may hold a user’s records', async () => {
-  const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 3, brokerScript };
-  const engine = await Engine.prepare(place);
+  const engineOptions = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 3, brokerScript };
+  const engine = await Engine.prepare(engineOptions);
   cleanUps.push(() => engine.stop());
   await engine.start();
   const kafka = createKafkaJsClient(engine.view().bootstrap);
@@ -293,8 +293,8 @@ test('removeLeftoverDrillTopic keeps a topic if a leader is down, since the topi
 });
 
 test('a drill replaces a topic left by an earlier drill, but not a topic with a user’s records', async () => {
-  const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 1, brokerScript };
-  const engine = await Engine.prepare({ ...place, firstTopics: { topics: [{ name: 'drill-payments' }] } });
+  const engineOptions = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 1, brokerScript };
+  const engine = await Engine.prepare({ ...engineOptions, firstTopics: { topics: [{ name: 'drill-payments' }] } });
   cleanUps.push(() => engine.stop());
   await engine.start();
   const producer = createKafkaJsClient(engine.view().bootstrap).producer();
@@ -447,7 +447,7 @@ test('after the app is killed during a drill, the next start reverts only the qu
     cluster: { brokers: 1 },
     topics: { orders: { replicationFactor: 1 } },
     producers: Object.fromEntries(ids.map((id) => [id, { topic: 'orders' }])),
-    steps: [...ids.map((of) => ({ quota: { of, bytesPerSecond: 8000 } })), { wait: '60s' }],
+    steps: [...ids.map((clientId) => ({ quota: { of: clientId, bytesPerSecond: 8000 } })), { wait: '60s' }],
   });
   const page = await WebSocketApiClient.connect(first.cluster.ready.uiUrl ?? '');
   cleanUps.push(() => page.close());

@@ -136,12 +136,12 @@ test('the broker responds to the advertised versions of its APIs', async () => {
       if (special !== undefined) bodies.push(special(version));
       for (const body of bodies) {
         const client = await RawClient.connect(address);
-        const answered = client.request(api, version, body as never).then(
+        const pending = client.request(api, version, body as never).then(
           () => true,
           (error: unknown) => String(error),
         );
         const result = await Promise.race([
-          answered,
+          pending,
           new Promise<string>((resolve) => setTimeout(() => resolve('no answer'), 8000)),
         ]);
         if (result !== true)

@@ -23,12 +23,12 @@ afterAll(async () => {
   await cluster.down();
 });
 
-const of = (status: ClusterStatusJson, partition: number) =>
+const partitionOf = (status: ClusterStatusJson, partition: number) =>
   status.partitions.find((each) => each.topic === topic && each.partition === partition) ??
   expect.fail('partition is missing');
 const everyIsrFull = (status: ClusterStatusJson) => status.partitions.every((each) => each.isr.length === 3);
 
-async function survives(victims: (status: ClusterStatusJson) => number[], first: number): Promise<void> {
+async function expectSurvivesKill(victims: (status: ClusterStatusJson) => number[], first: number): Promise<void> {
   const before = await cluster.until(
     'all replicas in sync',
     (status) => everyIsrFull(status) && status.quorum.leader !== null,
@@ -42,7 +42,7 @@ async function survives(victims: (status: ClusterStatusJson) => number[], first:
   if (killed.length < 2) {
     await cluster.until('new leaders with higher epochs', (status) =>
       hit.every((each) => {
-        const now = of(status, each.partition);
+        const now = partitionOf(status, each.partition);
         return now.leader !== -1 && now.leader !== each.leader && now.leaderEpoch > each.leaderEpoch;
       }),
     );
@@ -64,15 +64,15 @@ async function survives(victims: (status: ClusterStatusJson) => number[], first:
 }
 
 test('killing a partition leader causes no lost, duplicated or reordered records', async () => {
-  await survives((status) => [of(status, 0).leader], 0);
+  await expectSurvivesKill((status) => [partitionOf(status, 0).leader], 0);
 });
 
 test('killing the active controller causes no lost, duplicated or reordered records', async () => {
-  await survives((status) => [status.quorum.leader ?? expect.fail('no controller')], 1_000_000);
+  await expectSurvivesKill((status) => [status.quorum.leader ?? expect.fail('no controller')], 1_000_000);
 });
 
 test('killing the leader and the active controller at once causes no lost, duplicated or reordered records', async () => {
-  await survives((status) => {
+  await expectSurvivesKill((status) => {
     const controller = status.quorum.leader ?? expect.fail('no controller');
     const leader =
       status.partitions.find((each) => each.topic === topic && each.leader !== controller)?.leader ?? controller;

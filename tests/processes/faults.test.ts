@@ -20,7 +20,7 @@ afterEach(async () => {
 });
 
 const topic = 'ledger';
-const of = (status: ClusterStatusJson) => status.partitions.find((each) => each.topic === topic);
+const partitionOf = (status: ClusterStatusJson) => status.partitions.find((each) => each.topic === topic);
 
 /** Starts a cluster with one single-partition topic that is replicated to every broker. */
 async function up(...args: string[]): Promise<{ cluster: TestCluster; leader: number }> {
@@ -30,13 +30,13 @@ async function up(...args: string[]): Promise<{ cluster: TestCluster; leader: nu
   const topics = [{ name: topic, numPartitions: 1, replicationFactor }];
   await admin.request(createTopicsApi, 7, { topics, timeoutMs: 5000 });
   admin.close();
-  const status = await cluster.until('all in sync', (each) => of(each)?.isr.length === replicationFactor);
+  const status = await cluster.until('all in sync', (each) => partitionOf(each)?.isr.length === replicationFactor);
   await cluster.untilMetadataPropagated();
-  return { cluster, leader: of(status)?.leader ?? 0 };
+  return { cluster, leader: partitionOf(status)?.leader ?? 0 };
 }
 
-async function fault(of: TestCluster, ...args: string[]): Promise<string> {
-  const result = await runHighwaterCli('fault', ...args, '--data', of.ready.dataDir);
+async function fault(target: TestCluster, ...args: string[]): Promise<string> {
+  const result = await runHighwaterCli('fault', ...args, '--data', target.ready.dataDir);
   if (result.code !== 0) throw new Error(result.stderr);
   return result.stdout;
 }
@@ -45,13 +45,13 @@ async function produce(address: string, text: string, acks: number, timeoutMs = 
   const client = await RawClient.connect(address);
   const records = buildBatch({}, [{ key: null, value: Buffer.from(text), timestamp: Date.now() }]);
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
-  const answer = await client.request(produceApi, 9, { acks, timeoutMs, topicData });
+  const response = await client.request(produceApi, 9, { acks, timeoutMs, topicData });
   client.close();
-  return answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
+  return response.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
 }
 
-const values = async (of: TestCluster): Promise<string[]> =>
-  (await readAllRecords(createKafkaJsClient(of.ready.bootstrap), topic)).map((record) => record.value);
+const values = async (target: TestCluster): Promise<string[]> =>
+  (await readAllRecords(createKafkaJsClient(target.ready.bootstrap), topic)).map((record) => record.value);
 
 test('an isolated leader acknowledges no acks=all write, is replaced, and later truncates its log', async () => {
   const { cluster, leader } = await up();
@@ -61,18 +61,18 @@ test('an isolated leader acknowledges no acks=all write, is replaced, and later 
   );
   // Clients still reach the isolated leader, which does not know yet that it is cut off. It appends the record but can
   // never acknowledge it with acks=all.
-  const alone = await produce(address, 'alone', -1, 1000).catch(() => ErrorCode.NETWORK_EXCEPTION);
-  expect(alone).not.toBe(ErrorCode.NONE);
+  const isolatedErrorCode = await produce(address, 'alone', -1, 1000).catch(() => ErrorCode.NETWORK_EXCEPTION);
+  expect(isolatedErrorCode).not.toBe(ErrorCode.NONE);
   const after = await cluster.until('another leader', (status) => {
-    const now = of(status);
+    const now = partitionOf(status);
     return now !== undefined && now.leader !== leader && now.leader > 0;
   });
   expect((await cluster.status()).faults.map((each) => each.fault.kind)).toEqual(['cut']);
-  const successor = of(after)?.leader ?? 1;
+  const successor = partitionOf(after)?.leader ?? 1;
   await cluster.untilMetadataPropagated(successor);
   expect(await produce(cluster.brokerAddresses[successor - 1] ?? '', 'kept', -1)).toBe(ErrorCode.NONE);
   expect(await fault(cluster, 'clear', '--all')).toBe('1 fault cleared\n');
-  await cluster.until('all in sync again', (status) => of(status)?.isr.length === 3);
+  await cluster.until('all in sync again', (status) => partitionOf(status)?.isr.length === 3);
   expect(await values(cluster)).toEqual(['kept']);
 });
 
@@ -84,10 +84,10 @@ test('a broker exits when its only disk is full, as in Kafka, and another broker
   await produce(cluster.brokerAddresses[leader - 1] ?? '', 'does not fit', -1).catch(() => undefined);
   const status = await cluster.until('its process is gone', () => !isAlive(pid));
   expect(status.brokers[leader - 1]?.problem).toMatch(/no space left/);
-  await cluster.until('another leader', (each) => (of(each)?.leader ?? leader) !== leader);
+  await cluster.until('another leader', (each) => (partitionOf(each)?.leader ?? leader) !== leader);
   expect(await fault(cluster, 'heal', '--all')).toBe('1 fault healed\n');
   await cluster.broker('start', leader);
-  await cluster.until('it is back in the ISR', (each) => of(each)?.isr.length === 3);
+  await cluster.until('it is back in the ISR', (each) => partitionOf(each)?.isr.length === 3);
   expect((await values(cluster))[0]).toBe('before');
 });
 
@@ -102,7 +102,7 @@ test('a power loss discards unsynced data, which the broker then recovers from o
   // Like Kafka, the broker leaves flushing to the operating system, so none of the records had reached the disk.
   expect(existsSync(log) ? statSync(log).size : 0).toBe(0);
   await cluster.broker('start', leader);
-  await cluster.until('all in sync again', (status) => of(status)?.isr.length === 3);
+  await cluster.until('all in sync again', (status) => partitionOf(status)?.isr.length === 3);
   await producer.disconnect();
   expect(await values(cluster)).toEqual(messages.map((each) => each.value));
 });
@@ -112,7 +112,7 @@ test('a power loss on all brokers loses acknowledged records that were not synce
   expect(await produce(cluster.brokerAddresses[leader - 1] ?? '', 'acknowledged', -1)).toBe(ErrorCode.NONE);
   await fault(cluster, 'add', 'power-loss', '--broker', 'all');
   await Promise.all(cluster.ready.brokers.map(({ id }) => cluster.broker('start', id)));
-  await cluster.until('a leader', (status) => (of(status)?.leader ?? -1) > 0);
+  await cluster.until('a leader', (status) => (partitionOf(status)?.leader ?? -1) > 0);
   expect(await values(cluster)).toEqual([]);
 });
 

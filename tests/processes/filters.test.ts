@@ -7,7 +7,7 @@ import { WebSocketApiClient } from '../support/contract-client.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
 const recordCount = 40;
-const words = 60;
+const termCount = 60;
 const stallMsMax = 500;
 let cluster: TestCluster;
 
@@ -26,7 +26,7 @@ afterAll(() => cluster.down());
 
 test('the backend stays responsive while an expensive message filter runs', async () => {
   const page = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
-  const expression = Array.from({ length: words }, (_, word) => `lower(value) contains "x${word}"`).join(' or ');
+  const expression = Array.from({ length: termCount }, (_, word) => `lower(value) contains "x${word}"`).join(' or ');
   const read = {
     topic: 'heavy',
     until: [],

@@ -34,7 +34,7 @@ afterAll(async () => {
 
 const brokerCommand = (...args: string[]) => runHighwaterCli('broker', ...args, '--data', directory.path);
 const idsOf = (status: ClusterStatusJson) => status.brokers.map(({ id }) => id);
-const held = (status: ClusterStatusJson, id: number) =>
+const partitionsOn = (status: ClusterStatusJson, id: number) =>
   status.partitions.filter((each) => each.topic === topic && each.replicas.includes(id));
 
 test('adding and removing brokers under load keeps every acknowledged record in order', async () => {
@@ -53,15 +53,18 @@ test('adding and removing brokers under load keeps every acknowledged record in 
     stdout: 'broker 5 was added without replicas\n',
   });
   const grown = await cluster.until('broker 4 leads its part', (status) =>
-    held(status, 4).some(({ leader }) => leader === 4),
+    partitionsOn(status, 4).some(({ leader }) => leader === 4),
   );
   expect(idsOf(grown)).toEqual([1, 2, 3, 4, 5]);
-  expect(held(grown, 4)).toHaveLength(6);
-  expect(held(grown, 5)).toHaveLength(0);
+  expect(partitionsOn(grown, 4)).toHaveLength(6);
+  expect(partitionsOn(grown, 5)).toHaveLength(0);
   await writer.waitForProgress(50);
 
   expect((await brokerCommand('remove', '4')).stderr).toBe('');
-  const shrunk = await cluster.until('broker 4 is shown without replicas', (status) => held(status, 4).length === 0);
+  const shrunk = await cluster.until(
+    'broker 4 is shown without replicas',
+    (status) => partitionsOn(status, 4).length === 0,
+  );
   expect(idsOf(shrunk)).toEqual([1, 2, 3, 5]);
   expect(shrunk.partitions.filter(({ replicas }) => replicas.includes(4) || replicas.length !== 3)).toEqual([]);
   await writer.waitForProgress(50);
@@ -123,24 +126,24 @@ test('a broker gets no new replicas during its removal, and a later broker with 
   expect((await brokerCommand('add', '--empty')).stdout).toContain('broker 6 was added');
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
-  const made: string[] = [];
-  let isGone = false;
-  const removal = brokerCommand('remove', '6').finally(() => (isGone = true));
-  while (!isGone) {
-    const name = `made-${made.length}`;
+  const createdTopics: string[] = [];
+  let isRemovalDone = false;
+  const removal = brokerCommand('remove', '6').finally(() => (isRemovalDone = true));
+  while (!isRemovalDone) {
+    const name = `made-${createdTopics.length}`;
     await admin.createTopics({
       topics: [{ topic: name, numPartitions: 8, replicationFactor: 1 }],
       waitForLeaders: false,
     });
-    made.push(name);
+    createdTopics.push(name);
   }
   expect(await removal).toMatchObject({ code: 0, stderr: '' });
   await cluster.untilMetadataPropagated();
-  const { topics } = await admin.fetchTopicMetadata({ topics: made });
+  const { topics } = await admin.fetchTopicMetadata({ topics: createdTopics });
   const partitions = topics.flatMap((each) => each.partitions);
-  expect(partitions).toHaveLength(made.length * 8);
+  expect(partitions).toHaveLength(createdTopics.length * 8);
   expect(partitions.filter(({ leader, replicas }) => leader < 0 || replicas.includes(6))).toEqual([]);
-  await admin.deleteTopics({ topics: made });
+  await admin.deleteTopics({ topics: createdTopics });
   await admin.disconnect();
   expect((await brokerCommand('add')).stdout).toContain('broker 6 was added');
   expect(await cordonedOf(6)).toBe('');

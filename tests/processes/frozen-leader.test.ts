@@ -20,14 +20,14 @@ afterAll(async () => {
 });
 
 const topic = 'ledger';
-const of = (status: ClusterStatusJson) => status.partitions.find((each) => each.topic === topic);
+const partitionOf = (status: ClusterStatusJson) => status.partitions.find((each) => each.topic === topic);
 
 function produce(client: RawClient, text: string, acks: number): Promise<number> {
   const records = buildBatch({}, [{ key: null, value: Buffer.from(text), timestamp: Date.now() }]);
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
   return client
     .request(produceApi, 9, { acks, timeoutMs: 3000, topicData })
-    .then((answer) => answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1);
+    .then((response) => response.responses[0]?.partitionResponses[0]?.errorCode ?? -1);
 }
 
 test('a frozen leader that resumes after an election does not acknowledge a pending acks=all write', async () => {
@@ -37,7 +37,7 @@ test('a frozen leader that resumes after an election does not acknowledge a pend
     timeoutMs: 5000,
   });
   admin.close();
-  const before = of(await cluster.until('three in sync', (status) => of(status)?.isr.length === 3));
+  const before = partitionOf(await cluster.until('three in sync', (status) => partitionOf(status)?.isr.length === 3));
   await cluster.untilMetadataPropagated();
   const oldLeader = before?.leader ?? 0;
   const address = cluster.brokerAddresses[oldLeader - 1] ?? '';
@@ -47,10 +47,10 @@ test('a frozen leader that resumes after an election does not acknowledge a pend
   await cluster.broker('pause', oldLeader);
   // The request waits in the frozen broker's socket, so the broker can handle it before learning of the election.
   const stale = produce(client, 'stale', -1).catch(() => -1);
-  const after = of(
+  const after = partitionOf(
     await cluster.until(
       'another leader',
-      (status) => (of(status)?.leader ?? oldLeader) !== oldLeader && of(status)?.leader !== -1,
+      (status) => (partitionOf(status)?.leader ?? oldLeader) !== oldLeader && partitionOf(status)?.leader !== -1,
     ),
   );
   expect(after?.leaderEpoch).toBeGreaterThan(before?.leaderEpoch ?? 0);
@@ -60,7 +60,7 @@ test('a frozen leader that resumes after an election does not acknowledge a pend
   await cluster.broker('resume', oldLeader);
 
   expect(await stale).not.toBe(0);
-  await cluster.until('the old leader is back in sync', (status) => of(status)?.isr.length === 3);
+  await cluster.until('the old leader is back in sync', (status) => partitionOf(status)?.isr.length === 3);
   const values = (await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), topic)).map(
     (record) => record.value,
   );

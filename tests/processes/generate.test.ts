@@ -83,8 +83,8 @@ test.each([
   [['plain', '--subject', 'nothing-value'], 1, 'nothing-value'],
   [['no-such-topic', '--count', '1'], 1, 'no-such-topic'],
   [['plain', '--schema', '/no/such/file'], 2, '--schema: '],
-])('generate rejects the arguments %j', async (args, code, why) => {
-  expect(await generate(...args)).toMatchObject({ code, stderr: expect.stringContaining(why) });
+])('generate rejects the arguments %j', async (args, code, message) => {
+  expect(await generate(...args)).toMatchObject({ code, stderr: expect.stringContaining(message) });
 });
 
 test.each(['--schema', '--template'])('generate refuses a %s file that is larger than 8 MB', async (option) => {

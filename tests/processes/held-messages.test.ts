@@ -30,14 +30,14 @@ async function up(brokers: number): Promise<TestCluster> {
   return cluster;
 }
 
-function ask(client: RawClient, value: string, acks: number): Promise<unknown> {
+function produce(client: RawClient, value: string, acks: number): Promise<unknown> {
   const records = buildBatch({}, [{ key: null, value: Buffer.from(value), timestamp: Date.now() }]);
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
   return client.request(produceApi, 9, { acks, timeoutMs: 3000, topicData });
 }
 
-async function fault(of: TestCluster, ...args: string[]): Promise<string> {
-  const result = await runHighwaterCli('fault', ...args, '--data', of.ready.dataDir);
+async function fault(target: TestCluster, ...args: string[]): Promise<string> {
+  const result = await runHighwaterCli('fault', ...args, '--data', target.ready.dataDir);
   if (result.code !== 0) throw new Error(result.stderr);
   return result.stdout;
 }
@@ -49,13 +49,13 @@ test('a follower leaves the ISR while its Fetch request is held, and rejoins aft
   );
   const leader = partitions.find((each) => each.topic === topic)?.leader ?? 0;
   const follower = (leader % 3) + 1;
-  const who = ['--broker', String(leader), '--client', `broker-${follower}-fetcher`];
-  await fault(cluster, 'add', 'hold', ...who, '--api', 'Fetch', '--ms', '60000');
+  const targetArgs = ['--broker', String(leader), '--client', `broker-${follower}-fetcher`];
+  await fault(cluster, 'add', 'hold', ...targetArgs, '--api', 'Fetch', '--ms', '60000');
   await cluster.until('its Fetch is held', isHeld);
   // Write a record, so that the blocked follower falls behind. As in Kafka, a follower that has every record stays in
   // the ISR even if it stops fetching.
   const client = await RawClient.connect(cluster.brokerAddresses[leader - 1] ?? '');
-  await ask(client, 'news', 1);
+  await produce(client, 'news', 1);
   client.close();
   await cluster.until('the follower is out of the ISR', (status) => !isr(status).includes(follower));
   expect(await fault(cluster, 'list')).toContain(`Fetch from broker ${follower} to broker ${leader} held`);
@@ -68,9 +68,9 @@ test('an intercepted Produce request is appended if it is released, but not if i
   const hold = async (value: string): Promise<{ client: RawClient; answer: Promise<unknown> }> => {
     await fault(cluster, 'add', 'hold', '--broker', '1', '--peer', 'clients', '--api', 'Produce', '--ms', '60000');
     const client = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
-    const answer = ask(client, value, -1).catch((error: Error) => error);
+    const pending = produce(client, value, -1).catch((error: Error) => error);
     await cluster.until('the message is held', isHeld);
-    return { client, answer };
+    return { client, answer: pending };
   };
   const dropped = await hold('dropped');
   await fault(cluster, 'drop', 'fault-1');

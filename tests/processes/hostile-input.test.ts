@@ -50,7 +50,7 @@ function produce(client: RawClient, records: Buffer, topic = 'target') {
     .then((response) => response.responses[0]?.partitionResponses[0]);
 }
 
-async function stillServes(): Promise<void> {
+async function expectStillServing(): Promise<void> {
   const client = await RawClient.connect(leader);
   const response = await client.request(metadataApi, 12, { topics: null });
   expect(response.brokers.length).toBe(3);
@@ -74,16 +74,16 @@ test.each([
   expect(await client.readFrame()).toBeNull();
   expect((await other.request(metadataApi, 12, { topics: null })).brokers.length).toBe(3);
   other.close();
-  await stillServes();
+  await expectStillServing();
 });
 
 test('an incomplete request keeps its connection open and does not affect other clients', async () => {
   const client = await RawClient.connect(leader);
   client.write(Buffer.from([0, 0, 1, 0, 0, 3, 0, 12]));
-  await stillServes();
+  await expectStillServing();
   expect(client.isClosed).toBe(false);
   client.close();
-  await stillServes();
+  await expectStillServing();
 });
 
 test('an unsupported ApiVersions version gets a v0 response with UNSUPPORTED_VERSION and the supported range', async () => {

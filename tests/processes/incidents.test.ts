@@ -62,10 +62,10 @@ test('in an on-call exercise, the injected network fault stays hidden until the 
       .view()
       .partitions.filter(({ topic, messagesInPerSecond }) => topic === 'drill-payments' && messagesInPerSecond === 0);
   await eventually('one partition stands still', () => silent().length === 1);
-  const place = String(silent()[0]?.leader);
-  await handlers['incident.diagnose']({ cause: 'broker-hangs', place });
-  await handlers['incident.diagnose']({ cause: 'clients-cut-off', place });
-  await handlers['incident.repair']({ repair: 'network', place });
+  const brokerId = String(silent()[0]?.leader);
+  await handlers['incident.diagnose']({ cause: 'broker-hangs', place: brokerId });
+  await handlers['incident.diagnose']({ cause: 'clients-cut-off', place: brokerId });
+  await handlers['incident.repair']({ repair: 'network', place: brokerId });
   await eventually('the producer has its answers', () => waitsMs() < 500);
   await handlers['incident.close']({});
   await eventually('it is over', () => progress()?.isOver === true, 90_000);
@@ -73,12 +73,12 @@ test('in an on-call exercise, the injected network fault stays hidden until the 
   const { verdict, events } = await handlers['drill.get']({ runId });
   expect(verdict?.failure).toBeNull();
   const report = verdict?.incident;
-  expect(report).toMatchObject({ cause: 'clients-cut-off', at: [place] });
-  const [brokeAtMs = 0, feltAtMs = 0, diagnosedAtMs = 0, wellAtMs = 0] = [
+  expect(report).toMatchObject({ cause: 'clients-cut-off', at: [brokerId] });
+  const [brokeAtMs = 0, feltAtMs = 0, diagnosedAtMs = 0, recoveredAtMs = 0] = [
     ...[report?.brokeAtMs, report?.feltAtMs, report?.onCall?.diagnosedAtMs, report?.wellAtMs].map(Number),
   ];
-  expect([brokeAtMs, feltAtMs, diagnosedAtMs, wellAtMs].toSorted((a, b) => a - b)).toEqual([
-    ...[brokeAtMs, feltAtMs, diagnosedAtMs, wellAtMs],
+  expect([brokeAtMs, feltAtMs, diagnosedAtMs, recoveredAtMs].toSorted((a, b) => a - b)).toEqual([
+    ...[brokeAtMs, feltAtMs, diagnosedAtMs, recoveredAtMs],
   ]);
   expect(verdict?.measures['lost']).toBe(0);
   expect(events.some(({ entry }) => entry.kind === 'fault.added')).toBe(true);
@@ -92,22 +92,22 @@ test('`highwater drill incident` reads the user’s diagnosis from stdin and rev
   cleanUps.push(() => desk.kill('SIGKILL'));
   let output = '';
   desk.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-  const say = (line: string) => desk.stdin.write(`${line}\n`);
+  const sendLine = (line: string) => desk.stdin.write(`${line}\n`);
   await eventually('the clients are running', () => output.includes('clients are running'), 60_000);
   const dataDir = /--data (\S+)/.exec(output)?.[1] ?? '';
-  const gone = async (): Promise<number | undefined> => {
+  const findDeadBrokerId = async (): Promise<number | undefined> => {
     const view = await fetchRunningClusterView(dataDir);
     return clusterStatusJson(view).brokers.find(({ alive }) => !alive)?.id;
   };
-  await eventually('a broker is missing', async () => (await gone()) !== undefined, 60_000);
-  const id = String(await gone());
-  say('clients');
+  await eventually('a broker is missing', async () => (await findDeadBrokerId()) !== undefined, 60_000);
+  const id = String(await findDeadBrokerId());
+  sendLine('clients');
   await eventually('clients answer', () => output.includes('oldest pending'));
-  say('cause broker-gone 9');
+  sendLine('cause broker-gone 9');
   await eventually('there is no broker 9', () => output.includes('there is no broker "9"'));
-  say(`cause broker-gone broker ${id}`);
-  say(`repair restart-broker ${id}`);
-  say('close');
+  sendLine(`cause broker-gone broker ${id}`);
+  sendLine(`repair restart-broker ${id}`);
+  sendLine('close');
   expect(await ended).toBe(0);
   expect(output).toContain(`Cause: The process of broker ${id} has exited`);
   expect(output).toMatch(/correct diagnosis after/);

@@ -15,20 +15,20 @@ import { ScenarioClient, type RequestScenario } from '../compatibility/answers/s
 const recording = readRecording(resolveRecordingPath());
 
 const setupOf = ({ place }: RequestScenario): ClusterSetup => place ?? 'one node';
-const usedSetups = clusterSetups.filter((place) => scenarios.some((scenario) => setupOf(scenario) === place));
+const usedSetups = clusterSetups.filter((setup) => scenarios.some((scenario) => setupOf(scenario) === setup));
 
-describe.each(usedSetups)('a cluster with the setup "%s"', (place) => {
+describe.each(usedSetups)('a cluster with the setup "%s"', (setup) => {
   let cluster: BenchmarkCluster;
 
   beforeAll(async () => {
-    cluster = await startHighwater(buildClusterOptions(place));
+    cluster = await startHighwater(buildClusterOptions(setup));
   });
 
   afterAll(async () => {
     await cluster.stop();
   });
 
-  const chosen = scenarios.filter((scenario) => setupOf(scenario) === place);
+  const chosen = scenarios.filter((scenario) => setupOf(scenario) === setup);
   test.each(chosen.map((scenario) => [scenario.name, scenario] as const))(
     'responds like Kafka in the scenario "%s"',
     async (name, scenario) => {

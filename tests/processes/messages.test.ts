@@ -45,7 +45,7 @@ async function topicOf(topic: string, numPartitions: number, configs: Record<str
 const read = (topic: string): Promise<readonly RecordWithoutPosition[]> => readPartition(messages, topic);
 
 const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
-const plainly = ({ key, value, headers, timestamp }: RecordWithoutPosition | RecordFromFile): string =>
+const serialize = ({ key, value, headers, timestamp }: RecordWithoutPosition | RecordFromFile): string =>
   JSON.stringify([key, value, headers, timestamp], (_, part: unknown) =>
     part instanceof Uint8Array ? encodeHex(part) : part,
   );
@@ -67,32 +67,32 @@ test('random records are unchanged after an export and import, and after the act
   const records = Array.from({ length: 300 }, () => randomRecord(random));
   // By default, brokers reject timestamps more than an hour in the future.
   const anyTime = { 'message.timestamp.after.max.ms': '9223372036854775807' };
-  const same = records.map(plainly);
-  const how = { compression: 'none', acks: -1 } as const;
+  const same = records.map(serialize);
+  const produceOptions = { compression: 'none', acks: -1 } as const;
 
   const imported = await topicOf('imported', 1, anyTime);
   const packer = new RecordPacker();
   for (const record of records) packer.add({ ...parseJsonRecord(formatRecordAsJson(record)), partition: 0 });
-  const answer = await messages['messages.import']({
+  const response = await messages['messages.import']({
     topic: imported,
     records: encodeBase64(packer.take()),
     firstTold: 1,
   });
-  expect(answer).toEqual({
+  expect(response).toEqual({
     written: records.length,
     refused: 0,
     unconfirmed: 0,
     refusal: null,
     told: [{ index: 0, result: { partition: 0, offset: 0 } }],
   });
-  expect((await read(imported)).map(plainly)).toEqual(same);
+  expect((await read(imported)).map(serialize)).toEqual(same);
 
-  const again = await topicOf('again', 1);
+  const secondTopic = await topicOf('again', 1);
   for (const record of (await read(imported)).slice(0, 60)) {
     const { key, value, headers } = draftFromRecord(record);
     await messages['messages.produce']({
-      ...how,
-      topic: again,
+      ...produceOptions,
+      topic: secondTopic,
       partition: 0,
       key: encoded(encodeKeyOrValueBytes(key)),
       value: encoded(encodeKeyOrValueBytes(value)),
@@ -100,14 +100,14 @@ test('random records are unchanged after an export and import, and after the act
       count: 1,
     });
   }
-  const untimed = (record: RecordWithoutPosition): string => plainly({ ...record, timestamp: 0 });
-  expect((await read(again)).map(untimed)).toEqual(records.slice(0, 60).map(untimed));
+  const untimed = (record: RecordWithoutPosition): string => serialize({ ...record, timestamp: 0 });
+  expect((await read(secondTopic)).map(untimed)).toEqual(records.slice(0, 60).map(untimed));
 
   const target = await topicOf('sent-on', 1, anyTime);
-  const places = records.map((_, offset) => ({ partition: 0, offset }));
-  const copy = { topic: imported, places, target, samePartition: true, sameTimestamp: true, origin: false };
-  expect((await messages['messages.copy'](copy)).results).toEqual(places);
-  expect((await read(target)).map(plainly)).toEqual(same);
+  const positions = records.map((_, offset) => ({ partition: 0, offset }));
+  const copy = { topic: imported, places: positions, target, samePartition: true, sameTimestamp: true, origin: false };
+  expect((await messages['messages.copy'](copy)).results).toEqual(positions);
+  expect((await read(target)).map(serialize)).toEqual(same);
 });
 
 test('writes records up to the topic’s size limit, and rejects a larger record without failing the others', async () => {
@@ -126,10 +126,10 @@ test('writes records up to the topic’s size limit, and rejects a larger record
   for (const value of values) await messages['messages.produce']({ ...record, value: encodeBase64(value) });
   const found = await read(large);
   expect(found.map(({ value }) => value && hashOf(value))).toEqual(values.map(hashOf));
-  const places = [0, 1, 2].map((offset) => ({ partition: 0, offset }));
-  const copy = { topic: large, places, samePartition: true, sameTimestamp: true, origin: true };
+  const positions = [0, 1, 2].map((offset) => ({ partition: 0, offset }));
+  const copy = { topic: large, places: positions, samePartition: true, sameTimestamp: true, origin: true };
   const sentOn = await topicOf('sent-on-large', 1, { 'max.message.bytes': '16000000' });
-  expect((await messages['messages.copy']({ ...copy, target: sentOn })).results).toEqual(places);
+  expect((await messages['messages.copy']({ ...copy, target: sentOn })).results).toEqual(positions);
 
   const small = await topicOf('small', 1);
   await expect(
@@ -141,13 +141,13 @@ test('writes records up to the topic’s size limit, and rejects a larger record
   // A record that is rejected for its timestamp or size does not block the others.
   const future = Date.now() + 86_400_000;
   const timed = [1, future, 2].map((timestamp) => incoming({ ...emptyRecord, timestamp }));
-  const answer = await messages['messages.produceMany']({
+  const response = await messages['messages.produceMany']({
     topic: small,
     compression: 'none',
     acks: -1,
     records: timed,
   });
-  expect(answer.results).toMatchObject([{ offset: 0 }, { code: 'INVALID_TIMESTAMP' }, { offset: 1 }]);
+  expect(response.results).toMatchObject([{ offset: 0 }, { code: 'INVALID_TIMESTAMP' }, { offset: 1 }]);
   // A bulk import must also write the valid records of a batch in which others are rejected.
   const packer = new RecordPacker();
   const sizes = Array.from({ length: 3000 }, (_, index) => (index === 1701 ? 1_500_000 : 10));

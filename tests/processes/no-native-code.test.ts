@@ -47,8 +47,8 @@ test.each(codecs)('a topic with compression %s stores batches produced with ever
   const topic = `kept-as-${codec}`;
   const configs = [{ name: 'compression.type', value: codec === 'none' ? 'uncompressed' : codec }];
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: 1, configs }];
-  const made = await client.request(createTopicsApi, 5, { topics, timeoutMs: 10_000 });
-  expect(made.topics[0]?.errorCode).toBe(0);
+  const created = await client.request(createTopicsApi, 5, { topics, timeoutMs: 10_000 });
+  expect(created.topics[0]?.errorCode).toBe(0);
   for (let batch = 0; batch < batchCount; batch++) {
     const rows = Array.from({ length: recordCount }, (_, index) => ({
       key: null,

@@ -26,7 +26,7 @@ afterAll(async () => {
   files.remove();
 });
 
-function connects(port: number): Promise<string> {
+function tryConnect(port: number): Promise<string> {
   return new Promise((resolve) => {
     const socket = createConnection({ host: '127.0.0.1', port });
     socket.once('connect', () => resolve('connected'));
@@ -45,7 +45,7 @@ test('serves authenticated clients and keeps the plaintext and controller ports 
   });
   await createTopic(kafka, 'ours', 3);
   for (const { port, controllerPort } of brokers) {
-    expect([await connects(port), await connects(controllerPort)]).toEqual(['ECONNREFUSED', 'ECONNREFUSED']);
+    expect([await tryConnect(port), await tryConnect(controllerPort)]).toEqual(['ECONNREFUSED', 'ECONNREFUSED']);
   }
 });
 
@@ -75,20 +75,20 @@ test('with the plaintext port closed, the demo workload starts, the CLI works an
 if (existsSync('/proc/net/tcp')) {
   test('the brokers’ client ports and the UI listen only on the loopback address', () => {
     const { securedBootstrap, uiUrl } = cluster.ready;
-    const ours = [...(securedBootstrap ?? '').split(','), new URL(uiUrl ?? '').host].map((place) =>
-      Number(place.split(':')[1]),
+    const expectedPorts = [...(securedBootstrap ?? '').split(','), new URL(uiUrl ?? '').host].map((address) =>
+      Number(address.split(':')[1]),
     );
     const listening = ['/proc/net/tcp', '/proc/net/tcp6']
       .flatMap((file) => (existsSync(file) ? readFileSync(file, 'utf8').split('\n') : []))
       .map((line) => /^\s*\d+: (\w+):(\w+) \w+:\w+ 0A /.exec(line))
-      .filter((found) => found !== null && ours.includes(parseInt(found[2] ?? '', 16)));
-    expect(listening).toHaveLength(ours.length);
+      .filter((found) => found !== null && expectedPorts.includes(parseInt(found[2] ?? '', 16)));
+    expect(listening).toHaveLength(expectedPorts.length);
     expect(new Set(listening.map((found) => found?.[1]))).toEqual(new Set(['0100007F']));
   });
 }
 
 /** A script that runs as another account and prints everything that it could access. */
-const strangerScript = `
+const otherUserScript = `
 const { readdirSync, readFileSync } = require('node:fs');
 const { request } = require('node:http');
 const [dataDir, origin, pids, ...secrets] = process.argv.slice(1);
@@ -120,11 +120,11 @@ if (process.getuid?.() === 0) {
     const pids = [supervisorPid, ...brokers.map(({ pid }) => pid)].join();
     const address = new URL(uiUrl ?? '');
     const nobody = 65_534;
-    // Give `strangerScript` the token and the password, so that it can check that neither is visible in the command
+    // Give `otherUserScript` the token and the password, so that it can check that neither is visible in the command
     // line or environment of any cluster process.
     const token = address.searchParams.get('token') ?? '';
     const found = await new Promise<string>((resolve, reject) => {
-      const args = ['-e', strangerScript, dataDir, address.origin, pids, token, password];
+      const args = ['-e', otherUserScript, dataDir, address.origin, pids, token, password];
       execFile(process.execPath, args, { uid: nobody, gid: nobody, cwd: '/' }, (error, stdout) =>
         error === null ? resolve(stdout) : reject(error),
       );

@@ -16,7 +16,7 @@ import {
 } from '../support/cluster.ts';
 
 let project: ReturnType<typeof createTemporaryDirectory>;
-const one = ['--brokers', '1'];
+const oneBroker = ['--brokers', '1'];
 
 beforeEach(() => {
   project = createTemporaryDirectory();
@@ -24,7 +24,7 @@ beforeEach(() => {
 afterEach(() => project.remove());
 
 /** Fills the directory with a typical project, including folders whose names Highwater also uses. */
-function fill(): Record<string, string> {
+function writeFiles(): Record<string, string> {
   const files = {
     'package.json': '{}',
     'src/main.ts': 'export {}',
@@ -51,7 +51,7 @@ function contents(directory = project.path, prefix = ''): Record<string, string>
 }
 
 test('an ephemeral cluster in a project directory leaves the project’s files unchanged', async () => {
-  const files = fill();
+  const files = writeFiles();
   const cluster = await TestCluster.up('--ephemeral', '--data', project.path, '--brokers', '2');
   expect(existsSync(join(project.path, 'node-2/meta.properties'))).toBe(true);
   await cluster.down();
@@ -59,31 +59,31 @@ test('an ephemeral cluster in a project directory leaves the project’s files u
 });
 
 test('`highwater up` leaves the user’s files unchanged when it refuses to start or restarts after a crash', async () => {
-  const files = fill();
+  const files = writeFiles();
   const refused = await runHighwaterCli('up', '--ephemeral', '--data', project.path, '--brokers', '99');
   expect(refused.code).not.toBe(0);
   expect(contents()).toEqual(files);
 
-  const crashed = await TestCluster.up('--ephemeral', '--data', project.path, ...one);
+  const crashed = await TestCluster.up('--ephemeral', '--data', project.path, ...oneBroker);
   await crashed.end('SIGKILL');
-  const next = await TestCluster.up('--ephemeral', '--data', project.path, ...one);
+  const next = await TestCluster.up('--ephemeral', '--data', project.path, ...oneBroker);
   await next.down();
   expect(contents()).toEqual(files);
 });
 
 test('a data directory created by `highwater up --ephemeral` is removed unless it contains user files', async () => {
   const path = join(project.path, 'made');
-  await (await TestCluster.up('--ephemeral', '--data', path, ...one)).down();
+  await (await TestCluster.up('--ephemeral', '--data', path, ...oneBroker)).down();
   expect(existsSync(path)).toBe(false);
 
-  const again = await TestCluster.up('--ephemeral', '--data', path, ...one);
+  const secondCluster = await TestCluster.up('--ephemeral', '--data', path, ...oneBroker);
   writeFileSync(join(path, 'result.txt'), '42');
-  await again.down();
+  await secondCluster.down();
   expect(contents(path)).toEqual({ 'result.txt': '42' });
 });
 
 test('up --ephemeral never deletes a cluster that already existed in the data directory', async () => {
-  const first = await TestCluster.up('--data', project.path, ...one);
+  const first = await TestCluster.up('--data', project.path, ...oneBroker);
   const { clusterId } = first.ready;
   await first.down();
   const other = await runHighwaterCli('up', '--ephemeral', '--data', project.path, '--brokers', '3');
@@ -110,7 +110,7 @@ test('the up command prints whether the data directory will be deleted', async (
       '0',
       '--data',
       project.path,
-      ...one,
+      ...oneBroker,
     ]);
     let text = '';
     child.stdout.on('data', (chunk: Buffer) => {
@@ -122,7 +122,7 @@ test('the up command prints whether the data directory will be deleted', async (
     return text;
   };
   expect(await start()).toContain(`${project.path} (deleted on shutdown)`);
-  await (await TestCluster.up('--data', project.path, ...one)).down();
+  await (await TestCluster.up('--data', project.path, ...oneBroker)).down();
   expect(await start()).toContain(`${project.path} (kept: it already held a cluster)`);
 });
 

@@ -18,12 +18,12 @@ async function probe(
   variant: string,
   promise: string,
   only: string,
-  ...more: readonly string[]
+  ...extraArgs: readonly string[]
 ): Promise<ProbeReport & { readonly code: number }> {
-  const what = ['--in', 'orders', '--out', 'invoices', '--expect', promise, '--only', only, '--json', ...more];
+  const args = ['--in', 'orders', '--out', 'invoices', '--expect', promise, '--only', only, '--json', ...extraArgs];
   const { code, stdout, stderr } = await runHighwaterCli(
     'probe',
-    ...what,
+    ...args,
     '--',
     'node',
     service,
@@ -69,8 +69,8 @@ test('`highwater probe --check` detects a program that commits a record’s offs
   const outcome = async (commits: string): Promise<ProbeReport> => {
     const file = join(directory, commits);
     writeFileSync(file, '');
-    const what = ['--in', 'orders', '--check', `cat '${file}'`, '--only', 'killed after it committed', '--json'];
-    const { stdout } = await runHighwaterCli('probe', ...what, '--', 'node', ledger, '{bootstrap}', file, commits);
+    const args = ['--in', 'orders', '--check', `cat '${file}'`, '--only', 'killed after it committed', '--json'];
+    const { stdout } = await runHighwaterCli('probe', ...args, '--', 'node', ledger, '{bootstrap}', file, commits);
     return JSON.parse(stdout) as ProbeReport;
   };
   expect(await outcome('before')).toMatchObject({ passed: false, findings: [{ cause: 'commits-first' }] });
@@ -126,12 +126,12 @@ test('`highwater probe --check` detects a lost record even if the program’s ou
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const file = join(directory, 'rows');
-  const what = ['--in', 'orders', '--check', `cat '${file}'`, '--only', 'killed after it committed', '--json'];
+  const args = ['--in', 'orders', '--check', `cat '${file}'`, '--only', 'killed after it committed', '--json'];
   for (const [commits, outcome] of [
     ['after', 'passed'],
     ['before', 'broken'],
   ] as const) {
-    const { stdout } = await runHighwaterCli('probe', ...what, '--', 'node', ledger, '{bootstrap}', file, commits);
+    const { stdout } = await runHighwaterCli('probe', ...args, '--', 'node', ledger, '{bootstrap}', file, commits);
     expect(JSON.parse(stdout)).toMatchObject({ outcome });
   }
   rmSync(directory, { recursive: true });

@@ -31,18 +31,18 @@ afterAll(async () => {
 
 const quorum = (...args: string[]) => runHighwaterCli('quorum', ...args, '--data', cluster.ready.dataDir);
 
-async function done(...args: string[]): Promise<void> {
+async function runQuorumOk(...args: string[]): Promise<void> {
   expect(await quorum(...args)).toMatchObject({ code: 0, stderr: '' });
 }
 
 /** Polls the quorum status until the condition holds. The command can fail while an election is in progress. */
-async function until(what: string, holds: (status: QuorumStatus) => boolean): Promise<QuorumStatus> {
+async function until(description: string, holds: (status: QuorumStatus) => boolean): Promise<QuorumStatus> {
   const deadlineMs = Date.now() + 30_000;
   for (;;) {
     const { stdout, stderr } = await quorum('status', '--json');
     const status = stdout === '' ? null : (JSON.parse(stdout) as QuorumStatus);
     if (status !== null && holds(status)) return status;
-    if (Date.now() > deadlineMs) throw new Error(`not within 30 s: ${what}\n${stdout}${stderr}`);
+    if (Date.now() > deadlineMs) throw new Error(`not within 30 s: ${description}\n${stdout}${stderr}`);
   }
 }
 
@@ -74,7 +74,7 @@ test('a voter is removed and added again while a producer writes', async () => {
   expect(idsOf(voters)).toEqual([1, 2, 3]);
   for (const voter of voters) expect(voter.directoryId).toMatch(/^[A-Za-z0-9_-]{22}$/);
 
-  await done('remove-controller', String(leader));
+  await runQuorumOk('remove-controller', String(leader));
   const shrunk = await until('another leads', (status) => status.leader !== leader && status.leader >= 0);
   expect(idsOf(shrunk.voters)).not.toContain(leader);
   await until('the former leader follows', (status) => idsOf(status.observers).includes(leader));
@@ -86,11 +86,11 @@ test('a voter is removed and added again while a producer writes', async () => {
   );
   await cluster.broker('start', leader);
   await until('it follows again', (status) => idsOf(status.observers).includes(leader));
-  await done('add-controller', String(leader));
+  await runQuorumOk('add-controller', String(leader));
   expect(idsOf((await until('three voters', () => true)).voters)).toEqual([1, 2, 3]);
-  const again = await quorum('add-controller', String(leader));
-  expect(again).toMatchObject({ code: 1, stdout: '' });
-  expect(again.stderr).toContain('is already a voter');
+  const secondAdd = await quorum('add-controller', String(leader));
+  expect(secondAdd).toMatchObject({ code: 1, stdout: '' });
+  expect(secondAdd.stderr).toContain('is already a voter');
 
   isStopped = true;
   await writing;

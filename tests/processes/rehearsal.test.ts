@@ -55,8 +55,8 @@ test(
       responses: { writesRefused: { 'pair-0': 'NOT_ENOUGH_REPLICAS' } },
       differences: [],
     });
-    const nothing = { offline: [], writesRefused: [], groupsStopped: [], quorumLost: false };
-    expect(json.rehearsalWithFix.observed).toEqual(nothing);
+    const noImpact = { offline: [], writesRefused: [], groupsStopped: [], quorumLost: false };
+    expect(json.rehearsalWithFix.observed).toEqual(noImpact);
     expect(check.listClones()).toEqual([]);
     const after = await source.status();
     expect(after.brokers.map(({ pid }) => pid)).toEqual(before.brokers.map(({ pid }) => pid));

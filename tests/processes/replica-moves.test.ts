@@ -14,7 +14,7 @@ import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 const directory = createTemporaryDirectory();
 let externalCluster: TestCluster;
 let connected: ExternalCluster;
-let endPage: () => void;
+let unsubscribe: () => void;
 
 async function callEndpoint<Name extends ClusterEndpoint>(
   endpoint: Name,
@@ -84,11 +84,11 @@ beforeAll(async () => {
     secrets: { password: null, privateKey: null },
     path: directory.path,
   });
-  endPage = connected.api().subscribe('cluster.delta', () => undefined);
+  unsubscribe = connected.api().subscribe('cluster.delta', () => undefined);
 });
 
 afterAll(async () => {
-  endPage();
+  unsubscribe();
   await connected.stop();
   await externalCluster.down();
   directory.remove();
@@ -129,8 +129,8 @@ test('a finished reassignment removes its own throttle and keeps a throttle set 
     await callEndpoint('broker.alterConfig', { brokerId: 2, name, value: '7000000', validateOnly: false });
   }
   const moves = [{ topic: 'orders', partition: 0, replicas: [2, 3] }];
-  const answer = await callEndpoint('partitions.move', { moves, bytesPerSecond: 50_000_000 });
-  expect(answer.limitedBefore).toEqual([{ brokerId: 2, bytesPerSecond: 7_000_000 }]);
+  const response = await callEndpoint('partitions.move', { moves, bytesPerSecond: 50_000_000 });
+  expect(response.limitedBefore).toEqual([{ brokerId: 2, bytesPerSecond: 7_000_000 }]);
   await eventually('it has moved, and its throttle is gone', async () => {
     const partition = await partitionOf('orders');
     const replicas = partition?.replicas.map(({ brokerId }) => brokerId).join();

@@ -19,7 +19,10 @@ afterAll(async () => {
   directory.remove();
 });
 
-async function ask(path: string, body?: unknown): Promise<{ readonly status: number; readonly answer: unknown }> {
+async function callRegistry(
+  path: string,
+  body?: unknown,
+): Promise<{ readonly status: number; readonly answer: unknown }> {
   const response = await fetch(`${cluster.ready.schemaRegistryUrl}${path}`, {
     method: body === undefined ? 'GET' : 'POST',
     headers: { 'content-type': 'application/vnd.schemaregistry.v1+json' },
@@ -32,7 +35,7 @@ async function ask(path: string, body?: unknown): Promise<{ readonly status: num
 const schemaOf = (number: number) => ({ schema: JSON.stringify({ type: 'fixed', name: `F${number}`, size: number }) });
 
 test('schemas registered while the leader of _schemas is killed survive a crash of the whole cluster', async () => {
-  expect(await ask('/subjects/first-value/versions', schemaOf(1))).toMatchObject({
+  expect(await callRegistry('/subjects/first-value/versions', schemaOf(1))).toMatchObject({
     status: 200,
     answer: { id: 1, version: 1 },
   });
@@ -45,7 +48,7 @@ test('schemas registered while the leader of _schemas is killed survive a crash 
   const acknowledged = new Map<number, number>();
   const registering = (async () => {
     for (let number = 2; !isOver || number < 20; number++) {
-      const { status, answer } = await ask(`/subjects/s${number}/versions`, schemaOf(number));
+      const { status, answer } = await callRegistry(`/subjects/s${number}/versions`, schemaOf(number));
       expect({ number, status }).toEqual({ number, status: 200 });
       acknowledged.set(number, (answer as { id: number }).id);
     }
@@ -64,26 +67,28 @@ test('schemas registered while the leader of _schemas is killed survive a crash 
   cluster = await TestCluster.up('--data', directory.path);
   expect(cluster.ready.schemaRegistryUrl).not.toBeNull();
   for (const [number, id] of acknowledged) {
-    expect(await ask(`/schemas/ids/${id}`)).toMatchObject({
+    expect(await callRegistry(`/schemas/ids/${id}`)).toMatchObject({
       status: 200,
       answer: { subject: `s${number}`, ...schemaOf(number) },
     });
   }
-  expect(await ask('/subjects/last/versions', schemaOf(1000))).toMatchObject({ answer: { id: acknowledged.size + 2 } });
+  expect(await callRegistry('/subjects/last/versions', schemaOf(1000))).toMatchObject({
+    answer: { id: acknowledged.size + 2 },
+  });
 });
 
 test('on a secured cluster, the registry requires the same credentials and certificates as the brokers', async () => {
   const secured = ['--tls', '--client-auth', 'required', '--user', 'alice:secret', '--plaintext', 'closed'];
-  const careful = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...secured);
+  const securedCluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...secured);
   try {
-    const { dataDir, schemaRegistryUrl, securedSchemaRegistryUrl } = careful.ready;
+    const { dataDir, schemaRegistryUrl, securedSchemaRegistryUrl } = securedCluster.ready;
     // With the plaintext port closed, both fields hold the secured URL.
     expect(schemaRegistryUrl).toBe(securedSchemaRegistryUrl);
     const file = (name: string) => readFileSync(join(dataDir, 'highwater', 'tls', name), 'utf8');
-    const own = { key: file('client-client.pem'), cert: file('client-client.pem') };
+    const clientCertificate = { key: file('client-client.pem'), cert: file('client-client.pem') };
     const statusFor = (options: object): Promise<number | string> =>
       new Promise((resolve) => {
-        const asked = request(
+        const outgoing = request(
           `${securedSchemaRegistryUrl}/subjects`,
           { ca: file('ca.pem'), ...options },
           (response) => {
@@ -91,15 +96,15 @@ test('on a secured cluster, the registry requires the same credentials and certi
             resolve(response.statusCode ?? 0);
           },
         );
-        asked.on('error', () => resolve('refused'));
-        asked.end();
+        outgoing.on('error', () => resolve('refused'));
+        outgoing.end();
       });
-    expect(await statusFor({ ...own, auth: 'alice:secret' })).toBe(200);
-    expect(await statusFor({ ...own, auth: 'alice:wrong' })).toBe(401);
-    expect(await statusFor(own)).toBe(401);
+    expect(await statusFor({ ...clientCertificate, auth: 'alice:secret' })).toBe(200);
+    expect(await statusFor({ ...clientCertificate, auth: 'alice:wrong' })).toBe(401);
+    expect(await statusFor(clientCertificate)).toBe(401);
     expect(await statusFor({ auth: 'alice:secret' })).toBe('refused');
   } finally {
-    await careful.down();
+    await securedCluster.down();
   }
 });
 

@@ -76,12 +76,16 @@ test('a broker with an untrusted certificate is rejected, and both sides log the
   const now = Date.now();
   const valid = { startsMs: now - dayMs, endsMs: now + dayMs };
   const other = await createCertificateAuthority('CN=Other', valid);
-  const stranger = await issueCertificate(other, { subject: 'CN=stranger', hosts: ['127.0.0.1'], ...valid });
+  const untrustedCertificate = await issueCertificate(other, {
+    subject: 'CN=stranger',
+    hosts: ['127.0.0.1'],
+    ...valid,
+  });
   const cluster = await TestCluster.up('--data', join(home.path, 'data'), '--tls', '--secure-internal');
   await cluster.broker('stop', 3);
   const file = join(cluster.ready.dataDir, 'highwater', 'tls', 'broker.pem');
   const right = readFileSync(file);
-  writeFileSync(file, stranger.privateKey + stranger.certificate);
+  writeFileSync(file, untrustedCertificate.privateKey + untrustedCertificate.certificate);
   const start = runHighwaterCli('broker', 'start', '3', '--data', cluster.ready.dataDir);
   await eventually('both logs name the certificate', () => {
     const refused = [1, 2].some((id) =>

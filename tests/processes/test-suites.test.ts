@@ -35,7 +35,7 @@ function firstLine(child: ChildProcess): Promise<ClusterReadyJson> {
   });
 }
 
-const isGone = ({ dataDir, supervisorPid, brokers }: ClusterReadyJson) =>
+const isCleanedUp = ({ dataDir, supervisorPid, brokers }: ClusterReadyJson) =>
   !isAlive(supervisorPid) && brokers.every(({ pid }) => !isAlive(pid)) && !existsSync(dataDir);
 
 test('with --with-parent, killing the test runner leaves no process or directory behind', async () => {
@@ -49,16 +49,18 @@ test('with --with-parent, killing the test runner leaves no process or directory
   const ready = await firstLine(runner);
   expect(isAlive(ready.supervisorPid)).toBe(true);
   runner.kill('SIGKILL');
-  await eventually('the cluster is gone', () => isGone(ready), 5000);
+  await eventually('the cluster is gone', () => isCleanedUp(ready), 5000);
 });
 
 test('--with-stdin stops the cluster when stdin closes, and requires stdin to be a pipe', async () => {
   const child = spawn(process.execPath, [cliPath, ...small, '--with-stdin'], { stdio: ['pipe', 'pipe', 'inherit'] });
   const ready = await firstLine(child);
   child.stdin.end();
-  await eventually('the cluster is gone', () => isGone(ready), 5000);
-  const without = spawn(process.execPath, [cliPath, ...small, '--with-stdin'], { stdio: ['ignore', 'pipe', 'ignore'] });
-  expect(await firstLine(without)).toEqual({
+  await eventually('the cluster is gone', () => isCleanedUp(ready), 5000);
+  const withoutPipe = spawn(process.execPath, [cliPath, ...small, '--with-stdin'], {
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+  expect(await firstLine(withoutPipe)).toEqual({
     error: { code: 'BAD_OPTION', message: expect.stringContaining('needs a pipe on standard input'), advice: null },
   });
 });

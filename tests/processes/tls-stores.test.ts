@@ -18,7 +18,7 @@ const dayMs = 86_400_000;
  * Allow the certificate's subject alternative names to change. The generated certificate lists this machine's host
  * name, and the renewed one does not.
  */
-const mayChange = ['--config', 'ssl.allow.san.changes=true'];
+const allowSanChanges = ['--config', 'ssl.allow.san.changes=true'];
 const setting = 'listener.name.ssl.ssl.keystore.location';
 
 /** Returns the expiry time of the certificate that the broker presents to a new connection. */
@@ -34,7 +34,7 @@ function endMsAt(address: string): Promise<number> {
 }
 
 test('the broker reloads an overwritten certificate when the keystore location is set again', async () => {
-  const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--tls', ...mayChange);
+  const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--tls', ...allowSanChanges);
   const { bootstrap, securedBootstrap, dataDir } = cluster.ready;
   const address = securedBootstrap ?? '';
   const tls = join(dataDir, 'highwater', 'tls');

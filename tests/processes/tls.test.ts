@@ -38,8 +38,8 @@ function tlsKafka(cluster: TestCluster, ssl: TlsOptions, sasl?: SASLOptions, ret
 }
 
 function withCertificate(cluster: TestCluster): TlsOptions {
-  const own = filesOf(cluster, 'client-client.pem');
-  return { ca: filesOf(cluster, 'ca.pem'), cert: own, key: own };
+  const clientPem = filesOf(cluster, 'client-client.pem');
+  return { ca: filesOf(cluster, 'ca.pem'), cert: clientPem, key: clientPem };
 }
 
 describe('a TLS listener that requests client certificates', () => {
@@ -99,8 +99,8 @@ describe('a TLS listener that requests client certificates', () => {
   test('a client that trusts only another CA rejects the broker, and a plaintext client is disconnected', async () => {
     const now = Date.now();
     const other = await createCertificateAuthority('CN=Other', { startsMs: now - dayMs, endsMs: now + dayMs });
-    const deceived = tlsKafka(cluster, { ca: other.certificate }, undefined, 0).admin();
-    await expect(deceived.connect()).rejects.toThrow(/certificate/);
+    const wrongCaAdmin = tlsKafka(cluster, { ca: other.certificate }, undefined, 0).admin();
+    await expect(wrongCaAdmin.connect()).rejects.toThrow(/certificate/);
     const plain = new Kafka({
       brokers: (cluster.ready.securedBootstrap ?? '').split(','),
       logLevel: logLevel.NOTHING,

@@ -32,10 +32,10 @@ afterAll(async () => {
   await cluster.down();
 });
 
-type End = { readonly signal: string | null; readonly code: number; readonly error: string };
+type ExitResult = { readonly signal: string | null; readonly code: number; readonly error: string };
 
 /** Runs delivery-program.mjs once to copy the topic `numbers` to `output`, and resolves with how it exited. */
-function copyNumbers(output: string, at: number, semantics = output): Promise<End> {
+function copyNumbers(output: string, at: number, semantics = output): Promise<ExitResult> {
   const args = [program, cluster.ready.bootstrap, semantics, 'numbers', output, String(count), String(at)];
   return new Promise((resolve) => {
     const child = execFile(process.execPath, args, (error, _stdout, stderr) => {
@@ -71,14 +71,14 @@ async function countsAfterCrash(kind: string): Promise<{ lost: number; repeated:
 }
 
 test('a crash mid-batch causes loss with at-most-once, duplicates with at-least-once, and neither with exactly-once', async () => {
-  const [most, least, exactly] = await Promise.all(
+  const [atMostOnce, atLeastOnce, exactly] = await Promise.all(
     ['at-most-once', 'at-least-once', 'exactly-once'].map((kind) => countsAfterCrash(kind)),
   );
-  console.log(`of ${count}:`, { most, least, exactly });
-  expect(most?.lost).toBeGreaterThan(0);
-  expect(most?.repeated).toBe(0);
-  expect(least?.lost).toBe(0);
-  expect(least?.repeated).toBeGreaterThan(0);
+  console.log(`of ${count}:`, { most: atMostOnce, least: atLeastOnce, exactly });
+  expect(atMostOnce?.lost).toBeGreaterThan(0);
+  expect(atMostOnce?.repeated).toBe(0);
+  expect(atLeastOnce?.lost).toBe(0);
+  expect(atLeastOnce?.repeated).toBeGreaterThan(0);
   expect(exactly).toEqual({ lost: 0, repeated: 0 });
 });
 

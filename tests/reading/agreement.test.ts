@@ -74,16 +74,16 @@ function randomFilter(random: Random, fields: readonly Field[], depth = 2): Filt
   if (depth > 0 && random.below(2) === 0) {
     const [a, b] = [randomFilter(random, fields, depth - 1), randomFilter(random, fields, depth - 1)];
     return pick<Filter>(random, [
-      { text: `(${a.text} and ${b.text})`, holds: (own) => a.holds(own) && b.holds(own) },
-      { text: `(${a.text} or ${b.text})`, holds: (own) => a.holds(own) || b.holds(own) },
-      { text: `not (${a.text})`, holds: (own) => !a.holds(own) },
+      { text: `(${a.text} and ${b.text})`, holds: (recordRanks) => a.holds(recordRanks) && b.holds(recordRanks) },
+      { text: `(${a.text} or ${b.text})`, holds: (recordRanks) => a.holds(recordRanks) || b.holds(recordRanks) },
+      { text: `not (${a.text})`, holds: (recordRanks) => !a.holds(recordRanks) },
     ]);
   }
   const { name, type } = pick(random, fields);
   const [operator, compare] = pick(random, Object.entries(operators));
   const rank = random.below(ranks);
-  const holds = (own: Ranks): boolean => {
-    const found = own.get(name);
+  const holds = (recordRanks: Ranks): boolean => {
+    const found = recordRanks.get(name);
     return found === undefined ? operator === '!=' : compare(found, rank);
   };
   return { text: `value.${name} ${operator} ${type.literal(rank)}`, holds };
@@ -116,8 +116,11 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
     const context = seed % 3 === 0 ? `:.context${seed}:` : '';
     const versions = [];
     for (let count = 2 + random.below(3); count > 0; count--) {
-      const own = fields.filter((_, at) => at === 0 || random.below(3) > 0);
-      versions.push({ own, write: await readers.register(`${context}${topic}-value`, kind, schemaText(kind, own)) });
+      const versionFields = fields.filter((_, at) => at === 0 || random.below(3) > 0);
+      versions.push({
+        own: versionFields,
+        write: await readers.register(`${context}${topic}-value`, kind, schemaText(kind, versionFields)),
+      });
     }
 
     const ends = [0, 0, 0];

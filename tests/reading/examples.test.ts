@@ -138,8 +138,8 @@ test('a value with an unknown schema is shown as hex with a reason, and counted 
   const all = await expectOffsets('unknown', '', [0, 1]);
   expect(all.feed.messages[0]?.decoded.value).toMatchObject({ text: '0000000019046162', kind: 'hex', problem });
   expect(all.mcp.records[0]).toMatchObject({ value: '0000000019046162', valueProblem: problem });
-  const none = await expectOffsets('unknown', 'value == 419717474', []);
-  for (const { feed, exported, mcp } of [all, none]) {
+  const noMatches = await expectOffsets('unknown', 'value == 419717474', []);
+  for (const { feed, exported, mcp } of [all, noMatches]) {
     expect([feed.undecoded, exported.undecoded, mcp.undecoded.reasons]).toEqual([reasons, reasons, reasons]);
   }
 });

@@ -83,7 +83,7 @@ export async function startMessageSearchHarness() {
   }
 
   /** Runs a search as the Messages screen does, and collects up to 200 of the newest matches. */
-  async function page(topic: string, expression: string, more: Partial<MessageFeedQuery> = {}) {
+  async function page(topic: string, expression: string, overrides: Partial<MessageFeedQuery> = {}) {
     const feed = new MessageFeed(bridge, new ResponseCache(bridge));
     const query: MessageFeedQuery = {
       topic,
@@ -95,7 +95,7 @@ export async function startMessageSearchHarness() {
       expression,
       control: false,
       decoders: { key: auto, value: auto },
-      ...more,
+      ...overrides,
     };
     await feed.ask(query);
     if (feed.refusal !== null) throw new Error(feed.refusal.message);
@@ -127,15 +127,15 @@ export function collectFoundOffsetsPerClient({
   lines,
   mcp,
 }: Awaited<ReturnType<MessageSearchHarness['search']>>) {
-  const placesOf = (records: readonly { readonly partition: number; readonly offset: number }[]) =>
+  const positionsOf = (records: readonly { readonly partition: number; readonly offset: number }[]) =>
     records.map(({ partition, offset }) => `${partition}-${offset}`).sort();
-  return { page: placesOf(feed.messages), export: placesOf(lines), mcp: placesOf(mcp.records) };
+  return { page: positionsOf(feed.messages), export: positionsOf(lines), mcp: positionsOf(mcp.records) };
 }
 
 export function buildExpectedOffsetsPerClient(
-  places: readonly string[],
+  positions: readonly string[],
 ): ReturnType<typeof collectFoundOffsetsPerClient> {
-  return { page: places.toSorted(), export: places.toSorted(), mcp: places.toSorted() };
+  return { page: positions.toSorted(), export: positions.toSorted(), mcp: positions.toSorted() };
 }
 
 export function buildAvroRecordSchema(name: string, fields: Readonly<Record<string, unknown>>): string {

@@ -23,15 +23,15 @@ export async function populateSecuredCluster(client: WebSocketApiClient): Promis
   for (const { entity, values } of limits) {
     await client.request('access.setQuota', { entity, values: values as Record<QuotaKey, number> });
   }
-  const may = (who: string, operation: AclView['operation'], on: Partial<AclView>): AclView => ({
-    principal: `User:${who}`,
+  const may = (user: string, operation: AclView['operation'], resource: Partial<AclView>): AclView => ({
+    principal: `User:${user}`,
     host: '*',
     permission: 'allow',
     operation,
     resourceType: 'topic',
     resourceName: 'orders',
     patternType: 'literal',
-    ...on,
+    ...resource,
   });
   await client.request('access.createAcls', {
     acls: [

@@ -16,7 +16,7 @@ export type ScreenshotTarget = {
  * Defines a screenshot that needs no clicks: it navigates to the URL hash `hash`, and `ready` waits for the screen's
  * content.
  */
-function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>): ScreenshotTarget {
+function targetAt(name: string, hash: string, ready: (page: Page) => Promise<unknown>): ScreenshotTarget {
   return {
     name,
     show: async (page) => {
@@ -37,10 +37,10 @@ const text = (page: Page, words: string | RegExp): Promise<unknown> =>
   page.locator('main').getByText(words).first().waitFor();
 
 export const screenshotTargets: readonly ScreenshotTarget[] = [
-  at('cluster', '#/cluster?view=stage', (page) =>
+  targetAt('cluster', '#/cluster?view=stage', (page) =>
     page.getByRole('banner').getByText('Ready', { exact: true }).waitFor(),
   ),
-  at('cluster-table', '#/cluster?view=table', (page) => row(page, /orders/)),
+  targetAt('cluster-table', '#/cluster?view=table', (page) => row(page, /orders/)),
   {
     name: 'failover',
     show: async (page) => {
@@ -63,11 +63,11 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     },
     after: (page) => page.getByRole('button', { name: 'Discard' }).click(),
   },
-  at('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
-  at('topics', '#/topics', (page) => row(page, /balances/)),
-  at('topic-partitions', '#/topics/orders', (page) => row(page, /^0\b/)),
-  at('topic-configs', '#/topics/balances?tab=configs', (page) => row(page, /cleanup\.policy/)),
-  at('topic-groups', '#/topics/orders?tab=groups', (page) => text(page, /billing/)),
+  targetAt('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
+  targetAt('topics', '#/topics', (page) => row(page, /balances/)),
+  targetAt('topic-partitions', '#/topics/orders', (page) => row(page, /^0\b/)),
+  targetAt('topic-configs', '#/topics/balances?tab=configs', (page) => row(page, /cleanup\.policy/)),
+  targetAt('topic-groups', '#/topics/orders?tab=groups', (page) => text(page, /billing/)),
   {
     name: 'segments',
     show: async (page) => {
@@ -80,9 +80,9 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('list', { name: 'Fields of the header' }).waitFor();
     },
   },
-  at('replicas', '#/topics/orders/0?tab=replicas', (page) => text(page, /Broker 1/i)),
-  at('forecast', '#/topics/balances/0?tab=forecast', (page) => row(page, /account-/)),
-  at('partition-producers', '#/topics/orders/0?tab=producers', (page) => row(page, /\d/)),
+  targetAt('replicas', '#/topics/orders/0?tab=replicas', (page) => text(page, /Broker 1/i)),
+  targetAt('forecast', '#/topics/balances/0?tab=forecast', (page) => row(page, /account-/)),
+  targetAt('partition-producers', '#/topics/orders/0?tab=producers', (page) => row(page, /\d/)),
   {
     name: 'messages',
     show: async (page) => {
@@ -92,15 +92,15 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('complementary', { name: 'Selected message' }).waitFor();
     },
   },
-  at('messages-live', '#/messages/orders?from=live', (page) => row(page, /\{/)),
-  at('groups', '#/groups', (page) => row(page, /billing.* 1 s/)),
-  at('group', '#/groups/billing', (page) => text(page, /Lag/)),
-  at('rebalances', '#/groups/shipping?tab=rebalances', (page) =>
+  targetAt('messages-live', '#/messages/orders?from=live', (page) => row(page, /\{/)),
+  targetAt('groups', '#/groups', (page) => row(page, /billing.* 1 s/)),
+  targetAt('group', '#/groups/billing', (page) => text(page, /Lag/)),
+  targetAt('rebalances', '#/groups/shipping?tab=rebalances', (page) =>
     page.getByRole('group', { name: 'Members over time' }).waitFor(),
   ),
-  at('health', '#/health', (page) => text(page, /checks? passed/)),
-  at('what-if', '#/health?without=broker:2', (page) => text(page, /Partitions offline/)),
-  at('producers', '#/producers', (page) => text(page, /durable/i)),
+  targetAt('health', '#/health', (page) => text(page, /checks? passed/)),
+  targetAt('what-if', '#/health?without=broker:2', (page) => text(page, /Partitions offline/)),
+  targetAt('producers', '#/producers', (page) => text(page, /durable/i)),
   {
     name: 'transactions',
     show: async (page) => {
@@ -109,9 +109,9 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('grid', { name: 'Partitions of the transaction' }).getByRole('row').nth(1).waitFor();
     },
   },
-  { ...at('access', '#/access', (page) => row(page, /reporting/)), isSecured: true },
-  { ...at('access-users', '#/access?tab=users', (page) => row(page, /reporting/)), isSecured: true },
-  { ...at('access-acls', '#/access?tab=acls', (page) => row(page, /reporting/)), isSecured: true },
+  { ...targetAt('access', '#/access', (page) => row(page, /reporting/)), isSecured: true },
+  { ...targetAt('access-users', '#/access?tab=users', (page) => row(page, /reporting/)), isSecured: true },
+  { ...targetAt('access-acls', '#/access?tab=acls', (page) => row(page, /reporting/)), isSecured: true },
   {
     name: 'requests',
     show: async (page) => {
@@ -142,7 +142,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('button', { name: 'Close the held message' }).click();
     },
   },
-  at('drills', '#/drills', (page) => text(page, /leader/i)),
+  targetAt('drills', '#/drills', (page) => text(page, /leader/i)),
   {
     name: 'drill-run',
     show: async (page) => {
@@ -187,9 +187,9 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   {
     name: 'incident',
     show: async (page) => {
-      const choose = async (region: string, what: string, button: string): Promise<void> => {
+      const choose = async (region: string, option: string, button: string): Promise<void> => {
         const form = page.getByRole('region', { name: region });
-        await form.getByRole('combobox').first().selectOption(what);
+        await form.getByRole('combobox').first().selectOption(option);
         await form.getByLabel('Where?').selectOption('billing');
         await form.getByRole('button', { name: button }).click();
       };
@@ -202,7 +202,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('slider', { name: 'Moment of the run' }).waitFor();
     },
   },
-  at('labs', '#/labs?key=shoes', (page) => text(page, /falls behind by/)),
+  targetAt('labs', '#/labs?key=shoes', (page) => text(page, /falls behind by/)),
   {
     name: 'labs-run',
     show: async (page) => {
@@ -247,9 +247,9 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('status').filter({ hasText: 'The cleaner has run since' }).waitFor({ timeout: 60_000 });
     },
   },
-  at('brokers', '#/brokers', (page) => row(page, /127\.0\.0\.1/)),
-  at('broker', '#/brokers/1', (page) => text(page, /Metrics/i)),
-  at('clusters', '#/workspaces', (page) => row(page, /Ephemeral cluster/)),
-  at('events', '#/events', (page) => row(page, /broker/i)),
-  at('settings', '#/settings', (page) => text(page, /Theme/i)),
+  targetAt('brokers', '#/brokers', (page) => row(page, /127\.0\.0\.1/)),
+  targetAt('broker', '#/brokers/1', (page) => text(page, /Metrics/i)),
+  targetAt('clusters', '#/workspaces', (page) => row(page, /Ephemeral cluster/)),
+  targetAt('events', '#/events', (page) => row(page, /broker/i)),
+  targetAt('settings', '#/settings', (page) => text(page, /Theme/i)),
 ];

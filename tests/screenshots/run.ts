@@ -59,17 +59,17 @@ try {
  * returns a function that disconnects the clients it used.
  */
 async function takeAll(
-  some: readonly ScreenshotTarget[],
+  targets: readonly ScreenshotTarget[],
   options: readonly string[],
   fill: (app: TestCluster) => Promise<() => Promise<void>>,
 ): Promise<void> {
-  if (some.length === 0) return;
+  if (targets.length === 0) return;
   const app = await TestCluster.app(...options);
   let leave = (): Promise<void> => Promise.resolve();
   try {
     leave = await fill(app);
     for (const theme of ['dark', 'light'] as const) {
-      if (values.theme === undefined || values.theme === theme) await take(some, app.uiUrl, theme);
+      if (values.theme === undefined || values.theme === theme) await takeScreenshots(targets, app.uiUrl, theme);
     }
   } finally {
     await leave();
@@ -77,13 +77,17 @@ async function takeAll(
   }
 }
 
-async function take(some: readonly ScreenshotTarget[], url: string, theme: 'dark' | 'light'): Promise<void> {
+async function takeScreenshots(
+  targets: readonly ScreenshotTarget[],
+  url: string,
+  theme: 'dark' | 'light',
+): Promise<void> {
   const context = await browser.newContext({ viewport: { width, height }, colorScheme: theme });
   const page = await context.newPage();
   await page.goto(`${url}#/cluster`);
   await page.getByRole('contentinfo').waitFor();
   await page.getByRole('button', { name: 'Not now' }).click();
-  for (const { name, show, after } of some) {
+  for (const { name, show, after } of targets) {
     await show(page);
     await settlePage(page);
     const png = shrinkPng(await page.screenshot({ animations: 'disabled', caret: 'hide' }));

@@ -20,7 +20,7 @@ export function shrinkPng(png: Buffer): Buffer {
     signature,
     chunk('IHDR', header),
     chunk('PLTE', Buffer.from(palette.colours.flat())),
-    chunk('IDAT', deflateSync(indexed(pixels, palette.nearest), { level: 9, memLevel: 9 })),
+    chunk('IDAT', deflateSync(encodeIndexed(pixels, palette.nearest), { level: 9, memLevel: 9 })),
     chunk('IEND', Buffer.alloc(0)),
   ]);
 }
@@ -47,7 +47,7 @@ export function animatePngs(frames: readonly AnimationFrame[]): Buffer {
   let sequence = 0;
   let previous: Buffer | null = null;
   for (const [index, image] of images.entries()) {
-    const lines = indexed(image, palette.nearest);
+    const lines = encodeIndexed(image, palette.nearest);
     const before = previous;
     // Make unchanged pixels transparent. Skip the first byte of each line, which is the line's filter type.
     const changed = lines.map((value, at) => (at % (width + 1) > 0 && before?.[at] === value ? transparent : value));
@@ -158,19 +158,19 @@ function choosePalette(rgb: Uint8Array, entriesMax = coloursMax): { colours: Col
 
 function closest(colours: readonly Colour[], [red, green, blue]: Colour): readonly [number, number] {
   let best = 0;
-  let least = Infinity;
+  let minDistance = Infinity;
   for (const [index, one] of colours.entries()) {
     const distance = 2 * (one[0] - red) ** 2 + 4 * (one[1] - green) ** 2 + 3 * (one[2] - blue) ** 2;
-    if (distance < least) [best, least] = [index, distance];
+    if (distance < minDistance) [best, minDistance] = [index, distance];
   }
-  return [best, least];
+  return [best, minDistance];
 }
 
 function keyAt(rgb: Uint8Array, at: number): number {
   return ((rgb[at] ?? 0) << 16) | ((rgb[at + 1] ?? 0) << 8) | (rgb[at + 2] ?? 0);
 }
 
-function indexed({ width, height, rgb }: Pixels, nearest: ReadonlyMap<number, number>): Buffer {
+function encodeIndexed({ width, height, rgb }: Pixels, nearest: ReadonlyMap<number, number>): Buffer {
   const lines = Buffer.alloc((width + 1) * height);
   for (let y = 0; y < height; y++) {
     for (let x = 0; x < width; x++) {
@@ -181,10 +181,10 @@ function indexed({ width, height, rgb }: Pixels, nearest: ReadonlyMap<number, nu
 }
 
 function chunk(kind: string, body: Buffer): Buffer {
-  const named = Buffer.concat([Buffer.from(kind, 'latin1'), body]);
+  const typeAndData = Buffer.concat([Buffer.from(kind, 'latin1'), body]);
   const length = Buffer.alloc(4);
   length.writeUInt32BE(body.length);
   const sum = Buffer.alloc(4);
-  sum.writeUInt32BE(crc32(named) >>> 0);
-  return Buffer.concat([length, named, sum]);
+  sum.writeUInt32BE(crc32(typeAndData) >>> 0);
+  return Buffer.concat([length, typeAndData, sum]);
 }

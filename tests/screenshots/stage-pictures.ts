@@ -44,7 +44,7 @@ const { values } = parseArgs({
   },
 });
 
-const runs = (values.sequences === undefined ? ['leader-crash'] : sequenceDrills).map(record);
+const runs = (values.sequences === undefined ? ['leader-crash'] : sequenceDrills).map(recordDrill);
 const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   for (const [index, run] of runs.entries()) {
@@ -57,7 +57,7 @@ try {
   await browser.close();
 }
 
-function record(drill: string): DrillRunRecord {
+function recordDrill(drill: string): DrillRunRecord {
   mkdirSync(values.runs, { recursive: true });
   const path = join(values.runs, `${drill}.jsonl`);
   if (!existsSync(path)) {
@@ -145,8 +145,8 @@ async function writeAnimation(page: Page, run: DrillRunRecord): Promise<void> {
     const shown = await stage.locator('[aria-live]').innerText();
     framesOfCaption = shown === caption ? framesOfCaption + 1 : 0;
     caption = shown;
-    const isResting = framesOfCaption === 4 || atMs + runMsPerFrame > toMs;
-    frames.push({ png: await stage.screenshot(), delayMs: isResting ? readingMs : frameMs });
+    const isPauseFrame = framesOfCaption === 4 || atMs + runMsPerFrame > toMs;
+    frames.push({ png: await stage.screenshot(), delayMs: isPauseFrame ? readingMs : frameMs });
   }
   const png = animatePngs(frames);
   if (png.length > animationBytesMax) throw new Error(`the animation has ${png.length} bytes, more than the limit`);

@@ -210,11 +210,11 @@ export class ClientFleet {
   }
 
   async #startVoterAdmin(): Promise<void> {
-    const { voters, note, quorumEpoch, onVoterLeaving, isVoterAdminPatient: isPatient } = this.#options;
+    const { voters, note, quorumEpoch, onVoterLeaving, isVoterAdminPatient: pausesAfterSlowRemoval } = this.#options;
     if (voters === 'fixed') return;
     const client = this.#client('voter-admin');
     this.#readerClients.push(client);
-    const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, isPatient };
+    const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, isPatient: pausesAfterSlowRemoval };
     this.#voterAdmin = new VoterAdmin(client, world, (text) => note(client.name, text));
     this.waitingFor = 'kraft.version 1';
     // Most runs with voter changes upgrade kraft.version before the faults start. The others upgrade it during the
@@ -246,7 +246,7 @@ export class ClientFleet {
     topic: string,
     acks: 'all' | 'leader',
     isIdempotent: boolean,
-    more: OptionalTopic['producer'] = {},
+    overrides: OptionalTopic['producer'] = {},
   ): void {
     const client = this.#client(name);
     this.#producerClients.push(client);
@@ -254,7 +254,16 @@ export class ClientFleet {
     const deliveryTimeoutMs = random.below(3) === 0 ? 2500 : 15_000;
     const pauseMs = 60 + random.below(150);
     const compression = compressionTypes[this.#compressionRandom.below(compressionTypes.length)] ?? 'none';
-    const options = { topic, acks, isIdempotent, pauseMs, deliveryTimeoutMs, recordCountMax, compression, ...more };
+    const options = {
+      topic,
+      acks,
+      isIdempotent,
+      pauseMs,
+      deliveryTimeoutMs,
+      recordCountMax,
+      compression,
+      ...overrides,
+    };
     const producer = new SimulatedProducer(client, options, history);
     this.#producers.set(name, producer);
     void producer.run();
@@ -307,7 +316,7 @@ export class ClientFleet {
 
   async #startSideTopic(side: OptionalTopic, replicationFactor: number): Promise<void> {
     const { random, history } = this.#options;
-    const { name, configs, producer, isTrimmed, isUnclean, isMovedBetweenDirectories: isWandering } = side;
+    const { name, configs, producer, isTrimmed, isUnclean, isMovedBetweenDirectories } = side;
     if (isUnclean) history.uncleanTopics.push(name);
     await this.#create({ name, numPartitions: 1, replicationFactor, configs });
     this.#startProducer(`safe-${name}`, name, 'all', true, producer);
@@ -315,7 +324,7 @@ export class ClientFleet {
     this.#readerClients.push(client);
     const reading = { topic: name, isolation: 'read_uncommitted', pauseMs: 60 + random.below(150) } as const;
     void new TopicTailReader(client, reading, history).run();
-    if (isWandering) this.#startMover(name);
+    if (isMovedBetweenDirectories) this.#startMover(name);
     if (!isTrimmed) return;
     const trimmer = this.#client('trimmer');
     this.#readerClients.push(trimmer);
@@ -472,8 +481,8 @@ export class ClientFleet {
     isOffline: (partition: string) => boolean,
   ): Promise<{ readonly dependent: string | null | undefined; readonly by: number }> {
     await this.#watcher.sleep(pollIntervalMs);
-    const by = this.#watcher.anyBroker();
-    const response = await this.#watcher.request(by, metadataApi, { topics: null });
+    const brokerId = this.#watcher.anyBroker();
+    const response = await this.#watcher.request(brokerId, metadataApi, { topics: null });
     for (const { name, partitions } of response?.topics ?? []) {
       // Skip the topic that is repeatedly deleted and recreated. `isOffline` looks up a partition's directory by name,
       // and could find one left over from a deleted topic.
@@ -483,9 +492,9 @@ export class ClientFleet {
           (leaderId === broker || (isrNodes.length > 1 && isrNodes.includes(broker))) &&
           isOffline(`${name}-${partitionIndex}`),
       );
-      if (relied !== undefined) return { dependent: `${name}-${relied.partitionIndex}`, by };
+      if (relied !== undefined) return { dependent: `${name}-${relied.partitionIndex}`, by: brokerId };
     }
-    return { dependent: response === null ? undefined : null, by };
+    return { dependent: response === null ? undefined : null, by: brokerId };
   }
 
   /** Whether all of a broker's log directories are online and no replica is moving between them. */
@@ -580,11 +589,11 @@ export class ClientFleet {
    * Checks that the confirmed topic, config and voter changes are in effect. Returns a message for each problem found.
    */
   async checkAdmin(): Promise<string[]> {
-    const wrong: string[] = [];
-    for (const broker of this.#options.brokerIds) wrong.push(...(await this.#admin.check(broker)));
-    wrong.push(...((await this.#settings?.check(this.#options.brokerIds)) ?? []));
-    wrong.push(...((await this.#voterAdmin?.check()) ?? []));
-    return wrong;
+    const problems: string[] = [];
+    for (const broker of this.#options.brokerIds) problems.push(...(await this.#admin.check(broker)));
+    problems.push(...((await this.#settings?.check(this.#options.brokerIds)) ?? []));
+    problems.push(...((await this.#voterAdmin?.check()) ?? []));
+    return problems;
   }
 
   /** Reads the final contents of the workload topics from the partition leaders, up to the high watermark. */
@@ -605,8 +614,8 @@ export class ClientFleet {
     if (isCopyingLost) return [...logs, ...(await readAll(copiesTopic, 'read_uncommitted'))];
     const committed = await readAll(copiesTopic, 'read_committed');
     for (const log of await readAll(copiesTopic, 'read_uncommitted')) {
-      const own = committed.find((each) => each.partition === log.partition);
-      logs.push({ ...log, committed: own?.records ?? [] });
+      const committedLog = committed.find((each) => each.partition === log.partition);
+      logs.push({ ...log, committed: committedLog?.records ?? [] });
     }
     this.waitingFor = 'the committed offsets of the copiers';
     await readCommittedOffsets(this.#watcher, copiersGroupName, topics[0], this.#options.history);

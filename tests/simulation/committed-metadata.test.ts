@@ -29,7 +29,7 @@ function voters(baseOffset: number, ...ids: readonly number[]): Buffer {
   return buildVotersBatch({ baseOffset, epoch: 1, timestampMs: 0 }, toVotersRecord(new VoterSet(all)));
 }
 
-function breaches(act: (committed: CommittedMetadata) => void): string[] {
+function violationsOf(act: (committed: CommittedMetadata) => void): string[] {
   const found: string[] = [];
   const committed = new CommittedMetadata((rule) => found.push(rule));
   act(committed);
@@ -39,7 +39,7 @@ function breaches(act: (committed: CommittedMetadata) => void): string[] {
 
 describe('CommittedMetadata', () => {
   it('allows logs to grow, and to differ above their high watermarks', () => {
-    const found = breaches((committed) => {
+    const found = violationsOf((committed) => {
       committed.collect(1, diskWith(batch(0, 'a'), batch(1, 'b')), 1);
       committed.collect(2, diskWith(batch(0, 'a'), batch(1, 'c')), 2);
     });
@@ -50,7 +50,7 @@ describe('CommittedMetadata', () => {
     ['other records', batch(1, 'c')],
     ['the same records of another epoch', batch(1, 'b', 2)],
   ])('reports a committed batch that is replaced by %s', (_what, other) => {
-    const found = breaches((committed) => {
+    const found = violationsOf((committed) => {
       committed.collect(1, diskWith(batch(0, 'a'), batch(1, 'b')), 2);
       committed.collect(2, diskWith(batch(0, 'a'), other), 2);
     });
@@ -60,7 +60,7 @@ describe('CommittedMetadata', () => {
 
 it('CommittedMetadata reports consecutive voter sets that differ by more than one voter', () => {
   const disk = diskWith(voters(0, 1, 2, 3), voters(1, 1, 2), batch(2, 'a'), voters(3, 1, 2, 4));
-  expect(breaches((committed) => committed.collect(1, disk, 4))).toEqual([]);
+  expect(violationsOf((committed) => committed.collect(1, disk, 4))).toEqual([]);
   const jumped = diskWith(voters(0, 1, 2, 3), voters(1, 1, 2, 4));
-  expect(breaches((committed) => committed.collect(1, jumped, 2))).toEqual(['voters-jumped']);
+  expect(violationsOf((committed) => committed.collect(1, jumped, 2))).toEqual(['voters-jumped']);
 });

@@ -32,8 +32,8 @@ export class CommittedMetadata {
       const known = this.#batches.get(baseOffset);
       if (known === undefined) this.#batches.set(baseOffset, { nextOffset, identity, voters: votersIn(batch) });
       else if (known.identity !== identity) {
-        const what = `at offset ${baseOffset} stood ${known.identity}, node ${broker} holds ${identity}`;
-        return this.#report('committed-metadata-changed', what);
+        const message = `at offset ${baseOffset} stood ${known.identity}, node ${broker} holds ${identity}`;
+        return this.#report('committed-metadata-changed', message);
       }
     }
   }

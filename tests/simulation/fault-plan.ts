@@ -163,22 +163,28 @@ const blackoutOneIn = 8;
 const quorumLossOneIn = 10;
 const awayOneIn = 10;
 const stopAndLossOneIn = 8;
-const singleOneIn = 16;
-const fiveOneIn = 10;
+const singleBrokerOneIn = 16;
+const fiveBrokersOneIn = 10;
 const driftMax = 0.01;
-const momentsOneIn = 3;
+const eventTriggeredOneIn = 3;
 const noDescriptorsOneIn = 5;
-const requestsOneIn = 3;
+const requestTriggeredOneIn = 3;
 const dynamicOneIn = 3;
-const loneOneIn = 4;
+const loneControllerOneIn = 4;
 const ledgerOneIn = 2;
 const stopAllOneIn = 4;
 const directoryGoneOneIn = 3;
-const momentKinds: readonly FaultKind[] = ['split-decision', 'split-decision', 'drop-connections', 'kill', 'kill'];
+const eventTriggeredKinds: readonly FaultKind[] = [
+  'split-decision',
+  'split-decision',
+  'drop-connections',
+  'kill',
+  'kill',
+];
 
 export function planFaults(seed: number): FaultPlan {
   const random = seededRandom(seed, 'plan');
-  const brokerCount = random.below(singleOneIn) === 0 ? 1 : random.below(fiveOneIn) === 0 ? 5 : 3;
+  const brokerCount = random.below(singleBrokerOneIn) === 0 ? 1 : random.below(fiveBrokersOneIn) === 0 ? 5 : 3;
   const hasBlackout = random.below(blackoutOneIn) === 0;
   const clockRates = Array.from({ length: brokerCount }, () =>
     random.below(2) === 0 ? 1 : 1 + (random.next() - 0.5) * 2 * driftMax,
@@ -207,7 +213,7 @@ export function planFaults(seed: number): FaultPlan {
     add(planStandaloneFault(ofDirectories, 'directory-fails', brokerCount, 2000));
   }
   const ofLone = seededRandom(seed, 'lone');
-  for (let count = ofLone.below(loneOneIn) === 0 ? 2 : 0; count > 0 && brokerCount >= 3; count--) {
+  for (let count = ofLone.below(loneControllerOneIn) === 0 ? 2 : 0; count > 0 && brokerCount >= 3; count--) {
     add(planStandaloneFault(ofLone, 'lone-controller', brokerCount, 900));
   }
   const ofVoters = seededRandom(seed, 'voters');
@@ -254,11 +260,11 @@ function planEpisode(random: Random, brokerCount: number): PlannedFault[] {
     const kind = usualKinds[random.below(usualKinds.length)] ?? 'kill';
     const broker = kind === 'power-loss' ? powerLossBroker : 1 + random.below(brokerCount);
     const other = 1 + ((broker + random.below(Math.max(1, brokerCount - 1))) % brokerCount);
-    const on =
+    const trigger =
       triggerable.has(kind) && random.below(3) === 0 ? (triggers[random.below(triggers.length)] ?? null) : null;
     // Make half of the faults short, to cover a broker that returns before the others have noticed its absence.
     const forMs = random.below(2) === 0 ? random.below(300) : random.below(faultMsMax);
-    return { atMs: random.below(episodeMsMax), forMs, kind, broker, other, on };
+    return { atMs: random.below(episodeMsMax), forMs, kind, broker, other, on: trigger };
   });
   return faults.sort((a, b) => a.atMs - b.atMs);
 }
@@ -285,15 +291,15 @@ function planStopThenPowerLoss(random: Random, brokerCount: number, others: Faul
  * broker start.
  */
 function planEventTriggeredFaults(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
-  if (brokerCount < 3 || random.below(momentsOneIn) > 0) return [];
+  if (brokerCount < 3 || random.below(eventTriggeredOneIn) > 0) return [];
   const faults: PlannedFault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 400 + random.below(1200)) {
     const broker = 1 + random.below(brokerCount);
     const other = 1 + ((broker + random.below(brokerCount - 1)) % brokerCount);
     const base = { atMs, broker, other, forMs: random.below(400), delayMs: random.next() * 3 };
-    const kind = momentKinds[random.below(momentKinds.length)] ?? 'kill';
-    const on = kind === 'kill' ? 'records.deleted' : 'transaction.ending';
-    faults.push({ ...base, kind, on, ...(kind === 'kill' ? { delayMs: 0 } : {}) });
+    const kind = eventTriggeredKinds[random.below(eventTriggeredKinds.length)] ?? 'kill';
+    const trigger = kind === 'kill' ? 'records.deleted' : 'transaction.ending';
+    faults.push({ ...base, kind, on: trigger, ...(kind === 'kill' ? { delayMs: 0 } : {}) });
   }
   if (random.below(2) === 0) return faults;
   const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
@@ -304,13 +310,13 @@ function planEventTriggeredFaults(random: Random, brokerCount: number, others: F
 
 /** Plans connection drops while an inter-broker request is in flight, so that the request or its response is lost. */
 function planRequestTriggeredFaults(random: Random, brokerCount: number): PlannedFault[] {
-  if (brokerCount < 3 || random.below(requestsOneIn) > 0) return [];
+  if (brokerCount < 3 || random.below(requestTriggeredOneIn) > 0) return [];
   const faults: PlannedFault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 100 + random.below(500)) {
     // In half of the cases, drop the connection before the request can arrive.
     const delayMs = random.below(2) === 0 ? 0 : random.next();
-    const on = interBrokerFaultTriggers[Math.max(0, random.below(5) - 1)] ?? 'WriteTxnMarkers.sent';
-    faults.push({ atMs, forMs: 0, kind: 'drop-connections', broker: 1, other: 2, on, delayMs });
+    const trigger = interBrokerFaultTriggers[Math.max(0, random.below(5) - 1)] ?? 'WriteTxnMarkers.sent';
+    faults.push({ atMs, forMs: 0, kind: 'drop-connections', broker: 1, other: 2, on: trigger, delayMs });
   }
   return faults;
 }
@@ -329,18 +335,20 @@ function planVoterChangeFaults(
     return random.below(3) === 0 ? [] : [{ ...planStandaloneFault(random, 'new-disk', brokerCount, 1500), broker }];
   }
   if (voters !== 'changing') return [];
-  const alone = Array.from({ length: 3 }, () => planStandaloneFault(random, 'lone-controller', brokerCount, 1000));
+  const loneControllerFaults = Array.from({ length: 3 }, () =>
+    planStandaloneFault(random, 'lone-controller', brokerCount, 1000),
+  );
   const atChanges = Array.from({ length: 1 + random.below(4) }, (): PlannedFault => {
     const kind = voterChangeKinds[random.below(voterChangeKinds.length)] ?? 'kill';
     const base = { ...planStandaloneFault(random, kind, brokerCount, 1200), on: 'quorum.votersChanged' } as const;
     return { ...base, other: 1 + (base.broker % brokerCount), delayMs: random.below(2) === 0 ? 0 : random.next() * 5 };
   });
-  return [...alone, ...atChanges];
+  return [...loneControllerFaults, ...atChanges];
 }
 
 export function describeFault({ atMs, forMs, kind, broker, other, on }: PlannedFault): string {
   const isOneWay = kind === 'cut' || kind === 'split-decision';
-  const where = isOneWay ? `${broker}→${other}` : kind === 'drop-connections' ? `${broker}–${other}` : `${broker}`;
-  const when = on === null ? `at ${atMs} ms` : `at the first ${on} after ${atMs} ms, there,`;
-  return kind === 'blackout' ? `blackout ${when} for ${forMs} ms` : `${kind} ${where} ${when} for ${forMs} ms`;
+  const target = isOneWay ? `${broker}→${other}` : kind === 'drop-connections' ? `${broker}–${other}` : `${broker}`;
+  const timing = on === null ? `at ${atMs} ms` : `at the first ${on} after ${atMs} ms, there,`;
+  return kind === 'blackout' ? `blackout ${timing} for ${forMs} ms` : `${kind} ${target} ${timing} for ${forMs} ms`;
 }

@@ -158,12 +158,12 @@ export class FaultApplier {
         };
       case 'quorum-loss': {
         // Kill at least half of the nodes, starting at `broker`, so that the rest have no majority.
-        const gone = Array.from({ length: Math.ceil(brokers.ids.length / 2) }, (_, index) => {
+        const killedIds = Array.from({ length: Math.ceil(brokers.ids.length / 2) }, (_, index) => {
           return brokers.ids[(broker - 1 + index) % brokers.ids.length] ?? broker;
         });
-        for (const id of gone) brokers.kill(id);
+        for (const id of killedIds) brokers.kill(id);
         return () => {
-          for (const id of gone) brokers.ensureStarted(id);
+          for (const id of killedIds) brokers.ensureStarted(id);
         };
       }
       case 'freeze':
@@ -256,9 +256,9 @@ export class FaultApplier {
     if (this.#brokersWithOfflineDirectory.delete(broker)) this.#options.brokers.stop(broker);
   }
 
-  #isolate(one: number, whom: string): () => void {
+  #isolate(one: number, role: string): () => void {
     const { brokers, note } = this.#options;
-    note('world', `${whom} is ${one}`);
+    note('world', `${role} is ${one}`);
     return this.#cutLinks(
       brokers.ids.filter((id) => id !== one),
       [one],

@@ -16,9 +16,9 @@ export function isBitFlipDetectable(name: string, bytes: Buffer, at: number): bo
     const end = start + logOverheadBytes + bytes.readInt32BE(start + offsetBytes);
     if (end <= start + logOverheadBytes) return true;
     if (at < end) {
-      const within = at - start;
-      const isEpoch = within >= logOverheadBytes && within < logOverheadBytes + epochBytes;
-      return within >= offsetBytes && !isEpoch;
+      const positionInBatch = at - start;
+      const isEpoch = positionInBatch >= logOverheadBytes && positionInBatch < logOverheadBytes + epochBytes;
+      return positionInBatch >= offsetBytes && !isEpoch;
     }
     start = end;
   }

@@ -29,15 +29,15 @@ class CaseInsensitiveCluster {
   readonly #client: NodeConnections;
 
   constructor() {
-    const none = (): void => undefined;
+    const noop = (): void => undefined;
     this.#brokers = new SimulatedBrokers({
       world: this.#world,
       brokerCount: 3,
       properties: {},
-      onTelemetry: none,
-      onRegistered: none,
-      onStart: none,
-      note: none,
+      onTelemetry: noop,
+      onRegistered: noop,
+      onStart: noop,
+      note: noop,
       onBrokenBroker: (id, error) => this.troubles.push(`broker ${id}: ${String(error)}`),
     });
     for (const id of this.#brokers.ids) this.#world.disk(id).ignoresCase = true;

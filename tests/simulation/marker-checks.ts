@@ -74,9 +74,9 @@ function checkDecisions(
     const { producerId, producerEpoch, baseOffset } = batch;
     const decidedIn = decisions.get(decisionKey(producerId, producerEpoch, marker.type));
     if (decidedIn !== undefined && decidedIn <= marker.coordinatorEpoch) continue;
-    const what = `${name} offset ${baseOffset}: ${marker.type} of producer ${producerId} in epoch ${producerEpoch}`;
+    const message = `${name} offset ${baseOffset}: ${marker.type} of producer ${producerId} in epoch ${producerEpoch}`;
     const lack = decidedIn === undefined ? 'was never decided' : `was decided in coordinator epoch ${decidedIn}`;
-    report('marker-without-decision', `${what}, written in coordinator epoch ${marker.coordinatorEpoch}, ${lack}`);
+    report('marker-without-decision', `${message}, written in coordinator epoch ${marker.coordinatorEpoch}, ${lack}`);
   }
 }
 
@@ -104,13 +104,16 @@ function checkTransactionBoundaries(
   for (const batch of batches) {
     if (!batch.isTransactional) continue;
     const { producerId, baseOffset } = batch;
-    const begun = open.get(producerId);
+    const openTransaction = open.get(producerId);
     if (batch.isControl) {
       const type = readEndTransactionMarker(batch)?.type;
       open.delete(producerId);
-      const outcome = begun?.event.outcome;
+      const outcome = openTransaction?.event.outcome;
       if (outcome === undefined || outcome === 'unknown' || (outcome === 'committed') === (type === 'COMMIT')) continue;
-      report('wrong-marker', `${name} offset ${baseOffset}: ${type ?? '?'}, and ${begun?.record ?? ''} was ${outcome}`);
+      report(
+        'wrong-marker',
+        `${name} offset ${baseOffset}: ${type ?? '?'}, and ${openTransaction?.record ?? ''} was ${outcome}`,
+      );
       continue;
     }
     for (const { value } of readBatchRecords(batch)) {

@@ -28,7 +28,7 @@ type Partitions = {
   readonly partitions: Map<string, PartitionState>;
 };
 
-const momentMs = 1e-6;
+const epsilonMs = 1e-6;
 const leaderUnchanged = -2;
 
 export class PartitionStateHistory {
@@ -60,7 +60,7 @@ export class PartitionStateHistory {
    * Replays the collected records in log order, and assigns each one the time at which it was committed. Returns:
    * - `inSync`: a partition's leader and ISR after each of its changes. The ISR here also includes the ELR.
    * - `registrations`: the broker registrations.
-   * - `completedEarly`: the reassignments that completed before the required replicas were in sync (see `hasArrived`).
+   * - `completedEarly`: the reassignments that completed before the required replicas were in sync (see `canCompleteReassignment`).
    */
   read(): {
     readonly inSync: IsrSnapshot[];
@@ -78,7 +78,7 @@ export class PartitionStateHistory {
       const isRegistration = (record: MetadataRecord): boolean => record.name === 'RegisterBrokerRecord';
       const inOrder = [...records.filter(isRegistration), ...records.filter((record) => !isRegistration(record))];
       for (const record of inOrder) {
-        atMs = Math.max(this.#passedAtMs(offset), atMs + momentMs);
+        atMs = Math.max(this.#passedAtMs(offset), atMs + epsilonMs);
         const fact = applyRecord(state, record);
         if (fact !== null) {
           inSync.push({ ...fact, atMs });
@@ -141,7 +141,7 @@ function applyRecord({ names, partitions }: Partitions, record: MetadataRecord):
   if (addingReplicas !== null || removingReplicas !== null) {
     known.isMoving = (addingReplicas ?? []).length + (removingReplicas ?? []).length > 0;
   }
-  const isCompletedEarly = !known.isMoving && !hasArrived(known);
+  const isCompletedEarly = !known.isMoving && !canCompleteReassignment(known);
   if (!known.isMoving) known.settled = known.replicas;
   return toSnapshot(known, { isUnclean, isCompletedEarly });
 }
@@ -150,7 +150,7 @@ function applyRecord({ names, partitions }: Partitions, record: MetadataRecord):
  * Whether a reassignment may complete. The added replicas must be in sync. If the replica set shrinks, all remaining
  * replicas must be in sync too.
  */
-function hasArrived({ replicas, settled, inSync }: PartitionState): boolean {
+function canCompleteReassignment({ replicas, settled, inSync }: PartitionState): boolean {
   const needed = replicas.length < settled.length ? replicas : replicas.filter((each) => !settled.includes(each));
   return needed.every((each) => inSync.includes(each));
 }

@@ -22,7 +22,7 @@ const { values } = parseArgs({
 const rows = ['| bug | seed | violated rules |', '| --- | --- | --- |'];
 const cache = resolve('node_modules/.cache/mutations');
 
-function applied({ file, from, to }: SourceMutation): Plugin {
+function mutationPlugin({ file, from, to }: SourceMutation): Plugin {
   const path = resolve(file);
   const source = readFileSync(path, 'utf8');
   if (source.split(from).length !== 2) throw new Error(`${file} does not hold exactly once: ${from}`);
@@ -48,13 +48,13 @@ async function bundle(mutation: SourceMutation): Promise<string> {
     target: 'node20',
     packages: 'external',
     logLevel: 'error',
-    plugins: [applied(mutation)],
+    plugins: [mutationPlugin(mutation)],
   });
   return outfile;
 }
 
 /** Runs the bundled simulator until its first failing seed and returns its output. */
-function campaign(file: string, seeds: string): Promise<string> {
+function runCampaign(file: string, seeds: string): Promise<string> {
   return new Promise((done) => {
     const child = spawn(process.execPath, [file, '--seeds', seeds, '--stop-at-first'], {
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -65,21 +65,21 @@ function campaign(file: string, seeds: string): Promise<string> {
   });
 }
 
-async function tryOut(mutation: SourceMutation): Promise<boolean> {
+async function testMutation(mutation: SourceMutation): Promise<boolean> {
   const file = await bundle(mutation);
-  const text = await campaign(file, values.seeds);
+  const text = await runCampaign(file, values.seeds);
   rmSync(file, { force: true });
   const found = /^seed (\d+) FAILED: (.*)$/m.exec(text);
-  const how = found === null ? `NOT FOUND in seeds ${values.seeds}` : `found by seed ${found[1]} (${found[2]})`;
+  const resultText = found === null ? `NOT FOUND in seeds ${values.seeds}` : `found by seed ${found[1]} (${found[2]})`;
   rows.push(`| ${mutation.bug} | ${found?.[1] ?? 'not found'} | ${found === null ? '' : `\`${found[2]}\``} |`);
-  console.log(`${mutation.name.padEnd(34)} ${how}`);
+  console.log(`${mutation.name.padEnd(34)} ${resultText}`);
   return found !== null;
 }
 
 mkdirSync(cache, { recursive: true });
 const chosen = mutations.filter((mutation) => values.only === undefined || mutation.name.includes(values.only));
 let foundCount = 0;
-for (const mutation of chosen) if (await tryOut(mutation)) foundCount++;
+for (const mutation of chosen) if (await testMutation(mutation)) foundCount++;
 console.log(`${foundCount} of ${chosen.length} found`);
 if (values['write-docs'] === true)
   writeFiguresToReport('mutations', `npm run mutations -- --seeds ${values.seeds}`, rows.join('\n'));

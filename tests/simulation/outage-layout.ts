@@ -27,9 +27,9 @@ export type OutageScenario = {
 };
 
 export function randomOutageScenario(random: Random): OutageScenario {
-  const between = (least: number, most: number): number => least + random.below(most - least + 1);
+  const between = (min: number, max: number): number => min + random.below(max - min + 1);
   const ids = Array.from({ length: between(3, 6) }, (_, index) => index + 1);
-  const someIds = (count: number): number[] =>
+  const randomIds = (count: number): number[] =>
     ids
       .map((id) => ({ id, order: random.next() }))
       .sort((a, b) => a.order - b.order)
@@ -43,14 +43,14 @@ export function randomOutageScenario(random: Random): OutageScenario {
       name: `topic-${index}`,
       minInSyncReplicas: between(1, 3),
       allowsUncleanElection: random.below(2) === 0,
-      assignment: [0, 1, 2].map(() => someIds(replicationFactor)),
+      assignment: [0, 1, 2].map(() => randomIds(replicationFactor)),
     };
   });
   const internalTopic = () => ({ replicationFactor: between(1, 3), minInSyncReplicas: between(1, 2) });
   return {
     brokers,
     voterCount: ids.length >= 5 && random.below(2) === 0 ? 5 : 3,
-    lagging: someIds(between(0, 2)),
+    lagging: randomIds(between(0, 2)),
     topics,
     offsetsTopic: internalTopic(),
     transactionTopic: internalTopic(),
@@ -62,6 +62,6 @@ export function randomOutageScenario(random: Random): OutageScenario {
     targets:
       random.below(3) === 0
         ? [{ kind: 'rack', name: `rack-${between(1, rackCount)}` }]
-        : someIds(between(1, 2)).map((id) => ({ kind: 'broker', id })),
+        : randomIds(between(1, 2)).map((id) => ({ kind: 'broker', id })),
   };
 }

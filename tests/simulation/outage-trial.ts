@@ -99,12 +99,12 @@ export class OutageSimulation {
       brokers: brokers.map(({ id, rack }) => ({ id, rack, isUp: true })),
       voters: brokers.slice(0, voterCount).map(({ id }) => ({ id, isCaughtUp: true })),
       topics: described.topics.map(({ name, partitions }) => {
-        const own = topics.find((topic) => topic.name === name);
+        const topicLayout = topics.find((topic) => topic.name === name);
         return {
           name: name ?? '',
-          minInSyncReplicas: (own ?? (name === '__consumer_offsets' ? offsetsTopic : transactionTopic))
+          minInSyncReplicas: (topicLayout ?? (name === '__consumer_offsets' ? offsetsTopic : transactionTopic))
             .minInSyncReplicas,
-          allowsUncleanElection: own?.allowsUncleanElection ?? false,
+          allowsUncleanElection: topicLayout?.allowsUncleanElection ?? false,
           partitions: partitions.map((each) => ({
             partition: each.partitionIndex,
             leader: each.leaderId,

@@ -78,8 +78,8 @@ export class QuorumTracker {
    */
   differences(voters: readonly number[]): string[] {
     const text = (ids: readonly number[]): string => [...ids].sort((a, b) => a - b).join(', ');
-    const wrong = [...this.#voters].filter(([, reported]) => text(reported) !== text(voters));
-    return wrong.map(([node, reported]) => `node ${node} counts ${text(reported)}; the log says ${text(voters)}`);
+    const mismatches = [...this.#voters].filter(([, reported]) => text(reported) !== text(voters));
+    return mismatches.map(([node, reported]) => `node ${node} counts ${text(reported)}; the log says ${text(voters)}`);
   }
 
   /** Whether there is a leader, all nodes follow it, and all have committed its entire log. */

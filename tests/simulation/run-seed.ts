@@ -155,13 +155,13 @@ class SeedRun {
         const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
         this.#addViolation('broker-died', `broker ${broker}: ${text}`);
       },
-      onTelemetry: (broker, life, telemetry) => {
+      onTelemetry: (broker, incarnation, telemetry) => {
         for (const event of telemetry.events) {
           note(`broker-${broker}`, formatJournalEntry(event.entry));
           this.#faults.onEvent(broker, event);
           if (event.entry.kind === 'quorum.leaderElected') this.#collectCommitted();
         }
-        this.#checks.onTelemetry(broker, life, telemetry, world.nowMs);
+        this.#checks.onTelemetry(broker, incarnation, telemetry, world.nowMs);
         const changes = telemetry.events.flatMap(({ entry }) =>
           entry.kind === 'quorum.votersChanged' ? [entry.voters] : [],
         );
@@ -385,8 +385,8 @@ class SeedRun {
       const log = this.#history.logs.find((each) => each.topic === topic && each.partition === partition);
       const isWritten = log?.records.some((record) => record.producer === producer && record.number === number);
       if (isWritten !== true || this.#checks.remembersSinceMs(leader, `${topic}-${partition}`) >= firstSentMs) continue;
-      const what = `${topic}-${partition}: ${producer}#${number} is in the log`;
-      this.#addViolation('repeat-refused', `${what}; broker ${leader} refused its repetition as out of order`);
+      const message = `${topic}-${partition}: ${producer}#${number} is in the log`;
+      this.#addViolation('repeat-refused', `${message}; broker ${leader} refused its repetition as out of order`);
     }
   }
 
@@ -445,13 +445,13 @@ class SeedRun {
     this.#comparedBatches = compareReplicas(disks, logStarts, (rule, message) => this.#addViolation(rule, message));
   }
 
-  async #settle<T>(what: string, action: () => Promise<T>, timeoutMs: number): Promise<T> {
+  async #settle<T>(description: string, action: () => Promise<T>, timeoutMs: number): Promise<T> {
     const startMs = this.#world.nowMs;
     try {
       return await this.#world.settle(action(), timeoutMs);
     } catch (error) {
       if (this.#world.nowMs - startMs < timeoutMs) throw error;
-      this.#addViolation('not-alive', `${what} took more than ${timeoutMs} ms: ${this.#clients.waitingFor}`);
+      this.#addViolation('not-alive', `${description} took more than ${timeoutMs} ms: ${this.#clients.waitingFor}`);
       this.#logBrokerStates();
       throw new RunStalled();
     }

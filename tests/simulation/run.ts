@@ -50,7 +50,7 @@ async function runOne(seed: number): Promise<number> {
   if (values.shrink) {
     const first = await run(seed);
     const rules = new Set(first.violations.map((violation) => violation.rule));
-    if (rules.size > 0) plan = await shrinkFaultPlan(full, async (each) => failsAlike(await run(seed, each), rules));
+    if (rules.size > 0) plan = await shrinkFaultPlan(full, async (each) => violatesAny(await run(seed, each), rules));
   }
   const outcome = await run(seed, plan, values.trace);
   for (const line of outcome.journal.lines) console.log(line);
@@ -62,7 +62,7 @@ async function runOne(seed: number): Promise<number> {
   return outcome.violations.length;
 }
 
-function failsAlike(outcome: SimulationOutcome, rules: ReadonlySet<string>): boolean {
+function violatesAny(outcome: SimulationOutcome, rules: ReadonlySet<string>): boolean {
   return outcome.violations.some((violation) => rules.has(violation.rule));
 }
 

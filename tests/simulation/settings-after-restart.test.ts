@@ -18,18 +18,18 @@ const timeoutMs = 10_000;
 const name = 'small-messages';
 
 it('applies topic configs after a restart of a broker with many partitions', async () => {
-  const troubles: string[] = [];
+  const problems: string[] = [];
   const world = new SimulatedWorld({ seed: 18, onFailure: (failure) => brokers.onNodeFailure(failure) });
-  const none = (): void => undefined;
+  const noop = (): void => undefined;
   const brokers: SimulatedBrokers = new SimulatedBrokers({
     world,
     brokerCount: 1,
     properties: {},
-    onTelemetry: none,
-    onRegistered: none,
-    onStart: none,
-    note: none,
-    onBrokenBroker: (id, error) => troubles.push(`broker ${id}: ${String(error)}`),
+    onTelemetry: noop,
+    onRegistered: noop,
+    onStart: noop,
+    note: noop,
+    onBrokenBroker: (id, error) => problems.push(`broker ${id}: ${String(error)}`),
   });
   const { clock, network, random } = world.runtimeFor(clientNode);
   const endpointOf = (id: number): { host: string; port: number } => ({ host: `node-${id}`, port: clientPortOf(id) });
@@ -61,5 +61,5 @@ it('applies topic configs after a restart of a broker with many partitions', asy
   brokers.ensureStarted(1);
   await world.runFor(5000);
   expect(await write()).toBe(ErrorCode.MESSAGE_TOO_LARGE);
-  expect(troubles).toEqual([]);
+  expect(problems).toEqual([]);
 });

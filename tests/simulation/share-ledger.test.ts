@@ -4,7 +4,7 @@ import { ShareDeliveryTracker, type ShareGroupRecord } from './share-ledger.ts';
 
 const topic = 'jobs';
 const record: ShareGroupRecord = { producer: 'p', number: 7, partition: 0, offset: 12 };
-const led = (leader: number, atMs: number): IsrSnapshot => {
+const isrSnapshot = (leader: number, atMs: number): IsrSnapshot => {
   return { topic, partition: 0, leader, atMs, inSyncReplicas: [1, 2, 3] };
 };
 
@@ -21,12 +21,12 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   it('allows a redelivery by a stale leader, or in a fetch that began before the acknowledgement was confirmed', () => {
     ledger.recordDelivery(record, 99, 1);
     ledger.recordDelivery(record, 150, 1);
-    expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([]);
+    expect(ledger.redeliveries(topic, [isrSnapshot(1, 0), isrSnapshot(2, 120)])).toEqual([]);
   });
 
   it('reports a redelivery by the current leader as a violation', () => {
     ledger.recordDelivery(record, 200, 2);
-    expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([
+    expect(ledger.redeliveries(topic, [isrSnapshot(1, 0), isrSnapshot(2, 120)])).toEqual([
       'jobs-0 offset 12 (p#7): done with at 100 ms, given again by broker 2, asked at 200 ms',
     ]);
   });

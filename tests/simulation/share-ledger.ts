@@ -52,8 +52,8 @@ export class ShareDeliveryTracker {
         ?.leader === leader;
     return this.#redeliveries.filter(isLeading).map(({ record, startMs, leader }) => {
       const doneMs = this.#doneMs.get(positionKeyOf(record)) ?? 0;
-      const what = `${topic}-${record.partition} offset ${record.offset} (${nameOf(record)})`;
-      return `${what}: done with at ${doneMs.toFixed(0)} ms, given again by broker ${leader}, asked at ${startMs.toFixed(0)} ms`;
+      const label = `${topic}-${record.partition} offset ${record.offset} (${nameOf(record)})`;
+      return `${label}: done with at ${doneMs.toFixed(0)} ms, given again by broker ${leader}, asked at ${startMs.toFixed(0)} ms`;
     });
   }
 }

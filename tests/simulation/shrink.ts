@@ -3,13 +3,15 @@
 
 import type { PlannedFault, FaultPlan } from './fault-plan.ts';
 
-type Placed = { readonly episode: number; readonly fault: PlannedFault };
+type EpisodeFault = { readonly episode: number; readonly fault: PlannedFault };
 
 export async function shrinkFaultPlan(
   plan: FaultPlan,
   stillFails: (plan: FaultPlan) => Promise<boolean>,
 ): Promise<FaultPlan> {
-  let faults: Placed[] = plan.episodes.flatMap((episode, index) => episode.map((fault) => ({ episode: index, fault })));
+  let faults: EpisodeFault[] = plan.episodes.flatMap((episode, index) =>
+    episode.map((fault) => ({ episode: index, fault })),
+  );
   let partCount = 2;
   while (faults.length > 0) {
     const size = Math.ceil(faults.length / partCount);
@@ -23,12 +25,12 @@ export async function shrinkFaultPlan(
   return withoutEmptyTail(planOf(plan, faults), stillFails);
 }
 
-function candidates(faults: readonly Placed[], size: number): Placed[][] {
-  const without: Placed[][] = [];
+function candidates(faults: readonly EpisodeFault[], size: number): EpisodeFault[][] {
+  const subsets: EpisodeFault[][] = [];
   for (let start = 0; start < faults.length; start += size) {
-    without.push(faults.filter((_, index) => index < start || index >= start + size));
+    subsets.push(faults.filter((_, index) => index < start || index >= start + size));
   }
-  return without;
+  return subsets;
 }
 
 async function firstThatFails<T>(list: readonly T[], fails: (each: T) => Promise<boolean>): Promise<T | null> {
@@ -36,7 +38,7 @@ async function firstThatFails<T>(list: readonly T[], fails: (each: T) => Promise
   return null;
 }
 
-function planOf(plan: FaultPlan, faults: readonly Placed[]): FaultPlan {
+function planOf(plan: FaultPlan, faults: readonly EpisodeFault[]): FaultPlan {
   const episodes = plan.episodes.map((_, index) =>
     faults.filter((each) => each.episode === index).map((each) => each.fault),
   );

@@ -20,7 +20,7 @@ export const ledgerTopicName = 'ledger';
 const smallSegments = { name: 'internal.segment.bytes', value: '2048' };
 const plain = { isCompacted: false, isTrimmed: false, isUnclean: false, isMovedBetweenDirectories: false };
 
-const usual: readonly OptionalTopic[] = [
+const candidateTopics: readonly OptionalTopic[] = [
   {
     name: 'table',
     configs: [
@@ -58,6 +58,9 @@ const ledger: OptionalTopic = {
 
 /** Picks the optional topics of a run: all those named in `wanted`, plus each topic in `usual` with probability 1/3. */
 export function pickOptionalTopics(random: Random, wanted: readonly string[]): OptionalTopic[] {
-  const drawn = usual.filter(() => random.below(3) === 0);
-  return [...drawn, ...[...usual, ledger].filter((each) => wanted.includes(each.name) && !drawn.includes(each))];
+  const drawn = candidateTopics.filter(() => random.below(3) === 0);
+  return [
+    ...drawn,
+    ...[...candidateTopics, ledger].filter((each) => wanted.includes(each.name) && !drawn.includes(each)),
+  ];
 }

@@ -18,7 +18,7 @@ export type SimulatedBrokersOptions = {
    * Called with each telemetry report of a broker. `life` identifies the broker's incarnation and increases with every
    * start.
    */
-  readonly onTelemetry: (broker: number, life: number, report: Telemetry) => void;
+  readonly onTelemetry: (broker: number, incarnation: number, report: Telemetry) => void;
   /** Called when the broker reports that it is registered with the controller. */
   readonly onRegistered: (broker: number) => void;
   readonly note: (actor: string, text: string) => void;
@@ -162,23 +162,23 @@ export class SimulatedBrokers {
     this.#allowedToExit.delete(id);
     // The broker may exit if its whole disk has a fault. If only one log directory has failed, it must still start.
     if (world.disk(id).fault !== null && world.disk(id).faultUnder === null) this.#allowedToExit.add(id);
-    const life = (this.#incarnations.get(id) ?? 0) + 1;
-    this.#incarnations.set(id, life);
-    this.#options.onStart(id, life === 1 || areAllLogDirsMarkedClean(world.disk(id)));
+    const incarnation = (this.#incarnations.get(id) ?? 0) + 1;
+    this.#incarnations.set(id, incarnation);
+    this.#options.onStart(id, incarnation === 1 || areAllLogDirsMarkedClean(world.disk(id)));
     this.#starting.add(id);
     this.#running.delete(id);
     this.#options.note('supervisor', `starts broker ${id}`);
     // Run the startup as a task of the simulated node, so that the simulation attributes any exception to that node.
     const { clock } = world.runtimeFor(id);
-    clock.soon(() => void this.#start(id, life));
+    clock.soon(() => void this.#start(id, incarnation));
   }
 
-  async #start(id: number, life: number): Promise<void> {
+  async #start(id: number, incarnation: number): Promise<void> {
     const { world, onTelemetry, onRegistered } = this.#options;
     const runtime = world.runtimeFor(id);
     const channel = {
       send: (report: BrokerReport): void => {
-        if (report.type === 'telemetry') onTelemetry(id, life, report);
+        if (report.type === 'telemetry') onTelemetry(id, incarnation, report);
         if (report.type === 'phase' && report.brokerEpoch !== null) onRegistered(id);
       },
       onCommand: () => undefined,
@@ -187,12 +187,12 @@ export class SimulatedBrokers {
     const config = { properties: this.#properties(id), clusterId: 'simulated-cluster-id-1', logFile: null };
     try {
       const broker = await startBroker({ ...config, telemetryIntervalMs: 0 }, runtime, channel, log);
-      if (this.#incarnations.get(id) !== life || !world.isAlive(id)) return;
+      if (this.#incarnations.get(id) !== incarnation || !world.isAlive(id)) return;
       this.#starting.delete(id);
       this.#running.set(id, broker);
       this.#options.onRunning?.(id);
     } catch (error) {
-      if (this.#incarnations.get(id) !== life || !world.isAlive(id)) return;
+      if (this.#incarnations.get(id) !== incarnation || !world.isAlive(id)) return;
       world.kill(id);
       this.onNodeFailure({ nodeId: id, atMs: world.nowMs, error });
     }
@@ -249,12 +249,12 @@ export class SimulatedBrokers {
     const broker = this.#running.get(id);
     if (this.#stopping.has(id)) return;
     if (broker === undefined || !world.isAlive(id)) return this.kill(id);
-    const life = this.#incarnations.get(id);
+    const incarnation = this.#incarnations.get(id);
     this.#wanted.delete(id);
     this.#stopping.add(id);
     world.runtimeFor(id).clock.soon(() => {
       const end = (): void => {
-        if (this.#incarnations.get(id) !== life) return;
+        if (this.#incarnations.get(id) !== incarnation) return;
         this.#options.note('supervisor', `broker ${id} has stopped in order`);
         // The broker may have been asked to start again while it was stopping.
         const isWanted = this.#wanted.has(id);

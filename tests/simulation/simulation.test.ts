@@ -30,11 +30,11 @@ it('shrinkFaultPlan reduces a failing plan to the faults that cause the failure'
   };
   const kinds = (each: FaultPlan): string[] => each.episodes.flat().map(({ kind }) => kind);
   let tries = 0;
-  const least = await shrinkFaultPlan(noisy, (each) => {
+  const shrunkPlan = await shrinkFaultPlan(noisy, (each) => {
     tries++;
     return Promise.resolve(kinds(each).includes('freeze'));
   });
-  expect(kinds(least)).toEqual(['freeze']);
-  expect(least.episodes).toHaveLength(1);
+  expect(kinds(shrunkPlan)).toEqual(['freeze']);
+  expect(shrunkPlan.episodes).toHaveLength(1);
   expect(tries).toBeLessThan(15);
 });

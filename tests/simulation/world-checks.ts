@@ -70,8 +70,8 @@ export class ClusterInvariantChecks {
     const key = `${partition} on broker ${leader}`;
     const known = this.#inSync.get(key);
     if (known === undefined || known.size >= inSyncMin || known.sinceMs > startMs) return;
-    const what = `${partition}: broker ${leader} acknowledged with ${known.size} in sync since ${known.sinceMs.toFixed(0)} ms`;
-    this.#suspected.push({ leader, key, known, message: `${what}, asked at ${startMs.toFixed(0)} ms` });
+    const message = `${partition}: broker ${leader} acknowledged with ${known.size} in sync since ${known.sinceMs.toFixed(0)} ms`;
+    this.#suspected.push({ leader, key, known, message: `${message}, asked at ${startMs.toFixed(0)} ms` });
   }
 
   #resolveSuspectedAcks(leader: number): void {
@@ -112,11 +112,11 @@ export class ClusterInvariantChecks {
     this.#registered.add(broker);
   }
 
-  /** Checks a broker's telemetry report. `life` increases with every start of the broker. */
-  onTelemetry(broker: number, life: number, report: Telemetry, atMs: number): void {
+  /** Checks a broker's telemetry report. `incarnation` increases with every start of the broker. */
+  onTelemetry(broker: number, incarnation: number, report: Telemetry, atMs: number): void {
     for (const event of report.events) this.#onEvent(broker, event, atMs, report.monotonicMs - event.monotonicMs);
     for (const name of report.removedReplicas) this.#logEnds.delete(`${name} on broker ${broker}`);
-    for (const replica of report.replicas) this.#onReplica(broker, life, replica, atMs);
+    for (const replica of report.replicas) this.#onReplica(broker, incarnation, replica, atMs);
     if (report.quorum !== null) this.#onQuorum(broker, report.quorum.epoch);
     this.#resolveSuspectedAcks(broker);
   }
@@ -171,14 +171,14 @@ export class ClusterInvariantChecks {
       }
       const end = logEndOf(disk, name);
       if (end >= leader.highWatermark) continue;
-      const what = `${name}: broker ${broker} came into the ISR with its log ending at ${end}`;
-      this.#report('joined-too-early', `${what}, below the high watermark ${leader.highWatermark}`);
+      const message = `${name}: broker ${broker} came into the ISR with its log ending at ${end}`;
+      this.#report('joined-too-early', `${message}, below the high watermark ${leader.highWatermark}`);
     }
   }
 
-  #checkAtMostOne<K>(rule: string, known: Map<K, number>, key: K, value: number, what: string): void {
+  #checkAtMostOne<K>(rule: string, known: Map<K, number>, key: K, value: number, label: string): void {
     const before = known.get(key);
-    if (before !== undefined && before !== value) this.#report(rule, `${what}: ${before} and ${value}`);
+    if (before !== undefined && before !== value) this.#report(rule, `${label}: ${before} and ${value}`);
     known.set(key, value);
   }
 
@@ -188,7 +188,7 @@ export class ClusterInvariantChecks {
     this.#quorumEpochs.set(broker, epoch);
   }
 
-  #onReplica(broker: number, life: number, replica: ReplicaReport, atMs: number): void {
+  #onReplica(broker: number, incarnation: number, replica: ReplicaReport, atMs: number): void {
     if (replica.topic === recreatedTopic) return;
     const name = `${replica.topic}-${replica.partition} on broker ${broker}`;
     const size = replica.inSyncReplicas?.length ?? null;
@@ -200,14 +200,14 @@ export class ClusterInvariantChecks {
     }
     this.#leaderEpochs.set(name, replica.leaderEpoch);
     if (replica.highWatermark > replica.logEndOffset) {
-      const what = `${name}: high watermark ${replica.highWatermark}, log end ${replica.logEndOffset}`;
-      this.#report('high-watermark-beyond-log', what);
+      const message = `${name}: high watermark ${replica.highWatermark}, log end ${replica.logEndOffset}`;
+      this.#report('high-watermark-beyond-log', message);
     }
     this.#onLogEnd(name, replica.logEndOffset);
     if (replica.role !== 'leader') return;
     const { leaderEpoch, highWatermark } = replica;
     this.#leaders.set(`${replica.topic}-${replica.partition}`, { leaderEpoch, highWatermark });
-    const key = `${name} life ${life} epoch ${replica.leaderEpoch}`;
+    const key = `${name} life ${incarnation} epoch ${replica.leaderEpoch}`;
     const before = this.#highWatermarks.get(key) ?? 0;
     if (replica.highWatermark < before) {
       this.#report('high-watermark-fell', `${key}: from ${before} to ${replica.highWatermark}`);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 
 const [name, outer, inner] = ['highwater-client', 'hw-outer', 'hw-inner'];
 /** The addresses of the two ends of the veth pair. */
-const [here, there] = ['10.77.0.1', '10.77.0.2'];
+const [here, namespaceAddress] = ['10.77.0.1', '10.77.0.2'];
 
 function ip(args: string): void {
   execFileSync('ip', args.split(' '), { stdio: ['ignore', 'ignore', 'inherit'] });
@@ -20,7 +20,7 @@ export async function checkClientFromNetworkNamespace(checkout: string): Promise
     ip(`link set ${inner} netns ${name}`);
     ip(`addr add ${here}/24 dev ${outer}`);
     ip(`link set ${outer} up`);
-    ip(`netns exec ${name} ip addr add ${there}/24 dev ${inner}`);
+    ip(`netns exec ${name} ip addr add ${namespaceAddress}/24 dev ${inner}`);
     ip(`netns exec ${name} ip link set ${inner} up`);
     const options = [
       '--json',

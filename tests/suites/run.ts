@@ -83,13 +83,13 @@ const suites: Readonly<Record<string, (path: string) => Suite>> = {
   }),
   vitest: (path) => ({
     files: { 'orders.vitest.test.ts': 'orders.test.ts' },
-    prepare: () => nodeProject(path, 'vitest@3'),
+    prepare: () => createNodeProject(path, 'vitest@3'),
     test: ['npx', 'vitest', 'run'],
     spawnsCli: false,
   }),
   jest: (path) => ({
     files: { 'orders.jest.test.js': 'orders.test.js' },
-    prepare: () => nodeProject(path, 'jest@30'),
+    prepare: () => createNodeProject(path, 'jest@30'),
     test: ['npx', 'jest'],
     spawnsCli: false,
   }),
@@ -100,27 +100,30 @@ function run(cwd: string, command: string, ...args: string[]): void {
 }
 
 /** Creates a Node project in which the `highwater` package links to this checkout. */
-function nodeProject(path: string, runner: string): void {
+function createNodeProject(path: string, runner: string): void {
   writeFileSync(join(path, 'package.json'), '{"private":true}');
   run(path, 'npm', 'install', '--no-audit', '--no-fund', runner, 'kafkajs@2');
   symlinkSync(checkout, join(path, 'node_modules/highwater'));
 }
 
 /** Starts the test runner. `done` resolves with its exit code and output. */
-function test(cwd: string, [command, ...args]: Suite['test']): { done: Promise<readonly [number | null, string]> } {
+function startTests(
+  cwd: string,
+  [command, ...args]: Suite['test'],
+): { done: Promise<readonly [number | null, string]> } {
   const child = spawn(command, args, { cwd, env: environment, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (part: Buffer) => (output += part.toString()));
   return { done: new Promise((done) => child.on('close', (code) => done([code, output]))) };
 }
 
-type Running = { readonly supervisorPid: number; readonly brokers: readonly { readonly pid: number }[] };
+type RunningCluster = { readonly supervisorPid: number; readonly brokers: readonly { readonly pid: number }[] };
 
 /** Lists the clusters in this run's TMPDIR that have a running.json file. */
-function running(): Running[] {
+function listRunningClusters(): RunningCluster[] {
   return readdirSync(clusters).flatMap((name) => {
     const file = join(clusters, name, 'highwater/running.json');
-    return existsSync(file) ? [JSON.parse(readFileSync(file, 'utf8')) as Running] : [];
+    return existsSync(file) ? [JSON.parse(readFileSync(file, 'utf8')) as RunningCluster] : [];
   });
 }
 
@@ -131,9 +134,13 @@ function parentOf(pid: number): number {
 }
 
 async function killRunnerMidTest(path: string, suite: Suite): Promise<void> {
-  const { done } = test(path, suite.test);
-  await eventually('the cluster starts', () => running().some(({ brokers }) => brokers.length === 3), 120_000);
-  const [cluster] = running();
+  const { done } = startTests(path, suite.test);
+  await eventually(
+    'the cluster starts',
+    () => listRunningClusters().some(({ brokers }) => brokers.length === 3),
+    120_000,
+  );
+  const [cluster] = listRunningClusters();
   if (cluster === undefined) throw new Error('the tests were over before they could be killed');
   process.kill(parentOf(cluster.supervisorPid), 'SIGKILL');
   const pids = [cluster.supervisorPid, ...cluster.brokers.map(({ pid }) => pid)];
@@ -148,11 +155,11 @@ chmodSync(join(bin, 'highwater'), 0o755);
 const wanted = process.argv.slice(2);
 let [passed, failed] = [0, 0];
 const check = async (name: string, work: () => Promise<void>): Promise<void> => {
-  const beganMs = performance.now();
+  const startedMs = performance.now();
   const problem = await work().then(() => null, String);
   if (problem === null) passed += 1;
   else failed += 1;
-  const took = `${((performance.now() - beganMs) / 1000).toFixed(1)} s`;
+  const took = `${((performance.now() - startedMs) / 1000).toFixed(1)} s`;
   console.log(problem === null ? `✓ ${name} (${took})` : `✗ ${name} (${took})\n${problem}`);
 };
 try {
@@ -163,7 +170,7 @@ try {
     for (const [from, to] of Object.entries(suite.files)) cpSync(join('docs/examples', from), join(path, to));
     await check(`${name}: the example`, async () => {
       suite.prepare();
-      const [code, output] = await test(path, suite.test).done;
+      const [code, output] = await startTests(path, suite.test).done;
       if (code !== 0) throw new Error(output);
     });
     if (suite.spawnsCli) await check(`${name}: killed, nothing is left`, () => killRunnerMidTest(path, suite));

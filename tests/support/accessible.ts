@@ -48,8 +48,8 @@ async function findViolations(page: Page, context: ElementContext, options: RunO
   // Finish CSS transitions first, so that contrast is not measured on an intermediate color.
   await page.evaluate('document.getAnimations().forEach((each) => each instanceof CSSTransition && each.finish())');
   return page.evaluate(
-    async ([where, how]) => {
-      const { violations } = await (globalThis as unknown as AxeInPage).axe.run(where, how);
+    async ([axeContext, axeOptions]) => {
+      const { violations } = await (globalThis as unknown as AxeInPage).axe.run(axeContext, axeOptions);
       return violations.map(
         ({ id, nodes }) =>
           `${id} at ${nodes.map(({ target, failureSummary }) => `${target.join(' ')} ${failureSummary ?? ''}`).join('; ')}`,
@@ -60,13 +60,13 @@ async function findViolations(page: Page, context: ElementContext, options: RunO
 }
 
 /**
- * Expects no axe violations. `what` describes the page's state in the failure message. `within` is the selector of the
+ * Expects no axe violations. `label` describes the page's state in the failure message. `selector` is the selector of the
  * part to check, or null for the whole document. If `rules` is not empty, only those rules run.
  */
 export async function expectAccessible(
   page: Page,
-  what = '',
-  within: string | null = 'main',
+  label = '',
+  selector: string | null = 'main',
   rules: readonly string[] = [],
 ): Promise<void> {
   // Request details only for violations, which saves a third of the time.
@@ -74,17 +74,21 @@ export async function expectAccessible(
     resultTypes: ['violations'],
     ...(rules.length === 0 ? defaultRules : { runOnly: [...rules] }),
   };
-  expect(await findViolations(page, { include: [within ?? 'html'] }, options), what).toEqual([]);
+  expect(await findViolations(page, { include: [selector ?? 'html'] }, options), label).toEqual([]);
 }
 
 /**
  * Runs the default rules in the dark theme. In the light theme it runs only the color rules, because nothing else
  * differs.
  */
-export async function expectAccessibleInBothThemes(page: Page, what = '', within: string | null = null): Promise<void> {
+export async function expectAccessibleInBothThemes(
+  page: Page,
+  label = '',
+  selector: string | null = null,
+): Promise<void> {
   // Request reduced motion to disable the fade between themes, during which axe would measure intermediate colors.
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-  await expectAccessible(page, `${what} (light)`, within, colourRules);
+  await expectAccessible(page, `${label} (light)`, selector, colourRules);
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-  await expectAccessible(page, `${what} (dark)`, within);
+  await expectAccessible(page, `${label} (dark)`, selector);
 }

@@ -20,7 +20,7 @@ export function connectRawTcpClient(port: number): Promise<RawTcpClient> {
     let isClosed = false;
     const watchers = new Set<() => void>();
     const changed = (): void => watchers.forEach((watch) => watch());
-    const when = <T>(check: () => T | null): Promise<T> =>
+    const waitFor = <T>(check: () => T | null): Promise<T> =>
       new Promise((found) => {
         const watch = (): void => {
           const value = check();
@@ -47,8 +47,8 @@ export function connectRawTcpClient(port: number): Promise<RawTcpClient> {
       resolve({
         socket,
         send: (bytes) => void socket.write(bytes),
-        frames: (count) => when(() => (frames.length >= count ? frames : null)),
-        untilClosed: () => when(() => (isClosed ? Buffer.concat(received) : null)),
+        frames: (count) => waitFor(() => (frames.length >= count ? frames : null)),
+        untilClosed: () => waitFor(() => (isClosed ? Buffer.concat(received) : null)),
       }),
     );
   });

@@ -17,14 +17,14 @@ export type TestCertificates = {
   readonly stranger: CertificateWithKey;
 };
 
-let made: Promise<TestCertificates> | null = null;
+let cached: Promise<TestCertificates> | null = null;
 
 export function getTestCertificates(): Promise<TestCertificates> {
-  made ??= make();
-  return made;
+  cached ??= createCertificates();
+  return cached;
 }
 
-async function make(): Promise<TestCertificates> {
+async function createCertificates(): Promise<TestCertificates> {
   const startsMs = Date.now() - dayMs;
   const valid = { startsMs, endsMs: startsMs + 30 * dayMs };
   const authority = await createCertificateAuthority('CN=Test authority', valid);

@@ -124,7 +124,7 @@ export class TestCluster {
 
   /** Polls the status until it satisfies the condition, and throws after `timeoutMs`. */
   async until(
-    what: string,
+    description: string,
     condition: (status: ClusterStatusJson) => boolean,
     timeoutMs = 30_000,
   ): Promise<ClusterStatusJson> {
@@ -133,7 +133,7 @@ export class TestCluster {
       const status = await this.status();
       if (condition(status)) return status;
       if (Date.now() > deadlineMs)
-        throw new Error(`not within ${timeoutMs} ms: ${what}\n${JSON.stringify(status, null, 1)}`);
+        throw new Error(`not within ${timeoutMs} ms: ${description}\n${JSON.stringify(status, null, 1)}`);
       await pause();
     }
   }
@@ -182,13 +182,13 @@ const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 
 /** Polls until the condition holds, and throws after `timeoutMs`. Use it instead of waiting for a fixed time. */
 export async function eventually(
-  what: string,
+  description: string,
   condition: () => boolean | Promise<boolean>,
   timeoutMs = 30_000,
 ): Promise<void> {
   const deadlineMs = Date.now() + timeoutMs;
   while (!(await condition())) {
-    if (Date.now() > deadlineMs) throw new Error(`not within ${timeoutMs} ms: ${what}`);
+    if (Date.now() > deadlineMs) throw new Error(`not within ${timeoutMs} ms: ${description}`);
     await pause();
   }
 }

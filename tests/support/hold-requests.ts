@@ -7,16 +7,16 @@ import type { Page } from '@playwright/test';
  * navigation.
  */
 export async function holdRequests(page: Page, endpoint: string): Promise<() => void> {
-  let held: (() => void)[] | null = [];
+  let pendingSends: (() => void)[] | null = [];
   await page.routeWebSocket(/\/api\?/, (socket) => {
     const server = socket.connectToServer();
     socket.onMessage((frame) => {
-      if (held !== null && String(frame).includes(`"${endpoint}"`)) held.push(() => server.send(frame));
+      if (pendingSends !== null && String(frame).includes(`"${endpoint}"`)) pendingSends.push(() => server.send(frame));
       else server.send(frame);
     });
   });
   return () => {
-    for (const send of held ?? []) send();
-    held = null;
+    for (const send of pendingSends ?? []) send();
+    pendingSends = null;
   };
 }

@@ -31,8 +31,10 @@ export function parsePrometheusText(text: string): Map<string, ParsedMetricFamil
       const sample = parseSample(line);
       if (current?.name !== sample.name) throw new Error(`a sample outside of its family: ${line}`);
       const key = JSON.stringify(Object.entries(sample.labels).sort());
-      const isTwice = current.family.samples.some((each) => JSON.stringify(Object.entries(each.labels).sort()) === key);
-      if (isTwice) throw new Error(`the same labels twice: ${line}`);
+      const isDuplicate = current.family.samples.some(
+        (each) => JSON.stringify(Object.entries(each.labels).sort()) === key,
+      );
+      if (isDuplicate) throw new Error(`the same labels twice: ${line}`);
       current.family.samples.push({ labels: sample.labels, value: sample.value });
     }
   }
@@ -48,10 +50,10 @@ function parseSample(line: string): ParsedMetricSample & { readonly name: string
   while (rest !== '') {
     const pair = /^([a-zA-Z_][a-zA-Z0-9_]*)="((?:[^"\\\n]|\\[\\"n])*)"(?:,|$)/.exec(rest);
     if (pair === null) throw new Error(`bad labels: ${line}`);
-    const [whole, label = '', text = ''] = pair;
+    const [matchedText, label = '', text = ''] = pair;
     if (label in labels) throw new Error(`label ${label} twice: ${line}`);
     labels[label] = text.replace(/\\(.)/g, (_, each: string) => (each === 'n' ? '\n' : each));
-    rest = rest.slice(whole.length);
+    rest = rest.slice(matchedText.length);
   }
   const value = valueText === '+Inf' ? Infinity : valueText === '-Inf' ? -Infinity : Number(valueText);
   if (Number.isNaN(value) && valueText !== 'NaN') throw new Error(`not a number: ${line}`);

@@ -271,10 +271,10 @@ function portOf(nodeId: number): number {
 
 export function buildTestBatch(
   values: readonly string[],
-  more: { producerId?: number; producerEpoch?: number; baseSequence?: number } = {},
+  producer: { producerId?: number; producerEpoch?: number; baseSequence?: number } = {},
 ): Buffer {
   return buildBatch(
-    more,
+    producer,
     values.map((value) => ({ key: null, value: Buffer.from(value), timestamp: 1_700_000_000_000 })),
   );
 }

@@ -239,9 +239,13 @@ export class ScriptedController {
 
   // ── Recording and delivering changes ──
 
-  private chooseLeader(partition: LocalReplicaAssignment, inSync: readonly BrokerId[], gone: BrokerId): BrokerId | -1 {
+  private chooseLeader(
+    partition: LocalReplicaAssignment,
+    inSync: readonly BrokerId[],
+    excludedId: BrokerId,
+  ): BrokerId | -1 {
     const alive = partition.replicas.find(
-      (id) => id !== gone && inSync.includes(id) && this.brokers.get(id)?.isFenced === false,
+      (id) => id !== excludedId && inSync.includes(id) && this.brokers.get(id)?.isFenced === false,
     );
     return alive ?? -1;
   }

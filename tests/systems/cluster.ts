@@ -91,8 +91,8 @@ export class SmokeTestCluster {
     this.#running.child.kill('SIGKILL');
     await this.#running.ended;
     await eventually('all brokers are gone', async () => {
-      const answers = await Promise.all(this.ready.brokers.map(({ host, port }) => isListening(host, port)));
-      return !answers.includes(true);
+      const listening = await Promise.all(this.ready.brokers.map(({ host, port }) => isListening(host, port)));
+      return !listening.includes(true);
     });
   }
 }

@@ -22,8 +22,8 @@ const failures: string[] = [];
 let passed = 0;
 
 async function check(name: string, work: () => Promise<string | void>): Promise<void> {
-  const beganMs = performance.now();
-  const seconds = (): string => `${((performance.now() - beganMs) / 1000).toFixed(1)} s`;
+  const startedMs = performance.now();
+  const seconds = (): string => `${((performance.now() - startedMs) / 1000).toFixed(1)} s`;
   try {
     const found = await work();
     passed += 1;
@@ -55,13 +55,13 @@ async function freeze(cluster: SmokeTestCluster): Promise<void> {
   const [, { host, port, id } = { host: '', port: 0, id: 0 }] = cluster.ready.brokers;
   await cluster.broker('pause', id);
   const client = await RawClient.connect(`${host}:${port}`);
-  let isAnswered = false;
-  const asked = client.request(apiVersionsApi, 0, {}).then(() => (isAnswered = true));
+  let hasResponded = false;
+  const pending = client.request(apiVersionsApi, 0, {}).then(() => (hasResponded = true));
   const { brokers } = await cluster.status();
   expect(brokers.find((each) => each.id === id)?.process).toBe('paused');
-  expect(isAnswered).toBe(false);
+  expect(hasResponded).toBe(false);
   await cluster.broker('resume', id);
-  await asked;
+  await pending;
   client.close();
 }
 

@@ -34,14 +34,14 @@ export function setUpWineSystem(given: string): SystemUnderTest {
   }
   addRandomLibrary(join(prefix, 'drive_c/windows/system32', randomLibrary));
   const here = mkdtempSync(join(prefix, 'drive_c', 'highwater-'));
-  const there = `C:\\${basename(here)}`;
+  const windowsPath = `C:\\${basename(here)}`;
   installApp(join(here, 'app'));
   const hasNative = existsSync(join(prefix, 'drive_c/windows/system32', randomLibrary));
   return {
     name: `Windows' Node.js ${nodeVersion} under Wine, ${hasNative ? 'with' : 'without'} native modules`,
-    command: ['wine', node, `${there}\\app\\dist\\cli\\main.js`],
+    command: ['wine', node, `${windowsPath}\\app\\dist\\cli\\main.js`],
     environment,
-    folder: { here, there },
+    folder: { here, there: windowsPath },
   };
 }
 

@@ -49,7 +49,7 @@ function kafkaTool(name: string, line: string, input = ''): string {
 }
 
 const keyed = Array.from({ length: 100 }, (_, index) => `key-${index}\tvalue-${index}\n`).join('');
-const placed = (topic: string): string[] => linesOf(kcat(`-C -t ${topic} -e -f %p,%k,%s\\n`));
+const readWithPartitions = (topic: string): string[] => linesOf(kcat(`-C -t ${topic} -e -f %p,%k,%s\\n`));
 
 const checks: Readonly<Record<string, () => Promise<void>>> = {
   async 'topic create, alter, delete, list and describe agree with kafka-topics'() {
@@ -76,8 +76,8 @@ const checks: Readonly<Record<string, () => Promise<void>>> = {
   async 'produce places 100 keys where kafka-console-producer does'() {
     await highwater('produce orders --format keyed', keyed);
     kafkaTool('ConsoleProducer', '--topic java --reader-property parse.key=true', keyed);
-    assert.equal(placed('java').length, 100);
-    assert.deepEqual(placed('orders'), placed('java'));
+    assert.equal(readWithPartitions('java').length, 100);
+    assert.deepEqual(readWithPartitions('orders'), readWithPartitions('java'));
   },
   async 'consume prints what kcat prints, and creates no topic'() {
     assert.deepEqual(linesOf(await highwater('consume java')), linesOf(kcat('-C -t java -e')));

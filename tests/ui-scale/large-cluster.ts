@@ -17,7 +17,7 @@ export type ClusterSize = {
 };
 
 const recordsPerBatch = 10_000;
-const sendEveryMs = 100;
+const sendIntervalMs = 100;
 const limitedClients = 100;
 const users = 50;
 const openTransactions = 20;
@@ -149,7 +149,7 @@ export async function startTraffic(bootstrap: string, size: ClusterSize): Promis
   await producer.connect();
   const timer = setInterval(() => {
     const topics = new Map<string, { value: string; partition: number }[]>();
-    for (let count = 0; count < (size.rate * sendEveryMs) / 1000; count++) {
+    for (let count = 0; count < (size.rate * sendIntervalMs) / 1000; count++) {
       const topic = formatTopicName(Math.floor(Math.random() * size.topics));
       const partition = Math.floor(Math.random() * size.partitions);
       topics.set(topic, [
@@ -160,7 +160,7 @@ export async function startTraffic(bootstrap: string, size: ClusterSize): Promis
     producer
       .sendBatch({ acks: 1, topicMessages: [...topics].map(([topic, messages]) => ({ topic, messages })) })
       .catch((error: unknown) => console.error('traffic:', error));
-  }, sendEveryMs);
+  }, sendIntervalMs);
   return async () => {
     clearInterval(timer);
     await producer.disconnect();

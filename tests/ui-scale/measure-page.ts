@@ -86,6 +86,6 @@ export function countReceivedWebSocketTraffic(session: CDPSession): { bytes(): n
 /** Returns the busy time of the page's main thread and the size of its heap. */
 export async function readPageCpuAndHeap(session: CDPSession): Promise<{ taskSeconds: number; heapBytes: number }> {
   const { metrics } = await session.send('Performance.getMetrics');
-  const of = (name: string): number => metrics.find((metric) => metric.name === name)?.value ?? 0;
-  return { taskSeconds: of('TaskDuration'), heapBytes: of('JSHeapUsedSize') };
+  const metricValue = (name: string): number => metrics.find((metric) => metric.name === name)?.value ?? 0;
+  return { taskSeconds: metricValue('TaskDuration'), heapBytes: metricValue('JSHeapUsedSize') };
 }

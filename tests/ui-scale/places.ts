@@ -7,29 +7,29 @@ import { groupId, consumedTopicName, highVolumeTopicName } from './large-cluster
  * previous screen cannot satisfy it.
  */
 export const measuredScreens: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
-  { name: 'Topics', hash: '#/topics', ready: row1('Topics') },
+  { name: 'Topics', hash: '#/topics', ready: rowSelector('Topics') },
   {
     name: 'A topic of 50 partitions',
     hash: `#/topics/${consumedTopicName}`,
-    ready: row1(`Partitions of ${consumedTopicName}`),
+    ready: rowSelector(`Partitions of ${consumedTopicName}`),
   },
   {
     name: 'Configs of a topic',
     hash: `#/topics/${consumedTopicName}?tab=configs`,
-    ready: row1(`Configs of ${consumedTopicName}`),
+    ready: rowSelector(`Configs of ${consumedTopicName}`),
   },
   { name: 'A partition', hash: `#/topics/${highVolumeTopicName}/0`, ready: '[aria-label^="Batches"] .body .row' },
   {
     name: 'Messages of ten million',
     hash: `#/messages/${highVolumeTopicName}`,
-    ready: row1(`Messages of ${highVolumeTopicName}`),
+    ready: rowSelector(`Messages of ${highVolumeTopicName}`),
   },
-  { name: 'Groups', hash: '#/groups', ready: row1('Consumer groups') },
-  { name: 'A group of 50 members', hash: `#/groups/${groupId}`, ready: row1('Partitions of the group') },
-  { name: 'What if', hash: '#/health?without=broker:1', ready: row1('Safe to restart now') },
+  { name: 'Groups', hash: '#/groups', ready: rowSelector('Consumer groups') },
+  { name: 'A group of 50 members', hash: `#/groups/${groupId}`, ready: rowSelector('Partitions of the group') },
+  { name: 'What if', hash: '#/health?without=broker:1', ready: rowSelector('Safe to restart now') },
   { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Quorum views"]' },
   { name: 'Producers', hash: '#/producers', ready: '[aria-label="Presets side by side"]' },
-  { name: 'Transactions', hash: '#/producers?tab=transactions', ready: row1('Transactions') },
+  { name: 'Transactions', hash: '#/producers?tab=transactions', ready: rowSelector('Transactions') },
   // Wait for the list itself instead of a row, because the list of requests starts empty.
   { name: 'Requests', hash: '#/requests', ready: '[aria-label="Requests, newest first"]' },
   { name: 'Drills', hash: '#/drills', ready: 'nav[aria-label="Drills"]' },
@@ -37,13 +37,13 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   { name: 'Lab: key skew', hash: '#/labs', ready: 'main [aria-label="Consumers"] li' },
   { name: 'Lab: delivery', hash: '#/labs/delivery', ready: 'main [aria-label="Run No fault"]' },
   { name: 'Lab: rebalances', hash: '#/labs/rebalances', ready: 'main [aria-label="Rebalance trigger"]' },
-  { name: 'Brokers', hash: '#/brokers', ready: row1('Brokers') },
+  { name: 'Brokers', hash: '#/brokers', ready: rowSelector('Brokers') },
   { name: 'A broker', hash: '#/brokers/1', ready: '[aria-label="Resident memory"] canvas' },
-  { name: 'Access: quotas', hash: '#/access', ready: row1('Quotas') },
-  { name: 'Access: users', hash: '#/access?tab=users', ready: row1('Users') },
-  { name: 'Events', hash: '#/events', ready: row1('Events, newest first') },
+  { name: 'Access: quotas', hash: '#/access', ready: rowSelector('Quotas') },
+  { name: 'Access: users', hash: '#/access?tab=users', ready: rowSelector('Users') },
+  { name: 'Events', hash: '#/events', ready: rowSelector('Events, newest first') },
   { name: 'Settings', hash: '#/settings', ready: '[aria-label="Settings"]' },
-  { name: 'Clusters', hash: '#/workspaces', ready: row1('Clusters') },
+  { name: 'Clusters', hash: '#/workspaces', ready: rowSelector('Clusters') },
   {
     name: 'Cluster',
     hash: '#/cluster?view=table',
@@ -77,6 +77,6 @@ function tableOf(label: string): string {
   return `.table:has(> [aria-label="${label}"])`;
 }
 
-function row1(label: string): string {
+function rowSelector(label: string): string {
   return `[aria-label="${label}"] .body .row`;
 }

@@ -34,7 +34,7 @@ import {
 } from './measure-page.ts';
 import { scrollableLists, measuredScreens } from './places.ts';
 
-const overMs = 10_000;
+const cpuSampleMs = 10_000;
 const scrollMs = 3_000;
 const openingRounds = 7;
 
@@ -60,7 +60,7 @@ const size: ClusterSize = {
 
 const rows = ['| what | measured |', '| --- | --- |'];
 
-const others = await measureMachineCpuPercent(3_000);
+const backgroundCpuPercent = await measureMachineCpuPercent(3_000);
 const app = await TestCluster.app('--no-demo');
 const client = await WebSocketApiClient.connect(app.uiUrl);
 const browser = await chromium.launch(chromiumLaunchOptions());
@@ -79,8 +79,8 @@ try {
   const supervisor = app.ready.supervisorPid;
   await pause(5_000);
 
-  row('Background CPU load before the start', `${others.toFixed(0)} % of a core`);
-  const closed = await cpuOver(brokers, supervisor);
+  row('Background CPU load before the start', `${backgroundCpuPercent.toFixed(0)} % of a core`);
+  const closed = await measureCpu(brokers, supervisor);
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
   const session = await page.context().newCDPSession(page);
   await session.send('Network.enable');
@@ -94,9 +94,9 @@ try {
 
   await pause(2_000);
   const before = { ...(await readPageCpuAndHeap(session)), bytes: pushes.bytes(), messages: pushes.messages() };
-  const open = await cpuOver(brokers, supervisor);
+  const open = await measureCpu(brokers, supervisor);
   const after = { ...(await readPageCpuAndHeap(session)), bytes: pushes.bytes(), messages: pushes.messages() };
-  const seconds = overMs / 1000;
+  const seconds = cpuSampleMs / 1000;
   row('Brokers, UI closed → open', `${closed.brokers.toFixed(1)} → ${open.brokers.toFixed(1)} % of a core`);
   row('Supervisor, UI closed → open', `${closed.supervisor.toFixed(1)} → ${open.supervisor.toFixed(1)} % of a core`);
   row('Pushed to the page', `${((after.bytes - before.bytes) / 1024 / seconds).toFixed(0)} KB/s`);
@@ -107,9 +107,9 @@ try {
   for (const { name, hash, scroller } of scrollableLists) {
     await navigateToHash(page, hash);
     await page.locator(`${scroller} .row`).nth(10).waitFor({ state: 'attached' });
-    await scrolling(page, session, `Scrolling ${name}`, scroller);
+    await measureScrolling(page, session, `Scrolling ${name}`, scroller);
   }
-  await opening(page, session);
+  await measureOpening(page, session);
   await endTraffic();
   await endClients();
   await Promise.all(consumers.map((consumer) => consumer.disconnect()));
@@ -120,7 +120,7 @@ try {
 }
 if (values['write-docs'] === true) writeFiguresToReport('ui-scale', 'npm run ui-scale', rows.join('\n'));
 
-async function scrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<void> {
+async function measureScrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<void> {
   await waitUntilScrollable(page, selector);
   const before = await readPageCpuAndHeap(session);
   const [frames, busy] = await Promise.all([
@@ -139,7 +139,7 @@ async function scrolling(page: Page, session: CDPSession, name: string, selector
  * Measures how long each screen takes to open. The first round also loads the screen's code, so it is reported
  * separately from the median of the others.
  */
-async function opening(page: Page, session: CDPSession): Promise<void> {
+async function measureOpening(page: Page, session: CDPSession): Promise<void> {
   const times = new Map(measuredScreens.map(({ name }) => [name, { took: [] as number[], work: [] as number[] }]));
   for (let round = 0; round <= openingRounds; round++) {
     for (const { name, hash, ready } of measuredScreens) {
@@ -162,23 +162,23 @@ function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 }
 
-async function cpuOver(
+async function measureCpu(
   brokers: readonly number[],
   supervisor: number,
 ): Promise<{ brokers: number; supervisor: number }> {
   const before = { brokers: readCpuSeconds(brokers), supervisor: readCpuSeconds([supervisor]) };
-  await pause(overMs);
-  const share = (now: number, then: number): number => (100 * (now - then)) / (overMs / 1000);
+  await pause(cpuSampleMs);
+  const share = (now: number, earlier: number): number => (100 * (now - earlier)) / (cpuSampleMs / 1000);
   return {
     brokers: share(readCpuSeconds(brokers), before.brokers),
     supervisor: share(readCpuSeconds([supervisor]), before.supervisor),
   };
 }
 
-async function timed<Result>(what: string, act: () => Promise<Result>): Promise<Result> {
+async function timed<Result>(label: string, act: () => Promise<Result>): Promise<Result> {
   const begin = performance.now();
   const result = await act();
-  console.log(`${what}: ${((performance.now() - begin) / 1000).toFixed(1)} s`);
+  console.log(`${label}: ${((performance.now() - begin) / 1000).toFixed(1)} s`);
   return result;
 }
 

@@ -9,11 +9,13 @@ import { UsageError } from '../usage.ts';
 type Resource = { readonly type: keyof typeof operationsByResource; readonly name: string };
 
 function resourcesOf(parsed: ParsedArguments): readonly Resource[] {
-  const named = (['topic', 'group', 'transactional-id'] as const).flatMap((type) => {
+  const namedResources = (['topic', 'group', 'transactional-id'] as const).flatMap((type) => {
     const name = nameOption(parsed, type);
     return name === undefined ? [] : [{ type, name }];
   });
-  return 'cluster-resource' in parsed.values ? [...named, { type: 'cluster', name: clusterResourceName }] : named;
+  return 'cluster-resource' in parsed.values
+    ? [...namedResources, { type: 'cluster', name: clusterResourceName }]
+    : namedResources;
 }
 
 /**

@@ -21,13 +21,15 @@ type ClusterNames = { readonly first: string; readonly second: string };
 export async function runCompareCommand(parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   const [first, second] = selectTargets(parsed);
   const pattern = stringOption(parsed, 'topics') ?? '';
-  const comparison = await read(first, (one) => read(second, (other) => readAndCompareClusters([one, other], pattern)));
+  const comparison = await readFromCluster(first, (one) =>
+    readFromCluster(second, (other) => readAndCompareClusters([one, other], pattern)),
+  );
   const names = { first: first.name, second: second.name };
   printResult(io, parsed, { ...names, ...comparison }, formatComparison(comparison, names));
   return comparison.differences.length + comparison.notCompared.length > 0 ? 1 : 0;
 }
 
-function read<Result>(
+function readFromCluster<Result>(
   target: ClusterTarget,
   use: (source: EndpointRequestFunction) => Promise<Result>,
 ): Promise<Result> {

@@ -10,7 +10,7 @@ import type { CommandConsole } from '../console.ts';
 export function reportMissingData(
   io: CommandConsole,
   view: ClusterView,
-  isRelevant: (what: string) => boolean,
+  isRelevant: (gapLabel: string) => boolean,
 ): number {
   const gaps = view.external?.gaps.filter(({ what }) => isRelevant(what)) ?? [];
   for (const { what, reason } of gaps) io.note(`highwater: unknown: ${what} (${reason})`);

@@ -43,10 +43,10 @@ export async function run(args: string[]): Promise<number> {
 }
 
 async function add(parsed: ParsedArguments): Promise<number> {
-  const takesShare = parsed.values['empty'] !== true;
-  const input = { rack: stringOption(parsed, 'rack') ?? null, takesShare, waitsForMoves: true };
+  const receivesReplicas = parsed.values['empty'] !== true;
+  const input = { rack: stringOption(parsed, 'rack') ?? null, takesShare: receivesReplicas, waitsForMoves: true };
   const { brokerId } = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'broker.add', input);
-  const share = takesShare ? 'was added; replicas were moved to it' : 'was added without replicas';
+  const share = receivesReplicas ? 'was added; replicas were moved to it' : 'was added without replicas';
   console.log(parsed.values['json'] === true ? JSON.stringify({ broker: brokerId }) : `broker ${brokerId} ${share}`);
   return 0;
 }

@@ -34,7 +34,7 @@ export async function run(args: string[]): Promise<number> {
   const out = stringOption(parsed, 'out');
   const directory =
     out === undefined ? new ClusterDirectory(resolveDataDir(parsed), disk).tls : new TlsDirectory(resolve(out));
-  const clients = clientNames(repeatedOptionValues(parsed, 'client'));
+  const clients = validateClientNames(repeatedOptionValues(parsed, 'client'));
   const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'host'), '--host'), ...localCertificateHostNames()];
   const options = { disk, clock, directory, hosts, clients };
   const isNew = parsed.values['force'] === true || !directory.hasAuthority(disk);
@@ -47,7 +47,7 @@ export async function run(args: string[]): Promise<number> {
     issuedClients = [...new Set([defaultClientCertificateName, ...clients])];
   } else {
     issuedClients = await issueClientCertificates(options);
-    if (issuedClients.length === 0) throw refusal(directory);
+    if (issuedClients.length === 0) throw certificatesExistError(directory);
   }
   const files = {
     authority: directory.authorityFile,
@@ -58,7 +58,7 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-function refusal({ path }: TlsDirectory): ClusterError {
+function certificatesExistError({ path }: TlsDirectory): ClusterError {
   return new ClusterError(
     'CERTIFICATES_EXIST',
     `there are certificates in ${path} already`,
@@ -74,10 +74,10 @@ function fileExistsError(file: string): ClusterError {
   );
 }
 
-function clientNames(names: readonly string[]): readonly string[] {
-  const wrong = names.find((name) => !/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(name));
-  if (wrong === undefined) return names;
-  throw new UsageError(`--client needs a name of letters, digits, dots, dashes and underscores, not "${wrong}"`);
+function validateClientNames(names: readonly string[]): readonly string[] {
+  const invalidName = names.find((name) => !/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(name));
+  if (invalidName === undefined) return names;
+  throw new UsageError(`--client needs a name of letters, digits, dots, dashes and underscores, not "${invalidName}"`);
 }
 
 function formatResult(directory: TlsDirectory, clients: readonly string[], isNew: boolean): string {

@@ -37,9 +37,9 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   const parsed = parseArguments(args, commands.check);
   rejectCombinedOptions(parsed, 'without', 'observe');
   rejectCombinedOptions(parsed, 'without', 'ignore');
-  const without = repeatedOptionValues(parsed, 'without').map(parseTarget);
+  const outageTargets = repeatedOptionValues(parsed, 'without').map(parseTarget);
   const failOn = choiceOption(parsed, 'fail-on', healthFindingSeverities);
-  const subject = rehearsalSubject(parsed, without);
+  const subject = rehearsalSubject(parsed, outageTargets);
   if (subject !== null) return rehearse(subject, parsed, io);
   const ignored = ignoredIds(parsed);
   const observeMs = observeOption(parsed);
@@ -52,8 +52,8 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   };
   return withCluster(selectTarget(parsed), { readOnly: true, needsView: false }, async ({ client, target }) => {
     const { name } = target;
-    if (without.length > 0) {
-      const outage = summarizeOutage(await client.request('health.shape', {}), without);
+    if (outageTargets.length > 0) {
+      const outage = summarizeOutage(await client.request('health.shape', {}), outageTargets);
       const verdict = failOn === undefined ? null : computeOutageVerdict(outage);
       return finish(outage, formatOutage(name, outage), () => renderOutageReportHtml(name, outage), verdict);
     }
@@ -72,7 +72,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
  * Returns what `--rehearse` should simulate: a risk that the check reported (--finding), or the loss of brokers or
  * racks (--without). Returns null without `--rehearse`.
  */
-function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarget[]): OutageToRehearse | null {
+function rehearsalSubject(parsed: ParsedArguments, outageTargets: readonly OutageTarget[]): OutageToRehearse | null {
   if (parsed.values['rehearse'] !== true) {
     const stray = ['finding', 'with-fix'].find((name) => name in parsed.values);
     if (stray !== undefined) throw new UsageError(`--${stray} needs --rehearse`);
@@ -82,8 +82,8 @@ function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarge
   rejectCombinedOptions(parsed, 'without', 'finding');
   const findingId = stringOption(parsed, 'finding');
   if (findingId !== undefined) return { findingId };
-  if (without.length === 0) throw new UsageError('--rehearse needs --without or --finding');
-  return { without: without.map(formatOutageTarget) };
+  if (outageTargets.length === 0) throw new UsageError('--rehearse needs --without or --finding');
+  return { without: outageTargets.map(formatOutageTarget) };
 }
 
 async function rehearse(subject: OutageToRehearse, parsed: ParsedArguments, io: CommandConsole): Promise<number> {

@@ -40,7 +40,7 @@ import { listSavedClusters } from '../target/saved-clusters.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 
-const lastFirstPort = 65_535 - schemaRegistryPortOffset;
+const firstPortMax = 65_535 - schemaRegistryPortOffset;
 
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.clone);
@@ -55,7 +55,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const source: CloneBuildOptions['source'] = (endpoint, input) => client.request(endpoint, input);
     io.progress(`Reading ${target.name}`);
     const read = await prepareClone(source, selection);
-    const resumed = directory && resumedClone(directory, read, records);
+    const resumed = directory && prepareResumedClone(directory, read, records);
     const prepared = resumed ?? read;
     const summary = summarizeClone(prepared);
     const project = save === undefined ? null : toProjectFile(save, prepared);
@@ -87,7 +87,7 @@ function parseCloneOptions(parsed: ParsedArguments) {
   const records = parseCloneRecordOptions(parsed);
   if (records !== null && to === undefined) throw new UsageError('a project file holds no records: add --to DIR');
   const [port, brokersMax] = [positiveIntegerOption(parsed, 'port'), positiveIntegerOption(parsed, 'max-brokers')];
-  if ((port ?? 0) > lastFirstPort) throw new UsageError(`--port must be at most ${lastFirstPort}`);
+  if ((port ?? 0) > firstPortMax) throw new UsageError(`--port must be at most ${firstPortMax}`);
   if ((brokersMax ?? 0) > brokersLimit) throw new UsageError(`--max-brokers must be at most ${brokersLimit}`);
   const selection = {
     topics: stringOption(parsed, 'topics') ?? '',
@@ -103,7 +103,7 @@ function parseCloneOptions(parsed: ParsedArguments) {
  * Returns the interrupted clone in `directory` with its original plan, or null if there is no clone to resume. Throws
  * ClusterError if the command does not match that clone, for example because it has another source cluster.
  */
-function resumedClone(
+function prepareResumedClone(
   directory: ClusterDirectory,
   read: PreparedClone,
   records: CloneRecordCopyOptions | null,
@@ -154,7 +154,8 @@ async function buildInterruptibly(
       runtime,
       dataDir: directory.path,
       brokerScript,
-      choosePort: async (brokers) => port ?? findFreePortRange(runtime.network, brokers, portsOfOthers(directory)),
+      choosePort: async (brokers) =>
+        port ?? findFreePortRange(runtime.network, brokers, portsOfOtherClusters(directory)),
       signal: cancellation.signal,
       onProgress: ({ text }) => io.progress(text),
     });
@@ -173,7 +174,7 @@ async function buildInterruptibly(
   }
 }
 
-function portsOfOthers({ path }: ClusterDirectory): ReadonlySet<number> {
+function portsOfOtherClusters({ path }: ClusterDirectory): ReadonlySet<number> {
   const others = listSavedClusters().clusters.filter((cluster) => resolve(cluster.path) !== path);
   return new Set(others.flatMap(({ settings }) => listWorkspacePorts(settings)));
 }

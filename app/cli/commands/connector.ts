@@ -35,21 +35,21 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   return 0;
 }
 
-function warnAbout(io: CommandConsole, workers: readonly ConnectWorkerView[]): void {
+function warnAboutWorkers(io: CommandConsole, workers: readonly ConnectWorkerView[]): void {
   for (const { url, health, problem } of workers)
     if (problem !== null) io.note(`Worker ${url} is ${health}: ${problem}`);
 }
 
 async function list({ io, parsed, target }: Context): Promise<void> {
   const overview = await target.handlers['connect.list']({});
-  warnAbout(io, overview.workers);
+  warnAboutWorkers(io, overview.workers);
   const { connectors } = overview;
   printResult(io, parsed, overview, connectors.length === 0 ? 'No connectors.' : formatConnectors(connectors));
 }
 
 async function describe({ io, parsed, target }: Context, name: string): Promise<void> {
   const details = await target.handlers['connect.describe']({ name });
-  warnAbout(io, details.workers);
+  warnAboutWorkers(io, details.workers);
   printResult(io, parsed, details, formatConnectorDetails(details, parsed.values['trace'] === true));
 }
 
@@ -127,9 +127,9 @@ async function confirm(
   // REST path.
   connectorPath(name);
   const { state } = (await target.handlers['connect.describe']({ name })).connector;
-  const where = target.isProduction ? `the production cluster ${target.name}` : target.name;
+  const clusterLabel = target.isProduction ? `the production cluster ${target.name}` : target.name;
   return confirmChange(io, parsed, target, {
-    text: `This will ${action} connector ${name} (${state}) on ${where}. ${effect}`,
+    text: `This will ${action} connector ${name} (${state}) on ${clusterLabel}. ${effect}`,
     json: { connector: name, action, state },
     question: `Really ${action} ${name}?`,
   });

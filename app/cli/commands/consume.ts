@@ -25,8 +25,8 @@ import { UsageError } from '../usage.ts';
 
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.consume);
-  const [topic, ...more] = parsed.positionals;
-  if (topic === undefined || more.length > 0) throw new UsageError('consume needs the name of one topic');
+  const [topic, ...extraArgs] = parsed.positionals;
+  if (topic === undefined || extraArgs.length > 0) throw new UsageError('consume needs the name of one topic');
   rejectCombinedOptions(parsed, 'last', 'from');
   rejectCombinedOptions(parsed, 'last', 'until');
   rejectCombinedOptions(parsed, 'follow', 'until');

@@ -35,9 +35,9 @@ export async function run(args: string[]): Promise<number> {
       return list(parsed);
     case 'run':
       if (subject === undefined) throw new UsageError('drill run needs the name of a drill or a file');
-      return runOne(subject, parsed);
+      return runSingleDrill(subject, parsed);
     case 'incident':
-      return incident(subject, parsed);
+      return runIncident(subject, parsed);
     case 'replay':
       if (subject === undefined) throw new UsageError('drill replay needs the journal file of a run');
       return replay(subject, parsed);
@@ -46,12 +46,12 @@ export async function run(args: string[]): Promise<number> {
   }
 }
 
-function library(): DrillLibrary {
+function openLibrary(): DrillLibrary {
   return new DrillLibrary(nodeRuntime().disk, drillDirectory);
 }
 
 function list(parsed: ParsedArguments): number {
-  const plans = parsed.values['incidents'] === true ? library().incidents() : library().drills();
+  const plans = parsed.values['incidents'] === true ? openLibrary().incidents() : openLibrary().drills();
   if (parsed.values['json'] === true) {
     console.log(
       JSON.stringify(plans.map(({ name, title, teaches, level, tags }) => ({ name, title, teaches, level, tags }))),
@@ -67,8 +67,8 @@ function list(parsed: ParsedArguments): number {
   return 0;
 }
 
-async function runOne(subject: string, parsed: ParsedArguments): Promise<number> {
-  const plan = library().find(subject);
+async function runSingleDrill(subject: string, parsed: ParsedArguments): Promise<number> {
+  const plan = openLibrary().find(subject);
   const asJson = parsed.values['json'] === true;
   const seed = integerOption(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
   const end = listenForShutdownSignals();
@@ -97,12 +97,12 @@ function reportResult(record: DrillRunRecord, parsed: ParsedArguments): number {
 }
 
 /** Runs an incident: a drill that injects a hidden fault, which the user must diagnose and repair. */
-async function incident(subject: string | undefined, parsed: ParsedArguments): Promise<number> {
+async function runIncident(subject: string | undefined, parsed: ParsedArguments): Promise<number> {
   const seed = integerOption(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
   const level = stringOption(parsed, 'level') ?? null;
   if (level !== null && !difficultyLevels.includes(level))
     throw new UsageError(`--level must be one of ${difficultyLevels.join(', ')}`);
-  const plan = subject === undefined ? chooseIncident(library().plans(), level, seed) : library().find(subject);
+  const plan = subject === undefined ? chooseIncident(openLibrary().plans(), level, seed) : openLibrary().find(subject);
   if (plan.incident === null) {
     throw new ClusterError(
       'NO_INCIDENT',
@@ -186,8 +186,8 @@ class StepPrinter {
   }
 }
 
-function stepLine({ startMs, endMs, text: what, outcome, detail }: DrillStepRecord): string {
+function stepLine({ startMs, endMs, text: description, outcome, detail }: DrillStepRecord): string {
   const at = `${(startMs / 1000).toFixed(2)} s`.padStart(9);
   const took = endMs === null ? '' : `  ${Math.round(endMs - startMs)} ms`;
-  return `${at}  ${outcome === 'failed' ? '✗' : '✓'} ${what}${detail === '' ? '' : ` → ${detail}`}${took}`;
+  return `${at}  ${outcome === 'failed' ? '✗' : '✓'} ${description}${detail === '' ? '' : ` → ${detail}`}${took}`;
 }

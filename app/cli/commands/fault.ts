@@ -33,18 +33,18 @@ export async function run(args: string[]): Promise<number> {
 }
 
 async function add(parsed: ParsedArguments, rest: readonly string[], asJson: boolean): Promise<number> {
-  const [name, ...more] = rest;
+  const [name, ...extraArgs] = rest;
   if (name === undefined) throw new UsageError('fault add needs a kind of fault');
-  if (more.length > 0) throw new UsageError(`fault add takes one kind of fault, not "${rest.join(' ')}"`);
+  if (extraArgs.length > 0) throw new UsageError(`fault add takes one kind of fault, not "${rest.join(' ')}"`);
   const kind = parseFaultKind(name, parsed);
-  if (kind === 'power-loss') return losePower(parsed, asJson);
+  if (kind === 'power-loss') return simulatePowerLoss(parsed, asJson);
   const fault = buildFaultFromOptions(kind, brokerOf(parsed), parsed);
   const active = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'fault.add', { fault });
   console.log(asJson ? JSON.stringify(active) : `${active.id}  ${describeFault(fault)}`);
   return 0;
 }
 
-async function losePower(parsed: ParsedArguments, asJson: boolean): Promise<number> {
+async function simulatePowerLoss(parsed: ParsedArguments, asJson: boolean): Promise<number> {
   const given = stringOption(parsed, 'broker');
   const directory = selectLocalDataDir(parsed);
   const torn = parsed.values['torn'] === true;
@@ -96,8 +96,8 @@ async function heal(
 
 /** Discards the request or response that an injected `hold` fault is delaying, and closes its connection. */
 async function drop(parsed: ParsedArguments, ids: readonly string[], asJson: boolean): Promise<number> {
-  const [faultId, ...more] = ids;
-  if (faultId === undefined || more.length > 0) throw new UsageError('fault drop needs exactly one fault id');
+  const [faultId, ...extraArgs] = ids;
+  if (faultId === undefined || extraArgs.length > 0) throw new UsageError('fault drop needs exactly one fault id');
   await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;

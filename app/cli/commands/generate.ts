@@ -32,8 +32,8 @@ const exampleValues = { kind: 'template', template: templateExample } as const;
 
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.generate);
-  const [topic, ...more] = parsed.positionals;
-  if (topic === undefined || more.length > 0) throw new UsageError('generate needs the name of one topic');
+  const [topic, ...extraArgs] = parsed.positionals;
+  if (topic === undefined || extraArgs.length > 0) throw new UsageError('generate needs the name of one topic');
   if (isInternalOrSchemasTopic(topic) && parsed.values['allow-internal'] !== true) {
     throw new UsageError(`${internalTopicWarning(topic)} Add --allow-internal to write to it anyway.`);
   }
@@ -41,7 +41,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     perSecond: positiveIntegerOption(parsed, 'rate') ?? 100,
     total: positiveIntegerOption(parsed, 'count') ?? null,
   };
-  const rest = keysOf(parsed);
+  const rest = parseKeyPlan(parsed);
   const fromFile = valuePlanFromFile(parsed);
   const end = listenForShutdownSignals();
   return withCluster(selectTarget(parsed), { readOnly: false, needsView: false }, async (opened) => {
@@ -53,7 +53,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   }).finally(end.release);
 }
 
-function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
+function parseKeyPlan(parsed: ParsedArguments): Omit<Plan, 'value'> {
   const field = stringOption(parsed, 'key-field');
   rejectCombinedOptions(parsed, 'key-field', 'key-subject');
   return {
@@ -67,9 +67,9 @@ function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
 /** Returns the value generator's settings from the file in --template or --schema, or null if neither was given. */
 function valuePlanFromFile(parsed: ParsedArguments): Plan['value'] | null {
   rejectCombinedOptions(parsed, 'subject', 'schema', 'template');
-  const template = contentOf(parsed, 'template');
+  const template = readFileOption(parsed, 'template');
   if (template !== null) return { kind: 'template', template };
-  const schema = contentOf(parsed, 'schema');
+  const schema = readFileOption(parsed, 'schema');
   if (schema === null) return null;
   const kinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
   const kind = kinds[detectSchemaLanguage(stringOption(parsed, 'schema') ?? '', schema)];
@@ -80,7 +80,7 @@ function valuePlanFromFile(parsed: ParsedArguments): Plan['value'] | null {
   };
 }
 
-function contentOf(parsed: ParsedArguments, name: string): string | null {
+function readFileOption(parsed: ParsedArguments, name: string): string | null {
   const file = stringOption(parsed, name);
   if (file === undefined) return null;
   try {
@@ -121,13 +121,13 @@ async function planFromRegistry(
   { client, registryUrl }: CliClusterConnection,
 ): Promise<Plan['value'] | null> {
   const option = part === 'key' ? 'key-subject' : 'subject';
-  const named = stringOption(parsed, option);
+  const givenSubject = stringOption(parsed, option);
   if (registryUrl === null) {
-    if (named === undefined) return null;
+    if (givenSubject === undefined) return null;
     throw new UsageError(`--${option} needs a cluster with a schema registry, or --registry URL`);
   }
-  const subject = named ?? `${topic}-${part}`;
-  if (named === undefined && !(await listSubjects(client.request)).includes(subject)) return null;
+  const subject = givenSubject ?? `${topic}-${part}`;
+  if (givenSubject === undefined && !(await listSubjects(client.request)).includes(subject)) return null;
   const { id, kind, text } = await client.request('schemas.forWriting', { subject });
   const message = part === 'key' ? null : (stringOption(parsed, 'message') ?? null);
   return { kind: 'schema', schema: { id, kind, text }, message };

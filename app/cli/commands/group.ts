@@ -30,14 +30,14 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
 }
 
-const isGroupGap = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
+const isGroupGap = (gapLabel: string): boolean => /^(?:groups|offsets of group )/.test(gapLabel);
 
 /**
  * Returns the cluster view. For a local cluster, it adds each group's status, such as `stalled`, from the process that
  * runs the cluster. That process polls continuously, whereas this command polls only once, which is not enough to
  * compute a status.
  */
-async function viewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
+async function fetchViewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
   const { view } = await client.request('cluster.snapshot', {});
   if (target.kind !== 'local') return view;
   const { groups } = await fetchRunningClusterView(target.dataDir);
@@ -49,7 +49,7 @@ async function viewWithStatuses({ client, target }: CliClusterConnection): Promi
 }
 
 async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  const view = await viewWithStatuses(opened);
+  const view = await fetchViewWithStatuses(opened);
   const groups = view.groups
     .map(({ partitions, members, ...group }) => ({
       ...group,
@@ -69,7 +69,7 @@ async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: C
 
 async function describe(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   const { client } = opened;
-  const view = await viewWithStatuses(opened);
+  const view = await fetchViewWithStatuses(opened);
   const isAll = parsed.positionals.length === 0;
   const names = isAll ? view.groups.map(({ groupId }) => groupId).sort() : parsed.positionals;
   const groups: GroupDescription[] = [];
@@ -85,8 +85,8 @@ async function describe(opened: CliClusterConnection, parsed: ParsedArguments, i
   printResult(io, parsed, groups, groups.map(groupText).join('\n\n') || 'No groups.');
   const unknown = groups.filter(({ partitions }) => partitions === null);
   for (const { groupId } of unknown) io.note(`highwater: the offsets of ${groupId} are unknown`);
-  const isRelevantGap = (what: string): boolean =>
-    isGroupGap(what) && (isAll || unknown.length > 0 || names.some((name) => what.endsWith(` ${name}`)));
+  const isRelevantGap = (gapLabel: string): boolean =>
+    isGroupGap(gapLabel) && (isAll || unknown.length > 0 || names.some((name) => gapLabel.endsWith(` ${name}`)));
   return reportMissingData(io, view, isRelevantGap) + unknown.length > 0 || groups.length < names.length ? 1 : 0;
 }
 

@@ -38,7 +38,7 @@ export function run(args: string[]): Promise<number> {
     );
   }
   const { disk } = nodeRuntime();
-  const sources = sourcePaths.map((where) => ({ where, text: readTextFile(disk, where) }));
+  const sources = sourcePaths.map((sourcePath) => ({ where: sourcePath, text: readTextFile(disk, sourcePath) }));
   const conversion = sources.length === 0 ? null : convertFilesToProjectFile(sources);
   const header = buildProjectFileHeader(out);
   const text = conversion === null ? renderStarterProject(header) : renderConvertedProject(header, conversion);

@@ -19,7 +19,7 @@ import { writeFile } from '../output/write-file.ts';
 import { UsageError } from '../usage.ts';
 
 const exitCodes = { passed: 0, broken: 1, undecided: 3 } as const;
-const forDefault = '5m';
+const defaultDuration = '5m';
 const optionNames: Readonly<Record<string, string>> = { from: 'in', to: 'out', headers: 'header' };
 
 export async function run(args: string[]): Promise<number> {
@@ -34,7 +34,7 @@ export async function run(args: string[]): Promise<number> {
   const report = await runProbeOnFreshCluster({
     plan,
     promise,
-    forMs: durationMs(stringOption(parsed, 'for') ?? forDefault),
+    forMs: durationMs(stringOption(parsed, 'for') ?? defaultDuration),
     only: stringOption(parsed, 'only') ?? null,
     partitions,
     dataDir: makeTemporaryDirectory('highwater-probe-'),
@@ -59,7 +59,7 @@ function planOf(parsed: ParsedArguments, command: readonly string[]): ProgramPla
   const topics = (name: string) => repeatedOptionValues(parsed, name).flatMap((list) => list.split(','));
   const shellOption = (name: string): readonly string[] | undefined => {
     const line = stringOption(parsed, name);
-    return line === undefined ? undefined : shell(line);
+    return line === undefined ? undefined : shellCommand(line);
   };
   const ids = recordIdKinds.find((each) => each === (stringOption(parsed, 'ids') ?? 'text'));
   if (ids === undefined) throw new UsageError(`--ids must be one of ${recordIdKinds.join(', ')}`);
@@ -96,7 +96,7 @@ function portOption(parsed: ParsedArguments, name: string): number | undefined {
 }
 
 /** Wraps a command line so that the system shell runs it. */
-function shell(command: string): readonly string[] {
+function shellCommand(command: string): readonly string[] {
   return process.platform === 'win32' ? ['cmd.exe', '/d', '/s', '/c', command] : ['/bin/sh', '-c', command];
 }
 

@@ -27,8 +27,8 @@ type Write = (record: RecordToProduce, line: number | null, decoded: DecodedReco
 
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.produce);
-  const [topic, ...more] = parsed.positionals;
-  if (topic === undefined || more.length > 0) throw new UsageError('produce needs the name of one topic');
+  const [topic, ...extraArgs] = parsed.positionals;
+  if (topic === undefined || extraArgs.length > 0) throw new UsageError('produce needs the name of one topic');
   if (isInternalOrSchemasTopic(topic) && !('allow-internal' in parsed.values)) {
     throw new UsageError(`${internalTopicWarning(topic)} Add --allow-internal to write to it anyway.`);
   }
@@ -149,12 +149,12 @@ function requireUnambiguous({ questions, firstLine, unclearDate }: FileAnalysis)
  * would otherwise silently write records without keys.
  */
 function requireColumns(parsed: ParsedArguments, columns: ReadonlySet<string>): void {
-  const named = {
+  const columnsByOption = {
     'key-column': stringOption(parsed, 'key-column'),
     'value-column': stringOption(parsed, 'value-column'),
     'keep-partitions': 'keep-partitions' in parsed.values ? 'partition' : undefined,
   };
-  for (const [option, column] of Object.entries(named)) {
+  for (const [option, column] of Object.entries(columnsByOption)) {
     if (column === undefined || columns.has(column)) continue;
     throw new UsageError(`--${option}: the input has no "${column}"${didYouMean(column, [...columns])}`);
   }

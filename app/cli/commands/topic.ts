@@ -30,7 +30,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
 }
 
-const viewOf = async ({ client }: CliClusterConnection): Promise<ClusterView> =>
+const fetchView = async ({ client }: CliClusterConnection): Promise<ClusterView> =>
   (await client.request('cluster.snapshot', {})).view;
 
 /**
@@ -62,7 +62,7 @@ function summarize({ topics, partitions }: ClusterView) {
 }
 
 async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  const view = await viewOf(opened);
+  const view = await fetchView(opened);
   const topics = summarize(view).filter(({ internal }) => !internal || 'all' in parsed.values);
   const rows = topics.map(({ topic, partitions, replicationFactor, offsets, offline, underReplicated }) => {
     const problem =
@@ -72,13 +72,13 @@ async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: C
   printResult(io, parsed, topics, formatTable(['topic', 'partitions', 'replicas', 'offsets', 'health'], rows));
   // Print a note if some partition offsets could not be fetched. The command still succeeds, because the list of topics
   // is complete without them.
-  reportMissingData(io, view, (what) => /^offsets of (?!group )/.test(what));
+  reportMissingData(io, view, (gapLabel) => /^offsets of (?!group )/.test(gapLabel));
   return 0;
 }
 
 async function describe(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   const [name = ''] = parsed.positionals;
-  const topic = await describeTopic(opened.client.request, await viewOf(opened), name, 'all' in parsed.values);
+  const topic = await describeTopic(opened.client.request, await fetchView(opened), name, 'all' in parsed.values);
   const partitions = topic.partitions.map((each) => [
     ...[each.partition, each.leader ?? 'none', each.replicas.join(','), each.isr.join(',')].map(formatCell),
     ...[each.logStartOffset, each.highWatermark, each.sizeBytes === null ? null : formatBytes(each.sizeBytes)].map(
@@ -111,7 +111,7 @@ async function create(opened: CliClusterConnection, parsed: ParsedArguments, io:
         throw error;
       },
     );
-  const find = async () => summarize(await viewOf(opened)).find((each) => each.topic === topic);
+  const find = async () => summarize(await fetchView(opened)).find((each) => each.topic === topic);
   const isReady = async (): Promise<boolean> => typeof (await find())?.offsets === 'number';
   if (created) {
     await pollUntil(
@@ -132,7 +132,7 @@ async function create(opened: CliClusterConnection, parsed: ParsedArguments, io:
 
 async function remove(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   const { client, target } = opened;
-  const view = await viewOf(opened);
+  const view = await fetchView(opened);
   const names = new Set(parsed.positionals);
   if (!('if-exists' in parsed.values)) for (const name of names) requireTopic(view, name);
   const internal = [...names].find(isInternalOrSchemasTopic);

@@ -8,8 +8,11 @@ import { summarizeCheck, summarizeOutage } from '../../../main/host/risks/check-
 const listItemsMax = 50;
 const commandCharactersMax = 4000;
 
-export async function checkCluster(request: EngineTransport['request'], without: readonly string[]): Promise<unknown> {
-  const targets = without.map((text) => {
+export async function checkCluster(
+  request: EngineTransport['request'],
+  outageTargets: readonly string[],
+): Promise<unknown> {
+  const targets = outageTargets.map((text) => {
     const target = parseOutageTarget(text);
     if (target === null) throw new Error(`without takes broker:ID or rack:NAME, not "${text}"`);
     return target;

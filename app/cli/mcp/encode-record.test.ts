@@ -21,28 +21,28 @@ const registry: Partial<EndpointHandlers> = {
   }),
 };
 
-async function encoded(handlers: Partial<EndpointHandlers>, value: string, withoutSchema = false) {
+async function encodeToHex(handlers: Partial<EndpointHandlers>, value: string, withoutSchema = false) {
   const { request } = connectInProcess({ handlers: handlers as EndpointHandlers, subscribe: () => () => undefined });
   const record = await encodeRecord(request, { topic: 'orders', key: 'a', value, message: null, withoutSchema });
   return [record.key ?? '', record.value].map((part) => Buffer.from(part, 'base64').toString('hex'));
 }
 
 test('encodes the key and value with the topic’s schemas', async () => {
-  expect(await encoded(registry, '{"id":1}')).toEqual(['00000000070261', '000000000702']);
+  expect(await encodeToHex(registry, '{"id":1}')).toEqual(['00000000070261', '000000000702']);
 });
 
 test('refuses a value that does not match the topic’s schema, unless the caller chooses plain text', async () => {
-  await expect(encoded(registry, '{"id":"x"}')).rejects.toThrow(/not sent.*orders-value: id: .*withoutSchema/);
-  expect(await encoded(registry, 'x', true)).toEqual(['61', '78']);
+  await expect(encodeToHex(registry, '{"id":"x"}')).rejects.toThrow(/not sent.*orders-value: id: .*withoutSchema/);
+  expect(await encodeToHex(registry, 'x', true)).toEqual(['61', '78']);
 });
 
 test('sends plain text if the cluster has no registry, and fails if its registry is down', async () => {
   expect(
-    await encoded(
+    await encodeToHex(
       createDelegatingSchemaHandlers(() => null),
       'x',
     ),
   ).toEqual(['61', '78']);
   const down = { 'schemas.list': () => Promise.reject(new Error('connection refused')) };
-  await expect(encoded(down, 'x')).rejects.toThrow('schemas are unknown: connection refused');
+  await expect(encodeToHex(down, 'x')).rejects.toThrow('schemas are unknown: connection refused');
 });

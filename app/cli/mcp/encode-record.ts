@@ -25,7 +25,7 @@ type EncodedRecord = { readonly key: string | null; readonly value: string; read
  */
 export async function encodeRecord(request: EngineTransport['request'], record: TextRecord): Promise<EncodedRecord> {
   const { topic, key, value, message, withoutSchema } = record;
-  const known = withoutSchema ? [] : await subjectsOf(request);
+  const known = withoutSchema ? [] : await fetchSubjects(request);
   const subjects: string[] = [];
   const encode = async (subject: string, text: string, type: string | null): Promise<string> => {
     if (!known.includes(subject)) return Buffer.from(text).toString('base64');
@@ -34,7 +34,7 @@ export async function encodeRecord(request: EngineTransport['request'], record: 
       subjects.push(subject);
       return Buffer.from(encoded).toString('base64');
     } catch (error) {
-      throw notSent(`it can’t be written with ${subject}`, error);
+      throw notSentError(`it can’t be written with ${subject}`, error);
     }
   };
   return {
@@ -44,13 +44,13 @@ export async function encodeRecord(request: EngineTransport['request'], record: 
   };
 }
 
-function subjectsOf(request: EngineTransport['request']): Promise<readonly string[]> {
+function fetchSubjects(request: EngineTransport['request']): Promise<readonly string[]> {
   return listSubjects(request).catch((error: unknown) => {
-    throw notSent('the topic’s schemas are unknown', error);
+    throw notSentError('the topic’s schemas are unknown', error);
   });
 }
 
-function notSent(reason: string, cause: unknown): Error {
+function notSentError(reason: string, cause: unknown): Error {
   const advice =
     'Ask the user before you retry with withoutSchema: consumers that need a schema can’t read plain text.';
   return new Error(`The record was not sent, because ${reason}: ${errorMessage(cause)}. ${advice}`, { cause });

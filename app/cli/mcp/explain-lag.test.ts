@@ -18,29 +18,29 @@ function group(partitions: GroupView['partitions'], change: Partial<GroupView> =
   return { ...facts, members, partitions, totalLag, ...change };
 }
 
-const why = (before: GroupView, now: GroupView) => explainLag(before, now, 2000).why.join(' ');
+const explainCauses = (before: GroupView, now: GroupView) => explainLag(before, now, 2000).why.join(' ');
 
 test('distinguishes empty, stuck, slow, recovering and caught-up groups', () => {
   const before = group([partition(0, 100, 200)]);
-  expect(why(before, group([partition(0, 100, 300)], { members: [] }))).toContain('no members');
-  expect(why(before, group([partition(0, 100, 300)]))).toContain('nothing was committed');
-  expect(why(before, group([partition(0, 120, 300)]))).toContain('50 records/s written, 10 committed');
-  expect(why(before, group([partition(0, 190, 210)]))).toContain('catching up');
-  expect(why(before, group([partition(0, 300, 300)]))).toContain('read everything');
+  expect(explainCauses(before, group([partition(0, 100, 300)], { members: [] }))).toContain('no members');
+  expect(explainCauses(before, group([partition(0, 100, 300)]))).toContain('nothing was committed');
+  expect(explainCauses(before, group([partition(0, 120, 300)]))).toContain('50 records/s written, 10 committed');
+  expect(explainCauses(before, group([partition(0, 190, 210)]))).toContain('catching up');
+  expect(explainCauses(before, group([partition(0, 300, 300)]))).toContain('read everything');
 });
 
 test('explains an unknown lag by naming the partition whose log end offset is missing', () => {
   const unseen = { ...partition(0, 10, 0), logEndOffset: null, lag: null };
-  expect(why(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain(
+  expect(explainCauses(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain(
     'did not report current offsets for orders-0',
   );
 });
 
 test('explains four cases: constant lag, an offset reset, manual assignment, and a newly appeared group', () => {
   const before = group([partition(0, 100, 200)]);
-  expect(why(before, group([partition(0, 200, 300)]))).toContain('is keeping up');
-  expect(why(before, group([partition(0, 10, 200)]))).toContain('moved backwards');
-  expect(why(before, group([partition(0, 190, 210, null)], { members: [] }))).toContain('manually');
+  expect(explainCauses(before, group([partition(0, 200, 300)]))).toContain('is keeping up');
+  expect(explainCauses(before, group([partition(0, 10, 200)]))).toContain('moved backwards');
+  expect(explainCauses(before, group([partition(0, 190, 210, null)], { members: [] }))).toContain('manually');
   const unseen = explainLag(null, group([partition(0, 190, 210)]), 2000).why;
   expect(unseen).toEqual(['Unknown: the group appeared in only one of the two polls.']);
 });
@@ -48,11 +48,13 @@ test('explains four cases: constant lag, an offset reset, manual assignment, and
 test('the lag explanation names unassigned partitions, and the partition that has most of the lag', () => {
   const before = group([partition(0, 0, 900), partition(1, 10, 20, null)]);
   const now = group([partition(0, 10, 900), partition(1, 10, 20, null)]);
-  expect(why(before, now)).toContain('No member is reading orders-1.');
-  expect(why(before, now)).toContain('orders-0 accounts for 890 of the total lag of 900');
+  expect(explainCauses(before, now)).toContain('No member is reading orders-1.');
+  expect(explainCauses(before, now)).toContain('orders-0 accounts for 890 of the total lag of 900');
 });
 
 test('reports the cause of lag as unknown when the first poll had no committed offset', () => {
   const before = group([{ ...partition(0, 0, 200), committedOffset: null, lag: null }]);
-  expect(why(before, group([partition(0, 190, 210)]))).toBe('Unknown: the first poll had no offsets for orders-0.');
+  expect(explainCauses(before, group([partition(0, 190, 210)]))).toBe(
+    'Unknown: the first poll had no offsets for orders-0.',
+  );
 });

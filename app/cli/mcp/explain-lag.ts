@@ -20,7 +20,7 @@ export type LagReport = {
 };
 
 /** A partition is reported as a possible cause if it has at least this fraction of the group's total lag. */
-const hotShare = 0.6;
+const hotPartitionLagFraction = 0.6;
 
 export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: number): LagReport {
   const rate = (later: number | null, earlier: number | null | undefined): number | null =>
@@ -79,21 +79,21 @@ function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBot
       `${partition} is falling behind: ${writtenPerSecond ?? 0} records/s written, ${committedPerSecond ?? 0} committed.`,
     );
   }
-  const hottest = partitions.find(({ lag }) => (lag ?? 0) >= totalLag * hotShare);
+  const hottest = partitions.find(({ lag }) => (lag ?? 0) >= totalLag * hotPartitionLagFraction);
   if (hottest !== undefined && partitions.length > 1) {
     causes.push(
       `${hottest.partition} accounts for ${hottest.lag ?? 0} of the total lag of ${totalLag}: check its keys and its member.`,
     );
   }
   if (causes.length > 0) return causes;
-  return [isInBothPolls ? paceOf(behind) : 'Unknown: the group appeared in only one of the two polls.'];
+  return [isInBothPolls ? describeLagTrend(behind) : 'Unknown: the group appeared in only one of the two polls.'];
 }
 
 /**
  * Returns a sentence saying that the group is keeping up, that it is catching up, or that its rates are unknown. Used
  * when no cause of the lag was found.
  */
-function paceOf(behind: LagReport['partitions']): string {
+function describeLagTrend(behind: LagReport['partitions']): string {
   const unmeasured = behind.filter((each) => each.committedPerSecond === null || each.writtenPerSecond === null);
   if (unmeasured.length > 0) {
     return `Unknown: the first poll had no offsets for ${unmeasured.map(({ partition }) => partition).join(', ')}.`;

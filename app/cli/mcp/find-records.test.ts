@@ -8,7 +8,7 @@ import { findRecords, readMessages } from './find-records.ts';
  * Returns a request function that serves a fake topic. Each read request scans up to 1,000 offsets, and every 2,500th
  * record matches.
  */
-function topicOf(endOffset: number, obstacles = {}) {
+function fakeTopic(endOffset: number, obstacles = {}) {
   const handlers = {
     'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }], unanswered: [] }),
     'messages.read': ({ positions }: { positions: readonly { offset: number }[] }) => {
@@ -35,10 +35,10 @@ function topicOf(endOffset: number, obstacles = {}) {
 const search = { topic: 'orders', count: 2, expression: 'value.amount > 100' };
 
 test('keeps searching until it has enough matches or reaches the end of the topic', async () => {
-  const found = await findRecords(topicOf(20_000), search, 10);
+  const found = await findRecords(fakeTopic(20_000), search, 10);
   expect(found.messages.map(({ offset }) => offset)).toEqual([2499, 4999]);
   expect(found).toMatchObject({ scanned: 5000, atEnd: false });
-  expect(await findRecords(topicOf(2000), search, 10)).toEqual({
+  expect(await findRecords(fakeTopic(2000), search, 10)).toEqual({
     messages: [],
     scanned: 2000,
     undecoded: [],
@@ -50,7 +50,7 @@ test('keeps searching until it has enough matches or reaches the end of the topi
 
 test('reports that a search which timed out is incomplete', async () => {
   let timeMs = 0;
-  const found = await findRecords(topicOf(1e9), { ...search, count: 99 }, 10, () => (timeMs += 5000));
+  const found = await findRecords(fakeTopic(1e9), { ...search, count: 99 }, 10, () => (timeMs += 5000));
   expect(found.atEnd).toBe(false);
 });
 
@@ -58,13 +58,13 @@ test('readMessages marks its result as unfinished on a timeout, even without a f
   let timeMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (timeMs += 20_000));
   onTestFinished(() => clock.mockRestore());
-  const result = await readMessages(topicOf(1e9), { ...search, expression: '', time: '15m' });
+  const result = await readMessages(fakeTopic(1e9), { ...search, expression: '', time: '15m' });
   expect(result).toMatchObject({ atEnd: false, unfinished: expect.stringContaining('took too long') as string });
 });
 
 test('the result of readMessages warns about deleted offsets and about quota throttling', async () => {
   const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
-  expect(await readMessages(topicOf(1000, { gaps, throttledMs: 3000 }), search)).toMatchObject({
+  expect(await readMessages(fakeTopic(1000, { gaps, throttledMs: 3000 }), search)).toMatchObject({
     unread: ['Deleted before they could be read: offsets 0 to 449 of partition 0.'],
     throttled: expect.stringContaining('quota') as string,
   });

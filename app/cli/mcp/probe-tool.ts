@@ -14,7 +14,7 @@ import { brokerScript } from '../options.ts';
  * The interval between progress notifications. Many MCP clients cancel a request after a minute without one, and
  * testing the program against a single fault can take longer than that.
  */
-const progressEveryMs = 10_000;
+const progressIntervalMs = 10_000;
 
 const text = (description: string) => z.string().optional().describe(description);
 const words = z.array(z.string()).min(1);
@@ -77,7 +77,7 @@ export function addProbeTool(server: McpServer, log: (line: string) => void): vo
         );
       };
       notify();
-      const timer = setInterval(notify, progressEveryMs);
+      const timer = setInterval(notify, progressIntervalMs);
       const report = await runProbeOnFreshCluster({
         plan,
         promise,

@@ -3,7 +3,7 @@ import type { McpClusterConnection } from './assistant-server.ts';
 import { ReconnectingClusterConnection } from './reconnecting-cluster-connection.ts';
 
 /** Fakes a bootstrap address. Setting `at.clusterId` replaces the cluster behind it, and null makes it unreachable. */
-function address() {
+function fakeAddress() {
   const at = { clusterId: 'first' as string | null };
   const events: string[] = [];
   const open = (): Promise<McpClusterConnection> => {
@@ -20,7 +20,7 @@ function address() {
 }
 
 test('reconnects when a different cluster takes over the same address', async () => {
-  const { at, events, kept } = address();
+  const { at, events, kept } = fakeAddress();
   expect((await kept.get()).bootstrap).toBe('first');
   expect((await kept.get()).bootstrap).toBe('first');
   at.clusterId = null;

@@ -19,7 +19,7 @@ import { formatTable } from './table.ts';
 const detailsMax = 6;
 const namesMax = 20;
 const commandCharactersMax = 1500;
-const complete = 'see --json or --report';
+const fullOutputHint = 'see --json or --report';
 
 export function formatHealthCheckSummary(cluster: string, summary: HealthCheckSummary): string {
   const { findings, notChecked } = summary;
@@ -52,7 +52,7 @@ export function formatOutage(cluster: string, summary: OutageSummary): string {
 
 function nameList(names: readonly string[]): string {
   const rest = names.length - namesMax;
-  return names.slice(0, namesMax).join(', ') + (rest > 0 ? ` and ${formatCount(rest)} more (${complete})` : '');
+  return names.slice(0, namesMax).join(', ') + (rest > 0 ? ` and ${formatCount(rest)} more (${fullOutputHint})` : '');
 }
 
 function formatFinding(finding: HealthFinding): string {
@@ -66,10 +66,10 @@ function formatFinding(finding: HealthFinding): string {
     `${level.toUpperCase()}  ${title}  [${id}]`,
     `  ${consequence}`,
     ...details.slice(0, detailsMax).map((line) => `    ${line}`),
-    ...(hidden > 0 ? [`    and ${formatCount(hidden)} more (${complete})`] : []),
+    ...(hidden > 0 ? [`    and ${formatCount(hidden)} more (${fullOutputHint})`] : []),
     ...(groups.length === 0 ? [] : [`  Groups: ${nameList(groups)}`]),
     `  Fix: ${fix.text}`,
-    ...(areCommandsShown ? fix.commands : [`The commands are too long to show here (${complete}).`]).map(
+    ...(areCommandsShown ? fix.commands : [`The commands are too long to show here (${fullOutputHint}).`]).map(
       (command) => `    ${command.replaceAll(' &&\n', ' &&\n    ')}`,
     ),
   ].join('\n');

@@ -18,9 +18,9 @@ export function buildProjectFileHeader(out: string): ProjectHeader {
   const directory = dirname(resolve(out));
   const { disk } = nodeRuntime();
   const root = resolveWorkspacesDir();
-  const taken = new Set(['default', ...(disk.isDirectory(root) ? disk.list(root) : [])]);
+  const usedIds = new Set(['default', ...(disk.isDirectory(root) ? disk.list(root) : [])]);
   return {
-    name: deriveUniqueWorkspaceId(basename(directory), taken),
+    name: deriveUniqueWorkspaceId(basename(directory), usedIds),
     fileName: basename(out),
     schemaPath: existsSync(join(directory, installedSchemaPath)) ? `./${installedSchemaPath}` : null,
   };

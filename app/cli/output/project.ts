@@ -7,8 +7,9 @@ const changesShownMax = 12;
 export function formatProjectReportLines(report: ProjectReport | null): string[] {
   if (report === null) return [];
   const { changes } = report;
-  const more = changes.length - changesShownMax;
-  const shown = more > 0 ? [...changes.slice(0, changesShownMax), `… and ${more} more changes`] : changes;
+  const omittedCount = changes.length - changesShownMax;
+  const shown =
+    omittedCount > 0 ? [...changes.slice(0, changesShownMax), `… and ${omittedCount} more changes`] : changes;
   return (shown.length === 0 ? ['no changes'] : shown).map(
     (line, index) => `  ${index === 0 ? 'project' : '       '}    ${line}`,
   );

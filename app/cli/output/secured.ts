@@ -36,6 +36,6 @@ function expiryLines(endsMs: number | null): string[] {
   if (endsMs === null) return [];
   const days = Math.floor((endsMs - Date.now()) / dayMs);
   if (days >= soonDays) return [];
-  const when = days < 0 ? 'has expired' : `expires in ${days} days`;
-  return [`             the brokers' certificate ${when}; the next start of the cluster renews it`];
+  const expiryText = days < 0 ? 'has expired' : `expires in ${days} days`;
+  return [`             the brokers' certificate ${expiryText}; the next start of the cluster renews it`];
 }

@@ -15,16 +15,16 @@ import { readTextFile } from '../target/connect-target.ts';
 import { UsageError } from '../usage.ts';
 import { parseTime } from './log-position.ts';
 
-const selecting = ['records', 'since', 'filter'];
-const needingRecords = ['mask', 'mask-all', 'mask-all-except', 'secret-file', 'rate'];
+const recordSelectionOptions = ['records', 'since', 'filter'];
+const optionsRequiringRecords = ['mask', 'mask-all', 'mask-all-except', 'secret-file', 'rate'];
 
 /**
  * Parses the options that select and mask the records to clone. Returns null if no records are requested. Throws
  * UsageError if the options are invalid.
  */
 export function parseCloneRecordOptions(parsed: ParsedArguments): CloneRecordCopyOptions | null {
-  if (!selecting.some((name) => name in parsed.values)) {
-    const stray = needingRecords.find((name) => name in parsed.values);
+  if (!recordSelectionOptions.some((name) => name in parsed.values)) {
+    const stray = optionsRequiringRecords.find((name) => name in parsed.values);
     if (stray !== undefined) throw new UsageError(`--${stray} needs records: add --records N, --since or --filter`);
     return null;
   }
@@ -82,9 +82,10 @@ function parseRate(parsed: ParsedArguments): number | null {
 
 function parseMaskRules(parsed: ParsedArguments): MaskRules | null {
   rejectCombinedOptions(parsed, 'mask', 'mask-all', 'mask-all-except');
-  const [only, except] = [repeatedOptionValues(parsed, 'mask'), repeatedOptionValues(parsed, 'mask-all-except')];
-  if (only.length + except.length === 0 && !('mask-all' in parsed.values)) return null;
-  const rules: MaskRules = only.length > 0 ? { mode: 'only', paths: only } : { mode: 'allExcept', paths: except };
+  const [maskedPaths, except] = [repeatedOptionValues(parsed, 'mask'), repeatedOptionValues(parsed, 'mask-all-except')];
+  if (maskedPaths.length + except.length === 0 && !('mask-all' in parsed.values)) return null;
+  const rules: MaskRules =
+    maskedPaths.length > 0 ? { mode: 'only', paths: maskedPaths } : { mode: 'allExcept', paths: except };
   const problem = findMaskRulesProblem(rules);
   if (problem !== null) throw new UsageError(problem);
   return rules;

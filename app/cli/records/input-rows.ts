@@ -24,7 +24,7 @@ export type InputRowsToProduce = {
   /** The size of the input file, or null if the input is a stream. */
   readonly sizeBytes: number | null;
 };
-type UseRows = (input: InputRowsToProduce) => Promise<void>;
+type RowsCallback = (input: InputRowsToProduce) => Promise<void>;
 
 const sampleBytes = 64 * 1024;
 /**
@@ -39,11 +39,11 @@ export async function withInputRows(
   file: string | undefined,
   choices: ImportChoices,
   io: CommandConsole,
-  use: UseRows,
+  use: RowsCallback,
 ): Promise<void> {
-  if (file === undefined || file === '-') return useStream(io.input(), choices, io, use);
-  if (isRegularFile(file)) return useFile(file, basename(file), choices, io, use);
-  return useStream(createReadStream(file), choices, io, use);
+  if (file === undefined || file === '-') return withStreamRows(io.input(), choices, io, use);
+  if (isRegularFile(file)) return withFileRows(file, basename(file), choices, io, use);
+  return withStreamRows(createReadStream(file), choices, io, use);
 }
 
 function isRegularFile(file: string): boolean {
@@ -56,12 +56,12 @@ function isRegularFile(file: string): boolean {
   }
 }
 
-async function useFile(
+async function withFileRows(
   path: string,
   fileName: string | null,
   choices: ImportChoices,
   io: CommandConsole,
-  use: UseRows,
+  use: RowsCallback,
 ): Promise<void> {
   const source = { blob: await openAsBlob(path), fileName };
   const sizeBytes = source.blob.size;
@@ -79,11 +79,11 @@ async function useFile(
   }
 }
 
-async function useStream(
+async function withStreamRows(
   input: AsyncIterable<Uint8Array>,
   choices: ImportChoices,
   io: CommandConsole,
-  use: UseRows,
+  use: RowsCallback,
 ): Promise<void> {
   const { sample, isWhole, all } = await takeSample(input, io.isInputTerminal ? 0 : sampleWaitMs);
   if (sample.length === 0) return;
@@ -92,7 +92,7 @@ async function useStream(
     const directory = mkdtempSync(join(tmpdir(), 'highwater-input-'));
     try {
       await pipeline(all, createWriteStream(join(directory, 'input')));
-      return await useFile(join(directory, 'input'), null, choices, io, use);
+      return await withFileRows(join(directory, 'input'), null, choices, io, use);
     } finally {
       rmSync(directory, { recursive: true, force: true });
     }
@@ -109,12 +109,12 @@ async function useStream(
     }
     return lenient.decode(bytes, options);
   };
-  async function* texts(): AsyncGenerator<TextChunk> {
+  async function* textChunks(): AsyncGenerator<TextChunk> {
     let readBytes = 0;
     for await (const bytes of all) yield { text: decode(bytes), readBytes: (readBytes += bytes.length), isLast: false };
     yield { text: decode(undefined), readBytes, isLast: true };
   }
-  return use({ plan, chunks: splitRows(texts(), plan, () => isDamaged), sizeBytes: null });
+  return use({ plan, chunks: splitRows(textChunks(), plan, () => isDamaged), sizeBytes: null });
 }
 
 /**
@@ -143,9 +143,9 @@ async function takeSample(
     }
   }
   const sample = Buffer.concat(chunks);
-  async function* all(): AsyncGenerator<Uint8Array> {
+  async function* allChunks(): AsyncGenerator<Uint8Array> {
     yield sample;
     for (let result = await next; result.done !== true; result = await iterator.next()) yield result.value;
   }
-  return { sample, isWhole, all: all() };
+  return { sample, isWhole, all: allChunks() };
 }

@@ -22,7 +22,7 @@ export type ConsumeQuery = TopicReadOptions & {
 export type RecordLinesResponse = OutputOf<'messages.lines'>;
 
 const followWaitMs = 1000;
-const newPartitionsEveryMs = 5000;
+const newPartitionsPollIntervalMs = 5000;
 /**
  * A read fails after this long without progress, unless --follow was given. The limit is long enough to wait out a
  * leader election.
@@ -67,11 +67,11 @@ export async function* readRecordLines(
     const isDenied = read.problems.some(({ message }) => isAuthorizationError(message));
     if (isDenied || (!follows && performance.now() - lastProgressMs > stallTimeoutMs)) {
       yield read;
-      throw notRead(topic, read, positions);
+      throw readStalledError(topic, read, positions);
     }
     if (!hasMoved && (!follows || read.problems.length > 0)) await pause(stallRetryMs);
-    if (follows && performance.now() - checkedMs > newPartitionsEveryMs) {
-      positions = [...positions, ...(await newPartitions(client, query, positions))];
+    if (follows && performance.now() - checkedMs > newPartitionsPollIntervalMs) {
+      positions = [...positions, ...(await fetchNewPartitions(client, query, positions))];
       checkedMs = performance.now();
     }
     // Send the next fetch first, so that the broker works while the caller writes these lines.
@@ -89,7 +89,7 @@ export async function* readRecordLines(
  * Returns the start offset of each partition that was added during the read, or nothing if the cluster is unreachable.
  * Throws for other errors, for example if the topic has been deleted.
  */
-async function newPartitions(
+async function fetchNewPartitions(
   client: EngineTransport,
   { topic, partitions, isolation }: TopicReadOptions,
   known: readonly PartitionOffset[],
@@ -105,7 +105,11 @@ async function newPartitions(
   }
 }
 
-function notRead(topic: string, { problems }: RecordLinesResponse, open: readonly PartitionOffset[]): ClusterError {
+function readStalledError(
+  topic: string,
+  { problems }: RecordLinesResponse,
+  open: readonly PartitionOffset[],
+): ClusterError {
   const reasons = new Map(problems.map(({ partition, message }) => [partition, message]));
   const failed = open.find(({ partition }) => reasons.has(partition)) ?? open[0];
   const reason = reasons.get(failed?.partition ?? -1) ?? 'its leader returns no further records';

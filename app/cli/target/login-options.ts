@@ -54,10 +54,13 @@ export function parseLoginOptions(parsed: ParsedArguments, bootstrap: string, ke
       protocol,
       mechanism: credentials?.mechanism ?? settings.mechanism,
       user: user ?? '',
-      authority: fromFile(parsed, 'ca', certificatesToPem),
-      certificate: fromFile(parsed, 'cert', certificatesToPem),
+      authority: readFileOption(parsed, 'ca', certificatesToPem),
+      certificate: readFileOption(parsed, 'cert', certificatesToPem),
     },
-    secrets: { password: credentials?.password ?? null, privateKey: fromFile(parsed, keyOption, privateKeyToPem) },
+    secrets: {
+      password: credentials?.password ?? null,
+      privateKey: readFileOption(parsed, keyOption, privateKeyToPem),
+    },
   };
 }
 
@@ -70,12 +73,12 @@ function credentialsOf(parsed: ParsedArguments, user: string): PasswordCredentia
   const mechanism = passwordMechanisms.find((each) => each === given);
   if (mechanism === undefined) throw new UsageError(`--mechanism must be one of ${passwordMechanisms.join(', ')}`);
   const password =
-    fromFile(parsed, 'password-file', decodeTextFile)?.replace(/\r?\n$/, '') ?? process.env['HIGHWATER_PASSWORD'];
+    readFileOption(parsed, 'password-file', decodeTextFile)?.replace(/\r?\n$/, '') ?? process.env['HIGHWATER_PASSWORD'];
   if (password === undefined) throw new UsageError('--user needs --password-file FILE, or $HIGHWATER_PASSWORD');
   return { mechanism, user, password };
 }
 
-function fromFile(
+function readFileOption(
   parsed: ParsedArguments,
   name: string,
   read: (bytes: Uint8Array, file: string) => string,

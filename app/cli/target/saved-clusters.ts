@@ -37,8 +37,8 @@ export function listSavedClusters(): SavedClusters {
 /** Returns the saved cluster with this name, or with this directory name. Throws ClusterError. */
 export function findSavedCluster(name: string): SavedCluster {
   const { clusters, damaged } = listSavedClusters();
-  const named = clusters.filter((each) => each.name === name);
-  const matches = named.length > 0 ? named : clusters.filter(({ id }) => id === name);
+  const nameMatches = clusters.filter((each) => each.name === name);
+  const matches = nameMatches.length > 0 ? nameMatches : clusters.filter(({ id }) => id === name);
   // Several clusters can share a name: the Electron app and the browser UI each have one named "default". Prefer those
   // that can be connected to, which are the running local clusters and the external ones.
   const usable = matches.filter(({ settings, runBy }) => settings.kind === 'external' || runBy !== null);

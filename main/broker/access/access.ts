@@ -150,8 +150,8 @@ export function createAccessControl(options: AccessControlOptions): AccessContro
 
 /** Parses `super.users`. Principals are separated by semicolons because their names may contain commas. */
 export function parseSuperUsers(settings: BrokerSettings): ReadonlySet<string> {
-  const named = (settings.text('super.users') ?? '').split(';').map((each) => each.trim());
-  return new Set(named.filter((each) => each !== ''));
+  const principals = (settings.text('super.users') ?? '').split(';').map((each) => each.trim());
+  return new Set(principals.filter((each) => each !== ''));
 }
 
 export class UnknownAuthorizerError extends Error {

@@ -5,16 +5,16 @@
 import type { AclsImage } from '../metadata/settings-image.ts';
 import { PatternType, wildcardResourceName, type Acl } from './acl.ts';
 
-type ByName = Map<string, Acl[]>;
+type AclsByName = Map<string, Acl[]>;
 
 type TypeIndex = {
-  readonly literal: ByName;
-  readonly prefixed: ByName;
+  readonly literal: AclsByName;
+  readonly prefixed: AclsByName;
   /** The distinct lengths of the prefixed patterns. A lookup only tries prefixes of these lengths. */
   readonly prefixLengths: Set<number>;
 };
 
-const none: readonly Acl[] = [];
+const noAcls: readonly Acl[] = [];
 
 export class AclIndex {
   readonly #byType = new Map<number, TypeIndex>();
@@ -27,11 +27,12 @@ export class AclIndex {
   visit(resourceType: number, resourceName: string, visit: (acl: Acl) => boolean): void {
     const ofType = this.#byType.get(resourceType);
     if (ofType === undefined) return;
-    if ((ofType.literal.get(resourceName) ?? none).some(visit)) return;
-    if (resourceName !== wildcardResourceName && (ofType.literal.get(wildcardResourceName) ?? none).some(visit)) return;
+    if ((ofType.literal.get(resourceName) ?? noAcls).some(visit)) return;
+    if (resourceName !== wildcardResourceName && (ofType.literal.get(wildcardResourceName) ?? noAcls).some(visit))
+      return;
     for (const length of ofType.prefixLengths) {
       if (length > resourceName.length) continue;
-      if ((ofType.prefixed.get(resourceName.slice(0, length)) ?? none).some(visit)) return;
+      if ((ofType.prefixed.get(resourceName.slice(0, length)) ?? noAcls).some(visit)) return;
     }
   }
 

@@ -16,7 +16,7 @@ import { compressionIdOf, type CompressionType } from '../../wire/records/compre
 import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
 import { telemetryReceiverName } from './client-metrics.ts';
 
-const clientMetrics = 16;
+const clientMetricsResourceType = 16;
 
 /** Encodes one length-delimited protobuf field, following the wire format specification. */
 const field = (number: number, bytes: Buffer | string): Buffer => {
@@ -57,7 +57,7 @@ async function subscribe(cluster: SimulatedCluster, name: string, configs: Reado
   const { responses } = await cluster.send(1, incrementalAlterConfigsApi, {
     resources: [
       {
-        resourceType: clientMetrics,
+        resourceType: clientMetricsResourceType,
         resourceName: name,
         configs: Object.entries(configs).map(([key, value]) => ({
           name: key,
@@ -72,7 +72,7 @@ async function subscribe(cluster: SimulatedCluster, name: string, configs: Reado
   return responses[0];
 }
 
-const get = (cluster: SimulatedCluster, clientInstanceId = zeroUuid) =>
+const getSubscriptions = (cluster: SimulatedCluster, clientInstanceId = zeroUuid) =>
   cluster.send(1, getTelemetrySubscriptionsApi, { clientInstanceId });
 
 function push(
@@ -102,17 +102,21 @@ describe('client telemetry', () => {
       return (await cluster.send(1, apiVersionsApi, request)).apiKeys.map(({ apiKey }) => apiKey);
     };
     expect(await keysOf(await start())).toEqual(expect.arrayContaining([71, 72]));
-    const without = await start({});
-    expect((await keysOf(without)).filter((key) => key === 71 || key === 72)).toEqual([]);
+    const clusterWithoutReporter = await start({});
+    expect((await keysOf(clusterWithoutReporter)).filter((key) => key === 71 || key === 72)).toEqual([]);
   });
 
   it('requests the metrics of all matching subscriptions, at the shortest push interval among them', async () => {
     const cluster = await start();
-    expect(await get(cluster)).toMatchObject({ requestedMetrics: [], pushIntervalMs: 300_000, deltaTemporality: true });
+    expect(await getSubscriptions(cluster)).toMatchObject({
+      requestedMetrics: [],
+      pushIntervalMs: 300_000,
+      deltaTemporality: true,
+    });
     await subscribe(cluster, 'all', { metrics: 'org.apache.kafka.producer.', 'interval.ms': '5000' });
     await subscribe(cluster, 'mine', { metrics: 'org.apache.kafka.consumer.', match: 'client_id=cl.*t' });
     await subscribe(cluster, 'other', { metrics: '*', 'interval.ms': '100', match: 'client_id=ient' });
-    const subscribed = await get(cluster);
+    const subscribed = await getSubscriptions(cluster);
     expect(subscribed).toMatchObject({ errorCode: ErrorCode.NONE, pushIntervalMs: 5000, telemetryMaxBytes: 1_048_576 });
     expect(subscribed.acceptedCompressionTypes).toEqual([4, 3, 1, 2]);
     expect([...subscribed.requestedMetrics].sort()).toEqual([
@@ -120,9 +124,11 @@ describe('client telemetry', () => {
       'org.apache.kafka.producer.',
     ]);
     // An early repeat of GetTelemetrySubscriptions is throttled. Changing the subscriptions lifts the throttle.
-    expect((await get(cluster, subscribed.clientInstanceId)).errorCode).toBe(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
+    expect((await getSubscriptions(cluster, subscribed.clientInstanceId)).errorCode).toBe(
+      ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+    );
     await subscribe(cluster, 'other', { metrics: '*', match: null });
-    const resubscribed = await get(cluster, subscribed.clientInstanceId);
+    const resubscribed = await getSubscriptions(cluster, subscribed.clientInstanceId);
     expect(resubscribed).toMatchObject({ errorCode: ErrorCode.NONE, requestedMetrics: ['*'], pushIntervalMs: 100 });
     expect(resubscribed.subscriptionId).not.toBe(subscribed.subscriptionId);
     expect((await push(cluster, subscribed, metricsData(1, 1))).errorCode).toBe(ErrorCode.UNKNOWN_SUBSCRIPTION_ID);
@@ -136,7 +142,7 @@ describe('client telemetry', () => {
     async (compression) => {
       const cluster = await start();
       await subscribe(cluster, 'all', { metrics: '*', 'interval.ms': '1000' });
-      const subscription = await get(cluster);
+      const subscription = await getSubscriptions(cluster);
       expect((await push(cluster, subscription, metricsData(5, 2.5), { compression })).errorCode).toBe(ErrorCode.NONE);
       expect((await push(cluster, subscription, metricsData(5, 2.5))).errorCode).toBe(
         ErrorCode.THROTTLING_QUOTA_EXCEEDED,
@@ -166,7 +172,7 @@ describe('client telemetry', () => {
   it('rejects invalid pushes: no instance id, oversized or malformed data, unknown codec, terminated client', async () => {
     const cluster = await start({ 'metric.reporters': telemetryReceiverName, 'telemetry.max.bytes': '500' });
     await subscribe(cluster, 'all', { metrics: '*', 'interval.ms': '100' });
-    const subscription = await get(cluster);
+    const subscription = await getSubscriptions(cluster);
     const next = async <T>(response: Promise<T>): Promise<T> => {
       const settled = await response;
       await cluster.world.runFor(200);
@@ -212,7 +218,7 @@ describe('client telemetry', () => {
   it('expires a client that has been inactive for a minute', async () => {
     const cluster = await start();
     await subscribe(cluster, 'all', { metrics: '*', 'interval.ms': '1000' });
-    await push(cluster, await get(cluster), metricsData(1, 1));
+    await push(cluster, await getSubscriptions(cluster), metricsData(1, 1));
     const count = async () => {
       const families = parsePrometheusText((await cluster.scrape(1)).split('\r\n\r\n')[1] ?? '');
       return [
@@ -231,10 +237,10 @@ describe('client metrics subscriptions', () => {
     const cluster = await start();
     await subscribe(cluster, 'latency', { metrics: 'org.apache.kafka.', match: 'client_software_name=.*java' });
     const list = async () =>
-      (await cluster.send(1, listConfigResourcesApi, { resourceTypes: [clientMetrics] })).configResources;
-    expect(await list()).toEqual([{ resourceName: 'latency', resourceType: clientMetrics }]);
+      (await cluster.send(1, listConfigResourcesApi, { resourceTypes: [clientMetricsResourceType] })).configResources;
+    expect(await list()).toEqual([{ resourceName: 'latency', resourceType: clientMetricsResourceType }]);
     const described = await cluster.send(1, describeConfigsApi, {
-      resources: [{ resourceType: clientMetrics, resourceName: 'latency', configurationKeys: null }],
+      resources: [{ resourceType: clientMetricsResourceType, resourceName: 'latency', configurationKeys: null }],
       includeSynonyms: false,
       includeDocumentation: false,
     });

@@ -38,7 +38,7 @@ export const telemetryReceiverName = 'highwater.ClientTelemetryReceiver';
 const acceptedCompressionTypes = [4, 3, 1, 2];
 const instancesMax = 16_384;
 /** An inactive client instance expires after this long or after three push intervals, whichever is longer. */
-const inactiveMsMax = 60_000;
+const inactivityTimeoutMsMin = 60_000;
 const expiryCheckIntervalMs = 10_000;
 
 type Instance = {
@@ -247,8 +247,9 @@ export class ClientMetrics {
     this.#expiryTimer = clock.at(clock.monotonicMs() + expiryCheckIntervalMs, () => {
       this.#expiryTimer = null;
       const nowMs = clock.monotonicMs();
-      for (const { id, connectionId, lastActiveMs: lastHeardMs, intervalMs } of [...this.#instances.values()]) {
-        if (nowMs - lastHeardMs > Math.max(inactiveMsMax, 3 * intervalMs)) this.#removeInstance(id, connectionId);
+      for (const { id, connectionId, lastActiveMs, intervalMs } of [...this.#instances.values()]) {
+        if (nowMs - lastActiveMs > Math.max(inactivityTimeoutMsMin, 3 * intervalMs))
+          this.#removeInstance(id, connectionId);
       }
       if (this.#instances.size > 0) this.#scheduleExpiryCheck();
     });

@@ -23,28 +23,28 @@ const deltaTemporality = 1n;
 
 export function decodeMetricsData(bytes: Buffer): MetricPoint[] {
   const points: MetricPoint[] = [];
-  for (const resourceMetrics of messages(bytes, 1)) {
+  for (const resourceMetrics of readMessageFields(bytes, 1)) {
     const attributes = Object.fromEntries(
-      messages(resourceMetrics, 1).flatMap((resource) => messages(resource, 1).map(keyValue)),
+      readMessageFields(resourceMetrics, 1).flatMap((resource) => readMessageFields(resource, 1).map(keyValue)),
     );
-    for (const scopeMetrics of messages(resourceMetrics, 2)) {
-      for (const metric of messages(scopeMetrics, 2)) readMetric(metric, attributes, points);
+    for (const scopeMetrics of readMessageFields(resourceMetrics, 2)) {
+      for (const metric of readMessageFields(scopeMetrics, 2)) readMetric(metric, attributes, points);
     }
   }
   return points;
 }
 
 function readMetric(metric: Buffer, resource: MetricAttributes, points: MetricPoint[]): void {
-  const name = messages(metric, 1).at(-1)?.toString('utf8') ?? '';
-  for (const gauge of messages(metric, 5)) {
-    for (const point of messages(gauge, 1)) {
+  const name = readMessageFields(metric, 1).at(-1)?.toString('utf8') ?? '';
+  for (const gauge of readMessageFields(metric, 5)) {
+    for (const point of readMessageFields(gauge, 1)) {
       points.push({ name, kind: 'gauge', isMonotonic: false, isDelta: false, ...readPoint(point, resource) });
     }
   }
-  for (const sum of messages(metric, 7)) {
-    const isDelta = number(sum, 2) === deltaTemporality;
-    const isMonotonic = number(sum, 3) === 1n;
-    for (const point of messages(sum, 1)) {
+  for (const sum of readMessageFields(metric, 7)) {
+    const isDelta = readVarintField(sum, 2) === deltaTemporality;
+    const isMonotonic = readVarintField(sum, 3) === 1n;
+    for (const point of readMessageFields(sum, 1)) {
       points.push({ name, kind: 'sum', isMonotonic, isDelta, ...readPoint(point, resource) });
     }
   }
@@ -67,8 +67,8 @@ function readPoint(
 }
 
 function keyValue(message: Buffer): [key: string, value: string] {
-  const key = messages(message, 1).at(-1)?.toString('utf8') ?? '';
-  const value = messages(message, 2).at(-1);
+  const key = readMessageFields(message, 1).at(-1)?.toString('utf8') ?? '';
+  const value = readMessageFields(message, 2).at(-1);
   return [key, value === undefined ? '' : anyValue(value)];
 }
 
@@ -83,13 +83,13 @@ function anyValue(message: Buffer): string {
   return '';
 }
 
-function messages(message: Buffer, wanted: number): Buffer[] {
+function readMessageFields(message: Buffer, wanted: number): Buffer[] {
   const found: Buffer[] = [];
   for (const field of readProtobufFields(message)) if (field.number === wanted) found.push(requireBytes(field));
   return found;
 }
 
-function number(message: Buffer, wanted: number): bigint | null {
+function readVarintField(message: Buffer, wanted: number): bigint | null {
   let found: bigint | null = null;
   for (const field of readProtobufFields(message)) {
     if (field.number === wanted && field.wire === 'varint') found = field.value;

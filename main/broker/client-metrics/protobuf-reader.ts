@@ -17,18 +17,18 @@ export type ProtobufField =
 export function* readProtobufFields(message: Buffer): Generator<ProtobufField> {
   const cursor = { at: 0 };
   while (cursor.at < message.length) {
-    const tag = Number(varint(message, cursor));
+    const tag = Number(readVarint(message, cursor));
     const number = Math.floor(tag / 8);
     if (number === 0) throw new MalformedProtobufError('a field has number 0');
     switch (tag % 8) {
       case 0:
-        yield { number, wire: 'varint', value: varint(message, cursor) };
+        yield { number, wire: 'varint', value: readVarint(message, cursor) };
         break;
       case 1:
         yield { number, wire: 'fixed64', bytes: take(message, cursor, 8) };
         break;
       case 2:
-        yield { number, wire: 'bytes', bytes: take(message, cursor, Number(varint(message, cursor))) };
+        yield { number, wire: 'bytes', bytes: take(message, cursor, Number(readVarint(message, cursor))) };
         break;
       case 5:
         take(message, cursor, 4);
@@ -40,7 +40,7 @@ export function* readProtobufFields(message: Buffer): Generator<ProtobufField> {
   }
 }
 
-function varint(message: Buffer, cursor: { at: number }): bigint {
+function readVarint(message: Buffer, cursor: { at: number }): bigint {
   const value = readVarint64(() => {
     const byte = message[cursor.at++];
     if (byte === undefined) throw new MalformedProtobufError('the message ends inside a varint');

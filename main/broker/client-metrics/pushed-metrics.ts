@@ -26,7 +26,7 @@ export class PushedMetrics {
     const client = this.#clients.get(clientInstanceId) ?? { clientId, series: new Map<string, Series>() };
     this.#clients.delete(clientInstanceId);
     this.#clients.set(clientInstanceId, client);
-    for (const point of points) add(client.series, point);
+    for (const point of points) addPoint(client.series, point);
     const [oldest] = this.#clients.keys();
     if (this.#clients.size > clientsMax && oldest !== undefined) this.#clients.delete(oldest);
   }
@@ -46,7 +46,10 @@ export class PushedMetrics {
   }
 }
 
-function add(known: Map<string, Series>, { name, kind, isMonotonic, isDelta, attributes, value }: MetricPoint): void {
+function addPoint(
+  known: Map<string, Series>,
+  { name, kind, isMonotonic, isDelta, attributes, value }: MetricPoint,
+): void {
   const pairs = Object.entries(attributes).sort(([one], [other]) => (one < other ? -1 : 1));
   const key = JSON.stringify([name, ...pairs]);
   if (key.length > seriesTextMax) return;

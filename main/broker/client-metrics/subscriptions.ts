@@ -34,12 +34,12 @@ function subscriptionOf(values: ReadonlyMap<string, string>): ClientMetricsSubsc
     // metadata log written by Apache Kafka may contain one.
     match: parseListSetting(values.get('match') ?? '').map((pattern) => {
       const [attribute = '', expression = ''] = pattern.split('=');
-      return [attribute.trim(), compileOrNothing(expression.trim())];
+      return [attribute.trim(), compileOrMatchNothing(expression.trim())];
     }),
   };
 }
 
-function compileOrNothing(expression: string): Pick<TopicRegex, 'matches'> {
+function compileOrMatchNothing(expression: string): Pick<TopicRegex, 'matches'> {
   try {
     return compileTopicRegex(expression);
   } catch {

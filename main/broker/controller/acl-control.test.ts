@@ -35,7 +35,7 @@ class Controller {
   }
 
   delete(...filters: Partial<Filter>[]) {
-    const full = filters.map((each) => ({ ...anything, ...each }));
+    const full = filters.map((each) => ({ ...matchAllFilter, ...each }));
     return this.#run((view) => deleteAcls(view, { filters: full })).filterResults;
   }
 
@@ -57,7 +57,7 @@ const readFoo: Creation = {
   permissionType: PermissionType.ALLOW,
 };
 
-const anything: Filter = {
+const matchAllFilter: Filter = {
   resourceTypeFilter: ResourceType.ANY,
   resourceNameFilter: null,
   patternTypeFilter: PatternType.ANY,
@@ -69,13 +69,17 @@ const anything: Filter = {
 
 const success = { errorCode: ErrorCode.NONE, errorMessage: null };
 /** Kafka's CreateAcls response has an empty error message, not null, for a successful creation. */
-const made = { errorCode: ErrorCode.NONE, errorMessage: '' };
+const creationSuccess = { errorCode: ErrorCode.NONE, errorMessage: '' };
 
 describe('CreateAcls', () => {
   it('stores a duplicate ACL only once', () => {
     const controller = new Controller();
-    expect(controller.create({}, {}, { host: '10.0.0.1' })).toEqual([made, made, made]);
-    expect(controller.create({})).toEqual([made]);
+    expect(controller.create({}, {}, { host: '10.0.0.1' })).toEqual([
+      creationSuccess,
+      creationSuccess,
+      creationSuccess,
+    ]);
+    expect(controller.create({})).toEqual([creationSuccess]);
     expect([...controller.image.acls.values()].map(({ host }) => host)).toEqual(['*', '10.0.0.1']);
   });
 
@@ -105,7 +109,7 @@ describe('CreateAcls', () => {
   ])('rejects %j but creates the valid ACL in the same request', (creation, errorMessage) => {
     const controller = new Controller();
     const refused = { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
-    expect(controller.create(creation, {})).toEqual([refused, made]);
+    expect(controller.create(creation, {})).toEqual([refused, creationSuccess]);
     expect(controller.image.acls.size).toBe(1);
   });
 });

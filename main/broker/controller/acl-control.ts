@@ -37,7 +37,7 @@ export function createAcls(
   view: ControllerDecisionContext,
   request: CreateAclsRequest,
 ): ControllerResult<CreateAclsResponse> {
-  const refusal = securityDisabled(view);
+  const refusal = securityDisabledError(view);
   if (refusal !== null) {
     return { records: [], response: { throttleTimeMs: 0, results: request.creations.map(() => refusal) } };
   }
@@ -63,7 +63,7 @@ export function deleteAcls(
   view: ControllerDecisionContext,
   request: DeleteAclsRequest,
 ): ControllerResult<DeleteAclsResponse> {
-  const refusal = securityDisabled(view);
+  const refusal = securityDisabledError(view);
   if (refusal !== null) {
     const filterResults = request.filters.map((): FilterResult => ({ ...refusal, matchingAcls: [] }));
     return { records: [], response: { throttleTimeMs: 0, filterResults } };
@@ -93,7 +93,7 @@ export function deleteAcls(
   return { records, response: { throttleTimeMs: 0, filterResults } };
 }
 
-function securityDisabled({ settings }: ControllerDecisionContext): RequestItemError | null {
+function securityDisabledError({ settings }: ControllerDecisionContext): RequestItemError | null {
   if ((settings.text('authorizer.class.name') ?? '') !== '') return null;
   return { errorCode: ErrorCode.SECURITY_DISABLED, errorMessage: 'No Authorizer is configured.' };
 }

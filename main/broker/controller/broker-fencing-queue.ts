@@ -65,12 +65,12 @@ export class BrokerFencingQueue {
     const { led, followed } = (this.#remaining ??= partitionsOfBroker(now, brokerId));
     if (hasSession(brokerId)) this.#finishBroker(brokerId);
     else if (led.length + followed.length > partitionsPerRun) {
-      const isLastOfLed = led.length > 0 && led.length <= partitionsPerRun;
+      const isLastLeaderBatch = led.length > 0 && led.length <= partitionsPerRun;
       const partitions = (led.length > 0 ? led : followed).splice(0, partitionsPerRun);
       const committed = decide((view) =>
         generateLeaderAndIsrUpdates(view, { removed: brokerId }, lookUpPartitions(view, partitions)),
       );
-      if (isLastOfLed) return void committed.then(() => clock.soon(() => this.#step()));
+      if (isLastLeaderBatch) return void committed.then(() => clock.soon(() => this.#step()));
     } else {
       const fence = (view: ControllerDecisionContext): readonly MetadataRecord[] => {
         const broker = view.image.cluster.brokers.get(brokerId);

@@ -45,7 +45,7 @@ export function alterClientQuotas(
       const key = quotaEntityKey(entry.entity);
       if (seen.has(key)) throw invalidRequest('Duplicate client quota entity in request');
       seen.add(key);
-      records.push(...changes(entry, image.clientQuotas.get(key)?.quotas ?? new Map()));
+      records.push(...quotaChangeRecords(entry, image.clientQuotas.get(key)?.quotas ?? new Map()));
     });
     return { ...error, entity: entry.entity };
   });
@@ -53,8 +53,8 @@ export function alterClientQuotas(
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, entries } };
 }
 
-function changes({ entity, ops }: Entry, before: ReadonlyMap<string, number>): MetadataRecord[] {
-  const types = typesFor(entity);
+function quotaChangeRecords({ entity, ops }: Entry, before: ReadonlyMap<string, number>): MetadataRecord[] {
+  const types = quotaTypesFor(entity);
   return ops.flatMap(({ key, value, remove }): MetadataRecord[] => {
     // Removing a key that is not set is a no-op, even if the key is unknown.
     if (remove) return before.has(key) ? [quotaRecord(entity, key, 0, true)] : [];
@@ -69,7 +69,7 @@ function quotaRecord(entity: QuotaEntity, key: string, value: number, remove: bo
   return { name: 'ClientQuotaRecord', version: 0, value: { entity, key, value, remove } };
 }
 
-function typesFor(entity: QuotaEntity): Readonly<Record<string, QuotaType>> {
+function quotaTypesFor(entity: QuotaEntity): Readonly<Record<string, QuotaType>> {
   if (entity.length === 0) throw invalidRequest('Invalid empty client quota entity');
   const types = new Set<string>();
   for (const { entityType, entityName } of entity) {
@@ -94,8 +94,8 @@ function typesFor(entity: QuotaEntity): Readonly<Record<string, QuotaType>> {
 function checkValue(key: string, type: QuotaType, value: number): void {
   if (!Number.isFinite(value) || value <= 0) throw invalidRequest(`Quota ${key} must be greater than 0`);
   if (type === 'DOUBLE') return;
-  const most = type === 'INT' ? intMax : longMax;
-  if (value > most)
+  const maxValue = type === 'INT' ? intMax : longMax;
+  if (value > maxValue)
     throw invalidRequest(`Proposed value for ${key} is too large for a${type === 'INT' ? 'n INT' : ' LONG'}.`);
   if (Math.abs(value % 1) > fractionMax) throw invalidRequest(`${key} cannot be a fractional value.`);
 }

@@ -264,7 +264,7 @@ export function processBrokerHeartbeat(
 ): BrokerHeartbeatResult {
   const broker = checkBrokerEpoch(view, request.brokerId, request.brokerEpoch);
   const next = nextState(view, broker, request);
-  const records = next === currentBrokerState(broker) ? [] : stateChange(view, broker, next);
+  const records = next === currentBrokerState(broker) ? [] : stateChangeRecords(view, broker, next);
   records.push(...directoryChanges(view, broker, request));
   const isFenced = next === 'fenced' || next === 'shutdownNow';
   const response = {
@@ -277,7 +277,11 @@ export function processBrokerHeartbeat(
   return { records, response, next };
 }
 
-function stateChange(view: ControllerDecisionContext, broker: BrokerRegistration, next: BrokerState): MetadataRecord[] {
+function stateChangeRecords(
+  view: ControllerDecisionContext,
+  broker: BrokerRegistration,
+  next: BrokerState,
+): MetadataRecord[] {
   switch (next) {
     case 'fenced':
     case 'shutdownNow':

@@ -46,7 +46,7 @@ import {
 import { buildRecordToRestoreElr } from './partition-change.ts';
 import { findTopicNameError } from './topic-names.ts';
 
-const minInSync = 'min.insync.replicas';
+const minInSyncReplicasConfig = 'min.insync.replicas';
 const Operation = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const;
 
 function invalidConfig(message: string): ApiError {
@@ -97,7 +97,7 @@ function changeRecords(
     // current value must make the broker reload the keystore.
     if ((before.get(name) ?? null) === value && resource.type !== ConfigResourceType.BROKER) continue;
     records.push(configRecord(resource, name, value));
-    if (name === minInSync) changesMinInSync = true;
+    if (name === minInSyncReplicasConfig) changesMinInSync = true;
   }
   // Clear the eligible leader replicas (ELR) when min.insync.replicas is written. The ELR was computed for the old
   // value and may be unsafe with the new one.
@@ -169,10 +169,10 @@ function validateTopic(view: ControllerDecisionContext, topic: string, values: R
   if (nameError !== null) throw new ApiError(ErrorCode.INVALID_TOPIC_EXCEPTION, nameError);
   validateTable(ConfigResourceType.TOPIC, values, (name) => `Unknown topic config name: ${name}`);
   const effective = effectiveTopicConfig(values, view.settings.layers(view.image));
-  const [least, most] = ['min.compaction.lag.ms', 'max.compaction.lag.ms'].map((name) => effective.get(name) ?? '0');
-  if (least !== undefined && most !== undefined && Number(least) > Number(most)) {
+  const [minLag, maxLag] = ['min.compaction.lag.ms', 'max.compaction.lag.ms'].map((name) => effective.get(name) ?? '0');
+  if (minLag !== undefined && maxLag !== undefined && Number(minLag) > Number(maxLag)) {
     throw invalidConfig(
-      `conflict topic config setting min.compaction.lag.ms (${least}) > max.compaction.lag.ms (${most})`,
+      `conflict topic config setting min.compaction.lag.ms (${minLag}) > max.compaction.lag.ms (${maxLag})`,
     );
   }
   if (
@@ -197,16 +197,20 @@ function validateGroup(view: ControllerDecisionContext, values: ReadonlyMap<stri
   for (const [name, value] of values) {
     const [, family, rest] = /^(consumer|share|streams)\.(.+)$/.exec(name) ?? [];
     if (family === undefined || rest === undefined) continue;
-    const [least, most] = [`group.${family}.min.${rest}`, `group.${family}.max.${rest.replace(/^num\./, '')}`];
+    const [minConfigName, maxConfigName] = [
+      `group.${family}.min.${rest}`,
+      `group.${family}.max.${rest.replace(/^num\./, '')}`,
+    ];
     const brokerValue = (bound: string): number | null => {
       const text = brokerConfigs.has(bound) ? view.settings.text(bound, view.image) : null;
       return text === null ? null : Number(text);
     };
-    const [atLeast, atMost] = [brokerValue(least), brokerValue(most)];
+    const [atLeast, atMost] = [brokerValue(minConfigName), brokerValue(maxConfigName)];
     if (atLeast !== null && Number(value) < atLeast) {
-      throw invalidConfig(`${name} must be greater than or equal to ${least}`);
+      throw invalidConfig(`${name} must be greater than or equal to ${minConfigName}`);
     }
-    if (atMost !== null && Number(value) > atMost) throw invalidConfig(`${name} must be less than or equal to ${most}`);
+    if (atMost !== null && Number(value) > atMost)
+      throw invalidConfig(`${name} must be less than or equal to ${maxConfigName}`);
   }
   for (const family of groupFamilies) {
     const valueOf = (rest: string): number =>
@@ -277,8 +281,8 @@ function validateBroker(
     throw invalidRequest(`Node id must be an integer, but it is: ${resource.name}`);
   }
   if (Number(resource.name) < 0) throw invalidRequest('Invalid negative broker ID.');
-  const refuse = (why: string): never => {
-    throw invalidRequest(why);
+  const refuse = (reason: string): never => {
+    throw invalidRequest(reason);
   };
   const names = [...changes.keys()];
   const fixed = names.filter((name) => brokerConfigs.has(name) && brokerConfigs.get(name)?.dynamic === undefined);
@@ -315,7 +319,8 @@ function validateBroker(
   const layers = resource.name === '' ? { ...present, clusterWide: after } : { ...present, perBroker: after };
   const ruleError = findBrokerSettingsConflict((name) => Number(brokerConfigValue(name, layers)));
   if (ruleError !== null) refuse(ruleError);
-  if (isElrEnabled(view) && changes.has(minInSync)) checkMinInSync(resource, changes.get(minInSync) ?? null);
+  if (isElrEnabled(view) && changes.has(minInSyncReplicasConfig))
+    checkMinInSync(resource, changes.get(minInSyncReplicasConfig) ?? null);
 }
 
 const threadCounts: ReadonlySet<string> = new Set([
@@ -331,8 +336,8 @@ const threadCounts: ReadonlySet<string> = new Set([
  * pools, but return the same errors.
  */
 function threadCountError(name: string, wanted: number, present: number): string | null {
-  const invalid = (why: string): string =>
-    `Invalid value org.apache.kafka.common.config.ConfigException: ${why} for configuration Invalid dynamic configuration`;
+  const invalid = (reason: string): string =>
+    `Invalid value org.apache.kafka.common.config.ConfigException: ${reason} for configuration Invalid dynamic configuration`;
   const [isTooFew, isTooMany] = [wanted < Math.floor(present / 2), wanted > present * 2];
   if (!isTooFew && !isTooMany) return null;
   if (name === 'log.cleaner.threads') {
@@ -352,9 +357,10 @@ function threadCountError(name: string, wanted: number, present: number): string
  */
 function checkMinInSync(resource: ConfigResource, value: string | null): void {
   if (resource.name !== '') {
-    throw invalidConfig(`Broker-level ${minInSync} cannot be altered while ELR is enabled.`);
+    throw invalidConfig(`Broker-level ${minInSyncReplicasConfig} cannot be altered while ELR is enabled.`);
   }
-  if (value === null) throw invalidConfig(`Cluster-level ${minInSync} cannot be removed while ELR is enabled.`);
+  if (value === null)
+    throw invalidConfig(`Cluster-level ${minInSyncReplicasConfig} cannot be removed while ELR is enabled.`);
 }
 
 function checkExistence(view: ControllerDecisionContext, resource: ConfigResource): void {
@@ -393,7 +399,7 @@ function changeResources<Resource extends ChangedResource>(
   const responses = resources.map((resource) => {
     const error = runAndCatchApiError(() => {
       if (counts.get(keyOf(resource)) !== 1) throw invalidRequest('Each resource must appear at most once.');
-      refuseMalformed(resource);
+      rejectMalformed(resource);
       records.push(...change(resource));
     });
     return { ...error, resourceType: resource.resourceType, resourceName: resource.resourceName };
@@ -418,7 +424,7 @@ export function incrementalAlterConfigs(
 }
 
 /** Rejects duplicate config keys, missing values and unknown resource types, in the same order as Kafka. */
-function refuseMalformed({ resourceType, configs }: ChangedResource): void {
+function rejectMalformed({ resourceType, configs }: ChangedResource): void {
   if (new Set(configs.map(({ name }) => name)).size < configs.length) {
     throw invalidRequest('Error due to duplicate config keys');
   }
@@ -502,7 +508,7 @@ export function alterConfigs(
  */
 export function generateClusterMinIsrRecords(view: ControllerDecisionContext): MetadataRecord[] {
   const resource = { type: ConfigResourceType.BROKER, name: '' };
-  if (configValues(view.image.configs, resource.type, resource.name).has(minInSync)) return [];
-  const value = view.settings.text(minInSync);
-  return value === null ? [] : [configRecord(resource, minInSync, value)];
+  if (configValues(view.image.configs, resource.type, resource.name).has(minInSyncReplicasConfig)) return [];
+  const value = view.settings.text(minInSyncReplicasConfig);
+  return value === null ? [] : [configRecord(resource, minInSyncReplicasConfig, value)];
 }

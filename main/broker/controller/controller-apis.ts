@@ -104,14 +104,14 @@ function mutationQuotaApi<Q, P extends { readonly throttleTimeMs: number }>(
   });
 }
 
-function resources(
+function failedResources(
   requested: readonly { readonly resourceType: number; readonly resourceName: string }[],
   error: RequestItemError,
 ): (RequestItemError & { resourceType: ConfigResource['type']; resourceName: string })[] {
   return requested.map(({ resourceType, resourceName }) => ({ ...error, resourceType, resourceName }));
 }
 
-const forTopics: readonly ControllerApi[] = [
+const topicApis: readonly ControllerApi[] = [
   mutationQuotaApi(createTopicsApi, 6, createTopics, (request, error) => ({
     topics: request.topics.map(({ name }) => ({ name, topicId: zeroUuid, ...error })),
   })),
@@ -142,12 +142,12 @@ const forTopics: readonly ControllerApi[] = [
   decisionApi(listPartitionReassignmentsApi, true, listPartitionReassignments, (_request, error) => error),
 ];
 
-const forSettings: readonly ControllerApi[] = [
+const configApis: readonly ControllerApi[] = [
   decisionApi(incrementalAlterConfigsApi, true, incrementalAlterConfigs, (request, error) => ({
-    responses: resources(request.resources, error),
+    responses: failedResources(request.resources, error),
   })),
   decisionApi(alterConfigsApi, true, alterConfigs, (request, error) => ({
-    responses: resources(request.resources, error),
+    responses: failedResources(request.resources, error),
   })),
   decisionApi(alterClientQuotasApi, true, alterClientQuotas, (request, error) => ({
     entries: request.entries.map(({ entity }) => ({ ...error, entity })),
@@ -158,7 +158,7 @@ const forSettings: readonly ControllerApi[] = [
   })),
 ];
 
-const forAccess: readonly ControllerApi[] = [
+const accessApis: readonly ControllerApi[] = [
   decisionApi(createAclsApi, true, createAcls, (request, error) => ({ results: request.creations.map(() => error) })),
   decisionApi(deleteAclsApi, true, deleteAcls, (request, error) => ({
     filterResults: request.filters.map(() => ({ ...error, matchingAcls: [] })),
@@ -183,7 +183,7 @@ function requesterApi<Q, P>(
   });
 }
 
-const forTokens: readonly ControllerApi[] = [
+const tokenApis: readonly ControllerApi[] = [
   requesterApi(createDelegationTokenApi, createDelegationToken, (_request, { errorCode }) => ({
     ...emptyTokenCreationResponse,
     errorCode,
@@ -204,7 +204,7 @@ function defineApi<Q, P>(described: ControllerApi<Q, P>): ControllerApi {
   return described as unknown as ControllerApi;
 }
 
-const forNodes: readonly ControllerApi[] = [
+const nodeApis: readonly ControllerApi[] = [
   defineApi({
     api: brokerRegistrationApi,
     isForwarded: false,
@@ -230,9 +230,9 @@ const forNodes: readonly ControllerApi[] = [
 ];
 
 export const controllerApis: readonly ControllerApi[] = [
-  ...forTopics,
-  ...forSettings,
-  ...forAccess,
-  ...forTokens,
-  ...forNodes,
+  ...topicApis,
+  ...configApis,
+  ...accessApis,
+  ...tokenApis,
+  ...nodeApis,
 ];

@@ -30,11 +30,11 @@ export function invalidRequest(message: string): ApiError {
 
 /** Builds the error for a request that reached a node that is not the active controller. */
 export function notControllerError(activeControllerId: number | null): ApiError {
-  const where =
+  const message =
     activeControllerId === null
       ? 'No controller appears to be active.'
       : `The active controller appears to be node ${activeControllerId}.`;
-  return new ApiError(ErrorCode.NOT_CONTROLLER, where);
+  return new ApiError(ErrorCode.NOT_CONTROLLER, message);
 }
 
 export type ControllerDecisionContext = {

@@ -25,7 +25,7 @@ const hourMs = 3_600_000;
 const requester = (name: string): Requester => ({ principal: `User:${name}`, clientAddress: '127.0.0.1' });
 const [alice, bob, carol] = [requester('alice'), requester('bob'), requester('carol')];
 const renewedBy = (name: string) => [{ principalType: 'User', principalName: name }];
-const ofSelf = { ownerPrincipalType: null, ownerPrincipalName: null };
+const defaultOwner = { ownerPrincipalType: null, ownerPrincipalName: null };
 
 class Controller {
   image: MetadataImage;
@@ -49,7 +49,7 @@ class Controller {
   }
 
   create(client: Requester, request: Partial<Parameters<typeof createDelegationToken>[1]> = {}, apiVersion = 3) {
-    const fullRequest = { ...ofSelf, renewers: [], maxLifetimeMs: -1, ...request };
+    const fullRequest = { ...defaultOwner, renewers: [], maxLifetimeMs: -1, ...request };
     return this.#replayed(createDelegationToken(this.#view, fullRequest, client, apiVersion));
   }
 
@@ -182,7 +182,7 @@ describe('rejected token requests', () => {
       { ...alice, isByToken: true },
       ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
     ],
-  ])('rejects create, renew and expire requests %s', (_when, controller, client, code) => {
+  ])('rejects create, renew and expire requests %s', (_condition, controller, client, code) => {
     expect(codes(controller, client)).toEqual([code, code, code]);
     expect(controller.image.delegationTokens.size).toBe(0);
   });

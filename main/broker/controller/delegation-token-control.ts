@@ -57,7 +57,7 @@ export function createDelegationToken(
 ): ControllerResult<CreateDelegationTokenResponse> {
   const { settings, wallMs, random } = view;
   const owner = requestedTokenOwner(request, client);
-  const named = {
+  const baseResponse = {
     ...emptyTokenCreationResponse,
     principalType: principalType(owner),
     principalName: principalName(owner),
@@ -68,12 +68,12 @@ export function createDelegationToken(
         }
       : {}),
   };
-  const refused = (errorCode: number) => ({ records: [], response: { ...named, errorCode } });
+  const refused = (errorCode: number) => ({ records: [], response: { ...baseResponse, errorCode } });
   if (!mayUseTokenApis(client)) return refused(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED);
   if (request.renewers.some((renewer) => renewer.principalType !== userType)) {
     return refused(ErrorCode.INVALID_PRINCIPAL_TYPE);
   }
-  const access = tokenAccess(view);
+  const access = tokenSecretOrError(view);
   if (typeof access === 'number') return refused(access);
   const longestMs = settings.number('delegation.token.max.lifetime.ms');
   const lifetimeMs = request.maxLifetimeMs > 0 ? Math.min(longestMs, request.maxLifetimeMs) : longestMs;
@@ -88,7 +88,7 @@ export function createDelegationToken(
     tokenId: randomUuid(random),
   };
   const response = {
-    ...named,
+    ...baseResponse,
     errorCode: ErrorCode.NONE,
     issueTimestampMs: record.issueTimestamp,
     expiryTimestampMs: record.expirationTimestamp,
@@ -116,7 +116,7 @@ export function renewDelegationToken(
   if (isExpired(token, wallMs)) return tokenErrorResult(ErrorCode.DELEGATION_TOKEN_EXPIRED);
   if (!isOwnerOrRenewer(token, client.principal)) return tokenErrorResult(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH);
   const longestMs = settings.number('delegation.token.expiry.time.ms');
-  return changed(token, wallMs + (renewPeriodMs > 0 ? Math.min(longestMs, renewPeriodMs) : longestMs));
+  return expiryChangeResult(token, wallMs + (renewPeriodMs > 0 ? Math.min(longestMs, renewPeriodMs) : longestMs));
 }
 
 export function expireDelegationToken(
@@ -130,16 +130,16 @@ export function expireDelegationToken(
   if (!isOwnerOrRenewer(token, client.principal)) return tokenErrorResult(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH);
   if (expiryTimePeriodMs < 0) {
     const response = { errorCode: ErrorCode.NONE, expiryTimestampMs: wallMs, throttleTimeMs: 0 };
-    return { records: [removal(token)], response };
+    return { records: [removalRecord(token)], response };
   }
   if (isExpired(token, wallMs)) return tokenErrorResult(ErrorCode.DELEGATION_TOKEN_EXPIRED);
-  return changed(token, wallMs + expiryTimePeriodMs);
+  return expiryChangeResult(token, wallMs + expiryTimePeriodMs);
 }
 
 /** Returns removal records for expired tokens, at most `recordsPerPeriodicTaskMax` per call. */
 export function removeExpiredTokens({ image, wallMs }: ControllerDecisionContext): MetadataRecord[] {
   const expired = [...image.delegationTokens.values()].filter((token) => isExpired(token, wallMs));
-  return expired.slice(0, recordsPerPeriodicTaskMax).map(removal);
+  return expired.slice(0, recordsPerPeriodicTaskMax).map(removalRecord);
 }
 
 /**
@@ -152,14 +152,14 @@ function tokenToChange(
   client: Requester,
 ): DelegationTokenRecord | number {
   if (!mayUseTokenApis(client)) return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
-  const access = tokenAccess(view);
+  const access = tokenSecretOrError(view);
   if (typeof access === 'number') return access;
   const tokens = view.image.delegationTokens.values();
   const found = [...tokens].find(({ tokenId }) => computeDelegationTokenHmac(access.secret, tokenId).equals(hmac));
   return found ?? ErrorCode.DELEGATION_TOKEN_NOT_FOUND;
 }
 
-function tokenAccess({ settings, image }: ControllerDecisionContext): { readonly secret: string } | number {
+function tokenSecretOrError({ settings, image }: ControllerDecisionContext): { readonly secret: string } | number {
   const secret = readDelegationTokenSecret(settings);
   if (secret === null) return ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED;
   return (image.features.metadataVersion ?? 0) < metadataVersionMin ? ErrorCode.UNSUPPORTED_VERSION : { secret };
@@ -169,9 +169,13 @@ function isExpired({ maxTimestamp, expirationTimestamp }: DelegationTokenRecord,
   return maxTimestamp < wallMs || expirationTimestamp < wallMs;
 }
 
-type Change = { readonly errorCode: number; readonly expiryTimestampMs: number; readonly throttleTimeMs: number };
+type ExpiryResponse = {
+  readonly errorCode: number;
+  readonly expiryTimestampMs: number;
+  readonly throttleTimeMs: number;
+};
 
-function tokenErrorResult(errorCode: number): ControllerResult<Change> {
+function tokenErrorResult(errorCode: number): ControllerResult<ExpiryResponse> {
   const isRequestAllowed = errorCode !== ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
   // Match the expiry timestamp in Kafka's error responses: -1 for DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, and 0 for every
   // other error.
@@ -181,7 +185,7 @@ function tokenErrorResult(errorCode: number): ControllerResult<Change> {
   };
 }
 
-function changed(token: DelegationTokenRecord, wantedMs: number): ControllerResult<Change> {
+function expiryChangeResult(token: DelegationTokenRecord, wantedMs: number): ControllerResult<ExpiryResponse> {
   const expirationTimestamp = Math.min(token.maxTimestamp, wantedMs);
   const response = { errorCode: ErrorCode.NONE, expiryTimestampMs: expirationTimestamp, throttleTimeMs: 0 };
   return { records: [tokenRecord({ ...token, expirationTimestamp })], response };
@@ -191,6 +195,6 @@ function tokenRecord(value: DelegationTokenRecord): MetadataRecord {
   return { name: 'DelegationTokenRecord', version: 0, value };
 }
 
-function removal({ tokenId }: DelegationTokenRecord): MetadataRecord {
+function removalRecord({ tokenId }: DelegationTokenRecord): MetadataRecord {
   return { name: 'RemoveDelegationTokenRecord', version: 0, value: { tokenId } };
 }

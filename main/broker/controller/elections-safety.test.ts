@@ -68,10 +68,10 @@ class History {
     this.#check();
   }
 
-  #start(id: number, how: 'clean' | 'unclean'): void {
+  #start(id: number, previousShutdown: 'clean' | 'unclean'): void {
     const incarnation = (this.#incarnations.get(id) ?? 0) + 1;
     this.#incarnations.set(id, incarnation);
-    const uuid = (what: string): string => `${what}${id}-${incarnation}`.padEnd(21, '-') + 'A';
+    const uuid = (prefix: string): string => `${prefix}${id}-${incarnation}`.padEnd(21, '-') + 'A';
     const previous = this.image.cluster.brokers.get(id);
     const registered = registerBroker(this.#view, {
       brokerId: id,
@@ -82,9 +82,9 @@ class History {
       rack: null,
       isMigratingZkBroker: false,
       logDirs: [`directory-${id}`.padEnd(21, '-') + 'A'],
-      previousBrokerEpoch: how === 'clean' ? (previous?.epoch ?? -1) : -1,
+      previousBrokerEpoch: previousShutdown === 'clean' ? (previous?.epoch ?? -1) : -1,
     });
-    if (how === 'unclean') {
+    if (previousShutdown === 'unclean') {
       // Simulate a power loss: each of the broker's replicas has a 50% chance of losing acknowledged records.
       for (const model of this.#models.values()) if (this.#random.below(2) === 0) model.holders.delete(id);
     }

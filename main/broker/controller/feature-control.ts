@@ -63,10 +63,10 @@ function updateFeature(
   proposedMetadataVersion: number,
 ): MetadataRecord[] {
   const { feature, maxVersionLevel: level } = update;
-  const refuse = (why: string): never => {
+  const refuse = (reason: string): never => {
     throw new ApiError(
       ErrorCode.INVALID_UPDATE_VERSION,
-      `Invalid update version ${level} for feature ${feature}. ${why}`,
+      `Invalid update version ${level} for feature ${feature}. ${reason}`,
     );
   };
   if (upgradeType < UpgradeType.UPGRADE || upgradeType > UpgradeType.UNSAFE_DOWNGRADE) {
@@ -115,7 +115,7 @@ function checkSupported(
   view: ControllerDecisionContext,
   feature: string,
   level: number,
-  refuse: (why: string) => never,
+  refuse: (reason: string) => never,
 ): void {
   const local = supportedFeatures.find((candidate) => candidate.name === feature);
   if (local === undefined) return refuse(`Local controller ${view.settings.nodeId} does not support this feature.`);

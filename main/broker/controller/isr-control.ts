@@ -29,10 +29,11 @@ export function alterPartition(
     const topic = view.image.topics.byId.get(topicId);
     const rules = topic === undefined ? null : readTopicElectionConfig(view, topic);
     const results = partitions.map((requested) => {
-      if (topic === undefined || rules === null) return failed(requested.partitionIndex, ErrorCode.UNKNOWN_TOPIC_ID);
+      if (topic === undefined || rules === null)
+        return failedPartition(requested.partitionIndex, ErrorCode.UNKNOWN_TOPIC_ID);
       const withEpochs =
         apiVersion >= 3 ? requested : { ...requested, newIsrWithEpochs: withoutEpochs(requested.newIsr) };
-      return alterOne(view, request.brokerId, { topic, rules }, withEpochs, records);
+      return alterPartitionIsr(view, request.brokerId, { topic, rules }, withEpochs, records);
     });
     return { topicId, partitions: results };
   });
@@ -43,11 +44,11 @@ function withoutEpochs(ids: readonly number[]): RequestedPartition['newIsrWithEp
   return ids.map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
 }
 
-function failed(partitionIndex: number, errorCode: number): PartitionResult {
+function failedPartition(partitionIndex: number, errorCode: number): PartitionResult {
   return { partitionIndex, errorCode, leaderId: 0, leaderEpoch: 0, isr: [], leaderRecoveryState: 0, partitionEpoch: 0 };
 }
 
-function alterOne(
+function alterPartitionIsr(
   view: ControllerDecisionContext,
   brokerId: number,
   { topic, rules }: { readonly topic: TopicImage; readonly rules: TopicElectionConfig },
@@ -56,9 +57,9 @@ function alterOne(
 ): PartitionResult {
   const { partitionIndex } = requested;
   const partition = topic.partitions.get(partitionIndex);
-  if (partition === undefined) return failed(partitionIndex, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+  if (partition === undefined) return failedPartition(partitionIndex, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   const error = validateIsrChange(view, brokerId, partition, requested);
-  if (error !== ErrorCode.NONE) return failed(partitionIndex, error);
+  if (error !== ErrorCode.NONE) return failedPartition(partitionIndex, error);
   // Object.assign is faster here than an object spread. V8 takes 3 µs per property added to a spread copy, and a
   // request can have a thousand partitions.
   const record = buildPartitionChangeRecord(
@@ -76,7 +77,7 @@ function alterOne(
     // If the change moved leadership away, typically by completing a reassignment, return NEW_LEADER_ELECTED. The
     // former leader then waits for new metadata.
     if (leader !== unchangedLeaderId && leader !== brokerId)
-      return failed(partitionIndex, ErrorCode.NEW_LEADER_ELECTED);
+      return failedPartition(partitionIndex, ErrorCode.NEW_LEADER_ELECTED);
   }
   return {
     partitionIndex,

@@ -48,7 +48,8 @@ function decide(image: MetadataImage, trigger: MetadataRecord): readonly Metadat
   return null;
 }
 
-const text = (records: readonly MetadataRecord[]): string[] => records.map((record) => JSON.stringify(record)).sort();
+const toSortedJson = (records: readonly MetadataRecord[]): string[] =>
+  records.map((record) => JSON.stringify(record)).sort();
 
 it('generates the same records as Kafka when brokers register, are unfenced, are fenced or shut down', () => {
   let sameCount = 0;
@@ -63,10 +64,16 @@ it('generates the same records as Kafka when brokers register, are unfenced, are
       // at a time.
       for (let at = 0; at < records.length;) {
         const found = records.slice(at).flatMap((trigger) => {
-          const ours = decide(image, trigger);
-          if (ours === null || ours.length === 0) return [];
-          const theirs = records.slice(at, at + ours.length);
-          return [{ trigger, ours, isSame: JSON.stringify(text(theirs)) === JSON.stringify(text(ours)) }];
+          const generatedRecords = decide(image, trigger);
+          if (generatedRecords === null || generatedRecords.length === 0) return [];
+          const kafkaRecords = records.slice(at, at + generatedRecords.length);
+          return [
+            {
+              trigger,
+              ours: generatedRecords,
+              isSame: JSON.stringify(toSortedJson(kafkaRecords)) === JSON.stringify(toSortedJson(generatedRecords)),
+            },
+          ];
         });
         const same = found.find((each) => each.isSame);
         if (same !== undefined) {
@@ -75,14 +82,14 @@ it('generates the same records as Kafka when brokers register, are unfenced, are
         } else if (found.length > 0 && records[at] === found[0]?.trigger) {
           differences.push({ file, batch: batch.baseOffset, at, theirs: records.slice(at, at + 3), ours: found[0] });
         }
-        const taken = same?.ours.length ?? 1;
+        const consumedCount = same?.ours.length ?? 1;
         const provenance = {
-          lastContainedOffset: batch.baseOffset + at + taken - 1,
+          lastContainedOffset: batch.baseOffset + at + consumedCount - 1,
           lastContainedEpoch: 0,
           lastContainedLogTimeMs: 0,
         };
-        image = new MetadataDelta(image).replayAll(records.slice(at, at + taken)).apply(provenance);
-        at += taken;
+        image = new MetadataDelta(image).replayAll(records.slice(at, at + consumedCount)).apply(provenance);
+        at += consumedCount;
       }
       loader.onCommit({ ...batch, records });
     }

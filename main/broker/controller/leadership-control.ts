@@ -179,7 +179,7 @@ export function electLeaders(
 
 type ElectionOutcome = { readonly record: MetadataRecord | null; readonly error: RequestItemError };
 
-function refusal(errorCode: number, errorMessage: string): ElectionOutcome {
+function failedElection(errorCode: number, errorMessage: string): ElectionOutcome {
   return { record: null, error: { errorCode, errorMessage } };
 }
 
@@ -190,21 +190,21 @@ function electLeader(
   isUnclean: boolean,
 ): ElectionOutcome {
   const topic = view.image.topics.byName.get(name);
-  if (topic === undefined) return refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `No such topic as ${name}`);
+  if (topic === undefined) return failedElection(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `No such topic as ${name}`);
   const partition = topic.partitions.get(index);
   if (partition === undefined) {
-    return refusal(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `No such partition as ${name}-${index}`);
+    return failedElection(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `No such partition as ${name}-${index}`);
   }
   const isNeeded = isUnclean ? partition.leader === noLeader : !hasPreferredLeader(partition);
   if (!isNeeded) {
-    return refusal(ErrorCode.ELECTION_NOT_NEEDED, 'Leader election not needed for topic partition.');
+    return failedElection(ErrorCode.ELECTION_NOT_NEEDED, 'Leader election not needed for topic partition.');
   }
   const election = isUnclean ? 'unclean' : 'preferred';
   const record = buildPartitionChangeRecord({ ...basePartitionChangeOptions(view, topic, index, partition), election });
   if (record !== null) return { record, error: noError };
   return isUnclean
-    ? refusal(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, 'Eligible topic partition leaders are not available.')
-    : refusal(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE, 'The preferred leader was not available.');
+    ? failedElection(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, 'Eligible topic partition leaders are not available.')
+    : failedElection(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE, 'The preferred leader was not available.');
 }
 
 /**

@@ -60,17 +60,17 @@ export class MutationQuotas {
 
   #bucket(key: string, bound: number): Bucket {
     const nowMs = this.#clock.monotonicMs();
-    const most = bound * this.#burstSeconds;
+    const capacity = bound * this.#burstSeconds;
     let bucket = this.#buckets.get(key);
     if (bucket === undefined) {
       for (const oldest of this.#buckets.keys()) {
         if (this.#buckets.size < bucketCountMax) break;
         this.#buckets.delete(oldest);
       }
-      bucket = { tokens: most, refilledMs: nowMs };
+      bucket = { tokens: capacity, refilledMs: nowMs };
       this.#buckets.set(key, bucket);
     }
-    bucket.tokens = Math.min(most, bucket.tokens + ((nowMs - bucket.refilledMs) / 1000) * bound);
+    bucket.tokens = Math.min(capacity, bucket.tokens + ((nowMs - bucket.refilledMs) / 1000) * bound);
     bucket.refilledMs = nowMs;
     return bucket;
   }

@@ -24,7 +24,11 @@ function partition(fields: Partial<PartitionRegistration> = {}): PartitionRegist
 }
 
 /** Returns the partition after the change, or null if nothing changes. */
-function after(before: PartitionRegistration, alive: readonly number[], options: Partial<PartitionChangeOptions> = {}) {
+function applyChange(
+  before: PartitionRegistration,
+  alive: readonly number[],
+  options: Partial<PartitionChangeOptions> = {},
+) {
   const record = buildPartitionChangeRecord({
     topicId: 'abcdefghijklmnopqrstug',
     partitionId: 0,
@@ -40,28 +44,28 @@ function after(before: PartitionRegistration, alive: readonly number[], options:
 
 describe('leader election', () => {
   it('keeps a leader that is alive and in sync', () => {
-    expect(after(partition(), [1, 2, 3])).toBeNull();
+    expect(applyChange(partition(), [1, 2, 3])).toBeNull();
   });
 
   it('elects the first in-sync replica in assignment order', () => {
-    const now = after(partition({ inSyncReplicas: [1, 3] }), [2, 3], { inSyncReplicas: [3] });
+    const now = applyChange(partition({ inSyncReplicas: [1, 3] }), [2, 3], { inSyncReplicas: [3] });
     expect(now).toMatchObject({ leader: 3, leaderEpoch: 6, partitionEpoch: 8, inSyncReplicas: [3] });
   });
 
   it('returns to the preferred leader only in a preferred election, and only if it is in sync', () => {
-    expect(after(partition({ leader: 2 }), [1, 2, 3])).toBeNull();
-    expect(after(partition({ leader: 2 }), [1, 2, 3], { election: 'preferred' })).toMatchObject({ leader: 1 });
+    expect(applyChange(partition({ leader: 2 }), [1, 2, 3])).toBeNull();
+    expect(applyChange(partition({ leader: 2 }), [1, 2, 3], { election: 'preferred' })).toMatchObject({ leader: 1 });
     const lagging = partition({ leader: 2, inSyncReplicas: [2, 3] });
-    expect(after(lagging, [1, 2, 3], { election: 'preferred' })).toBeNull();
+    expect(applyChange(lagging, [1, 2, 3], { election: 'preferred' })).toBeNull();
   });
 
   it('leaves the partition offline rather than lose acknowledged records', () => {
-    const now = after(partition({ inSyncReplicas: [1] }), [2, 3], { inSyncReplicas: [], isElrEnabled: false });
+    const now = applyChange(partition({ inSyncReplicas: [1] }), [2, 3], { inSyncReplicas: [], isElrEnabled: false });
     expect(now).toMatchObject({ leader: -1, inSyncReplicas: [1] });
   });
 
   it('an unclean election picks a live out-of-sync replica and marks it as recovering', () => {
-    const now = after(partition({ inSyncReplicas: [1] }), [2, 3], {
+    const now = applyChange(partition({ inSyncReplicas: [1] }), [2, 3], {
       inSyncReplicas: [],
       isElrEnabled: false,
       election: 'unclean',
@@ -72,72 +76,79 @@ describe('leader election', () => {
 
 describe('eligible leader replicas (ELR)', () => {
   it('include replicas that leave the ISR when it falls below min.insync.replicas', () => {
-    expect(after(partition(), [1, 2], { inSyncReplicas: [1, 2] })).toMatchObject({ eligibleLeaderReplicas: [] });
-    const now = after(partition({ inSyncReplicas: [1, 2] }), [1], { inSyncReplicas: [1] });
+    expect(applyChange(partition(), [1, 2], { inSyncReplicas: [1, 2] })).toMatchObject({ eligibleLeaderReplicas: [] });
+    const now = applyChange(partition({ inSyncReplicas: [1, 2] }), [1], { inSyncReplicas: [1] });
     expect(now).toMatchObject({ leader: 1, inSyncReplicas: [1], eligibleLeaderReplicas: [2] });
   });
 
   it('are elected cleanly when the ISR is empty', () => {
-    const down = after(partition({ inSyncReplicas: [1], eligibleLeaderReplicas: [2] }), [], { inSyncReplicas: [] });
+    const down = applyChange(partition({ inSyncReplicas: [1], eligibleLeaderReplicas: [2] }), [], {
+      inSyncReplicas: [],
+    });
     expect(down).toMatchObject({
       leader: -1,
       inSyncReplicas: [],
       eligibleLeaderReplicas: [1, 2],
       lastKnownEligibleLeaders: [1],
     });
-    const up = down === null ? null : after(down, [2]);
-    expect(up).toMatchObject({ leader: 2, inSyncReplicas: [2], eligibleLeaderReplicas: [1], leaderRecoveryState: 0 });
-    expect(up?.lastKnownEligibleLeaders).toEqual([]);
+    const afterElection = down === null ? null : applyChange(down, [2]);
+    expect(afterElection).toMatchObject({
+      leader: 2,
+      inSyncReplicas: [2],
+      eligibleLeaderReplicas: [1],
+      leaderRecoveryState: 0,
+    });
+    expect(afterElection?.lastKnownEligibleLeaders).toEqual([]);
   });
 
   it('are cleared after an election when min.insync.replicas is 1', () => {
     const down = partition({ leader: -1, inSyncReplicas: [], eligibleLeaderReplicas: [1, 2] });
-    const up = after(down, [2], { minInSyncReplicas: 1 });
-    expect(up).toMatchObject({ leader: 2, inSyncReplicas: [2], eligibleLeaderReplicas: [] });
+    const afterElection = applyChange(down, [2], { minInSyncReplicas: 1 });
+    expect(afterElection).toMatchObject({ leader: 2, inSyncReplicas: [2], eligibleLeaderReplicas: [] });
   });
 
   it('exclude a replica that shut down uncleanly', () => {
     const options = { inSyncReplicas: [1], uncleanShutdownReplicas: [2] };
-    const now = after(partition({ inSyncReplicas: [1, 2] }), [1], options);
+    const now = applyChange(partition({ inSyncReplicas: [1, 2] }), [1], options);
     expect(now).toMatchObject({ inSyncReplicas: [1], eligibleLeaderReplicas: [] });
   });
 
   it('exclude a broker that was removed from the replica set', () => {
-    expect(after(partition(), [1], { replicas: [1], inSyncReplicas: [1] })).toMatchObject({
+    expect(applyChange(partition(), [1], { replicas: [1], inSyncReplicas: [1] })).toMatchObject({
       eligibleLeaderReplicas: [],
     });
   });
 
   it('with an empty ISR and ELR, only the last known leader is elected', () => {
     const lost = partition({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [3] });
-    expect(after(lost, [1, 2])).toBeNull();
-    expect(after(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
+    expect(applyChange(lost, [1, 2])).toBeNull();
+    expect(applyChange(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
   });
 
   it('the last ISR member of a leaderless partition is stored as the last known leader', () => {
     // The replica's log directory is offline, so it is in the ISR but cannot lead.
     const before = partition({ leader: -1, inSyncReplicas: [1] });
-    const empty = after(before, [], { inSyncReplicas: [], uncleanShutdownReplicas: [1] });
+    const empty = applyChange(before, [], { inSyncReplicas: [], uncleanShutdownReplicas: [1] });
     expect(empty).toMatchObject({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [1] });
-    const back = empty === null ? null : after(empty, [1, 2, 3]);
-    expect(back).toMatchObject({ leader: 1, leaderRecoveryState: 1 });
+    const afterElection = empty === null ? null : applyChange(empty, [1, 2, 3]);
+    expect(afterElection).toMatchObject({ leader: 1, leaderRecoveryState: 1 });
   });
 
   it('are cleared when the ISR reaches min.insync.replicas again', () => {
     const before = partition({ inSyncReplicas: [1], eligibleLeaderReplicas: [2] });
-    expect(after(before, [1, 2, 3], { inSyncReplicas: [1, 2] })).toMatchObject({ eligibleLeaderReplicas: [] });
+    expect(applyChange(before, [1, 2, 3], { inSyncReplicas: [1, 2] })).toMatchObject({ eligibleLeaderReplicas: [] });
   });
 });
 
 describe('reassignment', () => {
   it('adds the new replicas first and removes the old ones once the new ones are in sync', () => {
-    const started = after(partition(), [1, 2, 3, 4], {
+    const started = applyChange(partition(), [1, 2, 3, 4], {
       replicas: [2, 3, 4, 1],
       addingReplicas: [4],
       removingReplicas: [1],
     });
     expect(started).toMatchObject({ replicas: [2, 3, 4, 1], leader: 1, leaderEpoch: 5, inSyncReplicas: [1, 2, 3] });
-    const done = started === null ? null : after(started, [1, 2, 3, 4], { inSyncReplicas: [1, 2, 3, 4] });
+    const done = started === null ? null : applyChange(started, [1, 2, 3, 4], { inSyncReplicas: [1, 2, 3, 4] });
     expect(done).toMatchObject({
       replicas: [2, 3, 4],
       inSyncReplicas: [2, 3, 4],
@@ -156,29 +167,32 @@ describe('reassignment', () => {
       removingReplicas: [3],
       inSyncReplicas: [1, 3],
     });
-    expect(after(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4] })).toMatchObject({
+    expect(applyChange(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4] })).toMatchObject({
       replicas: [1, 2, 4],
       inSyncReplicas: [1, 4],
       addingReplicas: [],
       removingReplicas: [],
     });
-    const unchanged = after(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
+    const unchanged = applyChange(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
     expect(unchanged).toMatchObject({ replicas: [1, 2, 4, 3], inSyncReplicas: [1, 3, 4] });
     // The replica being removed is already outside the ISR. Removing it therefore does not shrink the ISR, and the
     // reassignment can complete.
-    const behind = after({ ...moving, inSyncReplicas: [1] }, [1, 4], { inSyncReplicas: [1, 4], minInSyncReplicas: 3 });
+    const behind = applyChange({ ...moving, inSyncReplicas: [1] }, [1, 4], {
+      inSyncReplicas: [1, 4],
+      minInSyncReplicas: 3,
+    });
     expect(behind).toMatchObject({ replicas: [1, 2, 4], inSyncReplicas: [1, 4] });
     const fewer = partition({ removingReplicas: [3], inSyncReplicas: [1, 3] });
-    expect(after(fewer, [1, 3])).toBeNull();
+    expect(applyChange(fewer, [1, 3])).toBeNull();
   });
 
   it('applies a pure reordering immediately, without bumping the leader epoch', () => {
-    const now = after(partition(), [1, 2, 3], { replicas: [3, 2, 1] });
+    const now = applyChange(partition(), [1, 2, 3], { replicas: [3, 2, 1] });
     expect(now).toMatchObject({ replicas: [3, 2, 1], leader: 1, leaderEpoch: 5 });
   });
 
   it('bumps the leader epoch when a replica is removed, even if the leader is unchanged', () => {
-    const now = after(partition({ removingReplicas: [3], inSyncReplicas: [1, 2] }), [1, 2, 3]);
+    const now = applyChange(partition({ removingReplicas: [3], inSyncReplicas: [1, 2] }), [1, 2, 3]);
     expect(now).toMatchObject({ replicas: [1, 2], leader: 1, leaderEpoch: 6 });
   });
 });

@@ -72,14 +72,14 @@ export function buildPartitionChangeRecord(options: PartitionChangeOptions): Met
   };
   const change = emptyChange(options);
   completeReassignment(target, options.minInSyncReplicas);
-  updateEligible(options, target);
+  updateElr(options, target);
   elect(options, target, change);
   // Removing a replica must bump the leader epoch, so that requests from the removed replica are fenced. Setting the
   // record's leader field bumps the epoch, even if the leader stays the same.
   if (change.leader === unchangedLeaderId && !containsAll(target.replicas, partition.replicas)) {
     change.leader = partition.leader;
   }
-  writeEligible(options, target, change);
+  writeElr(options, target, change);
   const mayWriteIsr = target.inSyncReplicas.length > 0 || options.isElrEnabled;
   if (change.isr === null && mayWriteIsr && !sameList(target.inSyncReplicas, partition.inSyncReplicas)) {
     change.isr = target.inSyncReplicas;
@@ -161,7 +161,7 @@ function completeReassignment(target: Target, minInSyncReplicas: number): void {
  * safely be elected. Once the ISR is large enough again, new records are committed without the ELR members, so the ELR
  * must be emptied.
  */
-function updateEligible(options: PartitionChangeOptions, target: Target): void {
+function updateElr(options: PartitionChangeOptions, target: Target): void {
   if (!options.isElrEnabled) return;
   if (target.inSyncReplicas.length >= options.minInSyncReplicas) {
     target.eligible = [];
@@ -229,7 +229,7 @@ function lastKnownLeader(options: PartitionChangeOptions, target: Target): numbe
   return options.isAcceptableLeader(lastKnown) ? lastKnown : null;
 }
 
-function writeEligible(options: PartitionChangeOptions, target: Target, change: Change): void {
+function writeElr(options: PartitionChangeOptions, target: Target, change: Change): void {
   const isCleanElection = change.isr === null;
   if (!isCleanElection || !options.isElrEnabled) target.eligible = [];
   if (!sameList(target.eligible, options.partition.eligibleLeaderReplicas)) {

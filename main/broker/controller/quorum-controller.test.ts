@@ -27,7 +27,7 @@ function topicRequest(
   };
 }
 
-async function threeBrokers(seed = 1, properties: Readonly<Record<string, string>> = {}) {
+async function startThreeBrokers(seed = 1, properties: Readonly<Record<string, string>> = {}) {
   const cluster = new ControllerHarness(seed, properties);
   await cluster.start();
   const epochs = [];
@@ -59,7 +59,7 @@ describe('a new cluster', () => {
   });
 
   it("uses the offset of a broker's registration record as its broker epoch", async () => {
-    const { cluster, epochs } = await threeBrokers();
+    const { cluster, epochs } = await startThreeBrokers();
     expect(new Set(epochs).size).toBe(3);
     for (const [index, epoch] of epochs.entries()) {
       expect(cluster.loader.image.cluster.brokers.get(index + 1)?.epoch).toBe(epoch);
@@ -79,7 +79,7 @@ describe('an idle cluster', () => {
 
 describe('controller journal', () => {
   it('hides the value of a changed password config', async () => {
-    const { cluster } = await threeBrokers(8);
+    const { cluster } = await startThreeBrokers(8);
     const name = 'listener.name.ssl.ssl.keystore.password';
     const set = async (value: string): Promise<void> => {
       const configs = [{ name, configOperation: 0, value }];
@@ -102,7 +102,7 @@ describe('controller journal', () => {
 describe('leader rebalance', () => {
   it('moves leaders in batches of 1,000 without waiting a full interval between batches', async () => {
     const interval = { 'leader.imbalance.check.interval.seconds': '10' };
-    const { cluster, create } = await threeBrokers(7, interval);
+    const { cluster, create } = await startThreeBrokers(7, interval);
     const indexes = Array.from({ length: 2500 }, (_, partitionIndex) => partitionIndex);
     const assignments = indexes.map((partitionIndex) => ({ partitionIndex, brokerIds: [1, 2, 3] }));
     const topic = { name: 'orders', numPartitions: -1, replicationFactor: -1, assignments, configs: [] };
@@ -113,31 +113,31 @@ describe('leader rebalance', () => {
       alterPartitionReassignments(view, request),
     );
     await cluster.settle(reorder);
-    const ledByTwo = (): number =>
+    const countLedByBroker2 = (): number =>
       [...(cluster.loader.image.topics.byName.get('orders')?.partitions.values() ?? [])].filter(
         ({ leader }) => leader === 2,
       ).length;
-    expect(ledByTwo()).toBe(0);
-    await cluster.world.runUntil(() => ledByTwo() > 0, 20_000);
-    expect(ledByTwo()).toBe(1000);
+    expect(countLedByBroker2()).toBe(0);
+    await cluster.world.runUntil(() => countLedByBroker2() > 0, 20_000);
+    expect(countLedByBroker2()).toBe(1000);
     await cluster.world.runFor(1000);
-    expect(ledByTwo()).toBe(2500);
+    expect(countLedByBroker2()).toBe(2500);
   });
 });
 
 describe('a broker that stops heartbeating', () => {
   it('is fenced when its session expires, and the partitions that it led get new leaders', async () => {
-    const { cluster, create, partition } = await threeBrokers(2, { 'broker.session.timeout.ms': '5000' });
+    const { cluster, create, partition } = await startThreeBrokers(2, { 'broker.session.timeout.ms': '5000' });
     await create(topicRequest('orders', 6, 3));
-    const ledByTwo = [...(cluster.loader.image.topics.byName.get('orders')?.partitions ?? [])].filter(
+    const ledByBroker2 = [...(cluster.loader.image.topics.byName.get('orders')?.partitions ?? [])].filter(
       ([, each]) => each.leader === 2,
     );
-    expect(ledByTwo.length).toBeGreaterThan(0);
+    expect(ledByBroker2.length).toBeGreaterThan(0);
     cluster.stopHeartbeats(2);
     const startMs = cluster.world.nowMs;
     await cluster.world.runUntil(() => cluster.loader.image.cluster.brokers.get(2)?.isFenced === true, 20_000);
     expect(cluster.world.nowMs - startMs).toBeLessThanOrEqual(5001);
-    for (const [index, before] of ledByTwo) {
+    for (const [index, before] of ledByBroker2) {
       const now = partition('orders', index);
       expect(now.leader).not.toBe(2);
       expect(now.leaderEpoch).toBe(before.leaderEpoch + 1);
@@ -145,12 +145,12 @@ describe('a broker that stops heartbeating', () => {
     }
     const fencing = cluster.events.find(({ entry }) => entry.kind === 'broker.fenced');
     const elections = cluster.events.filter(({ entry }) => entry.kind === 'partition.leaderElected');
-    expect(elections).toHaveLength(ledByTwo.length);
+    expect(elections).toHaveLength(ledByBroker2.length);
     expect(elections.every(({ cause }) => cause === fencing?.id)).toBe(true);
   });
 
   it('is removed from thousands of partitions in several batches before it is fenced', async () => {
-    const { cluster, create } = await threeBrokers(5);
+    const { cluster, create } = await startThreeBrokers(5);
     await create(topicRequest('orders', 3000, 3));
     const partitions = (): PartitionRegistration[] => [
       ...(cluster.loader.image.topics.byName.get('orders')?.partitions.values() ?? []),
@@ -159,9 +159,9 @@ describe('a broker that stops heartbeating', () => {
     cluster.loader.install({
       name: 'witness',
       onUpdate: (_delta, image) => {
-        const led = partitions().filter(({ leader }) => leader === 2).length;
+        const leaderCount = partitions().filter(({ leader }) => leader === 2).length;
         const inSync = partitions().filter(({ inSyncReplicas }) => inSyncReplicas.includes(2)).length;
-        seen.push({ led, inSync, isFenced: image.cluster.brokers.get(2)?.isFenced === true });
+        seen.push({ led: leaderCount, inSync, isFenced: image.cluster.brokers.get(2)?.isFenced === true });
       },
     });
     cluster.stopHeartbeats(2);
@@ -175,7 +175,7 @@ describe('a broker that stops heartbeating', () => {
   });
 
   it('a broker is removed from ISRs as a follower only after the partitions it led have new leaders', async () => {
-    const { cluster, create } = await threeBrokers(5);
+    const { cluster, create } = await startThreeBrokers(5);
     await create(topicRequest('orders', 3600, 3));
     const countIn = (image: MetadataImage | null, isCounted: (partition: PartitionRegistration) => boolean) =>
       [...(image?.topics.byName.get('orders')?.partitions.values() ?? [])].filter(isCounted).length;
@@ -185,7 +185,7 @@ describe('a broker that stops heartbeating', () => {
   });
 
   it('is not fenced if its heartbeats resume while the controller is still removing it from ISRs', async () => {
-    const { cluster, create } = await threeBrokers(6);
+    const { cluster, create } = await startThreeBrokers(6);
     await create(topicRequest('orders', 3000, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(2)?.epoch ?? -1;
     const inSync = (): number =>
@@ -201,7 +201,7 @@ describe('a broker that stops heartbeating', () => {
   });
 
   it('can restart, rejoin the ISR and regain leadership in a preferred election', async () => {
-    const { cluster, create, partition } = await threeBrokers(3);
+    const { cluster, create, partition } = await startThreeBrokers(3);
     await create(topicRequest('orders', 3, 3));
     cluster.stopHeartbeats(2);
     await cluster.world.runUntil(() => cluster.loader.image.cluster.brokers.get(2)?.isFenced === true, 20_000);
@@ -246,7 +246,7 @@ describe('a broker that stops heartbeating', () => {
   });
 
   it('is not fenced if the controller itself was stalled', async () => {
-    const { cluster } = await threeBrokers(4, { 'broker.session.timeout.ms': '5000' });
+    const { cluster } = await startThreeBrokers(4, { 'broker.session.timeout.ms': '5000' });
     // Simulate a controller stopped with SIGSTOP: its timers fire a minute late, and no heartbeats reach it.
     cluster.timerLagMs = 60_000;
     await cluster.world.runFor(5000);
@@ -262,7 +262,7 @@ describe('a broker that stops heartbeating', () => {
 
 describe('controlled shutdown', () => {
   it('moves all leaderships before the broker stops, and lets the broker register again immediately', async () => {
-    const { cluster, create, partition } = await threeBrokers(5);
+    const { cluster, create, partition } = await startThreeBrokers(5);
     await create(topicRequest('orders', 6, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(3)?.epoch ?? -1;
     cluster.stopHeartbeats(3);
@@ -320,7 +320,7 @@ describe('kraft.version', () => {
 
 describe('controller requests', () => {
   it('succeed if their appended records get committed, even though the controller has lost leadership by then', async () => {
-    const { cluster } = await threeBrokers(6);
+    const { cluster } = await startThreeBrokers(6);
     const request = topicRequest('in-between', 1, 1);
     const pending = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));
     cluster.controller.onLeaderChange({ leaderId: null, epoch: cluster.raft.leaderAndEpoch().epoch });
@@ -331,7 +331,7 @@ describe('controller requests', () => {
   });
 
   it('see the uncommitted metadata changes of earlier requests', async () => {
-    const { cluster } = await threeBrokers(7);
+    const { cluster } = await startThreeBrokers(7);
     const request = topicRequest('twice', 1, 1);
     const first = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));
     const second = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));
@@ -341,7 +341,7 @@ describe('controller requests', () => {
   });
 
   it("DeleteTopics also removes the topic's configs", async () => {
-    const { cluster, create } = await threeBrokers(8);
+    const { cluster, create } = await startThreeBrokers(8);
     await create(topicRequest('brief', 1, 1, { 'retention.ms': '1000' }));
     expect(cluster.loader.image.configs.has('2:brief')).toBe(true);
     const request = { topics: [{ name: 'brief', topicId: 'AAAAAAAAAAAAAAAAAAAAAA' }], topicNames: [], timeoutMs: 1000 };

@@ -81,7 +81,7 @@ export type QuorumControllerOptions = {
   readonly fatal: (error: unknown) => void;
 };
 
-type Active = {
+type ActiveState = {
   readonly epoch: LeaderEpoch;
   readonly heartbeats: BrokerHeartbeats;
   readonly tasks: PeriodicTasks;
@@ -99,7 +99,7 @@ type AfterAppend = (heartbeats: BrokerHeartbeats, lastOffset: number) => void;
 export class QuorumController {
   readonly #options: QuorumControllerOptions;
   readonly #mutationQuotas: MutationQuotas;
-  #active: Active | null = null;
+  #active: ActiveState | null = null;
   /**
    * The responses that are waiting for a commit, including those from earlier epochs in which this node was the leader.
    */
@@ -236,7 +236,7 @@ export class QuorumController {
     });
   }
 
-  #decisionContext(active: Active): ControllerDecisionContext {
+  #decisionContext(active: ActiveState): ControllerDecisionContext {
     const { clock, random, clusterId, settings, raft, replicasMax } = this.#options;
     return {
       replicasMax,
@@ -254,7 +254,7 @@ export class QuorumController {
   }
 
   #decide<Response>(
-    active: Active,
+    active: ActiveState,
     decide: (view: ControllerDecisionContext) => ControllerResult<Response>,
   ): ControllerResult<Response> {
     try {
@@ -265,7 +265,7 @@ export class QuorumController {
     }
   }
 
-  #append(active: Active, records: readonly MetadataRecord[], cause: string): CommittedMetadataChange {
+  #append(active: ActiveState, records: readonly MetadataRecord[], cause: string): CommittedMetadataChange {
     const { raft, clock } = this.#options;
     const delta = new MetadataDelta(active.image).replayAll(records);
     const lastOffset = this.#write(active, records);
@@ -279,7 +279,7 @@ export class QuorumController {
     return { delta, after, cause };
   }
 
-  #write(active: Active, records: readonly MetadataRecord[]): number {
+  #write(active: ActiveState, records: readonly MetadataRecord[]): number {
     try {
       return this.#asLeader(() => this.#options.raft.append(active.epoch, records));
     } catch (error) {

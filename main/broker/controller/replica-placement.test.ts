@@ -35,7 +35,7 @@ describe('placeReplicas', () => {
     const placements = placeReplicas(brokers(6, 3), 60, 3, random);
     const leaders = new Map<number, number>();
     for (const [leader] of placements) leaders.set(leader ?? 0, (leaders.get(leader ?? 0) ?? 0) + 1);
-    for (const led of leaders.values()) expect(led).toBeGreaterThanOrEqual(5);
+    for (const leaderCount of leaders.values()) expect(leaderCount).toBeGreaterThanOrEqual(5);
     expect(leaders.size).toBe(6);
   });
 

@@ -51,7 +51,7 @@ class BrokerRing {
   }
 }
 
-const allFenced = 'All brokers are currently fenced, or have all their log directories cordoned.';
+const allFencedMessage = 'All brokers are currently fenced, or have all their log directories cordoned.';
 
 type Rack = { readonly alive: BrokerRing; readonly fenced: BrokerRing };
 
@@ -82,7 +82,7 @@ class RackRing {
 
   #rack(index: number): Rack {
     const rack = this.#racks[index % this.#racks.length];
-    if (rack === undefined) throw invalidReplicationFactor(allFenced);
+    if (rack === undefined) throw invalidReplicationFactor(allFencedMessage);
     return rack;
   }
 
@@ -140,7 +140,7 @@ export function placeReplicas(
       `Invalid replication factor ${replicationFactor}: the replication factor must be positive.`,
     );
   }
-  if (!brokers.some((broker) => !broker.isFenced)) throw invalidReplicationFactor(allFenced);
+  if (!brokers.some((broker) => !broker.isFenced)) throw invalidReplicationFactor(allFencedMessage);
   if (replicationFactor > brokers.length) {
     throw invalidReplicationFactor(
       `The target replication factor of ${replicationFactor} cannot be reached because only ${brokers.length} broker(s) are registered or some brokers have all their log directories cordoned.`,

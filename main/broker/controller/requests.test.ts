@@ -20,7 +20,7 @@ import { alterPartitionReassignments, listPartitionReassignments } from './reass
 import { allocateProducerIds } from './producer-id-control.ts';
 import { createPartitions, createTopics, deleteTopics } from './topic-control.ts';
 
-const zero = 'AAAAAAAAAAAAAAAAAAAAAA';
+const zeroUuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 const directory = (id: number): string => `broker-0${id}-directory-AA`;
 
 function registration(brokerId: number): MetadataRecord {
@@ -219,9 +219,9 @@ describe('CreatePartitions and DeleteTopics', () => {
     const cluster = new Cluster();
     const { result } = cluster.create({ name: 'a' });
     const topics = [
-      { name: null, topicId: result?.topicId ?? zero },
-      { name: 'b', topicId: zero },
-      { name: null, topicId: zero },
+      { name: null, topicId: result?.topicId ?? zeroUuid },
+      { name: 'b', topicId: zeroUuid },
+      { name: null, topicId: zeroUuid },
     ];
     const response = cluster.run((view) => deleteTopics(view, { topics, topicNames: [], timeoutMs: 1 }, 6));
     // DeleteTopics does not guarantee the order of its results.

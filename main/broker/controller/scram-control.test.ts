@@ -47,7 +47,7 @@ class Controller {
 }
 
 const noError = (user: string) => [user, ErrorCode.NONE, null];
-const twice = 'A user credential cannot be altered twice in the same request';
+const alteredTwiceMessage = 'A user credential cannot be altered twice in the same request';
 
 describe('AlterUserScramCredentials', () => {
   it('stores the keys derived per RFC 5802, and restores them from a snapshot', () => {
@@ -99,7 +99,7 @@ describe('AlterUserScramCredentials', () => {
     const controller = new Controller();
     controller.alter({ upsertions: [alice] });
     const replaced = { ...alice, iterations: 8192 };
-    const duplicate = [['alice', ErrorCode.DUPLICATE_RESOURCE, twice]];
+    const duplicate = [['alice', ErrorCode.DUPLICATE_RESOURCE, alteredTwiceMessage]];
     const deletion = { name: 'alice', mechanism: 1 };
     expect(controller.alter({ deletions: [deletion], upsertions: [replaced] })).toEqual(duplicate);
     expect(controller.alter({ upsertions: [replaced, replaced] })).toEqual(duplicate);

@@ -54,7 +54,7 @@ export function alterUserScramCredentials(
     });
     outcomes.set(user, { user, ...error, record });
   };
-  for (const deletion of request.deletions) alter(deletion.name, () => removal(deletion, image.scram));
+  for (const deletion of request.deletions) alter(deletion.name, () => removalRecord(deletion, image.scram));
   for (const upsertion of request.upsertions) alter(upsertion.name, () => credentialRecord(upsertion));
   const records = [...outcomes.values()].flatMap(({ record }) => (record === null ? [] : [record]));
   checkRecordLimit(records.length);
@@ -66,7 +66,7 @@ export function alterUserScramCredentials(
   return { records, response: { throttleTimeMs: 0, results } };
 }
 
-function removal({ name, mechanism }: Deletion, existing: ReadonlyMap<string, unknown>): MetadataRecord {
+function removalRecord({ name, mechanism }: Deletion, existing: ReadonlyMap<string, unknown>): MetadataRecord {
   mechanismFor(name, mechanism);
   if (!existing.has(scramCredentialMapKey(mechanism, name))) {
     throw new ApiError(ErrorCode.RESOURCE_NOT_FOUND, 'Attempt to delete a user credential that does not exist');
@@ -76,8 +76,8 @@ function removal({ name, mechanism }: Deletion, existing: ReadonlyMap<string, un
 
 function credentialRecord({ name, mechanism, iterations, salt, saltedPassword }: Upsertion): MetadataRecord {
   const known = mechanismFor(name, mechanism);
-  if (iterations < known.iterationsMin) throw unacceptable('Too few iterations');
-  if (iterations > scramIterationsMax) throw unacceptable('Too many iterations');
+  if (iterations < known.iterationsMin) throw unacceptableCredential('Too few iterations');
+  if (iterations > scramIterationsMax) throw unacceptableCredential('Too many iterations');
   const value = {
     name,
     mechanism,
@@ -90,12 +90,12 @@ function credentialRecord({ name, mechanism, iterations, salt, saltedPassword }:
 }
 
 function mechanismFor(user: string, type: number): ScramMechanism {
-  if (user === '') throw unacceptable('Username must not be empty');
+  if (user === '') throw unacceptableCredential('Username must not be empty');
   const mechanism = scramMechanismOfType(type);
   if (mechanism === null) throw new ApiError(ErrorCode.UNSUPPORTED_SASL_MECHANISM, 'Unknown SCRAM mechanism');
   return mechanism;
 }
 
-function unacceptable(message: string): ApiError {
+function unacceptableCredential(message: string): ApiError {
   return new ApiError(ErrorCode.UNACCEPTABLE_CREDENTIAL, message);
 }

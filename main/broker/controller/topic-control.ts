@@ -34,12 +34,12 @@ type TopicResult = CreateTopicsResponse['topics'][number];
 
 function duplicates(names: readonly string[]): Set<string> {
   const seen = new Set<string>();
-  const twice = new Set<string>();
+  const duplicateNames = new Set<string>();
   for (const name of names) {
-    if (seen.has(name)) twice.add(name);
+    if (seen.has(name)) duplicateNames.add(name);
     seen.add(name);
   }
-  return twice;
+  return duplicateNames;
 }
 
 export function createTopics(
@@ -48,7 +48,7 @@ export function createTopics(
 ): ControllerResult<CreateTopicsResponse> {
   const records: MetadataRecord[] = [];
   const repeated = duplicates(request.topics.map((topic) => topic.name));
-  refuseTooManyPartitions(countRequestedPartitions(view, request));
+  rejectTooManyPartitions(countRequestedPartitions(view, request));
   const results: TopicResult[] = [];
   const handledNames = new Set<string>();
   /**
@@ -66,9 +66,9 @@ export function createTopics(
     }
     const error = runAndCatchApiError(() => {
       const created = createTopic(view, topic, createdNames);
-      const own = countNewReplicas(created.records);
-      checkReplicaMemoryLimit(view, replicas + own);
-      replicas += own;
+      const newReplicaCount = countNewReplicas(created.records);
+      checkReplicaMemoryLimit(view, replicas + newReplicaCount);
+      replicas += newReplicaCount;
       records.push(...created.records);
       results.push(created.result);
       createdNames.push(topic.name);
@@ -303,7 +303,7 @@ function autoPlacePartitions(
   });
 }
 
-function refuseTooManyPartitions(count: number): void {
+function rejectTooManyPartitions(count: number): void {
   if (count > recordsPerRequestMax) {
     throw new ApiError(ErrorCode.POLICY_VIOLATION, 'Excessively large number of partitions per request.');
   }
@@ -441,7 +441,7 @@ function addedPartitions(
       `Attempted to add ${additional} additional partition(s), but only ${assignments.length} assignment(s) were specified.`,
     );
   }
-  refuseTooManyPartitions(additional);
+  rejectTooManyPartitions(additional);
   view.useMutations?.(additional);
   const factor = topic.partitions.get(0)?.replicas.length ?? 1;
   checkReplicaMemoryLimit(view, earlierReplicas + additional * factor);

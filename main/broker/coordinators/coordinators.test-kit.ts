@@ -34,13 +34,13 @@ import type { ShareStateStore } from './share/share-state-store.ts';
 import { readGroupCoordinatorConfig } from './group/group-config.ts';
 import { GroupCoordinator, type GroupOffsetFetchResult } from './group/group-coordinator.ts';
 
-type Waiting = { readonly endOffset: number; resolve(): void; reject(error: unknown): void };
+type CommitWaiter = { readonly endOffset: number; resolve(): void; reject(error: unknown): void };
 
 /** The log of one partition, shared by all its successive leaders. Each append stores one batch. */
 export class InMemoryPartition {
   readonly #batches: Buffer[] = [];
   #listeners = new Set<(highWatermark: Offset) => void>();
-  #waiting: Waiting[] = [];
+  #waiting: CommitWaiter[] = [];
   leaderEpoch: LeaderEpoch | null = null;
   logStartOffset = 0;
   highWatermark = 0;

@@ -27,7 +27,7 @@ const rules: Readonly<Record<string, ErrorInjectionRule | undefined>> = {
 };
 const topicResourceType = 2;
 /** The first AddPartitionsToTxn version that only brokers send. */
-const brokerAddPartitionsFrom = 4;
+const brokerAddPartitionsVersionMin = 4;
 
 export function wrapRoutesWithErrorInjection(routes: readonly Route[], options: ErrorInjectionOptions): Route[] {
   const { faults } = options;
@@ -87,7 +87,7 @@ function serveWithFaults(
  * not enough, because Apache Kafka's brokers use many different ones.
  */
 function isFromBroker({ apiKey, apiVersion }: RequestContext, request: unknown): boolean {
-  if (apiKey === ApiKey.AddPartitionsToTxn) return apiVersion >= brokerAddPartitionsFrom;
+  if (apiKey === ApiKey.AddPartitionsToTxn) return apiVersion >= brokerAddPartitionsVersionMin;
   const { replicaId, replicaState } = request as { replicaId?: number; replicaState?: { replicaId: number } };
   return (replicaId ?? -1) >= 0 || (replicaState?.replicaId ?? -1) >= 0;
 }

@@ -40,7 +40,7 @@ const fetchSessionErrors: ReadonlySet<number> = new Set([
   ErrorCode.INVALID_FETCH_SESSION_EPOCH,
   ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR,
 ]);
-const fetchSessionsFrom = 7;
+const fetchSessionVersionMin = 7;
 
 // Injects an error into a Fetch response, for the topics that the fault targets. The handler still runs for those
 // topics, so that the broker's fetch session stays in sync with the client's. A fetch session error that targets no
@@ -48,7 +48,7 @@ const fetchSessionsFrom = 7;
 export const fetchErrorRule = defineErrorInjectionRule(fetchApi, (injection) => {
   const { request, context, error, failsWholeRequest, selects, claim, serve } = injection;
   const { errorCode } = error;
-  if (failsWholeRequest && fetchSessionErrors.has(errorCode) && context.apiVersion >= fetchSessionsFrom) {
+  if (failsWholeRequest && fetchSessionErrors.has(errorCode) && context.apiVersion >= fetchSessionVersionMin) {
     return failWholeRequest(injection, { errorCode });
   }
   const failed = listFetchedTopics(request, injection.fetchSession).filter(selects);
@@ -83,11 +83,11 @@ function listFetchedTopics(
   // The fetch session is invalid. Return no topics, so that no error is injected and the handler rejects the request as
   // usual.
   if (remembered === null) return [];
-  const named = topics.flatMap(({ topic, topicId, partitions }) =>
+  const requestedPartitions = topics.flatMap(({ topic, topicId, partitions }) =>
     partitions.map(({ partition }): FetchSessionPartition => ({ topic, topicId, index: partition })),
   );
   const found = new Map<string, FetchedTopic>();
-  for (const { topic, topicId, index } of [...remembered, ...named]) {
+  for (const { topic, topicId, index } of [...remembered, ...requestedPartitions]) {
     const entry = found.get(topicId + topic) ?? { topic, topicId, indexes: new Set<number>() };
     entry.indexes.add(index);
     found.set(topicId + topic, entry);

@@ -57,7 +57,7 @@ function failResource(resource: { resourceType: number; resourceName: string }, 
   return { resourceType: resource.resourceType, resourceName: resource.resourceName, ...error };
 }
 
-const metadataTopLevelErrorFrom = 13;
+const metadataTopLevelErrorVersionMin = 13;
 
 // Injects an error into the topics of a Metadata response, keeping the broker list, which a client needs to continue.
 // Only REBOOTSTRAP_REQUIRED can fail the whole request.
@@ -67,12 +67,12 @@ const metadataRule = defineErrorInjectionRule(metadataApi, (injection) => {
   if (
     failsWholeRequest &&
     errorCode === ErrorCode.REBOOTSTRAP_REQUIRED &&
-    context.apiVersion >= metadataTopLevelErrorFrom
+    context.apiVersion >= metadataTopLevelErrorVersionMin
   ) {
     return failWholeRequest(injection, { errorCode });
   }
-  const named = request.topics ?? [];
-  const failed = named.filter(selects).map(({ name, topicId }) => ({ name, topicId, errorCode }));
+  const requestedTopics = request.topics ?? [];
+  const failed = requestedTopics.filter(selects).map(({ name, topicId }) => ({ name, topicId, errorCode }));
   if (failed.length === 0) {
     return mapResponse(serve(request), (response) => ({
       ...response,
@@ -86,7 +86,7 @@ const metadataRule = defineErrorInjectionRule(metadataApi, (injection) => {
   if (!claim()) return serve(request);
   // Hide the failing topics from the Metadata handler so that it does not auto-create them, unless the fault is set to
   // execute the request anyway (`isCarriedOut`).
-  const others = named.filter((topic) => !selects(topic));
+  const others = requestedTopics.filter((topic) => !selects(topic));
   return mapResponse(serve(isCarriedOut ? request : { ...request, topics: others }), (response) => ({
     ...response,
     // `others` holds the topics that do not get the injected error. If there are none, ignore the handler's topics,
@@ -102,7 +102,7 @@ const offsetFetchPartitionErrors: ReadonlySet<number> = new Set([
   ErrorCode.UNKNOWN_TOPIC_ID,
   ErrorCode.TOPIC_AUTHORIZATION_FAILED,
 ]);
-const offsetFetchGroupErrorFrom = 2;
+const offsetFetchGroupErrorVersionMin = 2;
 
 const offsetFetchRule = defineErrorInjectionRule(offsetFetchApi, (injection) => {
   const { request, context, error, failsWholeRequest, serve } = injection;
@@ -110,7 +110,7 @@ const offsetFetchRule = defineErrorInjectionRule(offsetFetchApi, (injection) => 
   if (
     failsWholeRequest &&
     !offsetFetchPartitionErrors.has(errorCode) &&
-    context.apiVersion >= offsetFetchGroupErrorFrom
+    context.apiVersion >= offsetFetchGroupErrorVersionMin
   ) {
     return failWholeRequest(injection, {
       errorCode,
@@ -131,7 +131,7 @@ const offsetFetchRule = defineErrorInjectionRule(offsetFetchApi, (injection) => 
   }));
 });
 
-const deleteTopicsByIdFrom = 6;
+const deleteTopicsByIdVersionMin = 6;
 
 const deleteTopicsRule = defineErrorInjectionRule(deleteTopicsApi, (injection) => {
   const { request, context, serve } = injection;
@@ -142,7 +142,7 @@ const deleteTopicsRule = defineErrorInjectionRule(deleteTopicsApi, (injection) =
     request: { ...request, topics: request.topicNames.map((name) => ({ name, topicId: zeroUuid })) },
     serve: ({ topics }) => serve({ ...request, topicNames: topics.map(({ name }) => name ?? '') }),
   };
-  const current = context.apiVersion >= deleteTopicsByIdFrom ? injection : byName;
+  const current = context.apiVersion >= deleteTopicsByIdVersionMin ? injection : byName;
   return injectTopicErrors(current, ['topics', 'responses'], ({ name, topicId }, error) => ({
     name,
     topicId,

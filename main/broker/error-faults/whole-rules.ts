@@ -28,8 +28,8 @@ import {
 } from './error-rule.ts';
 
 const noNode = { nodeId: -1, host: '', port: -1 };
-const nullProtocolNameFrom = 7;
-const logDirsTopLevelErrorFrom = 3;
+const nullProtocolNameVersionMin = 7;
+const logDirsTopLevelErrorVersionMin = 3;
 
 function failGroups(groupIds: readonly string[], error: InjectedError) {
   return groupIds.map((groupId) => ({ groupId, ...error }));
@@ -75,7 +75,7 @@ export const wholeRequestErrorRules: Readonly<Record<ApiWithoutPerTopicErrors, E
   JoinGroup: createWholeRequestErrorRule(joinGroupApi, ({ memberId }, error, version) => ({
     ...error,
     memberId,
-    protocolName: version >= nullProtocolNameFrom ? null : '',
+    protocolName: version >= nullProtocolNameVersionMin ? null : '',
   })),
   InitProducerId: createWholeRequestErrorRule(initProducerIdApi, (_, error) => ({ ...error, producerEpoch: -1 })),
   DescribeGroups: createWholeRequestErrorRule(describeGroupsApi, ({ groups }, error) => ({
@@ -116,7 +116,7 @@ export const wholeRequestErrorRules: Readonly<Record<ApiWithoutPerTopicErrors, E
     }),
   ),
   DescribeLogDirs: createWholeRequestErrorRule(describeLogDirsApi, (_, error, version) =>
-    version >= logDirsTopLevelErrorFrom ? error : { results: [error] },
+    version >= logDirsTopLevelErrorVersionMin ? error : { results: [error] },
   ),
   // WriteTxnMarkers counts as a client API here, because an admin client sends it to abort a hanging transaction.
   WriteTxnMarkers: createWholeRequestErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({

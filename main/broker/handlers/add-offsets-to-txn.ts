@@ -11,7 +11,7 @@ import type {
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { fencedErrorForVersion } from './end-txn.ts';
 
-const fencedFrom = 2;
+const producerFencedVersionMin = 2;
 
 export function createAddOffsetsToTxnHandler({
   transactions,
@@ -26,7 +26,7 @@ export function createAddOffsetsToTxnHandler({
       errorCode: fencedErrorForVersion(
         await transactions.addPartitions(request, partitions, 0),
         apiVersion,
-        fencedFrom,
+        producerFencedVersionMin,
       ),
     };
   };

@@ -17,22 +17,22 @@ import { fencedErrorForVersion } from './end-txn.ts';
 
 type Transaction = AddPartitionsToTxnRequest['transactions'][number];
 type TopicResult = AddPartitionsToTxnResponse['resultsByTopicV3AndBelow'][number];
-type CodeOf = (topic: string, partition: number) => number;
+type ErrorCodeLookup = (topic: string, partition: number) => number;
 
 export type AddPartitionsDependencies = {
   readonly transactions: TransactionCoordinator;
   readonly image: () => MetadataImage;
 };
 
-const batchesFrom = 4;
-const fencedFrom = 2;
+const batchedVersionMin = 4;
+const producerFencedVersionMin = 2;
 const clientVersionOfBatches = 2;
 
 export function createAddPartitionsToTxnHandler(
   dependencies: AddPartitionsDependencies,
 ): Handler<AddPartitionsToTxnRequest, Encodable<AddPartitionsToTxnResponse>> {
   return async ({ apiVersion }, request) => {
-    if (apiVersion < batchesFrom) {
+    if (apiVersion < batchedVersionMin) {
       const single: Transaction = {
         transactionalId: request.v3AndBelowTransactionalId,
         producerId: request.v3AndBelowProducerId,
@@ -56,19 +56,19 @@ async function serve(
   apiVersion: number,
 ): Promise<TopicResult[]> {
   const partitions = toTransactionPartitions(transaction.topics);
-  const missing = missingCodes(partitions, image());
-  if (missing !== null) return results(partitions, missing);
+  const missing = missingPartitionErrors(partitions, image());
+  if (missing !== null) return toTopicResults(partitions, missing);
   if (transaction.verifyOnly) {
     const verified = await transactions.verify(transaction);
-    if (verified.partitions === null) return results(partitions, () => verified.errorCode);
+    if (verified.partitions === null) return toTopicResults(partitions, () => verified.errorCode);
     const known = verified.partitions;
-    return results(partitions, (topic, partition) =>
+    return toTopicResults(partitions, (topic, partition) =>
       known.get(topic)?.has(partition) === true ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE,
     );
   }
-  const clientVersion = apiVersion >= batchesFrom ? clientVersionOfBatches : 0;
+  const clientVersion = apiVersion >= batchedVersionMin ? clientVersionOfBatches : 0;
   const errorCode = await transactions.addPartitions(transaction, partitions, clientVersion);
-  return results(partitions, () => fencedErrorForVersion(errorCode, apiVersion, fencedFrom));
+  return toTopicResults(partitions, () => fencedErrorForVersion(errorCode, apiVersion, producerFencedVersionMin));
 }
 
 /**
@@ -76,7 +76,7 @@ async function serve(
  * partition's error code: UNKNOWN_TOPIC_OR_PARTITION for missing partitions, and OPERATION_NOT_ATTEMPTED for the
  * others.
  */
-function missingCodes(partitions: TransactionPartitions, { topics }: MetadataImage): CodeOf | null {
+function missingPartitionErrors(partitions: TransactionPartitions, { topics }: MetadataImage): ErrorCodeLookup | null {
   const exists = (topic: string, partition: number): boolean =>
     topics.byName.get(topic)?.partitions.has(partition) === true;
   const allExist = [...partitions].every(([topic, ids]) => [...ids].every((id) => exists(topic, id)));
@@ -85,7 +85,7 @@ function missingCodes(partitions: TransactionPartitions, { topics }: MetadataIma
     exists(topic, partition) ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
-function results(partitions: TransactionPartitions, codeOf: CodeOf): TopicResult[] {
+function toTopicResults(partitions: TransactionPartitions, codeOf: ErrorCodeLookup): TopicResult[] {
   return [...partitions].map(([name, ids]) => ({
     name,
     resultsByPartition: [...ids].map((partitionIndex) => ({

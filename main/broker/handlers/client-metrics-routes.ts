@@ -5,13 +5,13 @@ import { getTelemetrySubscriptionsApi } from '../../wire/protocol/messages/get-t
 import { pushTelemetryApi } from '../../wire/protocol/messages/push-telemetry.ts';
 import type { ClientMetrics } from '../client-metrics/client-metrics.ts';
 
-const onClient = { listeners: ['client'] } as const;
+const clientListenerOnly = { listeners: ['client'] } as const;
 
 export function clientMetricsRoutes(clientMetrics: ClientMetrics): Route[] {
   return [
-    defineRoute(getTelemetrySubscriptionsApi, onClient, (context, request) =>
+    defineRoute(getTelemetrySubscriptionsApi, clientListenerOnly, (context, request) =>
       clientMetrics.getSubscriptions(context, request),
     ),
-    defineRoute(pushTelemetryApi, onClient, (context, request) => clientMetrics.push(context, request)),
+    defineRoute(pushTelemetryApi, clientListenerOnly, (context, request) => clientMetrics.push(context, request)),
   ];
 }

@@ -46,12 +46,12 @@ const deleteOperation = 1;
 export function configChangeRoutes(options: ConfigChangeRoutesOptions): Route[] {
   return [incrementalAlterConfigsApi as Api, alterConfigsApi as Api].map((api) =>
     defineRoute(api, { listeners: ['client'] }, (context, request) =>
-      change(options, api as unknown as Api<Request, Response>, context, request as Request),
+      serveConfigChange(options, api as unknown as Api<Request, Response>, context, request as Request),
     ),
   );
 }
 
-async function change(
+async function serveConfigChange(
   options: ConfigChangeRoutesOptions,
   api: Api<Request, Response>,
   context: RequestContext,
@@ -74,13 +74,13 @@ async function change(
   return { ...response, responses: inRequestOrder(request, [...(response.responses ?? []), ...localResults]) };
 }
 
-type Named = Encodable<Pick<Resource, 'resourceType' | 'resourceName'>>;
+type ResourceKey = Encodable<Pick<Resource, 'resourceType' | 'resourceName'>>;
 
 /** Sorts local and forwarded results back into request order. */
-function inRequestOrder<Row extends Named>({ resources }: Request, rows: readonly Row[]): Row[] {
-  const keyOf = ({ resourceType, resourceName }: Named): string => `${resourceType ?? 0}/${resourceName ?? ''}`;
+function inRequestOrder<Row extends ResourceKey>({ resources }: Request, rows: readonly Row[]): Row[] {
+  const keyOf = ({ resourceType, resourceName }: ResourceKey): string => `${resourceType ?? 0}/${resourceName ?? ''}`;
   const positions = new Map(resources.map((resource, index) => [keyOf(resource), index]));
-  const positionOf = (row: Named): number => positions.get(keyOf(row)) ?? -1;
+  const positionOf = (row: ResourceKey): number => positions.get(keyOf(row)) ?? -1;
   return [...rows].sort((one, other) => positionOf(one) - positionOf(other));
 }
 
@@ -147,9 +147,10 @@ function validateLocally(options: ConfigChangeRoutesOptions, resource: Resource,
   const { resourceType, resourceName, configs } = resource;
   const { nodeId, image, listeners, stores } = options;
   if (resourceType !== ConfigResourceType.BROKER || resourceName === '') return null;
-  if (!/^[+-]?\d+$/.test(resourceName)) return refused(`Node id must be an integer, but it is: ${resourceName}`);
+  if (!/^[+-]?\d+$/.test(resourceName))
+    return invalidRequestOutcome(`Node id must be an integer, but it is: ${resourceName}`);
   if (Number(resourceName) !== nodeId) {
-    return refused(`Unexpected broker id, expected ${nodeId}, but received ${resourceName}`);
+    return invalidRequestOutcome(`Unexpected broker id, expected ${nodeId}, but received ${resourceName}`);
   }
   const listenerChanges = configs.flatMap((each) => {
     const setting = parseListenerSetting(each.name);
@@ -165,21 +166,23 @@ function validateLocally(options: ConfigChangeRoutesOptions, resource: Resource,
   for (const { listener, name, dynamic } of listenerChanges) {
     const found = [listeners.controller, ...listeners.clients].find((each) => each.name.toLowerCase() === listener);
     if (found === undefined || dynamic !== null || before.get(name) === after.get(name)) continue;
-    return invalid(
+    return invalidConfigOutcome(
       `Configs cannot be updated dynamically for existing listener ListenerName(${found.name}), ` +
         'restart broker or create a new listener for update',
     );
   }
   const problem = stores.validate(after);
-  return problem === null ? null : invalid(`Validation of dynamic config update of SSLFactory failed: ${problem}`);
+  return problem === null
+    ? null
+    : invalidConfigOutcome(`Validation of dynamic config update of SSLFactory failed: ${problem}`);
 }
 
 /** Builds the error for an invalid dynamic config. The message looks garbled, but it is exactly what Kafka returns. */
-function invalid(message: string): Outcome {
+function invalidConfigOutcome(message: string): Outcome {
   const error = `org.apache.kafka.common.config.ConfigException: ${message}`;
-  return refused(`Invalid value ${error} for configuration Invalid dynamic configuration`);
+  return invalidRequestOutcome(`Invalid value ${error} for configuration Invalid dynamic configuration`);
 }
 
-function refused(errorMessage: string): Outcome {
+function invalidRequestOutcome(errorMessage: string): Outcome {
   return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
 }

@@ -40,13 +40,13 @@ function deleteOne(
   timeoutMs: number,
 ): PartitionResult | Promise<PartitionResult> {
   const partition = replicas.findByName(topic, index);
-  if (typeof partition === 'number') return refused(partition);
-  if (isInternalTopic(topic)) return refused(ErrorCode.INVALID_TOPIC_EXCEPTION);
-  if (!partition.isLeader) return refused(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+  if (typeof partition === 'number') return errorResult(partition);
+  if (isInternalTopic(topic)) return errorResult(ErrorCode.INVALID_TOPIC_EXCEPTION);
+  if (!partition.isLeader) return errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   const { log } = partition;
-  if (!log.config.hasDeletePolicy) return refused(ErrorCode.POLICY_VIOLATION);
+  if (!log.config.hasDeletePolicy) return errorResult(ErrorCode.POLICY_VIOLATION);
   const target = offset === upToHighWatermark ? log.highWatermark : offset;
-  if (target < 0) return refused(ErrorCode.OFFSET_OUT_OF_RANGE);
+  if (target < 0) return errorResult(ErrorCode.OFFSET_OUT_OF_RANGE);
   return new Promise((resolve) => {
     replicas.deleteRecords(partition, target, Math.max(0, timeoutMs), (errorCode, lowWatermark) =>
       resolve({ errorCode, lowWatermark }),
@@ -54,6 +54,6 @@ function deleteOne(
   });
 }
 
-function refused(errorCode: number): PartitionResult {
+function errorResult(errorCode: number): PartitionResult {
   return { errorCode, lowWatermark: -1 };
 }

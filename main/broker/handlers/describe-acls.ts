@@ -41,11 +41,11 @@ export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAcl
       const errorMessage = 'DescribeAclsRequest contains UNKNOWN elements';
       return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage, resources: [] };
     }
-    return { errorCode: ErrorCode.NONE, errorMessage: '', resources: matching(image(), request) };
+    return { errorCode: ErrorCode.NONE, errorMessage: '', resources: findMatchingAcls(image(), request) };
   };
 }
 
-function matching(image: MetadataImage, request: DescribeAclsRequest): Resource[] {
+function findMatchingAcls(image: MetadataImage, request: DescribeAclsRequest): Resource[] {
   const filter = {
     resourceType: request.resourceTypeFilter,
     resourceName: request.resourceNameFilter,

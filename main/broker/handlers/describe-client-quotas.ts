@@ -21,7 +21,7 @@ export function createDescribeClientQuotasHandler({
   readonly image: () => MetadataImage;
 }): Handler<DescribeClientQuotasRequest, Encodable<DescribeClientQuotasResponse>> {
   return (_context, { components, strict }) => {
-    const refusal = refusalOf(components);
+    const refusal = validateComponents(components);
     if (refusal !== null) return { ...refusal, entries: null };
     const found = [...image().clientQuotas.values()].filter((each) => matches(each, components, strict));
     const entries = found.map(({ entity, quotas }) => ({
@@ -32,7 +32,7 @@ export function createDescribeClientQuotasHandler({
   };
 }
 
-function refusalOf(components: readonly Component[]): { errorCode: number; errorMessage: string } | null {
+function validateComponents(components: readonly Component[]): { errorCode: number; errorMessage: string } | null {
   const invalid = (errorMessage: string) => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
   const types = new Set<string>();
   for (const { entityType, match, matchType: kind } of components) {

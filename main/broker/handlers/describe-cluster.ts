@@ -28,9 +28,9 @@ export function createDescribeClusterHandler(deps: {
   return (context: RequestContext, request: DescribeClusterRequest): Encodable<DescribeClusterResponse> => {
     const image = deps.image();
     const isOnController = context.listener === 'controller';
-    const own = isOnController ? EndpointType.CONTROLLER : EndpointType.BROKER;
-    if (request.endpointType !== own) {
-      const refusal = mismatch(request.endpointType, isOnController);
+    const localEndpointType = isOnController ? EndpointType.CONTROLLER : EndpointType.BROKER;
+    if (request.endpointType !== localEndpointType) {
+      const refusal = endpointTypeError(request.endpointType, isOnController);
       // DescribeCluster version 0 predates endpoint types and their error codes, so return INVALID_REQUEST instead.
       return context.apiVersion === 0 ? { ...refusal, errorCode: ErrorCode.INVALID_REQUEST } : refusal;
     }
@@ -40,7 +40,7 @@ export function createDescribeClusterHandler(deps: {
     const active = deps.activeController();
     return {
       errorCode: ErrorCode.NONE,
-      endpointType: own,
+      endpointType: localEndpointType,
       clusterId: deps.clusterId,
       controllerId: nodes.some((node) => node.brokerId === active) ? (active ?? -1) : (nodes[0]?.brokerId ?? -1),
       // The `isFenced` field only exists from version 2 on.
@@ -52,7 +52,7 @@ export function createDescribeClusterHandler(deps: {
   };
 }
 
-function mismatch(requested: number, isOnController: boolean): Encodable<DescribeClusterResponse> {
+function endpointTypeError(requested: number, isOnController: boolean): Encodable<DescribeClusterResponse> {
   if (requested !== EndpointType.BROKER && requested !== EndpointType.CONTROLLER) {
     return { errorCode: ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, errorMessage: `Unsupported endpoint type ${requested}` };
   }
@@ -64,7 +64,7 @@ function mismatch(requested: number, isOnController: boolean): Encodable<Describ
 
 function brokerNodes(image: MetadataImage, listenerName: string, includesFenced: boolean): Node[] {
   return [...image.cluster.brokers.values()].flatMap(({ id, endpoints, rack, isFenced }) => {
-    const endpoint = find(endpoints, listenerName);
+    const endpoint = findEndpoint(endpoints, listenerName);
     if (endpoint === null || (isFenced && !includesFenced)) return [];
     return [{ brokerId: id, host: endpoint.host, port: endpoint.port, rack, isFenced }];
   });
@@ -72,13 +72,13 @@ function brokerNodes(image: MetadataImage, listenerName: string, includesFenced:
 
 function controllerNodes(image: MetadataImage, listenerName: string): Node[] {
   return [...image.cluster.controllers.values()].flatMap(({ id, endpoints }) => {
-    const endpoint = find(endpoints, listenerName);
+    const endpoint = findEndpoint(endpoints, listenerName);
     return endpoint === null
       ? []
       : [{ brokerId: id, host: endpoint.host, port: endpoint.port, rack: null, isFenced: false }];
   });
 }
 
-function find(endpoints: readonly Endpoint[], name: string): Endpoint | null {
+function findEndpoint(endpoints: readonly Endpoint[], name: string): Endpoint | null {
   return endpoints.find((endpoint) => endpoint.name === name) ?? null;
 }

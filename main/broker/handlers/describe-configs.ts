@@ -35,7 +35,7 @@ export type DescribeConfigsOptions = {
 };
 
 const describedTypes: ReadonlySet<number> = new Set(Object.values(ConfigResourceType));
-const malformed =
+const malformedRequestMessage =
   'This most likely occurs because of a request being malformed by the client library or the message was sent ' +
   'to an incompatible broker. See the broker logs for more details.';
 
@@ -48,7 +48,7 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
         resourceType,
         resourceName,
         errorCode: ErrorCode.INVALID_REQUEST,
-        errorMessage: malformed,
+        errorMessage: malformedRequestMessage,
       }));
       return { results: refused };
     }
@@ -124,6 +124,6 @@ function configsOf({ image: newest, settings, loggers }: DescribeConfigsOptions,
       if (name === String(settings.nodeId)) return describeLoggers(loggers);
       return invalid(`Unexpected broker id, expected ${settings.nodeId} but received ${name}`);
     default:
-      return invalid(malformed);
+      return invalid(malformedRequestMessage);
   }
 }

@@ -25,7 +25,7 @@ export function createDescribeProducersHandler(
     topics: request.topics.map(({ name, partitionIndexes }) => ({
       name,
       partitions: partitionIndexes.map((partitionIndex) => {
-        const refusal = hasTopic(name) ? null : topicRefusal(name);
+        const refusal = hasTopic(name) ? null : topicError(name);
         if (refusal !== null) return { partitionIndex, ...refusal };
         const partition = replicas.findByName(name, partitionIndex);
         if (typeof partition === 'number') return { partitionIndex, errorCode: partition };
@@ -39,7 +39,7 @@ export function createDescribeProducersHandler(
  * Returns the error code and message for a topic that does not exist: INVALID_TOPIC_EXCEPTION if its name is invalid,
  * and otherwise UNKNOWN_TOPIC_OR_PARTITION.
  */
-function topicRefusal(name: string): { readonly errorCode: number; readonly errorMessage: string } {
+function topicError(name: string): { readonly errorCode: number; readonly errorMessage: string } {
   const nameError = findTopicNameError(name);
   return nameError === null
     ? unknownTopicError

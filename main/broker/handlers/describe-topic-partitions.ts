@@ -36,11 +36,11 @@ export function createDescribeTopicPartitionsHandler(deps: {
       return { topics: request.topics.map(({ name }) => ({ errorCode, name })), nextCursor: null };
     }
     const names = [...new Set(requested)].filter((name) => from === null || name >= from.topicName).sort(byName);
-    return page(image, listenerName, names, from, Math.max(1, Math.min(limit, request.responsePartitionLimit)));
+    return describePage(image, listenerName, names, from, Math.max(1, Math.min(limit, request.responsePartitionLimit)));
   };
 }
 
-function page(
+function describePage(
   image: MetadataImage,
   listenerName: string,
   names: readonly string[],

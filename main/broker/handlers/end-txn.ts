@@ -8,8 +8,8 @@ import type { EndTxnRequest, EndTxnResponse } from '../../wire/protocol/messages
 import type { Encodable } from '../../wire/protocol/schema.ts';
 
 /** The first EndTxn version that uses transaction version 2 (KIP-890). */
-const epochBumpFrom = 5;
-const fencedFrom = 2;
+const epochBumpVersionMin = 5;
+const producerFencedVersionMin = 2;
 
 export function createEndTxnHandler({
   transactions,
@@ -17,9 +17,12 @@ export function createEndTxnHandler({
   readonly transactions: TransactionCoordinator;
 }): Handler<EndTxnRequest, Encodable<EndTxnResponse>> {
   return async ({ apiVersion }, request) => {
-    const transactionVersion = apiVersion >= epochBumpFrom ? 2 : 0;
+    const transactionVersion = apiVersion >= epochBumpVersionMin ? 2 : 0;
     const result = await transactions.endTransaction(request, transactionVersion);
-    return { ...result, errorCode: fencedErrorForVersion(result.errorCode ?? ErrorCode.NONE, apiVersion, fencedFrom) };
+    return {
+      ...result,
+      errorCode: fencedErrorForVersion(result.errorCode ?? ErrorCode.NONE, apiVersion, producerFencedVersionMin),
+    };
   };
 }
 

@@ -22,20 +22,25 @@ export type FindCoordinatorDependencies = {
   readonly ensureInternalTopic: (name: string) => void;
 };
 
-type Found = { readonly errorCode: number; readonly nodeId: number; readonly host: string; readonly port: number };
+type CoordinatorLookup = {
+  readonly errorCode: number;
+  readonly nodeId: number;
+  readonly host: string;
+  readonly port: number;
+};
 
-const groupKey = 0;
-const transactionKey = 1;
-const shareKey = 2;
-const keyTypesFrom = 1;
-const severalKeysFrom = 4;
-const shareKeysFrom = 6;
+const groupKeyType = 0;
+const transactionKeyType = 1;
+const shareKeyType = 2;
+const keyTypeVersionMin = 1;
+const batchedKeysVersionMin = 4;
+const shareKeyVersionMin = 6;
 
 /** Matches `groupId:topicId:partition`. The group id may itself contain colons. */
-const shareKeyForm = /^.+:[\w-]{22}:\d+$/s;
+const shareKeyPattern = /^.+:[\w-]{22}:\d+$/s;
 
 function isShareKey(key: string): boolean {
-  return shareKeyForm.test(key);
+  return shareKeyPattern.test(key);
 }
 
 const messages: ReadonlyMap<number, string> = new Map([
@@ -52,36 +57,36 @@ export function createFindCoordinatorHandler(
 ): Handler<FindCoordinatorRequest, Encodable<FindCoordinatorResponse>> {
   return (context, request) => {
     const { apiVersion } = context;
-    const keyType = apiVersion < keyTypesFrom ? groupKey : request.keyType;
-    if (apiVersion < severalKeysFrom) {
-      const found = find(dependencies, keyType, request.key, context);
+    const keyType = apiVersion < keyTypeVersionMin ? groupKeyType : request.keyType;
+    if (apiVersion < batchedKeysVersionMin) {
+      const found = findCoordinator(dependencies, keyType, request.key, context);
       // Before version 4, Kafka always sets an error message, even for NONE.
       return { ...found, errorMessage: messages.get(found.errorCode) ?? errorName(found.errorCode) };
     }
     const coordinators = request.coordinatorKeys.map((key) => {
-      const found = find(dependencies, keyType, key, context);
+      const found = findCoordinator(dependencies, keyType, key, context);
       // From version 4 on, only an unknown key type gets an error message. An invalid share key also fails with
       // INVALID_REQUEST, but its message stays empty.
-      const isMalformed = found.errorCode === ErrorCode.INVALID_REQUEST && keyType !== shareKey;
+      const isMalformed = found.errorCode === ErrorCode.INVALID_REQUEST && keyType !== shareKeyType;
       return { key, ...found, errorMessage: isMalformed ? (messages.get(found.errorCode) ?? '') : '' };
     });
     return { coordinators };
   };
 }
 
-function find(
+function findCoordinator(
   dependencies: FindCoordinatorDependencies,
   keyType: number,
   key: string,
   { apiVersion, listenerName }: RequestContext,
-): Found {
+): CoordinatorLookup {
   switch (keyType) {
-    case groupKey:
+    case groupKeyType:
       return findLeader(dependencies, listenerName, offsetsTopic, () => dependencies.groupPartition(key));
-    case transactionKey:
+    case transactionKeyType:
       return findLeader(dependencies, listenerName, transactionsTopic, () => dependencies.transactionPartition(key));
-    case shareKey:
-      if (apiVersion < shareKeysFrom || !isShareKey(key)) return notFound(ErrorCode.INVALID_REQUEST);
+    case shareKeyType:
+      if (apiVersion < shareKeyVersionMin || !isShareKey(key)) return notFound(ErrorCode.INVALID_REQUEST);
       return findLeader(dependencies, listenerName, shareStateTopic, () => dependencies.sharePartition(key));
     default:
       return notFound(ErrorCode.INVALID_REQUEST);
@@ -93,7 +98,7 @@ function findLeader(
   listenerName: string,
   topicName: string,
   partition: () => number,
-): Found {
+): CoordinatorLookup {
   const { image, ensureInternalTopic } = dependencies;
   const { topics, cluster } = image();
   const topic = topics.byName.get(topicName);
@@ -108,6 +113,6 @@ function findLeader(
   return { errorCode: ErrorCode.NONE, nodeId: leader, host: endpoint.host, port: endpoint.port };
 }
 
-function notFound(errorCode: number): Found {
+function notFound(errorCode: number): CoordinatorLookup {
   return { errorCode, nodeId: -1, host: '', port: -1 };
 }

@@ -17,7 +17,7 @@ import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { controllerApis, type ControllerApi } from '../controller/controller-apis.ts';
 import { ControllerUnavailableError, type ControllerChannel } from '../registration/controller-channel.ts';
 
-type Forwarded = Pick<ControllerApi, 'api' | 'failed'>;
+type ForwardedApi = Pick<ControllerApi, 'api' | 'failed'>;
 
 /**
  * The maximum time that a broker waits for the controller's response to a forwarded request, even if the client's
@@ -30,7 +30,7 @@ const defaultForwardTimeoutMs = 30_000;
  * The quorum APIs that a broker forwards. On the active controller they are handled by Raft, not by the
  * QuorumController.
  */
-const quorumApis: readonly Forwarded[] = [
+const quorumApis: readonly ForwardedApi[] = [
   { api: describeQuorumApi as Api, failed: (_request, { errorCode }) => ({ errorCode }) },
   { api: addRaftVoterApi as Api, failed: (_request, failure) => failure },
   { api: removeRaftVoterApi as Api, failed: (_request, failure) => failure },
@@ -38,7 +38,7 @@ const quorumApis: readonly Forwarded[] = [
 
 /** APIs that config-changes.ts validates locally before forwarding them. */
 const locallyValidatedApis: ReadonlySet<number> = new Set([incrementalAlterConfigsApi.key, alterConfigsApi.key]);
-const forwardedApis: readonly Forwarded[] = [...controllerApis.filter((each) => each.isForwarded), ...quorumApis];
+const forwardedApis: readonly ForwardedApi[] = [...controllerApis.filter((each) => each.isForwarded), ...quorumApis];
 
 export function forwardingRoutes(channel: ControllerChannel): Route[] {
   return forwardedApis
@@ -69,7 +69,7 @@ export async function forwardToController<Request, Response>(
 
 async function forwardAndDecode(
   channel: ControllerChannel,
-  served: Forwarded,
+  served: ForwardedApi,
   context: RequestContext,
   request: unknown,
 ): Promise<Encodable<unknown>> {

@@ -164,14 +164,14 @@ describe('FindCoordinator', () => {
 describe('OffsetCommit and OffsetFetch', () => {
   it('OffsetFetch by topic id returns offsets committed by topic name or by topic id', async () => {
     const handlers = await create();
-    const named = await handlers.send(offsetCommitApi, 9, {
+    const commitByName = await handlers.send(offsetCommitApi, 9, {
       groupId: 'group',
       topics: [
         { name: 'orders', partitions: [...commitOf(7), ...commitOf(1, 5)] },
         { name: 'nothing', partitions: commitOf(1) },
       ],
     });
-    expect(named.topics).toMatchObject([
+    expect(commitByName.topics).toMatchObject([
       {
         name: 'orders',
         partitions: [
@@ -216,8 +216,8 @@ describe('OffsetCommit and OffsetFetch', () => {
       expect(all).toMatchObject({ errorCode: 0, topics: [{ name: 'orders', partitions: [{ committedOffset: 7 }] }] });
     }
     const topics = [{ name: 'nothing', partitionIndexes: [3] }];
-    const some = await handlers.send(offsetFetchApi, 1, { groupId: 'group', topics });
-    expect(some.topics).toMatchObject([
+    const singleGroupResponse = await handlers.send(offsetFetchApi, 1, { groupId: 'group', topics });
+    expect(singleGroupResponse.topics).toMatchObject([
       { name: 'nothing', partitions: [{ partitionIndex: 3, committedOffset: -1, metadata: '', errorCode: 0 }] },
     ]);
     const several = await handlers.send(offsetFetchApi, 8, {
@@ -287,8 +287,8 @@ describe('JoinGroup, SyncGroup and LeaveGroup', () => {
     });
     const left = await handlers.send(leaveGroupApi, 0, { groupId: 'group', memberId: joined.memberId });
     expect(left.errorCode).toBe(ErrorCode.NONE);
-    const again = await handlers.send(leaveGroupApi, 2, { groupId: 'group', memberId: joined.memberId });
-    expect(again.errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
+    const secondLeave = await handlers.send(leaveGroupApi, 2, { groupId: 'group', memberId: joined.memberId });
+    expect(secondLeave.errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
     const unknown = await handlers.send(leaveGroupApi, 5, { groupId: 'none', members: [{ memberId: 'x' }] });
     expect(unknown).toMatchObject({ errorCode: 0, members: [{ errorCode: ErrorCode.UNKNOWN_MEMBER_ID }] });
   });

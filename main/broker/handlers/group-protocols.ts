@@ -10,18 +10,22 @@ export type GroupProtocolSettings = {
   readonly image: () => MetadataImage;
 };
 
-const consumerGroupsFrom = 1;
-const shareGroupsFrom = 1;
-const streamsGroupsFrom = 1;
+const consumerGroupsLevelMin = 1;
+const shareGroupsLevelMin = 1;
+const streamsGroupsLevelMin = 1;
 
 export function servesConsumerGroups({ groupProtocols, image }: GroupProtocolSettings): boolean {
-  return groupProtocols.includes('consumer') && featureLevel(image().features, 'group.version') >= consumerGroupsFrom;
+  return (
+    groupProtocols.includes('consumer') && featureLevel(image().features, 'group.version') >= consumerGroupsLevelMin
+  );
 }
 
 export function servesShareGroups(image: MetadataImage): boolean {
-  return featureLevel(image.features, 'share.version') >= shareGroupsFrom;
+  return featureLevel(image.features, 'share.version') >= shareGroupsLevelMin;
 }
 
 export function servesStreamsGroups({ groupProtocols, image }: GroupProtocolSettings): boolean {
-  return groupProtocols.includes('streams') && featureLevel(image().features, 'streams.version') >= streamsGroupsFrom;
+  return (
+    groupProtocols.includes('streams') && featureLevel(image().features, 'streams.version') >= streamsGroupsLevelMin
+  );
 }

@@ -47,26 +47,30 @@ export type GroupRoutesDependencies = GroupProtocolSettings & {
   readonly ensureInternalTopic: (name: string) => void;
 };
 
-const onClient = { listeners: ['client'] } as const;
+const clientListenerOnly = { listeners: ['client'] } as const;
 
 export function createGroupApiRoutes(dependencies: GroupRoutesDependencies): Route[] {
   const { groups } = dependencies;
   const groupPartition = (groupId: string): number => groups.partitionFor(groupId);
   return [
-    defineRoute(findCoordinatorApi, onClient, createFindCoordinatorHandler({ ...dependencies, groupPartition })),
-    defineRoute(joinGroupApi, onClient, createJoinGroupHandler(dependencies)),
-    defineRoute(syncGroupApi, onClient, createSyncGroupHandler(dependencies)),
-    defineRoute(heartbeatApi, onClient, createHeartbeatHandler(dependencies)),
-    defineRoute(leaveGroupApi, onClient, createLeaveGroupHandler(dependencies)),
-    defineRoute(consumerGroupHeartbeatApi, onClient, createConsumerGroupHeartbeatHandler(dependencies)),
-    defineRoute(consumerGroupDescribeApi, onClient, createConsumerGroupDescribeHandler(dependencies)),
-    defineRoute(streamsGroupHeartbeatApi, onClient, createStreamsGroupHeartbeatHandler(dependencies)),
-    defineRoute(streamsGroupDescribeApi, onClient, createStreamsGroupDescribeHandler(dependencies)),
-    defineRoute(offsetCommitApi, onClient, createOffsetCommitHandler(dependencies)),
-    defineRoute(offsetFetchApi, onClient, createOffsetFetchHandler(dependencies)),
-    defineRoute(offsetDeleteApi, onClient, createOffsetDeleteHandler(dependencies)),
-    defineRoute(listGroupsApi, onClient, createListGroupsHandler(dependencies)),
-    defineRoute(describeGroupsApi, onClient, createDescribeGroupsHandler(dependencies)),
-    defineRoute(deleteGroupsApi, onClient, createDeleteGroupsHandler(dependencies)),
+    defineRoute(
+      findCoordinatorApi,
+      clientListenerOnly,
+      createFindCoordinatorHandler({ ...dependencies, groupPartition }),
+    ),
+    defineRoute(joinGroupApi, clientListenerOnly, createJoinGroupHandler(dependencies)),
+    defineRoute(syncGroupApi, clientListenerOnly, createSyncGroupHandler(dependencies)),
+    defineRoute(heartbeatApi, clientListenerOnly, createHeartbeatHandler(dependencies)),
+    defineRoute(leaveGroupApi, clientListenerOnly, createLeaveGroupHandler(dependencies)),
+    defineRoute(consumerGroupHeartbeatApi, clientListenerOnly, createConsumerGroupHeartbeatHandler(dependencies)),
+    defineRoute(consumerGroupDescribeApi, clientListenerOnly, createConsumerGroupDescribeHandler(dependencies)),
+    defineRoute(streamsGroupHeartbeatApi, clientListenerOnly, createStreamsGroupHeartbeatHandler(dependencies)),
+    defineRoute(streamsGroupDescribeApi, clientListenerOnly, createStreamsGroupDescribeHandler(dependencies)),
+    defineRoute(offsetCommitApi, clientListenerOnly, createOffsetCommitHandler(dependencies)),
+    defineRoute(offsetFetchApi, clientListenerOnly, createOffsetFetchHandler(dependencies)),
+    defineRoute(offsetDeleteApi, clientListenerOnly, createOffsetDeleteHandler(dependencies)),
+    defineRoute(listGroupsApi, clientListenerOnly, createListGroupsHandler(dependencies)),
+    defineRoute(describeGroupsApi, clientListenerOnly, createDescribeGroupsHandler(dependencies)),
+    defineRoute(deleteGroupsApi, clientListenerOnly, createDeleteGroupsHandler(dependencies)),
   ];
 }

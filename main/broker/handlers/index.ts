@@ -89,7 +89,7 @@ export type HandlerDependencies = {
   readonly clientMetrics: ClientMetrics;
 };
 
-const onClient = { listeners: ['client'] } as const;
+const clientListenerOnly = { listeners: ['client'] } as const;
 
 export function clientRoutes(dependencies: HandlerDependencies): Route[] {
   return [
@@ -99,7 +99,7 @@ export function clientRoutes(dependencies: HandlerDependencies): Route[] {
     ...configChangeRoutes(dependencies),
     describeAcls(dependencies),
     ...securityRoutes(),
-    defineRoute(describeDelegationTokenApi, onClient, createDescribeDelegationTokenHandler(dependencies)),
+    defineRoute(describeDelegationTokenApi, clientListenerOnly, createDescribeDelegationTokenHandler(dependencies)),
     ...transactionRoutes(dependencies),
     ...createShareGroupRoutes(dependencies),
     ...clientMetricsRoutes(dependencies.clientMetrics),
@@ -123,15 +123,15 @@ function dataRoutes(dependencies: HandlerDependencies): Route[] {
   return [
     // Produce requests are pipelined: a connection's next request is read before the previous response is sent. That is
     // safe, because the Produce handler keeps the appends in request order.
-    defineRoute(produceApi, { ...onClient, isPipelined: true }, createProduceHandler(dependencies)),
-    defineRoute(fetchApi, { ...onClient, isPipelined: true }, createFetchHandler(dependencies)),
-    defineRoute(listOffsetsApi, onClient, createListOffsetsHandler(dependencies)),
-    defineRoute(offsetForLeaderEpochApi, onClient, createOffsetForLeaderEpochHandler(dependencies)),
-    defineRoute(deleteRecordsApi, onClient, createDeleteRecordsHandler(dependencies)),
-    defineRoute(alterReplicaLogDirsApi, onClient, createAlterReplicaLogDirsHandler(dependencies)),
-    defineRoute(describeLogDirsApi, onClient, createDescribeLogDirsHandler(dependencies)),
-    defineRoute(describeProducersApi, onClient, createDescribeProducersHandler({ replicas, hasTopic })),
-    defineRoute(initProducerIdApi, onClient, createInitProducerIdHandler(dependencies)),
+    defineRoute(produceApi, { ...clientListenerOnly, isPipelined: true }, createProduceHandler(dependencies)),
+    defineRoute(fetchApi, { ...clientListenerOnly, isPipelined: true }, createFetchHandler(dependencies)),
+    defineRoute(listOffsetsApi, clientListenerOnly, createListOffsetsHandler(dependencies)),
+    defineRoute(offsetForLeaderEpochApi, clientListenerOnly, createOffsetForLeaderEpochHandler(dependencies)),
+    defineRoute(deleteRecordsApi, clientListenerOnly, createDeleteRecordsHandler(dependencies)),
+    defineRoute(alterReplicaLogDirsApi, clientListenerOnly, createAlterReplicaLogDirsHandler(dependencies)),
+    defineRoute(describeLogDirsApi, clientListenerOnly, createDescribeLogDirsHandler(dependencies)),
+    defineRoute(describeProducersApi, clientListenerOnly, createDescribeProducersHandler({ replicas, hasTopic })),
+    defineRoute(initProducerIdApi, clientListenerOnly, createInitProducerIdHandler(dependencies)),
   ];
 }
 
@@ -140,15 +140,23 @@ function metadataRoutes(dependencies: HandlerDependencies): Route[] {
   return [
     defineRoute(
       metadataApi,
-      onClient,
+      clientListenerOnly,
       createMetadataHandler({ image, settings, clusterId, nodeId, activeController, autoTopicCreation }),
     ),
-    defineRoute(describeTopicPartitionsApi, onClient, createDescribeTopicPartitionsHandler({ image, settings })),
-    defineRoute(describeClusterApi, onClient, describeCluster(dependencies)),
-    defineRoute(describeConfigsApi, onClient, createDescribeConfigsHandler(dependencies)),
-    defineRoute(describeClientQuotasApi, onClient, createDescribeClientQuotasHandler({ image })),
-    defineRoute(describeUserScramCredentialsApi, onClient, createDescribeUserScramCredentialsHandler({ image })),
-    defineRoute(listConfigResourcesApi, onClient, createListConfigResourcesHandler({ image })),
+    defineRoute(
+      describeTopicPartitionsApi,
+      clientListenerOnly,
+      createDescribeTopicPartitionsHandler({ image, settings }),
+    ),
+    defineRoute(describeClusterApi, clientListenerOnly, describeCluster(dependencies)),
+    defineRoute(describeConfigsApi, clientListenerOnly, createDescribeConfigsHandler(dependencies)),
+    defineRoute(describeClientQuotasApi, clientListenerOnly, createDescribeClientQuotasHandler({ image })),
+    defineRoute(
+      describeUserScramCredentialsApi,
+      clientListenerOnly,
+      createDescribeUserScramCredentialsHandler({ image }),
+    ),
+    defineRoute(listConfigResourcesApi, clientListenerOnly, createListConfigResourcesHandler({ image })),
   ];
 }
 

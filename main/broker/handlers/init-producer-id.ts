@@ -10,7 +10,7 @@ import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ProducerIdAllocator } from '../registration/producer-ids.ts';
 import { fencedErrorForVersion } from './end-txn.ts';
 
-const fencedFrom = 4;
+const producerFencedVersionMin = 4;
 
 export function createInitProducerIdHandler({
   producerIds,
@@ -26,7 +26,7 @@ export function createInitProducerIdHandler({
     if (transactionalId !== null) {
       const expected = hasId ? { producerId, producerEpoch } : null;
       const result = await transactions.initProducerId({ transactionalId, timeoutMs, expected });
-      return { ...result, errorCode: fencedErrorForVersion(result.errorCode, apiVersion, fencedFrom) };
+      return { ...result, errorCode: fencedErrorForVersion(result.errorCode, apiVersion, producerFencedVersionMin) };
     }
     const freshId = await producerIds.next();
     // No producer id is available. Return a retriable error, because the controller may have allocated a block of ids

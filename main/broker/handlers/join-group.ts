@@ -9,7 +9,7 @@ import type { JoinGroupRequest, JoinGroupResponse } from '../../wire/protocol/me
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { getClientIdentity } from './client-identity.ts';
 
-const nullableProtocolNameFrom = 7;
+const nullableProtocolNameVersionMin = 7;
 
 export function createJoinGroupHandler({
   groups,
@@ -23,14 +23,17 @@ export function createJoinGroupHandler({
     const rebalanceTimeoutMs = context.apiVersion === 0 ? request.sessionTimeoutMs : request.rebalanceTimeoutMs;
     const result = groups.joinGroup(getClientIdentity(context, access), { ...request, rebalanceTimeoutMs });
     return result instanceof Promise
-      ? result.then((response) => complete(response, context.apiVersion))
-      : complete(result, context.apiVersion);
+      ? result.then((response) => withProtocolName(response, context.apiVersion))
+      : withProtocolName(result, context.apiVersion);
   };
 }
 
-function complete(response: Encodable<JoinGroupResponse>, apiVersion: number): Encodable<JoinGroupResponse> {
+function withProtocolName(response: Encodable<JoinGroupResponse>, apiVersion: number): Encodable<JoinGroupResponse> {
   // An error response has no protocol name. Send null, or an empty string in the versions where the field is not
   // nullable.
   const { protocolName = null } = response;
-  return { ...response, protocolName: apiVersion < nullableProtocolNameFrom ? (protocolName ?? '') : protocolName };
+  return {
+    ...response,
+    protocolName: apiVersion < nullableProtocolNameVersionMin ? (protocolName ?? '') : protocolName,
+  };
 }

@@ -6,7 +6,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { LeaveGroupRequest, LeaveGroupResponse } from '../../wire/protocol/messages/leave-group.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 
-const severalMembersFrom = 3;
+const batchedMembersVersionMin = 3;
 
 export function createLeaveGroupHandler({
   groups,
@@ -15,7 +15,7 @@ export function createLeaveGroupHandler({
 }): Handler<LeaveGroupRequest, Encodable<LeaveGroupResponse>> {
   return (context, request) => {
     const { groupId, memberId, members } = request;
-    if (context.apiVersion >= severalMembersFrom) return groups.leaveGroup(groupId, members);
+    if (context.apiVersion >= batchedMembersVersionMin) return groups.leaveGroup(groupId, members);
     const result = groups.leaveGroup(groupId, [{ memberId, groupInstanceId: null, reason: null }]);
     return result instanceof Promise ? result.then(toSingleMemberResponse) : toSingleMemberResponse(result);
   };

@@ -37,8 +37,8 @@ const versionsMin: ReadonlyMap<number, number> = new Map([
 /**
  * The `replicaId` of an ordinary consumer is -1. The legacy debugging consumer uses -2 and may also query followers.
  */
-const consumerId = -1;
-const debuggingConsumerId = -2;
+const consumerReplicaId = -1;
+const debuggingReplicaId = -2;
 
 type PartitionResult = {
   readonly errorCode: number;
@@ -50,10 +50,10 @@ type PartitionResult = {
 /** The first ListOffsets version whose response includes the leader epoch of the offset. */
 const leaderEpochVersionMin = 4;
 
-const nothingFound: PartitionResult = { errorCode: ErrorCode.NONE, timestamp: -1, offset: -1, leaderEpoch: -1 };
+const noOffsetResult: PartitionResult = { errorCode: ErrorCode.NONE, timestamp: -1, offset: -1, leaderEpoch: -1 };
 
-function refused(errorCode: number): PartitionResult {
-  return { ...nothingFound, errorCode };
+function errorResult(errorCode: number): PartitionResult {
+  return { ...noOffsetResult, errorCode };
 }
 
 export function createListOffsetsHandler(
@@ -72,7 +72,7 @@ export function createListOffsetsHandler(
         if (requested.get(key) === 0) return [];
         if (isDuplicate) requested.set(key, 0);
         const result = isDuplicate
-          ? refused(ErrorCode.INVALID_REQUEST)
+          ? errorResult(ErrorCode.INVALID_REQUEST)
           : listPartitionOffset(dependencies.replicas, request, context.apiVersion, name, partitionRequest);
         const { leaderEpoch, ...rest } = result;
         return { partitionIndex, ...rest, ...(context.apiVersion >= leaderEpochVersionMin ? { leaderEpoch } : {}) };
@@ -110,20 +110,20 @@ function listPartitionOffset(
   { partitionIndex, timestamp, currentLeaderEpoch }: ListOffsetsRequest['topics'][number]['partitions'][number],
 ): PartitionResult {
   if (timestamp < 0 && version < (versionsMin.get(timestamp) ?? Infinity))
-    return refused(ErrorCode.UNSUPPORTED_VERSION);
+    return errorResult(ErrorCode.UNSUPPORTED_VERSION);
   const partition = replicas.findByName(topic, partitionIndex);
-  if (typeof partition === 'number') return refused(partition);
+  if (typeof partition === 'number') return errorResult(partition);
   const epochError = partition.checkLeaderEpoch(currentLeaderEpoch);
-  if (epochError !== ErrorCode.NONE) return refused(epochError);
-  const mayBeFollower = request.replicaId === debuggingConsumerId;
+  if (epochError !== ErrorCode.NONE) return errorResult(epochError);
+  const mayBeFollower = request.replicaId === debuggingReplicaId;
   if (partition.role.kind === 'unassigned' || (!mayBeFollower && !partition.isLeader)) {
-    return refused(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    return errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   }
   try {
     return search(partition, timestamp, request, version);
   } catch (error) {
-    if (error instanceof DiskError) return refused(ErrorCode.KAFKA_STORAGE_ERROR);
-    if (error instanceof LogError || error instanceof RecordsError) return refused(error.errorCode);
+    if (error instanceof DiskError) return errorResult(ErrorCode.KAFKA_STORAGE_ERROR);
+    if (error instanceof LogError || error instanceof RecordsError) return errorResult(error.errorCode);
     throw error;
   }
 }
@@ -135,7 +135,7 @@ function search(
   version: number,
 ): PartitionResult {
   const { log, role, leaderEpoch } = partition;
-  const isClient = request.replicaId === consumerId;
+  const isClient = request.replicaId === consumerReplicaId;
   const end = !isClient ? log.logEndOffset : request.isolationLevel === 1 ? log.lastStableOffset : log.highWatermark;
   // A new leader's high watermark may be below offsets that the previous leader has already returned to clients. Until
   // the high watermark reaches the epoch start offset, a lookup whose result could go backwards fails (KIP-207).
@@ -145,7 +145,7 @@ function search(
   const isBehind = isClient && role.kind === 'leader' && role.epochStartOffset > log.highWatermark;
   const notAvailable = version >= 5 ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE;
   if (timestamp === latest) {
-    return isBehind ? refused(notAvailable) : { ...nothingFound, offset: end, leaderEpoch };
+    return isBehind ? errorResult(notAvailable) : { ...noOffsetResult, offset: end, leaderEpoch };
   }
   const found = lookUp(partition, timestamp);
   const isEarliestQuery = timestamp === earliest || timestamp === earliestLocal;
@@ -157,7 +157,7 @@ function search(
       leaderEpoch: found.leaderEpoch ?? -1,
     };
   }
-  return isBehind && !isEarliestQuery ? refused(notAvailable) : nothingFound;
+  return isBehind && !isEarliestQuery ? errorResult(notAvailable) : noOffsetResult;
 }
 
 function lookUp({ log }: Partition, timestamp: number): TimestampAndOffset | null {

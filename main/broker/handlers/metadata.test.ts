@@ -16,7 +16,7 @@ import { createControllerChannel } from '../registration/controller-channel.ts';
 import { createDescribeTopicPartitionsHandler } from './describe-topic-partitions.ts';
 import { createMetadataHandler } from './metadata.ts';
 
-const zero = 'AAAAAAAAAAAAAAAAAAAAAA';
+const zeroUuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 const idOf = (topic: string): string => topic.slice(0, 20).padEnd(21, '-') + 'A';
 
 function broker(brokerId: number, fenced: boolean): MetadataRecord {
@@ -26,7 +26,7 @@ function broker(brokerId: number, fenced: boolean): MetadataRecord {
     value: {
       brokerId,
       isMigratingZkBroker: false,
-      incarnationId: zero,
+      incarnationId: zeroUuid,
       brokerEpoch: brokerId,
       endPoints: [{ name: 'PLAINTEXT', host: `host-${brokerId}`, port: 9092, securityProtocol: 0 }],
       features: supportedFeatures,
@@ -109,13 +109,13 @@ function handler(properties: Readonly<Record<string, string>> = {}) {
     activeController: () => 2,
     autoTopicCreation: new AutoTopicCreation(channel, settings, () => undefined),
   });
-  return (apiVersion: number, topics: readonly { name: string | null; topicId?: string }[] | null, more = {}) => {
+  return (apiVersion: number, topics: readonly { name: string | null; topicId?: string }[] | null, overrides = {}) => {
     const request = {
-      topics: topics === null ? null : topics.map((each) => ({ topicId: zero, ...each })),
+      topics: topics === null ? null : topics.map((each) => ({ topicId: zeroUuid, ...each })),
       allowAutoTopicCreation: true,
       includeClusterAuthorizedOperations: false,
       includeTopicAuthorizedOperations: false,
-      ...more,
+      ...overrides,
     };
     const response = serve(contextOf(apiVersion), request);
     // Round-trip through the codec to check that the response is valid in the requested version.
@@ -169,8 +169,8 @@ describe('Metadata', () => {
   });
 
   it('reports missing topics and invalid names, whether or not auto-creation is enabled', () => {
-    const requestMetadata = (properties: Readonly<Record<string, string>>, more = {}) =>
-      handler(properties)(13, [{ name: 'new' }, { name: 'a b' }], more).topics.map((each) => each.errorCode);
+    const requestMetadata = (properties: Readonly<Record<string, string>>, overrides = {}) =>
+      handler(properties)(13, [{ name: 'new' }, { name: 'a b' }], overrides).topics.map((each) => each.errorCode);
     const expected = [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.INVALID_TOPIC_EXCEPTION];
     expect(requestMetadata({})).toEqual(expected);
     expect(requestMetadata({ 'auto.create.topics.enable': 'false' })).toEqual(expected);

@@ -43,7 +43,8 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
     const image = options.image();
     const { apiVersion, listenerName } = context;
     // The request has a topic id field from version 10 on, but Kafka allows lookups by id only from version 12.
-    if (apiVersion < 12 && request.topics?.some(isById) === true) return refused(request, ErrorCode.INVALID_REQUEST);
+    if (apiVersion < 12 && request.topics?.some(isById) === true)
+      return errorResponse(request, ErrorCode.INVALID_REQUEST);
     const brokers = listUnfencedBrokers(image, listenerName);
     const view = {
       listenerName,
@@ -102,7 +103,7 @@ function isById({ name, topicId }: NonNullable<MetadataRequest['topics']>[number
 }
 
 /** Fails the whole request, without returning any cluster information. */
-function refused({ topics }: MetadataRequest, errorCode: number): Encodable<MetadataResponse> {
+function errorResponse({ topics }: MetadataRequest, errorCode: number): Encodable<MetadataResponse> {
   const rows = (topics ?? []).map(({ name, topicId }) => ({ errorCode, name: name ?? '', topicId }));
   return { brokers: [], clusterId: null, controllerId: -1, topics: rows };
 }

@@ -13,7 +13,7 @@ import { zeroUuid } from '../../wire/protocol/uuid.ts';
 type Topic = OffsetCommitRequest['topics'][number];
 type TopicResponse = NonNullable<Encodable<OffsetCommitResponse>['topics']>[number];
 
-const topicIdsFrom = 10;
+const topicIdVersionMin = 10;
 
 export function createOffsetCommitHandler({
   groups,
@@ -25,7 +25,7 @@ export function createOffsetCommitHandler({
   return (context, request) => {
     const known: Topic[] = [];
     const refused: TopicResponse[] = [];
-    const usesIds = context.apiVersion >= topicIdsFrom;
+    const usesIds = context.apiVersion >= topicIdVersionMin;
     for (const topic of request.topics) splitByExistence(topic, image(), usesIds, known, refused);
     if (known.length === 0) return { topics: refused };
     const result = groups.commitOffsets(request, known, context.apiVersion);

@@ -27,11 +27,11 @@ export function createOffsetDeleteHandler({
     // Call the coordinator even if none of the requested partitions exist, because it must check that the group exists.
     const { errorCode, topics: deleted } = await groups.deleteOffsets({ ...request, topics: known });
     if (errorCode !== undefined && errorCode !== ErrorCode.NONE) return { errorCode };
-    return { errorCode: ErrorCode.NONE, topics: inOrder(request, deleted ?? [], exists) };
+    return { errorCode: ErrorCode.NONE, topics: inRequestOrder(request, deleted ?? [], exists) };
   };
 }
 
-function inOrder(
+function inRequestOrder(
   request: OffsetDeleteRequest,
   deleted: TopicResponses,
   exists: (topic: string, index: number) => boolean,

@@ -16,20 +16,20 @@ type GroupRequest = OffsetFetchRequest['groups'][number];
 type GroupResponse = NonNullable<Encodable<OffsetFetchResponse>['groups']>[number];
 type QueryTopics = NonNullable<GroupOffsetFetchQuery['topics']>;
 
-const groupErrorFrom = 2;
-const severalGroupsFrom = 8;
-const topicIdsFrom = 10;
+const groupErrorVersionMin = 2;
+const batchedGroupsVersionMin = 8;
+const topicIdVersionMin = 10;
 
 export function createOffsetFetchHandler(
   dependencies: OffsetFetchDependencies,
 ): Handler<OffsetFetchRequest, Encodable<OffsetFetchResponse>> {
   return (context, request) =>
-    context.apiVersion >= severalGroupsFrom
+    context.apiVersion >= batchedGroupsVersionMin
       ? fetchGroups(dependencies, request, context.apiVersion)
-      : fetchOne(dependencies.groups, request, context.apiVersion);
+      : fetchSingleGroup(dependencies.groups, request, context.apiVersion);
 }
 
-async function fetchOne(
+async function fetchSingleGroup(
   groups: GroupCoordinator,
   request: OffsetFetchRequest,
   apiVersion: number,
@@ -39,7 +39,7 @@ async function fetchOne(
   const requested = request.topics?.map((topic) => ({ ...topic, topicId: zeroUuid })) ?? null;
   const query = { groupId, memberId: null, memberEpoch: -1, topics: requested };
   const { errorCode, topics } = await groups.fetchOffsets(query, requireStable);
-  if (errorCode !== ErrorCode.NONE && apiVersion < groupErrorFrom) {
+  if (errorCode !== ErrorCode.NONE && apiVersion < groupErrorVersionMin) {
     return { topics: (requested ?? []).map((topic) => failedTopic(topic, errorCode)) };
   }
   return { errorCode, topics };
@@ -51,7 +51,7 @@ async function fetchGroups(
   apiVersion: number,
 ): Promise<Encodable<OffsetFetchResponse>> {
   const groups = request.groups.map((group) =>
-    apiVersion >= topicIdsFrom
+    apiVersion >= topicIdVersionMin
       ? fetchById(dependencies, group, request.requireStable)
       : fetchByName(dependencies.groups, group, request.requireStable),
   );
@@ -75,11 +75,11 @@ async function fetchById(
   if (requested === null) {
     const fetched = await groups.fetchOffsets({ groupId, memberId, memberEpoch, topics: null }, requireStable);
     // From version 10 on, the response identifies topics only by id, so omit the offsets of topics whose id is unknown.
-    const named = fetched.topics.flatMap((topic) => {
+    const topicsWithIds = fetched.topics.flatMap((topic) => {
       const topicId = topic.topicId === zeroUuid ? image().topics.byName.get(topic.name)?.id : topic.topicId;
       return topicId === undefined ? [] : [{ ...topic, topicId }];
     });
-    return groupResponse(groupId, fetched, named);
+    return groupResponse(groupId, fetched, topicsWithIds);
   }
   const known: QueryTopics[number][] = [];
   const unknown: OffsetFetchTopicResult[] = [];
@@ -103,6 +103,6 @@ function groupResponse(
 
 function failedTopic(topic: QueryTopics[number], errorCode: number): OffsetFetchTopicResult {
   const { name, topicId, partitionIndexes } = topic;
-  const nothing = { committedOffset: -1, committedLeaderEpoch: -1, metadata: '', errorCode };
-  return { name, topicId, partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...nothing })) };
+  const errorFields = { committedOffset: -1, committedLeaderEpoch: -1, metadata: '', errorCode };
+  return { name, topicId, partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...errorFields })) };
 }

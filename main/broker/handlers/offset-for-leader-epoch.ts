@@ -37,15 +37,15 @@ function findEpochEnd(
   epoch: number,
 ): PartitionResult {
   const partition = replicas.findByName(topic, index);
-  if (typeof partition === 'number') return refused(partition);
+  if (typeof partition === 'number') return errorResult(partition);
   const epochError = partition.checkLeaderEpoch(currentEpoch);
-  if (epochError !== ErrorCode.NONE) return refused(epochError);
-  if (!partition.isLeader) return refused(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+  if (epochError !== ErrorCode.NONE) return errorResult(epochError);
+  if (!partition.isLeader) return errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   const end = partition.log.endOffsetForEpoch(epoch);
-  if (end === null) return refused(ErrorCode.NONE);
+  if (end === null) return errorResult(ErrorCode.NONE);
   return { errorCode: ErrorCode.NONE, leaderEpoch: end.epoch, endOffset: end.endOffset };
 }
 
-function refused(errorCode: number): PartitionResult {
+function errorResult(errorCode: number): PartitionResult {
   return { errorCode, leaderEpoch: -1, endOffset: -1 };
 }

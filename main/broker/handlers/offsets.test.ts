@@ -26,27 +26,29 @@ import {
 type RequestedPartition = Encodable<ListOffsetsRequest['topics'][number]['partitions'][number]>;
 type Row = ListOffsetsResponse['topics'][number]['partitions'][number];
 
-async function cluster(nodeCount: number, seed = 1): Promise<ReplicationTestCluster> {
+async function startCluster(nodeCount: number, seed = 1): Promise<ReplicationTestCluster> {
   const created = new ReplicationTestCluster({ seed, nodeCount });
   await created.createTopic();
   return created;
 }
 
-async function list(
-  on: ReplicationTestCluster,
+async function listOffsets(
+  testCluster: ReplicationTestCluster,
   requested: RequestedPartition,
-  more: Encodable<ListOffsetsRequest> & { readonly version?: number; readonly nodeId?: number } = {},
+  overrides: Encodable<ListOffsetsRequest> & { readonly version?: number; readonly nodeId?: number } = {},
 ): Promise<Row | undefined> {
-  const { version = 11, nodeId = 1, ...rest } = more;
+  const { version = 11, nodeId = 1, ...rest } = overrides;
   const topics = [{ name: testTopic, partitions: [{ partitionIndex: 0, ...requested }] }];
-  const response = await on.world.settle(on.send(nodeId, listOffsetsApi, { replicaId: -1, topics, ...rest }, version));
+  const response = await testCluster.world.settle(
+    testCluster.send(nodeId, listOffsetsApi, { replicaId: -1, topics, ...rest }, version),
+  );
   return response.topics[0]?.partitions[0];
 }
 
-async function produceAt(on: ReplicationTestCluster, timestamp: number): Promise<void> {
+async function produceAt(testCluster: ReplicationTestCluster, timestamp: number): Promise<void> {
   const records = buildBatch({}, [{ key: null, value: Buffer.from('x'), timestamp }]);
   const topicData = [{ topicId: testTopicId, partitionData: [{ index: 0, records }] }];
-  await on.world.settle(on.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData }));
+  await testCluster.world.settle(testCluster.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData }));
 }
 
 const earliest = -2;
@@ -54,24 +56,24 @@ const latest = -1;
 
 describe('ListOffsets', () => {
   test('finds the earliest and latest offsets, a given timestamp, and the maximum timestamp', async () => {
-    const one = await cluster(1);
+    const one = await startCluster(1);
     for (const timestamp of [1000, 3000, 2000]) await produceAt(one, timestamp);
-    expect(await list(one, { timestamp: earliest })).toMatchObject({
+    expect(await listOffsets(one, { timestamp: earliest })).toMatchObject({
       errorCode: 0,
       timestamp: -1,
       offset: 0,
       leaderEpoch: 0,
     });
-    expect(await list(one, { timestamp: latest })).toMatchObject({
+    expect(await listOffsets(one, { timestamp: latest })).toMatchObject({
       errorCode: 0,
       timestamp: -1,
       offset: 3,
       leaderEpoch: 0,
     });
-    expect(await list(one, { timestamp: 1500 })).toMatchObject({ timestamp: 3000, offset: 1, leaderEpoch: 0 });
-    expect(await list(one, { timestamp: -3 })).toMatchObject({ timestamp: 3000, offset: 1 });
-    expect(await list(one, { timestamp: -4 })).toMatchObject({ offset: 0 });
-    expect(await list(one, { timestamp: 9000 })).toMatchObject({
+    expect(await listOffsets(one, { timestamp: 1500 })).toMatchObject({ timestamp: 3000, offset: 1, leaderEpoch: 0 });
+    expect(await listOffsets(one, { timestamp: -3 })).toMatchObject({ timestamp: 3000, offset: 1 });
+    expect(await listOffsets(one, { timestamp: -4 })).toMatchObject({ offset: 0 });
+    expect(await listOffsets(one, { timestamp: 9000 })).toMatchObject({
       errorCode: 0,
       timestamp: -1,
       offset: -1,
@@ -80,48 +82,50 @@ describe('ListOffsets', () => {
   });
 
   test('returns offset -1 for tiered storage queries, and rejects special timestamps that the request version does not support', async () => {
-    const one = await cluster(1);
+    const one = await startCluster(1);
     for (const timestamp of [-5, -6])
-      expect(await list(one, { timestamp })).toMatchObject({ errorCode: 0, offset: -1 });
+      expect(await listOffsets(one, { timestamp })).toMatchObject({ errorCode: 0, offset: -1 });
     for (const [timestamp, version] of [
       [-3, 6],
       [-4, 7],
       [-5, 8],
       [-6, 10],
     ] as const) {
-      expect(await list(one, { timestamp }, { version })).toMatchObject({ errorCode: ErrorCode.UNSUPPORTED_VERSION });
+      expect(await listOffsets(one, { timestamp }, { version })).toMatchObject({
+        errorCode: ErrorCode.UNSUPPORTED_VERSION,
+      });
     }
   });
 
   test('returns the high watermark to a consumer and the log end offset to a replica', async () => {
-    const three = await cluster(3);
+    const three = await startCluster(3);
     three.world.cutBoth(1, 3);
     await three.world.settle(three.produce(1, ['a'], { acks: 1 }));
-    expect(await list(three, { timestamp: latest })).toMatchObject({ offset: 0 });
-    expect(await list(three, { timestamp: latest }, { replicaId: 2 })).toMatchObject({ offset: 1 });
+    expect(await listOffsets(three, { timestamp: latest })).toMatchObject({ offset: 0 });
+    expect(await listOffsets(three, { timestamp: latest }, { replicaId: 2 })).toMatchObject({ offset: 1 });
   });
 
   test('returns OFFSET_NOT_AVAILABLE on a new leader until the high watermark reaches the start of its epoch', async () => {
-    const three = await cluster(3);
+    const three = await startCluster(3);
     three.world.cutBoth(1, 3);
     three.world.cutBoth(2, 3);
     await three.world.settle(three.produce(1, ['a'], { acks: 1 }));
     await three.world.runFor(20);
     three.controller.elect(three.key, toBrokerId(2));
     await three.world.runUntil(() => three.node(2).partition().isLeader, 100);
-    expect(await list(three, { timestamp: latest }, { nodeId: 2 })).toMatchObject({
+    expect(await listOffsets(three, { timestamp: latest }, { nodeId: 2 })).toMatchObject({
       errorCode: ErrorCode.OFFSET_NOT_AVAILABLE,
     });
-    expect(await list(three, { timestamp: latest }, { nodeId: 2, version: 4 })).toMatchObject({
+    expect(await listOffsets(three, { timestamp: latest }, { nodeId: 2, version: 4 })).toMatchObject({
       errorCode: ErrorCode.LEADER_NOT_AVAILABLE,
     });
-    expect(await list(three, { timestamp: earliest }, { nodeId: 2 })).toMatchObject({ errorCode: 0, offset: 0 });
+    expect(await listOffsets(three, { timestamp: earliest }, { nodeId: 2 })).toMatchObject({ errorCode: 0, offset: 0 });
   });
 
   test('rejects unknown epochs, non-leaders, unknown partitions and duplicate partitions', async () => {
-    const three = await cluster(3);
+    const three = await startCluster(3);
     const code = async (requested: RequestedPartition, nodeId = 1): Promise<number | undefined> =>
-      (await list(three, { timestamp: latest, ...requested }, { nodeId }))?.errorCode;
+      (await listOffsets(three, { timestamp: latest, ...requested }, { nodeId }))?.errorCode;
     expect(await code({ currentLeaderEpoch: 3 })).toBe(ErrorCode.UNKNOWN_LEADER_EPOCH);
     expect(await code({}, 2)).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     expect(await code({ partitionIndex: 4 })).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -129,16 +133,16 @@ describe('ListOffsets', () => {
       { partitionIndex: 0, timestamp: latest },
       { partitionIndex: 0, timestamp: earliest },
     ];
-    const twice = await three.world.settle(
+    const duplicateResponse = await three.world.settle(
       three.send(1, listOffsetsApi, { replicaId: -1, topics: [{ name: testTopic, partitions }] }),
     );
-    expect(twice.topics[0]?.partitions.map((row) => row.errorCode)).toEqual([ErrorCode.INVALID_REQUEST]);
+    expect(duplicateResponse.topics[0]?.partitions.map((row) => row.errorCode)).toEqual([ErrorCode.INVALID_REQUEST]);
   });
 });
 
 describe('OffsetForLeaderEpoch', () => {
   test('returns the end offset of each epoch', async () => {
-    const three = await cluster(3);
+    const three = await startCluster(3);
     await three.world.settle(three.produce(1, ['a', 'b']));
     three.controller.elect(three.key, toBrokerId(2));
     await three.world.runFor(100);
@@ -156,34 +160,39 @@ describe('OffsetForLeaderEpoch', () => {
 });
 
 describe('DeleteRecords', () => {
-  async function remove(on: ReplicationTestCluster, offset: number, timeoutMs = 5000): Promise<unknown> {
+  async function deleteRecords(
+    testCluster: ReplicationTestCluster,
+    offset: number,
+    timeoutMs = 5000,
+  ): Promise<unknown> {
     const topics = [{ name: testTopic, partitions: [{ partitionIndex: 0, offset }] }];
-    return (await on.world.settle(on.send(1, deleteRecordsApi, { topics, timeoutMs }))).topics[0]?.partitions[0];
+    return (await testCluster.world.settle(testCluster.send(1, deleteRecordsApi, { topics, timeoutMs }))).topics[0]
+      ?.partitions[0];
   }
 
   test('waits until every live replica has the new log start offset, without a polling delay', async () => {
-    const three = await cluster(3);
+    const three = await startCluster(3);
     await three.world.settle(three.produce(1, ['a', 'b', 'c']));
     await three.world.runFor(2000);
     const startMs = three.world.nowMs;
-    expect(await remove(three, 2)).toMatchObject({ errorCode: 0, lowWatermark: 2 });
+    expect(await deleteRecords(three, 2)).toMatchObject({ errorCode: 0, lowWatermark: 2 });
     expect(three.world.nowMs - startMs).toBeLessThan(60);
     for (const id of [1, 2, 3]) expect(three.node(id).partition().log.logStartOffset).toBe(2);
   });
 
   test('deletes up to the high watermark for offset -1, and rejects offsets out of range', async () => {
-    const one = await cluster(1);
+    const one = await startCluster(1);
     await one.world.settle(one.produce(1, ['a', 'b']));
-    expect(await remove(one, 7)).toMatchObject({ errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, lowWatermark: -1 });
-    expect(await remove(one, -9)).toMatchObject({ errorCode: ErrorCode.OFFSET_OUT_OF_RANGE });
-    expect(await remove(one, -1)).toMatchObject({ errorCode: 0, lowWatermark: 2 });
+    expect(await deleteRecords(one, 7)).toMatchObject({ errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, lowWatermark: -1 });
+    expect(await deleteRecords(one, -9)).toMatchObject({ errorCode: ErrorCode.OFFSET_OUT_OF_RANGE });
+    expect(await deleteRecords(one, -1)).toMatchObject({ errorCode: 0, lowWatermark: 2 });
   });
 
   test('returns REQUEST_TIMED_OUT if a live replica does not catch up', async () => {
-    const three = await cluster(3);
+    const three = await startCluster(3);
     await three.world.settle(three.produce(1, ['a', 'b']));
     three.world.cutBoth(1, 3);
-    expect(await remove(three, 1, 300)).toMatchObject({ errorCode: ErrorCode.REQUEST_TIMED_OUT });
+    expect(await deleteRecords(three, 1, 300)).toMatchObject({ errorCode: ErrorCode.REQUEST_TIMED_OUT });
     expect(three.node(1).partition().log.logStartOffset).toBe(1);
   });
 
@@ -194,13 +203,13 @@ describe('DeleteRecords', () => {
       logConfig: { hasDeletePolicy: false, isCompacted: true },
     });
     await one.createTopic();
-    expect(await remove(one, 0)).toMatchObject({ errorCode: ErrorCode.POLICY_VIOLATION });
+    expect(await deleteRecords(one, 0)).toMatchObject({ errorCode: ErrorCode.POLICY_VIOLATION });
   });
 });
 
 describe('DescribeLogDirs and DescribeProducers', () => {
   test('DescribeLogDirs lists every replica with its size', async () => {
-    const one = await cluster(1);
+    const one = await startCluster(1);
     await one.world.settle(one.produce(1, ['a']));
     const response = await one.world.settle(one.send(1, describeLogDirsApi, { topics: null }));
     expect(response.results).toMatchObject([
@@ -217,14 +226,14 @@ describe('DescribeLogDirs and DescribeProducers', () => {
         ],
       },
     ]);
-    const none = await one.world.settle(
+    const emptyResponse = await one.world.settle(
       one.send(1, describeLogDirsApi, { topics: [{ topic: testTopic, partitions: [8] }] }),
     );
-    expect(none.results[0]?.topics).toEqual([]);
+    expect(emptyResponse.results[0]?.topics).toEqual([]);
   });
 
   test('DescribeProducers lists idempotent producers with their last sequence', async () => {
-    const one = await cluster(1);
+    const one = await startCluster(1);
     const records = buildTestBatch(['a'], { producerId: 4, producerEpoch: 1, baseSequence: 0 });
     const topicData = [{ topicId: testTopicId, partitionData: [{ index: 0, records }] }];
     await one.world.settle(one.send(1, produceApi, { acks: 1, timeoutMs: 1000, topicData }));
@@ -241,7 +250,7 @@ describe('DescribeLogDirs and DescribeProducers', () => {
   });
 
   test('DescribeProducers is also served by followers', async () => {
-    const three = await cluster(3);
+    const three = await startCluster(3);
     const records = buildTestBatch(['a'], { producerId: 4, producerEpoch: 1, baseSequence: 0 });
     const topicData = [{ topicId: testTopicId, partitionData: [{ index: 0, records }] }];
     await three.world.settle(three.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData }));

@@ -18,8 +18,8 @@ import type { ProducePartitionEntry, ProduceTopicEntry } from './produce-parts.t
  * Produce supports TRANSACTION_ABORTABLE from version 11 on. From version 12 on, the broker adds partitions to the
  * transaction on the client's behalf.
  */
-const abortableFrom = 11;
-const addsFrom = 12;
+const abortableErrorVersionMin = 11;
+const implicitAddVersionMin = 12;
 
 /**
  * Checks that each partition with a transactional batch belongs to the producer's transaction. From Produce version 12
@@ -46,10 +46,15 @@ export function verifyTransaction(
   if (first === undefined) return undefined;
   const { producerId, producerEpoch } = first.batch;
   if (parts.some(({ batch }) => batch.producerId !== producerId || batch.producerEpoch !== producerEpoch)) {
-    for (const { part } of parts) refuse(part, ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
+    for (const { part } of parts) rejectPartition(part, ErrorCode.INVALID_PRODUCER_ID_MAPPING, null);
     return undefined;
   }
-  const operation = apiVersion >= addsFrom ? 'add' : apiVersion >= abortableFrom ? 'verify-abortable' : 'verify';
+  const operation =
+    apiVersion >= implicitAddVersionMin
+      ? 'add'
+      : apiVersion >= abortableErrorVersionMin
+        ? 'verify-abortable'
+        : 'verify';
   const targets = parts.map(({ partition, batch }) => ({ partition, baseSequence: batch.baseSequence }));
   const take = (verifications: readonly PartitionVerificationResult[]): void => {
     for (const [index, { part }] of parts.entries()) {
@@ -58,7 +63,7 @@ export function verifyTransaction(
       if (found.errorCode === ErrorCode.NONE) part.target = { ...part.target, verificationGuard: found.guard };
       else {
         const { errorCode, errorMessage } = toProduceVerificationError(found.errorCode, operation);
-        refuse(part, errorCode, errorMessage);
+        rejectPartition(part, errorCode, errorMessage);
       }
     }
   };
@@ -68,7 +73,7 @@ export function verifyTransaction(
   return undefined;
 }
 
-function refuse(part: ProducePartitionEntry, errorCode: number, errorMessage: string | null): void {
+function rejectPartition(part: ProducePartitionEntry, errorCode: number, errorMessage: string | null): void {
   part.target = null;
   part.outcome = failedAppendOutcome(errorCode, errorMessage);
 }

@@ -13,12 +13,12 @@ import {
 
 type Row = ProduceResponse['responses'][number]['partitionResponses'][number];
 
-function request(records: Buffer | null, more: Encodable<ProduceRequest> = {}): Encodable<ProduceRequest> {
+function request(records: Buffer | null, overrides: Encodable<ProduceRequest> = {}): Encodable<ProduceRequest> {
   const topicData = [{ topicId: testTopicId, name: testTopic, partitionData: [{ index: 0, records }] }];
-  return { acks: 1, timeoutMs: 1000, topicData, ...more };
+  return { acks: 1, timeoutMs: 1000, topicData, ...overrides };
 }
 
-async function oneNode(
+async function startSingleNode(
   logConfig: ConstructorParameters<typeof ReplicationTestCluster>[0]['logConfig'] = {},
 ): Promise<ReplicationTestCluster> {
   const cluster = new ReplicationTestCluster({ seed: 1, nodeCount: 1, logConfig });
@@ -44,7 +44,7 @@ async function rowOf(
 
 describe('Produce', () => {
   test('identifies topics by name up to version 12, and by id from version 13', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     for (const [at, version] of [3, 7, 9, 12, 13].entries()) {
       expect(await rowOf(cluster, request(buildTestBatch(['a'])), version)).toMatchObject({
         errorCode: 0,
@@ -55,7 +55,7 @@ describe('Produce', () => {
   });
 
   test('rejects unknown topic ids and partitions individually', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     const partitionData = [{ index: 0, records: buildTestBatch(['a']) }];
     const unknownId = await send(
       cluster,
@@ -79,7 +79,7 @@ describe('Produce', () => {
   });
 
   test('writes nothing if acks is invalid', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     expect(await rowOf(cluster, request(buildTestBatch(['a']), { acks: 2 }))).toMatchObject({
       errorCode: ErrorCode.INVALID_REQUIRED_ACKS,
     });
@@ -109,7 +109,7 @@ describe('Produce', () => {
   });
 
   test('with acks=0, sends no response, and closes the connection only if the append fails', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     const good = cluster.send(1, produceApi, request(buildTestBatch(['a']), { acks: 0 }));
     let isRejected = false;
     good.catch(() => (isRejected = true));
@@ -123,7 +123,7 @@ describe('Produce', () => {
   });
 
   test("rejects corrupt or invalid records with Kafka's error codes", async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     const batch = buildTestBatch(['a']);
     batch[batch.length - 1] = (batch[batch.length - 1] ?? 0) ^ 1;
     expect(await rowOf(cluster, request(batch))).toMatchObject({
@@ -138,7 +138,7 @@ describe('Produce', () => {
   });
 
   test('identifies the invalid records in recordErrors', async () => {
-    const cluster = await oneNode({ isCompacted: true, hasDeletePolicy: false });
+    const cluster = await startSingleNode({ isCompacted: true, hasDeletePolicy: false });
     const row = await rowOf(cluster, request(buildTestBatch(['without a key'])));
     expect(row).toMatchObject({ errorCode: ErrorCode.INVALID_RECORD, baseOffset: -1, logStartOffset: 0 });
     expect(row?.recordErrors.map((each) => each.batchIndex)).toEqual([0]);
@@ -146,13 +146,13 @@ describe('Produce', () => {
   });
 
   test('returns the append time for a LogAppendTime topic', async () => {
-    const cluster = await oneNode({ messageTimestampType: 'LogAppendTime' });
+    const cluster = await startSingleNode({ messageTimestampType: 'LogAppendTime' });
     const row = await rowOf(cluster, request(buildTestBatch(['a'])));
     expect(row?.logAppendTimeMs).toBeGreaterThan(Date.UTC(2025, 11, 1));
   });
 
   test('deduplicates a repeated sequence number and returns the original offset', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     const batch = (baseSequence: number): Buffer =>
       buildTestBatch(['a'], { producerId: 4, producerEpoch: 0, baseSequence });
     expect(await rowOf(cluster, request(batch(0)))).toMatchObject({ errorCode: 0, baseOffset: 0 });
@@ -165,7 +165,7 @@ describe('Produce', () => {
   });
 
   test('rejects a transactional batch without a transactional id or without coordinator verification', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     const records = (): Buffer =>
       buildBatch({ producerId: 4, producerEpoch: 0, baseSequence: 0, isTransactional: true }, [
         { key: null, value: Buffer.from('a'), timestamp: 1 },

@@ -19,22 +19,22 @@ import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import { defineRoute, type Route } from '../../wire/net/route.ts';
 import type { RaftRequestHandlers } from '../raft/requests.ts';
 
-const onController = { listeners: ['controller'] } as const;
+const controllerListenerOnly = { listeners: ['controller'] } as const;
 
 /** Returns the Raft routes, which are served only on the controller listener. */
 export function raftRoutes(node: { readonly requests: RaftRequestHandlers }): Route[] {
   const { requests } = node;
   return [
-    defineRoute(voteApi, onController, (_context, request) => requests.vote(request)),
-    defineRoute(beginQuorumEpochApi, onController, (_context, request) => requests.beginQuorumEpoch(request)),
-    defineRoute(endQuorumEpochApi, onController, (_context, request) => requests.endQuorumEpoch(request)),
-    defineRoute(fetchApi, onController, (_context, request) => requests.fetch(request)),
-    defineRoute(fetchSnapshotApi, onController, (_context, request) => requests.fetchSnapshot(request)),
-    defineRoute(describeQuorumApi, onController, ({ apiVersion }, request) =>
+    defineRoute(voteApi, controllerListenerOnly, (_context, request) => requests.vote(request)),
+    defineRoute(beginQuorumEpochApi, controllerListenerOnly, (_context, request) => requests.beginQuorumEpoch(request)),
+    defineRoute(endQuorumEpochApi, controllerListenerOnly, (_context, request) => requests.endQuorumEpoch(request)),
+    defineRoute(fetchApi, controllerListenerOnly, (_context, request) => requests.fetch(request)),
+    defineRoute(fetchSnapshotApi, controllerListenerOnly, (_context, request) => requests.fetchSnapshot(request)),
+    defineRoute(describeQuorumApi, controllerListenerOnly, ({ apiVersion }, request) =>
       requests.describeQuorum(request, apiVersion),
     ),
-    defineRoute(updateRaftVoterApi, onController, (_context, request) => requests.updateRaftVoter(request)),
-    defineRoute(addRaftVoterApi, onController, (_context, request) => requests.addRaftVoter(request)),
-    defineRoute(removeRaftVoterApi, onController, (_context, request) => requests.removeRaftVoter(request)),
+    defineRoute(updateRaftVoterApi, controllerListenerOnly, (_context, request) => requests.updateRaftVoter(request)),
+    defineRoute(addRaftVoterApi, controllerListenerOnly, (_context, request) => requests.addRaftVoter(request)),
+    defineRoute(removeRaftVoterApi, controllerListenerOnly, (_context, request) => requests.removeRaftVoter(request)),
   ];
 }

@@ -8,6 +8,6 @@ const repeatsMax = 100;
  * duplicates are removed. Otherwise the list is returned unchanged.
  */
 export function limitDuplicateNames(names: readonly string[]): readonly string[] {
-  const once = new Set(names);
-  return names.length - once.size <= repeatsMax ? names : [...once];
+  const uniqueNames = new Set(names);
+  return names.length - uniqueNames.size <= repeatsMax ? names : [...uniqueNames];
 }

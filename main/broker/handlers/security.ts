@@ -8,12 +8,12 @@ import { describeDelegationTokenApi } from '../../wire/protocol/messages/describ
 import { saslAuthenticateApi } from '../../wire/protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../../wire/protocol/messages/sasl-handshake.ts';
 
-const alreadyDone = {
+const alreadyAuthenticatedError = {
   errorCode: ErrorCode.ILLEGAL_SASL_STATE,
   errorMessage: 'SaslAuthenticate request received after successful authentication',
 };
 
-const noTokens = { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
+const tokenRequestNotAllowed = { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
 
 /**
  * Returns routes that reject unexpected SASL requests on every listener, and DescribeDelegationToken on the controller
@@ -22,9 +22,9 @@ const noTokens = { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
 export function securityRoutes(): Route[] {
   return [
     defineRoute(saslHandshakeApi, {}, () => ({ errorCode: ErrorCode.ILLEGAL_SASL_STATE })),
-    defineRoute(saslAuthenticateApi, {}, () => alreadyDone),
+    defineRoute(saslAuthenticateApi, {}, () => alreadyAuthenticatedError),
     // On the controller listener, DescribeDelegationToken gets a fixed response. The client listener has a real handler
     // for this API.
-    defineRoute(describeDelegationTokenApi, { listeners: ['controller'] }, () => noTokens),
+    defineRoute(describeDelegationTokenApi, { listeners: ['controller'] }, () => tokenRequestNotAllowed),
   ];
 }

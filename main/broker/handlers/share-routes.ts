@@ -35,7 +35,7 @@ export type ShareGroupRoutesDependencies = {
   readonly image: () => MetadataImage;
 };
 
-const onClient = { listeners: ['client'] } as const;
+const clientListenerOnly = { listeners: ['client'] } as const;
 const unsupported = { errorCode: ErrorCode.UNSUPPORTED_VERSION } as const;
 const unavailable = { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE } as const;
 
@@ -44,13 +44,17 @@ export function createShareGroupRoutes(dependencies: ShareGroupRoutesDependencie
   const { coordinator } = shares;
   return [
     ...memberRoutes(dependencies),
-    defineRoute(shareFetchApi, onClient, createShareFetchHandler(dependencies)),
-    defineRoute(shareAcknowledgeApi, onClient, createShareAcknowledgeHandler(dependencies)),
-    defineRoute(initializeShareGroupStateApi, onClient, (_context, request) => coordinator.initialize(request)),
-    defineRoute(readShareGroupStateApi, onClient, (_context, request) => coordinator.read(request)),
-    defineRoute(writeShareGroupStateApi, onClient, (_context, request) => coordinator.write(request)),
-    defineRoute(deleteShareGroupStateApi, onClient, (_context, request) => coordinator.delete(request)),
-    defineRoute(readShareGroupStateSummaryApi, onClient, (_context, request) => coordinator.readSummary(request)),
+    defineRoute(shareFetchApi, clientListenerOnly, createShareFetchHandler(dependencies)),
+    defineRoute(shareAcknowledgeApi, clientListenerOnly, createShareAcknowledgeHandler(dependencies)),
+    defineRoute(initializeShareGroupStateApi, clientListenerOnly, (_context, request) =>
+      coordinator.initialize(request),
+    ),
+    defineRoute(readShareGroupStateApi, clientListenerOnly, (_context, request) => coordinator.read(request)),
+    defineRoute(writeShareGroupStateApi, clientListenerOnly, (_context, request) => coordinator.write(request)),
+    defineRoute(deleteShareGroupStateApi, clientListenerOnly, (_context, request) => coordinator.delete(request)),
+    defineRoute(readShareGroupStateSummaryApi, clientListenerOnly, (_context, request) =>
+      coordinator.readSummary(request),
+    ),
   ];
 }
 
@@ -60,23 +64,23 @@ function memberRoutes({ groups, image }: ShareGroupRoutesDependencies): Route[] 
   const shareGroupsOrError = (): ShareGroupService | typeof unsupported | typeof unavailable =>
     servesShareGroups(image()) ? (groups.shares ?? unavailable) : unsupported;
   return [
-    defineRoute(shareGroupHeartbeatApi, onClient, (context, request) => {
+    defineRoute(shareGroupHeartbeatApi, clientListenerOnly, (context, request) => {
       const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.heartbeat(getClientIdentity(context), request);
     }),
-    defineRoute(shareGroupDescribeApi, onClient, createShareGroupDescribeHandler(shareGroupsOrError)),
-    defineRoute(describeShareGroupOffsetsApi, onClient, async (_context, request) => {
+    defineRoute(shareGroupDescribeApi, clientListenerOnly, createShareGroupDescribeHandler(shareGroupsOrError)),
+    defineRoute(describeShareGroupOffsetsApi, clientListenerOnly, async (_context, request) => {
       const shares = shareGroupsOrError();
       const described = request.groups.map((group) =>
         'errorCode' in shares ? { groupId: group.groupId, ...shares } : shares.describeOffsets(group),
       );
       return { groups: await Promise.all(described) };
     }),
-    defineRoute(alterShareGroupOffsetsApi, onClient, (_context, request) => {
+    defineRoute(alterShareGroupOffsetsApi, clientListenerOnly, (_context, request) => {
       const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.alterOffsets(request);
     }),
-    defineRoute(deleteShareGroupOffsetsApi, onClient, (_context, request) => {
+    defineRoute(deleteShareGroupOffsetsApi, clientListenerOnly, (_context, request) => {
       const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.deleteOffsets(request);
     }),

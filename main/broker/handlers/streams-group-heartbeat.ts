@@ -47,7 +47,7 @@ export function createStreamsGroupHeartbeatHandler({
     if (streams === null) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     const outcome = await streams.heartbeat(getClientIdentity(context), request);
     if (outcome.missingTopics.length === 0) return outcome.response;
-    const refused = access === null ? [] : notCreatable(access, context, outcome);
+    const refused = access === null ? [] : unauthorizedMissingTopics(access, context, outcome);
     return refused.length === 0
       ? createMissingTopics(outcome, streamsTopics)
       : withUnauthorizedTopics(outcome, refused);
@@ -70,7 +70,7 @@ function topicNamesError({ subtopologies }: Topology): string | null {
   return invalid.length === 0 ? null : `Topic names ${invalid.join(',')} are not valid topic names.`;
 }
 
-function notCreatable(
+function unauthorizedMissingTopics(
   access: AccessControl,
   context: RequestContext,
   { missingTopics }: StreamsHeartbeatOutcome,
@@ -106,10 +106,10 @@ function createMissingTopics(
   if (failures.length === 0) return response;
   const reported = failures.slice(0, reportedFailuresMax).map(([name, message]) => `${name} (${message})`);
   const rest = failures.length - reported.length;
-  const why = `; Creation failed: ${reported.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
+  const failureDetail = `; Creation failed: ${reported.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
   const status = (response.status ?? []).map((each) =>
     each.statusCode === StreamsStatusCode.MISSING_INTERNAL_TOPICS
-      ? { ...each, statusDetail: `${each.statusDetail ?? ''}${why}` }
+      ? { ...each, statusDetail: `${each.statusDetail ?? ''}${failureDetail}` }
       : each,
   );
   return { ...response, status };

@@ -6,7 +6,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { SyncGroupRequest, SyncGroupResponse } from '../../wire/protocol/messages/sync-group.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 
-const protocolFieldsFrom = 5;
+const protocolFieldsVersionMin = 5;
 
 export function createSyncGroupHandler({
   groups,
@@ -15,7 +15,7 @@ export function createSyncGroupHandler({
 }): Handler<SyncGroupRequest, Encodable<SyncGroupResponse>> {
   return (context, request) => {
     const lacksProtocol = request.protocolType === null || request.protocolName === null;
-    if (context.apiVersion >= protocolFieldsFrom && lacksProtocol) {
+    if (context.apiVersion >= protocolFieldsVersionMin && lacksProtocol) {
       return { errorCode: ErrorCode.INCONSISTENT_GROUP_PROTOCOL };
     }
     return groups.syncGroup(request);

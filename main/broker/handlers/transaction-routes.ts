@@ -33,16 +33,16 @@ export type TransactionRoutesDependencies = {
   readonly requestTimeoutMs: number;
 };
 
-const onClient = { listeners: ['client'] } as const;
+const clientListenerOnly = { listeners: ['client'] } as const;
 
 export function transactionRoutes(dependencies: TransactionRoutesDependencies): Route[] {
   return [
-    defineRoute(addPartitionsToTxnApi, onClient, createAddPartitionsToTxnHandler(dependencies)),
-    defineRoute(addOffsetsToTxnApi, onClient, createAddOffsetsToTxnHandler(dependencies)),
-    defineRoute(endTxnApi, onClient, createEndTxnHandler(dependencies)),
-    defineRoute(txnOffsetCommitApi, onClient, createTxnOffsetCommitHandler(dependencies)),
-    defineRoute(writeTxnMarkersApi, onClient, createWriteTxnMarkersHandler(dependencies)),
-    defineRoute(describeTransactionsApi, onClient, createDescribeTransactionsHandler(dependencies)),
-    defineRoute(listTransactionsApi, onClient, createListTransactionsHandler(dependencies)),
+    defineRoute(addPartitionsToTxnApi, clientListenerOnly, createAddPartitionsToTxnHandler(dependencies)),
+    defineRoute(addOffsetsToTxnApi, clientListenerOnly, createAddOffsetsToTxnHandler(dependencies)),
+    defineRoute(endTxnApi, clientListenerOnly, createEndTxnHandler(dependencies)),
+    defineRoute(txnOffsetCommitApi, clientListenerOnly, createTxnOffsetCommitHandler(dependencies)),
+    defineRoute(writeTxnMarkersApi, clientListenerOnly, createWriteTxnMarkersHandler(dependencies)),
+    defineRoute(describeTransactionsApi, clientListenerOnly, createDescribeTransactionsHandler(dependencies)),
+    defineRoute(listTransactionsApi, clientListenerOnly, createListTransactionsHandler(dependencies)),
   ];
 }

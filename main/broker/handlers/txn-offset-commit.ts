@@ -28,9 +28,9 @@ export type TxnOffsetCommitDependencies = {
 type Response = Encodable<TxnOffsetCommitResponse>;
 type Topic = TxnOffsetCommitRequest['topics'][number];
 
-const loadingKnownFrom = 2;
-const abortableFrom = 4;
-const addsFrom = 5;
+const loadInProgressVersionMin = 2;
+const abortableErrorVersionMin = 4;
+const implicitAddVersionMin = 5;
 const noSequence = -1;
 
 export function createTxnOffsetCommitHandler(
@@ -66,15 +66,15 @@ async function commit(
   }
   if (typeof partition === 'number') return buildTxnOffsetCommitErrorResponse(request, ErrorCode.NOT_COORDINATOR);
   const target = { partition, baseSequence: noSequence };
-  const [verification] = await transactionVerification.verify(request, operationOf(apiVersion), [target], false);
+  const [verification] = await transactionVerification.verify(request, verificationModeOf(apiVersion), [target], false);
   const code = verification?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
   if (code !== ErrorCode.NONE) return buildTxnOffsetCommitErrorResponse(request, coordinatorCode(code));
   return groups.commitTransactionalOffsets(request, verification?.guard ?? null);
 }
 
-function operationOf(apiVersion: number): TransactionVerificationMode {
-  if (apiVersion >= addsFrom) return 'add';
-  return apiVersion >= abortableFrom ? 'verify-abortable' : 'verify';
+function verificationModeOf(apiVersion: number): TransactionVerificationMode {
+  if (apiVersion >= implicitAddVersionMin) return 'add';
+  return apiVersion >= abortableErrorVersionMin ? 'verify-abortable' : 'verify';
 }
 
 function coordinatorCode(code: number): number {
@@ -85,7 +85,7 @@ function coordinatorCode(code: number): number {
 }
 
 function errorCodeForVersion(code: number, apiVersion: number): number {
-  const isUnknown = code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS && apiVersion < loadingKnownFrom;
+  const isUnknown = code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS && apiVersion < loadInProgressVersionMin;
   return isUnknown ? ErrorCode.COORDINATOR_NOT_AVAILABLE : code;
 }
 
@@ -98,9 +98,9 @@ function splitByExistence(
   for (const topic of topics) {
     const found = image.topics.byName.get(topic.name)?.partitions;
     const existing = topic.partitions.filter(({ partitionIndex }) => found?.has(partitionIndex) === true);
-    const gone = topic.partitions.filter(({ partitionIndex }) => found?.has(partitionIndex) !== true);
+    const unknownPartitions = topic.partitions.filter(({ partitionIndex }) => found?.has(partitionIndex) !== true);
     if (existing.length > 0) known.push({ ...topic, partitions: existing });
-    if (gone.length > 0) missing.push({ ...topic, partitions: gone });
+    if (unknownPartitions.length > 0) missing.push({ ...topic, partitions: unknownPartitions });
   }
   return { known, missing };
 }

@@ -34,7 +34,7 @@ export function createWriteTxnMarkersHandler(
   return async (_context, { markers }) => {
     const written = await Promise.all(markers.map((marker) => write(dependencies, marker)));
     return {
-      markers: markers.map(({ producerId }, index) => ({ producerId, topics: byTopic(written[index] ?? []) })),
+      markers: markers.map(({ producerId }, index) => ({ producerId, topics: groupByTopic(written[index] ?? []) })),
     };
   };
 }
@@ -108,7 +108,7 @@ function typeOf({ transactionResult }: Marker): 'COMMIT' | 'ABORT' {
   return transactionResult ? 'COMMIT' : 'ABORT';
 }
 
-function byTopic(rows: readonly Row[]) {
+function groupByTopic(rows: readonly Row[]) {
   return [...groupBy(rows, ({ topic }) => topic)].map(([name, ofTopic]) => ({
     name,
     partitions: ofTopic.map(({ partitionIndex, errorCode }) => ({ partitionIndex, errorCode })),

@@ -15,7 +15,7 @@ const repeatAfterMs = 60_000;
  * The maximum number of distinct failures remembered for suppressing repeats. At this limit all of them are forgotten,
  * so a failure may be logged again early.
  */
-const rememberedMax = 1000;
+const trackedFailuresMax = 1000;
 
 export class AuthFailureReporter {
   readonly #options: AuthFailureReporterOptions;
@@ -44,12 +44,12 @@ export class AuthFailureReporter {
     if (isForNodes) this.#options.journal.record({ kind: 'node.refused', listener, peer: null, reason });
   }
 
-  #shouldReport(what: string): boolean {
+  #shouldReport(failureKey: string): boolean {
     const nowMs = this.#options.clock.monotonicMs();
-    const lastReportedMs = this.#reportedMs.get(what);
+    const lastReportedMs = this.#reportedMs.get(failureKey);
     if (lastReportedMs !== undefined && nowMs - lastReportedMs < repeatAfterMs) return false;
-    if (this.#reportedMs.size >= rememberedMax) this.#reportedMs.clear();
-    this.#reportedMs.set(what, nowMs);
+    if (this.#reportedMs.size >= trackedFailuresMax) this.#reportedMs.clear();
+    this.#reportedMs.set(failureKey, nowMs);
     return true;
   }
 }

@@ -4,7 +4,7 @@
 
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 
-const brokersClientId = /^(?:broker-(?=\d+-)|raft-client-)(\d+)/;
+const brokerClientIdPattern = /^(?:broker-(?=\d+-)|raft-client-)(\d+)/;
 
 /** The frame length, API key, API version and correlation id precede the client id. */
 const bytesBeforeClientId = 12;
@@ -18,12 +18,12 @@ export function isFrameFromBroker(firstBytes: Buffer): boolean {
 }
 
 export function isBrokerClientId(clientId: string): boolean {
-  return brokersClientId.test(clientId);
+  return brokerClientIdPattern.test(clientId);
 }
 
 /** Returns the sender's broker id, `'clients'` for an ordinary client, or null for Highwater's own clients. */
 export function senderFromClientId(clientId: string | null): number | 'clients' | null {
-  const brokerId = brokersClientId.exec(clientId ?? '')?.[1];
+  const brokerId = brokerClientIdPattern.exec(clientId ?? '')?.[1];
   if (brokerId !== undefined) return Number(brokerId);
   return isHighwaterClientId(clientId) ? null : 'clients';
 }

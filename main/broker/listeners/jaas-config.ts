@@ -7,7 +7,7 @@ export class JaasConfigError extends Error {
   override readonly name = 'JaasConfigError';
 }
 
-const token = /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([;=])|([^\s;="']+))/y;
+const tokenPattern = /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([;=])|([^\s;="']+))/y;
 const controlFlags: readonly string[] = ['REQUIRED', 'REQUISITE', 'SUFFICIENT', 'OPTIONAL'];
 
 type Token = { readonly text: string; readonly isSign: boolean };
@@ -44,9 +44,9 @@ export function parseJaasConfig(text: string): LoginModule[] {
 function tokensOf(text: string): Token[] {
   const trimmed = text.trim();
   const tokens: Token[] = [];
-  token.lastIndex = 0;
-  while (token.lastIndex < trimmed.length) {
-    const match = token.exec(trimmed);
+  tokenPattern.lastIndex = 0;
+  while (tokenPattern.lastIndex < trimmed.length) {
+    const match = tokenPattern.exec(trimmed);
     if (match === null) throw new JaasConfigError('Unexpected exception while parsing JAAS config');
     const [, doubleQuoted, singleQuoted, sign, word] = match;
     const quoted = doubleQuoted ?? singleQuoted;

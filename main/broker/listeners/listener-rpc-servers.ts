@@ -63,7 +63,7 @@ export class ListenerRpcServers {
 
   /** Opens the controller listener. Throws StartupError if the port cannot be bound. */
   openForControllers(): Promise<void> {
-    return open(this.#options.runtime.clock, this.controller, 'controller');
+    return listenWithRetry(this.#options.runtime.clock, this.controller, 'controller');
   }
 
   /**
@@ -74,7 +74,7 @@ export class ListenerRpcServers {
     for (const listener of this.#options.listeners.clients) {
       const server = this.#serverOf(listener);
       if (server !== undefined && isWanted(listener.protocol))
-        await open(this.#options.runtime.clock, server, listener.name);
+        await listenWithRetry(this.#options.runtime.clock, server, listener.name);
     }
   }
 
@@ -103,12 +103,14 @@ export class ListenerRpcServers {
    */
   storesPublisher(): MetadataPublisher {
     const { nodeId, security } = this.#options;
-    const own = { type: ConfigResourceType.BROKER, name: String(nodeId) };
+    const brokerResource = { type: ConfigResourceType.BROKER, name: String(nodeId) };
     return {
       name: 'TLS stores',
       onUpdate: ({ changedConfigs }, image) => {
-        if (!changedConfigs.has(configResourceKey(own.type, own.name))) return;
-        for (const [listener, context] of security.stores.reload(configValues(image.configs, own.type, own.name)))
+        if (!changedConfigs.has(configResourceKey(brokerResource.type, brokerResource.name))) return;
+        for (const [listener, context] of security.stores.reload(
+          configValues(image.configs, brokerResource.type, brokerResource.name),
+        ))
           this.#serverOf(listener)?.changeTls(context);
       },
     };
@@ -137,18 +139,18 @@ export class ListenerRpcServers {
  * in search of free ports.
  */
 const portAttemptsMax = 20;
-const portPauseMs = 50;
+const portRetryDelayMs = 50;
 
-async function open(clock: Clock, server: RpcServer, what: string): Promise<void> {
+async function listenWithRetry(clock: Clock, server: RpcServer, description: string): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await server.listen();
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       if (error.code !== 'address-in-use' || attempt === portAttemptsMax) {
-        throw new StartupError(`${what} listener: ${error.message}`, 'choose another port with --port', error);
+        throw new StartupError(`${description} listener: ${error.message}`, 'choose another port with --port', error);
       }
-      await pause(clock, portPauseMs);
+      await pause(clock, portRetryDelayMs);
     }
   }
 }

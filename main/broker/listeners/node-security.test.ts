@@ -13,12 +13,12 @@ import { encodeMetadataRecord } from '../../wire/protocol/metadata-record-frame.
 import { encodeSnapshot } from '../raft/snapshots.ts';
 import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
 
-const plain = 'org.apache.kafka.common.security.plain.PlainLoginModule';
-const scram = 'org.apache.kafka.common.security.scram.ScramLoginModule';
-const nodeUsers = `${plain} required username="node" password="inside" user_node="inside"`;
+const plainLoginModule = 'org.apache.kafka.common.security.plain.PlainLoginModule';
+const scramLoginModule = 'org.apache.kafka.common.security.scram.ScramLoginModule';
+const nodeUsers = `${plainLoginModule} required username="node" password="inside" user_node="inside"`;
 
 /** Both listeners require SASL. Sessions are short, so that every connection re-authenticates repeatedly. */
-const loggedIn = {
+const saslProperties = {
   'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT',
   'sasl.enabled.mechanisms': 'PLAIN',
   'sasl.mechanism.inter.broker.protocol': 'PLAIN',
@@ -42,7 +42,7 @@ describe('nodes that authenticate to each other with SASL', () => {
   it.each([1, 2])(
     'lose no acknowledged records when the controller dies and sessions expire (seed %i)',
     async (seed) => {
-      const cluster = new SimulatedCluster(seed, 3, loggedIn, alice);
+      const cluster = new SimulatedCluster(seed, 3, saslProperties, alice);
       await cluster.startAll();
       await createTopic(cluster, 'orders');
       const writer = cluster.writer('orders', 3);
@@ -70,10 +70,10 @@ describe('nodes that authenticate to each other with SASL', () => {
   );
 
   it('reject a node with the wrong password and record the reason in the journal', async () => {
-    const cluster = new SimulatedCluster(3, 3, loggedIn, alice);
+    const cluster = new SimulatedCluster(3, 3, saslProperties, alice);
     await cluster.start(1, 2);
-    const wrong = `${plain} required username="node" password="guessed" user_node="inside";`;
-    const late = cluster.launch(3, { 'listener.name.controller.plain.sasl.jaas.config': wrong });
+    const wrongPasswordJaas = `${plainLoginModule} required username="node" password="guessed" user_node="inside";`;
+    const late = cluster.launch(3, { 'listener.name.controller.plain.sasl.jaas.config': wrongPasswordJaas });
     late.catch(() => undefined);
     await cluster.world.runFor(3000);
     const refused = cluster.events.flatMap(({ source, entry }) =>
@@ -103,7 +103,7 @@ it('brokers can authenticate at first startup with credentials from `kafka-stora
     'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
     'sasl.enabled.mechanisms': 'SCRAM-SHA-512',
     'sasl.mechanism.inter.broker.protocol': 'SCRAM-SHA-512',
-    'listener.name.plaintext.scram-sha-512.sasl.jaas.config': `${scram} required username="broker" password="inside";`,
+    'listener.name.plaintext.scram-sha-512.sasl.jaas.config': `${scramLoginModule} required username="broker" password="inside";`,
   };
   const credentials: SaslCredentials = { mechanism: 'SCRAM-SHA-512', user: 'broker', password: 'inside' };
   const cluster = new SimulatedCluster(4, 3, byScram, credentials);

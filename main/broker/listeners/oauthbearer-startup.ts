@@ -38,13 +38,13 @@ export function createOauthbearerMechanism(startup: OauthbearerSetupOptions): Sa
     const advice = `omit it for unsecured tokens, or set it to ${validatorClass}`;
     throw new StartupError(`sasl.server.callback.handler.class: ${handler} is not supported`, advice);
   }
-  const validate = handler === '' ? unsecured(startup) : signed(startup);
+  const validate = handler === '' ? createUnsecuredValidator(startup) : createSignedValidator(startup);
   return createOauthbearerSaslMechanism({ validate, sessionMsMax, log });
 }
 
-type Validate = (token: string) => ValidatedBearerToken;
+type TokenValidator = (token: string) => ValidatedBearerToken;
 
-function unsecured({ options, runtime }: OauthbearerSetupOptions): Validate {
+function createUnsecuredValidator({ options, runtime }: OauthbearerSetupOptions): TokenValidator {
   const option = (name: string): string => options.get(`unsecuredValidator${name}`)?.trim() ?? '';
   const skew = option('AllowableClockSkewMs');
   if (!/^\d*$/.test(skew)) {
@@ -64,7 +64,7 @@ function unsecured({ options, runtime }: OauthbearerSetupOptions): Validate {
   return (token) => readUnsecuredToken(token, rules, runtime.clock.wallMs());
 }
 
-function signed({ setting, runtime, log }: OauthbearerSetupOptions): Validate {
+function createSignedValidator({ setting, runtime, log }: OauthbearerSetupOptions): TokenValidator {
   const keys = createJwksCache(setting, runtime, log);
   const rules = {
     subjectClaim: setting('sasl.oauthbearer.sub.claim.name') ?? 'sub',

@@ -18,7 +18,7 @@ import { parseListSetting } from '../metadata/configs/config-definition.ts';
 /** Reads a listener's identity and trust settings. Throws StartupError if a setting is invalid. */
 export function readTlsSettings(reader: ListenerSettingReader): TlsSettings & { readonly identity: TlsIdentity } {
   return {
-    identity: identityOf(reader),
+    identity: readIdentity(reader),
     trusted: readTrustedCertificates(reader),
     ...versionsOf(reader),
     ciphers: ciphersOf(reader),
@@ -50,9 +50,9 @@ export function toTlsStartupError(
   return new StartupError(`${reader.nameOf(setting)}: ${error.message}`, advice, error);
 }
 
-const privateKeyText = /-----BEGIN ([A-Z ]*)PRIVATE KEY-----[\s\S]+?-----END \1PRIVATE KEY-----/g;
+const privateKeyPattern = /-----BEGIN ([A-Z ]*)PRIVATE KEY-----[\s\S]+?-----END \1PRIVATE KEY-----/g;
 
-function identityOf(reader: ListenerSettingReader): TlsIdentity {
+function readIdentity(reader: ListenerSettingReader): TlsIdentity {
   const key = reader.text('ssl.keystore.key');
   const chain = reader.text('ssl.keystore.certificate.chain');
   const location = reader.text('ssl.keystore.location');
@@ -87,12 +87,12 @@ function identityOf(reader: ListenerSettingReader): TlsIdentity {
     const message = 'SSL key store is specified, but key store password is not specified.';
     reader.fail('ssl.keystore.password', message, 'set it');
   }
-  return storedIdentity(reader, password);
+  return readStoredIdentity(reader, password);
 }
 
 /** Reads the first key in the key store. Its password is `ssl.key.password`, or else the store password. */
-function storedIdentity(reader: ListenerSettingReader, storePassword: string): TlsIdentity {
-  const [key] = keyStore(reader, 'ssl.keystore').keys;
+function readStoredIdentity(reader: ListenerSettingReader, storePassword: string): TlsIdentity {
+  const [key] = readKeyStore(reader, 'ssl.keystore').keys;
   if (key === undefined) {
     reader.fail(
       'ssl.keystore.location',
@@ -110,7 +110,7 @@ function storedIdentity(reader: ListenerSettingReader, storePassword: string): T
   }
 }
 
-function keyStore(reader: ListenerSettingReader, store: 'ssl.keystore' | 'ssl.truststore'): KeyStore {
+function readKeyStore(reader: ListenerSettingReader, store: 'ssl.keystore' | 'ssl.truststore'): KeyStore {
   const bytes = reader.file(`${store}.location`);
   try {
     return openKeyStore(bytes, reader.text(`${store}.password`));
@@ -127,7 +127,7 @@ function pemIdentity(
   certificateChain: string,
 ): TlsIdentity {
   const keyPassword = reader.text('ssl.key.password');
-  const keys = [...keyText.matchAll(privateKeyText)];
+  const keys = [...keyText.matchAll(privateKeyPattern)];
   const [found] = keys;
   if (found === undefined)
     reader.fail(setting, 'No matching PRIVATE KEY entries in PEM', 'provide a private key in PKCS #8 format');
@@ -163,7 +163,7 @@ function readTrustedCertificates(reader: ListenerSettingReader): string | null {
       const message = `SSL trust store certs can be specified only for PEM, but trust store type is ${type}.`;
       reader.fail('ssl.truststore.type', message, 'set it to PEM');
     }
-    const trusted = listTrustedCertificates(keyStore(reader, 'ssl.truststore'));
+    const trusted = listTrustedCertificates(readKeyStore(reader, 'ssl.truststore'));
     if (trusted.length > 0) return trusted.map((each) => encodePem('CERTIFICATE', each)).join('');
     const advice = 'add one with keytool -importcert; a PKCS12 store needs ssl.truststore.password';
     reader.fail('ssl.truststore.location', 'contains no trusted certificate', advice);
@@ -187,8 +187,8 @@ function storeType(reader: ListenerSettingReader, store: 'ssl.keystore' | 'ssl.t
   const setting = `${store}.type`;
   const type = reader.text(setting) ?? '';
   if (type === 'PEM') return type;
-  const named = type.toUpperCase();
-  if (named === 'PKCS12' || named === 'JKS') return named;
+  const upperCaseType = type.toUpperCase();
+  if (upperCaseType === 'PKCS12' || upperCaseType === 'JKS') return upperCaseType;
   const advice = 'convert it: keytool -importkeystore -srckeystore old -destkeystore new.p12 -deststoretype PKCS12';
   return reader.fail(setting, `${type} is not supported, only PEM, PKCS12 and JKS`, advice);
 }

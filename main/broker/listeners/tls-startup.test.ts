@@ -42,13 +42,13 @@ function start(
   return createListenerTlsContexts(settings, { ...listener, ...changes }, runtime, (text) => log.push(text)).server;
 }
 
-function file(name: string, text: string): string {
+function writeTestFile(name: string, text: string): string {
   const path = join(directory, name);
   writeFileSync(path, text);
   return path;
 }
 
-function refusal(properties: Record<string, string>): string {
+function startupErrorOf(properties: Record<string, string>): string {
   try {
     start(properties);
   } catch (error) {
@@ -73,13 +73,13 @@ describe('starting a TLS listener', () => {
   });
 
   it('succeeds with the key and certificate in one PEM file, preferring listener-specific settings', () => {
-    const location = file('both.pem', certificates.broker.privateKey + certificates.broker.certificate);
+    const location = writeTestFile('both.pem', certificates.broker.privateKey + certificates.broker.certificate);
     start({ 'ssl.keystore.type': 'PEM', 'ssl.keystore.location': location });
-    const own = {
+    const listenerProperties = {
       'listener.name.outside.ssl.keystore.type': 'PEM',
       'listener.name.outside.ssl.keystore.location': location,
     };
-    start({ ...own, 'ssl.keystore.type': 'JKS' });
+    start({ ...listenerProperties, 'ssl.keystore.type': 'JKS' });
   });
 
   it('succeeds with an encrypted key and its password', () => {
@@ -163,7 +163,7 @@ describe('starting a TLS listener with invalid settings', () => {
       'with a file without a key',
       () => ({
         'ssl.keystore.type': 'PEM',
-        'ssl.keystore.location': file('only.pem', certificates.broker.certificate),
+        'ssl.keystore.location': writeTestFile('only.pem', certificates.broker.certificate),
       }),
       /^ssl.keystore.location: No matching PRIVATE KEY entries/,
     ],
@@ -243,6 +243,6 @@ describe('starting a TLS listener with invalid settings', () => {
       /^listener.name.outside.ssl.client.auth: Invalid value maybe/,
     ],
   ])('throws a StartupError that names the setting when started %s', (_what, properties, message) => {
-    expect(refusal(properties())).toMatch(message);
+    expect(startupErrorOf(properties())).toMatch(message);
   });
 });

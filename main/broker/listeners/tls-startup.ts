@@ -9,7 +9,7 @@ import { ListenerSettingReader, readTlsSettings, toTlsStartupError } from './tls
 
 const dayMs = 86_400_000;
 
-type Machine = { readonly disk: Disk; readonly network: Network; readonly clock: Clock };
+type TlsRuntime = { readonly disk: Disk; readonly network: Network; readonly clock: Clock };
 
 /**
  * The TLS contexts of one listener. `server` accepts connections, and `client` connects to other nodes. Both use the
@@ -21,14 +21,14 @@ export type ListenerTlsContexts = { readonly server: ListenerTls; readonly clien
 export function createListenerTlsContexts(
   settings: SettingSource,
   listener: NodeListener,
-  { disk, network, clock }: Machine,
+  { disk, network, clock }: TlsRuntime,
   log: (text: string) => void,
 ): ListenerTlsContexts {
   const reader = new ListenerSettingReader(settings, listener, disk);
   const tlsSettings = readTlsSettings(reader);
   const principalOf = createCertificatePrincipalMapper(mappingOf(reader));
   const checksHost = reader.text('ssl.endpoint.identification.algorithm')?.toLowerCase() === 'https';
-  const context = checked(reader, tlsSettings, () =>
+  const context = createCheckedContext(reader, tlsSettings, () =>
     network.tlsContext({ ...tlsSettings, clientAuth: clientAuthOf(reader, listener) }),
   );
   const { certificateEndsMs } = context;
@@ -36,11 +36,13 @@ export function createListenerTlsContexts(
     const days = Math.floor((clock.wallMs() - certificateEndsMs) / dayMs);
     log(`the certificate of listener ${listener.name} expired ${days} days ago: clients will reject it`);
   }
-  const client = checked(reader, tlsSettings, () => network.clientTlsContext({ ...tlsSettings, checksHost }));
+  const client = createCheckedContext(reader, tlsSettings, () =>
+    network.clientTlsContext({ ...tlsSettings, checksHost }),
+  );
   return { server: { context, principalOf }, client };
 }
 
-function checked<Context>(
+function createCheckedContext<Context>(
   reader: ListenerSettingReader,
   tls: ReturnType<typeof readTlsSettings>,
   make: () => Context,

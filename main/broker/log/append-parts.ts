@@ -19,7 +19,7 @@ export function appendInSizeLimitedParts(
     const end = endOfPart(records, start, bytesMax);
     const result = append(records.subarray(start, end));
     if (result === null) break;
-    combined = combined === null ? result : joined(combined, result);
+    combined = combined === null ? result : mergeAppendResults(combined, result);
     start = end;
   }
   return combined;
@@ -41,7 +41,7 @@ function endOfPart(records: Buffer, start: number, bytesMax: number): number {
   }
 }
 
-function joined(first: AppendResult, second: AppendResult): AppendResult {
+function mergeAppendResults(first: AppendResult, second: AppendResult): AppendResult {
   return {
     ...second,
     firstOffset: first.firstOffset,

@@ -30,7 +30,7 @@ export function validateAsLeader(
   context: AppendValidationContext,
 ): ValidatedAppend {
   const { config } = context;
-  return accepted(
+  return requireValid(
     validateForLeader(records, {
       topicPartition: context.name,
       origin: options.origin,
@@ -57,7 +57,7 @@ export function validateAsFollower(
 ): ValidatedAppend {
   const usable = leaderEpoch === null ? records : upToEpoch(records, leaderEpoch);
   const settings = { topicPartition: context.name, segmentBytesMax: context.config.segmentBytes };
-  const validated = accepted(validateForFollower(usable, settings));
+  const validated = requireValid(validateForFollower(usable, settings));
   if (validated.records.length > 0) checkStartsAtOrAfterLogEnd(validated, context);
   return validated;
 }
@@ -104,7 +104,7 @@ export function emptyAppendResult(logEndOffset: Offset, logStartOffset: Offset):
   };
 }
 
-function accepted(validation: AppendValidationResult): ValidatedAppend {
+function requireValid(validation: AppendValidationResult): ValidatedAppend {
   if (validation.ok) return validation;
   throw new LogError(validation.errorCode, validation.message, validation.recordErrors);
 }

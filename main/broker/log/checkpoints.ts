@@ -21,7 +21,7 @@ export function readOffsetCheckpoint(disk: Disk, path: string): Map<string, numb
   const offsets = new Map<string, number>();
   for (const line of lines) {
     const [topic, partition, offset, ...rest] = line.split(' ');
-    if (topic === undefined || partition === undefined || rest.length > 0) throw damaged(path, line);
+    if (topic === undefined || partition === undefined || rest.length > 0) throw damagedCheckpointError(path, line);
     offsets.set(`${topic}-${wholeNumber(partition, path, line)}`, wholeNumber(offset, path, line));
   }
   return offsets;
@@ -43,7 +43,7 @@ export function readEpochCheckpoint(disk: Disk, path: string): EpochEntry[] | nu
   if (lines === null) return null;
   return lines.map((line) => {
     const [epoch, startOffset, ...rest] = line.split(' ');
-    if (rest.length > 0) throw damaged(path, line);
+    if (rest.length > 0) throw damagedCheckpointError(path, line);
     return {
       epoch: toLeaderEpoch(wholeNumber(epoch, path, line)),
       startOffset: toOffset(wholeNumber(startOffset, path, line)),
@@ -137,10 +137,11 @@ function readLines(disk: Disk, path: string): string[] | null {
 }
 
 function wholeNumber(text: string | undefined, path: string, line: string | undefined): number {
-  if (text === undefined || !/^\d{1,19}$/.test(text) || !Number.isSafeInteger(Number(text))) throw damaged(path, line);
+  if (text === undefined || !/^\d{1,19}$/.test(text) || !Number.isSafeInteger(Number(text)))
+    throw damagedCheckpointError(path, line);
   return Number(text);
 }
 
-function damaged(path: string, line: string | undefined): DamagedCheckpointError {
+function damagedCheckpointError(path: string, line: string | undefined): DamagedCheckpointError {
   return new DamagedCheckpointError(`${path} has an invalid line: ${line ?? ''}`);
 }

@@ -6,12 +6,12 @@ import { readEndTransactionMarker } from '../../wire/records/control-records.ts'
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { AbortedTransaction } from './log-types.ts';
 
-type Aborted = { readonly transaction: AbortedTransaction; hasBatches: boolean };
+type AbortedTransactionState = { readonly transaction: AbortedTransaction; hasBatches: boolean };
 
 export class CompactionTransactionTracker {
   /** Aborted transactions that the scan has not reached yet, sorted by first offset. */
   #upcoming: AbortedTransaction[] = [];
-  readonly #aborted = new Map<number, Aborted>();
+  readonly #aborted = new Map<number, AbortedTransactionState>();
   readonly #committed = new Set<number>();
   readonly #onKeptMarker: (transaction: AbortedTransaction) => void;
 

@@ -43,13 +43,13 @@ export function computeCleaningRange(
   const isUsable = cleanedTo !== null && cleanedTo >= logStartOffset && cleanedTo <= logEndOffset;
   const firstDirtyOffset = isUsable ? toOffset(cleanedTo) : logStartOffset;
   const dirty = segments.slice(floorIndex(segments, firstDirtyOffset), -1);
-  const young =
+  const firstUncleanableSegment =
     config.minCompactionLagMs > 0
       ? dirty.find((segment) => segment.largestTimestamp > nowMs - config.minCompactionLagMs)
       : undefined;
   const limit = minOffset(
     minOffset(options.lastStableOffset, active.baseOffset),
-    young?.baseOffset ?? active.baseOffset,
+    firstUncleanableSegment?.baseOffset ?? active.baseOffset,
   );
   // Compaction rewrites whole segments, so round the limit down to the base offset of its segment.
   const firstUncleanable = segments[floorIndex(segments, maxOffset(firstDirtyOffset, limit))] ?? active;

@@ -61,7 +61,7 @@ function values(log: PartitionLog): Value[] {
   }
 }
 
-function latest(all: readonly Value[]): Value[] {
+function latestPerKey(all: readonly Value[]): Value[] {
   const byKey = new Map(all.map((each) => [each.key, each]));
   return [...byKey.values()].sort((a, b) => a.offset - b.offset);
 }
@@ -81,14 +81,15 @@ function fill(log: PartitionLog, batches: number, seed: number): void {
     const compression = random.below(3) === 0 ? 'gzip' : 'none';
     append(log, records, { compression, producerId, producerEpoch: 0, baseSequence: sequence, isTransactional });
     open.set(producerId, sequence + records.length);
-    if (isTransactional && random.below(3) === 0) end(log, producerId, random.below(2) === 0 ? 'ABORT' : 'COMMIT');
+    if (isTransactional && random.below(3) === 0)
+      endTransaction(log, producerId, random.below(2) === 0 ? 'ABORT' : 'COMMIT');
   }
-  end(log, 1, 'COMMIT');
-  end(log, 2, 'ABORT');
+  endTransaction(log, 1, 'COMMIT');
+  endTransaction(log, 2, 'ABORT');
   log.roll();
 }
 
-function end(log: PartitionLog, producerId: number, type: 'ABORT' | 'COMMIT'): void {
+function endTransaction(log: PartitionLog, producerId: number, type: 'ABORT' | 'COMMIT'): void {
   const marker = buildEndTransactionMarker({
     baseOffset: 0,
     partitionLeaderEpoch: 0,
@@ -121,13 +122,13 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
     const { logEndOffset, sizeBytes } = log;
     expect(cleanAll(log, testStartTimeMs)).toBe(logEndOffset);
     const after = values(log);
-    expect(after).toEqual(latest(before));
+    expect(after).toEqual(latestPerKey(before));
     expect(log.sizeBytes).toBeLessThan(sizeBytes / 2);
     log.close();
-    const again = open(disk);
-    again.updateHighWatermark(again.logEndOffset);
-    expect(again.logEndOffset).toBe(logEndOffset);
-    expect(values(again)).toEqual(after);
+    const reopened = open(disk);
+    reopened.updateHighWatermark(reopened.logEndOffset);
+    expect(reopened.logEndOffset).toBe(logEndOffset);
+    expect(values(reopened)).toEqual(after);
   });
 
   test('does not serve superseded or aborted records from the tail cache after compaction', () => {
@@ -139,7 +140,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
     log.updateHighWatermark(log.logEndOffset);
     const [last, ...others] = values(log).reverse();
     expect(last?.value).toBe('after');
-    expect(others.reverse()).toEqual(latest(before));
+    expect(others.reverse()).toEqual(latestPerKey(before));
   });
 
   test('loses no records when the power fails at any step of a compaction', async () => {
@@ -166,10 +167,10 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
       log.abandon();
       world.crash(1);
       disk = world.runtimeFor(1).disk;
-      const again = openTestLog({ disk, settings, hadCleanShutdown: false, recoveryPoint: 0 });
-      again.updateHighWatermark(again.logEndOffset);
-      expect(again.logEndOffset).toBe(log.logEndOffset);
-      expect(latest(values(again))).toEqual(latest(before));
+      const reopened = openTestLog({ disk, settings, hadCleanShutdown: false, recoveryPoint: 0 });
+      reopened.updateHighWatermark(reopened.logEndOffset);
+      expect(reopened.logEndOffset).toBe(log.logEndOffset);
+      expect(latestPerKey(values(reopened))).toEqual(latestPerKey(before));
       if (isDone) break;
     }
   });
@@ -191,11 +192,11 @@ test('a tombstone is kept for delete.retention.ms after it is first compacted, a
   ]);
   append(log, [buildTestRecord('more', testStartTimeMs, 'c')]);
   log.roll();
-  const again = cleanAll(log, testStartTimeMs + 999, cleanedTo);
+  const secondCleanedTo = cleanAll(log, testStartTimeMs + 999, cleanedTo);
   expect(values(log).map((each) => each.key)).toEqual(['a', 'b', 'c']);
   append(log, [buildTestRecord('even more', testStartTimeMs, 'd')]);
   log.roll();
-  cleanAll(log, testStartTimeMs + 1000, again);
+  cleanAll(log, testStartTimeMs + 1000, secondCleanedTo);
   expect(values(log).map((each) => each.key)).toEqual(['b', 'c', 'd']);
 });
 

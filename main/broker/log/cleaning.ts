@@ -31,7 +31,7 @@ import type { Segment } from './segment.ts';
 export type RunningCompactionPass = Generator<number | Promise<void>, number | null, undefined>;
 
 /** The approximate number of bytes that a compaction pass reads between two yields of its generator. */
-const pieceBytes = 256 * 1024;
+const chunkBytes = 256 * 1024;
 
 /** The operations that compaction needs from a PartitionLog. */
 export type CleanableLog = {
@@ -100,9 +100,9 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
   transactions.add(log.abortedTransactions(start, end));
   for (const [index, segment] of dirty.entries()) {
     let isFull = false;
-    for (const piece of piecesOf(segment, segment.findBatch(start)?.position ?? segment.sizeBytes)) {
+    for (const piece of chunksOf(segment, segment.findBatch(start)?.position ?? segment.sizeBytes)) {
       if (log.isStale()) return;
-      visitPiece(segment, piece, (batch) => {
+      visitChunk(segment, piece, (batch) => {
         if (isFull) return;
         isFull = !mapBatch(batch, transactions, map, start);
         if (!isFull && batch.lastOffset >= start) map.latestOffset = Math.max(map.latestOffset, batch.lastOffset);
@@ -154,11 +154,11 @@ function* cleanGroup(
     transactionTracker.add(
       log.abortedTransactions(segment.baseOffset, group[index + 1]?.baseOffset ?? segment.nextOffset()),
     );
-    for (const piece of piecesOf(segment, 0)) {
+    for (const piece of chunksOf(segment, 0)) {
       if (log.isStale()) return false;
       const kept: Buffer[] = [];
       let lastOffset = -1;
-      visitPiece(segment, piece, (batch) => {
+      visitChunk(segment, piece, (batch) => {
         const bytes = batch.isLegacy ? batch.bytes : filterBatch(batch, filter).bytes;
         if (bytes === null) return;
         // If the filter returned the original bytes, copy them, because the next disk read reuses their buffer.
@@ -266,13 +266,13 @@ export function groupSegmentsBySize(segments: readonly Segment[], config: LogCon
   return groups;
 }
 
-type Piece = { readonly start: number; end: number };
+type Chunk = { readonly start: number; end: number };
 
 /**
- * Yields consecutive byte ranges of a segment. The caller must pass each range to `visitPiece`, which reads the batches
+ * Yields consecutive byte ranges of a segment. The caller must pass each range to `visitChunk`, which reads the batches
  * and sets `end`, where the next range starts. Throws RecordsError if the file ends in the middle of a batch.
  */
-function* piecesOf(segment: Segment, start: number): Generator<Piece, void, undefined> {
+function* chunksOf(segment: Segment, start: number): Generator<Chunk, void, undefined> {
   let position = start;
   while (position < segment.sizeBytes) {
     const piece = { start: position, end: position };
@@ -283,9 +283,9 @@ function* piecesOf(segment: Segment, start: number): Generator<Piece, void, unde
   }
 }
 
-function visitPiece(segment: Segment, piece: Piece, visit: (batch: RecordBatch) => void): void {
+function visitChunk(segment: Segment, piece: Chunk, visit: (batch: RecordBatch) => void): void {
   piece.end = forEachStoredBatch(segment.log, piece.start, segment.sizeBytes, (batch, position) => {
     visit(batch);
-    return position + batch.sizeInBytes - piece.start < pieceBytes;
+    return position + batch.sizeInBytes - piece.start < chunkBytes;
   });
 }

@@ -60,14 +60,19 @@ export function filterBatch(batch: RecordBatch, filter: RecordFilter): FilteredB
     if (cursor.valueLength < 0) hasTombstone = true;
   }
   const counts = { recordsRead: kept.length, recordsKept: keptCount };
-  if (keptCount === 0) return { ...counts, bytes: retention === 'retain-empty' ? emptied(batch) : null };
+  if (keptCount === 0) return { ...counts, bytes: retention === 'retain-empty' ? buildEmptyBatch(batch) : null };
   const needsHorizon = (hasTombstone || isMarkerOfEmptyTransaction) && !batch.hasDeleteHorizon;
   if (keptCount === kept.length && !needsHorizon) return { ...counts, bytes: batch.bytes };
   const horizonMs = needsHorizon ? filter.nowMs + filter.deleteRetentionMs : batch.deleteHorizonMs;
-  return { ...counts, bytes: rebuilt(batch, cursor.rewind(), kept, horizonMs) };
+  return { ...counts, bytes: rebuildBatch(batch, cursor.rewind(), kept, horizonMs) };
 }
 
-function rebuilt(batch: RecordBatch, cursor: RecordCursor, kept: readonly boolean[], horizonMs: number | null): Buffer {
+function rebuildBatch(
+  batch: RecordBatch,
+  cursor: RecordCursor,
+  kept: readonly boolean[],
+  horizonMs: number | null,
+): Buffer {
   const builder = new BatchBuilder({
     baseOffset: batch.baseOffset,
     partitionLeaderEpoch: batch.partitionLeaderEpoch,
@@ -88,7 +93,7 @@ function rebuilt(batch: RecordBatch, cursor: RecordCursor, kept: readonly boolea
 }
 
 /** Returns a copy of the batch's header with no records. */
-function emptied(batch: RecordBatch): Buffer {
+function buildEmptyBatch(batch: RecordBatch): Buffer {
   assert(!batch.isLegacy, 'a batch of an old format cannot be empty');
   const bytes = Buffer.from(batch.buffer.subarray(batch.position, batch.position + recordBatchOverheadBytes));
   bytes.writeInt32BE(recordBatchOverheadBytes - lengthPrefixBytes, lengthAt);

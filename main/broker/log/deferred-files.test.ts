@@ -44,10 +44,10 @@ test('recovery reports no repair when the broker was killed before a new log’s
   world.kill(1);
   const reported: unknown[] = [];
   const journal = { record: (entry: unknown) => `broker-1:${reported.push(entry)}` as const };
-  const again = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false, journal });
-  expect([again.logEndOffset, reported]).toEqual([1, []]);
-  append(again, ['b'], {}, 1);
-  expect(again.read(0, 1000, 'log-end', true).sizeBytes).toBeGreaterThan(0);
+  const reopened = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false, journal });
+  expect([reopened.logEndOffset, reported]).toEqual([1, []]);
+  append(reopened, ['b'], {}, 1);
+  expect(reopened.read(0, 1000, 'log-end', true).sizeBytes).toBeGreaterThan(0);
 });
 
 test("a clean shutdown immediately creates a new log's index files and leader-epoch-checkpoint", () => {
@@ -79,8 +79,8 @@ test('recovery rebuilds leader epochs from the batches if the checkpoint was not
   append(log, ['a'], {}, 1);
   append(log, ['b'], {}, 4);
   world.kill(1);
-  const again = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false });
-  expect(again.epochEntries).toEqual([
+  const reopened = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false });
+  expect(reopened.epochEntries).toEqual([
     { epoch: 1, startOffset: 0 },
     { epoch: 4, startOffset: 1 },
   ]);

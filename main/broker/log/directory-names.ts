@@ -6,7 +6,7 @@ import { partitionName, toPartitionId, type PartitionId } from '../../core/ids.t
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
-const deletedDirectory = /^(.+)\.([0-9a-f]{32})-(delete|stray|future)$/;
+const deletedDirectoryPattern = /^(.+)\.([0-9a-f]{32})-(delete|stray|future)$/;
 const partitionIdMax = 0x7fff_ffff;
 
 /** Parses `topic-3` or `topic-3.<32 hex digits>-<delete|stray|future>`. Returns null for any other name. */
@@ -15,7 +15,7 @@ export function parsePartitionDirectory(name: string): {
   readonly partition: PartitionId;
   readonly state: 'live' | 'delete' | 'stray' | 'future';
 } | null {
-  const marked = deletedDirectory.exec(name);
+  const marked = deletedDirectoryPattern.exec(name);
   const live = marked?.[1] ?? name;
   const dash = live.lastIndexOf('-');
   const digits = live.slice(dash + 1);
@@ -56,11 +56,11 @@ export function deletedDirectoryName(topic: string, partition: number, hex: stri
 export function choosePartitionDirectoryName(disk: Disk, parent: string, topic: string, partition: number): string {
   const plain = partitionName(topic, partition);
   if (!disk.exists(joinPath(parent, plain))) return plain;
-  const taken = new Set(disk.list(parent));
+  const existingNames = new Set(disk.list(parent));
   for (let name = plain, digits = String(partition).length; ;) {
-    // On a case-insensitive file system, `exists('orders-3')` is also true if only `Orders-3` exists, so check `taken`
+    // On a case-insensitive file system, `exists('orders-3')` is also true if only `Orders-3` exists, so check `existingNames`
     // for the exact spelling. An exact match is this log's own leftover directory and can be reused.
-    if (taken.has(name) || !disk.exists(joinPath(parent, name))) return name;
+    if (existingNames.has(name) || !disk.exists(joinPath(parent, name))) return name;
     digits += 1;
     name = `${topic}-${String(partition).padStart(digits, '0')}`;
     if (digits > partitionDigitsMax || name.length > fileNameCharactersMax) {

@@ -25,7 +25,7 @@ class Killed extends Error {}
  * Wraps a disk so that it throws Killed after `changesMax` modifications. If the failing modification is a write, half
  * of its bytes are written.
  */
-function dyingDisk(disk: Disk, changesMax: number): Disk {
+function crashingDisk(disk: Disk, changesMax: number): Disk {
   let changes = 0;
   const change = (partly?: () => void): void => {
     if (changes++ < changesMax) return;
@@ -68,7 +68,7 @@ const settingsOf = (seed: number) => ({
  * Runs a seeded workload until the simulated process kill. Returns the records that were acknowledged and not truncated
  * later.
  */
-function work(disk: Disk, seed: number): string[] {
+function runWorkload(disk: Disk, seed: number): string[] {
   const random = seededRandom(seed, 'work');
   const acknowledged: string[] = [];
   const log = openTestLog({ disk, settings: settingsOf(seed) });
@@ -121,7 +121,7 @@ function work(disk: Disk, seed: number): string[] {
 
 /** Starts a full recovery, which rebuilds every index, and kills it partway through. */
 function killInRecovery(disk: Disk, seed: number): void {
-  const dying = dyingDisk(disk, seededRandom(seed, 'second kill').below(30));
+  const dying = crashingDisk(disk, seededRandom(seed, 'second kill').below(30));
   try {
     openTestLog({ disk: dying, settings: settingsOf(seed), hadCleanShutdown: false }).abandon();
   } catch (error) {
@@ -149,7 +149,7 @@ test.each(Array.from({ length: 150 }, (_, seed) => seed))(
     const [opened, checked] = [true, false].map((hasKeptPower) => {
       const { disk } = new SimulatedWorld({ seed }).runtimeFor(1);
       disk.makeDirectory('/data');
-      const acknowledged = work(dyingDisk(disk, changesMax), seed);
+      const acknowledged = runWorkload(crashingDisk(disk, changesMax), seed);
       if (seed % 3 === 0) killInRecovery(disk, seed);
       const log = openTestLog({ disk, settings, hadCleanShutdown: false, hasKeptPower });
       const found = readLogContents(log);
@@ -208,7 +208,7 @@ test.each([
     intact.close();
     damage(disk);
     try {
-      readLogContents(openTestLog({ ...options, disk: dyingDisk(disk, changesMax) }), 10);
+      readLogContents(openTestLog({ ...options, disk: crashingDisk(disk, changesMax) }), 10);
       wasKilled = false;
       expect(changesMax).toBeGreaterThan(3);
     } catch (error) {

@@ -71,9 +71,12 @@ export class LeaderEpochs {
    */
   truncateFromStart(startOffset: number): boolean {
     const index = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);
-    const around = this.#entries[index];
-    if (around === undefined || (index === 0 && around.startOffset === startOffset)) return false;
-    this.#entries = [{ epoch: around.epoch, startOffset: toOffset(startOffset) }, ...this.#entries.slice(index + 1)];
+    const floorEntry = this.#entries[index];
+    if (floorEntry === undefined || (index === 0 && floorEntry.startOffset === startOffset)) return false;
+    this.#entries = [
+      { epoch: floorEntry.epoch, startOffset: toOffset(startOffset) },
+      ...this.#entries.slice(index + 1),
+    ];
     return true;
   }
 

@@ -10,7 +10,7 @@ import type { CleaningRange } from './cleaning-range.ts';
 import type { PartitionLog } from './partition-log.ts';
 
 /** The maximum number of chunks that one call to `step` compacts before control returns to the event loop. */
-const piecesPerStepMax = 8;
+const chunksPerStepMax = 8;
 /** How often the cleaner polls while a compaction pass waits for a disk sync. */
 const syncPollMs = 20;
 
@@ -110,14 +110,14 @@ export class LogCleaner {
     const { log, steps, state } = work;
     let bytes = 0;
     try {
-      for (let piece = 0; piece < piecesPerStepMax; piece++) {
+      for (let piece = 0; piece < chunksPerStepMax; piece++) {
         const step = typeof state === 'object' ? steps.throw(state.failure) : steps.next();
         if (step.done !== true) {
           if (typeof step.value === 'number') {
             bytes += step.value;
             continue;
           }
-          waitFor(step.value, work);
+          suspendUntilSynced(step.value, work);
           break;
         }
         this.#work = null;
@@ -164,7 +164,7 @@ export class LogCleaner {
   }
 }
 
-function waitFor(syncDone: Promise<void>, work: RunningPass): void {
+function suspendUntilSynced(syncDone: Promise<void>, work: RunningPass): void {
   work.state = 'waiting';
   syncDone.then(
     () => (work.state = 'ready'),

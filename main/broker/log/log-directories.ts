@@ -266,7 +266,7 @@ export class LogDirectories {
     const sizeOf = ({ logs, futures }: LogDirectory): number => logs.size + futures.size;
     const open = this.#online.filter(({ path }) => !this.#cordoned.has(path));
     const first = open[0] ?? this.main;
-    return open.reduce((least, each) => (sizeOf(each) < sizeOf(least) ? each : least), first);
+    return open.reduce((smallest, each) => (sizeOf(each) < sizeOf(smallest) ? each : smallest), first);
   }
 
   /**

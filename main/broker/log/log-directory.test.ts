@@ -41,14 +41,14 @@ function open(disk: Disk, changes: Partial<LogDirectoryOptions> = {}): LogDirect
   });
 }
 
-function text(disk: Disk, name: string): string {
+function readText(disk: Disk, name: string): string {
   return Buffer.from(disk.readFile(`/node-3/${name}`)).toString('utf8');
 }
 
 test("meta.properties is written and read in Kafka's format", () => {
   const disk = newDisk();
   format(disk, createManualClock(Date.UTC(2026, 10, 22, 14, 52, 44)));
-  expect(text(disk, 'meta.properties')).toBe(
+  expect(readText(disk, 'meta.properties')).toBe(
     '#\n#Sun Nov 22 14:52:44 UTC 2026\ncluster.id=a-cluster-of-tests-xyz\ndirectory.id=DDDDDDDDDDDDDDDDDDDDDD\nnode.id=3\nversion=1\n',
   );
   expect(readMetaProperties(disk, '/node-3')).toEqual(identity);
@@ -86,9 +86,9 @@ test('a clean shutdown stores the broker epoch in .kafka_cleanshutdown, which th
   const second = world.runtimeFor(3).disk;
   format(second);
   open(second).close(88);
-  expect(text(second, '.kafka_cleanshutdown')).toBe('{"version":0,"brokerEpoch":88}');
-  const again = open(second);
-  expect(again).toMatchObject({ hadCleanShutdown: true, previousBrokerEpoch: 88 });
+  expect(readText(second, '.kafka_cleanshutdown')).toBe('{"version":0,"brokerEpoch":88}');
+  const reopened = open(second);
+  expect(reopened).toMatchObject({ hadCleanShutdown: true, previousBrokerEpoch: 88 });
   expect(second.exists('/node-3/.kafka_cleanshutdown')).toBe(false);
 });
 
@@ -103,15 +103,15 @@ test("restores records, high watermarks and log start offsets after a restart, u
   log.incrementLogStartOffset(2);
   directory.createLog('idle', toPartitionId(0), topicId);
   directory.close(1);
-  expect(text(disk, 'replication-offset-checkpoint')).toBe('0\n2\norders.eu-west 12 3\nidle 0 0\n');
-  expect(text(disk, 'recovery-point-offset-checkpoint')).toBe('0\n2\norders.eu-west 12 4\nidle 0 0\n');
-  expect(text(disk, 'log-start-offset-checkpoint')).toBe('0\n1\norders.eu-west 12 2\n');
-  const again = open(disk);
-  const found = again.getLog('orders.eu-west', toPartitionId(12));
+  expect(readText(disk, 'replication-offset-checkpoint')).toBe('0\n2\norders.eu-west 12 3\nidle 0 0\n');
+  expect(readText(disk, 'recovery-point-offset-checkpoint')).toBe('0\n2\norders.eu-west 12 4\nidle 0 0\n');
+  expect(readText(disk, 'log-start-offset-checkpoint')).toBe('0\n1\norders.eu-west 12 2\n');
+  const reopened = open(disk);
+  const found = reopened.getLog('orders.eu-west', toPartitionId(12));
   expect(found).toMatchObject({ topicId, logStartOffset: 2, logEndOffset: 4 });
-  expect(again.checkpointedHighWatermark({ topic: 'orders.eu-west', partition: toPartitionId(12) })).toBe(3);
+  expect(reopened.checkpointedHighWatermark({ topic: 'orders.eu-west', partition: toPartitionId(12) })).toBe(3);
   expect(found === null ? [] : readLogContents(found)).toEqual(['2:c', '3:d']);
-  expect(again.logs.size).toBe(2);
+  expect(reopened.logs.size).toBe(2);
 });
 
 test('retries removing a deleted log whose files are in use, without failing the log directory', async () => {
@@ -151,8 +151,8 @@ test("a deleted log's directory is renamed at once and removed after file.delete
   expect(marked()).toEqual([]);
   directory.deleteLog('t', toPartitionId(1));
   directory.close(1);
-  const again = open(disk, { clock });
-  again.maintain(testStartTimeMs + 60_000);
+  const reopened = open(disk, { clock });
+  reopened.maintain(testStartTimeMs + 60_000);
   expect(marked()).toEqual([]);
 });
 
@@ -173,8 +173,8 @@ test('a recreated topic inherits no checkpoint entries from the deleted topic of
   directory.deleteLog('t', partition);
   const second = directory.createLog('t', partition, toTopicId('EEEEEEEEEEEEEEEEEEEEEE'));
   append(second, ['x', 'y']);
-  expect(text(disk, 'recovery-point-offset-checkpoint')).not.toMatch(/^t 0 4$/m);
-  expect(text(disk, 'replication-offset-checkpoint')).not.toMatch(/^t 0 4$/m);
+  expect(readText(disk, 'recovery-point-offset-checkpoint')).not.toMatch(/^t 0 4$/m);
+  expect(readText(disk, 'replication-offset-checkpoint')).not.toMatch(/^t 0 4$/m);
   expect(directory.checkpointedHighWatermark({ topic: 't', partition })).toBe(0);
   // Simulate a power loss that leaves the unsynced partition.metadata partially written.
   const file = disk.open('/node-3/t-0/partition.metadata', 'write');
@@ -224,7 +224,7 @@ test('truncating below the recovery point rewrites recovery-point-offset-checkpo
   log.flush();
   directory.checkpointNow();
   log.truncateTo(1);
-  expect(text(disk, 'recovery-point-offset-checkpoint')).toBe('0\n1\nt 0 1\n');
+  expect(readText(disk, 'recovery-point-offset-checkpoint')).toBe('0\n1\nt 0 1\n');
 });
 
 test('maintain deletes expired segments and returns the time of its next run', () => {
@@ -267,7 +267,7 @@ test('periodic maintenance compacts logs and records the progress in cleaner-off
   expect(log.sizeBytes).toBeLessThan(before / 2);
   expect(readLogContents(log).slice(-4)).toEqual(['36:value 36', '37:value 37', '38:value 38', '39:value 39']);
   const cleanedTo = log.segments.at(-1)?.baseOffset;
-  expect(text(disk, 'cleaner-offset-checkpoint')).toBe(`0\n1\nt 0 ${cleanedTo}\n`);
+  expect(readText(disk, 'cleaner-offset-checkpoint')).toBe(`0\n1\nt 0 ${cleanedTo}\n`);
 });
 
 test('createLog repairs a partially written partition.metadata with the given topic id', () => {
@@ -403,13 +403,17 @@ test('topics that differ only in case get separate directories on a case-insensi
   expect(partitions().filter((name) => /^orders/i.test(name))).toEqual(['ORDERS-000', 'Orders-0', 'orders-00']);
   world.kill(3);
   const second = open(world.runtimeFor(3).disk);
-  const held = (topic: string): string[] => {
+  const contentsOf = (topic: string): string[] => {
     const log = second.getLog(topic, partition);
     return log === null ? [] : readLogContents(log);
   };
-  expect([held('Orders'), held('orders'), held('ORDERS')]).toEqual([['0:a'], ['0:b', '1:c'], ['0:d']]);
+  expect([contentsOf('Orders'), contentsOf('orders'), contentsOf('ORDERS')]).toEqual([
+    ['0:a'],
+    ['0:b', '1:c'],
+    ['0:d'],
+  ]);
   second.deleteLog('Orders', partition);
-  expect(held('orders')).toEqual(['0:b', '1:c']);
+  expect(contentsOf('orders')).toEqual(['0:b', '1:c']);
   // `Orders-0` has been deleted, so `oRDERS-0` no longer collides with it on this case-insensitive file system.
   second.createLog('oRDERS', partition, toTopicId('GGGGGGGGGGGGGGGGGGGGGG'));
   expect(partitions()).toContain('oRDERS-0');

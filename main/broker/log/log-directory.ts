@@ -51,7 +51,7 @@ export { readMetaProperties, type MetaProperties } from './meta-properties.ts';
 const highWatermarksName = 'replication-offset-checkpoint';
 const recoveryPointsName = 'recovery-point-offset-checkpoint';
 const logStartsName = 'log-start-offset-checkpoint';
-const cleanedToName = 'cleaner-offset-checkpoint';
+const cleanerCheckpointName = 'cleaner-offset-checkpoint';
 /** The interval at which idle files are closed. A file counts as idle if it was not used during a whole interval. */
 const idleCheckIntervalMs = 60_000;
 
@@ -161,7 +161,7 @@ export class LogDirectory {
     this.#highWatermarkFile = this.#checkpoint(highWatermarksName, (log) => log.highWatermark);
     this.#recoveryPointFile = this.#checkpoint(recoveryPointsName, (log) => log.recoveryPoint);
     this.#logStartFile = this.#checkpoint(logStartsName, (log) => log.logStartOffsetToCheckpoint);
-    this.#cleanedToFile = this.#checkpoint(cleanedToName, (log) => this.#cleaner.cleanedTo(log));
+    this.#cleanedToFile = this.#checkpoint(cleanerCheckpointName, (log) => this.#cleaner.cleanedTo(log));
     this.#highWatermarks = this.#highWatermarkFile.read();
     this.#cleaner = new LogCleaner({
       settings: options.cleanerSettings ?? (() => cleanerDefaults),

@@ -92,7 +92,7 @@ export function forEachStoredBatch(
     }
     position += at;
     if (at > 0) continue;
-    const size = sizeAt(chunk, length);
+    const size = batchSizeOf(chunk, length);
     if (size === 0 || size > end - position || size <= chunk.length) return position;
     chunk = Buffer.allocUnsafe(size);
   }
@@ -106,6 +106,6 @@ export function readFileRange(file: ReadableFile, position: number, length: numb
   return read === length ? buffer : buffer.subarray(0, read);
 }
 
-function sizeAt(chunk: Buffer, length: number): number {
+function batchSizeOf(chunk: Buffer, length: number): number {
   return length < overheadBytes ? 0 : chunk.readInt32BE(8) + overheadBytes;
 }

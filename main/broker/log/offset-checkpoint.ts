@@ -64,7 +64,7 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
   writeNow(): void {
     const lines = this.#changedLines();
     if (lines === null) return;
-    const { text, named } = compose(lines);
+    const { text, named } = formatEntries(lines);
     this.#activeWrite = null;
     this.#written = null;
     this.#options.disk.writeFileAtomic(this.#path, Buffer.from(text));
@@ -80,7 +80,7 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
     if (this.#activeWrite !== null) return;
     const lines = this.#changedLines();
     if (lines === null) return;
-    const { text, named } = compose(lines);
+    const { text, named } = formatEntries(lines);
     const write = {};
     this.#activeWrite = write;
     this.#written = null;
@@ -136,7 +136,7 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
   }
 }
 
-function compose({ logs, offsets }: Lines<CheckpointEntryKey>): {
+function formatEntries({ logs, offsets }: Lines<CheckpointEntryKey>): {
   readonly text: string;
   readonly named: ReadonlySet<string>;
 } {

@@ -41,7 +41,7 @@ const metadataFileNames = [partitionMetadataName, epochCheckpointName] as const;
 type MetadataFileName = (typeof metadataFileNames)[number];
 
 /** The initial value of several lists that stay empty in most logs. Sharing one array saves memory. */
-const none: readonly never[] = [];
+const emptyList: readonly never[] = [];
 
 /** Receives the errors of background work. */
 export type BackgroundErrorListener = { noteFailure(error: unknown): void };
@@ -82,9 +82,9 @@ export class PartitionDirectory implements DeferredWriter {
   #deferredEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
   #deferredFileCreator: LazyFileCreator | null = null;
-  #removals: readonly Removal[] = none;
+  #removals: readonly Removal[] = emptyList;
   /** The metadata files (partition.metadata and leader-epoch-checkpoint) that existed when the log was opened. */
-  #preexistingFiles: readonly MetadataFileName[] = none;
+  #preexistingFiles: readonly MetadataFileName[] = emptyList;
 
   constructor({ environment, directory: path, directoryExists }: PartitionLogOptions, owner: BackgroundErrorListener) {
     const { pool, deferredWrites: laterWrites, topicIds } = environment;
@@ -308,7 +308,7 @@ export class PartitionDirectory implements DeferredWriter {
           this.#disk.discard(path).catch((error: unknown) => this.#onRemovalFailed(path, nowMs, error));
     }
     const left = this.#removals.filter((removal) => removal.dueMs > nowMs);
-    this.#removals = left.length === 0 ? none : left;
+    this.#removals = left.length === 0 ? emptyList : left;
     return nextMs;
   }
 

@@ -134,8 +134,8 @@ describe('truncating', () => {
       const kept = [...expected.slice(0, boundary), `${boundary}:new`];
       expect(readLogContents(log)).toEqual(kept);
       log.close();
-      const again = openTestLog({ disk, settings: smallSegments });
-      expect(readLogContents(again)).toEqual(kept);
+      const reopened = openTestLog({ disk, settings: smallSegments });
+      expect(readLogContents(reopened)).toEqual(kept);
     }
   });
 
@@ -259,8 +259,8 @@ describe('retention', () => {
     expect(errorOf(() => log.incrementLogStartOffset(1e6)).errorCode).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
     expect(log.deleteOldSegments(testStartTimeMs)).toBeGreaterThan(0);
     log.close();
-    const again = openTestLog({ disk, settings: smallSegments, logStartOffset: 25 });
-    expect(readLogContents(again)).toEqual(expected.slice(25));
+    const reopened = openTestLog({ disk, settings: smallSegments, logStartOffset: 25 });
+    expect(readLogContents(reopened)).toEqual(expected.slice(25));
   });
 });
 
@@ -298,8 +298,8 @@ describe('reopening a log', () => {
     const options = { producerId: 5, producerEpoch: 0, baseSequence: 0 };
     append(log, ['a', 'b'], options);
     log.close();
-    const again = openTestLog({ disk });
-    expect(append(again, ['a', 'b'], options)).toMatchObject({ isDuplicate: true, firstOffset: 0, lastOffset: 1 });
+    const reopened = openTestLog({ disk });
+    expect(append(reopened, ['a', 'b'], options)).toMatchObject({ isDuplicate: true, firstOffset: 0, lastOffset: 1 });
   });
 
   test('after a kill, the next flush syncs the metadata files that the previous process left unsynced', () => {
@@ -307,9 +307,9 @@ describe('reopening a log', () => {
     world.runtimeFor(1).disk.makeDirectory('/data');
     append(openTestLog({ disk: world.runtimeFor(1).disk }), ['a']);
     world.kill(1);
-    const again = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false });
-    append(again, ['b']);
-    again.flush();
+    const reopened = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false });
+    append(reopened, ['b']);
+    reopened.flush();
     world.crash(1);
     const { disk } = world.runtimeFor(1);
     expect(Buffer.from(disk.readFile('/data/t-0/partition.metadata')).toString()).toMatch(/^version: 0\ntopic_id: /);
@@ -355,9 +355,9 @@ describe('reopening a log', () => {
     file.truncate(0);
     file.write(Buffer.from('0\n1\n3 0\n'), 0);
     file.close();
-    const again = openTestLog({ disk, hadCleanShutdown: false });
-    expect(readLogContents(again)).toEqual(['0:a', '1:b', '2:c']);
-    expect(again.epochEntries).toEqual([
+    const reopened = openTestLog({ disk, hadCleanShutdown: false });
+    expect(readLogContents(reopened)).toEqual(['0:a', '1:b', '2:c']);
+    expect(reopened.epochEntries).toEqual([
       { epoch: 1, startOffset: 0 },
       { epoch: 2, startOffset: 1 },
     ]);
@@ -384,7 +384,7 @@ describe('reopening a log', () => {
       let written: string[] = [];
       const everWritten = new Set<string>();
       let recoveryPoint = 0;
-      for (let life = 0; life < 4; life++) {
+      for (let incarnation = 0; incarnation < 4; incarnation++) {
         const log = openTestLog({ disk, settings: smallSegments, hadCleanShutdown: false, recoveryPoint });
         const found = readLogContents(log);
         // Compare only the records below the recovery point. Above the recovery point, a power loss may undo an
@@ -392,8 +392,8 @@ describe('reopening a log', () => {
         expect(found.slice(0, recoveryPoint)).toEqual(written.slice(0, recoveryPoint));
         expect(found.filter((line) => !everWritten.has(line))).toEqual([]);
         expect(found.map((line) => Number.parseInt(line))).toEqual([...Array(log.logEndOffset).keys()]);
-        const lives = found.map((line) => Number(/:(\d+)/.exec(line)?.[1]));
-        expect(lives).toEqual([...lives].sort((a, b) => a - b));
+        const incarnations = found.map((line) => Number(/:(\d+)/.exec(line)?.[1]));
+        expect(incarnations).toEqual([...incarnations].sort((a, b) => a - b));
         written = found;
         for (let step = random.below(40); step > 0; step--) {
           const roll = random.below(20);
@@ -409,9 +409,9 @@ describe('reopening a log', () => {
             written = written.slice(0, log.logEndOffset);
           } else {
             const values = Array.from({ length: 1 + random.below(3) }, () =>
-              `${life}-${step}`.padEnd(4 + random.below(90), '.'),
+              `${incarnation}-${step}`.padEnd(4 + random.below(90), '.'),
             );
-            const { firstOffset } = append(log, values, {}, life);
+            const { firstOffset } = append(log, values, {}, incarnation);
             values.forEach((value, index) => written.push(`${firstOffset + index}:${value}`));
             for (const line of written.slice(firstOffset)) everWritten.add(line);
           }

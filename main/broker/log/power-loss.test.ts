@@ -18,7 +18,7 @@ function pageOf(name: string): string {
   return name.padEnd(pageBytes - overheadBytes, '.');
 }
 
-function machine(seed: number, settings: Record<string, string> = {}) {
+function createFixture(seed: number, settings: Record<string, string> = {}) {
   const world = new SimulatedWorld({ seed });
   world.runtimeFor(1).disk.makeDirectory('/data');
   world.runtimeFor(1).disk.syncDirectory('/');
@@ -57,7 +57,7 @@ describe.each([
 ])('a power loss ($stop) leaves no gaps or stale batches in the recovered log', ({ isKilled }) => {
   test('recovery never mixes batches removed by a truncation with batches appended after the truncation', () => {
     for (const seed of seeds) {
-      const { open, write, killed, expectStartOf } = machine(seed);
+      const { open, write, killed, expectStartOf } = createFixture(seed);
       let log = open();
       write(log, 'first', 1);
       write(log, 'old', 2);
@@ -71,7 +71,7 @@ describe.each([
 
   test('recovery drops all segments that follow a segment with lost batches', () => {
     for (const seed of seeds) {
-      const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
+      const { open, write, killed, expectStartOf } = createFixture(seed, twoPagesPerSegment);
       let log = open();
       write(log, 'a', 1);
       log.flush();
@@ -86,7 +86,7 @@ describe.each([
     'recovery leaves no offset gap when a power loss undoes part of a truncation to offset %i',
     (cut) => {
       for (const seed of seeds) {
-        const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
+        const { open, write, killed, expectStartOf } = createFixture(seed, twoPagesPerSegment);
         let log = open();
         write(log, 'old', 6);
         log.flush();
@@ -101,7 +101,7 @@ describe.each([
 
 test('records truncated by recovery do not reappear after a second power loss', () => {
   for (const seed of seeds) {
-    const { world, open, write, expectStartOf } = machine(seed);
+    const { world, open, write, expectStartOf } = createFixture(seed);
     const first = open();
     write(first, 'old', 1);
     first.flush();
@@ -115,7 +115,7 @@ test('records truncated by recovery do not reappear after a second power loss', 
 });
 
 test('when replicated batches have gaps between their offsets, recovery keeps the records after each gap', () => {
-  const { world, open } = machine(0, twoPagesPerSegment);
+  const { world, open } = createFixture(0, twoPagesPerSegment);
   const log = open();
   for (const offset of [0, 1, 7, 8, 20]) {
     const batch = batchOf([pageOf('copied')]);
@@ -132,7 +132,7 @@ test('when replicated batches have gaps between their offsets, recovery keeps th
 });
 
 test('recovery keeps later segments when compaction has removed the last record of an unflushed segment', () => {
-  const { open } = machine(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
+  const { open } = createFixture(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
   const log = open();
   for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [buildTestRecord('.'.repeat(3000), testStartTimeMs, key)]);
   const cleaning = log.clean(assertDefined(log.cleaningRange(null, testStartTimeMs), 'range'), testStartTimeMs);
@@ -142,7 +142,7 @@ test('recovery keeps later segments when compaction has removed the last record 
 });
 
 test('after segment rolls, a truncation and a flush, the partition directory contains no hidden files', () => {
-  const { world, open, write } = machine(0, twoPagesPerSegment);
+  const { world, open, write } = createFixture(0, twoPagesPerSegment);
   const log = open();
   write(log, 'a', 6);
   log.truncateTo(5);

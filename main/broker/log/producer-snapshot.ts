@@ -74,8 +74,8 @@ function decodeEntry(buffer: Buffer, at: number): ProducerEntry {
 }
 
 /** Subtracts from a sequence number, wrapping from 0 to 2^31 - 1. */
-function decrementSequence(sequence: number, by: number): number {
-  return sequence < by ? 0x8000_0000 - (by - sequence) : sequence - by;
+function decrementSequence(sequence: number, delta: number): number {
+  return sequence < delta ? 0x8000_0000 - (delta - sequence) : sequence - delta;
 }
 
 /**

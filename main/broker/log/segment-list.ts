@@ -59,15 +59,15 @@ export class SegmentList {
   }
 
   /**
-   * Reads batches from `startOffset` on, from a single segment, and adds them to `into`. Returns the number of bytes
+   * Reads batches from `startOffset` on, from a single segment, and adds them to `output`. Returns the number of bytes
    * added.
    */
-  read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, into: Buffer[]): number {
+  read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, output: Buffer[]): number {
     for (let index = this.floorIndex(startOffset); index < this.#segments.length; index++) {
       // A compacted segment may end before `startOffset` and return null. Continue with the next one.
       const read = this.#segments[index]?.read(startOffset, limitOffset, maxBytes, minOneBatch) ?? null;
       if (read === null) continue;
-      if (read.length > 0) into.push(read);
+      if (read.length > 0) output.push(read);
       return read.length;
     }
     return 0;

@@ -290,11 +290,11 @@ export class Segment {
    * of order or outside this segment. Returns the file position at which it stopped.
    */
   #walk(offset: number, visit: (header: RecordBatch, position: number) => boolean | void): number {
-    let least: number = this.baseOffset;
+    let minOffset: number = this.baseOffset;
     return forEachBatchHeader(this.log, this.positionBefore(offset), this.#sizeBytes, (header, position) => {
       const { lastOffset } = header;
-      if (lastOffset < least || !this.canHold(lastOffset)) return false;
-      least = lastOffset + 1;
+      if (lastOffset < minOffset || !this.canHold(lastOffset)) return false;
+      minOffset = lastOffset + 1;
       return visit(header, position);
     });
   }
@@ -408,8 +408,8 @@ export class Segment {
     this.#bytesSinceLastIndexEntry = 0;
   }
 
-  collectAborted(from: number, to: number, into: AbortedTransaction[]): boolean {
-    return this.transactionIndex.collect(from, to, into);
+  collectAborted(from: number, to: number, output: AbortedTransaction[]): boolean {
+    return this.transactionIndex.collect(from, to, output);
   }
 
   /** Adds the final time index entry and trims the preallocated space from the indexes. */

@@ -13,7 +13,7 @@ import { joinPath } from './segment-names.ts';
 
 const cleanShutdownName = '.kafka_cleanshutdown';
 /** The file that identifies the machine's current boot. The next start checks it to detect a reboot or power loss. */
-const powerMarkName = '.highwater-power-mark';
+const bootMarkerName = '.highwater-power-mark';
 /**
  * On a slow disk, a clean shutdown saves time by not syncing the index files of some logs. This file lists those logs,
  * one per line, so that the next start recovers them.
@@ -86,7 +86,7 @@ export class ShutdownMarkers {
   }
 
   get #powerMark(): string {
-    return joinPath(this.#path, powerMarkName);
+    return joinPath(this.#path, bootMarkerName);
   }
 }
 

@@ -73,10 +73,10 @@ test.each(['restart', 'power loss', 'torn power loss'])(
       expect(world.runtimeFor(1).disk.exists(listPath)).toBe(true);
       if (event !== 'restart') world.crash(1, { torn: event === 'torn power loss' });
 
-      const again = open(world);
-      expect(again.previousBrokerEpoch).toBe(41);
-      expect(describeLogs(again)).toEqual(before);
-      for (const log of again.logs.values()) {
+      const reopened = open(world);
+      expect(reopened.previousBrokerEpoch).toBe(41);
+      expect(describeLogs(reopened)).toEqual(before);
+      for (const log of reopened.logs.values()) {
         const endOffset = log.logEndOffset;
         append(log, ['a', 'b'], { producerId: 7, producerEpoch: 0, baseSequence: 0 }, 3);
         expect(log.logEndOffset, 'the retry is recognized as a duplicate').toBe(endOffset);

@@ -24,7 +24,7 @@ const slowPerLogMs = 2;
  * On a slow disk, the time allowed for syncing indexes and other rebuildable files after the records are synced. A log
  * that is closed with such files unsynced is recovered at the next start.
  */
-const extraSyncsMs = 300;
+const extraSyncBudgetMs = 300;
 
 /**
  * Syncs the records of all logs. Returns the logs whose rebuildable files were left unsynced because the disk is slow.
@@ -41,7 +41,7 @@ export async function syncLogsForShutdown(logs: readonly PartitionLog[], clock: 
   // There may not be time to sync every log fully. Sync the largest first, because they would take the longest to
   // recover.
   const remaining = new Set(logs.toSorted((a, b) => b.sizeBytes - a.sizeBytes));
-  const deadlineMs = clock.monotonicMs() + extraSyncsMs;
+  const deadlineMs = clock.monotonicMs() + extraSyncBudgetMs;
   for (const log of remaining) {
     if (clock.monotonicMs() >= deadlineMs) break;
     await ignoreDiskError(log.syncForShutdown());

@@ -14,9 +14,9 @@ describe('TailCache', () => {
     tail.truncateTo(3);
     tail.append(batch(3), 3, 4);
     expect(tail.read(1, 4, 1024, true, [])).toBe(-1);
-    const held: Buffer[] = [];
-    tail.read(3, 4, 1024, true, held);
-    expect(Buffer.concat(held)).toEqual(batch(3));
+    const buffers: Buffer[] = [];
+    tail.read(3, 4, 1024, true, buffers);
+    expect(Buffer.concat(buffers)).toEqual(batch(3));
   });
 
   test('truncating at the boundary between two cache entries keeps the earlier one', () => {
@@ -24,9 +24,9 @@ describe('TailCache', () => {
     tail.append(batch(0), 0, 1);
     tail.append(batch(1), 1, 2);
     tail.truncateTo(1);
-    const held: Buffer[] = [];
-    tail.read(0, 1, 1024, true, held);
-    expect(Buffer.concat(held)).toEqual(batch(0));
+    const buffers: Buffer[] = [];
+    tail.read(0, 1, 1024, true, buffers);
+    expect(Buffer.concat(buffers)).toEqual(batch(0));
   });
 
   test("appending as a follower clears the log's cache instead of caching the new batch", () => {
@@ -35,9 +35,9 @@ describe('TailCache', () => {
     tail.append(batch(1), 1, 2, true);
     tail.append(batch(2), 2, 3);
     expect(tail.read(0, 3, 1024, true, [])).toBe(-1);
-    const held: Buffer[] = [];
-    tail.read(2, 3, 1024, true, held);
-    expect(Buffer.concat(held)).toEqual(batch(2));
+    const buffers: Buffer[] = [];
+    tail.read(2, 3, 1024, true, buffers);
+    expect(Buffer.concat(buffers)).toEqual(batch(2));
   });
 
   test('batches from one request frame are cached without copying, and the frame counts once toward the memory limit', () => {
@@ -53,10 +53,10 @@ describe('TailCache', () => {
     }
     const kept = new Set<ArrayBufferLike>();
     for (const tail of tails) {
-      const held: Buffer[] = [];
-      for (let offset = 0; offset < frames.length; offset++) tail.read(offset, offset + 1, budget, true, held);
-      expect(held.length).toBeGreaterThanOrEqual(4);
-      for (const { buffer } of held) kept.add(buffer);
+      const buffers: Buffer[] = [];
+      for (let offset = 0; offset < frames.length; offset++) tail.read(offset, offset + 1, budget, true, buffers);
+      expect(buffers.length).toBeGreaterThanOrEqual(4);
+      for (const { buffer } of buffers) kept.add(buffer);
     }
     expect([...kept].every((buffer) => frames.some((frame) => frame.buffer === buffer))).toBe(true);
     expect(kept.size * tails.length * partBytes).toBeLessThanOrEqual(budget + tails.length * partBytes);
@@ -74,13 +74,13 @@ describe('TailCache', () => {
       small.copy(frame, 100);
       tail.append(frame.subarray(100, 100 + small.length), offset, offset + 1);
     }
-    const held: Buffer[] = [];
+    const buffers: Buffer[] = [];
     let start = count - 1;
     while (tail.read(start - 1, start, 1024, true, []) > 0) start--;
-    tail.read(start, count, budget, true, held);
-    const kept = new Set(held.map((each) => each.buffer));
+    tail.read(start, count, budget, true, buffers);
+    const kept = new Set(buffers.map((each) => each.buffer));
     const keptBytes = [...kept].reduce((sum, each) => sum + each.byteLength, 0);
-    expect(held.length).toBeGreaterThan(1000);
+    expect(buffers.length).toBeGreaterThan(1000);
     expect(keptBytes).toBeLessThan(budget * 1.2);
   });
 });

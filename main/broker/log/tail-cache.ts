@@ -32,7 +32,7 @@ const slabBytes = 64 * 1024;
 const frameFractionMax = 1 / 4;
 /** The maximum length of the eviction queue. A longer queue is compacted and cut to at most half this length. */
 const queueEntriesMax = 65_536;
-const nothing = Buffer.alloc(0);
+const emptyBuffer = Buffer.alloc(0);
 
 type TailEntry = {
   readonly owner: LogTailCache;
@@ -50,7 +50,7 @@ export class TailCache {
   /** All entries, oldest first, starting at `#head`. */
   #queue: TailEntry[] = [];
   #head = 0;
-  #slab = nothing;
+  #slab = emptyBuffer;
   #slabUsed = 0;
 
   constructor(bytesMax: number = defaultTailCacheMaxBytes) {
@@ -84,7 +84,7 @@ export class TailCache {
   forget(entry: TailEntry): void {
     entry.isDropped = true;
     this.#bytes -= entry.heldBytes + entryOverheadBytes;
-    entry.records = nothing;
+    entry.records = emptyBuffer;
   }
 
   /**
@@ -164,10 +164,10 @@ export class LogTailCache {
   }
 
   /**
-   * Reads cached batches, starting at `startOffset`, and adds them to `into`. The limits work as in Segment.read.
+   * Reads cached batches, starting at `startOffset`, and adds them to `output`. The limits work as in Segment.read.
    * Returns the bytes added, or -1 if the log's cache is empty or starts after `startOffset`.
    */
-  read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, into: Buffer[]): number {
+  read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, output: Buffer[]): number {
     const first = this.#entries[this.#head];
     if (first === undefined || startOffset < first.firstOffset) return -1;
     let bytes = 0;
@@ -175,13 +175,13 @@ export class LogTailCache {
       const entry = this.#entries[index];
       if (entry === undefined || entry.firstOffset >= limitOffset) break;
       const from = startOffset <= entry.firstOffset ? 0 : positionOfBatch(entry.records, startOffset);
-      const room = maxBytes - bytes;
-      const isWhole = entry.nextOffset <= limitOffset && entry.records.length - from <= room;
+      const remainingBytes = maxBytes - bytes;
+      const isWhole = entry.nextOffset <= limitOffset && entry.records.length - from <= remainingBytes;
       const to = isWhole
         ? entry.records.length
-        : findReadEndPosition(entry.records, from, limitOffset, room, minOneBatch && bytes === 0);
+        : findReadEndPosition(entry.records, from, limitOffset, remainingBytes, minOneBatch && bytes === 0);
       if (to > from)
-        into.push(from === 0 && to === entry.records.length ? entry.records : entry.records.subarray(from, to));
+        output.push(from === 0 && to === entry.records.length ? entry.records : entry.records.subarray(from, to));
       bytes += to - from;
       if (!isWhole) break;
     }

@@ -7,7 +7,7 @@ const ids = ['A', 'B', 'C'].map((letter) => toTopicId(letter.repeat(22)));
 const [first, second, third] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];
 const file = '/node/.highwater-topic-ids';
 
-function begin(): SimulatedWorld {
+function createWorld(): SimulatedWorld {
   const world = new SimulatedWorld({ seed: 1 });
   world.runtimeFor(1).disk.makeDirectory('/node');
   world.runtimeFor(1).disk.syncDirectory('/');
@@ -15,7 +15,7 @@ function begin(): SimulatedWorld {
 }
 
 test('a power loss keeps only the topic ids that were added before the last sync', () => {
-  const world = begin();
+  const world = createWorld();
   const notes = new TopicIdFile(world.runtimeFor(1).disk, '/node');
   notes.enqueue('orders-0', first);
   notes.enqueue('orders-1', first);
@@ -28,7 +28,7 @@ test('a power loss keeps only the topic ids that were added before the last sync
 });
 
 test('the last id for a name wins, and a partially written line is ignored', () => {
-  const { disk } = begin().runtimeFor(1);
+  const { disk } = createWorld().runtimeFor(1);
   const notes = new TopicIdFile(disk, '/node');
   for (const id of [first, second]) {
     notes.enqueue('orders-0', id);
@@ -45,7 +45,7 @@ test('the last id for a name wins, and a partially written line is ignored', () 
 });
 
 test('trim removes deleted partitions from the topic id file once it has over 10,000 obsolete entries', () => {
-  const { disk } = begin().runtimeFor(1);
+  const { disk } = createWorld().runtimeFor(1);
   const notes = new TopicIdFile(disk, '/node');
   for (let index = 0; index < 10_002; index++) notes.enqueue(`orders-${index}`, first);
   notes.syncIfQueued('orders-0');
@@ -54,7 +54,7 @@ test('trim removes deleted partitions from the topic id file once it has over 10
 });
 
 test('TopicIdFile.trim keeps only the latest topic id for each partition name', () => {
-  const { disk } = begin().runtimeFor(1);
+  const { disk } = createWorld().runtimeFor(1);
   disk.writeFileAtomic(file, Buffer.from(`orders-7 ${second}\n`.repeat(10_001) + `orders-7 ${first}\n`));
   new TopicIdFile(disk, '/node').trim(() => true);
   expect(Buffer.from(disk.readFile(file)).toString()).toBe(`orders-7 ${first}\n`);

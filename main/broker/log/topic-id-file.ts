@@ -30,7 +30,9 @@ export class TopicIdFile {
     this.#directory = directory;
     if (!disk.exists(this.#path)) return;
     // The regular expression requires a trailing newline, so a partially written last line is ignored.
-    for (const [, name = '', id = ''] of Buffer.from(disk.readFile(this.#path)).toString('latin1').matchAll(line)) {
+    for (const [, name = '', id = ''] of Buffer.from(disk.readFile(this.#path))
+      .toString('latin1')
+      .matchAll(linePattern)) {
       this.#synced.set(name, toTopicId(id));
       this.#lineCount++;
     }
@@ -72,10 +74,10 @@ export class TopicIdFile {
    */
   trim(exists: (name: string) => boolean): void {
     if (this.#lineCount <= staleLinesMax) return;
-    const gone = [...this.#synced.keys()].filter((name) => !exists(name));
-    const liveCount = this.#synced.size - gone.length;
+    const staleNames = [...this.#synced.keys()].filter((name) => !exists(name));
+    const liveCount = this.#synced.size - staleNames.length;
     if (this.#lineCount - liveCount <= staleLinesMax) return;
-    for (const name of gone) this.#synced.delete(name);
+    for (const name of staleNames) this.#synced.delete(name);
     this.#lineCount = liveCount;
     this.#disk.writeFileAtomic(this.#path, Buffer.from(textOf(this.#synced)));
   }
@@ -85,7 +87,7 @@ export class TopicIdFile {
   }
 }
 
-const line = /^(\S+) ([A-Za-z0-9_-]{22})\n/gm;
+const linePattern = /^(\S+) ([A-Za-z0-9_-]{22})\n/gm;
 
 function textOf(ids: ReadonlyMap<string, TopicId>): string {
   return [...ids].map(([name, id]) => `${name} ${id}\n`).join('');

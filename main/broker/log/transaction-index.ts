@@ -45,14 +45,14 @@ export class TransactionIndex {
   }
 
   /**
-   * Adds to `into` the aborted transactions that overlap the offset range [from, to). Returns true if the search can
+   * Adds to `output` the aborted transactions that overlap the offset range [from, to). Returns true if the search can
    * stop at this segment. That is the case once an entry's last stable offset reaches `to`, because all transactions
    * that began before `to` have then ended.
    */
-  collect(from: number, to: number, into: AbortedTransaction[]): boolean {
+  collect(from: number, to: number, output: AbortedTransaction[]): boolean {
     if (this.#isMissing) return false;
     for (const entry of this.entries()) {
-      if (entry.lastOffset >= from && entry.firstOffset < to) into.push(entry);
+      if (entry.lastOffset >= from && entry.firstOffset < to) output.push(entry);
       if (entry.lastStableOffset >= to) return true;
     }
     return false;

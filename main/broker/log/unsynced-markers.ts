@@ -15,12 +15,12 @@ import { joinPath } from './segment-names.ts';
 const rollPrefix = '.highwater-unsynced-to-';
 const truncationMarkerName = '.highwater-unsynced-cut';
 
-const none: readonly number[] = [];
+const noOffsets: readonly number[] = [];
 
 export class UnsyncedChangeMarkerFiles {
   readonly #disk: Disk;
   readonly #directory: string;
-  #ends = none;
+  #ends = noOffsets;
   #hasTruncation: boolean;
 
   /** `names` is the directory listing. */

@@ -234,10 +234,7 @@ export class MetadataDelta {
         this.#acls.delete(record.value.id);
         return;
       case 'UserScramCredentialRecord':
-        this.#scram.set(
-          scramCredentialMapKey(record.value.mechanism, record.value.name),
-          ownedCredential(record.value),
-        );
+        this.#scram.set(scramCredentialMapKey(record.value.mechanism, record.value.name), copyCredential(record.value));
         return;
       case 'RemoveUserScramCredentialRecord':
         this.#scram.delete(scramCredentialMapKey(record.value.mechanism, record.value.name));
@@ -327,7 +324,7 @@ export class MetadataDelta {
  * Copies the credential's buffers. The originals are slices of a record batch, so storing them in the image would keep
  * the whole batch in memory.
  */
-function ownedCredential(record: UserScramCredentialRecord): UserScramCredentialRecord {
+function copyCredential(record: UserScramCredentialRecord): UserScramCredentialRecord {
   return {
     ...record,
     salt: Buffer.from(record.salt),

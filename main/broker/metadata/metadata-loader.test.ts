@@ -36,7 +36,7 @@ function partition(id: string, partitionId: number, replicas: number[], leader =
   };
 }
 
-function change(
+function partitionChange(
   id: string,
   partitionId: number,
   fields: { leader?: number; isr?: number[]; replicas?: number[] },
@@ -60,7 +60,7 @@ function change(
   };
 }
 
-function remove(id: string): MetadataRecord {
+function topicRemoval(id: string): MetadataRecord {
   return { name: 'RemoveTopicRecord', version: 0, value: { topicId: id } };
 }
 
@@ -75,7 +75,7 @@ class Log {
   }
 }
 
-function watcher(): MetadataPublisher & { readonly seen: string[][] } {
+function recordingPublisher(): MetadataPublisher & { readonly seen: string[][] } {
   const seen: string[][] = [];
   return { name: 'watcher', seen, onUpdate: (_delta, image) => seen.push([...image.topics.byName.keys()]) };
 }
@@ -84,7 +84,7 @@ describe('MetadataLoader', () => {
   it('publishes the current image to a new publisher, then one image per committed batch', () => {
     const log = new Log();
     log.commit(topic('a', topicId), partition(topicId, 0, [1]));
-    const publisher = watcher();
+    const publisher = recordingPublisher();
     log.loader.install(publisher);
     log.commit(topic('b', otherId), partition(otherId, 0, [1]));
     expect(publisher.seen).toEqual([['a'], ['a', 'b']]);
@@ -92,7 +92,7 @@ describe('MetadataLoader', () => {
 
   it('publishes a metadata transaction only after it ends, and never publishes an aborted one', () => {
     const log = new Log();
-    const publisher = watcher();
+    const publisher = recordingPublisher();
     log.loader.install(publisher);
     log.commit({ name: 'BeginTransactionRecord', version: 0, value: { name: null } }, topic('a', topicId));
     expect(log.loader.isInTransaction).toBe(true);
@@ -137,7 +137,7 @@ describe('MetadataDelta', () => {
 
   it('leaves the previous image unchanged and shares the unchanged parts', () => {
     const after = new MetadataDelta(base)
-      .replayAll([change(topicId, 0, { leader: 2, isr: [2] })])
+      .replayAll([partitionChange(topicId, 0, { leader: 2, isr: [2] })])
       .apply(base.provenance);
     expect(base.topics.byName.get('a')?.partitions.get(0)).toMatchObject({
       leader: 1,
@@ -156,9 +156,9 @@ describe('MetadataDelta', () => {
   it('increments the leader epoch when a record sets the leader, and the partition epoch on every change', () => {
     const after = new MetadataDelta(base)
       .replayAll([
-        change(topicId, 0, { isr: [1] }),
-        change(topicId, 0, { leader: 1 }),
-        change(topicId, 0, { isr: [1, 2] }),
+        partitionChange(topicId, 0, { isr: [1] }),
+        partitionChange(topicId, 0, { leader: 1 }),
+        partitionChange(topicId, 0, { isr: [1, 2] }),
       ])
       .apply(base.provenance);
     expect(after.topics.byName.get('a')?.partitions.get(0)).toMatchObject({ leaderEpoch: 1, partitionEpoch: 3 });
@@ -166,8 +166,8 @@ describe('MetadataDelta', () => {
 
   it('lists the partitions that a broker must lead, follow and remove', () => {
     const delta = new MetadataDelta(base).replayAll([
-      change(topicId, 0, { leader: 2, isr: [2] }),
-      change(topicId, 1, { replicas: [2, 3] }),
+      partitionChange(topicId, 0, { leader: 2, isr: [2] }),
+      partitionChange(topicId, 1, { replicas: [2, 3] }),
     ]);
     const names = (list: readonly { partition: number }[] | undefined) => list?.map((each) => each.partition);
     const one = delta.topics?.localChanges(1);
@@ -178,7 +178,11 @@ describe('MetadataDelta', () => {
   });
 
   it('distinguishes a recreated topic from the deleted one', () => {
-    const delta = new MetadataDelta(base).replayAll([remove(topicId), topic('a', otherId), partition(otherId, 0, [1])]);
+    const delta = new MetadataDelta(base).replayAll([
+      topicRemoval(topicId),
+      topic('a', otherId),
+      partition(otherId, 0, [1]),
+    ]);
     const changes = delta.topics?.localChanges(1);
     expect(changes?.removed.map((each) => each.topicId)).toEqual([topicId, topicId]);
     expect(changes?.leading).toMatchObject([{ topicId: otherId, before: null }]);
@@ -186,6 +190,6 @@ describe('MetadataDelta', () => {
   });
 
   it('throws on a change to an unknown partition', () => {
-    expect(() => new MetadataDelta(base).replay(change(topicId, 7, { leader: 1 }))).toThrow(/partition 7/);
+    expect(() => new MetadataDelta(base).replay(partitionChange(topicId, 7, { leader: 1 }))).toThrow(/partition 7/);
   });
 });

@@ -103,8 +103,12 @@ export class TopicsDelta {
   replayPartitionChange(record: PartitionChangeRecord): void {
     const change = this.#changeOf(record.topicId);
     const before = change.all.get(record.partitionId);
-    const what = `partition ${record.partitionId} of topic ${record.topicId}`;
-    this.#set(record.topicId, record.partitionId, applyPartitionChangeRecord(assertDefined(before, what), record));
+    const description = `partition ${record.partitionId} of topic ${record.topicId}`;
+    this.#set(
+      record.topicId,
+      record.partitionId,
+      applyPartitionChangeRecord(assertDefined(before, description), record),
+    );
   }
 
   /** Removes the topic and returns its name. */
@@ -120,8 +124,8 @@ export class TopicsDelta {
 
   /** Clears the eligible leader replicas of all partitions of a topic, or of all topics if the name is empty. */
   replayClearElr(topicName: string): void {
-    const named = topicName === '' ? this.#allTopics() : [this.topicByName(topicName)];
-    for (const topic of named) {
+    const topics = topicName === '' ? this.#allTopics() : [this.topicByName(topicName)];
+    for (const topic of topics) {
       if (topic === null) continue;
       for (const [index, partition] of topic.partitions) {
         if (partition.eligibleLeaderReplicas.length + partition.lastKnownEligibleLeaders.length === 0) continue;

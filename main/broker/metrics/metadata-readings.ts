@@ -7,9 +7,9 @@ import { hasPreferredLeader, noLeader } from '../metadata/topics-image.ts';
 import type { QuorumReport } from '../contract.ts';
 import type { MBeanDomainAndType, MBeanSampleCollector } from './mbean-readings.ts';
 
-const controller: MBeanDomainAndType = ['kafka.controller', 'KafkaController'];
-const raft: MBeanDomainAndType = ['kafka.server', 'raft-metrics'];
-const brokerMetadata: MBeanDomainAndType = ['kafka.server', 'broker-metadata-metrics'];
+const controllerBean: MBeanDomainAndType = ['kafka.controller', 'KafkaController'];
+const raftBean: MBeanDomainAndType = ['kafka.server', 'raft-metrics'];
+const brokerMetadataBean: MBeanDomainAndType = ['kafka.server', 'broker-metadata-metrics'];
 
 export type MetadataMetricSources = {
   readonly nodeId: number;
@@ -26,25 +26,25 @@ export function collectMetadataMetrics(readings: MBeanSampleCollector, sources: 
   const { image, lastOffset, wallMs } = sources;
   const { lastContainedLogTimeMs } = image.provenance;
   const lagMs = sources.isActiveController || lastContainedLogTimeMs < 0 ? 0 : wallMs - lastContainedLogTimeMs;
-  readings.gauge(controller, 'ActiveControllerCount', sources.isActiveController ? 1 : 0);
+  readings.gauge(controllerBean, 'ActiveControllerCount', sources.isActiveController ? 1 : 0);
   readBrokers(readings, image);
   readPartitions(readings, image);
-  readings.gauge(controller, 'LastAppliedRecordOffset', lastOffset);
-  readings.gauge(controller, 'LastCommittedRecordOffset', (sources.quorum?.highWatermark ?? 0) - 1);
-  readings.gauge(controller, 'LastAppliedRecordTimestamp', lastContainedLogTimeMs);
-  readings.gauge(controller, 'LastAppliedRecordLagMs', lagMs);
-  readings.attribute(brokerMetadata, 'last-applied-record-offset', lastOffset);
-  readings.attribute(brokerMetadata, 'last-applied-record-timestamp', lastContainedLogTimeMs);
-  readings.attribute(brokerMetadata, 'last-applied-record-lag-ms', Math.max(0, wallMs - lastContainedLogTimeMs));
+  readings.gauge(controllerBean, 'LastAppliedRecordOffset', lastOffset);
+  readings.gauge(controllerBean, 'LastCommittedRecordOffset', (sources.quorum?.highWatermark ?? 0) - 1);
+  readings.gauge(controllerBean, 'LastAppliedRecordTimestamp', lastContainedLogTimeMs);
+  readings.gauge(controllerBean, 'LastAppliedRecordLagMs', lagMs);
+  readings.attribute(brokerMetadataBean, 'last-applied-record-offset', lastOffset);
+  readings.attribute(brokerMetadataBean, 'last-applied-record-timestamp', lastContainedLogTimeMs);
+  readings.attribute(brokerMetadataBean, 'last-applied-record-lag-ms', Math.max(0, wallMs - lastContainedLogTimeMs));
   readQuorum(readings, sources);
 }
 
 function readBrokers(readings: MBeanSampleCollector, { cluster }: MetadataImage): void {
   const brokers = [...cluster.brokers.values()];
   const stopping = brokers.filter((each) => each.inControlledShutdown).length;
-  readings.gauge(controller, 'FencedBrokerCount', brokers.filter((each) => each.isFenced).length);
-  readings.gauge(controller, 'ActiveBrokerCount', brokers.filter(isBrokerActive).length);
-  readings.gauge(controller, 'ControlledShutdownBrokerCount', stopping);
+  readings.gauge(controllerBean, 'FencedBrokerCount', brokers.filter((each) => each.isFenced).length);
+  readings.gauge(controllerBean, 'ActiveBrokerCount', brokers.filter(isBrokerActive).length);
+  readings.gauge(controllerBean, 'ControlledShutdownBrokerCount', stopping);
 }
 
 function readPartitions(readings: MBeanSampleCollector, { topics }: MetadataImage): void {
@@ -56,22 +56,22 @@ function readPartitions(readings: MBeanSampleCollector, { topics }: MetadataImag
       if (!hasPreferredLeader(partition)) imbalanced++;
     }
   }
-  readings.gauge(controller, 'GlobalTopicCount', topics.byId.size);
-  readings.gauge(controller, 'GlobalPartitionCount', partitions);
-  readings.gauge(controller, 'OfflinePartitionsCount', offline);
-  readings.gauge(controller, 'PreferredReplicaImbalanceCount', imbalanced);
+  readings.gauge(controllerBean, 'GlobalTopicCount', topics.byId.size);
+  readings.gauge(controllerBean, 'GlobalPartitionCount', partitions);
+  readings.gauge(controllerBean, 'OfflinePartitionsCount', offline);
+  readings.gauge(controllerBean, 'PreferredReplicaImbalanceCount', imbalanced);
 }
 
 function readQuorum(readings: MBeanSampleCollector, { quorum, nodeId, voterCount }: MetadataMetricSources): void {
   if (quorum === null) return;
   const votesForItself = quorum.role === 'leader' || quorum.role === 'candidate';
-  readings.attribute(raft, 'current-state-info', 1, { state: quorumState(quorum) });
-  readings.attribute(raft, 'current-leader', quorum.leaderId ?? -1);
-  readings.attribute(raft, 'current-vote', votesForItself ? nodeId : (quorum.votedFor ?? -1));
-  readings.attribute(raft, 'current-epoch', quorum.epoch);
-  readings.attribute(raft, 'high-watermark', quorum.highWatermark ?? -1);
-  readings.attribute(raft, 'log-end-offset', quorum.logEndOffset);
-  readings.attribute(raft, 'number-of-voters', voterCount);
+  readings.attribute(raftBean, 'current-state-info', 1, { state: quorumState(quorum) });
+  readings.attribute(raftBean, 'current-leader', quorum.leaderId ?? -1);
+  readings.attribute(raftBean, 'current-vote', votesForItself ? nodeId : (quorum.votedFor ?? -1));
+  readings.attribute(raftBean, 'current-epoch', quorum.epoch);
+  readings.attribute(raftBean, 'high-watermark', quorum.highWatermark ?? -1);
+  readings.attribute(raftBean, 'log-end-offset', quorum.logEndOffset);
+  readings.attribute(raftBean, 'number-of-voters', voterCount);
 }
 
 /** Maps a raft role to the state name that Kafka's KafkaRaftMetrics reports. */

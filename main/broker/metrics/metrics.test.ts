@@ -28,7 +28,7 @@ function valueOf(families: Families, name: string, labels: Readonly<Record<strin
     ?.value;
 }
 
-async function sums(cluster: SimulatedCluster, name: string): Promise<number> {
+async function sumAcrossNodes(cluster: SimulatedCluster, name: string): Promise<number> {
   let sum = 0;
   for (const id of cluster.ids) sum += valueOf(await metricsOf(cluster, id), name) ?? Number.NaN;
   return sum;
@@ -78,7 +78,9 @@ describe('broker metrics', () => {
     expect(valueOf(families, 'kafka_server_brokertopicmetrics_bytesin_total', inOfTopic)).toBe(2 * records.length);
     expect(valueOf(families, 'kafka_server_brokertopicmetrics_totalproducerequests_total', inOfTopic)).toBe(2);
     expect(valueOf(families, 'kafka_server_brokertopicmetrics_failedproducerequests_total', inOfTopic)).toBe(0);
-    expect(await sums(cluster, 'kafka_server_brokertopicmetrics_replicationbytesin_total')).toBe(4 * records.length);
+    expect(await sumAcrossNodes(cluster, 'kafka_server_brokertopicmetrics_replicationbytesin_total')).toBe(
+      4 * records.length,
+    );
     const produced = families
       .get('kafka_network_requestmetrics_requests_total')
       ?.samples.filter(({ labels }) => labels['request'] === 'Produce');
@@ -113,8 +115,8 @@ describe('broker metrics', () => {
     const [witness = 1] = cluster.ids.filter((id) => id !== victim);
     const before = await metricsOf(cluster, witness);
     expect(valueOf(before, 'kafka_server_replicamanager_partitioncount')).toBe(3);
-    expect(await sums(cluster, 'kafka_server_replicamanager_leadercount')).toBe(3);
-    expect(await sums(cluster, 'kafka_controller_kafkacontroller_activecontrollercount')).toBe(1);
+    expect(await sumAcrossNodes(cluster, 'kafka_server_replicamanager_leadercount')).toBe(3);
+    expect(await sumAcrossNodes(cluster, 'kafka_controller_kafkacontroller_activecontrollercount')).toBe(1);
     expect(valueOf(before, 'kafka_server_raft_metrics_current_leader')).toBe(victim);
     expect(valueOf(before, 'kafka_server_raft_metrics_current_state_info', { state: 'follower' })).toBe(1);
     cluster.world.kill(victim);
@@ -138,8 +140,8 @@ describe('broker metrics', () => {
     await cluster.waitForPartitions(witness, 'orders', (partitions) =>
       partitions.every((each) => each.isrNodes.length === 3),
     );
-    expect(await sums(cluster, 'kafka_server_replicamanager_isrexpands_total')).toBe(3);
-    expect(await sums(cluster, 'kafka_server_replicamanager_underreplicatedpartitions')).toBe(0);
+    expect(await sumAcrossNodes(cluster, 'kafka_server_replicamanager_isrexpands_total')).toBe(3);
+    expect(await sumAcrossNodes(cluster, 'kafka_server_replicamanager_underreplicatedpartitions')).toBe(0);
   });
 
   it('the group coordinator reports its number of groups and committed offsets', async () => {

@@ -6,18 +6,18 @@ export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8';
 const samplesPerStep = 256;
 
 /**
- * Appends the formatted samples to `into`. The generator yields after each chunk, so that the caller can let other work
+ * Appends the formatted samples to `output`. The generator yields after each chunk, so that the caller can let other work
  * run.
  */
-export function* formatPrometheusText(families: Iterable<PrometheusMetricFamily>, into: string[]): Generator<void> {
+export function* formatPrometheusText(families: Iterable<PrometheusMetricFamily>, output: string[]): Generator<void> {
   for (const { name, help, type, samples } of families) {
-    into.push(`# HELP ${name} ${help.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')}\n# TYPE ${name} ${type}\n`);
+    output.push(`# HELP ${name} ${help.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')}\n# TYPE ${name} ${type}\n`);
     for (let start = 0; start < samples.length; start += samplesPerStep) {
       let text = '';
       for (const { labels, value } of samples.slice(start, start + samplesPerStep)) {
         text += `${name}${labelsText(labels)} ${valueText(value)}\n`;
       }
-      into.push(text);
+      output.push(text);
       yield;
     }
   }

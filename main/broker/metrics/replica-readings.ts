@@ -9,11 +9,11 @@ import type { TopicCounters } from '../replication/replication-counters.ts';
 import type { MBeanDomainAndType, MetricLabels, MBeanSampleCollector } from './mbean-readings.ts';
 
 const topicMetrics: MBeanDomainAndType = ['kafka.server', 'BrokerTopicMetrics'];
-const replicaManager: MBeanDomainAndType = ['kafka.server', 'ReplicaManager'];
+const replicaManagerBean: MBeanDomainAndType = ['kafka.server', 'ReplicaManager'];
 const partitionBean: MBeanDomainAndType = ['kafka.cluster', 'Partition'];
 const logBean: MBeanDomainAndType = ['kafka.log', 'Log'];
 
-const logManager: MBeanDomainAndType = ['kafka.log', 'LogManager'];
+const logManagerBean: MBeanDomainAndType = ['kafka.log', 'LogManager'];
 
 /**
  * Adds all replica metrics to `readings`. The generator yields after each partition, so that the caller can let other
@@ -34,13 +34,13 @@ export function* collectReplicaMetrics(
     yield;
   }
   const { logs } = replicas.directories;
-  readings.gauge(logManager, 'OfflineLogDirectoryCount', logs.offlinePaths.length);
-  readings.gauge(logManager, 'CordonedLogDirectoryCount', logs.cordoned.length);
+  readings.gauge(logManagerBean, 'OfflineLogDirectoryCount', logs.offlinePaths.length);
+  readings.gauge(logManagerBean, 'CordonedLogDirectoryCount', logs.cordoned.length);
   for (const logDirectory of logs.paths) {
     const directory = logs.byPath(logDirectory);
     const isCordoned = directory !== null && logs.cordoned.includes(directory);
-    readings.gauge(logManager, 'LogDirectoryOffline', directory === null ? 1 : 0, { logDirectory });
-    readings.gauge(logManager, 'LogDirectoryCordoned', isCordoned ? 1 : 0, { logDirectory });
+    readings.gauge(logManagerBean, 'LogDirectoryOffline', directory === null ? 1 : 0, { logDirectory });
+    readings.gauge(logManagerBean, 'LogDirectoryCordoned', isCordoned ? 1 : 0, { logDirectory });
   }
 }
 
@@ -76,17 +76,17 @@ function* readReplicaManager(
     const registration = image.topics.byId.get(partition.topicId)?.partitions.get(partition.partition);
     if (registration !== undefined && isReassigning(registration)) counts.reassigning++;
   }
-  readings.gauge(replicaManager, 'PartitionCount', counts.partitions);
-  readings.gauge(replicaManager, 'LeaderCount', counts.leaders);
-  readings.gauge(replicaManager, 'UnderReplicatedPartitions', counts.underReplicated);
-  readings.gauge(replicaManager, 'UnderMinIsrPartitionCount', counts.underMinIsr);
-  readings.gauge(replicaManager, 'AtMinIsrPartitionCount', counts.atMinIsr);
-  readings.gauge(replicaManager, 'ReassigningPartitions', counts.reassigning);
-  readings.gauge(replicaManager, 'OfflineReplicaCount', replicas.directories.offlineCount);
-  readings.gauge(replicaManager, 'ProducerIdCount', producerIds);
-  readings.meter(replicaManager, 'IsrExpandsPerSec', replicas.isrCounters.expands);
-  readings.meter(replicaManager, 'IsrShrinksPerSec', replicas.isrCounters.shrinks);
-  readings.meter(replicaManager, 'FailedIsrUpdatesPerSec', replicas.isrCounters.failedUpdates);
+  readings.gauge(replicaManagerBean, 'PartitionCount', counts.partitions);
+  readings.gauge(replicaManagerBean, 'LeaderCount', counts.leaders);
+  readings.gauge(replicaManagerBean, 'UnderReplicatedPartitions', counts.underReplicated);
+  readings.gauge(replicaManagerBean, 'UnderMinIsrPartitionCount', counts.underMinIsr);
+  readings.gauge(replicaManagerBean, 'AtMinIsrPartitionCount', counts.atMinIsr);
+  readings.gauge(replicaManagerBean, 'ReassigningPartitions', counts.reassigning);
+  readings.gauge(replicaManagerBean, 'OfflineReplicaCount', replicas.directories.offlineCount);
+  readings.gauge(replicaManagerBean, 'ProducerIdCount', producerIds);
+  readings.meter(replicaManagerBean, 'IsrExpandsPerSec', replicas.isrCounters.expands);
+  readings.meter(replicaManagerBean, 'IsrShrinksPerSec', replicas.isrCounters.shrinks);
+  readings.meter(replicaManagerBean, 'FailedIsrUpdatesPerSec', replicas.isrCounters.failedUpdates);
 }
 
 function readPartition(readings: MBeanSampleCollector, partition: Partition): void {

@@ -16,7 +16,7 @@ type Quota = readonly [entity: QuotaEntity, key: string, value: number];
 
 const user = (entityName: string | null) => ({ entityType: 'user', entityName });
 const client = (entityName: string | null) => ({ entityType: 'client-id', entityName });
-const me = { principal: 'User:ANONYMOUS', clientId: 'app' };
+const testClient = { principal: 'User:ANONYMOUS', clientId: 'app' };
 
 function withQuotas(...quotas: Quota[]) {
   const world = new SimulatedWorld({ seed: 1 });
@@ -34,19 +34,19 @@ function withQuotas(...quotas: Quota[]) {
 describe('ClientQuotas', () => {
   it("allows a burst of ten seconds' worth of quota and throttles anything beyond it", () => {
     const { quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
-    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', me, 10_000)).toBe(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', testClient, 10_000)).toBe(0);
     // The client has now sent 15,000 bytes in a ten-second window, which is 50% over its quota of 1,000 per second. The
     // throttle time is therefore 50% of the window.
-    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', me, 5000)).toBe(5000);
-    expect(quotas.recordAndGetThrottleMs('consumer_byte_rate', me, 1e9)).toBe(0);
-    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', { ...me, clientId: 'other' }, 1e9)).toBe(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', testClient, 5000)).toBe(5000);
+    expect(quotas.recordAndGetThrottleMs('consumer_byte_rate', testClient, 1e9)).toBe(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', { ...testClient, clientId: 'other' }, 1e9)).toBe(0);
   });
 
   it('forgets usage that is older than the window', async () => {
     const { world, quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
-    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', me, 20_000)).toBeGreaterThan(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', testClient, 20_000)).toBeGreaterThan(0);
     await world.runFor(12_000);
-    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', me, 1000)).toBe(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', testClient, 1000)).toBe(0);
   });
 
   it("applies the most specific matching quota, and a user quota is shared by all of that user's clients", () => {
@@ -55,16 +55,18 @@ describe('ClientQuotas', () => {
       [[user(null)], 'producer_byte_rate', 2000],
       [[user('ANONYMOUS'), client('app')], 'producer_byte_rate', 3000],
     );
-    expect(quotas.maxInWindow('producer_byte_rate', me)).toBe(30_000);
-    const other = { ...me, clientId: 'other' };
+    expect(quotas.maxInWindow('producer_byte_rate', testClient)).toBe(30_000);
+    const other = { ...testClient, clientId: 'other' };
     expect(quotas.maxInWindow('producer_byte_rate', other)).toBe(20_000);
     quotas.recordAndGetThrottleMs('producer_byte_rate', other, 20_000);
-    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', { ...me, clientId: 'third' }, 20_000)).toBe(10_000);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', { ...testClient, clientId: 'third' }, 20_000)).toBe(
+      10_000,
+    );
   });
 });
 
 describe('wrapRoutesWithQuotas', () => {
-  const context = { ...me, connectionId: 'c-1', requestFrame: Buffer.alloc(15_000) } as RequestContext;
+  const context = { ...testClient, connectionId: 'c-1', requestFrame: Buffer.alloc(15_000) } as RequestContext;
 
   it('returns the throttle time to a producer and mutes its connection for that long', async () => {
     const { world, clock, quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);

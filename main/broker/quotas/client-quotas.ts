@@ -19,7 +19,7 @@ const rateIdleMsMax = 3_600_000;
  */
 const rateCountMax = 10_000;
 /** Once `#mutedUntil` holds this many connections, those that are no longer muted are removed from it. */
-const mutedCountToTidy = 1000;
+const mutedPruneThreshold = 1000;
 
 export class ClientQuotas {
   readonly #clock: Clock;
@@ -84,7 +84,7 @@ export class ClientQuotas {
   mute(connectionId: string, throttleMs: number): void {
     const nowMs = this.#clock.monotonicMs();
     // Remove expired entries. Otherwise the entries of closed connections would stay in the map forever.
-    if (this.#mutedUntil.size >= mutedCountToTidy) {
+    if (this.#mutedUntil.size >= mutedPruneThreshold) {
       for (const [id, untilMs] of this.#mutedUntil) if (untilMs <= nowMs) this.#mutedUntil.delete(id);
     }
     this.#mutedUntil.set(connectionId, nowMs + throttleMs);

@@ -66,7 +66,7 @@ async function setQuota(cluster: SimulatedCluster, address: string | null, rate:
   return entries[0]?.errorCode ?? -1;
 }
 
-const quick = (each: ConnectionResult): boolean => each.respondedMs !== null && each.respondedMs < 100;
+const respondedQuickly = (each: ConnectionResult): boolean => each.respondedMs !== null && each.respondedMs < 100;
 
 describe('connection creation rate limits', () => {
   it('max.connection.creation.rate delays each excess connection by at most a second instead of rejecting it', async () => {
@@ -76,9 +76,9 @@ describe('connection creation rate limits', () => {
     // connections.
     const replies = await connectMany(cluster, 26);
     expect(replies.every((each) => each.respondedMs !== null)).toBe(true);
-    expect(replies.filter(quick).length).toBeGreaterThanOrEqual(20);
-    expect(replies.filter(quick).length).toBeLessThanOrEqual(22);
-    const waits = replies.filter((each) => !quick(each)).map((each) => each.respondedMs ?? 0);
+    expect(replies.filter(respondedQuickly).length).toBeGreaterThanOrEqual(20);
+    expect(replies.filter(respondedQuickly).length).toBeLessThanOrEqual(22);
+    const waits = replies.filter((each) => !respondedQuickly(each)).map((each) => each.respondedMs ?? 0);
     expect(Math.min(...waits)).toBeGreaterThan(300);
     // The excess connections are accepted one after another, each after a delay of at most a second.
     expect(Math.max(...waits)).toBeLessThan(waits.length * 1100);
@@ -94,14 +94,14 @@ describe('connection creation rate limits', () => {
     expect(closed.every((each) => each.endedMs >= 900 && each.endedMs <= 1200)).toBe(true);
     // After the quota is removed, no connection is throttled.
     expect(await setQuota(cluster, loopback, null)).toBe(ErrorCode.NONE);
-    expect((await connectMany(cluster, 5)).every(quick)).toBe(true);
+    expect((await connectMany(cluster, 5)).every(respondedQuickly)).toBe(true);
   });
 
   it('the default IP quota applies only to addresses that have no quota of their own', async () => {
     const cluster = await start();
     await setQuota(cluster, null, 1);
     await setQuota(cluster, loopback, 1000);
-    expect((await connectMany(cluster, 20)).every(quick)).toBe(true);
+    expect((await connectMany(cluster, 20)).every(respondedQuickly)).toBe(true);
     await setQuota(cluster, loopback, null);
     expect((await connectMany(cluster, 5)).some((each) => each.respondedMs === null)).toBe(true);
     const described = await cluster.send(1, describeClientQuotasApi, {
@@ -124,7 +124,7 @@ describe('connection count limits', () => {
     const all = Array.from({ length: 4 }, () => connectOnce(cluster).then((each) => void completed.push(each)));
     await cluster.world.runFor(3000);
     // Only two of the three allowed connections are available, because the test's admin client already has one.
-    expect(completed.filter(quick).length).toBe(2);
+    expect(completed.filter(respondedQuickly).length).toBe(2);
     expect(completed.length).toBe(2);
     const configs = [{ name: 'max.connections', configOperation: 0, value: '10' }];
     const resources = [{ resourceType: 4, resourceName: '', configs }];
@@ -159,11 +159,11 @@ describe('a client listener other than the inter-broker listener', () => {
 
   it("a listener's own max.connections is enforced and can be changed dynamically", async () => {
     const cluster = await start({ ...two, 'listener.name.other.max.connections': '1' });
-    expect(await cluster.world.settle(connectOnce(cluster, otherPort))).toSatisfy(quick);
+    expect(await cluster.world.settle(connectOnce(cluster, otherPort))).toSatisfy(respondedQuickly);
     const second = connectOnce(cluster, otherPort);
     let hasResponse = false;
     void second.then(() => (hasResponse = true));
-    expect((await connectMany(cluster, 5)).every(quick)).toBe(true);
+    expect((await connectMany(cluster, 5)).every(respondedQuickly)).toBe(true);
     await cluster.world.runFor(2000);
     expect(hasResponse).toBe(false);
     const configs = [{ name: 'listener.name.other.max.connections', configOperation: 0, value: '2' }];
@@ -176,13 +176,13 @@ describe('a client listener other than the inter-broker listener', () => {
   it('connections to a client listener count towards max.connections, but never block the inter-broker listener', async () => {
     const cluster = await start({ ...two, 'max.connections': '4' });
     // The test's own admin connection already counts towards the limit.
-    expect((await connectMany(cluster, 1)).every(quick)).toBe(true);
+    expect((await connectMany(cluster, 1)).every(respondedQuickly)).toBe(true);
     const completed: ConnectionResult[] = [];
     for (let count = 0; count < 4; count++)
       void connectOnce(cluster, otherPort).then((each) => void completed.push(each));
     await cluster.world.runFor(2000);
     expect(completed.length).toBeLessThan(4);
     expect(completed.length).toBeGreaterThan(0);
-    expect(await cluster.world.settle(connectOnce(cluster))).toSatisfy(quick);
+    expect(await cluster.world.settle(connectOnce(cluster))).toSatisfy(respondedQuickly);
   });
 });

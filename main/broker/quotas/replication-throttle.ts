@@ -76,8 +76,10 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
       if (resource.type !== ConfigResourceType.TOPIC || listed === undefined) continue;
       const replicas = parseListSetting(listed).map((entry) => entry.split(':'));
       const isAll = replicas.some(([first]) => first === '*');
-      const ours = replicas.filter(([, broker]) => broker === nodeId).map(([partition]) => Number(partition));
-      topics.set(resource.name, isAll ? null : new Set(ours));
+      const localPartitions = replicas
+        .filter(([, broker]) => broker === nodeId)
+        .map(([partition]) => Number(partition));
+      topics.set(resource.name, isAll ? null : new Set(localPartitions));
     }
     const bound = rate === undefined ? Number.NaN : parseNumberSetting(rate);
     // Treat a missing, negative or non-numeric rate as unlimited. This dynamic config is stored without validation, so

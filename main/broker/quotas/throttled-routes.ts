@@ -25,7 +25,7 @@ const noReplica = -1;
  * Converts milliseconds of handler time to `request_percentage` units. Using a thread for 1,000 ms per second counts as
  * 100 percent.
  */
-const percentOfThread = 0.1;
+const threadPercentPerMs = 0.1;
 
 export function wrapRoutesWithQuotas(routes: readonly Route[], quotas: ClientQuotas, clock: Clock): Route[] {
   return routes.map((route) => {
@@ -34,21 +34,21 @@ export function wrapRoutesWithQuotas(routes: readonly Route[], quotas: ClientQuo
     return {
       ...route,
       handler: (context, request) =>
-        quotas.hasNoQuotas ? handler(context, request) : throttled({ route, quotas, clock }, context, request),
+        quotas.hasNoQuotas ? handler(context, request) : serveThrottled({ route, quotas, clock }, context, request),
     };
   });
 }
 
 type ThrottleContext = { readonly route: Route; readonly quotas: ClientQuotas; readonly clock: Clock };
 
-function throttled(
+function serveThrottled(
   { route, quotas, clock }: ThrottleContext,
   context: RequestContext,
   original: unknown,
 ): HandlerResult | Promise<HandlerResult> {
   const isFetch = route.api.key === fetchApi.key;
   if (isFetch && isFollower(original as FetchRequest)) return route.handler(context, original);
-  const request = isFetch ? withinQuota(quotas, context, original as FetchRequest) : original;
+  const request = isFetch ? limitFetchToQuota(quotas, context, original as FetchRequest) : original;
   const startedMs = clock.monotonicMs();
   const result = route.handler(context, request);
   // Measure only the synchronous part of the handler, because later work cannot be attributed to this request alone.
@@ -60,7 +60,7 @@ function throttled(
     const responseThrottleMs = (response as { readonly throttleTimeMs?: number } | null)?.throttleTimeMs ?? 0;
     let throttleMs = Math.max(
       responseThrottleMs,
-      quotas.recordAndGetThrottleMs('request_percentage', context, threadMs * percentOfThread),
+      quotas.recordAndGetThrottleMs('request_percentage', context, threadMs * threadPercentPerMs),
     );
     let finished = response;
     if (route.api.key === produceApi.key) {
@@ -90,10 +90,14 @@ function isFollower({ replicaId, replicaState }: FetchRequest): boolean {
   return replicaId > noReplica || replicaState.replicaId > noReplica;
 }
 
-function withinQuota(quotas: ClientQuotas, context: RequestContext, request: FetchRequest): FetchRequest {
-  const most = quotas.maxInWindow('consumer_byte_rate', context);
-  if (most >= request.maxBytes) return request;
-  return { ...request, maxBytes: Math.max(1, Math.floor(most)), minBytes: Math.min(request.minBytes, most) };
+function limitFetchToQuota(quotas: ClientQuotas, context: RequestContext, request: FetchRequest): FetchRequest {
+  const quotaBytes = quotas.maxInWindow('consumer_byte_rate', context);
+  if (quotaBytes >= request.maxBytes) return request;
+  return {
+    ...request,
+    maxBytes: Math.max(1, Math.floor(quotaBytes)),
+    minBytes: Math.min(request.minBytes, quotaBytes),
+  };
 }
 
 function recordBytes({ responses }: Encodable<FetchResponse>): number {

@@ -2,16 +2,16 @@ import { expect, test } from 'vitest';
 import { defaultRaftConfig } from './contract.ts';
 import { AdaptiveTimeouts } from './adaptive-timeouts.ts';
 
-const laptop = { ...defaultRaftConfig, electionTimeoutMs: 300, fetchTimeoutMs: 600, requestTimeoutMs: 1000 };
+const laptopConfig = { ...defaultRaftConfig, electionTimeoutMs: 300, fetchTimeoutMs: 600, requestTimeoutMs: 1000 };
 
 test('keeps the configured timeouts while the disk is fast', () => {
-  const timeouts = new AdaptiveTimeouts(laptop);
+  const timeouts = new AdaptiveTimeouts(laptopConfig);
   expect([3, 4, 90, 5, 3].map((ms) => timeouts.noteSync(ms))).toEqual([null, null, null, null, null]);
   expect([timeouts.electionTimeoutMs, timeouts.fetchTimeoutMs, timeouts.requestTimeoutMs]).toEqual([300, 600, 1000]);
 });
 
 test('extends the timeouts while syncs take 800 ms and reports each change once', () => {
-  const timeouts = new AdaptiveTimeouts(laptop);
+  const timeouts = new AdaptiveTimeouts(laptopConfig);
   const changes = [800, 800, 810].map((ms) => timeouts.noteSync(ms));
   expect(changes).toEqual([{ syncMs: 800, waitMs: 0, fetchTimeoutMs: 2000 }, null, null]);
   expect([timeouts.electionTimeoutMs, timeouts.requestTimeoutMs]).toEqual([1620, 2025]);
@@ -20,7 +20,7 @@ test('extends the timeouts while syncs take 800 ms and reports each change once'
 });
 
 test('extends the timeouts after repeated message delays and restores them 30 seconds later', () => {
-  const timeouts = new AdaptiveTimeouts(laptop);
+  const timeouts = new AdaptiveTimeouts(laptopConfig);
   const changes = [300, 320, 310, 3].map((ms, index) => timeouts.noteSchedulingDelay(ms, index * 1000));
   expect(changes).toEqual([null, null, { syncMs: 0, waitMs: 300, fetchTimeoutMs: 1200 }, null]);
   expect([timeouts.electionTimeoutMs, timeouts.requestTimeoutMs]).toEqual([900, 1200]);
@@ -28,7 +28,7 @@ test('extends the timeouts after repeated message delays and restores them 30 se
 });
 
 test('keeps the configured timeouts after a single freeze of the process', () => {
-  const timeouts = new AdaptiveTimeouts(laptop);
+  const timeouts = new AdaptiveTimeouts(laptopConfig);
   expect([
     timeouts.noteSchedulingDelay(9000, 0),
     timeouts.noteSchedulingDelay(8700, 5),

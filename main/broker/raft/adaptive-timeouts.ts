@@ -31,18 +31,18 @@ const delaysPerTimeout = 3;
  * the third-longest delay in this period. The two longest are ignored, so that a pause in a debugger does not extend
  * the timeouts.
  */
-const waitsRememberedMs = 30_000;
+const delayWindowMs = 30_000;
 const significantDelayRank = 3;
 /** The maximum number of scheduling delays that are remembered. The longest ones are kept. */
-const waitsKept = 32;
+const delaysKeptMax = 32;
 /** Scheduling delays shorter than this are normal on any machine and are ignored. */
-const waitMsMin = 50;
-const waitMsMax = 2000;
+const delayMsMin = 50;
+const delayMsMax = 2000;
 /**
  * The factor by which the fetch timeout must change before the change is reported. A return to the configured value is
  * always reported.
  */
-const announcedChange = 1.25;
+const reportedChangeFactor = 1.25;
 
 export type QuorumTimeoutChange = { readonly syncMs: number; readonly waitMs: number; readonly fetchTimeoutMs: number };
 
@@ -84,8 +84,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
     return this.#configured.retryBackoffMs;
   }
 
-  #adapt(configuredMs: number, syncs: number, quietMs: number): number {
-    const waitsMs = this.#waitMs === 0 ? 0 : quietMs + this.#waitMs * delaysPerTimeout;
+  #adapt(configuredMs: number, syncs: number, idleWaitMs: number): number {
+    const waitsMs = this.#waitMs === 0 ? 0 : idleWaitMs + this.#waitMs * delaysPerTimeout;
     return Math.ceil(Math.max(configuredMs, this.#syncMs * syncs, waitsMs));
   }
 
@@ -105,10 +105,10 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
    * measurements and the new fetch timeout if that timeout has changed significantly, otherwise null.
    */
   noteSchedulingDelay(ms: number, nowMs: number): QuorumTimeoutChange | null {
-    if (ms >= waitMsMin) this.#waits.push({ ms: Math.min(ms, waitMsMax), atMs: nowMs });
+    if (ms >= delayMsMin) this.#waits.push({ ms: Math.min(ms, delayMsMax), atMs: nowMs });
     else if (this.#waits.length === 0) return null;
-    this.#waits = this.#waits.filter(({ atMs }) => atMs > nowMs - waitsRememberedMs);
-    this.#waits = this.#waits.sort((a, b) => b.ms - a.ms).slice(0, waitsKept);
+    this.#waits = this.#waits.filter(({ atMs }) => atMs > nowMs - delayWindowMs);
+    this.#waits = this.#waits.sort((a, b) => b.ms - a.ms).slice(0, delaysKeptMax);
     this.#waitMs = this.#waits[significantDelayRank - 1]?.ms ?? 0;
     return this.#changeToReport();
   }
@@ -117,7 +117,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
     const { fetchTimeoutMs } = this;
     const change = fetchTimeoutMs / this.#announcedMs;
     const isRestored = fetchTimeoutMs === this.#configured.fetchTimeoutMs && change !== 1;
-    if (!isRestored && change < announcedChange && change > 1 / announcedChange) return null;
+    if (!isRestored && change < reportedChangeFactor && change > 1 / reportedChangeFactor) return null;
     this.#announcedMs = fetchTimeoutMs;
     return { syncMs: Math.round(this.#syncMs), waitMs: Math.round(this.#waitMs), fetchTimeoutMs };
   }

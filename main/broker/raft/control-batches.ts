@@ -32,13 +32,13 @@ function keyOf(type: ControlRecordType): Buffer {
   return Buffer.concat([version, controlRecordTypeSchema.encodeToBuffer(0, { type })]);
 }
 
-function controlBatch(headerFields: ControlBatchHeaderFields, records: readonly ControlRow[]): Buffer {
+function controlBatch(headerFields: ControlBatchHeaderFields, records: readonly ControlRecord[]): Buffer {
   const { baseOffset, epoch: partitionLeaderEpoch, timestampMs: timestamp } = headerFields;
   const rows: NewRecord[] = records.map(({ type, value }) => ({ key: keyOf(type), value, timestamp }));
   return buildBatch({ baseOffset, partitionLeaderEpoch, isControl: true }, rows);
 }
 
-type ControlRow = { readonly type: ControlRecordType; readonly value: Buffer };
+type ControlRecord = { readonly type: ControlRecordType; readonly value: Buffer };
 
 export type LeaderChange = {
   readonly leader: number;
@@ -62,12 +62,15 @@ export function buildLeaderChangeBatch(
     voters: change.voters.map((voterId) => ({ voterId })),
     grantingVoters: change.grantingVoters.map((voterId) => ({ voterId })),
   });
-  return controlBatch(headerFields, [{ type: ControlRecordType.LEADER_CHANGE, value }, ...voterRows(dynamicVoters)]);
+  return controlBatch(headerFields, [
+    { type: ControlRecordType.LEADER_CHANGE, value },
+    ...voterControlRecords(dynamicVoters),
+  ]);
 }
 
 /** Builds the batch that records a new voter set. */
 export function buildVotersBatch(headerFields: ControlBatchHeaderFields, voters: VotersRecord): Buffer {
-  return controlBatch(headerFields, [votersRow(voters)]);
+  return controlBatch(headerFields, [votersControlRecord(voters)]);
 }
 
 /** Builds the batch that records a kraft.version upgrade together with the voter set. */
@@ -75,17 +78,17 @@ export function buildKraftUpgradeBatch(
   headerFields: ControlBatchHeaderFields,
   dynamicVoters: KraftVersionAndVoters,
 ): Buffer {
-  return controlBatch(headerFields, voterRows(dynamicVoters));
+  return controlBatch(headerFields, voterControlRecords(dynamicVoters));
 }
 
-function voterRows(dynamicVoters: KraftVersionAndVoters | null): ControlRow[] {
+function voterControlRecords(dynamicVoters: KraftVersionAndVoters | null): ControlRecord[] {
   if (dynamicVoters === null) return [];
   const { kraftVersion, voters } = dynamicVoters;
   const value = kraftVersionRecord.encodeToBuffer(0, { version: 0, kRaftVersion: kraftVersion });
-  return [{ type: ControlRecordType.KRAFT_VERSION, value }, votersRow(voters)];
+  return [{ type: ControlRecordType.KRAFT_VERSION, value }, votersControlRecord(voters)];
 }
 
-function votersRow(voters: VotersRecord): ControlRow {
+function votersControlRecord(voters: VotersRecord): ControlRecord {
   return { type: ControlRecordType.KRAFT_VOTERS, value: votersRecord.encodeToBuffer(0, voters) };
 }
 
@@ -97,7 +100,7 @@ export function buildSnapshotHeaderBatch(
   const header = snapshotHeaderRecord.encodeToBuffer(0, { version: 0, lastContainedLogTimestamp });
   return controlBatch(headerFields, [
     { type: ControlRecordType.SNAPSHOT_HEADER, value: header },
-    ...voterRows(dynamicVoters),
+    ...voterControlRecords(dynamicVoters),
   ]);
 }
 
@@ -106,15 +109,15 @@ export function buildSnapshotFooterBatch(headerFields: ControlBatchHeaderFields)
   return controlBatch(headerFields, [{ type: ControlRecordType.SNAPSHOT_FOOTER, value }]);
 }
 
-type Found<T> = { readonly offset: number; readonly value: T };
+type ValueAtOffset<T> = { readonly offset: number; readonly value: T };
 
 export type ControlBatchContents = {
   /**
    * The last contained log timestamp from a snapshot header record, or null if the control batch has no such record.
    */
   readonly lastContainedLogTimestampMs: number | null;
-  readonly kraftVersion: Found<number> | null;
-  readonly voters: Found<VotersRecord> | null;
+  readonly kraftVersion: ValueAtOffset<number> | null;
+  readonly voters: ValueAtOffset<VotersRecord> | null;
 };
 
 /**
@@ -123,8 +126,8 @@ export type ControlBatchContents = {
  */
 export function readControlBatch(batch: RecordBatch): ControlBatchContents {
   let lastContainedLogTimestampMs: number | null = null;
-  let kraftVersion: Found<number> | null = null;
-  let voters: Found<VotersRecord> | null = null;
+  let kraftVersion: ValueAtOffset<number> | null = null;
+  let voters: ValueAtOffset<VotersRecord> | null = null;
   for (const { key, value, offset } of readBatchRecords(batch)) {
     if (key === null || value === null || key.length < 4) continue;
     switch (key.readInt16BE(2)) {

@@ -175,6 +175,6 @@ export class FollowerReplication {
  * that epoch, the result is the end of the preceding local epoch. The next fetch then checks for divergence again.
  */
 export function computeTruncationOffset(log: QuorumCore['log'], diverging: OffsetAndEpoch): number {
-  const own = log.endOffsetForEpoch(diverging.epoch);
-  return own.epoch === diverging.epoch ? Math.min(own.offset, diverging.offset) : own.offset;
+  const localEnd = log.endOffsetForEpoch(diverging.epoch);
+  return localEnd.epoch === diverging.epoch ? Math.min(localEnd.offset, diverging.offset) : localEnd.offset;
 }

@@ -231,9 +231,9 @@ export class MetadataLog implements ReadonlyMetadataLog {
   #requireSnapshotBeforeStart(directory: string): void {
     const snapshotEnd = this.latestSnapshotId?.offset ?? 0;
     if (this.startOffset <= snapshotEnd) return;
-    const what = snapshotEnd === 0 ? 'there is no snapshot' : `the newest snapshot ends at ${snapshotEnd}`;
+    const snapshotText = snapshotEnd === 0 ? 'there is no snapshot' : `the newest snapshot ends at ${snapshotEnd}`;
     throw new LogDirectoryError(
-      `${directory}: the metadata log begins at offset ${this.startOffset} and ${what}: files are missing. ` +
+      `${directory}: the metadata log begins at offset ${this.startOffset} and ${snapshotText}: files are missing. ` +
         `Restore them. If other controllers are running, you can instead delete the directory, and the node will fetch the log again.`,
     );
   }

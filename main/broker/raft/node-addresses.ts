@@ -10,7 +10,7 @@ import type { NodeAddress } from './wire-messages.ts';
  * The maximum number of leader addresses to remember from other nodes' messages. At this limit, all of them are
  * forgotten.
  */
-const learnedMax = 1000;
+const learnedAddressesMax = 1000;
 
 /** The kraft.version range that this implementation supports (KIP-853). */
 export const supportedKraftVersions = { min: 0, max: 1 };
@@ -63,7 +63,7 @@ export class NodeAddresses {
     for (const { nodeId, host, port } of nodes) {
       const known = this.#learned.get(nodeId);
       if (nodeId < 0 || host === '' || (known?.host === host && known.port === port)) continue;
-      if (this.#learned.size >= learnedMax) this.#learned.clear();
+      if (this.#learned.size >= learnedAddressesMax) this.#learned.clear();
       this.#learned.set(nodeId, { id: toBrokerId(nodeId), host, port });
     }
   }

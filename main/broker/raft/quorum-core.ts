@@ -343,8 +343,8 @@ export class QuorumCore {
 
   replyFetchError(token: ReplyToken, error: RaftError): void {
     const head = { api: 'fetch' as const, error, epoch: this.epoch, leader: this.leader };
-    const nothing = { highWatermark: -1, records: null, divergingEpoch: null, snapshotId: null };
-    this.emit({ type: 'reply', token, response: { ...head, ...nothing } });
+    const emptyFields = { highWatermark: -1, records: null, divergingEpoch: null, snapshotId: null };
+    this.emit({ type: 'reply', token, response: { ...head, ...emptyFields } });
   }
 
   /**

@@ -161,16 +161,16 @@ export class QuorumScenarioRunner {
 
   #step(input: QuorumStateMachineInput): string[] {
     const lines: string[] = [];
-    const again: QuorumStateMachineInput[] = [];
+    const followUpInputs: QuorumStateMachineInput[] = [];
     for (const effect of this.#node.step(input, this.#nowMs)) {
-      const line = this.#perform(effect, again);
+      const line = this.#perform(effect, followUpInputs);
       if (line !== null) lines.push(line);
     }
-    for (const next of again) lines.push(...this.#step(next));
+    for (const next of followUpInputs) lines.push(...this.#step(next));
     return lines;
   }
 
-  #perform(effect: QuorumStateMachineEffect, again: QuorumStateMachineInput[]): string | null {
+  #perform(effect: QuorumStateMachineEffect, followUpInputs: QuorumStateMachineInput[]): string | null {
     switch (effect.type) {
       case 'persist':
         this.#persisted = effect.election;
@@ -180,7 +180,7 @@ export class QuorumScenarioRunner {
         return `truncate to ${effect.endOffset}`;
       case 'appendLeaderChange':
         this.#log.epochs.push(effect.epoch);
-        again.push({ type: 'appended' });
+        followUpInputs.push({ type: 'appended' });
         return `append leader-change epoch=${effect.epoch} granted-by=${effect.grantingVoters.join(',')}`;
       case 'appendVoters':
         throw new Error('the voters of scenarios are static');
@@ -189,7 +189,7 @@ export class QuorumScenarioRunner {
         return `append ${[...effect.records].join(' ')}`;
       case 'flush': {
         const flush = { flush: effect.flush, endOffset: this.#log.endOffset };
-        if (this.#isDiskQuick) again.push({ type: 'flushed', ...flush });
+        if (this.#isDiskQuick) followUpInputs.push({ type: 'flushed', ...flush });
         else this.#pendingFlush = flush;
         return this.#isDiskQuick ? null : `flush`;
       }

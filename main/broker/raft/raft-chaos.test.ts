@@ -31,7 +31,7 @@ async function runWithFaults(options: RaftGroupOptions, rounds: number): Promise
     group.lossRate = random.below(3) === 0 ? random.next() * 0.3 : 0;
     group.delayMaxMs = random.below(4) === 0 ? 50 + random.below(400) : 1 + random.below(20);
     crashOnSendRate = random.below(3) === 0 ? 0.02 + random.next() * 0.1 : 0;
-    for (const id of group.nodeIds) act(group, id, random);
+    for (const id of group.nodeIds) performRandomAction(group, id, random);
     const steps = 1 + random.below(8);
     for (let step = 0; step < steps; step++) {
       await group.world.runFor(random.below(600));
@@ -54,7 +54,7 @@ async function runWithFaults(options: RaftGroupOptions, rounds: number): Promise
   return group;
 }
 
-function act(group: RaftGroup, id: number, random: RaftGroup['world']['random']): void {
+function performRandomAction(group: RaftGroup, id: number, random: RaftGroup['world']['random']): void {
   const isRunning = group.members.has(id);
   switch (random.below(12)) {
     case 0:

@@ -366,10 +366,10 @@ export class RaftGroup {
       const records = text.slice(text.indexOf(':') + 1).split(separator);
       records.forEach((record, index) => {
         if (record === '') return;
-        const own = listener.records.get(baseOffset + index);
+        const localRecord = listener.records.get(baseOffset + index);
         assert(
-          own === record,
-          `seed ${this.world.seed}: node ${nodeId} lost ${record} at ${baseOffset + index}: ${own}`,
+          localRecord === record,
+          `seed ${this.world.seed}: node ${nodeId} lost ${record} at ${baseOffset + index}: ${localRecord}`,
         );
       });
     }

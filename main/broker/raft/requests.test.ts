@@ -13,7 +13,7 @@ import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { RaftGroup, withRequestDefaults, type RaftGroupMember } from './raft-group.test-kit.ts';
 
-async function settled(): Promise<{
+async function startConvergedGroup(): Promise<{
   group: RaftGroup;
   leader: RaftGroupMember;
   follower: RaftGroupMember;
@@ -45,7 +45,7 @@ const fetchBody = (topicId: string, epoch: number, fetchOffset: number) => ({
 
 describe('raft request validation', () => {
   it('rejects a Vote request with a wrong cluster id, no partition, or a non-metadata topic', async () => {
-    const { leader, epoch } = await settled();
+    const { leader, epoch } = await startConvergedGroup();
     const vote = (body: Encodable<Parameters<typeof leader.node.requests.vote>[0]>) =>
       leader.node.requests.vote(withRequestDefaults(voteApi, body));
     expect(await vote(voteBody('other', metadataTopicName, epoch))).toEqual({
@@ -59,7 +59,7 @@ describe('raft request validation', () => {
   });
 
   it('rejects an older epoch, and returns the current leader and its endpoint', async () => {
-    const { leader, follower } = await settled();
+    const { leader, follower } = await startConvergedGroup();
     const response = await follower.node.requests.vote(
       withRequestDefaults(voteApi, voteBody(null, metadataTopicName, 0)),
     );
@@ -70,7 +70,7 @@ describe('raft request validation', () => {
   });
 
   it('rejects a fetch sent to a follower or with an unknown topic id', async () => {
-    const { leader, follower, epoch } = await settled();
+    const { leader, follower, epoch } = await startConvergedGroup();
     const atFollower = await follower.node.requests.fetch(
       withRequestDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)),
     );
@@ -94,7 +94,7 @@ describe('raft request validation', () => {
   });
 
   it('rejects requests after the node has shut down', async () => {
-    const { group, leader, epoch } = await settled();
+    const { group, leader, epoch } = await startConvergedGroup();
     await group.world.settle(leader.node.shutdown(1000));
     const response = await leader.node.requests.vote(
       withRequestDefaults(voteApi, voteBody(null, metadataTopicName, epoch + 5)),
@@ -103,7 +103,7 @@ describe('raft request validation', () => {
   });
 
   it('rejects a FetchSnapshot for a snapshot that does not exist', async () => {
-    const { leader, follower, epoch } = await settled();
+    const { leader, follower, epoch } = await startConvergedGroup();
     const partition = { currentLeaderEpoch: epoch, snapshotId: { endOffset: 7, epoch: 1 } };
     const body = { replicaId: follower.node.nodeId, topics: [{ name: metadataTopicName, partitions: [partition] }] };
     const response = await leader.node.requests.fetchSnapshot(withRequestDefaults(fetchSnapshotApi, body));
@@ -113,7 +113,7 @@ describe('raft request validation', () => {
 
 describe('a fetcher that is not a replica', () => {
   it('a Fetch without a replica id can read the metadata log', async () => {
-    const { leader, epoch } = await settled();
+    const { leader, epoch } = await startConvergedGroup();
     const response = await leader.node.requests.fetch(
       withRequestDefaults(fetchApi, fetchBody(metadataTopicId, epoch, 0)),
     );
@@ -129,7 +129,7 @@ describe('DescribeQuorum', () => {
   const body = { topics: [{ topicName: metadataTopicName, partitions: [{ partitionIndex: 0 }] }] };
 
   it('returns the voters and observers with their replication progress', async () => {
-    const { group, leader } = await settled();
+    const { group, leader } = await startConvergedGroup();
     const response = leader.node.requests.describeQuorum(withRequestDefaults(describeQuorumApi, body), 2);
     const partition = response.topics?.[0]?.partitions?.[0];
     expect(partition).toMatchObject({ errorCode: ErrorCode.NONE, leaderId: leader.node.nodeId, highWatermark: 2 });
@@ -147,7 +147,7 @@ describe('DescribeQuorum', () => {
   });
 
   it('returns NOT_LEADER_OR_FOLLOWER on a follower', async () => {
-    const { leader, follower } = await settled();
+    const { leader, follower } = await startConvergedGroup();
     const response = follower.node.requests.describeQuorum(withRequestDefaults(describeQuorumApi, body), 2);
     expect(response.topics?.[0]?.partitions?.[0]).toMatchObject({
       errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER,
@@ -156,7 +156,7 @@ describe('DescribeQuorum', () => {
   });
 
   it('returns UNKNOWN_TOPIC_OR_PARTITION for a topic other than __cluster_metadata', async () => {
-    const { leader } = await settled();
+    const { leader } = await startConvergedGroup();
     const other = { topics: [{ topicName: 'other', partitions: [{ partitionIndex: 0 }] }] };
     const response = leader.node.requests.describeQuorum(withRequestDefaults(describeQuorumApi, other), 2);
     expect(response.topics?.[0]?.partitions?.[0]?.errorCode).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -175,7 +175,7 @@ describe('voter changes', () => {
     });
 
   it('rejects UpdateRaftVoter for an unknown voter, a wrong listener name or an old epoch, and on a follower', async () => {
-    const { leader, follower, epoch } = await settled();
+    const { leader, follower, epoch } = await startConvergedGroup();
     const { requests } = leader.node;
     expect(requests.updateRaftVoter(update(epoch, 2))).toMatchObject({ errorCode: ErrorCode.NONE });
     expect(requests.updateRaftVoter(update(epoch, 4))).toMatchObject({ errorCode: ErrorCode.VOTER_NOT_FOUND });
@@ -187,11 +187,11 @@ describe('voter changes', () => {
   });
 
   it('AddRaftVoter and RemoveRaftVoter are unsupported at kraft.version 0', async () => {
-    const { leader } = await settled();
+    const { leader } = await startConvergedGroup();
     const { requests } = leader.node;
-    const unsupported = (what: string) => ({
+    const unsupported = (operation: string) => ({
       errorCode: ErrorCode.UNSUPPORTED_VERSION,
-      errorMessage: `Cluster doesn't support ${what} voter because the kraft.version feature is 0`,
+      errorMessage: `Cluster doesn't support ${operation} voter because the kraft.version feature is 0`,
     });
     const key = { voterId: 4, voterDirectoryId: '6PA8LtVONMDIGoxaW_Y9TQ' };
     const listeners = [{ name: 'CONTROLLER', host: 'node-4', port: 9093 }];

@@ -63,7 +63,7 @@ export type RaftRequestDependencies = {
   readonly submit: (request: QuorumRequest) => QuorumResponse | null | Promise<QuorumResponse | null>;
 };
 
-type PartitionParsed<A> = Exclude<ParsedRaftRequest<A>, { readonly topLevelError: number }>;
+type ParsedPartitionRequest<A> = Exclude<ParsedRaftRequest<A>, { readonly topLevelError: number }>;
 type EpochResponse = ReturnType<typeof buildQuorumEpochResponse>;
 type EpochAndLeader = { readonly epoch: number; readonly leader: number | null };
 
@@ -116,9 +116,9 @@ export class RaftRequestHandlers {
     const parsed = parseFetchRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const { log } = this.#host;
-    const nothing = { highWatermark: -1, bytes: null, divergingEpoch: null, snapshotId: null };
+    const emptyFields = { highWatermark: -1, bytes: null, divergingEpoch: null, snapshotId: null };
     const refused = (code: number): Encodable<FetchResponse> =>
-      buildFetchResponse(wire, log.startOffset, { ...this.#errorResponse(code), ...nothing });
+      buildFetchResponse(wire, log.startOffset, { ...this.#errorResponse(code), ...emptyFields });
     return this.#handle(parsed, refused, (response) => {
       if (response.api !== 'fetch') return null;
       return buildFetchResponse(wire, log.startOffset, { ...response, bytes: response.records?.bytes ?? null });
@@ -131,8 +131,8 @@ export class RaftRequestHandlers {
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const bytesMax = Math.max(0, request.maxBytes);
     const refused = (code: number): Encodable<FetchSnapshotResponse> => {
-      const nothing = { snapshotId: { offset: 0, epoch: 0 }, position: 0, sizeBytes: 0, chunk: Buffer.alloc(0) };
-      return buildFetchSnapshotResponse(wire, { ...this.#errorResponse(code), ...nothing });
+      const emptyFields = { snapshotId: { offset: 0, epoch: 0 }, position: 0, sizeBytes: 0, chunk: Buffer.alloc(0) };
+      return buildFetchSnapshotResponse(wire, { ...this.#errorResponse(code), ...emptyFields });
     };
     return this.#handle(parsed, refused, (response) => {
       if (response.api !== 'fetchSnapshot') return null;
@@ -254,7 +254,7 @@ export class RaftRequestHandlers {
     wire.noteAddresses([{ nodeId, host: endpoint.host, port: endpoint.port }]);
   }
 
-  #handleEpochRequest(parsed: PartitionParsed<QuorumRequest>): EpochResponse | Promise<EpochResponse> {
+  #handleEpochRequest(parsed: ParsedPartitionRequest<QuorumRequest>): EpochResponse | Promise<EpochResponse> {
     const wire = this.#wire;
     const refused = (code: number): EpochResponse => buildQuorumEpochResponse(wire, this.#errorResponse(code));
     return this.#handle(parsed, refused, (response) =>
@@ -265,7 +265,7 @@ export class RaftRequestHandlers {
   }
 
   #handle<W>(
-    parsed: PartitionParsed<QuorumRequest>,
+    parsed: ParsedPartitionRequest<QuorumRequest>,
     refused: (code: number) => W,
     toResponse: (response: QuorumResponse) => W | null,
   ): W | Promise<W> {

@@ -28,7 +28,7 @@ describe('majority', () => {
       expect(ends.filter((end) => end > reached).length).toBeLessThan(majoritySize(ends.length));
     };
     for (let code = 0; code < 4 ** 5; code++) {
-      const ends = [0, 1, 2, 3, 4].map((place) => Math.floor(code / 4 ** place) % 4);
+      const ends = [0, 1, 2, 3, 4].map((digitIndex) => Math.floor(code / 4 ** digitIndex) % 4);
       for (let count = 1; count <= 5; count++) check(ends.slice(0, count));
     }
   });

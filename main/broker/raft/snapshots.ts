@@ -65,7 +65,7 @@ export function encodeSnapshot<R>(epoch: number, contents: SnapshotContents<R>, 
   for (const record of contents.records) {
     const row: NewRecord = { key: null, value: codec.encode(record), timestamp: timestampMs };
     const open: BatchBuilder | null = builder;
-    if (open !== null && sizeWith(open, row) > batchBytesMax) closeBatch();
+    if (open !== null && sizeWithRecord(open, row) > batchBytesMax) closeBatch();
     builder ??= new BatchBuilder({ baseOffset: nextOffset, partitionLeaderEpoch: epoch });
     builder.append(row);
   }
@@ -74,7 +74,7 @@ export function encodeSnapshot<R>(epoch: number, contents: SnapshotContents<R>, 
   return Buffer.concat(chunks);
 }
 
-function sizeWith(builder: BatchBuilder, row: NewRecord): number {
+function sizeWithRecord(builder: BatchBuilder, row: NewRecord): number {
   return builder.sizeInBytes + BatchBuilder.sizeOfRecordMax(row);
 }
 

@@ -24,7 +24,7 @@ function dynamicGroup(options: Partial<RaftGroupOptions> & { readonly seed: numb
   return new RaftGroup({ voterCount: 3, observerCount: 1, delayMaxMs: 2, dynamic: {}, ...options });
 }
 
-async function settled(
+async function startConvergedGroup(
   options: Parameters<typeof dynamicGroup>[0],
 ): Promise<{ group: RaftGroup; leader: RaftGroupMember }> {
   const group = dynamicGroup(options);
@@ -36,27 +36,27 @@ async function settled(
 
 const listenersOf = (id: number, name = 'CONTROLLER') => [{ name, host: `node-${id}`, port: 9093 }];
 
-function add(
+function addVoter(
   group: RaftGroup,
   to: RaftGroupMember,
   voterId: number,
-  more: object = {},
+  overrides: object = {},
 ): ChangeResponse | Promise<ChangeResponse> {
   const voter = { voterId, voterDirectoryId: group.directoryIdOf(voterId), listeners: listenersOf(voterId) };
   return to.node.requests.addRaftVoter(
-    withRequestDefaults(addRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }),
+    withRequestDefaults(addRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...overrides }),
   );
 }
 
-function remove(
+function removeVoter(
   group: RaftGroup,
   to: RaftGroupMember,
   voterId: number,
-  more: object = {},
+  overrides: object = {},
 ): ChangeResponse | Promise<ChangeResponse> {
   const voter = { voterId, voterDirectoryId: group.directoryIdOf(voterId) };
   return to.node.requests.removeRaftVoter(
-    withRequestDefaults(removeRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }),
+    withRequestDefaults(removeRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...overrides }),
   );
 }
 
@@ -72,11 +72,11 @@ async function awaitResponse(
 }
 
 const votersOf = (member: RaftGroupMember) => member.node.voters.map(({ id }) => Number(id));
-const done = { errorCode: ErrorCode.NONE };
+const success = { errorCode: ErrorCode.NONE };
 
 describe('a quorum at kraft.version 1', () => {
   it('starts with the voters of its bootstrap checkpoints', async () => {
-    const { group } = await settled({ seed: 1 });
+    const { group } = await startConvergedGroup({ seed: 1 });
     for (const member of group.members.values()) {
       expect(member.node.kraftVersion).toBe(1);
       expect(votersOf(member)).toEqual([1, 2, 3]);
@@ -85,8 +85,8 @@ describe('a quorum at kraft.version 1', () => {
   });
 
   it('adds a caught-up voter, which then counts towards the majority', async () => {
-    const { group, leader } = await settled({ seed: 2 });
-    expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
+    const { group, leader } = await startConvergedGroup({ seed: 2 });
+    expect(await awaitResponse(group, addVoter(group, leader, 4))).toMatchObject(success);
     await group.appendAndCommit('b');
     await group.converge();
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 2, 3, 4]);
@@ -101,10 +101,10 @@ describe('a quorum at kraft.version 1', () => {
   });
 
   it('removes a follower that is down', async () => {
-    const { group, leader } = await settled({ seed: 3 });
+    const { group, leader } = await startConvergedGroup({ seed: 3 });
     const [first = 0, second = 0] = [1, 2, 3].filter((id) => id !== leader.node.nodeId);
     group.kill(first);
-    expect(await awaitResponse(group, remove(group, leader, first))).toMatchObject(done);
+    expect(await awaitResponse(group, removeVoter(group, leader, first))).toMatchObject(success);
     await group.appendAndCommit('b');
     await group.converge();
     expect(votersOf(leader)).not.toContain(first);
@@ -115,9 +115,9 @@ describe('a quorum at kraft.version 1', () => {
   });
 
   it('a leader that removes itself from the voters resigns once the removal is committed', async () => {
-    const { group, leader } = await settled({ seed: 4 });
+    const { group, leader } = await startConvergedGroup({ seed: 4 });
     const { nodeId } = leader.node;
-    expect(await awaitResponse(group, remove(group, leader, nodeId))).toMatchObject(done);
+    expect(await awaitResponse(group, removeVoter(group, leader, nodeId))).toMatchObject(success);
     expect(leader.node.isLeader).toBe(false);
     await group.appendAndCommit('b');
     await group.converge();
@@ -127,58 +127,60 @@ describe('a quorum at kraft.version 1', () => {
   });
 
   it('a leader that is removing itself from the voters does not count towards the majority', async () => {
-    const { group, leader } = await settled({ seed: 19 });
+    const { group, leader } = await startConvergedGroup({ seed: 19 });
     const { nodeId } = leader.node;
-    const [, away = 0] = [1, 2, 3].filter((id) => id !== nodeId);
-    group.kill(away);
-    const removal = remove(group, leader, nodeId);
+    const [, killedId = 0] = [1, 2, 3].filter((id) => id !== nodeId);
+    group.kill(killedId);
+    const removal = removeVoter(group, leader, nodeId);
     const offset = group.append(leader, 'b');
     // The leader stopped counting as a voter when it appended its own removal. Only one of the two remaining voters is
     // running, so record 'b' cannot be committed.
     await group.world.runFor(1000);
     for (const { listener } of group.members.values()) expect(listener.nextOffset).toBeLessThan(offset);
-    group.start(away);
-    expect(await awaitResponse(group, removal)).toMatchObject(done);
+    group.start(killedId);
+    expect(await awaitResponse(group, removal)).toMatchObject(success);
     await group.appendAndCommit('c');
     await group.converge();
-    expect(votersOf(group.member(away))).not.toContain(nodeId);
+    expect(votersOf(group.member(killedId))).not.toContain(nodeId);
   });
 
   it('elects a new leader after the old one crashes before replicating its own removal', async () => {
-    const { group, leader } = await settled({ seed: 20, observerCount: 0 });
+    const { group, leader } = await startConvergedGroup({ seed: 20, observerCount: 0 });
     const { nodeId } = leader.node;
-    const [gone = 0, stays = 0] = [1, 2, 3].filter((id) => id !== nodeId);
-    expect(await awaitResponse(group, remove(group, leader, gone))).toMatchObject(done);
-    group.kill(stays);
-    expect((await awaitResponse(group, remove(group, leader, nodeId))).errorCode).not.toBe(ErrorCode.NONE);
+    const [removedId = 0, remainingId = 0] = [1, 2, 3].filter((id) => id !== nodeId);
+    expect(await awaitResponse(group, removeVoter(group, leader, removedId))).toMatchObject(success);
+    group.kill(remainingId);
+    expect((await awaitResponse(group, removeVoter(group, leader, nodeId))).errorCode).not.toBe(ErrorCode.NONE);
     group.crash(nodeId);
     group.start(nodeId);
-    group.start(stays);
+    group.start(remainingId);
     await group.appendAndCommit('b');
     await group.converge();
-    for (const member of group.members.values()) expect(votersOf(member)).toEqual([stays]);
-    expect(group.leader?.node.nodeId).toBe(stays);
+    for (const member of group.members.values()) expect(votersOf(member)).toEqual([remainingId]);
+    expect(group.leader?.node.nodeId).toBe(remainingId);
   });
 
   it('shrinks to one voter and grows again', async () => {
-    const { group } = await settled({ seed: 5 });
+    const { group } = await startConvergedGroup({ seed: 5 });
     for (const id of [1, 2]) {
       const leader = await group.waitForLeader();
-      expect(await awaitResponse(group, remove(group, leader, id))).toMatchObject(done);
+      expect(await awaitResponse(group, removeVoter(group, leader, id))).toMatchObject(success);
     }
     const last = await group.waitForLeader();
     expect(votersOf(last)).toEqual([3]);
-    expect(await awaitResponse(group, remove(group, last, 3))).toMatchObject({ errorCode: ErrorCode.VOTER_NOT_FOUND });
+    expect(await awaitResponse(group, removeVoter(group, last, 3))).toMatchObject({
+      errorCode: ErrorCode.VOTER_NOT_FOUND,
+    });
     await group.converge();
-    expect(await awaitResponse(group, add(group, last, 1))).toMatchObject(done);
+    expect(await awaitResponse(group, addVoter(group, last, 1))).toMatchObject(success);
     await group.appendAndCommit('b');
     await group.converge();
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 3]);
   });
 
   it('keeps its voters across a restart from snapshots', async () => {
-    const { group, leader } = await settled({ seed: 6 });
-    expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
+    const { group, leader } = await startConvergedGroup({ seed: 6 });
+    expect(await awaitResponse(group, addVoter(group, leader, 4))).toMatchObject(success);
     await group.converge();
     for (const { node, listener } of group.members.values()) {
       const id = { offset: listener.nextOffset, epoch: listener.lastEpoch };
@@ -192,7 +194,7 @@ describe('a quorum at kraft.version 1', () => {
   });
 
   it('a node with a new disk is a new replica, which can become a voter once its old voter entry is removed', async () => {
-    const { group, leader } = await settled({ seed: 7 });
+    const { group, leader } = await startConvergedGroup({ seed: 7 });
     const lost = leader.node.nodeId === 1 ? 2 : 1;
     const oldDirectoryId = group.directoryIdOf(lost);
     group.crash(lost);
@@ -201,14 +203,14 @@ describe('a quorum at kraft.version 1', () => {
     await group.appendAndCommit('b');
     await group.converge();
     expect(group.member(lost).node.report().role).toBe('observer');
-    const taken = await awaitResponse(group, add(group, leader, lost));
-    expect(taken.errorCode).toBe(ErrorCode.DUPLICATE_VOTER);
-    expect(await awaitResponse(group, remove(group, leader, lost))).toMatchObject({
+    const duplicateResponse = await awaitResponse(group, addVoter(group, leader, lost));
+    expect(duplicateResponse.errorCode).toBe(ErrorCode.DUPLICATE_VOTER);
+    expect(await awaitResponse(group, removeVoter(group, leader, lost))).toMatchObject({
       errorCode: ErrorCode.VOTER_NOT_FOUND,
     });
     const old = { voterDirectoryId: oldDirectoryId };
-    expect(await awaitResponse(group, remove(group, leader, lost, old))).toMatchObject(done);
-    expect(await awaitResponse(group, add(group, leader, lost))).toMatchObject(done);
+    expect(await awaitResponse(group, removeVoter(group, leader, lost, old))).toMatchObject(success);
+    expect(await awaitResponse(group, addVoter(group, leader, lost))).toMatchObject(success);
     await group.converge();
     expect(group.member(lost).node.report().role).toBe('follower');
   });
@@ -216,14 +218,14 @@ describe('a quorum at kraft.version 1', () => {
 
 describe('nodes with auto-join enabled', () => {
   it('an auto-joining node becomes a voter once it has caught up', async () => {
-    const { group } = await settled({ seed: 8, dynamic: { autoJoins: true } });
+    const { group } = await startConvergedGroup({ seed: 8, dynamic: { autoJoins: true } });
     await group.world.runUntil(() => votersOf(group.member(4)).length === 4, 30_000);
     await group.converge();
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 2, 3, 4]);
   });
 
   it('an auto-joining node replaces its old voter entry after losing its disk', async () => {
-    const { group, leader } = await settled({ seed: 9, observerCount: 0, dynamic: { autoJoins: true } });
+    const { group, leader } = await startConvergedGroup({ seed: 9, observerCount: 0, dynamic: { autoJoins: true } });
     const lost = leader.node.nodeId === 3 ? 2 : 3;
     group.crash(lost);
     group.replaceDisk(lost);
@@ -238,72 +240,72 @@ describe('nodes with auto-join enabled', () => {
 
 describe('voter change validation', () => {
   it('rejects a request that is sent to a follower, has the wrong cluster id, or lacks a directory id or controller listener', async () => {
-    const { group, leader } = await settled({ seed: 10 });
+    const { group, leader } = await startConvergedGroup({ seed: 10 });
     const follower = group.member(leader.node.nodeId === 1 ? 2 : 1);
-    expect(add(group, follower, 4)).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });
-    expect(remove(group, follower, 1)).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });
-    expect(add(group, leader, 4, { clusterId: 'other' })).toEqual({
+    expect(addVoter(group, follower, 4)).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });
+    expect(removeVoter(group, follower, 1)).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });
+    expect(addVoter(group, leader, 4, { clusterId: 'other' })).toEqual({
       errorCode: ErrorCode.INCONSISTENT_CLUSTER_ID,
       errorMessage: 'The given id "other" doesn\'t match the cluster id "test-cluster"',
     });
     const noDirectory = { voterDirectoryId: 'AAAAAAAAAAAAAAAAAAAAAA' };
-    expect(add(group, leader, 4, noDirectory)).toEqual({
+    expect(addVoter(group, leader, 4, noDirectory)).toEqual({
       errorCode: ErrorCode.INVALID_REQUEST,
       errorMessage: "Add voter request didn't include a valid voter",
     });
-    expect(remove(group, leader, 1, noDirectory)).toEqual({
+    expect(removeVoter(group, leader, 1, noDirectory)).toEqual({
       errorCode: ErrorCode.INVALID_REQUEST,
       errorMessage: "Remove voter request didn't include a valid voter",
     });
-    expect(add(group, leader, 4, { listeners: listenersOf(4, 'OTHER') })).toMatchObject({
+    expect(addVoter(group, leader, 4, { listeners: listenersOf(4, 'OTHER') })).toMatchObject({
       errorCode: ErrorCode.INVALID_REQUEST,
     });
   });
 
   it('rejects adding an existing voter and removing a non-voter', async () => {
-    const { group, leader } = await settled({ seed: 11 });
+    const { group, leader } = await startConvergedGroup({ seed: 11 });
     const key = (id: number) => `ReplicaKey(id=${id}, directoryId=${group.directoryIdOf(id)})`;
     const keys = `[${[1, 2, 3].map(key).join(', ')}]`;
-    expect(add(group, leader, 2)).toEqual({
+    expect(addVoter(group, leader, 2)).toEqual({
       errorCode: ErrorCode.DUPLICATE_VOTER,
       errorMessage: `The voter id for ${key(2)} is already part of the set of voters ${keys}.`,
     });
-    expect(remove(group, leader, 4)).toEqual({
+    expect(removeVoter(group, leader, 4)).toEqual({
       errorCode: ErrorCode.VOTER_NOT_FOUND,
       errorMessage: `Cannot remove voter ${key(4)} from the set of voters ${keys}`,
     });
   });
 
   it('rejects a change while another is in progress', async () => {
-    const { group, leader } = await settled({ seed: 12 });
-    const first = add(group, leader, 4);
-    for (const second of [add(group, leader, 4), remove(group, leader, 1)]) {
+    const { group, leader } = await startConvergedGroup({ seed: 12 });
+    const first = addVoter(group, leader, 4);
+    for (const second of [addVoter(group, leader, 4), removeVoter(group, leader, 1)]) {
       expect(second).toEqual({
         errorCode: ErrorCode.REQUEST_TIMED_OUT,
         errorMessage: 'Request timed out waiting for leader to handle previous voter change request',
       });
     }
-    expect(await awaitResponse(group, first)).toMatchObject(done);
+    expect(await awaitResponse(group, first)).toMatchObject(success);
   });
 
   it('rejects a new voter that has never fetched or is unreachable', async () => {
-    const { group, leader } = await settled({ seed: 13 });
-    const stranger = { voterDirectoryId: 'mBqxs8cdQJCZ9Yk5Gq6f2w' };
-    const behind = await awaitResponse(group, add(group, leader, 4, stranger));
+    const { group, leader } = await startConvergedGroup({ seed: 13 });
+    const unknownDirectory = { voterDirectoryId: 'mBqxs8cdQJCZ9Yk5Gq6f2w' };
+    const behind = await awaitResponse(group, addVoter(group, leader, 4, unknownDirectory));
     expect(behind.errorCode).toBe(ErrorCode.REQUEST_TIMED_OUT);
     expect(behind.errorMessage).toContain('since it is lagging behind');
     group.kill(4);
-    const gone = await awaitResponse(group, add(group, leader, 4));
-    expect(gone.errorCode).toBe(ErrorCode.REQUEST_TIMED_OUT);
-    expect(gone.errorMessage).toContain('API_VERSIONS returned an error');
+    const unreachableResponse = await awaitResponse(group, addVoter(group, leader, 4));
+    expect(unreachableResponse.errorCode).toBe(ErrorCode.REQUEST_TIMED_OUT);
+    expect(unreachableResponse.errorMessage).toContain('API_VERSIONS returned an error');
     expect(votersOf(leader)).toEqual([1, 2, 3]);
   });
 
   it('fails a change that cannot be committed in time, and the quorum recovers afterwards', async () => {
-    const { group, leader } = await settled({ seed: 14 });
+    const { group, leader } = await startConvergedGroup({ seed: 14 });
     const others = [1, 2, 3].filter((id) => id !== leader.node.nodeId);
     for (const id of others) group.kill(id);
-    const response = await awaitResponse(group, remove(group, leader, others[0] ?? 0));
+    const response = await awaitResponse(group, removeVoter(group, leader, others[0] ?? 0));
     expect([ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NOT_LEADER_OR_FOLLOWER]).toContain(response.errorCode);
     for (const id of others) group.start(id);
     await group.appendAndCommit('b');
@@ -314,7 +316,7 @@ describe('voter change validation', () => {
 describe('upgrading kraft.version from 0 to 1', () => {
   const atZero = { dynamic: { startsStatic: true } };
   const raised = async (seed: number) => {
-    const { group } = await settled({ seed, ...atZero });
+    const { group } = await startConvergedGroup({ seed, ...atZero });
     await group.world.runUntil(() => {
       if (group.leader !== null) upgradeIfAllowed(group.leader);
       return group.leader?.node.kraftVersion === 1;
@@ -325,7 +327,7 @@ describe('upgrading kraft.version from 0 to 1', () => {
   };
 
   it('the upgrade is rejected until every voter has reported support to the leader', async () => {
-    const { leader, group } = await settled({ seed: 16, ...atZero });
+    const { leader, group } = await startConvergedGroup({ seed: 16, ...atZero });
     const { epoch } = leader.node.leaderAndEpoch();
     expect(leader.node.kraftUpgradeRefusal(epoch, 1)).toBe(
       'Invalid upgrade of kraft.version to KRAFT_VERSION_1 because not all of the voters support it',
@@ -342,9 +344,9 @@ describe('upgrading kraft.version from 0 to 1', () => {
       expect(node.voters.map(({ directoryId }) => directoryId)).toEqual([1, 2, 3].map((id) => group.directoryIdOf(id)));
     }
     const leader = await group.waitForLeader();
-    expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
+    expect(await awaitResponse(group, addVoter(group, leader, 4))).toMatchObject(success);
     const { nodeId } = leader.node;
-    expect(await awaitResponse(group, remove(group, leader, nodeId))).toMatchObject(done);
+    expect(await awaitResponse(group, removeVoter(group, leader, nodeId))).toMatchObject(success);
     await group.appendAndCommit('after');
     await group.converge();
     for (const member of group.members.values())
@@ -364,13 +366,13 @@ describe('upgrading kraft.version from 0 to 1', () => {
     expect(leader.node.kraftUpgradeRefusal(epoch, 0)).toBe(
       'Invalid upgrade of kraft.version from version KRAFT_VERSION_1 to KRAFT_VERSION_0 because the new version is a downgrade',
     );
-    expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
+    expect(await awaitResponse(group, addVoter(group, leader, 4))).toMatchObject(success);
   });
 });
 
 describe('UpdateRaftVoter', () => {
   it("updates the voter's endpoints in the log and rejects an unknown directory id", async () => {
-    const { group, leader } = await settled({ seed: 15 });
+    const { group, leader } = await startConvergedGroup({ seed: 15 });
     const id = leader.node.nodeId === 1 ? 2 : 1;
     const update = (voterId: number, directoryId: string) =>
       leader.node.requests.updateRaftVoter(
@@ -404,7 +406,7 @@ async function runWithFaults(seed: number, autoJoins: boolean, startsStatic = fa
   for (let round = 0; round < 25; round++) {
     group.lossRate = random.below(3) === 0 ? random.next() * 0.2 : 0;
     group.delayMaxMs = random.below(4) === 0 ? 50 + random.below(200) : 1 + random.below(20);
-    for (const id of group.nodeIds) act(group, id);
+    for (const id of group.nodeIds) performRandomAction(group, id);
     for (let step = 0; step < 1 + random.below(6); step++) {
       await group.world.runFor(random.below(800));
       for (const member of group.members.values()) {
@@ -414,9 +416,9 @@ async function runWithFaults(seed: number, autoJoins: boolean, startsStatic = fa
           const id = 1 + random.below(group.nodeIds.length);
           const key = member.node.voters.find((voter) => Number(voter.id) === id);
           // The responses are ignored: the log shows whether a change was made.
-          if (key === undefined) void add(group, member, id, { ackWhenCommitted: random.below(2) === 0 });
+          if (key === undefined) void addVoter(group, member, id, { ackWhenCommitted: random.below(2) === 0 });
           else if (member.node.voters.length > 1) {
-            void remove(group, member, id, { voterDirectoryId: key.directoryId });
+            void removeVoter(group, member, id, { voterDirectoryId: key.directoryId });
           }
         }
         if (random.below(12) === 0) writeRaftNodeSnapshot(member);
@@ -439,7 +441,7 @@ function upgradeIfAllowed({ node }: RaftGroupMember): void {
   if (node.kraftUpgradeRefusal(epoch, 1) === null) node.upgradeKraftVersion(epoch, 1);
 }
 
-function act(group: RaftGroup, id: number): void {
+function performRandomAction(group: RaftGroup, id: number): void {
   const { random } = group.world;
   const isRunning = group.members.has(id);
   switch (random.below(10)) {
@@ -471,8 +473,8 @@ describe('voter changes under random faults', () => {
     const voters = votersOf(leader);
     // Pick a voter change that is valid for the current voter set.
     const added = voters.includes(5) ? 1 : 5;
-    const change = voters.length > 1 && added === 1 ? remove(group, leader, 5) : add(group, leader, added);
-    expect(await awaitResponse(group, change)).toEqual({ ...done, errorMessage: null });
+    const change = voters.length > 1 && added === 1 ? removeVoter(group, leader, 5) : addVoter(group, leader, added);
+    expect(await awaitResponse(group, change)).toEqual({ ...success, errorMessage: null });
     await group.appendAndCommit('after the change');
     await group.converge();
     const [first, ...others] = [...group.members.values()].map((member) => votersOf(member));

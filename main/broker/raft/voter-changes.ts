@@ -123,8 +123,8 @@ export class VoterChangeHandler {
     const ready = this.#checkChangeAllowed('removing');
     if ('error' in ready) return this.#reply(token, 'removeVoter', ready);
     const { role, voters } = ready;
-    const without = voters.withoutVoter(request.voter);
-    if (without === null) {
+    const remainingVoters = voters.withoutVoter(request.voter);
+    if (remainingVoters === null) {
       const message = `Cannot remove voter ${replicaKeyText(request.voter)} from the set of voters ${voters.keysText()}`;
       return this.#reply(token, 'removeVoter', { error: 'VOTER_NOT_FOUND', message });
     }
@@ -135,7 +135,7 @@ export class VoterChangeHandler {
       ackWhenCommitted: true,
       deadlineMs: this.#core.nowMs + this.#core.timeouts.requestTimeoutMs,
       isVersionsRequestSent: true,
-      lastOffset: this.#append(role, without),
+      lastOffset: this.#append(role, remainingVoters),
     };
   }
 
@@ -216,7 +216,7 @@ export class VoterChangeHandler {
    * - The leader has committed a record in its epoch.
    * - The latest voters record is committed, even if the request that wrote it has timed out.
    */
-  #checkChangeAllowed(what: 'adding' | 'removing'): { role: Leader; voters: VoterSet } | Refusal {
+  #checkChangeAllowed(operation: 'adding' | 'removing'): { role: Leader; voters: VoterSet } | Refusal {
     const { role } = this.#core;
     if (role.name !== 'leader') return { error: 'NOT_LEADER_OR_FOLLOWER', message: null };
     const timedOut = (message: string): Refusal => ({ error: 'REQUEST_TIMED_OUT', message });
@@ -229,7 +229,7 @@ export class VoterChangeHandler {
     }
     const { kraftVersion, lastEntry } = this.#core.options.voters;
     if (kraftVersion === 0) {
-      const message = `Cluster doesn't support ${what} voter because the kraft.version feature is ${kraftVersion}`;
+      const message = `Cluster doesn't support ${operation} voter because the kraft.version feature is ${kraftVersion}`;
       return { error: 'UNSUPPORTED_VERSION', message };
     }
     if (lastEntry === null || lastEntry.offset >= highWatermark) {

@@ -49,17 +49,17 @@ export class VoterHistory {
 
   /** Adds a voter set to the history. `offset` must be greater than the offset of every earlier set. */
   addVoters(offset: number, voters: VoterSet): void {
-    this.#voters = appended(this.#voters, offset, voters);
+    this.#voters = withEntry(this.#voters, offset, voters);
   }
 
   addKraftVersion(offset: number, version: number): void {
-    this.#versions = appended(this.#versions, offset, version);
+    this.#versions = withEntry(this.#versions, offset, version);
   }
 
   /** Undoes the changes at or after `endOffset` when the log is truncated. */
   truncateTo(endOffset: number): void {
-    if ((this.#voters.at(-1)?.offset ?? -1) >= endOffset) this.#voters = before(this.#voters, endOffset);
-    if ((this.#versions.at(-1)?.offset ?? -1) >= endOffset) this.#versions = before(this.#versions, endOffset);
+    if ((this.#voters.at(-1)?.offset ?? -1) >= endOffset) this.#voters = entriesBefore(this.#voters, endOffset);
+    if ((this.#versions.at(-1)?.offset ?? -1) >= endOffset) this.#versions = entriesBefore(this.#versions, endOffset);
   }
 
   /**
@@ -67,8 +67,8 @@ export class VoterHistory {
    * again if all later entries are truncated.
    */
   trimBefore(startOffset: number): void {
-    this.#voters = from(this.#voters, startOffset);
-    this.#versions = from(this.#versions, startOffset);
+    this.#voters = entriesEffectiveFrom(this.#voters, startOffset);
+    this.#versions = entriesEffectiveFrom(this.#versions, startOffset);
   }
 
   clear(): void {
@@ -78,13 +78,13 @@ export class VoterHistory {
 
   /** The kraft.version and voters for the header of a snapshot that ends at `endOffset`. Null at kraft.version 0. */
   dynamicVotersBefore(endOffset: number): KraftVersionAndVoters | null {
-    const kraftVersion = before(this.#versions, endOffset).at(-1)?.value ?? 0;
-    const voters = before(this.#voters, endOffset).at(-1)?.value ?? null;
+    const kraftVersion = entriesBefore(this.#versions, endOffset).at(-1)?.value ?? 0;
+    const voters = entriesBefore(this.#voters, endOffset).at(-1)?.value ?? null;
     return kraftVersion === 0 || voters === null ? null : { kraftVersion, voters: toVotersRecord(voters) };
   }
 }
 
-function appended<T>(entries: readonly Entry<T>[], offset: number, value: T): readonly Entry<T>[] {
+function withEntry<T>(entries: readonly Entry<T>[], offset: number, value: T): readonly Entry<T>[] {
   const last = entries.at(-1);
   assert(
     last === undefined || offset > last.offset,
@@ -93,11 +93,11 @@ function appended<T>(entries: readonly Entry<T>[], offset: number, value: T): re
   return [...entries, { offset, value }];
 }
 
-function before<T>(entries: readonly Entry<T>[], endOffset: number): readonly Entry<T>[] {
+function entriesBefore<T>(entries: readonly Entry<T>[], endOffset: number): readonly Entry<T>[] {
   return entries.filter(({ offset }) => offset < endOffset);
 }
 
-function from<T>(entries: readonly Entry<T>[], startOffset: number): readonly Entry<T>[] {
+function entriesEffectiveFrom<T>(entries: readonly Entry<T>[], startOffset: number): readonly Entry<T>[] {
   const effectiveIndex = entries.findLastIndex(({ offset }) => offset < startOffset);
   return effectiveIndex <= 0 ? entries : entries.slice(effectiveIndex);
 }

@@ -31,7 +31,7 @@ export type ParsedVoterChangeRequest<A> =
 /** The state that a voter change request is validated against: the cluster id and whether this node is the leader. */
 export type VoterChangeContext = { readonly wire: RaftMessageContext; readonly isLeader: boolean };
 
-function refusal(
+function findRequestError(
   { wire, isLeader }: VoterChangeContext,
   clusterId: string | null,
 ): { readonly errorCode: number; readonly errorMessage: string | null } | null {
@@ -42,23 +42,23 @@ function refusal(
   return isLeader ? null : { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, errorMessage: null };
 }
 
-const invalid = (errorMessage: string | null) => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
+const invalidRequest = (errorMessage: string | null) => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
 
 export function parseAddVoterRequest(
   context: VoterChangeContext,
   request: AddRaftVoterRequest,
 ): ParsedVoterChangeRequest<AddVoterRequest> {
-  const refused = refusal(context, request.clusterId);
+  const refused = findRequestError(context, request.clusterId);
   if (refused !== null) return refused;
   const { voterId, voterDirectoryId, ackWhenCommitted, listeners } = request;
   if (voterId < 0 || directoryIdOrNull(voterDirectoryId) === null) {
-    return invalid("Add voter request didn't include a valid voter");
+    return invalidRequest("Add voter request didn't include a valid voter");
   }
   const { listenerName } = context.wire;
   const voter = voterOf(voterId, voterDirectoryId, listeners, listenerName);
   if (voter === null) {
     const message = `Add voter request didn't include the endpoint (${endpointsText(listeners)}) for the default listener`;
-    return invalid(`${message} ListenerName(${listenerName})`);
+    return invalidRequest(`${message} ListenerName(${listenerName})`);
   }
   return { request: { api: 'addVoter', voter, ackWhenCommitted } };
 }
@@ -67,11 +67,11 @@ export function parseRemoveVoterRequest(
   context: VoterChangeContext,
   request: RemoveRaftVoterRequest,
 ): ParsedVoterChangeRequest<RemoveVoterRequest> {
-  const refused = refusal(context, request.clusterId);
+  const refused = findRequestError(context, request.clusterId);
   if (refused !== null) return refused;
   const directoryId = directoryIdOrNull(request.voterDirectoryId);
   if (request.voterId < 0 || directoryId === null) {
-    return invalid("Remove voter request didn't include a valid voter");
+    return invalidRequest("Remove voter request didn't include a valid voter");
   }
   return { request: { api: 'removeVoter', voter: { id: request.voterId, directoryId } } };
 }
@@ -80,13 +80,13 @@ export function parseUpdateVoterRequest(
   wire: RaftMessageContext,
   request: UpdateRaftVoterRequest,
 ): ParsedVoterChangeRequest<UpdateVoterRequest> {
-  const refused = refusal({ wire, isLeader: true }, request.clusterId);
+  const refused = findRequestError({ wire, isLeader: true }, request.clusterId);
   if (refused !== null) return refused;
   const { voterId, voterDirectoryId, listeners, currentLeaderEpoch: epoch, kRaftVersionFeature } = request;
   const { minSupportedVersion: min, maxSupportedVersion: max } = kRaftVersionFeature;
   const voter = voterOf(voterId, voterDirectoryId, listeners, wire.listenerName);
   const isValid = voterId >= 0 && directoryIdOrNull(voterDirectoryId) !== null && min >= 0 && max >= min;
-  if (!isValid || voter === null) return invalid(null);
+  if (!isValid || voter === null) return invalidRequest(null);
   return { request: { api: 'updateVoter', epoch, voter: { ...voter, kraftVersions: { min, max } } } };
 }
 

@@ -50,7 +50,7 @@ export type RaftMessageContext = {
 export type ParsedRaftRequest<A> =
   { readonly request: A } | { readonly topLevelError: number } | { readonly partitionError: number };
 
-const codeOf: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
+const codesByError: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
   NONE: ErrorCode.NONE,
   BROKER_NOT_AVAILABLE: ErrorCode.BROKER_NOT_AVAILABLE,
   FENCED_LEADER_EPOCH: ErrorCode.FENCED_LEADER_EPOCH,
@@ -65,10 +65,10 @@ const codeOf: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
   DUPLICATE_VOTER: ErrorCode.DUPLICATE_VOTER,
   VOTER_NOT_FOUND: ErrorCode.VOTER_NOT_FOUND,
 };
-const errorOfCode = new Map(Object.entries(codeOf).map(([name, code]) => [code, name as RaftError]));
+const errorOfCode = new Map(Object.entries(codesByError).map(([name, code]) => [code, name as RaftError]));
 
 export function raftErrorToCode(error: RaftError): number {
-  return error === 'OTHER' ? ErrorCode.UNKNOWN_SERVER_ERROR : codeOf[error];
+  return error === 'OTHER' ? ErrorCode.UNKNOWN_SERVER_ERROR : codesByError[error];
 }
 
 export function raftErrorFromCode(code: number): RaftError {
@@ -83,14 +83,14 @@ export function directoryIdOrNull(directoryId: string): string | null {
   return toReplicaKey(0, directoryId).directoryId;
 }
 
-type Named = { readonly topicName: string };
-type Indexed = { readonly partitionIndex: number };
+type WithTopicName = { readonly topicName: string };
+type WithPartitionIndex = { readonly partitionIndex: number };
 
 /** Returns the request's single metadata partition, or the error code that rejects the request. */
-function onlyPartition<P extends Indexed>(
+function onlyPartition<P extends WithPartitionIndex>(
   context: RaftMessageContext,
   clusterId: string | null,
-  topics: readonly (Named & { readonly partitions: readonly P[] })[],
+  topics: readonly (WithTopicName & { readonly partitions: readonly P[] })[],
 ): { readonly partition: P } | { readonly topLevelError: number } | { readonly partitionError: number } {
   if (clusterId !== null && clusterId !== context.clusterId) {
     return { topLevelError: ErrorCode.INCONSISTENT_CLUSTER_ID };
@@ -197,9 +197,12 @@ function endpointsOf(
   return voter === null ? [] : [{ nodeId: voter.id, host: voter.host, port: voter.port }];
 }
 
-type Head = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
+type ResponseHeader = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
 
-export function buildVoteResponse(context: RaftMessageContext, response: Head & { granted: boolean; code?: number }) {
+export function buildVoteResponse(
+  context: RaftMessageContext,
+  response: ResponseHeader & { granted: boolean; code?: number },
+) {
   const { epoch: leaderEpoch, leader, granted: voteGranted } = response;
   const errorCode = response.code ?? raftErrorToCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch, voteGranted };
@@ -210,7 +213,7 @@ export function buildVoteResponse(context: RaftMessageContext, response: Head & 
   } satisfies Encodable<VoteResponse>;
 }
 
-export function buildQuorumEpochResponse(context: RaftMessageContext, response: Head & { code?: number }) {
+export function buildQuorumEpochResponse(context: RaftMessageContext, response: ResponseHeader & { code?: number }) {
   const { epoch: leaderEpoch, leader } = response;
   const errorCode = response.code ?? raftErrorToCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch };
@@ -295,7 +298,7 @@ export function buildBeginQuorumEpochRequest(
     leaderEpoch: request.epoch,
   };
   const topics = [{ topicName: metadataTopicName, partitions: [partition] }];
-  return { clusterId: context.clusterId, voterId: request.voter, topics, leaderEndpoints: ownEndpoints(context) };
+  return { clusterId: context.clusterId, voterId: request.voter, topics, leaderEndpoints: localEndpoints(context) };
 }
 
 export function buildEndQuorumEpochRequest(
@@ -304,11 +307,11 @@ export function buildEndQuorumEpochRequest(
 ): Encodable<EndQuorumEpochRequest> {
   const preferredCandidates = request.preferredCandidates.map((candidateId) => ({
     candidateId,
-    candidateDirectoryId: directoryOf(context, candidateId),
+    candidateDirectoryId: directoryIdOf(context, candidateId),
   }));
   const partition = { partitionIndex: 0, leaderId: request.leader, leaderEpoch: request.epoch, preferredCandidates };
   const topics = [{ topicName: metadataTopicName, partitions: [partition] }];
-  return { clusterId: context.clusterId, topics, leaderEndpoints: ownEndpoints(context) };
+  return { clusterId: context.clusterId, topics, leaderEndpoints: localEndpoints(context) };
 }
 
 export function buildFetchRequest(context: RaftMessageContext, request: QuorumFetchRequest): Encodable<FetchRequest> {
@@ -350,13 +353,13 @@ export function buildFetchSnapshotRequest(
   };
 }
 
-function ownEndpoints(context: RaftMessageContext): { name: string; host: string; port: number }[] {
+function localEndpoints(context: RaftMessageContext): { name: string; host: string; port: number }[] {
   return context.self === null
     ? []
     : [{ name: context.listenerName, host: context.self.host, port: context.self.port }];
 }
 
-function directoryOf(context: RaftMessageContext, id: number): string {
+function directoryIdOf(context: RaftMessageContext, id: number): string {
   return context.voterOf(id)?.directoryId ?? zeroUuid;
 }
 

@@ -27,7 +27,7 @@ type Attempt<Q> = {
 type Outcome<P> = { readonly kind: 'responded'; readonly response: P } | { readonly kind: 'not-sent' | 'unknown' };
 
 /** How often a pending request checks whether the active controller has changed. */
-const movedCheckMs = 100;
+const controllerCheckIntervalMs = 100;
 
 /** Sends a request to the active controller. Returns `not-sent` immediately if there is none. */
 export function attemptControllerRequest<Q, P>(
@@ -81,9 +81,9 @@ function untilControllerChanges<P>(
       const now = activeController();
       const hasMoved = now.leaderId !== null && (now.leaderId !== target.leaderId || now.epoch !== target.epoch);
       if (hasMoved) schedule(formerLeaderTimeoutMs, () => resolve(giveUp()));
-      else schedule(movedCheckMs, checkController);
+      else schedule(controllerCheckIntervalMs, checkController);
     };
-    schedule(movedCheckMs, checkController);
+    schedule(controllerCheckIntervalMs, checkController);
     outcome.then(resolve, reject).finally(() => timer?.cancel());
   });
 }

@@ -82,7 +82,7 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
       .catch(() => null);
     this.#isSending = false;
     if (this.#isClosed) return;
-    const accepted = response?.errorCode === ErrorCode.NONE ? acceptedIn(response) : new Set<string>();
+    const accepted = response?.errorCode === ErrorCode.NONE ? acceptedPartitionKeys(response) : new Set<string>();
     for (const each of batch) {
       const key = partitionName(each.topicId, each.partition);
       if (accepted.has(key)) each.onAccepted();
@@ -131,7 +131,7 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
   }
 }
 
-function acceptedIn(response: AssignReplicasToDirsResponse): Set<string> {
+function acceptedPartitionKeys(response: AssignReplicasToDirsResponse): Set<string> {
   const accepted = new Set<string>();
   for (const { topics } of response.directories) {
     for (const { topicId, partitions } of topics) {

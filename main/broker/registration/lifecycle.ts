@@ -203,12 +203,12 @@ export class BrokerLifecycle {
       this.#heartbeatNow();
       return;
     }
-    const why = response === null ? 'no controller responded' : errorName(response.errorCode);
+    const reason = response === null ? 'no controller responded' : errorName(response.errorCode);
     // Retry if no controller responded, if the request timed out on the controller, or if the session of this broker's
     // previous run has not expired yet.
     const canRetry = response === null || retriableRegistrationErrors.has(response.errorCode);
     if (!canRetry || clock.monotonicMs() >= this.#registrationDeadlineMs) {
-      this.#options.onFailure(`broker ${nodeId} could not register: ${why}`);
+      this.#options.onFailure(`broker ${nodeId} could not register: ${reason}`);
       return;
     }
     this.#schedule(clock.monotonicMs() + registrationRetryMs, () => void this.#register());

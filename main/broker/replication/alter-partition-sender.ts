@@ -50,7 +50,7 @@ export type AlterPartitionOutcome = {
  * The maximum number of ISR changes per AlterPartition request, which limits a request to a few milliseconds of
  * controller time. Further changes follow in the next request.
  */
-const perRequestMax = 1000;
+const partitionsPerRequestMax = 1000;
 /** The delay before a failed AlterPartition request is retried, as in Kafka. */
 const retryBackoffMs = 50;
 
@@ -105,7 +105,7 @@ export class AlterPartitionSender {
 
   /** Sends one request and applies its response. If the request fails, schedules a retry instead of throwing. */
   private async send(): Promise<void> {
-    const items = [...this.pending.values()].slice(0, perRequestMax);
+    const items = [...this.pending.values()].slice(0, partitionsPerRequestMax);
     for (const { partition } of items) this.pending.delete(partition);
     if (items.length === 0) return;
     this.isInFlight = true;

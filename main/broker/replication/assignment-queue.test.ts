@@ -18,7 +18,7 @@ function assignment(topic: string, partition: number, leaderEpoch = 0): LocalRep
   };
 }
 
-const many = (topic: string, count: number): LocalReplicaAssignment[] =>
+const topicAssignments = (topic: string, count: number): LocalReplicaAssignment[] =>
   Array.from({ length: count }, (_, index) => assignment(topic, index));
 
 /** `partMs` is the simulated time that each call of the queue's `apply` callback takes. */
@@ -42,7 +42,7 @@ function setUp(partMs = 0) {
 
 test('applies a small set of changes synchronously', () => {
   const { applied, queue } = setUp();
-  const changes = { removed: [], changed: many('orders', 3) };
+  const changes = { removed: [], changed: topicAssignments('orders', 3) };
   queue.enqueue(changes);
   expect(applied).toEqual([changes]);
   expect(queue.isDone).toBe(true);
@@ -50,7 +50,7 @@ test('applies a small set of changes synchronously', () => {
 
 test("applies 1000 partition changes in order and in chunks, but an internal topic's change immediately", async () => {
   const { world, applied, queue } = setUp();
-  queue.enqueue({ removed: [], changed: [...many('orders', 1000), assignment('__consumer_offsets', 7)] });
+  queue.enqueue({ removed: [], changed: [...topicAssignments('orders', 1000), assignment('__consumer_offsets', 7)] });
   expect(applied.map(({ changed }) => changed.map(({ topic }) => topic))).toEqual([['__consumer_offsets']]);
   await world.settle(queue.waitUntilDrained());
   const later = applied.slice(1).map(({ changed }) => changed.length);
@@ -62,13 +62,16 @@ test("applies 1000 partition changes in order and in chunks, but an internal top
 
 test("applies only a partition's latest change, and applies replica removals before replica creations", async () => {
   const { world, applied, queue } = setUp();
-  queue.enqueue({ removed: [], changed: many('orders', 60) });
+  queue.enqueue({ removed: [], changed: topicAssignments('orders', 60) });
   queue.enqueue({ removed: [], changed: [assignment('orders', 59, 4)] });
-  const [gone] = many('orders', 1);
-  if (gone === undefined) throw new Error('no partition');
-  queue.enqueue({ removed: [gone], changed: [{ ...gone, topicId: 'id-of-its-successor' as TopicId }] });
+  const [deletedPartition] = topicAssignments('orders', 1);
+  if (deletedPartition === undefined) throw new Error('no partition');
+  queue.enqueue({
+    removed: [deletedPartition],
+    changed: [{ ...deletedPartition, topicId: 'id-of-its-successor' as TopicId }],
+  });
   await world.settle(queue.waitUntilDrained());
-  expect(applied[0]?.removed).toEqual([gone]);
+  expect(applied[0]?.removed).toEqual([deletedPartition]);
   const changed = applied.flatMap((each) => each.changed);
   expect(changed).toHaveLength(60);
   expect(changed.filter(({ partition }) => partition === 59).map(({ leaderEpoch }) => leaderEpoch)).toEqual([4]);
@@ -80,7 +83,7 @@ test("applies only a partition's latest change, and applies replica removals bef
 test('yields to the event loop when its time slice is used up', async () => {
   const partsPerIteration = async (partMs: number): Promise<number> => {
     const { world, applied, queue } = setUp(partMs);
-    queue.enqueue({ removed: [], changed: many('orders', 500) });
+    queue.enqueue({ removed: [], changed: topicAssignments('orders', 500) });
     await world.settle(new Promise<void>((resolve) => world.runtimeFor(1).clock.soon(resolve)));
     const count = applied.length;
     queue.close();
@@ -93,6 +96,6 @@ test('yields to the event loop when its time slice is used up', async () => {
 
 test('does not split a large batch of replica changes for an internal topic into chunks', () => {
   const { hasMoreFlags, queue } = setUp();
-  queue.enqueue({ removed: [], changed: many('__consumer_offsets', replicaChangesPerLoopIteration + 2) });
+  queue.enqueue({ removed: [], changed: topicAssignments('__consumer_offsets', replicaChangesPerLoopIteration + 2) });
   expect(hasMoreFlags).toEqual([false]);
 });

@@ -32,15 +32,15 @@ export type ReplicaAssignmentQueueOptions = {
   readonly isUrgent: (topic: string) => boolean;
 };
 
-type Removed = AssignmentChanges['removed'][number];
-type Changed = AssignmentChanges['changed'][number];
+type RemovedReplica = AssignmentChanges['removed'][number];
+type ChangedReplica = AssignmentChanges['changed'][number];
 
-const keyOf = ({ topicId, partition }: Removed | Changed): string => `${topicId}:${partition}`;
+const keyOf = ({ topicId, partition }: RemovedReplica | ChangedReplica): string => `${topicId}:${partition}`;
 
 export class ReplicaAssignmentQueue {
   readonly #options: ReplicaAssignmentQueueOptions;
-  readonly #removed = new Map<string, Removed>();
-  readonly #changed = new Map<string, Changed>();
+  readonly #removed = new Map<string, RemovedReplica>();
+  readonly #changed = new Map<string, ChangedReplica>();
   #isDraining = false;
   #whenDone: (() => void)[] = [];
 

@@ -22,11 +22,11 @@ describe('DeadlineQueue', () => {
 
   test('a cancelled action never runs, even if other actions share its tick', async () => {
     const { world, queue, fired, note } = setUp();
-    const alone = queue.schedule(100, note('alone'));
+    const soleInTick = queue.schedule(100, note('alone'));
     const first = queue.schedule(200, note('first'));
     const middle = queue.schedule(200, note('middle'));
     queue.schedule(200, note('last'));
-    queue.cancel(alone);
+    queue.cancel(soleInTick);
     queue.cancel(middle);
     queue.cancel(middle);
     queue.cancel(first);

@@ -16,13 +16,13 @@ import {
 type Position = Encodable<FetchRequest['topics'][number]['partitions'][number]>;
 type Row = FetchResponse['responses'][number]['partitions'][number];
 
-function at(partition: number, fetchOffset: number, more: Position = {}): Position {
-  return { partition, fetchOffset, partitionMaxBytes: 1024 * 1024, ...more };
+function fetchPosition(partition: number, fetchOffset: number, overrides: Position = {}): Position {
+  return { partition, fetchOffset, partitionMaxBytes: 1024 * 1024, ...overrides };
 }
 
-function request(positions: Position[], more: Encodable<FetchRequest> = {}): Encodable<FetchRequest> {
+function request(positions: Position[], overrides: Encodable<FetchRequest> = {}): Encodable<FetchRequest> {
   const topics = positions.length === 0 ? [] : [{ topicId: testTopicId, partitions: positions }];
-  return { maxWaitMs: 0, minBytes: 1, maxBytes: 50 * 1024 * 1024, topics, ...more };
+  return { maxWaitMs: 0, minBytes: 1, maxBytes: 50 * 1024 * 1024, topics, ...overrides };
 }
 
 function rows(response: FetchResponse): Row[] {
@@ -37,7 +37,7 @@ function valuesOf(row: Row | undefined): string[] {
   return values;
 }
 
-async function oneNode(partitionCount = 1): Promise<ReplicationTestCluster> {
+async function startSingleNode(partitionCount = 1): Promise<ReplicationTestCluster> {
   const cluster = new ReplicationTestCluster({ seed: 1, nodeCount: 1 });
   await cluster.createTopic(partitionCount);
   return cluster;
@@ -54,9 +54,9 @@ function fetch(
 
 describe('a consumer fetch', () => {
   test('returns the committed records and the watermarks', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
-    const [row] = rows(await fetch(cluster, request([at(0, 1)])));
+    const [row] = rows(await fetch(cluster, request([fetchPosition(0, 1)])));
     expect(row).toMatchObject({
       errorCode: 0,
       highWatermark: 2,
@@ -69,16 +69,16 @@ describe('a consumer fetch', () => {
   });
 
   test('returns an empty list of aborted transactions, not null, with read_committed', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     await cluster.world.settle(cluster.produce(1, ['a']));
-    const [row] = rows(await fetch(cluster, request([at(0, 0)], { isolationLevel: 1 })));
+    const [row] = rows(await fetch(cluster, request([fetchPosition(0, 0)], { isolationLevel: 1 })));
     expect(row?.abortedTransactions).toEqual([]);
   });
 
   test('can identify topics by name in versions 4 to 12', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     await cluster.world.settle(cluster.produce(1, ['a']));
-    const body = { maxWaitMs: 0, minBytes: 1, topics: [{ topic: testTopic, partitions: [at(0, 0)] }] };
+    const body = { maxWaitMs: 0, minBytes: 1, topics: [{ topic: testTopic, partitions: [fetchPosition(0, 0)] }] };
     for (const version of [4, 11, 12]) {
       const response = await fetch(cluster, body, version);
       expect(response.responses[0]?.topic).toBe(testTopic);
@@ -87,9 +87,9 @@ describe('a consumer fetch', () => {
   });
 
   test('waits at the log end until the next append', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     await cluster.world.runFor(100);
-    const waiting = cluster.send(1, fetchApi, request([at(0, 0)], { maxWaitMs: 5000 }));
+    const waiting = cluster.send(1, fetchApi, request([fetchPosition(0, 0)], { maxWaitMs: 5000 }));
     await cluster.world.runFor(300);
     const appendMs = cluster.world.nowMs;
     const produced = cluster.produce(1, ['a']);
@@ -100,16 +100,20 @@ describe('a consumer fetch', () => {
   });
 
   test('returns no records once maxWaitMs has passed', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     const startMs = cluster.world.nowMs;
-    const response = await fetch(cluster, request([at(0, 0)], { maxWaitMs: 700 }));
+    const response = await fetch(cluster, request([fetchPosition(0, 0)], { maxWaitMs: 700 }));
     expect(cluster.world.nowMs - startMs).toBeGreaterThanOrEqual(700);
     expect(rows(response)).toMatchObject([{ errorCode: 0, highWatermark: 0 }]);
   });
 
   test('waits until minBytes have accumulated across partitions', async () => {
-    const cluster = await oneNode(2);
-    const waiting = cluster.send(1, fetchApi, request([at(0, 0), at(1, 0)], { maxWaitMs: 5000, minBytes: 150 }));
+    const cluster = await startSingleNode(2);
+    const waiting = cluster.send(
+      1,
+      fetchApi,
+      request([fetchPosition(0, 0), fetchPosition(1, 0)], { maxWaitMs: 5000, minBytes: 150 }),
+    );
     let hasResponse = false;
     void waiting.then(() => (hasResponse = true));
     await cluster.world.settle(cluster.produce(1, ['a'], { index: 0 }));
@@ -122,25 +126,25 @@ describe('a consumer fetch', () => {
   });
 
   test('exceeds the size limits only for the first batch', async () => {
-    const cluster = await oneNode(2);
+    const cluster = await startSingleNode(2);
     await cluster.world.settle(cluster.produce(1, ['x'.repeat(2000)], { index: 0 }));
     await cluster.world.settle(cluster.produce(1, ['y'.repeat(2000)], { index: 1 }));
-    const response = await fetch(cluster, request([at(0, 0), at(1, 0)], { maxBytes: 100 }));
+    const response = await fetch(cluster, request([fetchPosition(0, 0), fetchPosition(1, 0)], { maxBytes: 100 }));
     expect(rows(response).map((row) => valuesOf(row).length)).toEqual([1, 0]);
     const limited = await fetch(
       cluster,
-      request([at(0, 0, { partitionMaxBytes: 10 }), at(1, 0, { partitionMaxBytes: 10 })]),
+      request([fetchPosition(0, 0, { partitionMaxBytes: 10 }), fetchPosition(1, 0, { partitionMaxBytes: 10 })]),
     );
     expect(rows(limited).map((row) => valuesOf(row).length)).toEqual([1, 0]);
   });
 
   test('returns partitions in request order, even if a topic is repeated', async () => {
-    const cluster = await oneNode(2);
+    const cluster = await startSingleNode(2);
     const other = testTopicId.replace(/^./, 'z');
     const topics = [
-      { topicId: testTopicId, partitions: [at(1, 0)] },
-      { topicId: other, partitions: [at(0, 0)] },
-      { topicId: testTopicId, partitions: [at(0, 0)] },
+      { topicId: testTopicId, partitions: [fetchPosition(1, 0)] },
+      { topicId: other, partitions: [fetchPosition(0, 0)] },
+      { topicId: testTopicId, partitions: [fetchPosition(0, 0)] },
     ];
     const { responses } = await fetch(cluster, request([], { topics }));
     expect(responses.map(({ topicId, partitions }) => [topicId, partitions[0]?.partitionIndex])).toEqual([
@@ -151,19 +155,19 @@ describe('a consumer fetch', () => {
   });
 
   test('fails for an offset out of range, an unknown leader epoch or an unknown partition', async () => {
-    const cluster = await oneNode();
+    const cluster = await startSingleNode();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const code = async (position: Position): Promise<number | undefined> =>
       rows(await fetch(cluster, request([position], { maxWaitMs: 500 })))[0]?.errorCode;
-    expect(await code(at(0, 2))).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
-    expect(await code(at(0, Number.MAX_SAFE_INTEGER))).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
-    expect(await code(at(0, 0, { currentLeaderEpoch: 5 }))).toBe(ErrorCode.UNKNOWN_LEADER_EPOCH);
-    expect(await code(at(9, 0))).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    expect(await code(fetchPosition(0, 2))).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
+    expect(await code(fetchPosition(0, Number.MAX_SAFE_INTEGER))).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
+    expect(await code(fetchPosition(0, 0, { currentLeaderEpoch: 5 }))).toBe(ErrorCode.UNKNOWN_LEADER_EPOCH);
+    expect(await code(fetchPosition(9, 0))).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   });
 
   test('fails with UNKNOWN_TOPIC_ID for an unknown topic id', async () => {
-    const cluster = await oneNode();
-    const topics = [{ topicId: 'AAAAAAAAAAAAAAAAAAAAzz'.slice(0, 21) + 'Q', partitions: [at(0, 0)] }];
+    const cluster = await startSingleNode();
+    const topics = [{ topicId: 'AAAAAAAAAAAAAAAAAAAAzz'.slice(0, 21) + 'Q', partitions: [fetchPosition(0, 0)] }];
     const [row] = rows(await fetch(cluster, request([], { topics })));
     expect(row?.errorCode).toBe(ErrorCode.UNKNOWN_TOPIC_ID);
   });
@@ -174,7 +178,7 @@ describe('a consumer fetch', () => {
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     cluster.controller.elect(cluster.key, toBrokerId(2));
     await cluster.world.runUntil(() => cluster.node(2).partition().isLeader, 1000);
-    const [row] = rows(await fetch(cluster, request([at(0, 5, { lastFetchedEpoch: 0 })]), undefined, 2));
+    const [row] = rows(await fetch(cluster, request([fetchPosition(0, 5, { lastFetchedEpoch: 0 })]), undefined, 2));
     expect(row).toMatchObject({ errorCode: 0, divergingEpoch: { epoch: 0, endOffset: 2 } });
   });
 
@@ -183,7 +187,7 @@ describe('a consumer fetch', () => {
     await cluster.createTopic();
     cluster.controller.elect(cluster.key, toBrokerId(2));
     await cluster.world.runFor(100);
-    const old = await fetch(cluster, request([at(0, 0, { currentLeaderEpoch: 0 })]), undefined, 1);
+    const old = await fetch(cluster, request([fetchPosition(0, 0, { currentLeaderEpoch: 0 })]), undefined, 1);
     expect(rows(old)[0]).toMatchObject({
       errorCode: ErrorCode.FENCED_LEADER_EPOCH,
       currentLeader: { leaderId: 2, leaderEpoch: 1 },
@@ -196,8 +200,8 @@ describe('a consumer fetch', () => {
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
-    expect(valuesOf(rows(await fetch(cluster, request([at(0, 0)]), undefined, 3))[0])).toEqual(['a']);
-    const byName = { maxWaitMs: 0, minBytes: 1, topics: [{ topic: testTopic, partitions: [at(0, 0)] }] };
+    expect(valuesOf(rows(await fetch(cluster, request([fetchPosition(0, 0)]), undefined, 3))[0])).toEqual(['a']);
+    const byName = { maxWaitMs: 0, minBytes: 1, topics: [{ topic: testTopic, partitions: [fetchPosition(0, 0)] }] };
     expect(rows(await fetch(cluster, byName, 10, 3))[0]?.errorCode).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   });
 
@@ -206,11 +210,11 @@ describe('a consumer fetch', () => {
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
-    const [row] = rows(await fetch(cluster, request([at(0, 0)], { rackId: 'rack-3', maxWaitMs: 5000 })));
+    const [row] = rows(await fetch(cluster, request([fetchPosition(0, 0)], { rackId: 'rack-3', maxWaitMs: 5000 })));
     expect(row).toMatchObject({ errorCode: 0, preferredReadReplica: 3 });
     expect(row?.records?.length).toBe(0);
-    const [own] = rows(await fetch(cluster, request([at(0, 0)], { rackId: 'rack-1' })));
-    expect(own).toMatchObject({ preferredReadReplica: -1 });
+    const [sameRackRow] = rows(await fetch(cluster, request([fetchPosition(0, 0)], { rackId: 'rack-1' })));
+    expect(sameRackRow).toMatchObject({ preferredReadReplica: -1 });
   });
 });
 
@@ -222,7 +226,7 @@ describe('idle follower fetches', () => {
     const waitedMs: number[] = [];
     for (const replicaId of [2, 3]) {
       const requestedMs = cluster.world.nowMs;
-      const poll = request([at(0, 0)], { maxWaitMs: 500, replicaState: { replicaId, replicaEpoch: -1 } });
+      const poll = request([fetchPosition(0, 0)], { maxWaitMs: 500, replicaState: { replicaId, replicaEpoch: -1 } });
       void cluster.send(1, fetchApi, poll).then(() => {
         respondedMs.push(cluster.world.nowMs);
         waitedMs.push(cluster.world.nowMs - requestedMs);
@@ -239,8 +243,11 @@ describe('idle follower fetches', () => {
 
 describe('a fetch session', () => {
   test('returns all partitions at first, and then only those that changed', async () => {
-    const cluster = await oneNode(3);
-    const opened = await fetch(cluster, request([at(0, 0), at(1, 0), at(2, 0)], { sessionEpoch: 0 }));
+    const cluster = await startSingleNode(3);
+    const opened = await fetch(
+      cluster,
+      request([fetchPosition(0, 0), fetchPosition(1, 0), fetchPosition(2, 0)], { sessionEpoch: 0 }),
+    );
     expect(opened.sessionId).not.toBe(0);
     expect(rows(opened).map((row) => row.partitionIndex)).toEqual([0, 1, 2]);
     const { sessionId } = opened;
@@ -250,15 +257,18 @@ describe('a fetch session', () => {
     const news = await fetch(cluster, request([], { sessionId, sessionEpoch: 2 }));
     expect(rows(news).map((row) => [row.partitionIndex, valuesOf(row)])).toEqual([[1, ['a']]]);
     // The fetch offset has not advanced, so the same records are returned again.
-    const again = await fetch(cluster, request([], { sessionId, sessionEpoch: 3 }));
-    expect(rows(again).map(valuesOf)).toEqual([['a']]);
-    const past = await fetch(cluster, request([at(1, 1)], { sessionId, sessionEpoch: 4 }));
+    const repeatedResponse = await fetch(cluster, request([], { sessionId, sessionEpoch: 3 }));
+    expect(rows(repeatedResponse).map(valuesOf)).toEqual([['a']]);
+    const past = await fetch(cluster, request([fetchPosition(1, 1)], { sessionId, sessionEpoch: 4 }));
     expect(past.responses).toEqual([]);
   });
 
   test('completes a waiting fetch when one of its partitions gets records', async () => {
-    const cluster = await oneNode(3);
-    const { sessionId } = await fetch(cluster, request([at(0, 0), at(1, 0), at(2, 0)], { sessionEpoch: 0 }));
+    const cluster = await startSingleNode(3);
+    const { sessionId } = await fetch(
+      cluster,
+      request([fetchPosition(0, 0), fetchPosition(1, 0), fetchPosition(2, 0)], { sessionEpoch: 0 }),
+    );
     const waiting = cluster.send(1, fetchApi, request([], { sessionId, sessionEpoch: 1, maxWaitMs: 10_000 }));
     await cluster.world.runFor(1000);
     await cluster.world.settle(cluster.produce(1, ['a'], { index: 2 }));
@@ -272,7 +282,7 @@ describe('a fetch session', () => {
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     cluster.controller.elect(cluster.key, toBrokerId(2));
     await cluster.world.runUntil(() => cluster.node(2).partition().isLeader, 1000);
-    const position = (fetchOffset: number) => at(0, fetchOffset, { lastFetchedEpoch: 0 });
+    const position = (fetchOffset: number) => fetchPosition(0, fetchOffset, { lastFetchedEpoch: 0 });
     const { sessionId, ...opened } = await fetch(cluster, request([position(5)], { sessionEpoch: 0 }), undefined, 2);
     expect(rows({ sessionId, ...opened })[0]?.divergingEpoch).toMatchObject({ epoch: 0, endOffset: 2 });
     // A follower ignores the watermarks in a response with a diverging epoch, so the next response must include them
@@ -282,10 +292,13 @@ describe('a fetch session', () => {
   });
 
   test('rotates through the partitions when a response cannot fit them all within maxBytes', async () => {
-    const cluster = await oneNode(2);
+    const cluster = await startSingleNode(2);
     for (const index of [0, 1])
       await cluster.world.settle(cluster.produce(1, [`p${index}`.padEnd(500, 'x')], { index }));
-    const { sessionId } = await fetch(cluster, request([at(0, 0), at(1, 0)], { sessionEpoch: 0, maxBytes: 1 }));
+    const { sessionId } = await fetch(
+      cluster,
+      request([fetchPosition(0, 0), fetchPosition(1, 0)], { sessionEpoch: 0, maxBytes: 1 }),
+    );
     const seen: (number | undefined)[] = [];
     for (let epoch = 1; epoch <= 4; epoch++) {
       const response = await fetch(cluster, request([], { sessionId, sessionEpoch: epoch, maxBytes: 1 }));
@@ -295,8 +308,11 @@ describe('a fetch session', () => {
   });
 
   test('drops forgotten partitions and closes when none remain', async () => {
-    const cluster = await oneNode(2);
-    const { sessionId } = await fetch(cluster, request([at(0, 0), at(1, 0)], { sessionEpoch: 0 }));
+    const cluster = await startSingleNode(2);
+    const { sessionId } = await fetch(
+      cluster,
+      request([fetchPosition(0, 0), fetchPosition(1, 0)], { sessionEpoch: 0 }),
+    );
     const forget = (partitions: number[]): Encodable<FetchRequest> => ({
       forgottenTopicsData: [{ topicId: testTopicId, partitions }],
     });
@@ -304,15 +320,15 @@ describe('a fetch session', () => {
     await cluster.world.settle(cluster.produce(1, ['a'], { index: 0 }));
     expect((await fetch(cluster, request([], { sessionId, sessionEpoch: 2 }))).responses).toEqual([]);
     expect((await fetch(cluster, request([], { sessionId, sessionEpoch: 3, ...forget([1]) }))).sessionId).toBe(0);
-    const gone = await fetch(cluster, request([], { sessionId, sessionEpoch: 4 }));
-    expect(gone.errorCode).toBe(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+    const closedSessionResponse = await fetch(cluster, request([], { sessionId, sessionEpoch: 4 }));
+    expect(closedSessionResponse.errorCode).toBe(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
   });
 
   test('rejects a wrong epoch, an unknown id and a switch from topic ids to names', async () => {
-    const cluster = await oneNode();
-    const { sessionId } = await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
-    const code = async (more: Encodable<FetchRequest>, version?: number): Promise<number> =>
-      (await fetch(cluster, request([], more), version)).errorCode;
+    const cluster = await startSingleNode();
+    const { sessionId } = await fetch(cluster, request([fetchPosition(0, 0)], { sessionEpoch: 0 }));
+    const code = async (overrides: Encodable<FetchRequest>, version?: number): Promise<number> =>
+      (await fetch(cluster, request([], overrides), version)).errorCode;
     expect(await code({ sessionId, sessionEpoch: 7 })).toBe(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
     expect(await code({ sessionId: sessionId + 1, sessionEpoch: 1 })).toBe(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
     expect(await code({ sessionId, sessionEpoch: 1 }, 12)).toBe(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
@@ -321,8 +337,8 @@ describe('a fetch session', () => {
   test('no session is created when the cache is full, but the fetch is still served', async () => {
     const cluster = new ReplicationTestCluster({ seed: 9, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
-    expect((await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }))).sessionId).not.toBe(0);
-    const second = await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
+    expect((await fetch(cluster, request([fetchPosition(0, 0)], { sessionEpoch: 0 }))).sessionId).not.toBe(0);
+    const second = await fetch(cluster, request([fetchPosition(0, 0)], { sessionEpoch: 0 }));
     expect(second.sessionId).toBe(0);
     expect(rows(second)).toMatchObject([{ errorCode: 0 }]);
   });
@@ -330,9 +346,9 @@ describe('a fetch session', () => {
   test('a session that has been idle for two minutes is evicted to make room for a new one', async () => {
     const cluster = new ReplicationTestCluster({ seed: 10, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
-    await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
+    await fetch(cluster, request([fetchPosition(0, 0)], { sessionEpoch: 0 }));
     await cluster.world.runFor(121_000);
-    expect((await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }))).sessionId).not.toBe(0);
+    expect((await fetch(cluster, request([fetchPosition(0, 0)], { sessionEpoch: 0 }))).sessionId).not.toBe(0);
   });
 });
 
@@ -341,10 +357,10 @@ describe('a fetch with an unauthorized topic', () => {
   const secretId = toTopicId('c2VjcmV0LXNlY3JldC1zZQ');
   const denySecret = (topicId: string): number =>
     topicId === secretId ? ErrorCode.TOPIC_AUTHORIZATION_FAILED : ErrorCode.NONE;
-  const both = [testTopicId, secretId].map((topicId) => ({ topicId, partitions: [at(0, 0)] }));
+  const both = [testTopicId, secretId].map((topicId) => ({ topicId, partitions: [fetchPosition(0, 0)] }));
 
-  async function twoTopics(): Promise<ReplicationTestCluster> {
-    const cluster = await oneNode();
+  async function startWithTwoTopics(): Promise<ReplicationTestCluster> {
+    const cluster = await startSingleNode();
     cluster.controller.createTopic(secret, secretId, 1, [1]);
     await cluster.world.runFor(100);
     const hidden = buildTestBatch(['hidden']);
@@ -370,14 +386,14 @@ describe('a fetch with an unauthorized topic', () => {
   const refusal = [secretId, ErrorCode.TOPIC_AUTHORIZATION_FAILED, []];
 
   test("fails only the unauthorized topic and still returns the other topic's records", async () => {
-    const cluster = await twoTopics();
+    const cluster = await startWithTwoTopics();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const reply = await cluster.world.settle(guardedFetch(cluster, { ...request([]), topics: both }));
     expect(codesOf(reply)).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
   test('an incremental fetch rechecks access to the topics in its session and returns the error', async () => {
-    const cluster = await twoTopics();
+    const cluster = await startWithTwoTopics();
     const opening = { ...request([], { sessionEpoch: 0 }), topics: both.slice(1) };
     const { sessionId } = await cluster.world.settle(guardedFetch(cluster, opening, () => ErrorCode.NONE));
     const next = guardedFetch(cluster, request([], { sessionId, sessionEpoch: 1 }), () => ErrorCode.UNKNOWN_TOPIC_ID);
@@ -385,7 +401,7 @@ describe('a fetch with an unauthorized topic', () => {
   });
 
   test('fails immediately if the unauthorized topic is the only one requested', async () => {
-    const cluster = await twoTopics();
+    const cluster = await startWithTwoTopics();
     const startMs = cluster.world.nowMs;
     const topics = both.slice(1);
     const body = { ...request([], { maxWaitMs: 5000 }), topics };
@@ -394,7 +410,7 @@ describe('a fetch with an unauthorized topic', () => {
   });
 
   test('keeps waiting when records are appended only to the unauthorized topic', async () => {
-    const cluster = await twoTopics();
+    const cluster = await startWithTwoTopics();
     const waiting = guardedFetch(cluster, { ...request([], { maxWaitMs: 5000 }), topics: both });
     let hasResponse = false;
     void waiting.then(() => (hasResponse = true));
@@ -407,7 +423,7 @@ describe('a fetch with an unauthorized topic', () => {
   });
 
   test('repeats the authorization error in every response of a fetch session', async () => {
-    const cluster = await twoTopics();
+    const cluster = await startWithTwoTopics();
     const opened = await cluster.world.settle(
       guardedFetch(cluster, { ...request([], { sessionEpoch: 0 }), topics: both }),
     );

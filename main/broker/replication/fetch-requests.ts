@@ -113,8 +113,8 @@ export class FetchRequestHandler {
    */
   wakeAll(): void {
     if (this.woken.length === 0) return;
-    const woken = this.woken.splice(0);
-    for (const wait of woken) {
+    const readyWaits = this.woken.splice(0);
+    for (const wait of readyWaits) {
       wait.isQueued = false;
       if (!wait.isDone && this.canComplete(wait)) this.finish(wait);
     }
@@ -431,13 +431,13 @@ class FetchWait implements FetchSessionWaiter {
     mode: Mode,
     fetch: FetchParameters,
     resolve: (response: Encodable<FetchResponse>) => void,
-    woken: FetchWait[],
+    wakeQueue: FetchWait[],
   ) {
     this.session = session;
     this.mode = mode;
     this.fetch = fetch;
     this.resolve = resolve;
-    this.woken = woken;
+    this.woken = wakeQueue;
   }
 
   onEntryChanged(entry: FetchSessionEntry, change: PartitionChangeKind): void {

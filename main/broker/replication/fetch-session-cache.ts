@@ -69,9 +69,9 @@ export class FetchSessionCache {
     for (const session of this.sessions.values()) {
       const isOld = nowMs - session.createdMs > sessionEvictionMs;
       const isEvictable = incoming.isFollower ? !session.isFollower || isOld : !session.isFollower && isOld;
-      if (isEvictable && (victim === null || isSmaller(session, victim))) victim = session;
+      if (isEvictable && (victim === null || hasLowerPriority(session, victim))) victim = session;
     }
-    if (victim === null || !isSmaller(victim, incoming)) return false;
+    if (victim === null || !hasLowerPriority(victim, incoming)) return false;
     this.remove(victim);
     return true;
   }
@@ -88,7 +88,7 @@ export class FetchSessionCache {
  * Whether `a` should be evicted before `b`. Consumer sessions are evicted before follower sessions, and then smaller
  * sessions before larger ones.
  */
-function isSmaller(a: FetchSession, b: FetchSession): boolean {
+function hasLowerPriority(a: FetchSession, b: FetchSession): boolean {
   if (a.isFollower !== b.isFollower) return !a.isFollower;
   return a.entryCount < b.entryCount;
 }

@@ -21,23 +21,23 @@ function follower(id: number, logEndOffset: number, lastCaughtUpMs = 0): Followe
   return { ...newFollowerProgress(toBrokerId(id)), logEndOffset, lastCaughtUpMs };
 }
 
-function committed(...ids: number[]): IsrState {
+function committedIsr(...ids: number[]): IsrState {
   return { kind: 'committed', inSync: ids.map(toBrokerId) };
 }
 
 function highWatermark(
   inSync: IsrState,
   followers: FollowerProgress[],
-  more: { inSyncMin?: number; eligible?: boolean } = {},
+  overrides: { inSyncMin?: number; eligible?: boolean } = {},
 ): number {
   return nextHighWatermark({
     leaderLogEndOffset: 100,
     followers,
     inSync,
-    inSyncMin: more.inSyncMin ?? 1,
+    inSyncMin: overrides.inSyncMin ?? 1,
     nowMs: 50_000,
     replicaLagTimeMaxMs: 1000,
-    eligibility: { isEligible: () => more.eligible ?? true },
+    eligibility: { isEligible: () => overrides.eligible ?? true },
   });
 }
 
@@ -84,48 +84,48 @@ describe('follower progress', () => {
 
 describe('the ISR state', () => {
   test('a pending expansion adds the replica to the maximal ISR but not to the committed ISR', () => {
-    const state = proposeIsrExpansion(committed(1, 2), three);
+    const state = proposeIsrExpansion(committedIsr(1, 2), three);
     expect(state.inSync).toEqual([one, two]);
     expect(maximalIsr(state)).toEqual([one, two, three]);
   });
 
   test('a pending shrink keeps the removed replica in the maximal ISR', () => {
-    const state = proposeIsrShrink(committed(1, 2, 3), [three]);
+    const state = proposeIsrShrink(committedIsr(1, 2, 3), [three]);
     expect(state.proposed).toEqual([one, two]);
     expect(maximalIsr(state)).toEqual([one, two, three]);
   });
 
   test('only members that have lagged for longer than replica.lag.time.max.ms are out of sync', () => {
     const followers = [follower(2, 100, 0), follower(3, 90, 49_500), follower(4, 90, 48_999), follower(5, 90, 0)];
-    expect(outOfSyncReplicas(committed(1, 2, 3, 4), followers, 100, 50_000, 1000)).toEqual([4]);
+    expect(outOfSyncReplicas(committedIsr(1, 2, 3, 4), followers, 100, 50_000, 1000)).toEqual([4]);
   });
 });
 
 describe('the high watermark', () => {
   test('is the lowest log end offset in the ISR', () => {
-    expect(highWatermark(committed(1, 2, 3), [follower(2, 80), follower(3, 90)])).toBe(80);
+    expect(highWatermark(committedIsr(1, 2, 3), [follower(2, 80), follower(3, 90)])).toBe(80);
   });
 
   test('ignores a replica outside the ISR', () => {
-    expect(highWatermark(committed(1, 2), [follower(2, 95), follower(3, 10)])).toBe(95);
+    expect(highWatermark(committedIsr(1, 2), [follower(2, 95), follower(3, 10)])).toBe(95);
   });
 
   test('waits for a replica that is joining the ISR or is eligible to join', () => {
-    expect(highWatermark(proposeIsrExpansion(committed(1, 2), three), [follower(2, 95), follower(3, 60)])).toBe(60);
+    expect(highWatermark(proposeIsrExpansion(committedIsr(1, 2), three), [follower(2, 95), follower(3, 60)])).toBe(60);
     const caughtUp = follower(3, 60, 49_900);
-    expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp])).toBe(60);
-    expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp], { eligible: false })).toBe(95);
+    expect(highWatermark(committedIsr(1, 2), [follower(2, 95), caughtUp])).toBe(60);
+    expect(highWatermark(committedIsr(1, 2), [follower(2, 95), caughtUp], { eligible: false })).toBe(95);
   });
 
   test('does not advance while the ISR is below min.insync.replicas', () => {
-    expect(highWatermark(committed(1), [follower(2, 10), follower(3, 10)], { inSyncMin: 2 })).toBe(-1);
+    expect(highWatermark(committedIsr(1), [follower(2, 10), follower(3, 10)], { inSyncMin: 2 })).toBe(-1);
   });
 
   test('does not advance until every ISR member has fetched', () => {
-    expect(highWatermark(committed(1, 2), [follower(2, -1)])).toBe(-1);
+    expect(highWatermark(committedIsr(1, 2), [follower(2, -1)])).toBe(-1);
   });
 
   test('equals the log end offset with a single replica', () => {
-    expect(highWatermark(committed(1), [])).toBe(100);
+    expect(highWatermark(committedIsr(1), [])).toBe(100);
   });
 });

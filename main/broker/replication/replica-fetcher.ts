@@ -279,9 +279,9 @@ export class ReplicaFetcher {
   }
 
   private takeForgotten(): { topicId: TopicId; partitions: number[] }[] {
-    const taken = [...this.forgotten].map(([topicId, indexes]) => ({ topicId, partitions: [...indexes] }));
+    const forgottenTopics = [...this.forgotten].map(([topicId, indexes]) => ({ topicId, partitions: [...indexes] }));
     this.forgotten.clear();
-    return taken;
+    return forgottenTopics;
   }
 
   private onFailure(sent: SentRequest): void {
@@ -321,17 +321,21 @@ export class ReplicaFetcher {
     this.failureCount = 0;
     if (response.errorCode !== ErrorCode.NONE) {
       this.inFlight--;
-      const isGone = response.errorCode === ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
+      const isSessionNotFound = response.errorCode === ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
       if (isSessionError(response.errorCode)) {
-        this.restartSession(isGone ? noSessionId : this.sessionId);
+        this.restartSession(isSessionNotFound ? noSessionId : this.sessionId);
         this.fetchIfNeeded();
       } else this.onFailure(sent);
       return;
     }
     this.updateSession(sent, response.sessionId);
-    const taken = runInTimeSlices(this.options.clock, this.applyPartitions(sent, response), partitionsPerIteration);
-    if (taken === undefined) this.onResponseApplied(sent);
-    else void taken.then(() => this.onResponseApplied(sent));
+    const applyPromise = runInTimeSlices(
+      this.options.clock,
+      this.applyPartitions(sent, response),
+      partitionsPerIteration,
+    );
+    if (applyPromise === undefined) this.onResponseApplied(sent);
+    else void applyPromise.then(() => this.onResponseApplied(sent));
   }
 
   /**

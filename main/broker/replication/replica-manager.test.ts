@@ -12,7 +12,7 @@ import {
 } from '../../../tests/support/replication-test-cluster.ts';
 import { ReplicationError } from './contract.ts';
 
-async function threeNodes(seed: number): Promise<ReplicationTestCluster> {
+async function startThreeNodes(seed: number): Promise<ReplicationTestCluster> {
   const cluster = new ReplicationTestCluster({ seed });
   await cluster.createTopic();
   return cluster;
@@ -30,7 +30,7 @@ function watch(promise: Promise<ProducePartitionResult>): { row: ProducePartitio
 
 describe('replication', () => {
   test('records acknowledged with acks=all are on all replicas, and followers learn the high watermark', async () => {
-    const cluster = await threeNodes(1);
+    const cluster = await startThreeNodes(1);
     const row = await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     expect(row).toMatchObject({ errorCode: 0, baseOffset: 0 });
     for (const id of [2, 3]) expect(cluster.values(id)).toEqual(['a', 'b']);
@@ -39,7 +39,7 @@ describe('replication', () => {
   });
 
   test('an acks=all write completes without waiting for a poll interval', async () => {
-    const cluster = await threeNodes(2);
+    const cluster = await startThreeNodes(2);
     await cluster.world.runFor(3000);
     const startMs = cluster.world.nowMs;
     await cluster.world.settle(cluster.produce(1, ['a']));
@@ -47,7 +47,7 @@ describe('replication', () => {
   });
 
   test('acks=1 succeeds while the followers are unreachable', async () => {
-    const cluster = await threeNodes(3);
+    const cluster = await startThreeNodes(3);
     cluster.world.cutBoth(1, 2);
     cluster.world.cutBoth(1, 3);
     const row = await cluster.world.settle(cluster.produce(1, ['a'], { acks: 1 }), 100);
@@ -56,7 +56,7 @@ describe('replication', () => {
   });
 
   test('acks=all waits for the whole ISR and completes once the lagging follower is removed', async () => {
-    const cluster = await threeNodes(4);
+    const cluster = await startThreeNodes(4);
     cluster.world.cutBoth(1, 3);
     const watched = watch(cluster.produce(1, ['a']));
     await cluster.world.runFor(900);
@@ -68,7 +68,7 @@ describe('replication', () => {
   });
 
   test('a follower rejoins the ISR after catching up', async () => {
-    const cluster = await threeNodes(5);
+    const cluster = await startThreeNodes(5);
     cluster.world.cutBoth(1, 3);
     await cluster.world.settle(cluster.produce(1, ['a']));
     expect(cluster.controller.partitions.get(cluster.key)?.inSyncReplicas).toEqual([1, 2]);
@@ -81,7 +81,7 @@ describe('replication', () => {
   });
 
   test("a fetch sent before a follower's removal from the ISR does not add the follower back", async () => {
-    const cluster = await threeNodes(6);
+    const cluster = await startThreeNodes(6);
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
     cluster.world.cutBoth(1, 2);
@@ -111,8 +111,10 @@ describe('replication', () => {
     cluster.world.kill(2);
     // From here on, the test sends broker 2's fetches itself. A later fetch drops partition 0 from the session, as
     // broker 2 would if that partition's log directory failed.
-    const poll = (more: Encodable<FetchRequest>) =>
-      cluster.world.settle(cluster.send(1, fetchApi, { replicaState: { replicaId: 2, replicaEpoch: -1 }, ...more }));
+    const poll = (overrides: Encodable<FetchRequest>) =>
+      cluster.world.settle(
+        cluster.send(1, fetchApi, { replicaState: { replicaId: 2, replicaEpoch: -1 }, ...overrides }),
+      );
     const partitions = [0, 1].map((partition) => ({ partition, fetchOffset: 0, partitionMaxBytes: 1000 }));
     const { sessionId } = await poll({ sessionEpoch: 0, topics: [{ topicId: testTopicId, partitions }] });
     cluster.controller.fence(toBrokerId(2));
@@ -130,7 +132,7 @@ describe('replication', () => {
   test.each([7, 9, 10, 11])(
     'an idle follower rejoins the ISR if it caught up while the ISR shrink was in flight (seed %i)',
     async (seed) => {
-      const cluster = await threeNodes(seed);
+      const cluster = await startThreeNodes(seed);
       await cluster.world.settle(cluster.produce(1, ['a']));
       const inSync = (): readonly number[] => cluster.controller.partitions.get(cluster.key)?.inSyncReplicas ?? [];
       cluster.controller.isReachable = false;
@@ -147,7 +149,7 @@ describe('replication', () => {
   );
 
   test('acks=all is rejected before the append when the ISR is below min.insync.replicas', async () => {
-    const cluster = await threeNodes(6);
+    const cluster = await startThreeNodes(6);
     cluster.controller.fence(toBrokerId(2));
     cluster.controller.fence(toBrokerId(3));
     await cluster.world.runFor(50);
@@ -157,7 +159,7 @@ describe('replication', () => {
   });
 
   test('a write that times out returns REQUEST_TIMED_OUT and stays in the log', async () => {
-    const cluster = await threeNodes(7);
+    const cluster = await startThreeNodes(7);
     cluster.world.cutBoth(1, 3);
     const row = await cluster.world.settle(cluster.produce(1, ['a'], { timeoutMs: 200 }), 400);
     expect(row).toMatchObject({ errorCode: ErrorCode.REQUEST_TIMED_OUT, baseOffset: 0 });
@@ -165,7 +167,7 @@ describe('replication', () => {
   });
 
   test('pending writes fail immediately when leadership moves', async () => {
-    const cluster = await threeNodes(8);
+    const cluster = await startThreeNodes(8);
     cluster.world.cutBoth(1, 3);
     const watched = watch(cluster.produce(1, ['a']));
     await cluster.world.runFor(20);
@@ -175,7 +177,7 @@ describe('replication', () => {
   });
 
   test('a new leader accepts writes promptly after a failover and has all acknowledged records', async () => {
-    const cluster = await threeNodes(9);
+    const cluster = await startThreeNodes(9);
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     cluster.world.kill(1);
     cluster.controller.fence(toBrokerId(1));
@@ -188,7 +190,7 @@ describe('replication', () => {
   });
 
   test('a former leader truncates its unreplicated records when it returns', async () => {
-    const cluster = await threeNodes(10);
+    const cluster = await startThreeNodes(10);
     await cluster.world.settle(cluster.produce(1, ['a']));
     cluster.world.isolate(1);
     const lost = watch(cluster.produce(1, ['lost1', 'lost2'], { acks: 1 }));
@@ -201,17 +203,19 @@ describe('replication', () => {
     await cluster.world.runUntil(() => cluster.node(2).partition().isLeader, 100);
     await cluster.world.settle(cluster.produce(2, ['b']));
     cluster.world.healAll();
-    const back = cluster.start(1);
+    const restartedNode = cluster.start(1);
     await cluster.world.runUntil(
       () => cluster.controller.partitions.get(cluster.key)?.inSyncReplicas.length === 3,
       30_000,
     );
     expect(cluster.values(1)).toEqual(['a', 'b']);
-    expect(back.journal.filter(({ kind }) => kind === 'replica.truncated')).toMatchObject([{ from: 3, to: 1 }]);
+    expect(restartedNode.journal.filter(({ kind }) => kind === 'replica.truncated')).toMatchObject([
+      { from: 3, to: 1 },
+    ]);
   });
 
   test('a deposed leader cannot acknowledge an acks=all write', async () => {
-    const cluster = await threeNodes(11);
+    const cluster = await startThreeNodes(11);
     cluster.world.isolate(1);
     cluster.world.heal(900, 1);
     cluster.world.heal(1, 900);
@@ -234,7 +238,7 @@ describe('replication', () => {
   });
 
   test('a follower flushes a truncated log to disk asynchronously and resumes fetching afterwards', async () => {
-    const cluster = await threeNodes(11);
+    const cluster = await startThreeNodes(11);
     await cluster.world.settle(cluster.produce(1, ['first']));
     cluster.world.isolate(1);
     cluster.world.heal(900, 1);
@@ -286,7 +290,7 @@ describe('replication', () => {
   });
 
   test("a replica that lost its log restarts at the leader's log start offset", async () => {
-    const cluster = await threeNodes(13);
+    const cluster = await startThreeNodes(13);
     for (const value of ['a', 'b', 'c']) await cluster.world.settle(cluster.produce(1, [value]));
     const leader = cluster.node(1).partition();
     leader.deleteRecordsBefore(2, () => {});
@@ -304,7 +308,7 @@ describe('replication', () => {
   });
 
   test("a replica that lost its log catches up when the leader's log start offset is inside a batch", async () => {
-    const cluster = await threeNodes(15);
+    const cluster = await startThreeNodes(15);
     await cluster.world.settle(cluster.produce(1, ['a', 'b', 'c', 'd']));
     cluster
       .node(1)
@@ -326,7 +330,7 @@ describe('replication', () => {
   });
 
   test('deleting a topic fails its pending writes and removes its replica', async () => {
-    const cluster = await threeNodes(14);
+    const cluster = await startThreeNodes(14);
     cluster.world.cutBoth(1, 3);
     const watched = watch(cluster.produce(1, ['a']));
     await cluster.world.runFor(20);
@@ -337,7 +341,7 @@ describe('replication', () => {
   });
 
   test('idle followers poll only twice per second', async () => {
-    const cluster = await threeNodes(15);
+    const cluster = await startThreeNodes(15);
     await cluster.world.runFor(5000);
     const before = cluster.world.eventCount;
     await cluster.world.runFor(10_000);
@@ -346,7 +350,7 @@ describe('replication', () => {
   });
 
   test("a new leader records its epoch's start offset before the first append", async () => {
-    const cluster = await threeNodes(16);
+    const cluster = await startThreeNodes(16);
     await cluster.world.settle(cluster.produce(1, ['a']));
     cluster.controller.elect(cluster.key, toBrokerId(2));
     await cluster.world.runUntil(() => cluster.node(2).partition().isLeader, 100);
@@ -359,7 +363,7 @@ describe('replication', () => {
 
 describe('CoordinatorPartitionAccess', () => {
   test('append returns the offsets immediately and commits once the ISR has the records', async () => {
-    const cluster = await threeNodes(20);
+    const cluster = await startThreeNodes(20);
     const { replicas } = cluster.node(1);
     const seen: number[] = [];
     const stop = replicas.onHighWatermark(testTopic, toPartitionId(0), (highWatermark) => seen.push(highWatermark));
@@ -383,7 +387,7 @@ describe('CoordinatorPartitionAccess', () => {
   });
 
   test('append is rejected in another epoch, on a follower and below min.insync.replicas', async () => {
-    const cluster = await threeNodes(21);
+    const cluster = await startThreeNodes(21);
     const append = (id: number, epoch: number): number => {
       try {
         cluster.node(id).replicas.append(testTopic, toPartitionId(0), buildTestBatch(['a']), toLeaderEpoch(epoch));
@@ -402,7 +406,7 @@ describe('CoordinatorPartitionAccess', () => {
   });
 
   test('the commit promise rejects when leadership moves', async () => {
-    const cluster = await threeNodes(22);
+    const cluster = await startThreeNodes(22);
     cluster.world.cutBoth(1, 3);
     const { committed } = cluster
       .node(1)

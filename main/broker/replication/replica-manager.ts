@@ -235,8 +235,8 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
   private makeLeader(assignment: LocalReplicaAssignment): void {
     const partition = this.open(assignment);
     if (partition === null) return;
-    const wasFollowing = partition.role.kind === 'follower' ? partition.role.leader : -1;
-    if (wasFollowing !== -1) this.fetchers.get(wasFollowing)?.remove(partition);
+    const previousLeader = partition.role.kind === 'follower' ? partition.role.leader : -1;
+    if (previousLeader !== -1) this.fetchers.get(previousLeader)?.remove(partition);
     partition.becomeLeader(assignment);
     this.armInSyncCheck(this.options.config.replicaLagTimeMaxMs / 2);
   }
@@ -333,8 +333,8 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       this.fetchers.get(partition.role.leader)?.remove(partition);
     }
     this.removeFromHosted(topic, topicId, index);
-    const isTopicGone = this.metadata.topicName(topicId) === null;
-    partition.close(isTopicGone ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    const isTopicDeleted = this.metadata.topicName(topicId) === null;
+    partition.close(isTopicDeleted ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.NOT_LEADER_OR_FOLLOWER);
     this.reports.markRemoved(partition.name);
     this.directories.onReplicaRemoved(topic, topicId, index, partition);
   }
@@ -344,14 +344,14 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
    * changes to other partitions still run.
    */
   private catchDiskErrors(
-    where: { readonly topic: string; readonly partition: PartitionId },
+    topicPartition: { readonly topic: string; readonly partition: PartitionId },
     action: () => void,
   ): void {
     try {
       action();
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
-      this.handleDiskError(error, where);
+      this.handleDiskError(error, topicPartition);
     }
   }
 
@@ -586,11 +586,15 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
    */
   private handleDiskError(
     error: DiskError,
-    where: { readonly topic: string; readonly partition: PartitionId } | null,
+    topicPartition: { readonly topic: string; readonly partition: PartitionId } | null,
   ): void {
     const directory = this.directories.nonFatalDirectoryOf(error);
     if (directory === null) {
-      return this.options.onStorageError(where?.topic ?? metadataTopicName, where?.partition ?? 0, error);
+      return this.options.onStorageError(
+        topicPartition?.topic ?? metadataTopicName,
+        topicPartition?.partition ?? 0,
+        error,
+      );
     }
     this.options.runtime.clock.soon(() => {
       if (this.isClosed) return;

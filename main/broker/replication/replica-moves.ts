@@ -121,7 +121,7 @@ export class ReplicaLogMover {
   #step(move: Move): void {
     const { partition, future } = move;
     const { log } = partition;
-    if (!move.isAligned) align(future, log);
+    if (!move.isAligned) truncateFutureLog(future, log);
     move.isAligned = true;
     this.#copy(future, log);
     if (future.logEndOffset < log.logEndOffset) return this.#scheduleStep(move);
@@ -164,7 +164,7 @@ export class ReplicaLogMover {
 }
 
 /** Truncates the future log where it diverges from the current log, by comparing leader epochs as a follower does. */
-function align(future: PartitionLog, log: PartitionLog): void {
+function truncateFutureLog(future: PartitionLog, log: PartitionLog): void {
   for (;;) {
     const epoch = future.latestEpoch;
     const known = epoch === null ? null : log.endOffsetForEpoch(epoch);
@@ -173,8 +173,8 @@ function align(future: PartitionLog, log: PartitionLog): void {
       if (future.logEndOffset !== log.logStartOffset) future.truncateFullyAndStartAt(log.logStartOffset);
       return;
     }
-    const ours = future.endOffsetForEpoch(known.epoch);
-    const end = Math.min(known.endOffset, ours?.endOffset ?? future.logStartOffset);
+    const futureEnd = future.endOffsetForEpoch(known.epoch);
+    const end = Math.min(known.endOffset, futureEnd?.endOffset ?? future.logStartOffset);
     if (!future.truncateTo(end) && future.latestEpoch === epoch) return;
   }
 }

@@ -9,11 +9,11 @@ const nodeIds = [1, 2, 3];
 const seedCount = 15;
 const faultCount = 25;
 
-type Acknowledged = { readonly value: string; readonly offset: number };
+type AcknowledgedRecord = { readonly value: string; readonly offset: number };
 
 class Run {
   readonly cluster: ReplicationTestCluster;
-  readonly acknowledged: Acknowledged[] = [];
+  readonly acknowledged: AcknowledgedRecord[] = [];
   /** The record values that consumers could have read so far, by offset. They must never change. */
   readonly read = new Map<number, string>();
   private readonly down = new Set<number>();

@@ -21,8 +21,8 @@ export function computeFollowerTruncationOffset(
   diverging: DivergingEpoch,
 ): number {
   if (diverging.endOffset < 0) return log.highWatermark;
-  const ours = diverging.epoch < 0 ? null : log.endOffsetForEpoch(diverging.epoch);
-  if (ours === null) return Math.min(diverging.endOffset, log.logEndOffset);
-  if (ours.epoch !== diverging.epoch) return Math.min(ours.endOffset, log.logEndOffset);
-  return Math.min(ours.endOffset, diverging.endOffset, log.logEndOffset);
+  const localEnd = diverging.epoch < 0 ? null : log.endOffsetForEpoch(diverging.epoch);
+  if (localEnd === null) return Math.min(diverging.endOffset, log.logEndOffset);
+  if (localEnd.epoch !== diverging.epoch) return Math.min(localEnd.endOffset, log.logEndOffset);
+  return Math.min(localEnd.endOffset, diverging.endOffset, log.logEndOffset);
 }

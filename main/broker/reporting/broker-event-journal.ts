@@ -44,8 +44,8 @@ export class BrokerEventJournal implements Journal {
   /** Removes and returns up to `max` events, oldest first. */
   take(max: number): readonly JournalEvent[] {
     if (this.#pending.length > max) return this.#pending.splice(0, max);
-    const taken = this.#pending;
+    const events = this.#pending;
     this.#pending = [];
-    return taken;
+    return events;
   }
 }

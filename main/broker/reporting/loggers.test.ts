@@ -23,7 +23,7 @@ async function levels(cluster: SimulatedCluster): Promise<Record<string, string 
   return Object.fromEntries((results[0]?.configs ?? []).map(({ name, value }) => [name, value]));
 }
 
-async function change(cluster: SimulatedCluster, name: string, value: string | null, operation = 0, broker = '1') {
+async function alterLogger(cluster: SimulatedCluster, name: string, value: string | null, operation = 0, broker = '1') {
   const configs = [{ name, configOperation: operation, value }];
   const resources = [{ resourceType: loggerResource, resourceName: broker, configs }];
   const { responses } = await cluster.send(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
@@ -37,11 +37,11 @@ describe('broker loggers', () => {
     const send = () => cluster.send(1, metadataApi, { topics: [] });
     await send();
     expect(cluster.logs.join()).not.toContain('Completed request');
-    expect((await change(cluster, 'kafka.request.logger', 'DEBUG'))?.errorCode).toBe(ErrorCode.NONE);
+    expect((await alterLogger(cluster, 'kafka.request.logger', 'DEBUG'))?.errorCode).toBe(ErrorCode.NONE);
     expect((await levels(cluster))['kafka.request.logger']).toBe('DEBUG');
     await send();
     expect(cluster.logs.at(-1)).toMatch(/^DEBUG Completed request:\{.*"requestApiKeyName":"METADATA"/);
-    await change(cluster, 'kafka.request.logger', null, 1);
+    await alterLogger(cluster, 'kafka.request.logger', null, 1);
     expect((await levels(cluster))['kafka.request.logger']).toBe('INFO');
     await cluster.stop(1);
     await cluster.start(1);
@@ -79,7 +79,7 @@ describe('broker loggers', () => {
     'reject an invalid level change: logger %s, level %s, operation %i, broker %s',
     async (name, value, operation, broker, errorCode, message) => {
       const cluster = await start();
-      const response = await change(cluster, name, value, operation, broker);
+      const response = await alterLogger(cluster, name, value, operation, broker);
       expect(response?.errorCode).toBe(errorCode);
       expect(response?.errorMessage).toMatch(message);
     },

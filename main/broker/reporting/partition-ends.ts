@@ -18,8 +18,8 @@ export type HighWatermarkLookupOptions = {
 
 type TopicPartition = { readonly topic: string; readonly partition: number };
 
-const latest = -1;
-const consumerId = -1;
+const latestTimestamp = -1;
+const consumerReplicaId = -1;
 
 /**
  * Returns a function that looks up the high watermarks of a list of partitions, with one result per partition in the
@@ -28,10 +28,10 @@ const consumerId = -1;
 export function createHighWatermarkLookup(
   options: HighWatermarkLookupOptions,
 ): (partitions: readonly TopicPartition[]) => Promise<readonly PartitionEndOffsetResult[]> {
-  return (partitions) => Promise.all(partitions.map((each) => endOf(options, each)));
+  return (partitions) => Promise.all(partitions.map((each) => fetchPartitionEnd(options, each)));
 }
 
-async function endOf(
+async function fetchPartitionEnd(
   { nodeId, image, replicas, connections }: HighWatermarkLookupOptions,
   { topic, partition }: TopicPartition,
 ): Promise<PartitionEndOffsetResult> {
@@ -46,9 +46,14 @@ async function endOf(
   }
   try {
     const { topics } = await connections.send(leader, listOffsetsApi, {
-      replicaId: consumerId,
+      replicaId: consumerReplicaId,
       isolationLevel: 0,
-      topics: [{ name: topic, partitions: [{ partitionIndex: partition, currentLeaderEpoch: -1, timestamp: latest }] }],
+      topics: [
+        {
+          name: topic,
+          partitions: [{ partitionIndex: partition, currentLeaderEpoch: -1, timestamp: latestTimestamp }],
+        },
+      ],
     });
     const row = topics[0]?.partitions[0];
     if (row === undefined) return { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR };

@@ -64,11 +64,11 @@ class FrameCapture {
   #size = 0;
 
   keep(bytes: Buffer): void {
-    const room = Math.min(bytes.length, capturedBytesMax - this.#keptBytes);
-    if (room > 0) this.#kept.push(bytes.subarray(0, room));
-    this.#keptBytes += room;
-    this.#size += room;
-    this.skip(bytes.length - room);
+    const bytesToKeep = Math.min(bytes.length, capturedBytesMax - this.#keptBytes);
+    if (bytesToKeep > 0) this.#kept.push(bytes.subarray(0, bytesToKeep));
+    this.#keptBytes += bytesToKeep;
+    this.#size += bytesToKeep;
+    this.skip(bytes.length - bytesToKeep);
   }
 
   keepHeaders(records: Buffer): void {

@@ -23,17 +23,17 @@ import { buildHeldMessageReport } from './held-message.ts';
 import { RequestMonitor } from './request-watch.ts';
 
 const clock = nodeClock();
-const ends: (() => Promise<void>)[] = [];
+const cleanups: (() => Promise<void>)[] = [];
 
 afterEach(async () => {
-  for (const end of ends.splice(0)) await end();
+  for (const end of cleanups.splice(0)) await end();
 });
 
-async function watched(handlers: TestServerHandlers = {}) {
-  return watching((await startTestServer(handlers)).server);
+async function startMonitoredServer(handlers: TestServerHandlers = {}) {
+  return startMonitor((await startTestServer(handlers)).server);
 }
 
-function watching(server: RpcServer) {
+function startMonitor(server: RpcServer) {
   const requests: RequestReport[] = [];
   const connections = new Map<string, ConnectionReport>();
   let reports = 0;
@@ -43,7 +43,7 @@ function watching(server: RpcServer) {
     requests.push(...report.requests);
     for (const each of report.connections) connections.set(each.connection, each);
   });
-  ends.push(async () => {
+  cleanups.push(async () => {
     watch.stop();
     await server.close();
   });
@@ -59,7 +59,7 @@ async function until(condition: () => boolean): Promise<void> {
 }
 
 test('reports connections that were open before monitoring began, and their later requests and responses', async () => {
-  const { server, watch, requests, connections } = await watched({
+  const { server, watch, requests, connections } = await startMonitoredServer({
     heartbeat: () => ({ errorCode: ErrorCode.REBALANCE_IN_PROGRESS, throttleTimeMs: 7 }),
   });
   const client = await connectRawTcpClient(server.port);
@@ -86,7 +86,7 @@ test('reports connections that were open before monitoring began, and their late
 
 test('reports a slow request twice: while in progress, and again on completion or disconnect', async () => {
   const replies: (() => void)[] = [];
-  const { server, watch, requests } = await watched({
+  const { server, watch, requests } = await startMonitoredServer({
     heartbeat: () => new Promise((resolve) => replies.push(() => resolve({}))),
   });
   watch.watch(5000, false);
@@ -106,7 +106,7 @@ test('reports a slow request twice: while in progress, and again on completion o
 });
 
 test('captures only the batch headers of a large Produce request, before the handler modifies them', async () => {
-  const { server, watch, requests } = await watched({
+  const { server, watch, requests } = await startMonitoredServer({
     produce: (_context, { topicData }) => {
       // Modify the batch in place, as a leader does.
       topicData[0]?.partitionData[0]?.records?.writeInt32BE(99, 4);
@@ -139,7 +139,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
     onProblem: () => undefined,
   });
   await server.listen();
-  const { watch, requests } = watching(server);
+  const { watch, requests } = startMonitor(server);
   watch.watch(5000, true);
   const client = await connectRawTcpClient(server.port);
   const clientId = 'raft-client-2';
@@ -147,7 +147,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
   const [frame = Buffer.alloc(0)] = await client.frames(1);
   expect(frame.includes('a SCRAM key')).toBe(true);
   await until(() => requests.length === 1);
-  const held = buildHeldMessageReport({
+  const heldReport = buildHeldMessageReport({
     holdId: 'one',
     from: 2,
     request: { apiKey: ApiKey.Fetch, apiVersion: version, correlationId: 1, clientId },
@@ -155,7 +155,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
     frame,
     frameBytes: frame.length,
   });
-  for (const kept of [requests[0]?.outcome?.answer, held.type === 'message-held' ? held.frame : null]) {
+  for (const kept of [requests[0]?.outcome?.answer, heldReport.type === 'message-held' ? heldReport.frame : null]) {
     const bytes = Buffer.from(kept?.bytes ?? '', 'base64');
     expect(bytes.includes('a SCRAM key')).toBe(false);
     // The captured frame lacks only the records. It still includes the batch header.
@@ -166,7 +166,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
 });
 
 test('reports an unsupported request before its connection closes', async () => {
-  const { server, watch, requests, connections } = await watched();
+  const { server, watch, requests, connections } = await startMonitoredServer();
   watch.watch(5000, false);
   const client = await connectRawTcpClient(server.port);
   client.send(encodeRawRequestFrame(ApiKey.Metadata, 99, 7));
@@ -177,7 +177,7 @@ test('reports an unsupported request before its connection closes', async () => 
 });
 
 test('still counts unsupported requests after the limit on detailed error reports is reached', async () => {
-  const { watch, requests, connections } = await watched();
+  const { watch, requests, connections } = await startMonitoredServer();
   watch.watch(5000, false);
   const source = { connectionId: 'one', clientAddress: '127.0.0.1', principal: 'User:ANONYMOUS', clientSoftware: null };
   const frame = encodeRawRequestFrame(ApiKey.Metadata, 99, 7).subarray(4);
@@ -187,7 +187,7 @@ test('still counts unsupported requests after the limit on detailed error report
 });
 
 test('under heavy load, counts every request and still reports a failed request individually', async () => {
-  const { server, watch, requests, connections } = await watched({
+  const { server, watch, requests, connections } = await startMonitoredServer({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });
   watch.watch(5000, false);
@@ -202,7 +202,7 @@ test('under heavy load, counts every request and still reports a failed request 
 });
 
 test('stops reporting requests once the duration passed to watch() has elapsed', async () => {
-  const { server, watch, requests, reports } = await watched();
+  const { server, watch, requests, reports } = await startMonitoredServer();
   watch.watch(50, false);
   const client = await connectRawTcpClient(server.port);
   client.send(encodeHeartbeatFrame(1));

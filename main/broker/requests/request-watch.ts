@@ -29,7 +29,7 @@ const errorReportsMax = 20;
  */
 const capturedCharsMax = 1024 * 1024;
 
-type Watched = {
+type WatchedConnection = {
   readonly report: { -readonly [K in keyof ConnectionReport]: ConnectionReport[K] };
   isChanged: boolean;
   /**
@@ -43,13 +43,13 @@ type Watched = {
 const headerBytesMin = 8;
 const lengthPrefixBytes = 4;
 
-const nothing: MessageScanResult = { errors: [], records: [] };
+const emptyScanResult: MessageScanResult = { errors: [], records: [] };
 
 export class RequestMonitor implements RequestTap {
   readonly #clock: Clock;
   readonly #servers: readonly RpcServer[];
   readonly #send: (report: BrokerReport) => void;
-  readonly #connections = new Map<string, Watched>();
+  readonly #connections = new Map<string, WatchedConnection>();
   /** The requests that are reported individually rather than only counted, and have no response yet. */
   readonly #inProgress = new Set<Trace>();
   #reports: RequestReport[] = [];
@@ -161,7 +161,8 @@ export class RequestMonitor implements RequestTap {
 
   captureRequest({ context, body, route }: DecodedRequest): CapturedBytes | null {
     if (this.#capturedChars >= capturedCharsMax || apisWithSensitiveRequests.has(route.api.key)) return null;
-    const { records } = route.api.key === ApiKey.Produce ? collectErrorCodesAndRecordSets(body as object) : nothing;
+    const { records } =
+      route.api.key === ApiKey.Produce ? collectErrorCodesAndRecordSets(body as object) : emptyScanResult;
     return this.#countCaptured(captureFrame(context.requestFrame, records));
   }
 
@@ -204,9 +205,9 @@ export class RequestMonitor implements RequestTap {
       readonly clientId: string | null;
       readonly listenerName: string;
     },
-  ): Watched {
+  ): WatchedConnection {
     const { connectionId, clientId, clientSoftware, clientAddress, principal, listenerName } = client;
-    const watched: Watched = {
+    const watched: WatchedConnection = {
       report: {
         connection: connectionId,
         clientId,
@@ -262,7 +263,7 @@ export class RequestMonitor implements RequestTap {
 }
 
 class Trace implements RequestProgressCallbacks {
-  readonly watched: Watched;
+  readonly watched: WatchedConnection;
   readonly startedMs: number;
   isDescribed = false;
   request: CapturedBytes | null = null;
@@ -272,10 +273,16 @@ class Trace implements RequestProgressCallbacks {
   #isReported = false;
   #delayedAtMs: number | null = null;
   #responseReadyAtMs = 0;
-  #responseContents = nothing;
+  #responseContents = emptyScanResult;
   #throttleMs = 0;
 
-  constructor(watch: RequestMonitor, watched: Watched, opened: DecodedRequest, number: number, startedMs: number) {
+  constructor(
+    watch: RequestMonitor,
+    watched: WatchedConnection,
+    opened: DecodedRequest,
+    number: number,
+    startedMs: number,
+  ) {
     this.#watch = watch;
     this.watched = watched;
     this.#decodedRequest = opened;

@@ -39,7 +39,12 @@ function acknowledge(memberId: string, firstOffset: number, lastOffset: number, 
 }
 
 /** Acknowledges the records and completes the change, as if the share coordinator had persisted it. */
-function settle(memberId: string, firstOffset: number, lastOffset: number, ...types: AcknowledgeType[]): void {
+function acknowledgeAndPersist(
+  memberId: string,
+  firstOffset: number,
+  lastOffset: number,
+  ...types: AcknowledgeType[]
+): void {
   const { change, stored } = acknowledge(memberId, firstOffset, lastOffset, ...types);
   expect(stored).toBeInstanceOf(Array);
   records.complete(change, true, 0, limits.deliveryCountLimit);
@@ -64,7 +69,7 @@ describe('acquiring records', () => {
 
   it('redelivers released records in whole batches, unless the fetch has a strict record limit', () => {
     acquire('a', { count: 3 });
-    settle('a', 0, 29, 'release');
+    acknowledgeAndPersist('a', 0, 29, 'release');
     expect(acquire('b', { count: 3, recordsMax: 4, isStrict: true })).toEqual([
       { firstOffset: 0, lastOffset: 3, deliveryCount: 2 },
     ]);
@@ -78,18 +83,18 @@ describe('acquiring records', () => {
       if (given.length === 0 || given[0]?.firstOffset === 100) break;
       for (const { firstOffset, lastOffset } of given) {
         sizes.push(lastOffset - firstOffset + 1);
-        settle('a', firstOffset, lastOffset, 'release');
+        acknowledgeAndPersist('a', firstOffset, lastOffset, 'release');
       }
     }
-    const alone = Array.from({ length: 50 }, () => 1);
-    expect(sizes).toEqual([100, 100, 100, 50, ...alone, 50, ...alone]);
+    const singleRecordSizes = Array.from({ length: 50 }, () => 1);
+    expect(sizes).toEqual([100, 100, 100, 50, ...singleRecordSizes, 50, ...singleRecordSizes]);
   });
 
   it('acquires no new records while the limit on in-flight records is reached', () => {
     acquire('a', { count: 20, recordsMax: 500 });
     expect(records.canAcquire(limits)).toBe(false);
     expect(acquire('b')).toEqual([]);
-    settle('a', 0, 9, 'accept');
+    acknowledgeAndPersist('a', 0, 9, 'accept');
     expect(records.canAcquire(limits)).toBe(true);
   });
 
@@ -122,7 +127,7 @@ describe('acquiring records', () => {
       isStrict: false,
     };
     expect(records.acquire(wanted, limits)).toEqual([{ firstOffset: 7, lastOffset: 9, deliveryCount: 1 }]);
-    settle('a', 7, 9, 'accept');
+    acknowledgeAndPersist('a', 7, 9, 'accept');
     expect(records.startOffset).toBe(10);
   });
 });
@@ -130,24 +135,24 @@ describe('acquiring records', () => {
 describe('acknowledgements', () => {
   it('the start offset does not advance past a record that is still acquired', () => {
     acquire('a', { count: 3 });
-    settle('a', 10, 19, 'accept');
+    acknowledgeAndPersist('a', 10, 19, 'accept');
     expect(records.startOffset).toBe(0);
     expect(records.deliveryCompleteCount).toBe(10);
-    settle('a', 0, 9, 'reject');
+    acknowledgeAndPersist('a', 0, 9, 'reject');
     expect(records.startOffset).toBe(20);
     expect(records.deliveryCompleteCount).toBe(0);
   });
 
   it('a released record is redelivered with a higher delivery count', () => {
     acquire('a');
-    settle('a', 3, 3, 'release');
+    acknowledgeAndPersist('a', 3, 3, 'release');
     expect(records.nextFetchOffset).toBe(3);
     expect(acquire('b')).toEqual([{ firstOffset: 3, lastOffset: 3, deliveryCount: 2 }]);
   });
 
   it('offsets in one batch can have different acknowledge types', () => {
     acquire('a', { size: 4 });
-    settle('a', 0, 3, 'accept', 'release', 'gap', 'reject');
+    acknowledgeAndPersist('a', 0, 3, 'accept', 'release', 'gap', 'reject');
     expect(records.startOffset).toBe(1);
     expect(records.deliveryCompleteCount).toBe(2);
     expect(acquire('b', { size: 4 })).toEqual([{ firstOffset: 1, lastOffset: 1, deliveryCount: 2 }]);
@@ -156,10 +161,10 @@ describe('acknowledgements', () => {
   it('rejects an acknowledgement of records that the member has not acquired', () => {
     acquire('a');
     expect(acknowledge('b', 0, 9, 'accept').stored).toBe('not-owner');
-    settle('a', 0, 4, 'accept');
+    acknowledgeAndPersist('a', 0, 4, 'accept');
     expect(acknowledge('a', 5, 12, 'accept').stored).toBe('past-last');
     expect(acknowledge('a', 20, 22, 'accept').stored).toBe('past-first');
-    settle('a', 5, 9, 'release');
+    acknowledgeAndPersist('a', 5, 9, 'release');
     expect(acknowledge('a', 5, 9, 'accept').stored).toBe('not-acquired');
   });
 
@@ -170,7 +175,7 @@ describe('acknowledgements', () => {
       { firstOffset: 5, lastOffset: 99, types: ['accept'] },
     ] as const;
     expect(records.acknowledge('a', batches, { id: Symbol('x') }, acknowledgeOptions)).toBe('past-last');
-    settle('a', 0, 9, 'accept');
+    acknowledgeAndPersist('a', 0, 9, 'accept');
   });
 
   it('a pending acknowledgement blocks other changes to its records, and is rolled back if its write fails', () => {
@@ -179,7 +184,7 @@ describe('acknowledgements', () => {
     expect(acknowledge('a', 0, 9, 'accept').stored).toBe('in-change');
     expect(records.startOffset).toBe(0);
     records.complete(change, false, 0, limits.deliveryCountLimit);
-    settle('a', 0, 9, 'accept');
+    acknowledgeAndPersist('a', 0, 9, 'accept');
     expect(records.startOffset).toBe(10);
   });
 
@@ -193,7 +198,7 @@ describe('acknowledgements', () => {
   it('archives a record that reaches the delivery count limit', () => {
     for (let delivery = 1; delivery <= limits.deliveryCountLimit; delivery++) {
       expect(acquire('a', { size: 1 })).toEqual([{ firstOffset: 0, lastOffset: 0, deliveryCount: delivery }]);
-      settle('a', 0, 0, 'release');
+      acknowledgeAndPersist('a', 0, 0, 'release');
     }
     expect(records.startOffset).toBe(1);
   });
@@ -202,7 +207,7 @@ describe('acknowledgements', () => {
     acquire('a', { size: 16 });
     const numbers: number[] = [];
     for (let delivery = 2; delivery <= limits.deliveryCountLimit; delivery++) {
-      settle('a', 0, numbers.length === 0 ? 15 : (numbers.at(-1) ?? 0) - 1, 'release');
+      acknowledgeAndPersist('a', 0, numbers.length === 0 ? 15 : (numbers.at(-1) ?? 0) - 1, 'release');
       const [first] = acquire('a', { size: 16 });
       numbers.push((first?.lastOffset ?? 0) + 1);
     }
@@ -224,7 +229,7 @@ describe('acquisition locks', () => {
 
   it('renewing extends the lock', () => {
     acquire('a');
-    settle('a', 0, 4, 'renew');
+    acknowledgeAndPersist('a', 0, 4, 'renew');
     expect(records.expire(lockedUntilMs, 5)).toEqual([
       { firstOffset: 5, lastOffset: 9, deliveryState: 0, deliveryCount: 1 },
     ]);
@@ -238,7 +243,7 @@ describe('acquisition locks', () => {
     expect(records.release('a', change, 5)).toHaveLength(1);
     records.complete(change, true, 0, 5);
     expect(records.nextFetchOffset).toBe(0);
-    settle('b', 10, 19, 'accept');
+    acknowledgeAndPersist('b', 10, 19, 'accept');
   });
 });
 
@@ -272,7 +277,7 @@ describe('loading state and log retention', () => {
 
   it('never delivers records below the log start offset', () => {
     acquire('a', { count: 2 });
-    settle('a', 0, 19, 'release');
+    acknowledgeAndPersist('a', 0, 19, 'release');
     records.updateLogStartOffset(15);
     expect(records.startOffset).toBe(15);
     expect(records.nextFetchOffset).toBe(15);

@@ -117,8 +117,8 @@ export class InFlightRecords {
         firstOffset >= this.nextOffset && lastOffset >= firstOffset,
         `share state batches are out of order at offset ${firstOffset}`,
       );
-      if (firstOffset > this.nextOffset) this.#append(this.nextOffset, firstOffset - 1, fresh('available', 0));
-      this.#append(firstOffset, lastOffset, fresh(stateOf(deliveryState), deliveryCount));
+      if (firstOffset > this.nextOffset) this.#append(this.nextOffset, firstOffset - 1, unlockedState('available', 0));
+      this.#append(firstOffset, lastOffset, unlockedState(stateOf(deliveryState), deliveryCount));
     }
     this.advance();
   }
@@ -166,23 +166,28 @@ export class InFlightRecords {
     const firstRead = batches[0]?.firstOffset;
     const lastRead = batches.at(-1)?.lastOffset;
     if (firstRead === undefined || lastRead === undefined || lastRead < this.startOffset) return [];
-    let room = Math.min(wanted.recordsMax, limits.recordLocksMax - this.#inFlightCount);
+    let capacity = Math.min(wanted.recordsMax, limits.recordLocksMax - this.#inFlightCount);
     let last = lastRead;
-    if (room <= 0) {
+    if (capacity <= 0) {
       // The limit on in-flight records is reached. No new records may be acquired, but records below `nextOffset` can
       // still be redelivered.
       if (fetchOffset >= this.nextOffset) return [];
-      room = Math.min(wanted.recordsMax, this.nextOffset - fetchOffset);
+      capacity = Math.min(wanted.recordsMax, this.nextOffset - fetchOffset);
       last = Math.min(lastRead, this.nextOffset - 1);
     }
-    if (room <= 0) return [];
+    if (capacity <= 0) return [];
     // Archive offsets that compaction has removed from the log, since they cannot be delivered.
     this.#archiveAvailable(fetchOffset, firstRead - 1);
     const acquiredRanges: DeliveredOffsetRange[] = [];
-    const isThrottled = this.#acquireInFlight(wanted, limits, { first: firstRead, last, room }, acquiredRanges);
-    const taken = countOf(acquiredRanges);
-    if (!isThrottled && taken < room && last >= this.nextOffset) {
-      this.#acquireNew(wanted, Math.max(firstRead, this.nextOffset), last, room - taken, acquiredRanges);
+    const isThrottled = this.#acquireInFlight(
+      wanted,
+      limits,
+      { first: firstRead, last, room: capacity },
+      acquiredRanges,
+    );
+    const acquiredCount = countOf(acquiredRanges);
+    if (!isThrottled && acquiredCount < capacity && last >= this.nextOffset) {
+      this.#acquireNew(wanted, Math.max(firstRead, this.nextOffset), last, capacity - acquiredCount, acquiredRanges);
     }
     return acquiredRanges;
   }
@@ -200,30 +205,30 @@ export class InFlightRecords {
     const throttledFrom = Math.max(throttledDeliveriesMin, Math.ceil(deliveryCountLimit / 2));
     const before = this.#ranges;
     const after: Range[] = [];
-    let taken = 0;
+    let acquiredCount = 0;
     let isThrottled = false;
     for (const range of before) {
       const from = Math.max(first, range.firstOffset);
       let to = Math.min(last, range.lastOffset);
-      if (!isAcquirable(range) || from > to || taken >= room || isThrottled) {
+      if (!isAcquirable(range) || from > to || acquiredCount >= room || isThrottled) {
         after.push(range);
         continue;
       }
       if (range.deliveryCount >= throttledFrom) {
         isThrottled = true;
-        if (taken > 0) {
+        if (acquiredCount > 0) {
           after.push(range);
           continue;
         }
         to = Math.min(to, from + throttledCount(range, throttledFrom, deliveryCountLimit) - 1);
       }
-      const limit = Math.min(to, from + (room - taken) - 1);
+      const limit = Math.min(to, from + (room - acquiredCount) - 1);
       // Unless the record limit is strict, round up to the end of the record batch.
       to = isStrict ? limit : Math.min(to, endOfBatch(batches, limit));
       const deliveryCount = range.deliveryCount + 1;
       const acquired = { state: 'acquired', deliveryCount, memberId, lockedUntilMs } as const;
       after.push(...split(range, from, to, (part) => ({ ...part, ...acquired })));
-      taken += to - from + 1;
+      acquiredCount += to - from + 1;
       addDelivered(acquiredRanges, { firstOffset: from, lastOffset: to, deliveryCount });
     }
     this.#ranges = after;
@@ -234,7 +239,7 @@ export class InFlightRecords {
     wanted: AcquireRequest,
     first: number,
     lastRead: number,
-    room: number,
+    capacity: number,
     acquiredRanges: DeliveredOffsetRange[],
   ): void {
     const { batches, memberId, lockedUntilMs, isStrict, recordsPerRange } = wanted;
@@ -244,9 +249,9 @@ export class InFlightRecords {
       this.startOffset = Math.max(this.startOffset, first);
       this.nextOffset = Math.max(this.nextOffset, first);
     } else if (first > this.nextOffset) {
-      this.#append(this.nextOffset, first - 1, fresh('archived', 0));
+      this.#append(this.nextOffset, first - 1, unlockedState('archived', 0));
     }
-    let last = Math.min(lastRead, first + room - 1);
+    let last = Math.min(lastRead, first + capacity - 1);
     if (!isStrict) last = Math.min(lastRead, endOfBatch(batches, last));
     this.#append(first, last, { state: 'acquired', deliveryCount: 1, memberId, lockedUntilMs });
     let rowFirst = first;
@@ -263,13 +268,13 @@ export class InFlightRecords {
    */
   archiveAcquired(first: number, last: number): void {
     this.#map(first, last, (part) =>
-      part.state === 'acquired' ? { ...part, ...fresh('archived', part.deliveryCount) } : part,
+      part.state === 'acquired' ? { ...part, ...unlockedState('archived', part.deliveryCount) } : part,
     );
   }
 
   #archiveAvailable(first: number, last: number): void {
     this.#map(first, last, (part) =>
-      isAcquirable(part) ? { ...part, ...fresh('archived', part.deliveryCount) } : part,
+      isAcquirable(part) ? { ...part, ...unlockedState('archived', part.deliveryCount) } : part,
     );
   }
 
@@ -297,8 +302,8 @@ export class InFlightRecords {
       for (const { first, last, type } of runsOf(batch, this.startOffset)) {
         this.#map(first, last, (part) => {
           if (type === 'renew') return { ...part, lockedUntilMs: renewedUntilMs };
-          const next = changed(part, stateAfterAcknowledgement(type, part, deliveryCountLimit), change);
-          stored.push(storedOf(next));
+          const next = withPendingChange(part, stateAfterAcknowledgement(type, part, deliveryCountLimit), change);
+          stored.push(toPersistedRange(next));
           return next;
         });
       }
@@ -345,8 +350,8 @@ export class InFlightRecords {
     this.#ranges = this.#ranges.map((range) => {
       if (range.state !== 'acquired' || range.change !== null || !shouldRelease(range)) return range;
       const condition = stateAfterAcknowledgement('release', range, limit);
-      const next = change === null ? { ...range, ...condition } : changed(range, condition, change);
-      stored.push(storedOf(next));
+      const next = change === null ? { ...range, ...condition } : withPendingChange(range, condition, change);
+      stored.push(toPersistedRange(next));
       return next;
     });
     return stored;
@@ -423,7 +428,7 @@ export class InFlightRecords {
   }
 }
 
-function fresh(state: DeliveryState, deliveryCount: number): RangeState {
+function unlockedState(state: DeliveryState, deliveryCount: number): RangeState {
   return { state, deliveryCount, memberId: noMember, lockedUntilMs: 0 };
 }
 
@@ -435,7 +440,7 @@ function isTerminal({ state }: Range): boolean {
   return state === 'acknowledged' || state === 'archived';
 }
 
-function changed(range: Range, condition: RangeState, change: PendingShareStateWrite): Range {
+function withPendingChange(range: Range, condition: RangeState, change: PendingShareStateWrite): Range {
   const { state, deliveryCount, memberId, lockedUntilMs } = range;
   return { ...range, ...condition, change, before: { state, deliveryCount, memberId, lockedUntilMs } };
 }
@@ -447,12 +452,12 @@ function stateAfterAcknowledgement(
 ): RangeState {
   switch (type) {
     case 'accept':
-      return fresh('acknowledged', deliveryCount);
+      return unlockedState('acknowledged', deliveryCount);
     case 'release':
-      return fresh(deliveryCount >= limit ? 'archived' : 'available', deliveryCount);
+      return unlockedState(deliveryCount >= limit ? 'archived' : 'available', deliveryCount);
     case 'gap':
     case 'reject':
-      return fresh('archived', deliveryCount);
+      return unlockedState('archived', deliveryCount);
   }
 }
 
@@ -476,8 +481,8 @@ function split(range: Range, from: number, to: number, change: (part: Range) => 
 /** Groups consecutive offsets with the same acknowledge type, ignoring offsets below the start offset. */
 function runsOf({ firstOffset, lastOffset, types }: AcknowledgementBatch, startOffset: number) {
   const runs: { first: number; last: number; type: AcknowledgeType }[] = [];
-  const [only = 'gap'] = types;
-  if (types.length <= 1) return [{ first: Math.max(firstOffset, startOffset), last: lastOffset, type: only }];
+  const [soleType = 'gap'] = types;
+  if (types.length <= 1) return [{ first: Math.max(firstOffset, startOffset), last: lastOffset, type: soleType }];
   for (const [index, type] of types.entries()) {
     const offset = firstOffset + index;
     if (offset < startOffset) continue;
@@ -500,7 +505,7 @@ function countOf(acquiredRanges: readonly DeliveredOffsetRange[]): number {
   return acquiredRanges.reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
 }
 
-function storedOf({ firstOffset, lastOffset, state, deliveryCount }: Range): PersistedOffsetRange {
+function toPersistedRange({ firstOffset, lastOffset, state, deliveryCount }: Range): PersistedOffsetRange {
   return { firstOffset, lastOffset, deliveryState: stateCodes[state], deliveryCount };
 }
 

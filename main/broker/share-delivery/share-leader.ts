@@ -32,7 +32,11 @@ export type SharePartitionManagerOptions = {
   readonly onBytesOut: (bytes: number) => void;
 };
 
-type Cached = { readonly share: SharePartition; readonly led: Partition; readonly watcher: PartitionWatcher };
+type CachedSharePartition = {
+  readonly share: SharePartition;
+  readonly led: Partition;
+  readonly watcher: PartitionWatcher;
+};
 
 /** A partition that a share fetch cannot read, with the error to return to the client. */
 export type UnreadablePartition = ShareSessionPartition & SharePartitionError;
@@ -48,7 +52,7 @@ export class SharePartitionManager {
   readonly sessions: ShareSessionCache;
   readonly #options: SharePartitionManagerOptions;
   readonly #reads: ShareFetchReader;
-  readonly #cached = new Map<string, Cached>();
+  readonly #cached = new Map<string, CachedSharePartition>();
 
   constructor(options: SharePartitionManagerOptions) {
     this.#options = options;
@@ -144,34 +148,34 @@ export class SharePartitionManager {
     const cached = this.#cached.get(key);
     if (cached !== undefined) return cached.share;
     const { clock, state, find } = this.#options;
-    const led = find(topicId as TopicId, partition);
-    if (typeof led === 'number') return led;
-    if (!led.isLeader) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    const leaderPartition = find(topicId as TopicId, partition);
+    if (typeof leaderPartition === 'number') return leaderPartition;
+    if (!leaderPartition.isLeader) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     const share = new SharePartition({
       groupId,
-      topicId: led.topicId,
-      topic: led.topic,
+      topicId: leaderPartition.topicId,
+      topic: leaderPartition.topic,
       partition,
-      leaderEpoch: led.leaderEpoch,
+      leaderEpoch: leaderPartition.leaderEpoch,
       clock,
       state,
       settings: () => this.settings(groupId),
-      firstOffset: () => this.#firstOffset(groupId, led),
+      firstOffset: () => this.#firstOffset(groupId, leaderPartition),
       onProgress: (each) => this.#reads.wake(each),
       onUnusable: (each) => this.#evict(each),
     });
     const watcher: PartitionWatcher = {
       isFollower: false,
-      notify: (change: PartitionChangeKind) => this.#onChange(share, led, change),
+      notify: (change: PartitionChangeKind) => this.#onChange(share, leaderPartition, change),
     };
-    led.watch(watcher);
-    this.#cached.set(key, { share, led, watcher });
+    leaderPartition.watch(watcher);
+    this.#cached.set(key, { share, led: leaderPartition, watcher });
     void share.load();
     return share;
   }
 
-  #onChange(share: SharePartition, led: Partition, change: PartitionChangeKind): void {
-    if (change === 'state' && (led.isClosed || !led.isLeader)) this.#evict(share);
+  #onChange(share: SharePartition, leaderPartition: Partition, change: PartitionChangeKind): void {
+    if (change === 'state' && (leaderPartition.isClosed || !leaderPartition.isLeader)) this.#evict(share);
     else if (change === 'data') this.#reads.wake(share);
   }
 
@@ -199,11 +203,11 @@ export class SharePartitionManager {
     for (const { share } of [...this.#cached.values()]) if (share.groupId === groupId) this.#evict(share);
   }
 
-  async #firstOffset(groupId: string, led: Partition): Promise<number | SharePartitionError> {
+  async #firstOffset(groupId: string, leaderPartition: Partition): Promise<number | SharePartitionError> {
     const { autoOffsetReset } = this.settings(groupId);
     for (;;) {
       try {
-        return this.#resetOffset(autoOffsetReset, led);
+        return this.#resetOffset(autoOffsetReset, leaderPartition);
       } catch (error) {
         if (error instanceof DiskError) return errorOf(ErrorCode.KAFKA_STORAGE_ERROR);
         if (error instanceof LogError) return errorOf(error.errorCode);

@@ -208,10 +208,10 @@ export class SharePartition {
   async #writeAll(): Promise<void> {
     this.#isWriting = true;
     while (this.#unwritten.length > 0) {
-      const taken = this.#unwritten;
+      const pendingWrites = this.#unwritten;
       this.#unwritten = [];
-      const outcome = await this.#send(taken.flatMap(({ stored }) => stored));
-      for (const { settle } of taken) settle(outcome);
+      const outcome = await this.#send(pendingWrites.flatMap(({ stored }) => stored));
+      for (const { settle } of pendingWrites) settle(outcome);
     }
     this.#isWriting = false;
   }

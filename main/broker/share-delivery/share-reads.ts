@@ -40,13 +40,13 @@ export type ShareReadResult = {
   readonly acquired: readonly DeliveredOffsetRange[];
 };
 
-type Waiting = {
+type PendingRead = {
   readonly read: ShareReadRequest;
   readonly settle: (rows: readonly ShareReadResult[]) => void;
   deadline: Timer | null;
 };
 
-type Found =
+type PartitionReadOutcome =
   | { readonly partition: SharePartition; readonly offset: number; readonly result: ReadResult }
   | { readonly partition: SharePartition; readonly errorCode: number; readonly errorMessage: string | null };
 
@@ -58,12 +58,12 @@ export type ShareFetchReaderOptions = {
 };
 
 /** The maximum number of waiting fetches. Further fetches return immediately with whatever is available. */
-const waitingMax = 10_000;
+const pendingReadsMax = 10_000;
 
 export class ShareFetchReader {
   readonly #options: ShareFetchReaderOptions;
-  readonly #waiting = new Map<SharePartition, Set<Waiting>>();
-  readonly #woken = new Set<Waiting>();
+  readonly #waiting = new Map<SharePartition, Set<PendingRead>>();
+  readonly #woken = new Set<PendingRead>();
   #waitingCount = 0;
 
   constructor(options: ShareFetchReaderOptions) {
@@ -71,11 +71,11 @@ export class ShareFetchReader {
   }
 
   read(read: ShareReadRequest): Promise<readonly ShareReadResult[]> {
-    const rows = this.#attempt(read, read.maxWaitMs <= 0 || this.#waitingCount >= waitingMax);
+    const rows = this.#attempt(read, read.maxWaitMs <= 0 || this.#waitingCount >= pendingReadsMax);
     if (rows !== null) return Promise.resolve(rows);
     return new Promise((settle) => {
       const { clock } = this.#options;
-      const waiting: Waiting = { read, settle, deadline: null };
+      const waiting: PendingRead = { read, settle, deadline: null };
       waiting.deadline = clock.at(clock.monotonicMs() + read.maxWaitMs, () => this.#retry(waiting, true));
       this.#waitingCount++;
       for (const partition of read.partitions) {
@@ -105,18 +105,18 @@ export class ShareFetchReader {
   }
 
   #retryWoken(): void {
-    const woken = [...this.#woken];
+    const readyReads = [...this.#woken];
     this.#woken.clear();
-    for (const each of woken) this.#retry(each, false);
+    for (const each of readyReads) this.#retry(each, false);
   }
 
-  #retry(waiting: Waiting, isLastAttempt: boolean): void {
+  #retry(waiting: PendingRead, isLastAttempt: boolean): void {
     if (waiting.deadline === null) return;
     const rows = this.#attempt(waiting.read, isLastAttempt);
     if (rows !== null) this.#settle(waiting, rows);
   }
 
-  #settle(waiting: Waiting, rows: readonly ShareReadResult[]): void {
+  #settle(waiting: PendingRead, rows: readonly ShareReadResult[]): void {
     waiting.deadline?.cancel();
     waiting.deadline = null;
     this.#waitingCount--;
@@ -144,17 +144,17 @@ export class ShareFetchReader {
     // deliver records.
     const isEnough = read.minBytes <= 0 ? free.length > 0 : bytes > 0 && bytes >= read.minBytes;
     if (!isLastAttempt && !isUrgent && !isEnough) return null;
-    const rows: ShareReadResult[] = failed.map((partition) => ({ partition, ...nothing, ...failureOf(partition) }));
-    let room = read.recordsMax;
+    const rows: ShareReadResult[] = failed.map((partition) => ({ partition, ...noRecords, ...failureOf(partition) }));
+    let remainingRecords = read.recordsMax;
     for (const each of found) {
-      if (!('result' in each)) rows.push({ ...nothing, ...each });
-      else if (room > 0) {
-        const row = this.#deliver(read, each.partition, each.offset, each.result, room);
+      if (!('result' in each)) rows.push({ ...noRecords, ...each });
+      else if (remainingRecords > 0) {
+        const row = this.#deliver(read, each.partition, each.offset, each.result, remainingRecords);
         if (row === null) {
-          rows.push({ partition: each.partition, ...nothing, errorCode: ErrorCode.NONE, errorMessage: null });
+          rows.push({ partition: each.partition, ...noRecords, errorCode: ErrorCode.NONE, errorMessage: null });
           continue;
         }
-        for (const { firstOffset, lastOffset } of row.acquired) room -= lastOffset - firstOffset + 1;
+        for (const { firstOffset, lastOffset } of row.acquired) remainingRecords -= lastOffset - firstOffset + 1;
         rows.push(row);
       }
     }
@@ -164,15 +164,15 @@ export class ShareFetchReader {
     return isEmpty && !isLastAttempt ? null : rows;
   }
 
-  #readFrom(partition: SharePartition, bytesMax: number, isReadCommitted: boolean): Found {
-    const led = this.#options.leaderPartitionOf(partition);
-    if (typeof led === 'number') return { partition, errorCode: led, errorMessage: null };
+  #readFrom(partition: SharePartition, bytesMax: number, isReadCommitted: boolean): PartitionReadOutcome {
+    const leaderPartition = this.#options.leaderPartitionOf(partition);
+    if (typeof leaderPartition === 'number') return { partition, errorCode: leaderPartition, errorMessage: null };
     const limit: ReadUpperBound = isReadCommitted ? 'last-stable' : 'high-watermark';
     // Drop any in-flight records that retention or DeleteRecords has removed from the log.
-    partition.updateLogStartOffset(led.log.logStartOffset);
-    const offset = Math.max(partition.nextFetchOffset, led.log.logStartOffset);
+    partition.updateLogStartOffset(leaderPartition.log.logStartOffset);
+    const offset = Math.max(partition.nextFetchOffset, leaderPartition.log.logStartOffset);
     try {
-      return { partition, offset, result: led.log.read(offset, bytesMax, limit, true) };
+      return { partition, offset, result: leaderPartition.log.read(offset, bytesMax, limit, true) };
     } catch (error) {
       if (error instanceof DiskError)
         return { partition, errorCode: ErrorCode.KAFKA_STORAGE_ERROR, errorMessage: null };
@@ -205,7 +205,7 @@ export class ShareFetchReader {
     let acquired: readonly DeliveredOffsetRange[] = given;
     for (const { firstOffset, lastOffset } of findAbortedBatches(records, abortedTransactions ?? [])) {
       partition.archiveAcquired(firstOffset, lastOffset);
-      acquired = without(acquired, { firstOffset, lastOffset });
+      acquired = subtractRange(acquired, { firstOffset, lastOffset });
     }
     const first = acquired[0]?.firstOffset;
     const last = acquired.at(-1)?.lastOffset;
@@ -221,19 +221,22 @@ export class ShareFetchReader {
   }
 }
 
-const nothing = { records: [], acquired: [] } as const;
+const noRecords = { records: [], acquired: [] } as const;
 
 function failureOf({ phase, failure }: SharePartition): { errorCode: number; errorMessage: string | null } {
   return phase === 'failed' ? failure : { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, errorMessage: null };
 }
 
-function without(ranges: readonly DeliveredOffsetRange[], gone: BatchOffsetRange): readonly DeliveredOffsetRange[] {
+function subtractRange(
+  ranges: readonly DeliveredOffsetRange[],
+  removedRange: BatchOffsetRange,
+): readonly DeliveredOffsetRange[] {
   return ranges.flatMap((range) => {
     const { firstOffset, lastOffset } = range;
-    if (lastOffset < gone.firstOffset || firstOffset > gone.lastOffset) return [range];
+    if (lastOffset < removedRange.firstOffset || firstOffset > removedRange.lastOffset) return [range];
     const rest: DeliveredOffsetRange[] = [];
-    if (firstOffset < gone.firstOffset) rest.push({ ...range, lastOffset: gone.firstOffset - 1 });
-    if (lastOffset > gone.lastOffset) rest.push({ ...range, firstOffset: gone.lastOffset + 1 });
+    if (firstOffset < removedRange.firstOffset) rest.push({ ...range, lastOffset: removedRange.firstOffset - 1 });
+    if (lastOffset > removedRange.lastOffset) rest.push({ ...range, firstOffset: removedRange.lastOffset + 1 });
     return rest;
   });
 }

@@ -191,10 +191,10 @@ export class ShareRequestHandler {
       requested.map(async ({ topicId, partition, batches }) => {
         const each = { topicId, partition };
         const refusal = this.#checkPartitionAccess(each, access);
-        if (refusal !== ErrorCode.NONE) return { ...each, outcome: refused(refusal) };
-        const parsed = parsedBatches(batches, source.apiVersion >= firstVersionWithRenew, isRenewAck);
-        if (parsed === null) return { ...each, outcome: refused(ErrorCode.INVALID_REQUEST) };
-        if (parsed.length === 0) return { ...each, outcome: refused(ErrorCode.NONE) };
+        if (refusal !== ErrorCode.NONE) return { ...each, outcome: errorOutcome(refusal) };
+        const parsed = parseBatches(batches, source.apiVersion >= firstVersionWithRenew, isRenewAck);
+        if (parsed === null) return { ...each, outcome: errorOutcome(ErrorCode.INVALID_REQUEST) };
+        if (parsed.length === 0) return { ...each, outcome: errorOutcome(ErrorCode.NONE) };
         return { ...each, outcome: await this.#options.leader.acknowledge(groupId, memberId, each, parsed) };
       }),
     );
@@ -215,7 +215,7 @@ function byTopic<Row>(
   rows: readonly { readonly topicId: string; readonly row: Row }[],
 ): { topicId: string; partitions: Row[] }[] {
   const topics = groupBy(rows, ({ topicId }) => topicId);
-  return [...topics].map(([topicId, own]) => ({ topicId, partitions: own.map(({ row }) => row) }));
+  return [...topics].map(([topicId, topicRows]) => ({ topicId, partitions: topicRows.map(({ row }) => row) }));
 }
 
 /**
@@ -227,7 +227,7 @@ function requestsRecords({ maxBytes, minBytes, maxRecords, maxWaitMs }: ShareFet
 }
 
 /** Parses and validates acknowledgement batches. Returns null if they are invalid. */
-function parsedBatches(
+function parseBatches(
   batches: RequestedBatches,
   isRenewKnown: boolean,
   isRenewAck: boolean,
@@ -238,13 +238,13 @@ function parsedBatches(
     const isOrdered = firstOffset <= lastOffset && firstOffset >= before;
     const count = acknowledgeTypes.length;
     if (!isOrdered || count === 0 || (count > 1 && lastOffset - firstOffset !== count - 1)) return null;
-    const named: AcknowledgeType[] = [];
+    const parsedTypes: AcknowledgeType[] = [];
     for (const code of acknowledgeTypes) {
       const type = types[code];
       if (type === undefined || (type === 'renew' && !(isRenewKnown && isRenewAck))) return null;
-      named.push(type);
+      parsedTypes.push(type);
     }
-    parsed.push({ firstOffset, lastOffset, types: named });
+    parsed.push({ firstOffset, lastOffset, types: parsedTypes });
     before = lastOffset;
   }
   return parsed;
@@ -254,6 +254,6 @@ function parsedBatches(
  * Builds an acknowledgement result with a null `errorMessage`, as Kafka does when an acknowledgement fails validation
  * or authorization.
  */
-function refused(errorCode: number): Outcome {
+function errorOutcome(errorCode: number): Outcome {
   return { errorCode, errorMessage: null };
 }

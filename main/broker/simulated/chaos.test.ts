@@ -66,7 +66,7 @@ it.each([1, 2, 3])(
     writer.start();
     for (let round = 0; round < rounds; round++) {
       const before = writer.count;
-      const what = await injectRandomFault(cluster);
+      const faultDescription = await injectRandomFault(cluster);
       for (const id of cluster.ids) {
         const isFullyReplicated = (each: { isrNodes: readonly number[]; leaderId: number }) =>
           each.isrNodes.length === 3 && each.leaderId > 0;
@@ -84,13 +84,13 @@ it.each([1, 2, 3])(
         topics: [{ ...topic, name }],
         timeoutMs: 5000,
       });
-      expect(created.topics[0]?.errorCode, `${what}: topic created`).toBe(ErrorCode.NONE);
-      const gone = await cluster.sendWithRetry(brokerId, deleteTopicsApi, {
+      expect(created.topics[0]?.errorCode, `${faultDescription}: topic created`).toBe(ErrorCode.NONE);
+      const deleteResponse = await cluster.sendWithRetry(brokerId, deleteTopicsApi, {
         topics: [{ name }],
         topicNames: [],
         timeoutMs: 5000,
       });
-      expect(gone.responses[0]?.errorCode, `${what}: topic deleted`).toBe(ErrorCode.NONE);
+      expect(deleteResponse.responses[0]?.errorCode, `${faultDescription}: topic deleted`).toBe(ErrorCode.NONE);
     }
     await world.settle(writer.stop());
     for (const [partition, acknowledged] of writer.acknowledged.entries()) {

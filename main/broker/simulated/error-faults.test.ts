@@ -51,10 +51,12 @@ async function produce(topics: readonly string[], acks = -1): Promise<Record<str
   return Object.fromEntries(responses.map(({ name, partitionResponses }) => [name, partitionResponses[0]?.errorCode]));
 }
 
-const fetched = (topic: string) => ({ topic, partitions: [{ partition: 0, partitionMaxBytes: 100_000 }] });
+const fetchTopicEntry = (topic: string) => ({ topic, partitions: [{ partition: 0, partitionMaxBytes: 100_000 }] });
 
 async function logEnds(): Promise<number[]> {
-  const { responses } = await cluster.sendVersion(1, fetchApi, 12, { topics: ['orders', 'audit'].map(fetched) });
+  const { responses } = await cluster.sendVersion(1, fetchApi, 12, {
+    topics: ['orders', 'audit'].map(fetchTopicEntry),
+  });
   return responses.map(({ partitions }) => partitions[0]?.highWatermark ?? -1);
 }
 
@@ -160,7 +162,10 @@ test('faults never affect requests from brokers or Highwater itself, and a fault
 });
 
 test('injects a topic’s error into an incremental fetch that omits the topic, and keeps the session valid', async () => {
-  const { sessionId } = await cluster.sendVersion(1, fetchApi, 12, { sessionEpoch: 0, topics: [fetched('orders')] });
+  const { sessionId } = await cluster.sendVersion(1, fetchApi, 12, {
+    sessionEpoch: 0,
+    topics: [fetchTopicEntry('orders')],
+  });
   inject({ apiKey: ApiKey.Fetch, topic: 'orders', count: 1 });
   const next = (sessionEpoch: number) => cluster.sendVersion(1, fetchApi, 12, { sessionId, sessionEpoch });
   expect(await next(1)).toMatchObject({ errorCode: 0, responses: [{ topic: 'orders', partitions: [{ errorCode }] }] });

@@ -36,10 +36,10 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     );
     expect(moved.tookMs).toBeLessThan(1500);
     await cluster.start(victim);
-    const back = await cluster.waitForPartitions(witness, 'orders', (partitions) =>
+    const rejoined = await cluster.waitForPartitions(witness, 'orders', (partitions) =>
       partitions.every((each) => each.isrNodes.length === 3),
     );
-    expect(back.tookMs).toBeLessThan(5000);
+    expect(rejoined.tookMs).toBeLessThan(5000);
   });
 
   it('elects a new controller, then new leaders for the dead controller’s partitions', async () => {
@@ -105,13 +105,13 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
   it('without a controller quorum, topic creation fails but a surviving partition leader still accepts writes', async () => {
     const cluster = await clusterWithTopic(seed);
     const [survivor = 1] = others(cluster, cluster.controllerId);
-    const alone = { name: 'alone', numPartitions: -1, replicationFactor: -1, configs: [] };
+    const topicDefaults = { name: 'alone', numPartitions: -1, replicationFactor: -1, configs: [] };
     const assignments = [{ partitionIndex: 0, brokerIds: [survivor] }];
-    const single = { ...alone, assignments, configs: [{ name: 'min.insync.replicas', value: '1' }] };
+    const single = { ...topicDefaults, assignments, configs: [{ name: 'min.insync.replicas', value: '1' }] };
     await cluster.send(survivor, createTopicsApi, { topics: [single], timeoutMs: 5000 });
     await cluster.waitForPartitions(survivor, 'alone', (partitions) => partitions.length === 1);
-    const gone = others(cluster, survivor);
-    for (const id of gone) cluster.world.kill(id);
+    const killedIds = others(cluster, survivor);
+    for (const id of killedIds) cluster.world.kill(id);
     // Wait longer than any session or election timeout.
     await cluster.world.runFor(4000);
 
@@ -129,7 +129,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     expect(refused).not.toBe(ErrorCode.NONE);
     expect((await cluster.metadata(survivor, 'never')).errorCode).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
 
-    await cluster.start(...gone);
+    await cluster.start(...killedIds);
     await cluster.waitForPartitions(survivor, 'orders', (partitions) =>
       partitions.every((each) => each.isrNodes.length === 3),
     );

@@ -205,13 +205,13 @@ describe('moving a replica between log directories', () => {
 
   it('leaves the replica only in the original directory if the move is reversed while in progress', async () => {
     const cluster = await start(4, 1, 1, 1);
-    const [home = first, away = second] =
+    const [home = first, destination = second] =
       (await describeLocations(cluster, 1))[first]?.length === 1 ? [first, second] : [second, first];
-    expect(await alter(cluster, 1, away, [0])).toEqual([0]);
+    expect(await alter(cluster, 1, destination, [0])).toEqual([0]);
     expect(await alter(cluster, 1, home, [0])).toEqual([0]);
     const locations = await untilMoved(cluster, 1);
     expect(indexesIn(locations[home])).toEqual([0]);
-    expect(indexesIn(locations[away])).toEqual([]);
+    expect(indexesIn(locations[destination])).toEqual([]);
   });
 
   it('keeps the producer state, so that a retry of an older batch is still deduplicated', async () => {
@@ -241,7 +241,7 @@ describe('moving a replica between log directories', () => {
 });
 
 describe('dynamic log directory configs', () => {
-  async function set(cluster: SimulatedCluster, name: string, value: string): Promise<void> {
+  async function setBrokerConfig(cluster: SimulatedCluster, name: string, value: string): Promise<void> {
     const configs = [{ name, configOperation: 0, value }];
     const resources = [{ resourceType: 4, resourceName: '1', configs }];
     const { responses } = await cluster.send(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
@@ -255,18 +255,18 @@ describe('dynamic log directory configs', () => {
     writer.start();
     await cluster.world.runFor(3000);
     await cluster.world.settle(writer.stop(), 30_000);
-    await set(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100');
+    await setBrokerConfig(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100');
     expect(await alter(cluster, 1, second, [0, 1])).toEqual([0, 0]);
     await cluster.world.runFor(5000);
     const locations = Object.values(await describeLocations(cluster, 1)).flatMap((each) => each ?? []);
     expect(locations.some(({ isFuture }) => isFuture)).toBe(true);
-    await set(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100000000');
+    await setBrokerConfig(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100000000');
     expect(indexesIn((await untilMoved(cluster, 1))[second])).toEqual([0, 1]);
   });
 
   it('a cordoned directory receives no new replicas and keeps its existing ones', async () => {
     const cluster = await start(9, 1, 4, 1);
-    await set(cluster, 'cordoned.log.dirs', first);
+    await setBrokerConfig(cluster, 'cordoned.log.dirs', first);
     await create(cluster, 'later', 4, 1);
     const { results } = await cluster.send(1, describeLogDirsApi, { topics: null });
     const counts = results.map(({ isCordoned, topics }) => [
@@ -282,12 +282,12 @@ describe('dynamic log directory configs', () => {
       Array.from({ length: 4 }, () => ErrorCode.INVALID_REPLICA_ASSIGNMENT),
     );
     // With every directory cordoned, the controller cannot place a new topic.
-    await set(cluster, 'cordoned.log.dirs', '*');
+    await setBrokerConfig(cluster, 'cordoned.log.dirs', '*');
     await cluster.world.runFor(1000);
     const topics = [{ name: 'none', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
     const refused = await cluster.send(1, createTopicsApi, { topics, timeoutMs: 5000 });
     expect(refused.topics[0]?.errorCode).toBe(ErrorCode.INVALID_REPLICATION_FACTOR);
-    await set(cluster, 'cordoned.log.dirs', '');
+    await setBrokerConfig(cluster, 'cordoned.log.dirs', '');
     await cluster.world.runFor(1000);
     const allowed = await cluster.send(1, createTopicsApi, { topics, timeoutMs: 5000 });
     expect(allowed.topics[0]?.errorCode).toBe(ErrorCode.NONE);
@@ -381,19 +381,19 @@ describe('a log directory failure', () => {
     await cluster.stop(1);
     await cluster.start(1);
     const broken = indexesIn((await describeLocations(cluster, 1))[second]);
-    const isLed = ({ leaderId }: { leaderId: number }): boolean => leaderId === 1;
-    await cluster.waitForPartitions(1, topic, (each) => each.length === 4 && each.every(isLed));
+    const isLedByBroker1 = ({ leaderId }: { leaderId: number }): boolean => leaderId === 1;
+    await cluster.waitForPartitions(1, topic, (each) => each.length === 4 && each.every(isLedByBroker1));
     const disk = cluster.world.disk(1);
     disk.faultUnder = second;
     disk.fault = 'io';
     await cluster.world.runFor(300);
-    expect((await cluster.metadata(1, topic)).partitions.every(isLed)).toBe(true);
+    expect((await cluster.metadata(1, topic)).partitions.every(isLedByBroker1)).toBe(true);
     const { topicId } = await cluster.metadata(1, topic);
     const partitions = [{ partition: broken[0] ?? 0, fetchOffset: 0, partitionMaxBytes: 1024 }];
     const read = await cluster.send(1, fetchApi, { maxWaitMs: 0, minBytes: 0, topics: [{ topicId, partitions }] });
     expect(read.responses[0]?.partitions[0]?.errorCode).toBe(ErrorCode.KAFKA_STORAGE_ERROR);
     await cluster.waitForPartitions(1, topic, (each) =>
-      each.every((one) => isLed(one) !== broken.includes(one.partitionIndex)),
+      each.every((one) => isLedByBroker1(one) !== broken.includes(one.partitionIndex)),
     );
   });
 

@@ -29,10 +29,10 @@ async function clusterWithJobs(seed: number): Promise<SimulatedCluster> {
   return cluster;
 }
 
-async function until(cluster: SimulatedCluster, isDone: () => boolean, what: () => string, limitMs: number) {
+async function until(cluster: SimulatedCluster, isDone: () => boolean, describeFailure: () => string, limitMs: number) {
   const endMs = cluster.world.nowMs + limitMs;
   while (!isDone()) {
-    if (cluster.world.nowMs > endMs) throw new Error(`seed ${cluster.world.seed}: ${what()}`);
+    if (cluster.world.nowMs > endMs) throw new Error(`seed ${cluster.world.seed}: ${describeFailure()}`);
     await cluster.world.runFor(50);
   }
 }
@@ -46,7 +46,7 @@ async function coordinatorOf(cluster: SimulatedCluster): Promise<number> {
   }
 }
 
-async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | null) {
+async function runWorkload(cluster: SimulatedCluster, injectFault: (() => Promise<void>) | null) {
   const ledger = new ShareDeliveryHistory();
   const writer = cluster.writer(topic, partitionCount);
   const members = [1, 2, 3].map(() => cluster.shareMember({ group, topic, ledger }));
@@ -58,7 +58,7 @@ async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | 
     () => `${ledger.accepted.size} accepted`,
     30_000,
   );
-  await trouble?.();
+  await injectFault?.();
   await cluster.world.runFor(2000);
   await cluster.world.settle(writer.stop(), 30_000);
   const written = writer.acknowledged.flatMap((values, partition) => values.map((value) => `${partition}:${value}`));
@@ -78,7 +78,7 @@ async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | 
 
 it('members share the records of a partition, and no record is redelivered after an ACCEPT acknowledgement', async () => {
   const cluster = await clusterWithJobs(1);
-  const { ledger, written } = await work(cluster, null);
+  const { ledger, written } = await runWorkload(cluster, null);
   expect(ledger.redeliveredAfterAccept).toEqual([]);
   expect(ledger.accepted.size).toBeGreaterThanOrEqual(written.length);
   expect(ledger.deliveries).toBeGreaterThan(written.length);
@@ -90,7 +90,7 @@ describe('share groups during broker crashes', () => {
     async (seed) => {
       const cluster = await clusterWithJobs(seed);
       const { world } = cluster;
-      const { ledger } = await work(cluster, async () => {
+      const { ledger } = await runWorkload(cluster, async () => {
         for (const id of [1, 2, 3]) {
           world.kill(id);
           await world.runFor(1500 + world.random.below(2000));
@@ -105,7 +105,7 @@ describe('share groups during broker crashes', () => {
 
 it('deleting a share group removes its offsets', async () => {
   const cluster = await clusterWithJobs(2);
-  await work(cluster, null);
+  await runWorkload(cluster, null);
   const describeOffsets = async () => {
     const coordinator = await coordinatorOf(cluster);
     const response = await cluster.sendWithRetry(coordinator, describeShareGroupOffsetsApi, {

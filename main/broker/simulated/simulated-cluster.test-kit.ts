@@ -109,7 +109,7 @@ export class SimulatedCluster {
     return this.#start(id, properties);
   }
 
-  async #start(id: number, own: Readonly<Record<string, string>> = {}): Promise<void> {
+  async #start(id: number, overrides: Readonly<Record<string, string>> = {}): Promise<void> {
     const runtime = this.wrapRuntime(this.world.runtimeFor(id));
     const voters = this.#ids.map((each) => `${each}@node-${each}:${controllerPort(each)}`).join(',');
     const properties = {
@@ -125,7 +125,7 @@ export class SimulatedCluster {
       'default.replication.factor': '3',
       'min.insync.replicas': '2',
       ...this.#properties,
-      ...own,
+      ...overrides,
     };
     const channel = {
       send: (report: BrokerReport) => {

@@ -23,7 +23,12 @@ const releaseType = 2;
 /** On average, one in this many records is released instead of accepted. A member releases each record at most once. */
 const releaseOneIn = 8;
 
-type Held = { readonly key: string; readonly offset: number; readonly value: string; readonly isAccepted: boolean };
+type AcquiredRecord = {
+  readonly key: string;
+  readonly offset: number;
+  readonly value: string;
+  readonly isAccepted: boolean;
+};
 
 /** The deliveries and acknowledgement outcomes of all members of a group. */
 export class ShareDeliveryHistory {
@@ -41,7 +46,7 @@ export class ShareDeliveryHistory {
   deliveries = 0;
 }
 
-type Session = { epoch: number; held: Held[] };
+type Session = { epoch: number; held: AcquiredRecord[] };
 
 export class SimulatedShareMember {
   readonly memberId: string;
@@ -151,7 +156,7 @@ export class SimulatedShareMember {
           topicId: this.#topicId,
           partitions: partitions.map((partitionIndex) => ({
             partitionIndex,
-            acknowledgementBatches: acknowledgements(held.filter(({ key }) => key === String(partitionIndex))),
+            acknowledgementBatches: buildAcknowledgements(held.filter(({ key }) => key === String(partitionIndex))),
           })),
         },
       ],
@@ -167,11 +172,11 @@ export class SimulatedShareMember {
     this.#collectAcquiredRecords(session, response);
   }
 
-  #recordAcknowledgements(held: readonly Held[], response: ShareFetchResponse): void {
+  #recordAcknowledgements(acquired: readonly AcquiredRecord[], response: ShareFetchResponse): void {
     for (const { partitions } of response.responses) {
       for (const { partitionIndex, acknowledgeErrorCode } of partitions) {
         if (acknowledgeErrorCode !== ErrorCode.NONE) continue;
-        for (const each of held) {
+        for (const each of acquired) {
           if (each.key !== String(partitionIndex) || !each.isAccepted) continue;
           this.#ledger.accepted.add(each.value);
           this.#ledger.acceptedPositions.add(`${partitionIndex}:${each.offset}`);
@@ -215,8 +220,8 @@ export class SimulatedShareMember {
   }
 }
 
-function acknowledgements(held: readonly Held[]) {
-  return [...held]
+function buildAcknowledgements(acquired: readonly AcquiredRecord[]) {
+  return [...acquired]
     .sort((a, b) => a.offset - b.offset)
     .map(({ offset, isAccepted }) => ({
       firstOffset: offset,

@@ -170,14 +170,14 @@ export class SimulatedTransactionalCopier {
    * Retries `attempt` until it returns NONE. `attempt` returns an error code, or null if there was no response. Throws
    * FatalRequestError after a non-retriable error or too many attempts.
    */
-  async #retry(what: string, attempt: () => Promise<number | null>): Promise<void> {
+  async #retry(operation: string, attempt: () => Promise<number | null>): Promise<void> {
     for (let count = 0; count < attemptsMax; count++) {
       const code = await attempt();
       if (code === ErrorCode.NONE) return;
-      if (code !== null && !retriable.has(code)) throw new FatalRequestError(`${what}: ${errorName(code)}`);
+      if (code !== null && !retriable.has(code)) throw new FatalRequestError(`${operation}: ${errorName(code)}`);
       await pause(this.#clock, pauseMs);
     }
-    throw new FatalRequestError(`${what}: still failing after ${attemptsMax} attempts`);
+    throw new FatalRequestError(`${operation}: still failing after ${attemptsMax} attempts`);
   }
 
   async #sendToCoordinator<Q, P>(

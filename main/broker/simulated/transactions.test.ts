@@ -7,7 +7,7 @@ import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
 
 const inputCount = 60;
 const outputPartitions = 3;
-const everything = Array.from({ length: inputCount }, (_, index) => index);
+const allInputs = Array.from({ length: inputCount }, (_, index) => index);
 
 async function clusterWithTopics(seed: number): Promise<SimulatedCluster> {
   const cluster = new SimulatedCluster(seed);
@@ -58,7 +58,7 @@ function killBrokersMidRequest(
 async function expectExactCopies(cluster: SimulatedCluster, program: ReturnType<typeof copier>): Promise<void> {
   for (let partition = 0; partition < outputPartitions; partition++) {
     const copies = await cluster.world.settle(program.readCommitted(partition), 30_000);
-    expect(copies, `partition ${partition}; restarts: ${program.restarts.join(', ')}`).toEqual(everything);
+    expect(copies, `partition ${partition}; restarts: ${program.restarts.join(', ')}`).toEqual(allInputs);
   }
 }
 

@@ -63,8 +63,8 @@ test('quotas can be set for named and default entities, and removed', async () =
   );
   await settle(setQuota({ entity: { user: null }, values: { request_percentage: null } as never }));
   expect(await settle(handlers['access.quotas']({}))).toHaveLength(1);
-  const wrong = setQuota({ entity: { ip: '10.0.0.1' }, values: { producer_byte_rate: 1 } as never });
-  await expect(settle(wrong)).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
+  const invalidChange = setQuota({ entity: { ip: '10.0.0.1' }, values: { producer_byte_rate: 1 } as never });
+  await expect(settle(invalidChange)).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
 });
 
 test('removing the default client quota returns promptly while a default user quota also exists', async () => {

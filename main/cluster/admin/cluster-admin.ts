@@ -13,7 +13,7 @@ import { requireOk, requireOkResult } from '../cluster-error.ts';
 const timeoutMs = 10_000;
 /** The first DeleteTopics version that uses the `topics` field instead of `topicNames`. */
 const firstDeleteByIdVersion = 6;
-const preferred = 0;
+const preferredElectionType = 0;
 const brokerDefault = -1;
 
 export type AdminEndpoint = 'topic.create' | 'topics.delete' | 'partition.electPreferred';
@@ -64,7 +64,7 @@ export class ClusterAdmin {
 
   async #electPreferred(topic: string, partition: number): Promise<null> {
     const topicPartitions = [{ topic, partitions: [partition] }];
-    const body = { electionType: preferred, topicPartitions, timeoutMs };
+    const body = { electionType: preferredElectionType, topicPartitions, timeoutMs };
     const response = await this.#client.sendToController(electLeadersApi, body, timeoutMs);
     requireOk(response.errorCode);
     const result = response.replicaElectionResults[0]?.partitionResult[0];

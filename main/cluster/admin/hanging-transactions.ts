@@ -77,13 +77,13 @@ async function queryCoordinators(
   const isListed = (id: number): boolean => listed.some(({ producerId }) => producerId === id);
   const unlistedReason = ids.every(isListed) ? null : await unqueriedCoordinatorReason(client, silentBrokers);
   return ({ producerId, topic, partition }) => {
-    const own = transactions.filter((each) => each.producerId === producerId);
-    const isOngoing = own.some(
+    const producerTransactions = transactions.filter((each) => each.producerId === producerId);
+    const isOngoing = producerTransactions.some(
       ({ state, partitions }) =>
         isOpenTransactionState(state) &&
         partitions.some((one) => one.topic === topic && one.partitions.includes(partition)),
     );
-    if (own.length > 0) return { isOngoing, doubt: null };
+    if (producerTransactions.length > 0) return { isOngoing, doubt: null };
     const coordinator = listed.find((each) => each.producerId === producerId)?.coordinator;
     const undescribedReason = `its coordinator, broker ${coordinator}, does not describe it`;
     return { isOngoing, doubt: coordinator === undefined ? unlistedReason : undescribedReason };

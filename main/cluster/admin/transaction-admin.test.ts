@@ -36,14 +36,14 @@ beforeEach(async () => {
   admin = new TransactionAdmin(client, runtime.clock);
 });
 
-const hanging = (openForMs: number) => findHangingTransactions(client, cluster.world.nowMs - openForMs);
-const nothing = { found: [], unseen: [] };
+const findHanging = (openForMs: number) => findHangingTransactions(client, cluster.world.nowMs - openForMs);
+const emptyResult = { found: [], unseen: [] };
 
-async function coordinator(): Promise<number> {
+async function findCoordinator(): Promise<number> {
   const request = { keyType: 1, coordinatorKeys: [transactionalId] };
   for (;;) {
-    const answer = await settle(client.sendToAny(findCoordinatorApi, request));
-    const found = answer.coordinators[0];
+    const response = await settle(client.sendToAny(findCoordinatorApi, request));
+    const found = response.coordinators[0];
     if (found?.errorCode === 0) return found.nodeId;
     await cluster.world.runFor(50);
   }
@@ -55,7 +55,7 @@ async function begin(): Promise<Producer> {
   await settle(client.refresh(['ledger']));
   const wanted = { transactionalId, transactionTimeoutMs: 60_000 };
   for (;;) {
-    const { errorCode, ...producer } = await settle(client.send(await coordinator(), initProducerIdApi, wanted));
+    const { errorCode, ...producer } = await settle(client.send(await findCoordinator(), initProducerIdApi, wanted));
     if (errorCode === 0) return producer;
     await cluster.world.runFor(50);
   }
@@ -72,8 +72,8 @@ async function write({ producerId, producerEpoch }: Producer, count: number, ver
   );
   const topicData = [{ name: 'ledger', partitionData: [{ index: 0, records }] }];
   const body = { transactionalId, acks: -1, timeoutMs: 2000, topicData };
-  const answer = await settle(client.send(client.leaderOf('ledger', 0), produceApi, body, { version }));
-  return answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
+  const response = await settle(client.send(client.leaderOf('ledger', 0), produceApi, body, { version }));
+  return response.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
 }
 
 test('an open transaction is listed with its partitions, last stable offsets and high watermarks', async () => {
@@ -123,25 +123,25 @@ test('an open transaction that no coordinator tracks is reported as hanging and 
   await write(await begin(), 1);
   await cluster.world.runFor(5000);
   // A transaction that is still open on its coordinator is not hanging, however old it is.
-  expect(await settle(hanging(1000))).toEqual(nothing);
+  expect(await settle(findHanging(1000))).toEqual(emptyResult);
   await settle(admin.fence(transactionalId));
   await write(await begin(), 3, 11);
   await cluster.world.runFor(5000);
-  const { found, unseen } = await settle(hanging(1000));
+  const { found, unseen } = await settle(findHanging(1000));
   expect(unseen).toEqual([]);
   expect(found).toMatchObject([{ topic: 'ledger', partition: 0, firstOffset: 2, doubt: null }]);
   for (const each of found) await settle(admin.abortHanging(each));
-  expect(await settle(hanging(0))).toEqual(nothing);
+  expect(await settle(findHanging(0))).toEqual(emptyResult);
 });
 
 /**
- * Lets the `answer` callback fake the responses to the client's requests. If it returns undefined, the request goes to
+ * Lets the `respond` callback fake the responses to the client's requests. If it returns undefined, the request goes to
  * the cluster.
  */
-function intercept(answer: (nodeId: number, api: unknown) => Promise<unknown> | undefined): void {
+function intercept(respond: (nodeId: number, api: unknown) => Promise<unknown> | undefined): void {
   const send = client.send.bind(client) as (...args: unknown[]) => Promise<unknown>;
   client.send = ((nodeId: number, api: unknown, ...rest: unknown[]) =>
-    answer(nodeId, api) ?? send(nodeId, api, ...rest)) as typeof client.send;
+    respond(nodeId, api) ?? send(nodeId, api, ...rest)) as typeof client.send;
 }
 const timeOut = (): Promise<never> => Promise.reject(new NetworkError('timeout', 'no answer'));
 
@@ -149,16 +149,16 @@ const timeOut = (): Promise<never> => Promise.reject(new NetworkError('timeout',
 const unknownProducer = { producerId: 777, producerEpoch: 0 };
 
 test('transactions are not reported as safe to abort while the coordinator is unresponsive', async () => {
-  const own = await begin();
-  await write(own, 1);
+  const knownProducer = await begin();
+  await write(knownProducer, 1);
   await write(unknownProducer, 1, 11);
   await cluster.world.runFor(5000);
-  const silent = await coordinator();
+  const silent = await findCoordinator();
   intercept((nodeId, api) => (nodeId === silent && api === listTransactionsApi ? timeOut() : undefined));
   const doubt = `broker ${silent} is not responding, and may be its coordinator`;
-  const { found } = await settle(hanging(1000));
+  const { found } = await settle(findHanging(1000));
   expect(found.map((each) => [each.producerId, each.doubt])).toEqual([
-    [own.producerId, doubt],
+    [knownProducer.producerId, doubt],
     [unknownProducer.producerId, doubt],
   ]);
 });
@@ -167,9 +167,9 @@ test('a hanging transaction is still reported as safe to abort if only non-coord
   await write(await begin(), 1);
   await write(unknownProducer, 1, 11);
   await cluster.world.runFor(5000);
-  const busy = await coordinator();
+  const busy = await findCoordinator();
   intercept((nodeId, api) => (nodeId !== busy && api === listTransactionsApi ? timeOut() : undefined));
-  const { found } = await settle(hanging(1000));
+  const { found } = await settle(findHanging(1000));
   expect(found).toMatchObject([{ producerId: unknownProducer.producerId, doubt: null }]);
 });
 
@@ -178,7 +178,7 @@ test('an unresponsive partition leader is reported as a problem instead of faili
   await write(unknownProducer, 1, 11);
   const silent = client.leaderOf('ledger', 0);
   intercept((nodeId, api) => (nodeId === silent && api === describeProducersApi ? timeOut() : undefined));
-  const { found, unseen } = await settle(hanging(0));
+  const { found, unseen } = await settle(findHanging(0));
   expect(found).toEqual([]);
   expect(unseen.map(({ reason }) => reason)).toEqual([`broker ${silent} is not responding`]);
   expect(await settle(admin.describePartitions(transactionalId))).toMatchObject([

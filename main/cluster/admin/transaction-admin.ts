@@ -94,11 +94,11 @@ export class TransactionAdmin {
       this.#fetchEndOffsets(requested, readUncommitted),
     ]);
     return requested.map((each) => {
-      const own = producers.find(
+      const producerState = producers.find(
         ({ topic, partition, producerId }) =>
           topic === each.topic && partition === each.partition && producerId === view.producerId,
       );
-      const firstOffset = own?.currentTxnStartOffset ?? -1;
+      const firstOffset = producerState?.currentTxnStartOffset ?? -1;
       return {
         ...each,
         firstOffset: firstOffset < 0 ? null : firstOffset,
@@ -178,8 +178,8 @@ export class TransactionAdmin {
     partitions: readonly TopicPartition[],
     isolationLevel: number,
   ): Promise<ReadonlyMap<string, number>> {
-    const led = partitionsWithLeader(this.#client, partitions);
-    const listed = await sendToLeaders(this.#client, led, (leader, topics) =>
+    const onlinePartitions = partitionsWithLeader(this.#client, partitions);
+    const listed = await sendToLeaders(this.#client, onlinePartitions, (leader, topics) =>
       listLeaderOffsets(this.#client, leader, topics, {
         timestamp: listOffsetsSpecialTimestamps.latest,
         isolationLevel,

@@ -47,8 +47,8 @@ export async function describeListedTransactions(
   const coordinators = [...new Set(listed.map(({ coordinator }) => coordinator))];
   const described = await Promise.all(
     coordinators.map((coordinator) => {
-      const own = listed.filter((each) => each.coordinator === coordinator);
-      const ids = own.map(({ transactionalId }) => transactionalId);
+      const coordinatorTransactions = listed.filter((each) => each.coordinator === coordinator);
+      const ids = coordinatorTransactions.map(({ transactionalId }) => transactionalId);
       return describeTransactions(client, coordinator, ids).catch(() => {
         silentBrokers.push(coordinator);
         return [];

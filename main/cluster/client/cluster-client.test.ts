@@ -75,7 +75,7 @@ test('a full refresh keeps a cached leader whose epoch is newer than the epoch i
   const { world } = cluster;
   const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 1 }];
   await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  await cluster.waitForPartitions(1, 'orders', ([only]) => only?.leaderId === 1);
+  await cluster.waitForPartitions(1, 'orders', ([partition]) => partition?.leaderId === 1);
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime: world.runtimeFor(clientNode), bootstrap, clientId: 'screens' });
   expect(await world.settle(client.refresh(null))).toBe(true);

@@ -29,19 +29,19 @@ export async function describeProducers(
   partitions: readonly TopicPartition[],
 ): Promise<DescribeProducersResult> {
   const problems = new Map<string, string>();
-  const led = partitionsWithLeader(client, partitions);
-  const hasLeader = new Set(led);
+  const onlinePartitions = partitionsWithLeader(client, partitions);
+  const hasLeader = new Set(onlinePartitions);
   for (const each of partitions) {
     if (!hasLeader.has(each)) problems.set(partitionName(each.topic, each.partition), 'no leader');
   }
-  const responses = await sendToLeaders(client, led, async (leader, topics) => {
+  const responses = await sendToLeaders(client, onlinePartitions, async (leader, topics) => {
     const requested = topics.map((each) => ({ name: each.name, partitionIndexes: each.partitions }));
     try {
       return (await client.send(leader, describeProducersApi, { topics: requested })).topics;
     } catch (error) {
       const reason = describeBrokerFailure(leader, error);
-      for (const { name, partitions: own } of topics)
-        for (const partition of own) problems.set(partitionName(name, partition), reason);
+      for (const { name, partitions: indexes } of topics)
+        for (const partition of indexes) problems.set(partitionName(name, partition), reason);
       return [];
     }
   });

@@ -52,7 +52,7 @@ export function partitionsWithLeader(
 export async function sendToLeaders<Result>(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
-  send: (leader: number, led: readonly TopicPartitionNumbers[]) => Promise<Result>,
+  send: (leader: number, topics: readonly TopicPartitionNumbers[]) => Promise<Result>,
 ): Promise<readonly Result[]> {
   const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
   const leaderless = byLeader.get(-1)?.[0];
@@ -63,7 +63,9 @@ export async function sendToLeaders<Result>(
       'start a broker that holds an in-sync replica of it',
     );
   }
-  return Promise.all([...byLeader].map(([leader, led]) => send(leader, groupPartitionsByTopic(led))));
+  return Promise.all(
+    [...byLeader].map(([leader, leaderPartitions]) => send(leader, groupPartitionsByTopic(leaderPartitions))),
+  );
 }
 
 export async function listOffsets(
@@ -71,8 +73,8 @@ export async function listOffsets(
   partitions: readonly TopicPartition[],
   at: ListOffsetsOptions,
 ): Promise<readonly ListedOffset[]> {
-  const responses = await sendToLeaders(client, partitions, (leader, led) =>
-    listLeaderOffsets(client, leader, led, at),
+  const responses = await sendToLeaders(client, partitions, (leader, topics) =>
+    listLeaderOffsets(client, leader, topics, at),
   );
   return responses.flat();
 }
@@ -81,10 +83,10 @@ export async function listOffsets(
 export async function listLeaderOffsets(
   client: ClusterClient,
   leader: number,
-  led: readonly TopicPartitionNumbers[],
+  leaderTopics: readonly TopicPartitionNumbers[],
   { timestamp, isolationLevel = 0 }: ListOffsetsOptions,
 ): Promise<readonly ListedOffset[]> {
-  const requested = led.map(({ name, partitions }) => ({
+  const requested = leaderTopics.map(({ name, partitions }) => ({
     name,
     partitions: partitions.map((partitionIndex) => ({ partitionIndex, timestamp })),
   }));
@@ -100,8 +102,8 @@ export async function listLeaderOffsets(
 }
 
 export function groupPartitionsByTopic(partitions: readonly TopicPartition[]): readonly TopicPartitionNumbers[] {
-  return [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
+  return [...groupBy(partitions, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
     name,
-    partitions: own.map(({ partition }) => partition),
+    partitions: topicPartitions.map(({ partition }) => partition),
   }));
 }

@@ -4,7 +4,7 @@
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
-const defaultWithinMs = 2000;
+const defaultTimeoutMs = 2000;
 const pollIntervalMs = 20;
 
 /**
@@ -14,7 +14,7 @@ const pollIntervalMs = 20;
 export async function pollUntil(
   clock: Clock,
   check: () => Promise<boolean>,
-  withinMs = defaultWithinMs,
+  withinMs = defaultTimeoutMs,
 ): Promise<void> {
   const deadlineMs = clock.monotonicMs() + withinMs;
   while (clock.monotonicMs() < deadlineMs) {

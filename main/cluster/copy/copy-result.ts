@@ -5,7 +5,7 @@ import type { CopyCheckpoint, PartitionCopyState, TopicCopyState } from './check
 import type { CopiedTopic, CopyProgress, CopyResult } from './copy-types.ts';
 
 const unfilteredReason = 'the filter could not be evaluated';
-const namedTopicsMax = 10;
+const listedTopicsMax = 10;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
@@ -69,7 +69,7 @@ function missesAllValuePaths({ topic, matchedPaths }: CopiedTopic, rules: MaskRu
 }
 
 function namesOf(topics: readonly CopiedTopic[]): string {
-  const names = topics.slice(0, namedTopicsMax).map(({ topic }) => topic);
-  const more = topics.length > names.length ? ` and ${topics.length - names.length} more topics` : '';
-  return names.join(', ') + more;
+  const names = topics.slice(0, listedTopicsMax).map(({ topic }) => topic);
+  const suffix = topics.length > names.length ? ` and ${topics.length - names.length} more topics` : '';
+  return names.join(', ') + suffix;
 }

@@ -14,8 +14,8 @@ import type { RecordDecoder } from '../messages/record-decoder.ts';
 import { createHmacHash } from './mask-secret.ts';
 import { createMasker, findRecordsAtOffsets, maskRecord, type SourceRecord } from './read-chunk.ts';
 
-const sampledMax = 100;
-const shownMax = 10;
+const sampledRecordsMax = 100;
+const shownRecordsMax = 10;
 const shownLengthMax = 4000;
 /**
  * All previews in this process use the same random hash key, so that the masked values on screen do not change while
@@ -32,7 +32,7 @@ export async function previewMask(
   const sample =
     places === null
       ? await newestRecords(messages, topic)
-      : (await findRecordsAtOffsets(messages, topic, places.slice(0, sampledMax))).records;
+      : (await findRecordsAtOffsets(messages, topic, places.slice(0, sampledRecordsMax))).records;
   const decoder = await messages.search.decoderFor(
     topic,
     sample.map(({ record }) => record),
@@ -43,15 +43,15 @@ export async function previewMask(
     for (const part of ['key', 'value'] as const) finder.inspect([part], before[part] ?? '');
     for (const { key, value } of before.headers) finder.inspect(['headers', key], value ?? '');
     const masked = masker === null ? record : maskRecord(topic, masker, decoder, record);
-    const after = typeof masked === 'string' ? masked : truncated(decodeRecord(decoder, record, masked));
-    return { partition, offset: record.offset, before: truncated(before), after };
+    const after = typeof masked === 'string' ? masked : truncateRecord(decodeRecord(decoder, record, masked));
+    return { partition, offset: record.offset, before: truncateRecord(before), after };
   });
   const skipped = records.filter(({ after }) => typeof after === 'string');
   const copied = records.filter(({ after }) => typeof after !== 'string');
   const paths = rules === null ? [] : findMaskPathsForTopic(rules, topic).map(({ text }) => text);
   return {
     sampled: sample.length,
-    records: [...copied.slice(0, shownMax - Math.min(skipped.length, 3)), ...skipped].slice(0, shownMax),
+    records: [...copied.slice(0, shownRecordsMax - Math.min(skipped.length, 3)), ...skipped].slice(0, shownRecordsMax),
     skipped: skipped.length,
     unmatchedPaths: paths.filter((path) => !masker?.matchedPaths.has(path)),
     suggestions: finder.suggestions((names) => masker?.masksField(names) ?? false),
@@ -63,17 +63,17 @@ async function newestRecords(messages: MessageEndpointHandlers, topic: string): 
     topic,
     partitions: null,
     isolation: 'read_committed',
-    from: { kind: 'last', count: sampledMax },
+    from: { kind: 'last', count: sampledRecordsMax },
   });
   const read = await messages.search.readCommittedRecords({
     topic,
     positions,
     until: [],
     expression: '',
-    limit: sampledMax,
+    limit: sampledRecordsMax,
   });
   const problem = read.problems[0]?.message ?? (unanswered.length > 0 ? 'no leader returned its offsets' : null);
-  if (read.records.length > 0 || problem === null) return read.records.slice(0, sampledMax).toReversed();
+  if (read.records.length > 0 || problem === null) return read.records.slice(0, sampledRecordsMax).toReversed();
   throw new ClusterError('NOT_READ', `${topic} could not be read: ${problem}`);
 }
 
@@ -90,7 +90,7 @@ function decodeRecord(decoder: RecordDecoder, stored: StoredRecord, contents: Re
   };
 }
 
-function truncated({ key, value, headers }: PreviewedRecord): PreviewedRecord {
+function truncateRecord({ key, value, headers }: PreviewedRecord): PreviewedRecord {
   const cut = (text: string | null): string | null =>
     text !== null && text.length > shownLengthMax ? `${text.slice(0, shownLengthMax)}…` : text;
   return { key: cut(key), value: cut(value), headers: headers.map((one) => ({ ...one, value: cut(one.value) })) };

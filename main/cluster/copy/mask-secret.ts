@@ -3,7 +3,7 @@
 import { createHmac, randomBytes, scryptSync } from 'node:crypto';
 import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
 
-let latest: { readonly secret: string; readonly hash: KeyedHash } | null = null;
+let cachedHash: { readonly secret: string; readonly hash: KeyedHash } | null = null;
 
 export function generateMaskingSecret(): string {
   return randomBytes(18).toString('hex');
@@ -15,8 +15,9 @@ export function generateMaskingSecret(): string {
  * secret always gives the same masked values.
  */
 export function createMaskingHashFunction(secret: string): KeyedHash {
-  if (latest?.secret !== secret) latest = { secret, hash: createHmacHash(scryptSync(secret, 'highwater masks 1', 32)) };
-  return latest.hash;
+  if (cachedHash?.secret !== secret)
+    cachedHash = { secret, hash: createHmacHash(scryptSync(secret, 'highwater masks 1', 32)) };
+  return cachedHash.hash;
 }
 
 export function createHmacHash(key: Uint8Array): KeyedHash {

@@ -16,7 +16,7 @@ import type { RecordDecoder } from '../messages/record-decoder.ts';
 import { createMaskingHashFunction } from './mask-secret.ts';
 
 export type SourceRecord = { readonly partition: number; readonly record: StoredRecord };
-type Skipped = RecordsReadForCopy['skipped'];
+type SkippedRecords = RecordsReadForCopy['skipped'];
 
 export async function readRange(
   messages: MessageEndpointHandlers,
@@ -41,15 +41,15 @@ export async function readRecordsAtOffsets(
 export async function findRecordsAtOffsets(
   messages: MessageEndpointHandlers,
   topic: string,
-  places: readonly PartitionOffset[],
-): Promise<{ readonly records: readonly SourceRecord[]; readonly skipped: Skipped }> {
-  const lookup = messages.reader.lookup(topic, places);
+  positions: readonly PartitionOffset[],
+): Promise<{ readonly records: readonly SourceRecord[]; readonly skipped: SkippedRecords }> {
+  const lookup = messages.reader.lookup(topic, positions);
   const records: SourceRecord[] = [];
-  const skipped: Skipped[number][] = [];
-  for (const place of places) {
-    const found = await lookup.find(place);
-    if (found === null || found.batch.isControl) skipped.push({ ...place, reason: 'the record no longer exists' });
-    else records.push({ partition: place.partition, record: found.record });
+  const skipped: SkippedRecords[number][] = [];
+  for (const position of positions) {
+    const found = await lookup.find(position);
+    if (found === null || found.batch.isControl) skipped.push({ ...position, reason: 'the record no longer exists' });
+    else records.push({ partition: position.partition, record: found.record });
   }
   return { records, skipped };
 }
@@ -64,7 +64,7 @@ async function pack(
   const decoder = await messages.search.decoderFor(topic, masker === null ? [] : records.map(({ record }) => record));
   const packer = new RecordPacker();
   const offsets: number[] = [];
-  const skipped: Skipped[number][] = [];
+  const skipped: SkippedRecords[number][] = [];
   for (const { partition, record } of records) {
     const masked = masker === null ? record : maskRecord(topic, masker, decoder, record);
     if (typeof masked === 'string') {

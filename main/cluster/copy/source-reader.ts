@@ -12,9 +12,9 @@ import type { CopyOptions } from './copy-types.ts';
 
 export type SourceRecordChunk = OutputOf<'copy.read'>;
 
-const firstLimit = 100;
-const portionBytesMax = 1_600_000;
-const portionsPerSecond = 4;
+const initialRecordLimit = 100;
+const chunkBytesMax = 1_600_000;
+const chunksPerSecond = 4;
 /**
  * The copy fails after this many consecutive reads without progress. A few such reads are normal during a leader
  * election.
@@ -63,17 +63,17 @@ export class SourceReader {
     const { slice, masking, bytesPerSecond, clock } = this.#options;
     const ends = offsetsByPartition(range.until);
     const isOpen = ({ partition, offset }: PartitionOffset): boolean => offset < (ends.get(partition) ?? 0);
-    const portionBytes = Math.min(portionBytesMax, (bytesPerSecond ?? Infinity) / portionsPerSecond);
+    const portionBytes = Math.min(chunkBytesMax, (bytesPerSecond ?? Infinity) / chunksPerSecond);
     const fixed = { topic, until: [...range.until], expression: slice.expression, masking };
     let positions = range.positions.filter(isOpen);
-    for (let [limit, stalledReads] = [firstLimit, 0]; positions.length > 0;) {
+    for (let [limit, stalledReads] = [initialRecordLimit, 0]; positions.length > 0;) {
       const portion = await this.#request('copy.read', { ...fixed, positions, limit });
       yield portion;
       if (portion.atEnd) return;
       const before = offsetsByPartition(positions);
       const hasMoved = portion.positions.some(({ partition, offset }) => offset !== before.get(partition));
       stalledReads = hasMoved ? 0 : stalledReads + 1;
-      if (stalledReads >= stalledReadsMax) throw unreadable(topic, portion);
+      if (stalledReads >= stalledReadsMax) throw unreadableSourceError(topic, portion);
       if (!hasMoved) await pause(clock, stalledPauseMs);
       positions = portion.positions.filter(isOpen);
       if (portion.scannedBytes > 0) {
@@ -102,12 +102,12 @@ export class SourceReader {
   };
 }
 
-function unreadable(topic: string, { problems: [problem] }: SourceRecordChunk): ClusterError {
-  const what = problem === undefined ? topic : `${topic}-${problem.partition}`;
-  const why = problem?.message ?? 'the source returned no records';
+function unreadableSourceError(topic: string, { problems: [problem] }: SourceRecordChunk): ClusterError {
+  const sourceName = problem === undefined ? topic : `${topic}-${problem.partition}`;
+  const reason = problem?.message ?? 'the source returned no records';
   return new ClusterError(
     'NOT_READ',
-    `${what} could not be read: ${why}`,
+    `${sourceName} could not be read: ${reason}`,
     'resume the copy when the source is readable again',
   );
 }

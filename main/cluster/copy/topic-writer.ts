@@ -68,11 +68,15 @@ export class TopicWriter {
     // Advance each partition to where the reader stopped. That can be beyond the last written record, because of
     // transaction markers, aborted records and filtered-out records.
     const positions = offsetsByPartition(portion.positions);
-    for (const own of state.partitions) own.next = Math.max(own.next, positions.get(own.partition) ?? 0);
+    for (const partitionState of state.partitions)
+      partitionState.next = Math.max(partitionState.next, positions.get(partitionState.partition) ?? 0);
     state.unfiltered += portion.unfiltered;
     for (const { partition, cause, fromOffset, toOffset } of portion.gaps) {
-      const own = state.partitions.find((each) => each.partition === partition);
-      state.lostOffsets += cause === 'deleted' || own === undefined ? toOffset - fromOffset : own.until - own.next;
+      const partitionState = state.partitions.find((each) => each.partition === partition);
+      state.lostOffsets +=
+        cause === 'deleted' || partitionState === undefined
+          ? toOffset - fromOffset
+          : partitionState.until - partitionState.next;
     }
   }
 

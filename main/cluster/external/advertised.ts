@@ -18,7 +18,7 @@ export type AddressChecker = {
   /** Resolves a host name. Rejects with a {@link FailureExplanation} on failure. */
   resolve(host: string): Promise<readonly string[]>;
   /** Opens a TCP connection and, if TLS is configured, performs the handshake. Returns null on success. */
-  tryConnect(where: NodeEndpoint): Promise<FailureExplanation | null>;
+  tryConnect(endpoint: NodeEndpoint): Promise<FailureExplanation | null>;
 };
 
 export type AdvertisedAddressCheckResult = {
@@ -76,11 +76,14 @@ async function suggestFixes(
   checker: AddressChecker,
 ): Promise<readonly ConnectionFix[]> {
   const { where, address, protocol } = reached;
-  const own = await advertisedListeners(client, broker.nodeId);
+  const configuredListeners = await advertisedListeners(client, broker.nodeId);
   // If the broker's `advertised.listeners` could not be read, assume a single listener that is named after the security
   // protocol.
-  const listeners = own ?? `${protocol}://${formatHostAndPort(broker)}`;
-  const reachableAddress = formatHostAndPort({ host: where.host, port: own === null ? broker.port : where.port });
+  const listeners = configuredListeners ?? `${protocol}://${formatHostAndPort(broker)}`;
+  const reachableAddress = formatHostAndPort({
+    host: where.host,
+    port: configuredListeners === null ? broker.port : where.port,
+  });
   const line = `advertised.listeners=${listeners.replace(formatHostAndPort(broker), reachableAddress)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
   // Highwater's own brokers advertise a loopback address unless the cluster is started with --advertise. If a remote

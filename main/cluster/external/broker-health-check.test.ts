@@ -10,8 +10,8 @@ function start(responseMs: () => number | null) {
     clock,
     ping: () =>
       new Promise<void>((resolve) => {
-        const takes = responseMs();
-        if (takes !== null) clock.at(clock.monotonicMs() + takes, resolve);
+        const delayMs = responseMs();
+        if (delayMs !== null) clock.at(clock.monotonicMs() + delayMs, resolve);
       }),
     intervalMs: () => 1500,
     onChange: (id) => changes.push(healthCheck.isUnresponsive(id)),

@@ -28,7 +28,7 @@ const settings: ExternalSettings = {
 };
 
 /** Starts a simulated cluster and a ClusterWatcher on it. `slowMs` delays the first Metadata request. */
-async function watched(seed: number, slowMs = 0) {
+async function startWatchedCluster(seed: number, slowMs = 0) {
   const cluster = new SimulatedCluster(seed);
   await cluster.startAll();
   const topics = [{ name: 'orders', numPartitions: 6, replicationFactor: 3 }];
@@ -58,15 +58,15 @@ async function watched(seed: number, slowMs = 0) {
   return { cluster, watch, page, client };
 }
 
-type Watched = Awaited<ReturnType<typeof watched>>;
+type WatchedCluster = Awaited<ReturnType<typeof startWatchedCluster>>;
 
-function processesOf({ watch }: Pick<Watched, 'watch'>): readonly string[] {
+function processesOf({ watch }: Pick<WatchedCluster, 'watch'>): readonly string[] {
   const brokers = watch.view.view().brokers.toSorted((a, b) => a.id - b.id);
   return brokers.map(({ process }) => process);
 }
 
 /** Commits an offset for each group without joining it, like a consumer that assigns its own partitions. */
-async function commitFor(groupIds: readonly string[], { cluster, client }: Watched): Promise<void> {
+async function commitFor(groupIds: readonly string[], { cluster, client }: WatchedCluster): Promise<void> {
   const partitions = [{ partitionIndex: 0, committedOffset: 0, committedMetadata: '' }];
   const topicId = client.topic('orders')?.topicId ?? '';
   for (const groupId of groupIds) {
@@ -87,7 +87,7 @@ async function commitFor(groupIds: readonly string[], { cluster, client }: Watch
 }
 
 test('a frozen broker is shown as unreachable within 5 s, while the other brokers and all groups stay in the view', async () => {
-  const all = await watched(3);
+  const all = await startWatchedCluster(3);
   const { cluster, watch } = all;
   const { view } = watch;
   const groupIds = ['a', 'b', 'c', 'd', 'e', 'f'];
@@ -120,7 +120,7 @@ test('a frozen broker is shown as unreachable within 5 s, while the other broker
 });
 
 test('each poll batches the groups into one OffsetFetch per coordinator', async () => {
-  const all = await watched(6);
+  const all = await startWatchedCluster(6);
   const { cluster, watch, page, client } = all;
   const groupIds = Array.from({ length: 12 }, (_, index) => `group-${index}`);
   await commitFor(groupIds, all);
@@ -139,7 +139,7 @@ test('each poll batches the groups into one OffsetFetch per coordinator', async 
 });
 
 test('pollNow() updates the view before resolving, even if no page is open', async () => {
-  const { cluster, watch, page } = await watched(7);
+  const { cluster, watch, page } = await startWatchedCluster(7);
   page.isOpen = false;
   await cluster.world.runFor(5000);
   const topics = [{ name: 'invoices', numPartitions: 1, replicationFactor: 3 }];
@@ -157,7 +157,7 @@ test('pollNow() updates the view before resolving, even if no page is open', asy
 });
 
 test('the view keeps the members of a KIP-848 group during a coordinator change', async () => {
-  const all = await watched(5);
+  const all = await startWatchedCluster(5);
   const { cluster, watch, client } = all;
   await commitFor(['new'], all);
   const before = await client.coordinatorOf('new');
@@ -179,7 +179,7 @@ test('the view keeps the members of a KIP-848 group during a coordinator change'
 });
 
 test('a broker that was unregistered while down is queried again after restarting', async () => {
-  const { cluster, watch, client } = await watched(8);
+  const { cluster, watch, client } = await startWatchedCluster(8);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);
   await cluster.sendWithRetry(1, unregisterBrokerApi, { brokerId: 3 });
@@ -197,7 +197,7 @@ test('a broker that was unregistered while down is queried again after restartin
 });
 
 test('min.insync.replicas is not fetched until a topic is under-replicated', async () => {
-  const { cluster, watch } = await watched(4);
+  const { cluster, watch } = await startWatchedCluster(4);
   const minimaOf = () => new Set(watch.view.view().partitions.map(({ inSyncMin }) => inSyncMin));
   const set = { name: 'min.insync.replicas', configOperation: 0, value: '3' };
   const resources = [{ resourceType: configResourceType.topic, resourceName: 'orders', configs: [set] }];
@@ -212,7 +212,7 @@ test('min.insync.replicas is not fetched until a topic is under-replicated', asy
 });
 
 test('reports an unreachable controller, and keeps the normal polling interval although controller requests are slow to fail', async () => {
-  const { cluster, watch, page, client } = await watched(9);
+  const { cluster, watch, page, client } = await startWatchedCluster(9);
   const { clock } = cluster.world.runtimeFor(200);
   const controllerSpy = vi.spyOn(client, 'sendViaBrokerToController').mockImplementation(async () => {
     await pause(clock, 6000);
@@ -231,14 +231,14 @@ test('reports an unreachable controller, and keeps the normal polling interval a
 });
 
 test('a slow first poll does not delay the next one', async () => {
-  const { cluster, watch, page } = await watched(10, 2000);
+  const { cluster, watch, page } = await startWatchedCluster(10, 2000);
   await cluster.world.runFor(8000);
   expect(page.polls).toBeGreaterThan(1);
   watch.stop();
 });
 
 test('polls every 2 s while a page is open, every 30 s otherwise, and immediately when a page opens', async () => {
-  const { cluster, watch, page } = await watched(1);
+  const { cluster, watch, page } = await startWatchedCluster(1);
   await cluster.world.runFor(20_000);
   expect(page.polls).toBeGreaterThanOrEqual(9);
   expect(page.polls).toBeLessThanOrEqual(11);
@@ -256,7 +256,7 @@ test('polls every 2 s while a page is open, every 30 s otherwise, and immediatel
 });
 
 test('reports fencing when one broker dies, and keeps the last known topics when all brokers die', async () => {
-  const { cluster, watch, page } = await watched(2);
+  const { cluster, watch, page } = await startWatchedCluster(2);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);
   const { view } = watch;

@@ -282,9 +282,9 @@ export class ClusterWatcher {
   #publishFacts({ clusterId, gaps, isControllerSilent }: ClusterObservation): void {
     const { external } = this.view.facts;
     if (external === null) return;
-    const current = [...gaps].map(([what, reason]) => ({ what, reason }));
-    const lookedWallMs = this.#options.clock.wallMs();
-    const changed = { ...external, lookedWallMs, gaps: current, isControllerSilent };
+    const current = [...gaps].map(([dataName, reason]) => ({ what: dataName, reason }));
+    const polledWallMs = this.#options.clock.wallMs();
+    const changed = { ...external, lookedWallMs: polledWallMs, gaps: current, isControllerSilent };
     // Publish after every successful poll, even if nothing changed, so that the UI can show how old its data is.
     this.view.setFacts({ clusterId, external: changed });
   }

@@ -29,17 +29,17 @@ afterEach(async () => {
 type Address = { readonly host: string; readonly port: number };
 
 /** Starts a fake broker that advertises the given addresses, or its own by default. */
-async function broker(
-  advertised: (own: Address) => readonly Address[] = (own) => [own],
+async function startFakeBroker(
+  advertised: (listenAddress: Address) => readonly Address[] = (own) => [own],
   changes: Partial<ServerTlsSettings> | null = null,
 ): Promise<number> {
   const { authority, broker: identity } = await getTestCertificates();
-  const own = { host: '127.0.0.1', port: 0 };
+  const listenAddress = { host: '127.0.0.1', port: 0 };
   const { network, clock } = runtime;
   const server: RpcServer = new RpcServer({
     clock,
     network,
-    ...own,
+    ...listenAddress,
     listener: 'client',
     ...(changes === null
       ? {}
@@ -75,7 +75,7 @@ async function broker(
       defineRoute(metadataApi, {}, () => ({
         clusterId: 'foreign',
         controllerId: 1,
-        brokers: advertised(own).map((place, index) => ({ nodeId: index + 1, ...place })),
+        brokers: advertised(listenAddress).map((endpoint, index) => ({ nodeId: index + 1, ...endpoint })),
       })),
       defineRoute(describeConfigsApi, {}, (_, body) => ({
         results: body.resources.map(({ resourceType, resourceName }) => ({
@@ -88,7 +88,7 @@ async function broker(
     ],
   });
   await server.listen();
-  own.port = server.port;
+  listenAddress.port = server.port;
   servers.push(server);
   return server.port;
 }
@@ -129,18 +129,18 @@ const noTls: ClientTlsPem = { trusted: null, certificateChain: null, privateKey:
 const lastOf = ({ steps }: Awaited<ReturnType<typeof run>>) => steps.at(-1);
 
 test('all stages pass when every advertised address is reachable', async () => {
-  const report = await run(await broker());
+  const report = await run(await startFakeBroker());
   expect(report).toMatchObject({ ok: true, clusterId: 'foreign', brokers: [{ id: 1, reachable: true }] });
   expect(report.steps.map(({ stage }) => stage)).toEqual(['resolve', 'tcp', 'api-versions', 'metadata', 'advertised']);
 });
 
 test('at most 500 advertised broker addresses are tested', async () => {
-  const report = await run(await broker((own) => Array.from({ length: 600 }, () => own)));
+  const report = await run(await startFakeBroker((listenAddress) => Array.from({ length: 600 }, () => listenAddress)));
   expect(report.brokers).toHaveLength(500);
 });
 
 test('an unresolvable advertised name is reported with a corrected advertised.listeners line', async () => {
-  const report = await run(await broker(() => [{ host: 'kafka-0.invalid', port: 9092 }]));
+  const report = await run(await startFakeBroker(() => [{ host: 'kafka-0.invalid', port: 9092 }]));
   expect(report).toMatchObject({ ok: false, brokers: [{ id: 1, reachable: false }] });
   const step = lastOf(report);
   expect(step).toMatchObject({ stage: 'advertised', target: 'kafka-0.invalid:9092', outcome: 'failed' });
@@ -154,7 +154,7 @@ test('an unresolvable advertised name is reported with a corrected advertised.li
 });
 
 test('suggests an /etc/hosts entry for an unresolvable advertised host if the advertised port is open on the bootstrap host', async () => {
-  const port = await broker((own) => [{ host: 'kafka-0.invalid', port: own.port }]);
+  const port = await startFakeBroker((listenAddress) => [{ host: 'kafka-0.invalid', port: listenAddress.port }]);
   expect(lastOf(await run(port))?.fixes[1]).toEqual({
     where: '/etc/hosts of this machine',
     line: '127.0.0.1 kafka-0.invalid',
@@ -162,15 +162,17 @@ test('suggests an /etc/hosts entry for an unresolvable advertised host if the ad
 });
 
 test('the report identifies the one unreachable broker among several', async () => {
-  const gone = await closedPort();
-  const report = await run(await broker((own) => [own, { host: '127.0.0.1', port: gone }]));
+  const unreachablePort = await closedPort();
+  const report = await run(
+    await startFakeBroker((listenAddress) => [listenAddress, { host: '127.0.0.1', port: unreachablePort }]),
+  );
   expect(report.ok).toBe(false);
   expect(report.brokers.map(({ reachable }) => reachable)).toEqual([true, false]);
-  expect(lastOf(report)?.message).toContain(`nothing is listening on 127.0.0.1:${gone}`);
+  expect(lastOf(report)?.message).toContain(`nothing is listening on 127.0.0.1:${unreachablePort}`);
 });
 
 test('the next bootstrap address is tried when one is unreachable', async () => {
-  const bootstrap = [await closedPort(), await broker()].map((port) => ({ host: '127.0.0.1', port }));
+  const bootstrap = [await closedPort(), await startFakeBroker()].map((port) => ({ host: '127.0.0.1', port }));
   const report = await run(0, { bootstrap });
   expect(report.ok).toBe(true);
   expect(report.steps.filter(({ outcome }) => outcome === 'failed').map(({ stage }) => stage)).toEqual(['tcp']);
@@ -188,10 +190,10 @@ test('the error message distinguishes a server that never responds from one that
 });
 
 test('detects a plaintext client on a TLS listener, and a TLS client on a plaintext listener', async () => {
-  const encrypted = await broker(undefined, {});
+  const encrypted = await startFakeBroker(undefined, {});
   expect(lastOf(await run(encrypted))?.message).toContain('requires TLS');
   const tls = { protocol: 'SSL' as const, tls: noTls };
-  expect(lastOf(await run(await broker(), tls))).toMatchObject({
+  expect(lastOf(await run(await startFakeBroker(), tls))).toMatchObject({
     stage: 'tls',
     message: expect.stringContaining('is not a TLS listener') as string,
   });
@@ -200,7 +202,7 @@ test('detects a plaintext client on a TLS listener, and a TLS client on a plaint
 test('reports a trusted certificate’s subject, issuer and expiry, and rejects an untrusted or expired certificate', async () => {
   const { authority, expiredBroker } = await getTestCertificates();
   const trusting = { protocol: 'SSL' as const, tls: { ...noTls, trusted: authority.certificate } };
-  const port = await broker(undefined, {});
+  const port = await startFakeBroker(undefined, {});
   const good = await run(port, trusting);
   expect(good.ok).toBe(true);
   expect(good.steps.find(({ stage }) => stage === 'tls')?.message).toMatch(
@@ -209,12 +211,12 @@ test('reports a trusted certificate’s subject, issuer and expiry, and rejects 
   expect(lastOf(await run(port, { protocol: 'SSL', tls: noTls }))?.message).toContain('is not trusted here');
   const { certificate, privateKey } = expiredBroker;
   const identity = { certificateChain: certificate, privateKey, keyPassword: null };
-  expect(lastOf(await run(await broker(undefined, { identity }), trusting))?.message).toContain('has expired');
+  expect(lastOf(await run(await startFakeBroker(undefined, { identity }), trusting))?.message).toContain('has expired');
 });
 
 test('a missing client certificate is reported, and a valid one is accepted', async () => {
   const { authority, client } = await getTestCertificates();
-  const port = await broker(undefined, { clientAuth: 'required' });
+  const port = await startFakeBroker(undefined, { clientAuth: 'required' });
   const trusting = { ...noTls, trusted: authority.certificate };
   expect(lastOf(await run(port, { protocol: 'SSL', tls: trusting }))).toMatchObject({
     outcome: 'failed',

@@ -45,7 +45,7 @@ import { wrapNetworkWithTls, tlsHandshake, acceptsTlsHandshake } from './tls-han
 export type ConnectionTestLookups = {
   /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;
-  acceptsTls(where: SocketConnectOptions): Promise<boolean>;
+  acceptsTls(connectOptions: SocketConnectOptions): Promise<boolean>;
 };
 
 const systemLookups: ConnectionTestLookups = {
@@ -87,9 +87,9 @@ export async function testConnection(options: ConnectionTestOptions): Promise<Co
   const test = new ConnectionTest(options);
   let brokers: ConnectionReport['brokers'] = [];
   let clusterId: string | null = null;
-  for (const where of options.settings.bootstrap) {
+  for (const endpoint of options.settings.bootstrap) {
     try {
-      const found = await test.run(where);
+      const found = await test.run(endpoint);
       ({ brokers, clusterId } = found);
       break;
     } catch (error) {
@@ -152,8 +152,8 @@ class ConnectionTest {
       };
       const tried: AdvertisedAddressCheckResult[] = [];
       // Limit the number of brokers to test, because a Metadata response can list any number of them.
-      const named = metadata.brokers.slice(0, brokersTriedMax);
-      for (const chunk of splitIntoChunks(named, concurrentChecksMax)) {
+      const brokersToCheck = metadata.brokers.slice(0, brokersTriedMax);
+      for (const chunk of splitIntoChunks(brokersToCheck, concurrentChecksMax)) {
         tried.push(...(await checkAdvertisedAddresses(client, chunk, reached, checker, () => this.#nowMs())));
       }
       for (const { step } of tried) this.#addStep(step);
@@ -188,31 +188,31 @@ class ConnectionTest {
     }
   }
 
-  async #checkTcp(where: NodeEndpoint): Promise<StageResult<null>> {
+  async #checkTcp(endpoint: NodeEndpoint): Promise<StageResult<null>> {
     try {
-      const connection = await this.#options.runtime.network.connect({ ...where, timeoutMs: this.#timeoutMs });
+      const connection = await this.#options.runtime.network.connect({ ...endpoint, timeoutMs: this.#timeoutMs });
       const message = `connected to ${connection.remoteAddress}`;
       connection.destroy();
       return { value: null, message };
     } catch (error) {
-      return fail(explainTcpFailure(where, error));
+      return fail(explainTcpFailure(endpoint, error));
     }
   }
 
-  async #checkTls(where: NodeEndpoint): Promise<StageResult<null>> {
+  async #checkTls(endpoint: NodeEndpoint): Promise<StageResult<null>> {
     const { tls } = this.#options.settings;
     if (tls === null) return { value: null, message: 'not encrypted' };
-    const handshake = await tlsHandshake({ ...where, timeoutMs: this.#timeoutMs }, tls).catch((error: unknown) =>
+    const handshake = await tlsHandshake({ ...endpoint, timeoutMs: this.#timeoutMs }, tls).catch((error: unknown) =>
       fail(
         error instanceof NetworkError && error.code === 'refused'
-          ? explainTcpFailure(where, error)
-          : explainTlsFailure(where, error),
+          ? explainTcpFailure(endpoint, error)
+          : explainTlsFailure(endpoint, error),
       ),
     );
     handshake.socket.on('error', () => undefined);
     handshake.socket.destroy();
     const { problem, certificate, version } = handshake;
-    if (problem !== null) return fail(explainCertificateFailure(where.host, problem, certificate));
+    if (problem !== null) return fail(explainCertificateFailure(endpoint.host, problem, certificate));
     if (certificate === null) return { value: null, message: version };
     const days = Math.floor((certificate.endsMs - this.#options.runtime.clock.wallMs()) / dayMs);
     const until = new Date(certificate.endsMs).toISOString().slice(0, 10);
@@ -220,41 +220,42 @@ class ConnectionTest {
     return { value: null, message: `${version}: ${subject}, signed by ${issuer}, until ${until} (${days} days)` };
   }
 
-  async #checkApiVersions(where: NodeEndpoint): Promise<StageResult<RpcClient>> {
+  async #checkApiVersions(endpoint: NodeEndpoint): Promise<StageResult<RpcClient>> {
     try {
-      const client = await this.#connect(where);
+      const client = await this.#connect(endpoint);
       return { value: client, message: brokerText(client.apiVersions) };
     } catch (error) {
       const isTls =
         this.#options.settings.tls === null &&
-        (await this.#lookups.acceptsTls({ ...where, timeoutMs: this.#timeoutMs }));
-      return fail(explainApiVersionsFailure(where, error, isTls));
+        (await this.#lookups.acceptsTls({ ...endpoint, timeoutMs: this.#timeoutMs }));
+      return fail(explainApiVersionsFailure(endpoint, error, isTls));
     }
   }
 
-  async #checkMetadata(client: RpcClient, where: NodeEndpoint): Promise<StageResult<MetadataResponse>> {
+  async #checkMetadata(client: RpcClient, endpoint: NodeEndpoint): Promise<StageResult<MetadataResponse>> {
     try {
       const response = await client.send(metadataApi, { topics: [], allowAutoTopicCreation: false });
       const count = response.brokers.length;
       // With KRaft, the controller id in a Metadata response is that of an arbitrary broker, so show it only for
       // ZooKeeper clusters.
       const showsController = !client.supportsApi(describeQuorumApi as Api);
-      const named = response.controllerId < 0 ? ', no controller reported' : `, controller ${response.controllerId}`;
+      const controllerText =
+        response.controllerId < 0 ? ', no controller reported' : `, controller ${response.controllerId}`;
       const cluster = response.clusterId ?? 'without an id';
       return {
         value: response,
-        message: `cluster ${cluster}: ${count} ${count === 1 ? 'broker' : 'brokers'}${showsController ? named : ''}`,
+        message: `cluster ${cluster}: ${count} ${count === 1 ? 'broker' : 'brokers'}${showsController ? controllerText : ''}`,
       };
     } catch (error) {
       const isAnonymous = this.#options.settings.credentials === null;
-      return fail(explainMetadataFailure(error, isAnonymous ? await this.#discoverSaslMechanisms(where) : null));
+      return fail(explainMetadataFailure(error, isAnonymous ? await this.#discoverSaslMechanisms(endpoint) : null));
     }
   }
 
   /** Discovers the listener's SASL mechanisms. Returns null if it needs no login or if they cannot be determined. */
-  async #discoverSaslMechanisms(where: NodeEndpoint): Promise<readonly string[] | null> {
+  async #discoverSaslMechanisms(endpoint: NodeEndpoint): Promise<readonly string[] | null> {
     try {
-      const client = await this.#connect(where);
+      const client = await this.#connect(endpoint);
       try {
         // Request a nonexistent mechanism, because the error response lists the supported ones.
         await logIn(client, { mechanism: 'NONE' as 'PLAIN', user: '', password: '' }, this.#options.runtime.random);
@@ -267,10 +268,10 @@ class ConnectionTest {
     }
   }
 
-  async #tryConnect(where: NodeEndpoint): Promise<FailureExplanation | null> {
+  async #tryConnect(endpoint: NodeEndpoint): Promise<FailureExplanation | null> {
     try {
-      await this.#checkTcp(where);
-      if (this.#options.settings.tls !== null) await this.#checkTls(where);
+      await this.#checkTcp(endpoint);
+      if (this.#options.settings.tls !== null) await this.#checkTls(endpoint);
       return null;
     } catch (error) {
       if (error instanceof ExplainedFailure) return error;
@@ -278,12 +279,12 @@ class ConnectionTest {
     }
   }
 
-  #connect(where: NodeEndpoint): Promise<RpcClient> {
+  #connect(endpoint: NodeEndpoint): Promise<RpcClient> {
     const { clock } = this.#options.runtime;
     return RpcClient.connect({
       clock,
       network: this.#network,
-      ...where,
+      ...endpoint,
       clientId,
       connectTimeoutMs: this.#timeoutMs,
       requestTimeoutMs: this.#timeoutMs,

@@ -20,8 +20,8 @@ export function explainDnsFailure(host: string, code: string): FailureExplanatio
   return { message: `${host} could not be resolved: ${code}`, advice: 'check the network and the name servers' };
 }
 
-export function explainTcpFailure(where: NodeEndpoint, error: unknown): FailureExplanation {
-  const address = formatHostAndPort(where);
+export function explainTcpFailure(endpoint: NodeEndpoint, error: unknown): FailureExplanation {
+  const address = formatHostAndPort(endpoint);
   const code = error instanceof NetworkError ? error.code : null;
   if (code === 'refused') {
     return {
@@ -38,7 +38,7 @@ export function explainTcpFailure(where: NodeEndpoint, error: unknown): FailureE
   return { message: errorMessage(error), advice: 'check the route from this machine' };
 }
 
-export function explainTlsFailure(where: NodeEndpoint, error: unknown): FailureExplanation {
+export function explainTlsFailure(endpoint: NodeEndpoint, error: unknown): FailureExplanation {
   const text = errorMessage(error);
   if (
     /wrong version number|(packet|encrypted) length too long|closed the connection|disconnected before|ECONNRESET/i.test(
@@ -46,7 +46,7 @@ export function explainTlsFailure(where: NodeEndpoint, error: unknown): FailureE
     )
   ) {
     return {
-      message: `${formatHostAndPort(where)} is not a TLS listener`,
+      message: `${formatHostAndPort(endpoint)} is not a TLS listener`,
       advice: 'use PLAINTEXT or SASL_PLAINTEXT here, or the port of the TLS listener',
     };
   }
@@ -91,10 +91,10 @@ export function explainCertificateFailure(
  * Explains a failed ApiVersions request. `isTls` means that the listener turned out to require TLS, which the client
  * did not use.
  */
-export function explainApiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): FailureExplanation {
+export function explainApiVersionsFailure(endpoint: NodeEndpoint, error: unknown, isTls: boolean): FailureExplanation {
   if (isTls) {
     return {
-      message: `${formatHostAndPort(where)} requires TLS`,
+      message: `${formatHostAndPort(endpoint)} requires TLS`,
       advice: 'use SSL, or SASL_SSL if it requires a login',
     };
   }
@@ -103,17 +103,17 @@ export function explainApiVersionsFailure(where: NodeEndpoint, error: unknown, i
   const code = error instanceof NetworkError ? error.code : null;
   if (code === 'timeout') {
     return {
-      message: `${formatHostAndPort(where)} accepts the connection but does not respond`,
+      message: `${formatHostAndPort(endpoint)} accepts the connection but does not respond`,
       advice: 'the broker is frozen or starting, or a proxy has no broker behind it',
     };
   }
   if (code === 'closed') {
     return {
-      message: `${formatHostAndPort(where)} closes the connection after the ApiVersions request`,
+      message: `${formatHostAndPort(endpoint)} closes the connection after the ApiVersions request`,
       advice: 'it is not a Kafka broker, is older than 0.10, or has reached its connection limit',
     };
   }
-  return { message: `${formatHostAndPort(where)} is not a Kafka broker: ${text}`, advice: 'check the port' };
+  return { message: `${formatHostAndPort(endpoint)} is not a Kafka broker: ${text}`, advice: 'check the port' };
 }
 
 export function explainLoginFailure(error: unknown, mechanism: string): FailureExplanation {

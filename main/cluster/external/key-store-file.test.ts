@@ -25,9 +25,12 @@ test.each(['trust.jks', 'trust.p12'])('the trust store %s yields its trusted cer
 
 test('a PEM certificate can be combined with a separate key file', async () => {
   const { certificate, privateKey } = await createCertificateAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
-  const none = { password: null, keyPassword: null };
-  expect(convertKeyStoreToPem(Buffer.from(certificate), null, none)).toMatchObject({ chain: null, privateKey: null });
-  const opened = convertKeyStoreToPem(Buffer.from(certificate), Buffer.from(privateKey), none);
+  const noPasswords = { password: null, keyPassword: null };
+  expect(convertKeyStoreToPem(Buffer.from(certificate), null, noPasswords)).toMatchObject({
+    chain: null,
+    privateKey: null,
+  });
+  const opened = convertKeyStoreToPem(Buffer.from(certificate), Buffer.from(privateKey), noPasswords);
   expect(subject(opened.chain)).toBe('CN=a');
   expect(opened.privateKey).toMatch(/^-----BEGIN PRIVATE KEY-----/);
 });

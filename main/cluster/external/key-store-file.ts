@@ -33,12 +33,13 @@ export function convertKeyStoreToPem(
   const { password, keyPassword } = passwords;
   try {
     const store = openKeyStore(bytes, password);
-    const [own] = store.keys;
+    const [keyEntry] = store.keys;
     const trusted = listTrustedCertificates(store).map((each) => encodePem('CERTIFICATE', each));
     return {
       trusted: trusted.join('') || null,
-      chain: own?.chain.map((each) => encodePem('CERTIFICATE', each)).join('') || null,
-      privateKey: own === undefined ? null : encodePem('PRIVATE KEY', own.privateKey(keyPassword ?? password ?? '')),
+      chain: keyEntry?.chain.map((each) => encodePem('CERTIFICATE', each)).join('') || null,
+      privateKey:
+        keyEntry === undefined ? null : encodePem('PRIVATE KEY', keyEntry.privateKey(keyPassword ?? password ?? '')),
     };
   } catch (error) {
     if (!(error instanceof KeyStoreError)) throw error;
@@ -55,11 +56,11 @@ function openPem(pem: string, { password, keyPassword }: KeyStorePasswords): Key
   return {
     trusted: certificates,
     chain: key === undefined ? null : certificates,
-    privateKey: key === undefined ? null : decrypted(key, keyPassword ?? password),
+    privateKey: key === undefined ? null : decryptPrivateKey(key, keyPassword ?? password),
   };
 }
 
-function decrypted(key: string, passphrase: string | null): string {
+function decryptPrivateKey(key: string, passphrase: string | null): string {
   try {
     const options = passphrase === null ? { key } : { key, passphrase };
     return createPrivateKey(options).export({ type: 'pkcs8', format: 'pem' }).toString();

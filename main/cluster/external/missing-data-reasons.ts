@@ -12,11 +12,11 @@ export class MissingDataReasons extends Map<string, string> {
    */
   hasUnansweredRequest = false;
 
-  /** Marks the data named `what` as missing, with `error` as the reason. */
-  fail(what: string, error: unknown): void {
+  /** Marks the data named `dataName` as missing, with `error` as the reason. */
+  fail(dataName: string, error: unknown): void {
     this.hasUnansweredRequest ||=
       error instanceof NetworkError || (error instanceof ClusterError && noResponseCodes.has(error.code));
-    this.set(what, errorMessage(error));
+    this.set(dataName, errorMessage(error));
   }
 }
 

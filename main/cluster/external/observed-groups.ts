@@ -24,8 +24,8 @@ import type { ClusterObservation } from './observation.ts';
 /** The maximum number of groups that a poll describes, or fetches offsets for, in one request. */
 const groupsPerRequest = 50;
 
-type Listed = ListGroupsResponse['groups'][number];
-type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
+type ListedGroup = ListGroupsResponse['groups'][number];
+type GroupDescription = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
 /**
  * The number of polls to keep showing a group whose coordinator has left the cluster. This gives another broker time to
@@ -45,8 +45,8 @@ export class GroupObserver {
     const { groups, respondedCoordinators, loading } = await observeGroups(client, gaps);
     for (const [groupId, group] of this.#last) {
       const polls = (this.#orphanPolls.get(groupId) ?? 0) + 1;
-      const isGone = respondedCoordinators.has(group.coordinator) && !loading.has(groupId);
-      if (groups.has(groupId) || isGone || polls > orphanPollsMax) {
+      const isDeleted = respondedCoordinators.has(group.coordinator) && !loading.has(groupId);
+      if (groups.has(groupId) || isDeleted || polls > orphanPollsMax) {
         this.#orphanPolls.delete(groupId);
         continue;
       }
@@ -91,7 +91,13 @@ async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): P
           const shared = await shareOffsetsOf(client, coordinator, chunkOfGroups, gaps);
           for (const group of chunkOfGroups) {
             const { groupId } = group;
-            const observed = report(group, described.get(groupId) ?? null, offsets.get(groupId) ?? null, nameOf, gaps);
+            const observed = buildObservedGroup(
+              group,
+              described.get(groupId) ?? null,
+              offsets.get(groupId) ?? null,
+              nameOf,
+              gaps,
+            );
             if (observed === null) loading.add(groupId);
             else
               groups.set(groupId, {
@@ -109,15 +115,15 @@ async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): P
   return { groups, respondedCoordinators, loading };
 }
 
-type DescribedGroups = ReadonlyMap<string, { readonly errorCode: number; readonly detail: Described }>;
+type DescribedGroups = ReadonlyMap<string, { readonly errorCode: number; readonly detail: GroupDescription }>;
 
 /** Describes the given groups on their coordinator, with one request per group type. */
 export async function describeListedGroups(
   client: ClusterClient,
   coordinator: number,
-  groups: readonly Listed[],
+  groups: readonly ListedGroup[],
 ): Promise<DescribedGroups> {
-  const described = new Map<string, { errorCode: number; detail: Described }>();
+  const described = new Map<string, { errorCode: number; detail: GroupDescription }>();
   const idsOf = (...types: readonly string[]): string[] =>
     groups.filter(({ groupType }) => types.includes(groupType.toLowerCase())).map(({ groupId }) => groupId);
   // Older brokers report no group type, and have only classic groups.
@@ -143,7 +149,7 @@ export async function describeListedGroups(
 export async function fetchOffsetsOfListedGroups(
   client: ClusterClient,
   coordinator: number,
-  groups: readonly Listed[],
+  groups: readonly ListedGroup[],
 ): Promise<ReadonlyMap<string, OffsetFetchGroupResponse>> {
   const [first, ...others] = groups.filter((each) => each.protocolType !== 'share').map(({ groupId }) => groupId);
   if (first === undefined) return new Map();
@@ -167,7 +173,7 @@ export async function fetchOffsetsOfListedGroups(
 async function shareOffsetsOf(
   client: ClusterClient,
   coordinator: number,
-  groups: readonly Listed[],
+  groups: readonly ListedGroup[],
   gaps: MissingDataReasons,
 ): Promise<ReadonlyMap<string, ShareGroupOffsets>> {
   const groupIds = groups.filter(({ protocolType }) => protocolType === 'share').map(({ groupId }) => groupId);
@@ -188,9 +194,9 @@ async function shareOffsetsOf(
  * Combines a group's description and offsets into a report. Returns null if the coordinator is loading or moving,
  * because a report would then wrongly show no members or offsets.
  */
-function report(
-  { groupId, protocolType, groupState }: Listed,
-  response: { readonly errorCode: number; readonly detail: Described } | null,
+function buildObservedGroup(
+  { groupId, protocolType, groupState }: ListedGroup,
+  response: { readonly errorCode: number; readonly detail: GroupDescription } | null,
   offsets: OffsetFetchGroupResponse | null,
   nameOf: ReadonlyMap<string, string>,
   gaps: MissingDataReasons,

@@ -12,7 +12,7 @@ import { buildTopicView } from '../view/topic-view.ts';
 import { ExternalClusterPoller } from './observer.ts';
 
 /** Creates a partition on brokers 1 and 2. Broker 4 is down, so a reassignment to it stays in progress. */
-async function observed() {
+async function startObservedCluster() {
   const cluster = new SimulatedCluster(1, 4);
   await cluster.startAll();
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
@@ -48,7 +48,7 @@ const notMoving = { factor: 2, replicas: [1, 2], move: undefined };
 const moving = { factor: 2, replicas: [1, 4, 2], move: { adding: [4], removing: [2] } };
 
 test('a reassignment that starts during a poll is shown by the next poll', async () => {
-  const { poll, move, keepMetadata } = await observed();
+  const { poll, move, keepMetadata } = await startObservedCluster();
   expect(await poll()).toEqual(notMoving);
   await keepMetadata();
   await move([1, 4]);
@@ -57,7 +57,7 @@ test('a reassignment that starts during a poll is shown by the next poll', async
 });
 
 test('a cancelled reassignment is still shown as in progress until the broker’s metadata catches up', async () => {
-  const { poll, move, keepMetadata } = await observed();
+  const { poll, move, keepMetadata } = await startObservedCluster();
   await poll();
   await move([1, 4]);
   expect(await poll()).toEqual(moving);
@@ -68,7 +68,7 @@ test('a cancelled reassignment is still shown as in progress until the broker’
 });
 
 test('a reassignment is still shown while the controller is unreachable', async () => {
-  const { poll, move, client } = await observed();
+  const { poll, move, client } = await startObservedCluster();
   await poll();
   await move([1, 4]);
   await poll();
@@ -78,7 +78,7 @@ test('a reassignment is still shown while the controller is unreachable', async 
 });
 
 test('a reassignment that only adds a replica ends when that replica is in sync', async () => {
-  const { poll, move, cluster } = await observed();
+  const { poll, move, cluster } = await startObservedCluster();
   await poll();
   await move([1, 2, 4]);
   expect(await poll()).toEqual({ factor: 2, replicas: [1, 2, 4], move: { adding: [4], removing: [] } });

@@ -76,5 +76,5 @@ function withMove(partition: Partition, reported: Move | undefined, earlier: Mov
   return move === undefined ? partition : { ...partition, move: { adding: move.adding, removing: move.removing } };
 }
 
-const haveSameIds = (some: readonly number[], others: readonly number[]): boolean =>
-  some.length === others.length && some.every((id) => others.includes(id));
+const haveSameIds = (ids: readonly number[], others: readonly number[]): boolean =>
+  ids.length === others.length && ids.every((id) => others.includes(id));

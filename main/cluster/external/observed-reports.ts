@@ -31,10 +31,10 @@ export function buildBrokerReports(
       leading.add(partition.leader);
       if (after.ends.has(name)) reporting.add(partition.leader);
       const known = before?.topics.get(topic.topic);
-      const was = known?.topicId === topic.topicId ? known.partitions[partition.partition] : undefined;
-      for (const id of was?.replicas ?? []) if (!partition.replicas.includes(id)) add(removed, id, name);
+      const previous = known?.topicId === topic.topicId ? known.partitions[partition.partition] : undefined;
+      for (const id of previous?.replicas ?? []) if (!partition.replicas.includes(id)) add(removed, id, name);
       for (const id of partition.replicas) {
-        if (isReplicaUnchanged(before, after, { topic: topic.topic, name, was, is: partition }, id)) continue;
+        if (isReplicaUnchanged(before, after, { topic: topic.topic, name, was: previous, is: partition }, id)) continue;
         add(replicas, id, buildReplicaReport(after, topic, partition, id, name));
       }
     }
@@ -89,7 +89,7 @@ function add<T>(lists: Map<number, T[]>, id: number, item: T): void {
   else list.push(item);
 }
 
-type Compared = {
+type ComparedPartition = {
   readonly topic: string;
   /** The `topic-partition` key. */
   readonly name: string;
@@ -100,15 +100,15 @@ type Compared = {
 function isReplicaUnchanged(
   before: ClusterObservation | null,
   after: ClusterObservation,
-  { topic, name, was, is }: Compared,
+  { topic, name, was, is }: ComparedPartition,
   brokerId: number,
 ): boolean {
   if (before === null || was?.leader !== is.leader || !was.replicas.includes(brokerId)) return false;
   if (before.sizes.get(brokerId)?.get(name) !== after.sizes.get(brokerId)?.get(name)) return false;
   if (is.leader !== brokerId) return true;
   if (before.inSyncMinima.get(topic) !== after.inSyncMinima.get(topic)) return false;
-  const [then, now] = [before.ends.get(name), after.ends.get(name)];
-  return then?.end === now?.end && then?.start === now?.start;
+  const [earlier, now] = [before.ends.get(name), after.ends.get(name)];
+  return earlier?.end === now?.end && earlier?.start === now?.start;
 }
 
 /** Builds a replica's report. A follower's offsets are null, because the poll fetches offsets only from leaders. */

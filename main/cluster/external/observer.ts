@@ -35,7 +35,7 @@ const partitionsMax = 5000;
  * Log start offsets and log sizes change slowly, so most polls skip them. A full poll, which refreshes them, runs at
  * least once in this many polls.
  */
-const fullPollInterval = 10;
+const pollsPerFullPoll = 10;
 const firstVersionWithFencedBrokers = 2;
 const timeoutMs = 30_000;
 /** Kafka does not report the partition epoch to clients. */
@@ -82,7 +82,7 @@ export class ExternalClusterPoller {
     const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic)));
     const hasNewTopic = [...topics.keys()].some((name) => !this.#topics.has(name));
     this.#topics = new Set(topics.keys());
-    const isFullPoll = this.#pollCount++ % fullPollInterval === 0 || hasNewTopic;
+    const isFullPoll = this.#pollCount++ % pollsPerFullPoll === 0 || hasNewTopic;
     const quorum = this.#describeQuorum(metadata, gaps);
     const listsReassignments = this.#client.supportsApi(listPartitionReassignmentsApi as Api);
     const polledGroups = this.#groups.poll(this.#client, gaps);
@@ -192,8 +192,8 @@ export class ExternalClusterPoller {
     const byLeader = groupBy(partitions, ({ leader }) => leader);
     await Promise.all(
       [...byLeader]
-        .map(async ([leader, led]) => {
-          for (const chunk of splitIntoChunks(led, partitionsMax)) {
+        .map(async ([leader, leaderPartitions]) => {
+          for (const chunk of splitIntoChunks(leaderPartitions, partitionsMax)) {
             const request = groupPartitionsByTopic(chunk).map(({ name, partitions: indexes }) => ({
               name,
               partitions: indexes.map((partitionIndex) => ({ partitionIndex, timestamp })),

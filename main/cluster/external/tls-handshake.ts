@@ -29,8 +29,8 @@ type Handshake = {
  * Connects and performs the TLS handshake. Throws NetworkError if either fails, but not for an untrusted certificate,
  * which is reported in `problem`.
  */
-export async function tlsHandshake(where: SocketConnectOptions, tls: ClientTlsPem): Promise<Handshake> {
-  const socket = await connectAndShake(where, { secureContext: contextOf(tls) });
+export async function tlsHandshake(connectOptions: SocketConnectOptions, tls: ClientTlsPem): Promise<Handshake> {
+  const socket = await connectAndShake(connectOptions, { secureContext: contextOf(tls) });
   const problem = socket.authorized ? null : String(socket.authorizationError);
   return { socket, version: socket.getProtocol() ?? '', certificate: certificateOf(socket), problem };
 }
@@ -59,9 +59,9 @@ function contextOf(tls: ClientTlsPem): SecureContext {
 }
 
 /** Whether the server completes a TLS handshake, regardless of its certificate. Never throws. */
-export async function acceptsTlsHandshake(where: SocketConnectOptions): Promise<boolean> {
+export async function acceptsTlsHandshake(connectOptions: SocketConnectOptions): Promise<boolean> {
   try {
-    const { socket } = await tlsHandshake(where, { trusted: null, certificateChain: null, privateKey: null });
+    const { socket } = await tlsHandshake(connectOptions, { trusted: null, certificateChain: null, privateKey: null });
     socket.destroy();
     return true;
   } catch {

@@ -20,12 +20,12 @@ test.each(['ca.der', 'ca-indented.pem', 'ca-oneline.pem', 'ca-escaped.pem'])(
 );
 
 test('a certificate chain stays in order, and a private key is read from PEM or DER', async () => {
-  const made = await createCertificateAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
+  const authority = await createCertificateAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
   const other = certificatesToPem(fixture('ca.der'), 'it');
-  const chain = certificatesToPem(`Bag Attributes\n  x: 1\n${made.certificate}\n${other}`, 'it');
+  const chain = certificatesToPem(`Bag Attributes\n  x: 1\n${authority.certificate}\n${other}`, 'it');
   expect(chain.match(/-----BEGIN/g)).toHaveLength(2);
   expect(subject(chain)).toBe('CN=a');
-  const key = privateKeyToPem(made.privateKey, 'it');
+  const key = privateKeyToPem(authority.privateKey, 'it');
   const der = Buffer.from(key.replaceAll(/-----.*-----|\s/g, ''), 'base64');
   expect(privateKeyToPem(der, 'key.der')).toBe(key);
   expect(() => certificatesToPem(key, 'ca.pem')).toThrow('no certificate can be read in ca.pem');

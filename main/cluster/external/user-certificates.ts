@@ -5,7 +5,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { fileToPem, normalizePemText } from '../../serde/client-config/pem.ts';
 import { ClusterError } from '../cluster-error.ts';
 
-const certificate = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]*?-----END [A-Z0-9 ]+-----\n/g;
+const certificatePattern = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]*?-----END [A-Z0-9 ]+-----\n/g;
 
 /** Pasted text, or the bytes of a file. */
 type CertificateInput = string | Uint8Array;
@@ -17,7 +17,7 @@ const pemOf = (given: CertificateInput): string | null =>
  */
 export function certificatesToPem(given: CertificateInput, sourceName: string): string {
   const pem = pemOf(given) ?? '';
-  const found = pem.match(certificate) ?? [];
+  const found = pem.match(certificatePattern) ?? [];
   for (const each of found) {
     try {
       void new X509Certificate(each);

@@ -77,8 +77,8 @@ export class ActiveFaults {
   }
 
   /** Stores or updates the details of the request or response that a `hold` fault has paused. */
-  setHeldMessage(faultId: string, held: HeldMessage): void {
-    this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, held } : each));
+  setHeldMessage(faultId: string, heldMessage: HeldMessage): void {
+    this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, held: heldMessage } : each));
   }
 
   setFailedRequestCount(faultId: string, failedRequests: number): void {

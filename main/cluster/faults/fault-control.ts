@@ -138,20 +138,20 @@ export class FaultControl {
     const { clock, topicNames } = this.#options;
     const subject = formatHeldMessageResources(decodeHeldMessage(fault, report, topicNames()));
     const since = { sinceWallMs: clock.wallMs(), sinceMonotonicMs: clock.monotonicMs() };
-    const held: HeldMessage = { ...since, from, clientId, apiVersion, bytes, subject, givenUpAfterMs: null };
+    const heldMessage: HeldMessage = { ...since, from, clientId, apiVersion, bytes, subject, givenUpAfterMs: null };
     this.#messages.set(faultId, report);
     this.#scheduleExpiry(faultId, fault.forMs);
-    this.#setHeldMessage(faultId, held);
-    this.#recordMessageEvent('message.held', faultId, fault, held, faultId);
+    this.#setHeldMessage(faultId, heldMessage);
+    this.#recordMessageEvent('message.held', faultId, fault, heldMessage, faultId);
   }
 
   /** Records that the connection was closed while a `hold` fault was pausing a request or response on it. */
   onSenderDisconnected(faultId: string): void {
-    const held = this.#active.find(faultId)?.held;
-    if (held === undefined) return;
+    const heldMessage = this.#active.find(faultId)?.held;
+    if (heldMessage === undefined) return;
     this.#setHeldMessage(faultId, {
-      ...held,
-      givenUpAfterMs: this.#options.clock.monotonicMs() - held.sinceMonotonicMs,
+      ...heldMessage,
+      givenUpAfterMs: this.#options.clock.monotonicMs() - heldMessage.sinceMonotonicMs,
     });
   }
 
@@ -201,14 +201,14 @@ export class FaultControl {
   #deactivate(
     faultId: string,
     cause: string,
-    fate: 'message.released' | 'message.dropped' = 'message.released',
+    eventKind: 'message.released' | 'message.dropped' = 'message.released',
   ): ActiveFault {
     const removed = this.#active.remove(faultId);
     const { fault, held } = removed;
     this.#expiryTimers.get(faultId)?.cancel();
     this.#expiryTimers.delete(faultId);
     this.#messages.delete(faultId);
-    if (fault.kind === 'hold' && held !== undefined) this.#recordMessageEvent(fate, faultId, fault, held, cause);
+    if (fault.kind === 'hold' && held !== undefined) this.#recordMessageEvent(eventKind, faultId, fault, held, cause);
     this.#recordFaultEvent('fault.cleared', removed, cause);
     return removed;
   }
@@ -225,8 +225,8 @@ export class FaultControl {
     this.#options.onChange(this.#active.all);
   }
 
-  #setHeldMessage(faultId: string, held: HeldMessage): void {
-    this.#active.setHeldMessage(faultId, held);
+  #setHeldMessage(faultId: string, heldMessage: HeldMessage): void {
+    this.#active.setHeldMessage(faultId, heldMessage);
     this.#options.onChange(this.#active.all);
   }
 
@@ -234,11 +234,11 @@ export class FaultControl {
     kind: 'message.held' | 'message.released' | 'message.dropped',
     faultId: string,
     fault: MessageHold,
-    held: HeldMessage,
+    heldMessage: HeldMessage,
     cause: string,
   ): void {
-    const heldMs = this.#options.clock.monotonicMs() - held.sinceMonotonicMs;
-    this.#options.record({ kind, faultId, fault, held, heldMs }, cause);
+    const heldMs = this.#options.clock.monotonicMs() - heldMessage.sinceMonotonicMs;
+    this.#options.record({ kind, faultId, fault, held: heldMessage, heldMs }, cause);
   }
 
   async #apply(changed: readonly Fault[]): Promise<void> {

@@ -6,10 +6,10 @@ import { ActiveFaults } from './active-faults.ts';
 import { faultsToApplyOnBroker, listBrokersAffectedByFault } from './fault-plan.ts';
 
 const brokerIds = [1, 2, 3];
-const active = (...faults: Fault[]): ActiveFault[] =>
+const activeFaults = (...faults: Fault[]): ActiveFault[] =>
   faults.map((fault, index) => ({ id: `fault-${index}`, fault, sinceWallMs: 0, sinceMonotonicMs: 5 }));
 const links = (brokerId: number, ...faults: Fault[]) =>
-  faultsToApplyOnBroker(brokerId, active(...faults), brokerIds).links.map(({ peer, out, in: incoming }) => [
+  faultsToApplyOnBroker(brokerId, activeFaults(...faults), brokerIds).links.map(({ peer, out, in: incoming }) => [
     peer,
     out.isCut,
     incoming.isCut,
@@ -39,7 +39,7 @@ test('faults on the same link are combined', () => {
   const link = { brokerId: 1, peer: 2, direction: 'out' } as const;
   const [found] = faultsToApplyOnBroker(
     1,
-    active(
+    activeFaults(
       { kind: 'delay', ...link, delayMs: 10, jitterMs: 1 },
       { kind: 'delay', ...link, peer: 'brokers', delayMs: 5, jitterMs: 0 },
       { kind: 'loss', ...link, share: 0.5 },
@@ -53,7 +53,7 @@ test('faults on the same link are combined', () => {
 });
 
 test('disk and clock faults affect only their own broker', () => {
-  const faults = active(
+  const faults = activeFaults(
     { kind: 'disk-full', brokerId: 1, freeBytes: 7 },
     { kind: 'slow-disk', brokerId: 1, syncMs: 3, writeMs: 0 },
     { kind: 'disk-error', brokerId: 1, operations: ['sync'], path: 'log' },
@@ -80,8 +80,8 @@ test('a fault that pauses a request or response is enforced by the serving broke
     forMs: 1000,
   };
   const wanted = { holdId: 'fault-0', peer: 2, clientId: null, apiKey: 1, message: 'answer' };
-  expect(faultsToApplyOnBroker(1, active(hold), brokerIds)).toEqual({ ...noBrokerFaults, holds: [wanted] });
-  expect(faultsToApplyOnBroker(2, active(hold), brokerIds)).toEqual(noBrokerFaults);
+  expect(faultsToApplyOnBroker(1, activeFaults(hold), brokerIds)).toEqual({ ...noBrokerFaults, holds: [wanted] });
+  expect(faultsToApplyOnBroker(2, activeFaults(hold), brokerIds)).toEqual(noBrokerFaults);
   expect(listBrokersAffectedByFault(hold, brokerIds)).toEqual([1]);
 });
 

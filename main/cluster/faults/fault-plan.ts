@@ -28,7 +28,7 @@ export function faultsToApplyOnBroker(
 ): BrokerFaults {
   return faults
     .filter(({ fault }) => fault.brokerId === brokerId)
-    .reduce(withOwnFault, { ...noBrokerFaults, links: linksOf(brokerId, faults, brokerIds) });
+    .reduce(withLocalFault, { ...noBrokerFaults, links: linksOf(brokerId, faults, brokerIds) });
 }
 
 /**
@@ -65,9 +65,9 @@ function linksOf(brokerId: number, faults: readonly ActiveFault[], brokerIds: re
     .filter((link) => link.out !== faultFreeLink || link.in !== faultFreeLink);
 }
 
-type OwnFault = Exclude<Fault, NetworkFault>;
-type OwnKind = OwnFault['kind'];
-type Effect<K extends OwnKind> = (
+type LocalFault = Exclude<Fault, NetworkFault>;
+type LocalFaultKind = LocalFault['kind'];
+type Effect<K extends LocalFaultKind> = (
   faults: BrokerFaults,
   fault: Extract<Fault, { kind: K }>,
   active: ActiveFault,
@@ -77,7 +77,7 @@ type Effect<K extends OwnKind> = (
  * For each kind of fault except network faults, a function that adds the fault to a broker's `BrokerFaults`. Network
  * faults are handled in link-conditions.ts.
  */
-const effects: { readonly [K in OwnKind]: Effect<K> } = {
+const effects: { readonly [K in LocalFaultKind]: Effect<K> } = {
   hold: (faults, { peer, clientId, message, api }, { id }) => {
     const apiKey = findApiByName(api)?.key;
     return apiKey === undefined
@@ -110,8 +110,8 @@ function withDisk(faults: BrokerFaults, change: Partial<DiskFaults>): BrokerFaul
   return { ...faults, disk: { ...faults.disk, ...change } };
 }
 
-function withOwnFault(faults: BrokerFaults, active: ActiveFault): BrokerFaults {
+function withLocalFault(faults: BrokerFaults, active: ActiveFault): BrokerFaults {
   const { fault } = active;
   if (isNetworkFault(fault)) return faults;
-  return (effects[fault.kind] as Effect<OwnKind>)(faults, fault, active);
+  return (effects[fault.kind] as Effect<LocalFaultKind>)(faults, fault, active);
 }

@@ -90,10 +90,10 @@ export class GroupCoordinatorClient {
   /** Commits offsets for an empty group. Returns one error code per offset, in input order. */
   async commit(groupId: string, offsets: readonly CommittedOffset[]): Promise<readonly number[]> {
     const topicIdOf = (name: string): string | undefined => this.#client.topic(name)?.topicId;
-    const topics = [...groupBy(offsets, ({ topic }) => topic)].map(([name, some]) => ({
+    const topics = [...groupBy(offsets, ({ topic }) => topic)].map(([name, topicOffsets]) => ({
       name,
       topicId: topicIdOf(name) ?? '',
-      partitions: some.map(({ partition, committedOffset, committedLeaderEpoch, metadata }) => {
+      partitions: topicOffsets.map(({ partition, committedOffset, committedLeaderEpoch, metadata }) => {
         return { partitionIndex: partition, committedOffset, committedLeaderEpoch, committedMetadata: metadata };
       }),
     }));
@@ -107,9 +107,9 @@ export class GroupCoordinatorClient {
 
   /** Returns one error code per partition, in input order. */
   async deleteOffsets(groupId: string, partitions: readonly TopicPartition[]): Promise<readonly number[]> {
-    const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, some]) => ({
+    const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
       name,
-      partitions: some.map(({ partition }) => ({ partitionIndex: partition })),
+      partitions: topicPartitions.map(({ partition }) => ({ partitionIndex: partition })),
     }));
     const response = await this.send(groupId, offsetDeleteApi, { groupId, topics }, (each) => each);
     if (response.errorCode !== ErrorCode.NONE) return partitions.map(() => response.errorCode);

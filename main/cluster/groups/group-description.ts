@@ -51,13 +51,16 @@ export function toClassicMemberDetail(
   return { ...facts, topics: subscription?.topics ?? [], assignment: assignment?.assignedPartitions ?? [] };
 }
 
-type Embedded<T> = { decode(reader: WireReader, version: number): T; readonly versions: { readonly max: number } };
+type EmbeddedSchema<T> = {
+  decode(reader: WireReader, version: number): T;
+  readonly versions: { readonly max: number };
+};
 
 /**
  * Decodes a classic consumer's subscription or assignment, or returns null if it is malformed. An unknown newer version
  * is decoded as the latest known one.
  */
-function decodeEmbedded<T>(schema: Embedded<T>, bytes: Buffer): T | null {
+function decodeEmbedded<T>(schema: EmbeddedSchema<T>, bytes: Buffer): T | null {
   if (bytes.length < 2) return null;
   try {
     return schema.decode(new WireReader(bytes.subarray(2)), Math.min(bytes.readInt16BE(0), schema.versions.max));

@@ -14,14 +14,18 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 export const nonClassicGroupTypes = ['consumer', 'share', 'streams'] as const;
 export type NonClassicGroupType = (typeof nonClassicGroupTypes)[number];
 
-type Described = { readonly errorCode: number; readonly detail: GroupDetail };
-type Describe = (client: ClusterClient, coordinator: number, groupIds: string[]) => Promise<readonly Described[]>;
+type DescribeGroupResult = { readonly errorCode: number; readonly detail: GroupDetail };
+type GroupDescriber = (
+  client: ClusterClient,
+  coordinator: number,
+  groupIds: string[],
+) => Promise<readonly DescribeGroupResult[]>;
 
-const describers: Readonly<Record<NonClassicGroupType, Describe>> = {
+const describers: Readonly<Record<NonClassicGroupType, GroupDescriber>> = {
   async consumer(client, coordinator, groupIds) {
     const { groups } = await client.send(coordinator, consumerGroupDescribeApi, { groupIds });
     return groups.map(({ errorCode, groupId, groupState: state, assignorName: protocol, members: each }) => {
-      const members = each.map((member) => ({ ...namedMember(member), instanceId: member.instanceId }));
+      const members = each.map((member) => ({ ...toMemberDetail(member), instanceId: member.instanceId }));
       const type = 'consumer';
       return { errorCode, detail: { groupId, type, state, protocolType: type, protocol, coordinator, members } };
     });
@@ -29,7 +33,7 @@ const describers: Readonly<Record<NonClassicGroupType, Describe>> = {
   async share(client, coordinator, groupIds) {
     const { groups } = await client.send(coordinator, shareGroupDescribeApi, { groupIds });
     return groups.map(({ errorCode, groupId, groupState: state, assignorName: protocol, members: each }) => {
-      const members = each.map((member) => ({ ...namedMember(member), instanceId: null }));
+      const members = each.map((member) => ({ ...toMemberDetail(member), instanceId: null }));
       const type = 'share';
       return { errorCode, detail: { groupId, type, state, protocolType: type, protocol, coordinator, members } };
     });
@@ -51,7 +55,7 @@ export function describeNonClassicGroups(
   coordinator: number,
   type: NonClassicGroupType,
   groupIds: readonly string[],
-): Promise<readonly Described[]> {
+): Promise<readonly DescribeGroupResult[]> {
   return describers[type](client, coordinator, [...groupIds]);
 }
 
@@ -68,7 +72,7 @@ export async function describeNonClassicGroup(client: ClusterClient, groupId: st
   return null;
 }
 
-type NamedMember = {
+type DescribedMember = {
   readonly memberId: string;
   readonly clientId: string;
   readonly clientHost: string;
@@ -78,7 +82,7 @@ type NamedMember = {
   };
 };
 
-function namedMember(member: NamedMember): Omit<GroupMemberDetail, 'instanceId'> {
+function toMemberDetail(member: DescribedMember): Omit<GroupMemberDetail, 'instanceId'> {
   const { memberId, clientId, clientHost, subscribedTopicNames, assignment } = member;
   return {
     memberId,

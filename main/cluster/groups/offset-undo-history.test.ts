@@ -20,7 +20,7 @@ let admin: ReturnType<GroupAdmin['handlers']>;
 const settle = async <T>(work: T | Promise<T>): Promise<T> => cluster.world.settle(Promise.resolve(work), 60_000);
 
 /** Creates a fresh client and admin, as after an app restart. Only the stored changes survive. */
-function open(): void {
+function recreateAdmin(): void {
   const runtime = cluster.world.runtimeFor(101);
   const bootstrap = cluster.ids.map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   client = new ClusterClient({ runtime, bootstrap, clientId: 'admin' });
@@ -46,7 +46,7 @@ beforeEach(async () => {
   await createTopic('orders');
   stored = [];
   isDiskFull = false;
-  open();
+  recreateAdmin();
   await settle(client.refresh(null));
   await commit(0, 40, 'a note');
   await commit(1, 50, '');
@@ -57,7 +57,7 @@ async function commit(partition: number, committedOffset: number, metadata = '')
   expect(await settle(coordinator.commit(groupId, [offset]))).toEqual([0]);
 }
 
-async function committed(): Promise<readonly string[]> {
+async function fetchCommitted(): Promise<readonly string[]> {
   const offsets = await settle(coordinator.fetchCommittedOffsets(groupId));
   return [...(offsets.get('orders')?.values() ?? [])]
     .toSorted((a, b) => a.partition - b.partition)
@@ -65,69 +65,69 @@ async function committed(): Promise<readonly string[]> {
 }
 
 const before = ['0: 40 0 a note', '1: 50 0 '];
-const toStart = { groupId, target: { to: 'earliest' as const }, topic: 'orders', partitions: null };
-const last = () => settle(admin['groups.lastOffsetChange']({ groupId }));
+const resetToEarliest = { groupId, target: { to: 'earliest' as const }, topic: 'orders', partitions: null };
+const fetchLastChange = () => settle(admin['groups.lastOffsetChange']({ groupId }));
 
 async function undo(): Promise<unknown> {
-  const change = await last();
+  const change = await fetchLastChange();
   return settle(admin['groups.undoOffsetChange']({ groupId, number: change?.number ?? -1 }));
 }
 
 test('an offset reset can be applied and undone even if the undo history cannot be saved to disk', async () => {
   isDiskFull = true;
-  await settle(admin['groups.reset'](toStart));
+  await settle(admin['groups.reset'](resetToEarliest));
   expect(await undo()).toEqual({ partitions: 3 });
-  expect(await committed()).toEqual(before);
+  expect(await fetchCommitted()).toEqual(before);
 });
 
 test('undo restores offsets, metadata and leader epochs, and deletes offsets that the reset created', async () => {
-  expect(await last()).toBeNull();
-  await settle(admin['groups.reset'](toStart));
-  expect(await committed()).toEqual(['0: 0 -1 ', '1: 0 -1 ', '2: 0 -1 ']);
-  open();
-  expect(await last()).toMatchObject({ kind: 'reset', partitions: 3, problem: null });
+  expect(await fetchLastChange()).toBeNull();
+  await settle(admin['groups.reset'](resetToEarliest));
+  expect(await fetchCommitted()).toEqual(['0: 0 -1 ', '1: 0 -1 ', '2: 0 -1 ']);
+  recreateAdmin();
+  expect(await fetchLastChange()).toMatchObject({ kind: 'reset', partitions: 3, problem: null });
   expect(await undo()).toEqual({ partitions: 3 });
-  expect(await committed()).toEqual(before);
-  expect(await last()).toBeNull();
+  expect(await fetchCommitted()).toEqual(before);
+  expect(await fetchLastChange()).toBeNull();
 });
 
 test('undo restores deleted offsets and the offsets of a deleted group', async () => {
   await settle(admin['groups.deleteOffsets']({ groupId, topic: 'orders' }));
-  expect(await committed()).toEqual([]);
-  expect(await last()).toMatchObject({ kind: 'deletion', partitions: 2 });
+  expect(await fetchCommitted()).toEqual([]);
+  expect(await fetchLastChange()).toMatchObject({ kind: 'deletion', partitions: 2 });
   await undo();
-  expect(await committed()).toEqual(before);
+  expect(await fetchCommitted()).toEqual(before);
   await settle(admin['groups.delete']({ groupId }));
-  expect(await committed()).toEqual([]);
+  expect(await fetchCommitted()).toEqual([]);
   await undo();
-  expect(await committed()).toEqual(before);
+  expect(await fetchCommitted()).toEqual(before);
 });
 
 test('consecutive changes are undone in reverse order', async () => {
-  await settle(admin['groups.reset'](toStart));
+  await settle(admin['groups.reset'](resetToEarliest));
   await settle(admin['groups.deleteOffsets']({ groupId, topic: 'orders' }));
   await undo();
-  expect(await committed()).toEqual(['0: 0 -1 ', '1: 0 -1 ', '2: 0 -1 ']);
+  expect(await fetchCommitted()).toEqual(['0: 0 -1 ', '1: 0 -1 ', '2: 0 -1 ']);
   await undo();
-  expect(await committed()).toEqual(before);
+  expect(await fetchCommitted()).toEqual(before);
 });
 
 test('undo is rejected after the group has committed new offsets', async () => {
-  await settle(admin['groups.reset'](toStart));
+  await settle(admin['groups.reset'](resetToEarliest));
   await commit(1, 7);
   const problem =
     'The offsets of group billing have changed: the reset left orders-1 at offset 0, and now it is at offset 7.';
-  expect(await last()).toMatchObject({ problem });
+  expect(await fetchLastChange()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'GROUP_MOVED_ON', message: problem });
-  expect(await committed()).toEqual(['0: 0 -1 ', '1: 7 0 ', '2: 0 -1 ']);
+  expect(await fetchCommitted()).toEqual(['0: 0 -1 ', '1: 7 0 ', '2: 0 -1 ']);
   // An offset reset that can no longer be undone is hidden once it is more than an hour old.
   stored = stored.map((change) => ({ ...change, wallMs: change.wallMs - 3_700_000 }));
-  open();
-  expect(await last()).toBeNull();
+  recreateAdmin();
+  expect(await fetchLastChange()).toBeNull();
 });
 
 test('undo is rejected while the group has members', async () => {
-  await settle(admin['groups.reset'](toStart));
+  await settle(admin['groups.reset'](resetToEarliest));
   await settle(
     coordinator.send(
       groupId,
@@ -140,11 +140,11 @@ test('undo is rejected while the group has members', async () => {
         subscribedTopicNames: ['orders'],
         topicPartitions: [],
       },
-      (answer) => answer,
+      (response) => response,
     ),
   );
   const problem = 'Group billing has a member again: its old offsets can only be restored while it is empty.';
-  expect(await last()).toMatchObject({ problem });
+  expect(await fetchLastChange()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'NON_EMPTY_GROUP', message: problem });
 });
 
@@ -157,5 +157,5 @@ test('undo is not offered for a topic that was deleted and recreated', async () 
   });
   await cluster.world.runFor(2000);
   await createTopic('orders');
-  expect(await last()).toBeNull();
+  expect(await fetchLastChange()).toBeNull();
 });

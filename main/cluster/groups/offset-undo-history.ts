@@ -50,7 +50,7 @@ export class OffsetUndoHistory {
     groupId: string,
     kind: OffsetChange['kind'],
     committed: CommittedOffsets,
-    rows: readonly (TopicPartition & { readonly after: number | null })[] = deleted(committed),
+    rows: readonly (TopicPartition & { readonly after: number | null })[] = toOffsetDeletions(committed),
   ): number {
     const { client, clock } = this.#options;
     const offsets = rows.map(({ topic, partition, after }): ChangedOffset => {
@@ -206,7 +206,7 @@ export class OffsetUndoHistory {
   }
 }
 
-function deleted(committed: CommittedOffsets): readonly (TopicPartition & { readonly after: null })[] {
+function toOffsetDeletions(committed: CommittedOffsets): readonly (TopicPartition & { readonly after: null })[] {
   return [...committed.values()].flatMap((ofTopic) =>
     [...ofTopic.values()].map(({ topic, partition }) => ({ topic, partition, after: null })),
   );

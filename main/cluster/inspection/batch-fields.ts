@@ -170,8 +170,8 @@ export function previewBytesAsText(bytes: Buffer): string {
   const text = isTruncated
     ? new TextDecoder('utf-8', { ignoreBOM: true }).decode(cut, { stream: true })
     : cut.toString('utf8');
-  const more = isTruncated ? `… (${bytes.length} bytes)` : '';
-  return isText(text) ? `${text}${more}` : `0x${cut.toString('hex')}${more}`;
+  const suffix = isTruncated ? `… (${bytes.length} bytes)` : '';
+  return isText(text) ? `${text}${suffix}` : `0x${cut.toString('hex')}${suffix}`;
 }
 
 function isText(text: string): boolean {

@@ -14,7 +14,7 @@ const scannedBytesMax = 64 * 1_048_576;
 export const compactionPreviewRecordsMax = 500;
 
 type Preview = SegmentEndpointOutputs['partition.compaction'];
-type Latest = { readonly offset: number; readonly isTombstone: boolean };
+type LatestRecord = { readonly offset: number; readonly isTombstone: boolean };
 
 export function previewCompaction(
   disk: Disk,
@@ -34,7 +34,7 @@ export function previewCompaction(
     scannedAll = isWhole;
     if (!isWhole) break;
   }
-  const isAborted = abortedBatches(bases.flatMap((baseOffset) => files.abortedTransactions(baseOffset)));
+  const isAborted = createAbortedBatchPredicate(bases.flatMap((baseOffset) => files.abortedTransactions(baseOffset)));
   const latest = latestByKey(segments, isAborted);
   const counts = { records: 0, stay: 0, stayBytes: 0, superseded: 0, tombstones: 0, withoutKey: 0, aborted: 0 };
   const sample: Preview['sample'][number][] = [];
@@ -82,19 +82,21 @@ function readBeginning(
  * `transactions` must come from the indexes of all segments. A transaction is indexed in the segment that holds the
  * abort marker, and the marker may be in a later segment than the data.
  */
-function abortedBatches(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
+function createAbortedBatchPredicate(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
   const byProducer = groupBy(transactions, ({ producerId }) => producerId);
   return ({ isTransactional, producerId, baseOffset }) => {
-    const own = isTransactional ? (byProducer.get(producerId) ?? []) : [];
-    return own.some(({ firstOffset, lastOffset }) => firstOffset <= baseOffset && baseOffset <= lastOffset);
+    const producerTransactions = isTransactional ? (byProducer.get(producerId) ?? []) : [];
+    return producerTransactions.some(
+      ({ firstOffset, lastOffset }) => firstOffset <= baseOffset && baseOffset <= lastOffset,
+    );
   };
 }
 
 function latestByKey(
   segments: readonly Buffer[],
   isAborted: (batch: RecordBatch) => boolean,
-): ReadonlyMap<string, Latest> {
-  const latest = new Map<string, Latest>();
+): ReadonlyMap<string, LatestRecord> {
+  const latest = new Map<string, LatestRecord>();
   for (const bytes of segments) {
     forEachRecord(bytes, isAborted, (_batch, cursor, aborted) => {
       const key = aborted ? null : cursor.key();
@@ -129,7 +131,7 @@ function forEachRecord(
 function classifyRecord(
   batch: RecordBatch,
   cursor: RecordCursor,
-  latest: ReadonlyMap<string, Latest> | null,
+  latest: ReadonlyMap<string, LatestRecord> | null,
 ): Preview['sample'][number] {
   const key = cursor.key();
   const facts = {

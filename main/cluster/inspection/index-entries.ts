@@ -17,7 +17,7 @@ export const timeIndexEntryBytes = 12;
 
 /** Returns the number of used entries in an index file, or 0 if the file is missing. */
 export function countIndexEntries(disk: Disk, path: string, entryBytes: number): number {
-  return withFile(disk, path, 0, (file) => countIn(file, entryBytes));
+  return withFile(disk, path, 0, (file) => countEntries(file, entryBytes));
 }
 
 /**
@@ -30,7 +30,7 @@ export function readOffsetIndex(
   baseOffset: number,
 ): { readonly entries: readonly IndexEntryView[]; readonly count: number } {
   return withFile(disk, path, { entries: [], count: 0 }, (file) => {
-    const count = countIn(file, offsetIndexEntryBytes);
+    const count = countEntries(file, offsetIndexEntryBytes);
     const entries = sampleIndexes(count).map((index) => offsetEntryAt(file, index, baseOffset));
     return { entries, count };
   });
@@ -42,7 +42,7 @@ export function readTimeIndex(
   baseOffset: number,
 ): { readonly entries: readonly TimeIndexEntryView[]; readonly count: number } {
   return withFile(disk, path, { entries: [], count: 0 }, (file) => {
-    const count = countIn(file, timeIndexEntryBytes);
+    const count = countEntries(file, timeIndexEntryBytes);
     const buffer = Buffer.alloc(timeIndexEntryBytes);
     const entries = sampleIndexes(count).map((index) => {
       file.read(buffer, 0, timeIndexEntryBytes, index * timeIndexEntryBytes);
@@ -64,7 +64,7 @@ export function findIndexEntry(
 ): { readonly index: number; readonly entry: IndexEntryView | null } {
   return withFile(disk, path, { index: -1, entry: null }, (file) => {
     let low = 0;
-    let high = countIn(file, offsetIndexEntryBytes);
+    let high = countEntries(file, offsetIndexEntryBytes);
     while (low < high) {
       const middle = (low + high) >> 1;
       if (offsetEntryAt(file, middle, baseOffset).offset <= offset) low = middle + 1;
@@ -81,7 +81,7 @@ function offsetEntryAt(file: File, index: number, baseOffset: number): IndexEntr
   return { offset: baseOffset + buffer.readInt32BE(0), position: buffer.readInt32BE(4) };
 }
 
-function countIn(file: File, entryBytes: number): number {
+function countEntries(file: File, entryBytes: number): number {
   const entries = Math.floor(file.size() / entryBytes);
   const entry = Buffer.alloc(entryBytes);
   const isZero = (index: number): boolean => {

@@ -23,7 +23,7 @@ export const fieldsShownMax = 3000;
  */
 export type FieldExplainer = (name: string, value: string) => string | null;
 
-type List = MessageField[];
+type FieldList = MessageField[];
 
 export function decodeRequestIntoFieldTree(
   api: Api,
@@ -48,7 +48,7 @@ export function decodeResponseTree(
 type Part = { readonly message: MessageSchema<unknown>; readonly version: number };
 
 function decodeTree(header: Part, body: Part, frame: CapturedFrame, explain: FieldExplainer): DecodedProtocolMessage {
-  const fields: List = [];
+  const fields: FieldList = [];
   const reading = new TreeReader(frame, explain);
   let endsEarly = false;
   try {
@@ -80,12 +80,12 @@ class TreeReader {
     this.#explain = explain;
   }
 
-  struct(into: List, fields: Fields, version: number, flexible: boolean): void {
+  struct(output: FieldList, fields: Fields, version: number, flexible: boolean): void {
     const has = (versions: string | null): boolean =>
       versions !== null && includesVersion(parseVersions(versions), version);
     const present = Object.entries(fields).filter(([, field]) => has(field.versions));
     for (const [name, field] of present) {
-      if (!has(field.tagged)) this.#field(into, name, field, version, flexible, false);
+      if (!has(field.tagged)) this.#field(output, name, field, version, flexible, false);
     }
     if (!flexible) return;
     const tagged = present.filter(([, field]) => has(field.tagged));
@@ -93,8 +93,8 @@ class TreeReader {
       const tag = this.#reader.unsignedVarint();
       const size = this.#reader.unsignedVarint();
       const known = tagged.find(([, field]) => field.tag === tag);
-      if (known !== undefined) this.#field(into, known[0], known[1], version, flexible, true);
-      else this.#leaf(into, `tag ${tag}`, () => previewBytesAsText(this.#reader.raw(size)));
+      if (known !== undefined) this.#field(output, known[0], known[1], version, flexible, true);
+      else this.#leaf(output, `tag ${tag}`, () => previewBytesAsText(this.#reader.raw(size)));
     }
   }
 
@@ -103,66 +103,76 @@ class TreeReader {
     return this.#reader.position + this.#omittedBytes;
   }
 
-  #field(into: List, name: string, field: Field, version: number, messageFlexible: boolean, inTag: boolean): void {
+  #field(
+    output: FieldList,
+    name: string,
+    field: Field,
+    version: number,
+    messageFlexible: boolean,
+    inTag: boolean,
+  ): void {
     const flexible =
       field.flexible === null ? messageFlexible : includesVersion(parseVersions(field.flexible), version);
     const { kind, element } = field;
-    if (kind === 'array') return this.#array(into, name, element, version, flexible);
-    if (kind !== 'struct') return this.#primitive(into, name, kind, flexible);
+    if (kind === 'array') return this.#array(output, name, element, version, flexible);
+    if (kind !== 'struct') return this.#primitive(output, name, kind, flexible);
     const isNullable = field.nullable !== null && includesVersion(parseVersions(field.nullable), version);
     const from = this.#position;
     const isNull = isNullable && (inTag ? this.#reader.unsignedVarint() === 0 : this.#reader.int8() < 0);
-    if (isNull) return void this.#add(into, name, from, 'null');
-    this.#group(into, name, '', (fields) => this.struct(fields, fieldsOf(element), version, flexible));
+    if (isNull) return void this.#add(output, name, from, 'null');
+    this.#group(output, name, '', (fields) => this.struct(fields, fieldsOf(element), version, flexible));
   }
 
-  #array(into: List, name: string, element: Field['element'], version: number, flexible: boolean): void {
+  #array(output: FieldList, name: string, element: Field['element'], version: number, flexible: boolean): void {
     const from = this.#position;
     // Do not validate the array length against the remaining bytes. The broker truncates its copy of a large frame, so
     // elements may be missing.
     const count = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();
-    if (count < 0) return void this.#add(into, name, from, 'null');
+    if (count < 0) return void this.#add(output, name, from, 'null');
     const words = count === 0 ? 'empty' : `${count}`;
     this.#group(
-      into,
+      output,
       name,
       words,
       (fields) => {
         for (let index = 0; index < count; index++) {
           if (typeof element === 'string') this.#primitive(fields, `${index}`, element, flexible);
-          else this.#group(fields, `${index}`, '', (own) => this.struct(own, fieldsOf(element), version, flexible));
+          else
+            this.#group(fields, `${index}`, '', (elementFields) =>
+              this.struct(elementFields, fieldsOf(element), version, flexible),
+            );
         }
       },
       from,
     );
   }
 
-  #primitive(into: List, name: string, kind: PrimitiveKind, flexible: boolean): void {
+  #primitive(output: FieldList, name: string, kind: PrimitiveKind, flexible: boolean): void {
     const reader = this.#reader;
     switch (kind) {
       case 'records':
-        return this.#records(into, name, flexible);
+        return this.#records(output, name, flexible);
       case 'string':
-        return this.#leaf(into, name, () => (flexible ? reader.compactString() : reader.string()) ?? 'null');
+        return this.#leaf(output, name, () => (flexible ? reader.compactString() : reader.string()) ?? 'null');
       case 'bytes':
-        return this.#leaf(into, name, () => {
+        return this.#leaf(output, name, () => {
           const bytes = flexible ? reader.compactBytes() : reader.bytes();
           return bytes === null ? 'null' : `${bytes.length} bytes`;
         });
       default:
-        return this.#leaf(into, name, () => String(reader[kind]()));
+        return this.#leaf(output, name, () => String(reader[kind]()));
     }
   }
 
   /**
    * Decodes a record set. Only the batch headers are decoded, because record contents are shown on the Messages screen.
    */
-  #records(into: List, name: string, flexible: boolean): void {
+  #records(output: FieldList, name: string, flexible: boolean): void {
     const from = this.#position;
     const size = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();
-    if (size < 0) return void this.#add(into, name, from, 'null');
+    if (size < 0) return void this.#add(output, name, from, 'null');
     const end = this.#position + size;
-    const batches: List = [];
+    const batches: FieldList = [];
     let count = 0;
     while (this.#position < end) {
       const start = this.#position;
@@ -172,11 +182,11 @@ class TreeReader {
       this.#skipTo(start + batch.sizeInBytes);
       this.#add(batches, `${batches.length}`, start, offsetsOf(batch), describeBatch(batch));
     }
-    const least = this.#position === end ? '' : 'at least ';
+    const countPrefix = this.#position === end ? '' : 'at least ';
     this.#skipTo(end);
     this.recordCount += count;
-    const records = size === 0 ? 'empty' : `${least}${count} record${count === 1 ? '' : 's'}`;
-    this.#add(into, name, from, records, `${size} bytes`, batches);
+    const records = size === 0 ? 'empty' : `${countPrefix}${count} record${count === 1 ? '' : 's'}`;
+    this.#add(output, name, from, records, `${size} bytes`, batches);
   }
 
   /**
@@ -192,17 +202,23 @@ class TreeReader {
     return batch.isLegacy || !isWhole ? null : batch;
   }
 
-  #group(into: List, name: string, value: string, read: (fields: List) => void, from = this.#position): void {
-    const fields: List = [];
-    const group = this.#add(into, name, from, value, '', fields);
+  #group(
+    output: FieldList,
+    name: string,
+    value: string,
+    read: (fields: FieldList) => void,
+    from = this.#position,
+  ): void {
+    const fields: FieldList = [];
+    const group = this.#add(output, name, from, value, '', fields);
     read(fields);
     group.to = this.#position;
   }
 
-  #leaf(into: List, name: string, read: () => string): void {
+  #leaf(output: FieldList, name: string, read: () => string): void {
     const from = this.#position;
     const value = read();
-    this.#add(into, name, from, value, this.#explainValue(name, value));
+    this.#add(output, name, from, value, this.#explainValue(name, value));
   }
 
   #explainValue(name: string, value: string): string {
@@ -211,16 +227,16 @@ class TreeReader {
   }
 
   #add(
-    into: List,
+    output: FieldList,
     name: string,
     from: number,
     value: string,
     meaning = '',
-    fields: List = [],
+    fields: FieldList = [],
   ): { -readonly [K in keyof MessageField]: MessageField[K] } {
     if (++this.#count > fieldsShownMax) throw new ProtocolError(`more than ${fieldsShownMax} fields`);
     const field = { name, from, to: this.#position, value, meaning, fields };
-    into.push(field);
+    output.push(field);
     return field;
   }
 

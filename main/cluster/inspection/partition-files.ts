@@ -24,7 +24,7 @@ export type AbortedTransaction = {
  * case-insensitive file system, `orders-0` would collide with an existing `Orders-0`, so the broker names it
  * `orders-00`.
  */
-function isNameOf(name: string, topic: string, partition: number): boolean {
+function isPartitionDirectoryName(name: string, topic: string, partition: number): boolean {
   const digits = name.slice(topic.length + 1);
   return name.startsWith(`${topic}-`) && /^\d{1,10}$/.test(digits) && Number(digits) === partition;
 }
@@ -41,7 +41,9 @@ export class PartitionFiles {
     this.#disk = disk;
     this.#logDir = logDir;
     this.#checkpointPrefix = `${topic} ${partition} `;
-    const found = disk.isDirectory(logDir) ? disk.list(logDir).find((name) => isNameOf(name, topic, partition)) : null;
+    const found = disk.isDirectory(logDir)
+      ? disk.list(logDir).find((name) => isPartitionDirectoryName(name, topic, partition))
+      : null;
     this.directory = `${logDir}/${found ?? `${topic}-${partition}`}`;
     this.exists = typeof found === 'string' && disk.isDirectory(this.directory);
   }

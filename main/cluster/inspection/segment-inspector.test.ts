@@ -21,7 +21,7 @@ function batchOf(baseOffset: number, values: readonly string[], compression: Com
 }
 
 /** Writes a segment with two batches, and a preallocated index whose only entry points to the second batch. */
-function inspector(tail: Buffer = Buffer.alloc(0)): { inspector: SegmentInspector; second: number } {
+function createInspector(tail: Buffer = Buffer.alloc(0)): { inspector: SegmentInspector; second: number } {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
   disk.makeDirectory(directory);
@@ -46,7 +46,7 @@ function inspector(tail: Buffer = Buffer.alloc(0)): { inspector: SegmentInspecto
 }
 
 test("a replica's segments, leader epochs and checkpoints are read from its log directory", () => {
-  const { inspector: inspect } = inspector();
+  const { inspector: inspect } = createInspector();
   expect(inspect.replica(location)).toMatchObject({
     problem: null,
     segmentCount: 1,
@@ -62,14 +62,14 @@ test("a replica's segments, leader epochs and checkpoints are read from its log 
 });
 
 test('an offset is found by an index lookup followed by a batch scan', () => {
-  const { inspector: inspect, second } = inspector();
+  const { inspector: inspect, second } = createInspector();
   expect(inspect.find(location, 4)).toMatchObject({ entryIndex: 0, batchesScanned: 1, position: second });
   expect(inspect.find(location, 1)).toMatchObject({ entry: null, batchesScanned: 1, position: 0 });
   expect(inspect.find(location, 5)).toMatchObject({ position: null });
 });
 
 test('batches are listed with their CRC status, and trailing garbage is reported', () => {
-  const { inspector: inspect, second } = inspector(Buffer.from('torn'));
+  const { inspector: inspect, second } = createInspector(Buffer.from('torn'));
   const page = inspect.batches(location, 0, 10);
   expect(page.batches.map(({ position, crcHolds }) => [position, crcHolds])).toEqual([
     [0, true],
@@ -80,7 +80,7 @@ test('batches are listed with their CRC status, and trailing garbage is reported
 });
 
 test('the decoded fields cover the whole batch and each record, with and without compression', async () => {
-  const { inspector: inspect, second } = inspector();
+  const { inspector: inspect, second } = createInspector();
   for (const position of [0, second]) {
     const { fields, list, records, bytes, batch } = await inspect.batch({ ...location, position });
     expect(fields.map((field) => field.from).slice(1)).toEqual(fields.map((field) => field.to).slice(0, -1));
@@ -97,7 +97,7 @@ test('the decoded fields cover the whole batch and each record, with and without
 });
 
 test('a topic name with path traversal is rejected', () => {
-  const { inspector: inspect } = inspector();
+  const { inspector: inspect } = createInspector();
   expect(() => inspect.segments({ ...location, topic: '../node-2/orders' })).toThrow('is not a valid topic name');
 });
 

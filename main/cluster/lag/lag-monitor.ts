@@ -164,8 +164,8 @@ export class LagMonitor {
     const shareGroups = groups.filter(({ protocolType }) => protocolType === 'share');
     if (view.facts.external !== null || shareGroups.length === 0) return;
     await Promise.all(
-      [...groupBy(shareGroups, ({ coordinator }) => coordinator)].map(async ([coordinator, own]) => {
-        const groupIds = own.map(({ groupId }) => groupId);
+      [...groupBy(shareGroups, ({ coordinator }) => coordinator)].map(async ([coordinator, coordinatorGroups]) => {
+        const groupIds = coordinatorGroups.map(({ groupId }) => groupId);
         const fetch = async () => {
           if (!client.nodeIds.includes(coordinator)) await client.refresh([]);
           return fetchShareOffsets(client, coordinator, groupIds);

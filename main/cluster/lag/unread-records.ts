@@ -82,13 +82,14 @@ export class OldestUnreadRecordCache {
     );
     const byLeader = groupBy([...searches.values()], ({ topic, partition }) => this.#client.leaderOf(topic, partition));
     await Promise.all(
-      [...byLeader].map(async ([leader, led]) => {
+      [...byLeader].map(async ([leader, leaderSearches]) => {
         if (problem !== null || leader < 0) {
-          for (const search of led) this.#cacheResult(search, failure(problem ?? 'the partition has no leader'));
+          for (const search of leaderSearches)
+            this.#cacheResult(search, failure(problem ?? 'the partition has no leader'));
           return;
         }
-        for (const [topic, own] of groupBy(led, (search) => search.topic)) {
-          await this.#searchTopic(leader, topic, own, startedMs + lookupMsMax);
+        for (const [topic, topicSearches] of groupBy(leaderSearches, (search) => search.topic)) {
+          await this.#searchTopic(leader, topic, topicSearches, startedMs + lookupMsMax);
         }
       }),
     );

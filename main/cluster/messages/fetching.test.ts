@@ -71,8 +71,8 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
   world.network.onData = (_from, to, bytes) => void (received.bytes += to === clientNode ? bytes.length : 0);
   const settle = <T>(result: T | Promise<T>): Promise<T> => world.settle(Promise.resolve(result), 60_000);
   const start = Array.from({ length: partitions }, (_, partition) => ({ partition, offset: 0 }));
-  const read = (positions: readonly PartitionOffset[] = start, more: Partial<InputOf<'messages.read'>> = {}) =>
-    settle(handlers['messages.read']({ ...page, positions: [...positions], ...more }));
+  const read = (positions: readonly PartitionOffset[] = start, overrides: Partial<InputOf<'messages.read'>> = {}) =>
+    settle(handlers['messages.read']({ ...page, positions: [...positions], ...overrides }));
   /** Reads until `count` messages have arrived or the topic ends. Fails the test if a response makes no progress. */
   const readMany = async (count: number, from: readonly PartitionOffset[] = start) => {
     const responses: MessageEndpointOutputs['messages.read'][] = [];
@@ -154,8 +154,8 @@ test.each([
   ['descending', range(0, 200).reverse()],
 ])('copying 200 records in %s order fetches less than 1 MB', async (_order, offsets) => {
   const { handlers, settle, received } = await setUp();
-  const places = offsets.map((offset) => ({ partition: 0, offset }));
-  const { results } = await settle(handlers['messages.copy']({ ...copy, places }));
+  const selectedPositions = offsets.map((offset) => ({ partition: 0, offset }));
+  const { results } = await settle(handlers['messages.copy']({ ...copy, places: selectedPositions }));
   expect(results).toEqual(range(600, 800).map((offset) => ({ partition: 0, offset })));
   expect(received.bytes).toBeLessThan(megabyte);
 });
@@ -185,13 +185,13 @@ test('a throttled read waits until the throttle ends, and reports the throttle t
 test('a quota too low for one batch is reported as throttling, and offset lookups still succeed', async () => {
   const { read, handlers, settle, limitRate } = await setUp({ batches: 1, batchRecords: 23 });
   await limitRate(1000);
-  const named = expect.stringContaining('throttling this client') as string;
-  expect(await read()).toMatchObject({ atEnd: false, problems: [{ partition: 0, message: named }] });
+  const throttleMessage = expect.stringContaining('throttling this client') as string;
+  expect(await read()).toMatchObject({ atEnd: false, problems: [{ partition: 0, message: throttleMessage }] });
   const from = { kind: 'oldest' } as const;
   const positions = handlers['messages.positions']({ topic, partitions: null, isolation: page.isolation, from });
   expect(await settle(positions)).toMatchObject({ unanswered: [] });
   const one = handlers['messages.one']({ topic, partition: 0, offset: 0 });
-  await expect(settle(one)).rejects.toMatchObject({ message: named });
+  await expect(settle(one)).rejects.toMatchObject({ message: throttleMessage });
 });
 
 /** Kafka returns −1 for all offsets of a partition that has an error. */

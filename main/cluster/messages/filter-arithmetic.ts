@@ -39,14 +39,14 @@ export function applyArithmetic(operator: ArithmeticOperator, a: unknown, b: unk
   }
   const result = applyExactArithmetic(operator, millisecondsOperand(a), millisecondsOperand(b));
   const isInstant =
-    operator === '+' ? isTimeValue(a) !== isTimeValue(b) : operator === '-' && isTimeValue(a) && !isPoint(b);
+    operator === '+' ? isTimeValue(a) !== isTimeValue(b) : operator === '-' && isTimeValue(a) && !isTimePoint(b);
   const isFinite = typeof result !== 'number' || Number.isFinite(result);
   return isInstant && isFinite ? new EpochMilliseconds(textOf(result)) : result;
 }
 
 const isTypedText = (value: unknown): boolean => value instanceof TimeValue || value instanceof DurationValue;
 const isTemporal = (value: unknown): boolean => isTimeValue(value) || value instanceof DurationValue;
-const isPoint = (value: unknown): boolean => isTimeValue(value) || toTimePoint(value) !== null;
+const isTimePoint = (value: unknown): boolean => isTimeValue(value) || toTimePoint(value) !== null;
 
 /** Converts an operand of time arithmetic to milliseconds. */
 function millisecondsOperand(value: unknown): Numeric {

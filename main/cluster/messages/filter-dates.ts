@@ -18,7 +18,7 @@ export type TimeLiteralSpans = Readonly<Partial<Record<TimePoint['kind'], Span>>
 
 export type TimePoint = { readonly kind: 'instant' | 'wallClock' | 'timeOfDay'; readonly nanoseconds: bigint };
 
-const perMillisecond = 1_000_000n;
+const nanosecondsPerMillisecond = 1_000_000n;
 const dayMs = 86_400_000;
 
 /** Returns null if the text is neither a date nor a time of day. A date without a zone is in `timeZone`. */
@@ -44,7 +44,7 @@ export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiter
 function precisionOf(text: string): bigint {
   const [time, seconds, fraction = ''] = /\d\d:\d\d(:\d\d)?(?:\.(\d{1,9}))?$/.exec(text) ?? [];
   if (time === undefined) return nanosecondsPerDay;
-  if (seconds === undefined) return 60_000n * perMillisecond;
+  if (seconds === undefined) return 60_000n * nanosecondsPerMillisecond;
   return 10n ** BigInt(fraction === '' ? 9 : 9 - Math.max(3, fraction.length));
 }
 
@@ -58,10 +58,10 @@ function instantOf(wallClock: bigint, timeZone: TimeZone): bigint {
     const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(atMs)) ?? [];
     return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
   };
-  const wallMs = Number(wallClock / perMillisecond);
+  const wallMs = Number(wallClock / nanosecondsPerMillisecond);
   const [before, after] = [offsetMsAt(wallMs - dayMs), offsetMsAt(wallMs + dayMs)];
   const offsetMs = [before, after].find((offset) => offsetMsAt(wallMs - offset) === offset) ?? before;
-  return wallClock - BigInt(offsetMs) * perMillisecond;
+  return wallClock - BigInt(offsetMs) * nanosecondsPerMillisecond;
 }
 
 /** Parses an ISO 8601 date, time of day or both. Returns null for other text. */
@@ -80,7 +80,10 @@ export function parseTimePoint(text: string): TimePoint | null {
 export function timePointFromEpochMs(epochMs: string): TimePoint | null {
   const decimal = parseDecimal(epochMs);
   return (
-    decimal && { kind: 'instant', nanoseconds: (decimal.unscaled * perMillisecond) / 10n ** BigInt(decimal.scale) }
+    decimal && {
+      kind: 'instant',
+      nanoseconds: (decimal.unscaled * nanosecondsPerMillisecond) / 10n ** BigInt(decimal.scale),
+    }
   );
 }
 

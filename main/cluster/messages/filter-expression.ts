@@ -92,7 +92,7 @@ class Parser {
   parse(): Evaluate {
     const evaluate = this.#or();
     const rest = this.#peek();
-    if (rest.kind !== 'end') throw unexpected(rest);
+    if (rest.kind !== 'end') throw unexpectedTokenError(rest);
     return evaluate;
   }
 
@@ -173,7 +173,7 @@ class Parser {
       'in',
     );
     if (operator === null) {
-      if (isNegated) throw unexpected(this.#peek());
+      if (isNegated) throw unexpectedTokenError(this.#peek());
       return left;
     }
     const predicate = this.#operation(operator, left, isTimestamp);
@@ -198,7 +198,7 @@ class Parser {
     const token = this.#peek();
     if (token.kind !== 'string') throw new FilterError('matches needs a regular expression in quotes', token.at);
     this.#next += 1;
-    const pattern = compiledPattern(token);
+    const pattern = compilePattern(token);
     return (scope) => {
       const value = left(scope);
       return (
@@ -268,12 +268,12 @@ class Parser {
         const token = this.#peek();
         if (token.kind !== 'word') throw new FilterError('a name is missing after the dot', token.at);
         this.#next += 1;
-        const [of, name] = [value, token.text];
-        value = (scope) => getFieldOrElement(of(scope), name);
+        const [evaluateTarget, name] = [value, token.text];
+        value = (scope) => getFieldOrElement(evaluateTarget(scope), name);
       } else if (this.#take('[') !== null) {
-        const [of, index] = [value, this.#or()];
+        const [evaluateTarget, index] = [value, this.#or()];
         this.#expect(']');
-        value = (scope) => getFieldOrElement(of(scope), index(scope));
+        value = (scope) => getFieldOrElement(evaluateTarget(scope), index(scope));
       } else return value;
     }
   }
@@ -292,7 +292,7 @@ class Parser {
       return inner;
     }
     if (token.kind === 'word') return this.#word(token);
-    throw unexpected(token);
+    throw unexpectedTokenError(token);
   }
 
   #word(token: FilterToken): Evaluate {
@@ -321,7 +321,7 @@ const hints: Readonly<Record<string, string>> = {
   between: '>= and <=',
 };
 
-function unexpected({ kind, text, at }: FilterToken): FilterError {
+function unexpectedTokenError({ kind, text, at }: FilterToken): FilterError {
   if (kind === 'end') return new FilterError('the expression is incomplete', at);
   const hint = Object.hasOwn(hints, text.toLowerCase()) ? hints[text.toLowerCase()] : undefined;
   return new FilterError(`${JSON.stringify(text)} is not expected here${hint ? `; write ${hint}` : ''}`, at);
@@ -332,7 +332,7 @@ function isWord(token: FilterToken | null, word: string): boolean {
 }
 
 /** Compiles the pattern with RE2, which matches in linear time. JavaScript's RegExp can take exponential time. */
-function compiledPattern(token: FilterToken): TopicRegex {
+function compilePattern(token: FilterToken): TopicRegex {
   try {
     return compileTopicRegex(token.text);
   } catch (error) {

@@ -33,7 +33,7 @@ const magnitudeMax = 10n ** BigInt(digitsMax);
 /** The minimum number of significant digits kept when a division of big integers gives a repeating decimal. */
 const roundedDigits = 20;
 
-const onDoubles: Readonly<Record<ArithmeticOperator, (a: number, b: number) => number>> = {
+const doubleOperations: Readonly<Record<ArithmeticOperator, (a: number, b: number) => number>> = {
   '+': (a, b) => a + b,
   '-': (a, b) => a - b,
   '*': (a, b) => a * b,
@@ -47,17 +47,17 @@ const onDoubles: Readonly<Record<ArithmeticOperator, (a: number, b: number) => n
  */
 export function applyExactArithmetic(operator: ArithmeticOperator, a: Numeric, b: Numeric): Numeric {
   if (typeof a === 'number' && typeof b === 'number' && Number.isSafeInteger(a) && Number.isSafeInteger(b)) {
-    const result = onDoubles[operator](a, b);
+    const result = doubleOperations[operator](a, b);
     if (Number.isSafeInteger(result)) return result;
   }
   const [left, right] = [fractionOf(a), fractionOf(b)];
   if (left === null || right === null || (right.numerator === 0n && (operator === '/' || operator === '%'))) {
-    return onDoubles[operator](doubleOf(a), doubleOf(b));
+    return doubleOperations[operator](doubleOf(a), doubleOf(b));
   }
-  return numericOf(onFractions(operator, left, right));
+  return numericOf(applyToFractions(operator, left, right));
 }
 
-function onFractions(operator: ArithmeticOperator, a: Fraction, b: Fraction): Fraction {
+function applyToFractions(operator: ArithmeticOperator, a: Fraction, b: Fraction): Fraction {
   const denominator = a.denominator * b.denominator;
   const [left, right] = [a.numerator * b.denominator, b.numerator * a.denominator];
   switch (operator) {

@@ -35,7 +35,7 @@ export class DateLiteral {
 export class EpochMilliseconds extends JsonNumber {}
 
 const quotedLengthMax = 60;
-const withoutZone =
+const noTimeZoneMessage =
   'a date or time without a time zone is not an instant or a number; compare it with a quoted date or time';
 
 export function isTimeValue(value: unknown): value is TimeValue | EpochMilliseconds {
@@ -80,7 +80,7 @@ function differenceFromTime(time: TimeValue | EpochMilliseconds, other: unknown)
   if (otherPoint === null || point.kind === 'timeOfDay' || otherPoint.kind === 'timeOfDay') {
     throw new Error(invalidTimeMessage(typeof other === 'string' ? other : other.text, point.kind));
   }
-  if (time instanceof EpochMilliseconds || other instanceof EpochMilliseconds) throw new Error(withoutZone);
+  if (time instanceof EpochMilliseconds || other instanceof EpochMilliseconds) throw new Error(noTimeZoneMessage);
   // One date has a time zone and the other does not. Return null, so that the caller compares them as text.
   return null;
 }
@@ -108,7 +108,7 @@ export function toTimePoint(value: unknown): TimePoint | null {
 export function timeValueToMilliseconds(value: TimeValue | DurationValue): JsonNumber {
   if (value instanceof DurationValue) return nanosecondsToMilliseconds(nanosecondsOf(value.text));
   const point = toTimePoint(value);
-  if (point?.kind !== 'instant') throw new Error(withoutZone);
+  if (point?.kind !== 'instant') throw new Error(noTimeZoneMessage);
   return nanosecondsToMilliseconds(point.nanoseconds);
 }
 

@@ -39,7 +39,7 @@ export function tokenizeFilter(text: string): readonly FilterToken[] {
     tokenPattern.lastIndex = at;
     const match = tokenPattern.exec(text);
     const start = at + (/^\s*/.exec(text.slice(at))?.[0].length ?? 0);
-    if (match === null) throw unreadable(text, start);
+    if (match === null) throw invalidTokenError(text, start);
     const [, number, string, word, sign = ''] = match;
     if (number !== undefined) tokens.push({ kind: 'number', text: number, at: start });
     else if (string !== undefined) tokens.push({ kind: 'string', text: unquote(string), at: start });
@@ -51,7 +51,7 @@ export function tokenizeFilter(text: string): readonly FilterToken[] {
   return tokens;
 }
 
-function unreadable(text: string, at: number): FilterError {
+function invalidTokenError(text: string, at: number): FilterError {
   const sign = text.charAt(at);
   if (/["'“”„«‘’‚]/.test(sign)) return new FilterError(`the text that begins with ${sign} has no closing quote`, at);
   if (sign === '&' || sign === '|')

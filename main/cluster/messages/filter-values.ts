@@ -10,10 +10,10 @@ import { DateLiteral, timeValueToMilliseconds, quoteTruncated, compareAsTimes } 
 export const comparisonOperators: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
   '==': areValuesEqual,
   '!=': (a, b) => !areValuesEqual(a, b),
-  '<': (a, b) => isBefore(a, b) ?? ordered(a, b, (sign) => sign < 0),
-  '<=': (a, b) => isNotBefore(b, a) ?? ordered(a, b, (sign) => sign <= 0),
-  '>': (a, b) => isBefore(b, a) ?? ordered(a, b, (sign) => sign > 0),
-  '>=': (a, b) => isNotBefore(a, b) ?? ordered(a, b, (sign) => sign >= 0),
+  '<': (a, b) => isBefore(a, b) ?? testOrder(a, b, (sign) => sign < 0),
+  '<=': (a, b) => isNotBefore(b, a) ?? testOrder(a, b, (sign) => sign <= 0),
+  '>': (a, b) => isBefore(b, a) ?? testOrder(a, b, (sign) => sign > 0),
+  '>=': (a, b) => isNotBefore(a, b) ?? testOrder(a, b, (sign) => sign >= 0),
   contains: (a, b) =>
     Array.isArray(a)
       ? a.some((item) => areValuesEqual(item, b))
@@ -41,7 +41,7 @@ export function areValuesEqual(a: unknown, b: unknown): boolean {
   return isContainer(a) === isContainer(b) && textOf(a) === textOf(b);
 }
 
-function ordered(a: unknown, b: unknown, test: (sign: number) => boolean): boolean {
+function testOrder(a: unknown, b: unknown, test: (sign: number) => boolean): boolean {
   if (!isPresent(a) || !isPresent(b)) return false;
   const sign =
     compareAsTimes(a, b) ?? (isTextValue(a) && isTextValue(b) ? compare(textOf(a), textOf(b)) : difference(a, b));
@@ -121,13 +121,13 @@ export function textOf(value: unknown): string {
   if (typeof value === 'string') return value;
   if (value instanceof JsonNumber || value instanceof DateLiteral) return value.text;
   if (!isContainer(value)) return String(value);
-  const text = texts.get(value) ?? serialize(value);
-  texts.set(value, text);
+  const text = serializedCache.get(value) ?? serialize(value);
+  serializedCache.set(value, text);
   return text;
 }
 
 /** Caches serialized objects. Serializing is expensive, and an expression may use the same large value many times. */
-const texts = new WeakMap<object, string>();
+const serializedCache = new WeakMap<object, string>();
 
 function serialize(value: object): string {
   if (Array.isArray(value)) return `[${value.map(jsonOf).join(',')}]`;

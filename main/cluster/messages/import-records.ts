@@ -30,7 +30,7 @@ export async function importRecords(
 
 export function summarizeImport(
   results: readonly PerRecordProduceResult[],
-  firstTold: number,
+  alwaysReportedCount: number,
 ): MessageEndpointOutputs['messages.import'] {
   const reportedResults: ProduceResultWithIndex[] = [];
   let [refused, unconfirmed] = [0, 0];
@@ -38,7 +38,7 @@ export function summarizeImport(
     const isWritten = 'offset' in result;
     if (!isWritten && unknownOutcomeCodes.has(result.code)) unconfirmed += 1;
     else if (!isWritten) refused += 1;
-    if (index < firstTold || (!isWritten && refused + unconfirmed <= reportedFailuresMax))
+    if (index < alwaysReportedCount || (!isWritten && refused + unconfirmed <= reportedFailuresMax))
       reportedResults.push({ index, result });
   }
   const written = results.length - refused - unconfirmed;

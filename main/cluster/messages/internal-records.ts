@@ -42,8 +42,8 @@ export function decodeInternalRecord(topic: string, record: StoredRecord): Decod
  * Buffer in `value` with toJSON.
  */
 function jsonReplacer(this: unknown, name: string, value: unknown): unknown {
-  const own = (this as Readonly<Record<string, unknown>>)[name];
-  if (Buffer.isBuffer(own)) return decodeMemberBytes(name, own);
+  const rawValue = (this as Readonly<Record<string, unknown>>)[name];
+  if (Buffer.isBuffer(rawValue)) return decodeMemberBytes(name, rawValue);
   return typeof value === 'bigint' ? value.toString() : value;
 }
 

@@ -16,7 +16,7 @@ import {
   type EngineRequestSender,
 } from './read-range.ts';
 
-type Found = { readonly partition: number; readonly offset: number; readonly timestamp: number };
+type FoundRecord = { readonly partition: number; readonly offset: number; readonly timestamp: number };
 type Query = TopicReadOptions & { readonly expression: string; readonly count: number };
 
 const growthFactor = 4;
@@ -43,8 +43,12 @@ export async function findRangeOfLastRecords(
       if (newest.length < count) return false;
       // Stop searching this partition once its earlier records cannot be among the topic's newest `count` matches. If
       // the scanned range is shorter than requested, the earlier records were already ruled out by their timestamps.
-      const own = found.get(partition) ?? [];
-      return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
+      const partitionMatches = found.get(partition) ?? [];
+      return (
+        endOffset - start < offsets ||
+        partitionMatches.length >= count ||
+        partitionMatches[0]?.offset !== firstOffsets.get(partition)
+      );
     });
     // The filter or decoder failed on some records, which may be why there are too few matches. Return the whole
     // scanned range, so that reading it shows those errors to the user.
@@ -67,8 +71,8 @@ async function scan(
   { topic, isolation, expression, count }: Query,
   range: ReadRange,
   onScanned: (count: number) => void,
-): Promise<{ readonly found: ReadonlyMap<number, readonly Found[]>; readonly hasFailures: boolean }> {
-  const found = new Map(range.positions.map(({ partition }): [number, Found[]] => [partition, []]));
+): Promise<{ readonly found: ReadonlyMap<number, readonly FoundRecord[]>; readonly hasFailures: boolean }> {
+  const found = new Map(range.positions.map(({ partition }): [number, FoundRecord[]] => [partition, []]));
   const fixed = { topic, isolation, expression, until: [...range.until], scanMax, limit: recordsPerReadMax };
   let hasFailures = false;
   for (let { positions } = range, scanned = 0; ;) {
@@ -87,7 +91,7 @@ async function scan(
     for (const { partition, offset, timestamp } of read.messages.toSorted((a, b) => a.offset - b.offset)) {
       found.get(partition)?.push({ partition, offset, timestamp: Number(timestamp) });
     }
-    for (const own of found.values()) own.splice(0, own.length - count);
+    for (const partitionMatches of found.values()) partitionMatches.splice(0, partitionMatches.length - count);
     hasFailures ||= read.failed > 0 || read.undecoded.length > 0;
     if (read.atEnd) return { found, hasFailures };
     positions = read.positions;

@@ -68,20 +68,27 @@ export async function fetchFromLeader(
       .filter((partition) => byPartition.get(partition)?.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE);
     const logs = await logBounds(client, request, outOfRange);
     return ranges.map(({ partition, offset }): FetchOutcome => {
-      const own = byPartition.get(partition);
-      if (own === undefined && response.throttleTimeMs > 0) return { partition, kind: 'throttled', leader };
+      const partitionResponse = byPartition.get(partition);
+      if (partitionResponse === undefined && response.throttleTimeMs > 0)
+        return { partition, kind: 'throttled', leader };
       const log = logs.get(partition);
       if (log !== undefined && (offset < log.logStartOffset || offset > log.endOffset)) {
         return { partition, kind: 'out-of-range', bounds: log };
       }
-      const errorCode = own?.errorCode ?? (response.errorCode || ErrorCode.UNKNOWN_SERVER_ERROR);
-      if (own === undefined || errorCode !== ErrorCode.NONE) {
+      const errorCode = partitionResponse?.errorCode ?? (response.errorCode || ErrorCode.UNKNOWN_SERVER_ERROR);
+      if (partitionResponse === undefined || errorCode !== ErrorCode.NONE) {
         return { partition, kind: 'failed', errorCode, message: errorName(errorCode) };
       }
-      const { logStartOffset, lastStableOffset, abortedTransactions } = own;
-      const endOffset = isolation === 'read_committed' ? lastStableOffset : own.highWatermark;
+      const { logStartOffset, lastStableOffset, abortedTransactions } = partitionResponse;
+      const endOffset = isolation === 'read_committed' ? lastStableOffset : partitionResponse.highWatermark;
       const bounds = { partition, logStartOffset, endOffset };
-      const fetched = { partition, records: sliceCompleteBatches(own), bounds, lastStableOffset, abortedTransactions };
+      const fetched = {
+        partition,
+        records: sliceCompleteBatches(partitionResponse),
+        bounds,
+        lastStableOffset,
+        abortedTransactions,
+      };
       return { partition, kind: 'records', fetched };
     });
   } catch (error) {

@@ -132,14 +132,14 @@ export class MessageProducer {
         continue;
       }
       const record = newRecord(one, clock.wallMs());
-      const own = byPartition.get(partition) ?? [];
-      byPartition.set(partition, own);
-      own.push({ index, record });
+      const partitionRecords = byPartition.get(partition) ?? [];
+      byPartition.set(partition, partitionRecords);
+      partitionRecords.push({ index, record });
     }
     const identity = produceOptions.acks === -1 ? await this.#producerIdPool.take() : null;
     await Promise.all(
-      [...byPartition].map(async ([partition, own]) => {
-        for (const batch of batchesOf(own))
+      [...byPartition].map(async ([partition, partitionRecords]) => {
+        for (const batch of batchesOf(partitionRecords))
           await this.#sendBatch({ ...produceOptions, partition, identity }, batch, results);
       }),
     );
@@ -149,30 +149,30 @@ export class MessageProducer {
 
   async #sendBatch(
     destination: Destination,
-    own: readonly IndexedRecord[],
+    indexedRecords: readonly IndexedRecord[],
     results: PerRecordProduceResult[],
   ): Promise<void> {
     const { partition } = destination;
     try {
       const baseOffset = await this.#send(
         destination,
-        own.map(({ record }) => record),
+        indexedRecords.map(({ record }) => record),
       );
-      for (const [at, { index }] of own.entries()) {
+      for (const [at, { index }] of indexedRecords.entries()) {
         results[index] = { partition, offset: baseOffset === null ? -1 : baseOffset + at };
       }
     } catch (error) {
       const code = error instanceof ClusterError ? error.code : 'FAILED';
-      const isPartialFailure = own.length > 1 && perRecordErrorCodes.has(code);
+      const isPartialFailure = indexedRecords.length > 1 && perRecordErrorCodes.has(code);
       const recordErrors: RecordErrorMessages = error instanceof BatchRejectedError ? error.recordErrors : new Map();
       const message = errorMessage(error);
-      const others = isPartialFailure ? own.filter((_, at) => !recordErrors.has(at)) : [];
-      for (const [at, { index }] of own.entries()) {
+      const others = isPartialFailure ? indexedRecords.filter((_, at) => !recordErrors.has(at)) : [];
+      for (const [at, { index }] of indexedRecords.entries()) {
         if (!isPartialFailure || recordErrors.has(at))
           results[index] = { partition, code, message: recordErrors.get(at) ?? message };
       }
       // If the broker did not identify the bad records, retry each half of the batch separately.
-      const half = others.length < own.length ? others.length : others.length >> 1;
+      const half = others.length < indexedRecords.length ? others.length : others.length >> 1;
       for (const part of [others.slice(0, half), others.slice(half)]) {
         if (part.length > 0) await this.#sendBatch(destination, part, results);
       }
@@ -227,8 +227,11 @@ export class MessageProducer {
         const recordErrors = (result?.recordErrors ?? []).map(
           (each) => [each.batchIndex, each.batchIndexErrorMessage] as const,
         );
-        const where = { topic, partition, bytes: records.length };
-        throw new BatchRejectedError(rejectionError(code, result?.errorMessage ?? null, where), new Map(recordErrors));
+        const batchDetails = { topic, partition, bytes: records.length };
+        throw new BatchRejectedError(
+          rejectionError(code, result?.errorMessage ?? null, batchDetails),
+          new Map(recordErrors),
+        );
       }
       await pause(clock, retryMs);
       // Ignore a failed metadata refresh if the batch may have been written. Throwing here would wrongly report the
@@ -272,15 +275,15 @@ function idempotenceOptions(identity: ProducerIdentity | null, log: string): Bat
  * earlier attempt may have succeeded.
  */
 function unknownOutcomeError(code: number, topic: string, partition: number): ClusterError {
-  const where = `${topic}-${partition}`;
+  const partitionLabel = `${topic}-${partition}`;
   const advice = `Check the end of ${topic} before you retry.`;
   if (code === ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND) {
-    const message = `the leader of ${where} has written the records, but too few replicas have them: they can still be lost`;
+    const message = `the leader of ${partitionLabel} has written the records, but too few replicas have them: they can still be lost`;
     return new ClusterError(errorName(code), message, advice);
   }
   return new ClusterError(
     'REQUEST_TIMED_OUT',
-    `${where} did not acknowledge the records; they may have been written`,
+    `${partitionLabel} did not acknowledge the records; they may have been written`,
     advice,
   );
 }
@@ -327,14 +330,14 @@ function rejectionError(
 }
 
 function newRecord({ key, value, headers, timestamp }: OutgoingRecord, nowMs: number): NewRecord {
-  const named = headers.map((header) => ({ key: encodeHeaderName(header.key), value: header.value }));
-  return { key, value, headers: named, timestamp: timestamp ?? nowMs };
+  const encodedHeaders = headers.map((header) => ({ key: encodeHeaderName(header.key), value: header.value }));
+  return { key, value, headers: encodedHeaders, timestamp: timestamp ?? nowMs };
 }
 
-function* batchesOf(own: readonly IndexedRecord[]): Generator<readonly IndexedRecord[]> {
+function* batchesOf(indexedRecords: readonly IndexedRecord[]): Generator<readonly IndexedRecord[]> {
   let batch: IndexedRecord[] = [];
   let bytes = 0;
-  for (const each of own) {
+  for (const each of indexedRecords) {
     const size = (each.record.key?.length ?? 0) + (each.record.value?.length ?? 0);
     if (batch.length > 0 && bytes + size > batchBytesMax) {
       yield batch;
@@ -358,13 +361,13 @@ function choosePartition(
 export function decodeBase64RecordFields(record: InputOf<'messages.produceMany'>['records'][number]): OutgoingRecord {
   return {
     partition: record.partition,
-    key: decoded(record.key),
-    value: decoded(record.value),
-    headers: record.headers.map(({ key, value }) => ({ key, value: decoded(value) })),
+    key: decodeBase64OrNull(record.key),
+    value: decodeBase64OrNull(record.value),
+    headers: record.headers.map(({ key, value }) => ({ key, value: decodeBase64OrNull(value) })),
     timestamp: record.timestamp,
   };
 }
 
-function decoded(text: string | null): Buffer | null {
+function decodeBase64OrNull(text: string | null): Buffer | null {
   return text === null ? null : Buffer.from(text, 'base64');
 }

@@ -55,7 +55,7 @@ export type StoredRecordWithPartition = {
 };
 
 type ScanResult = Omit<ReadResult, 'messages'>;
-type Collect = (context: MessageViewContext, batch: RecordBatch, record: StoredRecord) => void;
+type RecordCollector = (context: MessageViewContext, batch: RecordBatch, record: StoredRecord) => void;
 
 /** Decides which records a read returns. */
 export type RecordSelector = {
@@ -109,7 +109,7 @@ type ReadState = {
   readonly gaps: RemovedOffsetRange[];
   /** The longest throttle that a broker has imposed during this read. */
   throttledMs: number;
-  readonly collect: Collect;
+  readonly collect: RecordCollector;
   collected: number;
   scanned: number;
   scannedBytes: number;
@@ -154,7 +154,7 @@ export class MessageReader {
     return { ...result, records };
   }
 
-  async #scan(input: MessageReadOptions, selector: RecordSelector, collect: Collect): Promise<ScanResult> {
+  async #scan(input: MessageReadOptions, selector: RecordSelector, collect: RecordCollector): Promise<ScanResult> {
     await loadCompressionCodec();
     const positions = new Map(input.positions.map(({ partition, offset }) => [partition, offset]));
     const until = new Map(input.until.map(({ partition, offset }) => [partition, offset]));

@@ -24,12 +24,12 @@ export function buildMessageView(
     offset: record.offset,
     timestamp: record.exactTimestamp,
     timestampType: batch.timestampType,
-    key: encoded(record.key, previewBytes),
-    value: encoded(record.value, previewBytes),
+    key: encodePreview(record.key, previewBytes),
+    value: encodePreview(record.value, previewBytes),
     keyBytes: record.key?.length ?? 0,
     valueBytes: record.value?.length ?? 0,
     isWhole: partsOf(record).every((bytes) => (bytes?.length ?? 0) <= previewBytes),
-    headers: record.headers.map(({ key, value }) => ({ key, value: encoded(value, previewBytes) })),
+    headers: record.headers.map(({ key, value }) => ({ key, value: encodePreview(value, previewBytes) })),
     batch: {
       baseOffset: batch.baseOffset,
       recordCount: batch.recordCount ?? 1,
@@ -51,7 +51,7 @@ function partsOf(record: StoredRecord): readonly (Buffer | null)[] {
   return [record.key, record.value, ...record.headers.map(({ value }) => value)];
 }
 
-function encoded(bytes: Buffer | null, previewBytes: number): string | null {
+function encodePreview(bytes: Buffer | null, previewBytes: number): string | null {
   if (bytes === null) return null;
   return bytes.subarray(0, Math.min(bytes.length, previewBytes)).toString('base64');
 }

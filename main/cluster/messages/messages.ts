@@ -155,8 +155,8 @@ export class MessageEndpointHandlers {
   ): Promise<ReadonlyMap<number, number>> {
     const client = this.#client;
     const requested = partitions.map((partition) => ({ topic, partition }));
-    const responses = await sendToLeaders(client, partitionsWithLeader(client, requested), (leader, led) =>
-      listLeaderOffsets(client, leader, led, { timestamp, isolationLevel }).catch(() => []),
+    const responses = await sendToLeaders(client, partitionsWithLeader(client, requested), (leader, topics) =>
+      listLeaderOffsets(client, leader, topics, { timestamp, isolationLevel }).catch(() => []),
     );
     const found = responses.flat().filter(({ errorCode }) => errorCode === ErrorCode.NONE);
     return new Map(found.map(({ partition, offset }) => [partition, offset]));

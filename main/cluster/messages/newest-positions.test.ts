@@ -4,31 +4,35 @@ import { findNewestRecordPositions } from './newest-positions.ts';
 const nowMs = 1_767_225_600_000;
 
 /** Fakes a topic from the record timestamps of each partition, and counts the offset lookups. */
-function topicOf(logs: readonly (readonly number[])[]) {
-  let asked = 0;
+function fakeTopic(logs: readonly (readonly number[])[]) {
+  let lookupCount = 0;
   return {
     bounds: logs.map((log, partition) => ({ partition, logStartOffset: 0, endOffset: log.length })),
     offsetsAt: (wallMs: number) => {
-      asked += 1;
+      lookupCount += 1;
       return Promise.resolve(new Map(logs.map((log, partition) => [partition, log.findIndex((at) => at >= wallMs)])));
     },
-    asked: () => asked,
+    asked: () => lookupCount,
   };
 }
 
-const every = (ms: number, count: number, endMs = nowMs): number[] =>
+const spacedTimestamps = (ms: number, count: number, endMs = nowMs): number[] =>
   Array.from({ length: count }, (_, index) => endMs - (count - 1 - index) * ms);
 
-async function newest(count: number, logs: readonly (readonly number[])[]) {
-  const topic = topicOf(logs);
+async function findNewest(count: number, logs: readonly (readonly number[])[]) {
+  const topic = fakeTopic(logs);
   const positions = await findNewestRecordPositions(count, topic.bounds, nowMs, topic.offsetsAt);
   const shown = positions.flatMap(({ partition, offset }) => logs[partition]?.slice(offset) ?? []);
   return { positions, shown: shown.toSorted((a, b) => b - a), asked: topic.asked() };
 }
 
 test('the newest records all come from a busy partition if the other partitions have only older records', async () => {
-  const logs = [every(10, 5000), every(3_600_000, 500), every(60_000, 300, nowMs - 86_400_000)];
-  const { shown, asked } = await newest(200, logs);
+  const logs = [
+    spacedTimestamps(10, 5000),
+    spacedTimestamps(3_600_000, 500),
+    spacedTimestamps(60_000, 300, nowMs - 86_400_000),
+  ];
+  const { shown, asked } = await findNewest(200, logs);
   const truth = logs.flat().toSorted((a, b) => b - a);
   expect(shown.slice(0, 200)).toEqual(truth.slice(0, 200));
   expect(shown.length).toBeLessThanOrEqual(400);
@@ -36,7 +40,7 @@ test('the newest records all come from a busy partition if the other partitions 
 });
 
 test('a small topic is read from the start without any offset lookup', async () => {
-  expect(await newest(200, [every(10, 50), every(10, 60)])).toMatchObject({
+  expect(await findNewest(200, [spacedTimestamps(10, 50), spacedTimestamps(10, 60)])).toMatchObject({
     positions: [
       { partition: 0, offset: 0 },
       { partition: 1, offset: 0 },
@@ -46,8 +50,12 @@ test('a small topic is read from the start without any offset lookup', async () 
 });
 
 test('selects at most `count` records per partition when timestamps are equal, missing or in the future', async () => {
-  const logs = [Array<number>(5000).fill(nowMs - 5), Array<number>(5000).fill(-1), [nowMs * 2, ...every(10, 5000)]];
-  const { positions, shown } = await newest(100, logs);
+  const logs = [
+    Array<number>(5000).fill(nowMs - 5),
+    Array<number>(5000).fill(-1),
+    [nowMs * 2, ...spacedTimestamps(10, 5000)],
+  ];
+  const { positions, shown } = await findNewest(100, logs);
   expect(shown.filter((at) => at === nowMs - 5)).toHaveLength(100);
   expect(positions.every(({ partition, offset }) => (logs[partition]?.length ?? 0) - offset <= 100)).toBe(true);
   expect(shown.length).toBeGreaterThanOrEqual(100);

@@ -7,7 +7,7 @@ import type { PartitionBounds, PartitionOffset } from '../../contract/endpoints/
  * Returns each partition's first offset with a timestamp at or after `wallMs`. If there is no such offset, the
  * partition is omitted or maps to −1.
  */
-type OffsetsAt = (wallMs: number) => Promise<ReadonlyMap<number, number>>;
+type OffsetLookup = (wallMs: number) => Promise<ReadonlyMap<number, number>>;
 
 type Cutoff = { readonly wallMs: number; readonly positions: readonly PartitionOffset[] };
 
@@ -28,7 +28,7 @@ export async function findNewestRecordPositions(
   count: number,
   bounds: readonly PartitionBounds[],
   nowMs: number,
-  offsetsAt: OffsetsAt,
+  offsetsAt: OffsetLookup,
 ): Promise<readonly PartitionOffset[]> {
   const futureDated = new Set<number>();
   const sizeOf = (positions: readonly PartitionOffset[]): number =>

@@ -32,17 +32,17 @@ async function clusterWithBlockableLeader(seed: number) {
     topics: [{ name: topic, numPartitions: -1, replicationFactor: -1, assignments }],
     timeoutMs: 5000,
   });
-  await cluster.waitForPartitions(1, topic, ([only]) => only?.leaderId === leader);
+  await cluster.waitForPartitions(1, topic, ([partition]) => partition?.leaderId === leader);
   const leaderPort = { isClosed: false };
-  const own = world.runtimeFor(clientNode);
+  const baseRuntime = world.runtimeFor(clientNode);
   const runtime: Runtime = {
-    ...own,
+    ...baseRuntime,
     network: {
-      ...own.network,
+      ...baseRuntime.network,
       connect: (options) =>
         leaderPort.isClosed && options.host === `node-${leader}`
           ? Promise.reject(new NetworkError('refused', `${options.host} refused the connection`))
-          : own.network.connect(options),
+          : baseRuntime.network.connect(options),
     },
   };
   const bootstrap = [1, 2].map((id) => ({ host: `node-${id}`, port: 19091 + id }));
@@ -50,7 +50,7 @@ async function clusterWithBlockableLeader(seed: number) {
   return { world, leaderPort, client, messages: new MessageEndpointHandlers(client, runtime).handlers() };
 }
 
-const one: InputOf<'messages.produce'> = {
+const singleRecordInput: InputOf<'messages.produce'> = {
   topic,
   partition: 0,
   key: null,
@@ -61,7 +61,7 @@ const one: InputOf<'messages.produce'> = {
   count: 1,
 };
 
-function packed(...values: string[]): string {
+function packValues(...values: string[]): string {
   const packer = new RecordPacker();
   for (const value of values) {
     packer.add({ key: null, value: Buffer.from(value), headers: [], timestamp: 1, partition: 0 });
@@ -78,12 +78,14 @@ test('records are reported as definitely not written when the leader refuses con
   };
   const startedMs = world.nowMs;
   const importResult = await world.settle(
-    Promise.resolve(messages['messages.import']({ topic, records: packed('a', 'b'), firstTold: 1 })),
+    Promise.resolve(messages['messages.import']({ topic, records: packValues('a', 'b'), firstTold: 1 })),
   );
   expect(importResult).toMatchObject({ written: 0, refused: 2, unconfirmed: 0, refusal: notWritten });
   expect(world.nowMs - startedMs).toBeLessThan(15_000);
   for (const acks of [-1, 1, 0] as const) {
-    await expect(world.settle(Promise.resolve(messages['messages.produce']({ ...one, acks })))).rejects.toMatchObject({
+    await expect(
+      world.settle(Promise.resolve(messages['messages.produce']({ ...singleRecordInput, acks }))),
+    ).rejects.toMatchObject({
       ...notWritten,
       advice: expect.stringContaining(`Start broker ${leader}`) as string,
     });
@@ -98,14 +100,16 @@ test('a message whose Produce request gets no response is reported as possibly w
     world.network.setDelay(to, clientNode, { minMs: 60_000, maxMs: 60_000 });
   };
   const open = { code: 'REQUEST_TIMED_OUT', message: expect.stringContaining('may have been written') as string };
-  await expect(world.settle(Promise.resolve(messages['messages.produce'](one)))).rejects.toMatchObject(open);
+  await expect(world.settle(Promise.resolve(messages['messages.produce'](singleRecordInput)))).rejects.toMatchObject(
+    open,
+  );
   world.network.setDelay(leader, clientNode, null);
   client.close();
 });
 
 test("copying a record fails with LEADER_NOT_AVAILABLE while its partition's leader is unreachable", async () => {
   const { world, leaderPort, client, messages } = await clusterWithBlockableLeader(3);
-  await world.settle(Promise.resolve(messages['messages.produce'](one)));
+  await world.settle(Promise.resolve(messages['messages.produce'](singleRecordInput)));
   const copy = {
     topic,
     target: topic,

@@ -42,7 +42,7 @@ export const emptyDecodedKeyAndValue: MessageView['decoded'] = {
 export const recordParts = ['key', 'value'] as const;
 /** `missingSchemas` stops collecting once it has found this many key schemas or this many value schemas. */
 const missingMax = 50;
-const automatic = { id: 'auto', schema: null };
+const autoDecoderChoice = { id: 'auto', schema: null };
 const noRegistry: SchemaLookupResult = {
   status: 'no-registry',
   reason: 'it starts with a schema id, but no schema registry is known for this cluster',
@@ -60,8 +60,8 @@ export class RecordDecoder {
   constructor(topic: string, choices?: DecoderChoices, schemas = createNoRegistrySchemaTable()) {
     this.#topic = topic;
     this.#decoders = {
-      key: resolveDecoderChoice(choices?.key ?? automatic),
-      value: resolveDecoderChoice(choices?.value ?? automatic),
+      key: resolveDecoderChoice(choices?.key ?? autoDecoderChoice),
+      value: resolveDecoderChoice(choices?.value ?? autoDecoderChoice),
     };
     this.#schemas = schemas;
   }

@@ -138,7 +138,7 @@ export class RecordFetcher {
         const isStarved = ranges.some(({ partition }) => starved.has(partition));
         const maxWaitMs = isStarved ? Math.max(waitMs, run.remoteWaitMs) : waitMs;
         const wasThrottled = this.#client.throttleLeftMs(leader) > 0;
-        const own = await fetchWithAbortedTransactionList(this.#client, {
+        const leaderOutcomes = await fetchWithAbortedTransactionList(this.#client, {
           leader,
           topic,
           isolation,
@@ -148,9 +148,9 @@ export class RecordFetcher {
         });
         // When a broker starts throttling this client, reduce the fetch size, because a smaller response incurs a
         // shorter throttle time.
-        if (!wasThrottled && own.some(({ kind }) => kind === 'throttled')) this.#sizes.shrink();
-        noteStarved(run, own);
-        return own;
+        if (!wasThrottled && leaderOutcomes.some(({ kind }) => kind === 'throttled')) this.#sizes.shrink();
+        trackStarvedPartitions(run, leaderOutcomes);
+        return leaderOutcomes;
       }),
     );
     const outcomes = responses.flat();
@@ -167,7 +167,7 @@ export class RecordFetcher {
  * Updates `run.starved`, the partitions that have unread records but returned none. Their records may be in remote
  * storage (KIP-405), so this also raises `run.remoteWaitMs`, the wait time for fetching them again.
  */
-function noteStarved(run: FetchState, outcomes: readonly FetchOutcome[]): void {
+function trackStarvedPartitions(run: FetchState, outcomes: readonly FetchOutcome[]): void {
   let [hasRecords, hasStarved] = [false, false];
   for (const outcome of outcomes) {
     if (outcome.kind !== 'records') continue;

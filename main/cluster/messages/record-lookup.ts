@@ -52,8 +52,8 @@ export class RecordLookup {
     this.#clock = clock;
     this.#topic = topic;
     this.#fetcher = new RecordFetcher(client, clock);
-    for (const [partition, own] of groupBy(wantedPositions, (position) => position.partition)) {
-      this.#offsets.set(partition, new Set(own.map(({ offset }) => offset).sort((a, b) => a - b)));
+    for (const [partition, partitionPositions] of groupBy(wantedPositions, (position) => position.partition)) {
+      this.#offsets.set(partition, new Set(partitionPositions.map(({ offset }) => offset).sort((a, b) => a - b)));
     }
   }
 
@@ -136,10 +136,10 @@ function unreadablePartitionError(
   topic: string,
   { partition, errorCode, message }: FetchOutcome & { kind: 'failed' },
 ): ClusterError {
-  const where = `${topic}-${partition}`;
+  const partitionLabel = `${topic}-${partition}`;
   if (errorCode !== ErrorCode.LEADER_NOT_AVAILABLE) {
-    return clusterErrorFromCode(errorCode, `${where} could not be read: ${message}`, 'try again in a moment');
+    return clusterErrorFromCode(errorCode, `${partitionLabel} could not be read: ${message}`, 'try again in a moment');
   }
   const advice = 'try again when its leader is available';
-  return new ClusterError('LEADER_NOT_AVAILABLE', `the leader of ${where} can’t be reached`, advice);
+  return new ClusterError('LEADER_NOT_AVAILABLE', `the leader of ${partitionLabel} can’t be reached`, advice);
 }

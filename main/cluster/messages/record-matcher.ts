@@ -24,11 +24,11 @@ const recordTimeoutMs = 5000;
 /** An idle worker thread is stopped after this time, to free its memory. */
 const idleMs = 60_000;
 
-type Waiting = { readonly resolve: (result: MatchResult) => void; readonly reject: (error: unknown) => void };
+type PendingMatch = { readonly resolve: (result: MatchResult) => void; readonly reject: (error: unknown) => void };
 
 export class RecordMatcher {
   readonly #clock: Clock;
-  readonly #pendingRequests = new Map<number, Waiting>();
+  readonly #pendingRequests = new Map<number, PendingMatch>();
   /** Path of the worker script, or null to match on the main thread. */
   #script: string | null;
   #hasResponded = false;

@@ -66,7 +66,9 @@ export class SearchableRecord implements FilterVariables {
     return (
       containsDisplayedText(this.#read('value'), wanted) ||
       containsDisplayedText(this.#read('key'), wanted) ||
-      this.#record.headers.some(({ key, value }) => key.toLowerCase().includes(wanted) || has(textOf(value), wanted))
+      this.#record.headers.some(
+        ({ key, value }) => key.toLowerCase().includes(wanted) || containsText(textOf(value), wanted),
+      )
     );
   }
 
@@ -83,7 +85,7 @@ function valueOf(decoded: DecodeResult | null): unknown {
   if (decoded === null) return null;
   if (decoded.value !== undefined) return decoded.value;
   // Do not parse a hex dump as JSON, because one that happens to contain only digits would be read as a number.
-  return decoded.kind === 'hex' ? decoded.text : parsed(decoded.text);
+  return decoded.kind === 'hex' ? decoded.text : parseJsonOrText(decoded.text);
 }
 
 const textOf = (bytes: Uint8Array | null): string | null => bytes && decodeAs(bytes, 'auto').text;
@@ -93,19 +95,22 @@ const textOf = (bytes: Uint8Array | null): string | null => bytes && decodeAs(by
  * the type name, so that text is searched too.
  */
 function containsDisplayedText(read: DecodeResult | null, wanted: string): boolean {
-  return read !== null && (has(read.text, wanted) || (read.typed !== undefined && has(read.typed(), wanted)));
+  return (
+    read !== null &&
+    (containsText(read.text, wanted) || (read.typed !== undefined && containsText(read.typed(), wanted)))
+  );
 }
 
-function has(text: string | null, wanted: string): boolean {
+function containsText(text: string | null, wanted: string): boolean {
   if (text === null) return false;
   if (text.toLowerCase().includes(wanted)) return true;
   // The message list displays an escape such as \u5317 as its character, so search the unescaped text too.
   return text.includes('\\u') && unescapeUnicode(text).toLowerCase().includes(wanted);
 }
 
-function parsed(text: string | null): unknown {
+function parseJsonOrText(text: string | null): unknown {
   // .NET writes a byte-order mark before JSON, which the parser would reject.
-  if (text?.startsWith('\ufeff') === true) return parsed(text.slice(1));
+  if (text?.startsWith('\ufeff') === true) return parseJsonOrText(text.slice(1));
   if (text === null || !/^\s*[[{"\d-]|^\s*(?:true|false|null)\s*$/.test(text)) return text;
   try {
     return parseJsonWithExactNumbers(text);

@@ -68,10 +68,10 @@ export class SchemaCache {
     const nowMs = this.#clock.monotonicMs();
     const schemasOf = (part: RecordPart): SchemaLookupResults => {
       const wanted = `${topic}-${part}`;
-      const own = [...this.#entries.values()].filter(
+      const subjectEntries = [...this.#entries.values()].filter(
         ({ subject, expiresMs }) => subject === wanted && expiresMs > nowMs,
       );
-      return { known: new Map(own.map(({ reference, lookup }) => [reference, lookup])), others: null };
+      return { known: new Map(subjectEntries.map(({ reference, lookup }) => [reference, lookup])), others: null };
     };
     return { key: schemasOf('key'), value: schemasOf('value') };
   }

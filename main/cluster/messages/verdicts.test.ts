@@ -25,7 +25,7 @@ const matchRequest: MatchRequest = {
     { partition: 1, fromOffset: 10, records },
   ],
 };
-const shown = async (changes: Partial<MatchRequest>, nowMs: () => number = () => 0) =>
+const summarizeVerdicts = async (changes: Partial<MatchRequest>, nowMs: () => number = () => 0) =>
   Array.from(
     (await matchRecords({ ...matchRequest, ...changes }, nowMs)).verdicts.values(),
     ({ endOffset, outcomes }) => ({
@@ -35,11 +35,11 @@ const shown = async (changes: Partial<MatchRequest>, nowMs: () => number = () =>
   );
 
 test('the search of each partition runs from its start offset and stops at the match limit', async () => {
-  expect(await shown({})).toEqual([
+  expect(await summarizeVerdicts({})).toEqual([
     { endOffset: 14, matches: [12, 13] },
     { endOffset: 14, matches: [10, 12, 13] },
   ]);
-  expect(await shown({ wantedMax: 1 })).toEqual([
+  expect(await summarizeVerdicts({ wantedMax: 1 })).toEqual([
     { endOffset: 13, matches: [12] },
     { endOffset: 11, matches: [10] },
   ]);
@@ -47,5 +47,5 @@ test('the search of each partition runs from its start offset and stops at the m
 
 test('one record is examined even if the time budget has already run out', async () => {
   let nowMs = 0;
-  expect(await shown({}, () => (nowMs += 60))).toEqual([{ endOffset: 12, matches: [] }]);
+  expect(await summarizeVerdicts({}, () => (nowMs += 60))).toEqual([{ endOffset: 12, matches: [] }]);
 });

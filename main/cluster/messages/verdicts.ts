@@ -67,8 +67,8 @@ export async function matchRecords(request: MatchRequest, nowMs: () => number): 
   const verdicts = new Map<number, PartitionVerdicts>();
   let examined = 0;
   for (const piece of pieces) {
-    const own: PartitionVerdicts = { endOffset: piece.fromOffset, outcomes: new Map() };
-    verdicts.set(piece.partition, own);
+    const partitionVerdicts: PartitionVerdicts = { endOffset: piece.fromOffset, outcomes: new Map() };
+    verdicts.set(piece.partition, partitionVerdicts);
     let found = 0;
     for (const record of dataRecords([piece])) {
       if (found >= wantedMax) break;
@@ -77,8 +77,9 @@ export async function matchRecords(request: MatchRequest, nowMs: () => number): 
       const searchable = new SearchableRecord(piece.partition, record, decoder);
       const verdict = match(searchable);
       const { failure, hasFailedLookup } = searchable;
-      if (verdict !== 'no' || failure !== null) own.outcomes.set(record.offset, { verdict, failure, hasFailedLookup });
-      own.endOffset = record.offset + 1;
+      if (verdict !== 'no' || failure !== null)
+        partitionVerdicts.outcomes.set(record.offset, { verdict, failure, hasFailedLookup });
+      partitionVerdicts.endOffset = record.offset + 1;
       examined++;
       if (verdict === 'yes') found++;
     }

@@ -11,7 +11,7 @@ import {
 } from '../../wire/protocol/messages/control-records.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 
-const byType = new Map<number, { readonly name: string; decode(reader: WireReader, version: number): object }>([
+const schemasByType = new Map<number, { readonly name: string; decode(reader: WireReader, version: number): object }>([
   [2, leaderChangeMessage],
   [3, snapshotHeaderRecord],
   [4, snapshotFooterRecord],
@@ -23,7 +23,7 @@ const byType = new Map<number, { readonly name: string; decode(reader: WireReade
 export function readControlRecord(key: Buffer | null, value: Buffer | null): Pick<MetadataLogEntry, 'type' | 'fields'> {
   if (key === null || key.length < 4 || value === null) return { type: 'ControlRecord', fields: {} };
   const { type } = controlRecordTypeSchema.decode(new WireReader(key.subarray(2)), 0);
-  const schema = byType.get(type);
+  const schema = schemasByType.get(type);
   if (schema === undefined) return { type: `ControlRecord ${type}`, fields: {} };
   const version = value.readInt16BE(0);
   const fields = { ...schema.decode(new WireReader(value), version) } as Record<string, unknown>;

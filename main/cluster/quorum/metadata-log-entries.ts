@@ -9,11 +9,11 @@ import { RecordCursor } from '../../wire/records/record.ts';
 import { forEachBatch, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { readControlRecord } from './metadata-control-records.ts';
 
-type PartitionFacts = { readonly leader: number; readonly leaderEpoch: number; readonly isr: readonly number[] };
+type PartitionState = { readonly leader: number; readonly leaderEpoch: number; readonly isr: readonly number[] };
 
 export class MetadataLogDecoder {
   readonly #topicNames = new Map<string, string>();
-  readonly #partitions = new Map<string, PartitionFacts>();
+  readonly #partitions = new Map<string, PartitionState>();
   #noOpCount = 0;
 
   get noOpCount(): number {
@@ -84,8 +84,8 @@ const noLeaderChange = -2;
 
 function applyPartitionRecord(
   record: Extract<MetadataRecord, { name: 'PartitionRecord' | 'PartitionChangeRecord' }>,
-  before: PartitionFacts | null,
-): PartitionFacts {
+  before: PartitionState | null,
+): PartitionState {
   if (record.name === 'PartitionRecord') {
     const { leader, leaderEpoch, isr } = record.value;
     return { leader, leaderEpoch, isr };
@@ -124,14 +124,14 @@ function plainFields(value: object): Record<string, unknown> {
   const fields: Record<string, unknown> = {};
   for (const [name, field] of Object.entries(value)) {
     if (name === 'unknownTaggedFields') continue;
-    fields[name] = plain(field);
+    fields[name] = toPlainValue(field);
   }
   return fields;
 }
 
-function plain(value: unknown): unknown {
+function toPlainValue(value: unknown): unknown {
   if (typeof value === 'bigint') return value.toString();
   if (Buffer.isBuffer(value)) return value.toString('hex');
-  if (Array.isArray(value)) return value.map(plain);
+  if (Array.isArray(value)) return value.map(toPlainValue);
   return typeof value === 'object' && value !== null ? plainFields(value) : value;
 }

@@ -35,7 +35,7 @@ class ManualClock implements Clock {
   }
 }
 
-function monitored() {
+function createMonitor() {
   const clock = new ManualClock();
   const watches: [number, boolean][] = [];
   const seen = new Map<number, RequestView>();
@@ -83,7 +83,7 @@ const connection = (id: string, change: Partial<ConnectionReport> = {}): Connect
   ...change,
 });
 
-const answered = (...errors: number[]): RequestOutcome => ({
+const respondedOutcome = (...errors: number[]): RequestOutcome => ({
   kind: 'answered',
   handledMs: 1,
   waitedMs: 2,
@@ -136,20 +136,23 @@ const produce = (baseSequence: number): object => ({
 });
 
 test('a rejected batch that is resent to the new leader is linked as a retry', () => {
-  const { clock, monitor, requests } = monitored();
+  const { clock, monitor, requests } = createMonitor();
   const api = produceApi as Api;
   monitor.report(1, {
     type: 'requests',
     connections: [connection('a')],
-    requests: [request(1, api, 9, produce(40), answered(6))],
+    requests: [request(1, api, 9, produce(40), respondedOutcome(6))],
   });
   monitor.report(2, {
     type: 'requests',
     connections: [connection('a')],
-    requests: [request(1, api, 9, produce(41), answered()), request(2, api, 9, produce(40), answered())],
+    requests: [
+      request(1, api, 9, produce(41), respondedOutcome()),
+      request(2, api, 9, produce(40), respondedOutcome()),
+    ],
   });
   clock.pass(200);
-  const [first, other, again] = requests();
+  const [first, other, retry] = requests();
   expect(first).toMatchObject({
     api: 'Produce',
     subject: 'orders-3',
@@ -157,11 +160,11 @@ test('a rejected batch that is resent to the new leader is linked as a retry', (
     errors: [{ name: 'NOT_LEADER_OR_FOLLOWER', isRetriable: true, refreshesMetadata: true }],
   });
   expect(other?.retryOf).toBeNull();
-  expect(again).toMatchObject({ brokerId: 2, retryOf: first?.id, errors: [] });
+  expect(retry).toMatchObject({ brokerId: 2, retryOf: first?.id, errors: [] });
 });
 
 test('a retry points to the original request even if the monitor learns of the retry first', () => {
-  const { clock, monitor, requests } = monitored();
+  const { clock, monitor, requests } = createMonitor();
   const send = (brokerId: number, receivedMs: number, outcome: RequestOutcome): void =>
     monitor.report(brokerId, {
       type: 'requests',
@@ -169,16 +172,16 @@ test('a retry points to the original request even if the monitor learns of the r
       requests: [{ ...request(1, produceApi as Api, 9, produce(40), outcome), receivedMs }],
     });
   clock.pass(100);
-  send(2, 60, answered());
-  send(1, 10, answered(6));
+  send(2, 60, respondedOutcome());
+  send(1, 10, respondedOutcome(6));
   clock.pass(200);
-  const [again, first] = requests();
+  const [retry, first] = requests();
   expect(first).toMatchObject({ brokerId: 1, retryOf: null });
-  expect(again).toMatchObject({ brokerId: 2, retryOf: first?.id });
+  expect(retry).toMatchObject({ brokerId: 2, retryOf: first?.id });
 });
 
 test('requests in flight on a dead broker are marked lost and linked to their retries', () => {
-  const { clock, monitor, requests, clients } = monitored();
+  const { clock, monitor, requests, clients } = createMonitor();
   const api = metadataApi as Api;
   const topics = [{ name: 'orders' }];
   monitor.report(1, {
@@ -193,7 +196,7 @@ test('requests in flight on a dead broker are marked lost and linked to their re
   monitor.report(2, {
     type: 'requests',
     connections: [connection('a')],
-    requests: [request(1, api, 9, { topics }, answered())],
+    requests: [request(1, api, 9, { topics }, respondedOutcome())],
   });
   clock.pass(1000);
   expect(requests()).toMatchObject([{ state: 'lost' }, { state: 'answered', retryOf: 1 }]);
@@ -201,11 +204,11 @@ test('requests in flight on a dead broker are marked lost and linked to their re
 });
 
 test('a client that disconnects after one request is still listed', () => {
-  const { clock, monitor, requests, clients } = monitored();
+  const { clock, monitor, requests, clients } = createMonitor();
   monitor.report(1, {
     type: 'requests',
     connections: [connection('a', { isOpen: false, requests: 1 })],
-    requests: [request(1, metadataApi as Api, 9, { topics: null }, answered())],
+    requests: [request(1, metadataApi as Api, 9, { topics: null }, respondedOutcome())],
   });
   clock.pass(200);
   expect(requests()).toMatchObject([{ api: 'Metadata', clientId: 'shop' }]);
@@ -213,7 +216,7 @@ test('a client that disconnects after one request is still listed', () => {
 });
 
 test('brokers keep reporting requests while there are subscribers, and stop afterwards', () => {
-  const { clock, watches, audienceIs } = monitored();
+  const { clock, watches, audienceIs } = createMonitor();
   clock.pass(2000);
   expect(watches.length).toBeGreaterThan(1);
   expect(watches.every(([forMs, brokers]) => forMs > 1000 && !brokers)).toBe(true);
@@ -227,12 +230,12 @@ test('brokers keep reporting requests while there are subscribers, and stop afte
 });
 
 test('requests.details decodes a request, and fails for one that is no longer kept', async () => {
-  const { monitor } = monitored();
+  const { monitor } = createMonitor();
   const api = metadataApi as Api;
   monitor.report(1, {
     type: 'requests',
     connections: [connection('a')],
-    requests: [request(1, api, 9, { topics: [{ name: 'orders' }] }, answered())],
+    requests: [request(1, api, 9, { topics: [{ name: 'orders' }] }, respondedOutcome())],
   });
   const details = await monitor.handlers()['requests.details']({ id: 1 });
   expect(details.request?.fields.map(({ name }) => name)).toContain('allowAutoTopicCreation');
@@ -257,6 +260,6 @@ test('the request rate is null before two samples exist', () => {
 });
 
 test('the monitor asks brokers to report requests for more than 30 s at a time', () => {
-  const { watches } = monitored();
+  const { watches } = createMonitor();
   expect(watches[0]?.[0]).toBeGreaterThan(30_000);
 });

@@ -55,7 +55,7 @@ const recentMax = 2000;
 /** When a Produce request fails, this many of the newest requests are searched for its retry. */
 const retrySearchMax = 500;
 
-type Stored = {
+type StoredRequest = {
   view: RequestView;
   readonly apiKey: number;
   readonly correlationId: number;
@@ -69,8 +69,8 @@ export class RequestMonitor {
   readonly #traffic = new ClientTrafficTracker();
   readonly #retries = new RetriedRequestDetector();
   /** The stored requests by id, oldest first. */
-  readonly #stored = new Map<number, Stored>();
-  readonly #inFlight = new Map<string, Stored>();
+  readonly #stored = new Map<number, StoredRequest>();
+  readonly #inFlight = new Map<string, StoredRequest>();
   readonly #changed = new Map<number, RequestView>();
   #topicNames: ReadonlyMap<string, string> = new Map();
   #storedCharacters = 0;
@@ -153,7 +153,7 @@ export class RequestMonitor {
     this.#onRequestEnded(stored, { ...stored.view, ...outcomeOf(outcome) });
   }
 
-  #store(brokerId: number, report: RequestReport): Stored | null {
+  #store(brokerId: number, report: RequestReport): StoredRequest | null {
     const client = this.#traffic.clientAt(brokerId, report.connection);
     const api = findApi(report.apiKey);
     if (client === null || api === null) return null;
@@ -190,7 +190,7 @@ export class RequestMonitor {
       throttleMs: 0,
       retryOf: this.#retries.findOriginalRequest(client.key, fingerprints, wallMs),
     };
-    const stored: Stored = { view, apiKey, correlationId, fingerprints, request, answer: null };
+    const stored: StoredRequest = { view, apiKey, correlationId, fingerprints, request, answer: null };
     this.#stored.set(id, stored);
     this.#changed.set(id, view);
     this.#storedCharacters += request?.bytes.length ?? 0;
@@ -198,7 +198,7 @@ export class RequestMonitor {
     return stored;
   }
 
-  #onRequestEnded(stored: Stored, view: RequestView): void {
+  #onRequestEnded(stored: StoredRequest, view: RequestView): void {
     stored.view = view;
     this.#changed.set(view.id, view);
     if (view.state !== 'lost' && view.state !== 'refused' && view.errors.length === 0) return;
@@ -212,7 +212,7 @@ export class RequestMonitor {
    * Looks for the retry of a failed Produce request among the stored requests. Brokers report independently, so the
    * retry can be reported before the failure.
    */
-  #findReportedRetry({ view: failed, apiKey, fingerprints }: Stored): Stored | null {
+  #findReportedRetry({ view: failed, apiKey, fingerprints }: StoredRequest): StoredRequest | null {
     if (apiKey !== ApiKey.Produce) return null;
     for (let id = Math.max(1, this.#lastId - retrySearchMax); id <= this.#lastId; id++) {
       const other = this.#stored.get(id);
@@ -231,7 +231,7 @@ export class RequestMonitor {
     }
   }
 
-  #evict({ view, request, answer }: Stored): void {
+  #evict({ view, request, answer }: StoredRequest): void {
     if (this.#stored.delete(view.id))
       this.#storedCharacters -= (request?.bytes.length ?? 0) + (answer?.bytes.length ?? 0);
   }

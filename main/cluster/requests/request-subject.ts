@@ -3,19 +3,19 @@
 import type { MessageField } from '../../contract/request-views.ts';
 
 const partsShownMax = 3;
-const listsOfTopics = ['topics', 'topicData'];
-const listsOfPartitions = ['partitions', 'partitionData', 'partitionIndexes'];
+const topicListFieldNames = ['topics', 'topicData'];
+const partitionListFieldNames = ['partitions', 'partitionData', 'partitionIndexes'];
 /** Fields that name a request's group or transactional id. The first one present is used. */
 const ownerFieldNames = ['groupId', 'transactionalId', 'key', 'coordinatorKeys', 'groups', 'groupsNames'];
 
 export function summarizeRequestResources(fields: readonly MessageField[]): string {
-  const topics = fields.find(({ name }) => listsOfTopics.includes(name));
+  const topics = fields.find(({ name }) => topicListFieldNames.includes(name));
   const parts = topics?.fields.flatMap(partsOf) ?? [];
   const owner = ownerFieldNames.flatMap((name) => ownerOf(fields.find((field) => field.name === name)));
   const resources = fields
     .filter(({ name }) => name === 'resources')
     .flatMap((list) => list.fields.map((each) => textOf(each.fields, ['resourceName'])));
-  return [...owner.slice(0, 1), listed([...parts, ...resources].filter((part) => part !== ''))]
+  return [...owner.slice(0, 1), formatTruncatedList([...parts, ...resources].filter((part) => part !== ''))]
     .filter((part) => part !== '')
     .join(': ');
 }
@@ -24,16 +24,18 @@ export function summarizeRequestResources(fields: readonly MessageField[]): stri
 export function extractBatchFingerprints(fields: readonly MessageField[]): readonly string[] {
   const topics = fields.find(({ name }) => name === 'topicData')?.fields ?? [];
   return topics.flatMap((topic) =>
-    (topic.fields.find(({ name }) => name === 'partitionData')?.fields ?? []).flatMap(({ fields: own }) => {
-      const batches = own.find(({ name }) => name === 'records')?.fields ?? [];
-      return batches.map((batch) => `${topicOf(topic)}-${textOf(own, ['index'])} ${batch.value} ${batch.meaning}`);
+    (topic.fields.find(({ name }) => name === 'partitionData')?.fields ?? []).flatMap(({ fields: partitionFields }) => {
+      const batches = partitionFields.find(({ name }) => name === 'records')?.fields ?? [];
+      return batches.map(
+        (batch) => `${topicOf(topic)}-${textOf(partitionFields, ['index'])} ${batch.value} ${batch.meaning}`,
+      );
     }),
   );
 }
 
 function partsOf(topic: MessageField): string[] {
   const name = topicOf(topic);
-  const partitions = topic.fields.find((field) => listsOfPartitions.includes(field.name))?.fields ?? [];
+  const partitions = topic.fields.find((field) => partitionListFieldNames.includes(field.name))?.fields ?? [];
   if (partitions.length === 0) return [name];
   return partitions.map(
     (each) => `${name}-${textOf(each.fields, ['index', 'partition', 'partitionIndex']) || each.value}`,
@@ -60,7 +62,7 @@ function ownerOf(field: MessageField | undefined): readonly string[] {
   return texts.filter((text) => !['', 'null', 'empty'].includes(text));
 }
 
-function listed(parts: readonly string[]): string {
-  const more = parts.length - partsShownMax;
-  return more <= 0 ? parts.join(', ') : `${parts.slice(0, partsShownMax).join(', ')} and ${more} more`;
+function formatTruncatedList(parts: readonly string[]): string {
+  const omittedCount = parts.length - partsShownMax;
+  return omittedCount <= 0 ? parts.join(', ') : `${parts.slice(0, partsShownMax).join(', ')} and ${omittedCount} more`;
 }

@@ -2,14 +2,14 @@
 // does no I/O.
 
 /** A request that matches a failed request counts as a retry only if it arrives within this time. */
-const retryWithinMs = 30_000;
-const failedMax = 2000;
+const retryWindowMs = 30_000;
+const failedRequestsMax = 2000;
 
-type Failed = { readonly id: number; readonly atMs: number };
+type FailedRequest = { readonly id: number; readonly atMs: number };
 
 export class RetriedRequestDetector {
   /** Failed requests, keyed by client and content, oldest first. */
-  readonly #failedRequests = new Map<string, Failed>();
+  readonly #failedRequests = new Map<string, FailedRequest>();
 
   /**
    * Returns the id of the failed request that a new request repeats, or null. `fingerprints` identify the new request's
@@ -22,7 +22,7 @@ export class RetriedRequestDetector {
       const failed = this.#failedRequests.get(key);
       if (failed === undefined) continue;
       this.#failedRequests.delete(key);
-      if (atMs - failed.atMs <= retryWithinMs) return failed.id;
+      if (atMs - failed.atMs <= retryWindowMs) return failed.id;
     }
     return null;
   }
@@ -34,7 +34,7 @@ export class RetriedRequestDetector {
       this.#failedRequests.set(key, { id, atMs });
     }
     for (const key of this.#failedRequests.keys()) {
-      if (this.#failedRequests.size <= failedMax) return;
+      if (this.#failedRequests.size <= failedRequestsMax) return;
       this.#failedRequests.delete(key);
     }
   }

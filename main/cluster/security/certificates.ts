@@ -38,7 +38,7 @@ export async function createCertificateAuthority(
   validity: ValidityPeriod,
 ): Promise<CertificateWithKey> {
   const keys = await newKeys();
-  const { notBefore, notAfter } = dates(validity);
+  const { notBefore, notAfter } = toValidityDates(validity);
   const certificate = await X509CertificateGenerator.createSelfSigned({
     serialNumber: serialNumber(),
     name: nameOf(subject),
@@ -67,7 +67,7 @@ export async function issueCertificate(
   request: CertificateRequest,
 ): Promise<CertificateWithKey> {
   const keys = await newKeys();
-  const { notBefore, notAfter } = dates(request);
+  const { notBefore, notAfter } = toValidityDates(request);
   const issuer = new X509Certificate(authority.certificate);
   const isServer = request.hosts.length > 0;
   const alternatives = request.hosts.map((value) => ({ type: isIpAddress(value) ? 'ip' : 'dns', value }) as const);
@@ -143,6 +143,6 @@ function serialNumber(): string {
   return Buffer.from(bytes).toString('hex').replace(/^./, '5');
 }
 
-function dates({ startsMs, endsMs }: ValidityPeriod): { notBefore: Date; notAfter: Date } {
+function toValidityDates({ startsMs, endsMs }: ValidityPeriod): { notBefore: Date; notAfter: Date } {
   return { notBefore: new Date(startsMs), notAfter: new Date(endsMs) };
 }

@@ -49,12 +49,12 @@ export function mergeSecuredListenerSettings(
   const tls =
     requested.tls === undefined ? known.tls : { clientAuth: requested.tls.clientAuth ?? known.tls?.clientAuth };
   const betweenNodes = known.betweenNodes ?? requested.betweenNodes;
-  const isOnlyWay = requested.isOnlyWay ?? known.isOnlyWay;
+  const isSecuredOnly = requested.isOnlyWay ?? known.isOnlyWay;
   return {
     ...(users === undefined ? {} : { users }),
     ...(tls === undefined ? {} : { tls }),
     ...(betweenNodes === undefined ? {} : { betweenNodes }),
-    ...(isOnlyWay === undefined ? {} : { isOnlyWay }),
+    ...(isSecuredOnly === undefined ? {} : { isOnlyWay: isSecuredOnly }),
   };
 }
 
@@ -175,15 +175,17 @@ function hasUserConfiguredStore(
  * use it to log in to each other.
  */
 function plainJaasConfig(users: Readonly<Record<string, string>>, nodePassword: string | undefined): string {
-  const own: Record<string, string> =
+  const nodeLoginOptions: Record<string, string> =
     nodePassword === undefined
       ? {}
       : { username: nodeUser, password: nodePassword, [`user_${nodeUser}`]: nodePassword };
   const known = Object.entries(users).map(([user, password]) => [`user_${user}`, password] as const);
-  const options = [...known, ...Object.entries(own)].map(([name, value]) => ` ${quoted(name)}=${quoted(value)}`);
+  const options = [...known, ...Object.entries(nodeLoginOptions)].map(
+    ([name, value]) => ` ${quote(name)}=${quote(value)}`,
+  );
   return `${loginModules}.plain.PlainLoginModule required${options.join('')};`;
 }
 
-function quoted(text: string): string {
+function quote(text: string): string {
   return `"${text.replaceAll(/["\\]/g, String.raw`\$&`)}"`;
 }

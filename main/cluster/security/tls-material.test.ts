@@ -15,13 +15,13 @@ test('creating a certificate for "alice" does not overwrite the key file of "Ali
   const directory = new TlsDirectory('/tls');
   const options = { disk, clock, directory };
   await createCertificates({ ...options, clients: ['Alice'] });
-  const own = disk.readFile('/tls/client-Alice.pem');
+  const originalPem = disk.readFile('/tls/client-Alice.pem');
   world.disk(1).ignoresCase = true;
   await expect(createCertificates({ ...options, clients: ['alice'] })).rejects.toThrow(
     'the certificate of "alice" would overwrite client-Alice.pem',
   );
   await expect(issueClientCertificates({ ...options, clients: ['alice'] })).rejects.toThrow('ignores letter case');
-  expect(disk.readFile('/tls/client-Alice.pem')).toEqual(own);
+  expect(disk.readFile('/tls/client-Alice.pem')).toEqual(originalPem);
   world.disk(1).ignoresCase = false;
   expect(await issueClientCertificates({ ...options, clients: ['alice'] })).toEqual(['alice']);
 });

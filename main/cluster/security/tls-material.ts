@@ -211,10 +211,10 @@ async function issueClient(
 function rejectCaseCollision(disk: Disk, directory: TlsDirectory, name: string): void {
   const file = directory.clientFile(name);
   if (!disk.exists(file)) return;
-  const own = file.slice(directory.path.length + 1);
+  const fileName = file.slice(directory.path.length + 1);
   const existingFiles = disk.list(directory.path);
-  const other = existingFiles.find((each) => each.toLowerCase() === own.toLowerCase());
-  if (other === undefined || existingFiles.includes(own)) return;
+  const other = existingFiles.find((each) => each.toLowerCase() === fileName.toLowerCase());
+  if (other === undefined || existingFiles.includes(fileName)) return;
   throw new ClusterError(
     'CERTIFICATE_NAME_TAKEN',
     `the certificate of "${name}" would overwrite ${other}: this file system ignores letter case`,

@@ -26,7 +26,7 @@ const describeBit = 1 << 8;
  */
 const unusedGroup = 'highwater-check-unused-group';
 
-type Listed = ListGroupsResponse['groups'][number];
+type ListedGroup = ListGroupsResponse['groups'][number];
 
 /** Returns the groups sorted by id. The client must have the metadata of all topics. */
 export async function readGroups(
@@ -54,7 +54,7 @@ export async function readGroups(
 async function readChunk(
   client: ClusterClient,
   coordinator: number,
-  listed: readonly Listed[],
+  listed: readonly ListedGroup[],
   gaps: MissingClusterDataCollector,
 ): Promise<readonly ClusterShapeGroup[]> {
   const ids = listed.map(({ groupId }) => groupId);
@@ -86,16 +86,16 @@ async function readChunk(
 
 function mergeAssignments(members: readonly GroupMemberDetail[]): ClusterShapeGroup['assignment'] {
   const assigned = members.flatMap(({ assignment }) => assignment);
-  return [...groupBy(assigned, ({ topic }) => topic)].map(([topic, own]) => ({
+  return [...groupBy(assigned, ({ topic }) => topic)].map(([topic, topicAssignments]) => ({
     topic,
-    partitions: [...new Set(own.flatMap(({ partitions }) => partitions))].sort((a, b) => a - b),
+    partitions: [...new Set(topicAssignments.flatMap(({ partitions }) => partitions))].sort((a, b) => a - b),
   }));
 }
 
 async function readGroupOffsets(
   client: ClusterClient,
   coordinator: number,
-  listed: readonly Listed[],
+  listed: readonly ListedGroup[],
   gaps: MissingClusterDataCollector,
 ): Promise<ReadonlyMap<string, readonly ClusterShapeGroupOffset[]>> {
   const byGroup = new Map<string, readonly ClusterShapeGroupOffset[]>();
@@ -110,16 +110,20 @@ async function readGroupOffsets(
   for (const [groupId, response] of committed ?? []) {
     const { errorCode, offsets } = extractCommittedOffsets(response, (topicId) => names.get(topicId) ?? null);
     if (!gaps.checkErrorCode('group-offsets', errorCode, groupId)) continue;
-    const own = offsets.map(({ topic, partition, committedOffset }) => ({ topic, partition, offset: committedOffset }));
-    byGroup.set(groupId, own);
+    const groupOffsets = offsets.map(({ topic, partition, committedOffset }) => ({
+      topic,
+      partition,
+      offset: committedOffset,
+    }));
+    byGroup.set(groupId, groupOffsets);
   }
   const shared = await gaps.attempt('group-offsets', shareIds, fetchShareOffsets(client, coordinator, shareIds));
   for (const [groupId, { errorCode, offsets }] of shared ?? []) {
     if (!gaps.checkErrorCode('group-offsets', errorCode, groupId)) continue;
-    const own = offsets.flatMap(({ topic, partition, startOffset }) =>
+    const groupOffsets = offsets.flatMap(({ topic, partition, startOffset }) =>
       startOffset === null ? [] : [{ topic, partition, offset: startOffset }],
     );
-    byGroup.set(groupId, own);
+    byGroup.set(groupId, groupOffsets);
   }
   return byGroup;
 }

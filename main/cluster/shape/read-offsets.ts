@@ -39,9 +39,9 @@ export async function readOffsets<Part extends string>(
   const request = async (leader: number, chunk: readonly OffsetQuery[]): Promise<void> => {
     const byTopic = groupBy(chunk, ({ topic }) => topic);
     if (leader < 0) return gaps.add(part, 'a partition has no leader', byTopic.keys());
-    const topics = [...byTopic].map(([name, own]) => ({
+    const topics = [...byTopic].map(([name, topicPartitions]) => ({
       name,
-      partitions: own.map(({ partition, timestamp }) => ({ partitionIndex: partition, timestamp })),
+      partitions: topicPartitions.map(({ partition, timestamp }) => ({ partitionIndex: partition, timestamp })),
     }));
     const body = (version: number) => {
       if (
@@ -62,8 +62,8 @@ export async function readOffsets<Part extends string>(
   };
   const byLeader = groupBy(queries, ({ topic, partition }) => client.leaderOf(topic, partition));
   await Promise.all(
-    [...byLeader].map(async ([leader, led]) => {
-      for (const chunk of splitIntoChunks(led, partitionsPerRequest)) await request(leader, chunk);
+    [...byLeader].map(async ([leader, leaderPartitions]) => {
+      for (const chunk of splitIntoChunks(leaderPartitions, partitionsPerRequest)) await request(leader, chunk);
     }),
   );
   return found;

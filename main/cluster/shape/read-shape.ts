@@ -50,7 +50,7 @@ export async function readClusterSnapshot(client: ClusterClient, clock: Clock): 
     detectGroupsHiddenByAcls(client, gaps),
   ]);
   const structure = { clusterId: metadata.clusterId, brokers, ...quorum, isElrEnabled, topics };
-  const { shape, logDirs } = await sample(client, clock, structure, gaps);
+  const { shape, logDirs } = await readSnapshot(client, clock, structure, gaps);
   // Use the log directories to find topics that Metadata did not list. DescribeLogDirs names every topic, including
   // those that this user is not authorized to describe.
   const stored = [...logDirs.values()].flat().flatMap(({ replicas }) => replicas.map(({ topic }) => topic));
@@ -69,14 +69,14 @@ export async function refreshClusterSnapshot(
   for (const { part, reason, subjects } of earlier.gaps) if (!sampledParts.has(part)) gaps.add(part, reason, subjects);
   // The dropped `groups` errors include the warning that ACLs may hide groups, so that check must be repeated.
   await detectGroupsHiddenByAcls(client, gaps);
-  return sample(client, clock, earlier, gaps);
+  return readSnapshot(client, clock, earlier, gaps);
 }
 
 type Structure = Omit<ClusterShape, 'readWallMs' | 'brokers' | 'groups' | 'gaps'> & {
   readonly brokers: Awaited<ReturnType<typeof readBrokers>>;
 };
 
-async function sample(
+async function readSnapshot(
   client: ClusterClient,
   clock: Clock,
   structure: Structure,

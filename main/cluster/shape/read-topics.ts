@@ -36,7 +36,7 @@ const pagesMax = 500;
  */
 const unusedTopic = 'highwater-check-unused-topic';
 
-type Described = DescribeTopicPartitionsResponse['topics'][number]['partitions'][number];
+type DescribedPartition = DescribeTopicPartitionsResponse['topics'][number]['partitions'][number];
 type TopicSettings = Pick<ClusterShapeTopic, 'explicitSettings' | 'effectiveSettings'>;
 type Move = NonNullable<ClusterShapePartition['move']>;
 
@@ -103,8 +103,8 @@ export async function readTopics(
 }
 
 /** Pages through DescribeTopicPartitions, the only API that reports eligible leader replicas (KIP-966). */
-async function describePartitions(client: ClusterClient): Promise<ReadonlyMap<string, Described>> {
-  const described = new Map<string, Described>();
+async function describePartitions(client: ClusterClient): Promise<ReadonlyMap<string, DescribedPartition>> {
+  const described = new Map<string, DescribedPartition>();
   let cursor: DescribeTopicPartitionsResponse['nextCursor'] = null;
   for (let page = 0; page < pagesMax; page++) {
     const request = { topics: [], responsePartitionLimit: partitionsPerPage, cursor };

@@ -33,5 +33,5 @@ export type ClusterControlOperations = {
   /**
    * Simulates a power loss: the broker discards its unsynced writes and exits. Resolves when the process has exited.
    */
-  powerLoss(brokerId: number, how?: PowerLossOptions): Promise<void>;
+  powerLoss(brokerId: number, options?: PowerLossOptions): Promise<void>;
 };

@@ -102,8 +102,8 @@ test('deleting an ephemeral cluster keeps the certificates that were in its dire
     const { disk, clock } = nodeRuntime();
     const directory = new ClusterDirectory(home, disk);
     disk.makeDirectory(directory.tls.path);
-    const made = [directory.tls.authorityFile, directory.tls.clientFile('billing')];
-    for (const file of made) disk.writeFileAtomic(file, Buffer.from('made before'));
+    const existingFiles = [directory.tls.authorityFile, directory.tls.clientFile('billing')];
+    for (const file of existingFiles) disk.writeFileAtomic(file, Buffer.from('made before'));
     await directory.acquire(nodeProcesses(), clock, { ephemeral: true });
     directory.writeTopology(topology);
     disk.writeFileAtomic(directory.tls.brokerFile, Buffer.from('made for this run'));

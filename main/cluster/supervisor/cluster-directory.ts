@@ -276,8 +276,8 @@ export class ClusterDirectory {
 
   /** Deletes the log directories, config file and lock file of a permanently removed broker. */
   removeBroker(brokerId: number): void {
-    const own = new Set(this.#logDirectories());
-    for (const path of this.existingLogDirs(brokerId)) if (own.has(path)) this.#disk.removeTree(path);
+    const managedDirectories = new Set(this.#logDirectories());
+    for (const path of this.existingLogDirs(brokerId)) if (managedDirectories.has(path)) this.#disk.removeTree(path);
     for (const name of [`broker-${brokerId}.json`, `node-${brokerId}.lock`]) this.#disk.remove(this.file(name));
   }
 

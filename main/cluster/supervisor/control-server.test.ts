@@ -10,7 +10,7 @@ import { startControlServer } from './control-server.ts';
 
 const token = 'a-token-of-the-owner';
 
-async function served() {
+async function startTestServer() {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
   const pushes = new PushDispatcher();
@@ -30,19 +30,19 @@ async function served() {
   const connectRaw = async (): Promise<{ connection: Connection; heard: unknown[] }> => {
     const address = { host: '127.0.0.1', port: listener.port, timeoutMs: 1000 };
     const connection = await world.settle(runtime.network.connect(address));
-    const heard: unknown[] = [];
+    const received: unknown[] = [];
     readJsonLines(connection, {
       bytesMax: () => 1000,
-      onValue: (value) => heard.push(value),
-      onClose: () => heard.push('closed'),
+      onValue: (value) => received.push(value),
+      onClose: () => received.push('closed'),
     });
-    return { connection, heard };
+    return { connection, heard: received };
   };
   return { world, runtime, listener, pushes, killed, connect, connectRaw };
 }
 
 test('the control server rejects invalid inputs, and requests that are not for its own cluster', async () => {
-  const { world, killed, connect } = await served();
+  const { world, killed, connect } = await startTestServer();
   const { request } = await connect();
   const expression = 'é\n'.repeat(100_000);
   expect(await world.settle(request('messages.checkExpression', { expression }))).toEqual({ problem: expression });
@@ -56,7 +56,7 @@ test('the control server rejects invalid inputs, and requests that are not for i
 });
 
 test('subscribers receive pushes, and closing the server ends subscriptions and fails pending requests', async () => {
-  const { world, listener, pushes, connect } = await served();
+  const { world, listener, pushes, connect } = await startTestServer();
   const { request, subscribe, closed } = await connect();
   const samples: unknown[] = [];
   subscribe('cluster.sample', (sample) => samples.push(sample));
@@ -79,7 +79,7 @@ test.each([
   ['null', null, 'REFUSED'],
   ['a request of protocol 1', { token, request: { verb: 'kill', brokerId: 1 } }, 'VERSION_MISMATCH'],
 ])('a client that sends %s is refused, and its later lines are ignored', async (_name, hello, code) => {
-  const { world, killed, connectRaw } = await served();
+  const { world, killed, connectRaw } = await startTestServer();
   const { connection, heard } = await connectRaw();
   const kill = { type: 'request', id: 1, endpoint: 'broker.kill', input: { brokerId: 1 } };
   for (const line of [hello, { token, protocol: 2 }, kill]) writeJsonLine(connection, line);
@@ -89,7 +89,7 @@ test.each([
 });
 
 test('the control server disconnects an unauthenticated client that stays silent or sends an oversized handshake', async () => {
-  const { world, runtime, connectRaw } = await served();
+  const { world, runtime, connectRaw } = await startTestServer();
   const silent = await connectRaw();
   const endless = await connectRaw();
   endless.connection.write([Buffer.alloc(65 * 1024, 'x')]);
@@ -108,7 +108,7 @@ test.each([
   ],
   ['that never replies', [], 'did not respond: no reply within 15 s'],
 ])('connecting to a supervisor %s fails with an error that explains why', async (_name, replies, message) => {
-  const { runtime, connect } = await served();
+  const { runtime, connect } = await startTestServer();
   const { port } = await runtime.network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
     const onValue = () => replies.forEach((reply) => writeJsonLine(connection, reply));
     readJsonLines(connection, { bytesMax: () => 1000, onValue, onClose() {} });

@@ -62,14 +62,14 @@ export async function startControlServer(
 }
 
 function checkHandshake(hello: Partial<ControlHandshakeRequest> | null, token: string): ErrorResponse | null {
-  if (!isToken(hello?.token, token)) return { code: 'REFUSED', message: 'wrong control token', advice: null };
+  if (!matchesToken(hello?.token, token)) return { code: 'REFUSED', message: 'wrong control token', advice: null };
   if (hello?.protocol === controlProtocolVersion) return null;
   const message = 'this cluster was started by a different version of Highwater';
   return { code: 'VERSION_MISMATCH', message, advice: 'use the command line of that version' };
 }
 
 /** Whether the given value equals the control token. The comparison takes constant time, to prevent timing attacks. */
-function isToken(given: unknown, token: string): boolean {
+function matchesToken(given: unknown, token: string): boolean {
   if (typeof given !== 'string') return false;
   const [bytes, expected] = [Buffer.from(given), Buffer.from(token)];
   return bytes.length === expected.length && timingSafeEqual(bytes, expected);

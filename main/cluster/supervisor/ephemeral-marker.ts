@@ -38,12 +38,12 @@ const markerSchema = v.object({
 export type EphemeralClusterMarker = Readonly<v.InferOutput<typeof markerSchema>>;
 
 const markerPath = (path: string) => `${path}/highwater/ephemeral.json`;
-const ownDirectory: EphemeralClusterMarker = { formatVersion: 1, isDirectoryOwn: true, found: {} };
+const ownedDirectoryMarker: EphemeralClusterMarker = { formatVersion: 1, isDirectoryOwn: true, found: {} };
 
 /** Creates a temporary directory for a cluster, and marks it to be deleted when that cluster stops. */
 export function makeTemporaryDirectory(prefix: string): string {
   const path = mkdtempSync(join(tmpdir(), prefix));
-  writeEphemeralClusterMarker(nodeDisk(), path, ownDirectory);
+  writeEphemeralClusterMarker(nodeDisk(), path, ownedDirectoryMarker);
   return path;
 }
 
@@ -70,11 +70,11 @@ export function readEphemeralClusterMarker(disk: Disk, path: string): EphemeralC
 export function buildEphemeralClusterMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
   const marker = readEphemeralClusterMarker(disk, path);
   if (marker !== null) return marker;
-  if (!disk.isDirectory(path)) return ownDirectory;
-  const named = listCandidateLogDirectories(disk, path);
-  const isCluster = named.some((name) => isFormattedLogDirectory(disk, `${path}/${name}`));
+  if (!disk.isDirectory(path)) return ownedDirectoryMarker;
+  const candidates = listCandidateLogDirectories(disk, path);
+  const isCluster = candidates.some((name) => isFormattedLogDirectory(disk, `${path}/${name}`));
   if (isCluster || disk.exists(`${path}/highwater/cluster.json`)) return null;
-  const found = Object.fromEntries(named.map((name) => [name, disk.list(`${path}/${name}`)]));
+  const found = Object.fromEntries(candidates.map((name) => [name, disk.list(`${path}/${name}`)]));
   return { formatVersion: 1, isDirectoryOwn: false, found, files: listHighwaterFiles(disk, path) };
 }
 
@@ -101,8 +101,8 @@ export function removeEphemeralCluster(
     const before = found[name];
     if (before === undefined) disk.removeTree(`${path}/${name}`);
     else {
-      const made = disk.list(`${path}/${name}`).filter((entry) => !before.includes(entry));
-      for (const entry of made) disk.removeTree(`${path}/${name}/${entry}`);
+      const newEntries = disk.list(`${path}/${name}`).filter((entry) => !before.includes(entry));
+      for (const entry of newEntries) disk.removeTree(`${path}/${name}/${entry}`);
     }
   }
   removeHighwaterFolder(disk, path, files);

@@ -6,7 +6,7 @@ import { assignBrokerPorts, assignRegistryPort, assignSecuredPorts } from './por
 import type { Topology } from './topology.ts';
 
 /** Fakes a machine with the ports in `listening` in use, and a manual clock. */
-function machine(listening = new Set<number>()) {
+function fakeMachine(listening = new Set<number>()) {
   const time = { wallMs: 1_000_000 };
   const network = {
     listen: ({ port }: { port: number }) => {
@@ -19,39 +19,39 @@ function machine(listening = new Set<number>()) {
   return { time, listening, network, open: () => new FreePortAllocator({ network, clock }) };
 }
 
-function shared(one: readonly number[], other: readonly number[]): number[] {
+function commonPorts(one: readonly number[], other: readonly number[]): number[] {
   return one.filter((port) => other.includes(port));
 }
 
 test('two clusters that start simultaneously get different ports before any broker listens', async () => {
-  const { open } = machine();
+  const { open } = fakeMachine();
   const [one, other] = await Promise.all([open().allocate(9), open().allocate(9)]);
   expect(one).toHaveLength(9);
-  expect(shared(one, other)).toEqual([]);
+  expect(commonPorts(one, other)).toEqual([]);
 });
 
 test('a cluster’s ports stay reserved while all of its brokers are down', async () => {
-  const { open, time } = machine();
+  const { open, time } = fakeMachine();
   const down = await open().allocate(15);
   for (let count = 0; count < 700; count++) {
     time.wallMs += 1100;
-    expect(shared(await open().allocate(15), down)).toEqual([]);
+    expect(commonPorts(await open().allocate(15), down)).toEqual([]);
   }
 });
 
 test('a stopped cluster’s ports are not reused by clusters that start soon afterwards', async () => {
-  const { open, time } = machine();
+  const { open, time } = fakeMachine();
   const first = open();
   const stopped = await first.allocate(9);
   await first.close();
   for (let count = 0; count < 100; count++) {
     time.wallMs += 1000;
-    expect(shared([...(await open().allocate(9)), ...(await open().allocate(9))], stopped)).toEqual([]);
+    expect(commonPorts([...(await open().allocate(9)), ...(await open().allocate(9))], stopped)).toEqual([]);
   }
 });
 
 test('a restarted cluster reserves its stored ports, so that another cluster cannot take them', async () => {
-  const { open, network } = machine();
+  const { open, network } = fakeMachine();
   const first = open();
   const assignedBrokers = await assignBrokerPorts({ network, free: first }, [1, 2, 3], 0, null);
   await first.close();
@@ -60,12 +60,13 @@ test('a restarted cluster reserves its stored ports, so that another cluster can
   // The search for free ports starts at a position derived from the time. The clock has not advanced, so this second
   // cluster tries the first cluster's ports first.
   const ofAnother = await assignBrokerPorts({ network, free: open() }, [1, 2, 3], 0, null);
-  const portsOf = (of: typeof assignedBrokers) => of.flatMap((each) => [each.port, each.controllerPort]);
-  expect(shared(portsOf(ofAnother), portsOf(assignedBrokers))).toEqual([]);
+  const portsOf = (assignment: typeof assignedBrokers) =>
+    assignment.flatMap((each) => [each.port, each.controllerPort]);
+  expect(commonPorts(portsOf(ofAnother), portsOf(assignedBrokers))).toEqual([]);
 });
 
 test('all listeners of a cluster get distinct ports from one reserved range', async () => {
-  const { open, network, listening } = machine();
+  const { open, network, listening } = fakeMachine();
   const free = open();
   const brokers = await assignSecuredPorts(
     { network, free },
@@ -81,9 +82,9 @@ test('all listeners of a cluster get distinct ports from one reserved range', as
 });
 
 test('a block of consecutive ports is skipped if another program uses one of them', async () => {
-  const { open, listening } = machine();
+  const { open, listening } = fakeMachine();
   const [used = 0] = await open().allocate(1);
-  const fresh = machine(new Set([used + 3]));
-  expect(shared(await fresh.open().allocate(15), [used, used + 1, used + 2, used + 3])).toEqual([]);
+  const fresh = fakeMachine(new Set([used + 3]));
+  expect(commonPorts(await fresh.open().allocate(15), [used, used + 1, used + 2, used + 3])).toEqual([]);
   expect(listening.size).toBe(1);
 });

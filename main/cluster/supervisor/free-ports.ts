@@ -50,7 +50,7 @@ export class FreePortAllocator {
       const first = port - ((port - portMin) % groupSize);
       if (this.#reservedGroups.has(first)) continue;
       this.#reservedGroups.add(first);
-      if (!ports.includes(guardOf(first))) await this.#tryLockGroup(first);
+      if (!ports.includes(guardPortOf(first))) await this.#tryLockGroup(first);
     }
   }
 
@@ -77,7 +77,7 @@ export class FreePortAllocator {
    */
   async #tryLockGroup(first: number): Promise<boolean> {
     try {
-      this.#listeners.push(await listen(this.#runtime.network, guardOf(first)));
+      this.#listeners.push(await listen(this.#runtime.network, guardPortOf(first)));
       return true;
     } catch (error) {
       if (error instanceof NetworkError) return false;
@@ -86,7 +86,7 @@ export class FreePortAllocator {
   }
 }
 
-const guardOf = (first: number): number => first + groupSize - 1;
+const guardPortOf = (first: number): number => first + groupSize - 1;
 
 async function areFree(network: Network, ports: readonly number[]): Promise<boolean> {
   const tried = await Promise.allSettled(ports.map((port) => listen(network, port)));

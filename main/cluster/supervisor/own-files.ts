@@ -13,7 +13,7 @@ const logDirectoryName = /^node-\d+(-disk-\d+)?$/;
  * For each folder, the pattern that matches the names of Highwater's own files. Subfolders come before their parent, so
  * that they are removed first. The patterns include the `.tmp` files that a crash during an atomic write leaves behind.
  */
-const ownNames = [
+const managedFilePatterns = [
   { folder: 'highwater/logs', names: /^broker-\d+\.log(\.\d+)?$/ },
   { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^(made-topics|changed-quotas)\.json)(\.tmp)?$/ },
   { folder: 'highwater/probes', names: /\.(hwrun\.jsonl|hwprobe\.json)(\.tmp)?$/ },
@@ -51,25 +51,27 @@ function isLogDirectory(disk: Disk, path: string): boolean {
 
 /** Returns the paths of the brokers' application log files. */
 export function listBrokerApplicationLogs(disk: Disk, path: string): string[] {
-  return ownFiles(disk, path, ownNames[0]);
+  return listManagedFiles(disk, path, managedFilePatterns[0]);
 }
 
 /** Lists Highwater's files under `highwater/` (settings, logs, certificates and runs), relative to `path`. */
 export function listHighwaterFiles(disk: Disk, path: string): string[] {
-  return ownNames.flatMap((each) => ownFiles(disk, path, each)).map((file) => file.slice(path.length + 1));
+  return managedFilePatterns
+    .flatMap((each) => listManagedFiles(disk, path, each))
+    .map((file) => file.slice(path.length + 1));
 }
 
 /** Deletes Highwater's files, except those in `kept`. The paths in `kept` are relative to `path`. */
 export function removeHighwaterFolder(disk: Disk, path: string, kept: readonly string[] = []): void {
   for (const file of listHighwaterFiles(disk, path)) if (!kept.includes(file)) disk.remove(`${path}/${file}`);
-  for (const { folder } of ownNames) removeIfEmpty(disk, `${path}/${folder}`);
+  for (const { folder } of managedFilePatterns) removeIfEmpty(disk, `${path}/${folder}`);
 }
 
-function ownFiles(disk: Disk, path: string, { folder, names }: (typeof ownNames)[number]): string[] {
+function listManagedFiles(disk: Disk, path: string, { folder, names }: (typeof managedFilePatterns)[number]): string[] {
   const directory = `${path}/${folder}`;
   if (!disk.isDirectory(directory)) return [];
-  const own = disk.list(directory).filter((name) => names.test(name));
-  return own.map((name) => `${directory}/${name}`).filter((file) => !disk.isDirectory(file));
+  const matchingNames = disk.list(directory).filter((name) => names.test(name));
+  return matchingNames.map((name) => `${directory}/${name}`).filter((file) => !disk.isDirectory(file));
 }
 
 export function removeIfEmpty(disk: Disk, path: string): void {

@@ -154,10 +154,10 @@ export async function assignSecuredPorts(
   assignedBrokers: TopologyBroker[],
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
-  const taken = picksFree ? await free.allocate(assignedBrokers.length) : [];
+  const allocatedPorts = picksFree ? await free.allocate(assignedBrokers.length) : [];
   const secured = assignedBrokers.map((broker, index) => ({
     ...broker,
-    securedPort: taken[index] ?? broker.securedPort ?? broker.port + securedPortOffset,
+    securedPort: allocatedPorts[index] ?? broker.securedPort ?? broker.port + securedPortOffset,
   }));
   for (const { id, securedPort } of secured) await requireFree(network, securedPort, `secured port of broker ${id}`);
   return secured;
@@ -174,8 +174,8 @@ export async function assignRegistryPort(
 ): Promise<number> {
   const first = assignedBrokers[0]?.port ?? defaultPort;
   const adjacent = plain === undefined ? first + schemaRegistryPortOffset : plain + securedPortOffset;
-  const [taken] = picksFree ? await free.allocate(1) : [];
-  const port = taken ?? known ?? adjacent;
+  const [allocatedPort] = picksFree ? await free.allocate(1) : [];
+  const port = allocatedPort ?? known ?? adjacent;
   await requireFree(network, port, 'port of the schema registry');
   return port;
 }
@@ -217,10 +217,10 @@ export async function assignExternalPorts(
   advertise: string,
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
-  const taken = picksFree ? await free.allocate(assignedBrokers.length) : [];
+  const allocatedPorts = picksFree ? await free.allocate(assignedBrokers.length) : [];
   const external = assignedBrokers.map((broker, index) => ({
     ...broker,
-    externalPort: taken[index] ?? broker.externalPort ?? broker.port + externalPortOffset,
+    externalPort: allocatedPorts[index] ?? broker.externalPort ?? broker.port + externalPortOffset,
   }));
   for (const { id, externalPort } of external) {
     await requireFree(network, externalPort, `port of broker ${id} for other machines`, externalBindAddress(advertise));

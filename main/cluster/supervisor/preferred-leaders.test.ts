@@ -4,7 +4,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { PreferredLeaderElection } from './preferred-leaders.ts';
 
 /** Stops broker 3 of a cluster, so that another broker leads its partitions. */
-async function withoutBroker3() {
+async function startClusterWithoutBroker3() {
   const cluster = new SimulatedCluster(1);
   await cluster.startAll();
   const topics = [{ name: 'orders', numPartitions: 6, replicationFactor: 3, assignments: [], configs: [] }];
@@ -20,14 +20,14 @@ async function withoutBroker3() {
 }
 
 test('a preferred leader is elected once it has rejoined the ISR', async () => {
-  const { cluster, election, displaced } = await withoutBroker3();
+  const { cluster, election, displaced } = await startClusterWithoutBroker3();
   await cluster.start(3);
   await cluster.world.settle(election.finished, 10_000);
   expect(await displaced()).toBe(0);
 });
 
 test('a cancelled preferred leader election changes no leader', async () => {
-  const { cluster, election, displaced } = await withoutBroker3();
+  const { cluster, election, displaced } = await startClusterWithoutBroker3();
   election.cancel();
   await cluster.start(3);
   await cluster.world.runFor(5_000);
@@ -36,7 +36,7 @@ test('a cancelled preferred leader election changes no leader', async () => {
 });
 
 test('the election times out if the preferred replica’s broker stays down', async () => {
-  const { cluster, election, displaced } = await withoutBroker3();
+  const { cluster, election, displaced } = await startClusterWithoutBroker3();
   await cluster.world.settle(election.finished, 35_000);
   expect(await displaced()).toBe(2);
 });

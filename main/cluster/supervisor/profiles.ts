@@ -1,11 +1,11 @@
-// Timing profiles for brokers. `kafka` keeps Kafka's defaults. `laptop` mainly shortens the timeouts that a user has to
+// Timing profiles for brokers. `kafka` keeps Kafka's defaults. `laptopProfile` mainly shortens the timeouts that a user has to
 // wait for, so that a failover takes about one second instead of ten.
 
 import { defaultBrokerTimeoutsMs, type BrokerTimeouts } from '../../core/broker-timeouts.ts';
 
 export type ProfileName = 'laptop' | 'kafka';
 
-const laptop: Readonly<Record<string, string>> = {
+const laptopProfile: Readonly<Record<string, string>> = {
   'broker.session.timeout.ms': '1000',
   'broker.heartbeat.interval.ms': '300',
   'controller.quorum.election.timeout.ms': '300',
@@ -38,7 +38,7 @@ const laptop: Readonly<Record<string, string>> = {
 };
 
 export const brokerConfigProfiles: Readonly<Record<ProfileName, Readonly<Record<string, string>>>> = {
-  laptop,
+  laptop: laptopProfile,
   kafka: {},
 };
 

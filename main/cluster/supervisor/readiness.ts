@@ -20,7 +20,7 @@ export async function waitUntilBrokersListEachOther(
 ): Promise<void> {
   await Promise.all(
     brokers.map(async ({ port, id }) => {
-      while (!(await seesAllBrokers(network, clock, { host, port }, brokers.length))) {
+      while (!(await listsAllBrokers(network, clock, { host, port }, brokers.length))) {
         if (clock.monotonicMs() >= deadlineMs) {
           throw new ClusterError('BROKER_NOT_READY', `broker ${id} does not see all brokers`);
         }
@@ -31,7 +31,7 @@ export async function waitUntilBrokersListEachOther(
 }
 
 /** Whether the broker at `address` responds and lists `count` brokers. Never throws. */
-async function seesAllBrokers(
+async function listsAllBrokers(
   network: Network,
   clock: Clock,
   address: { readonly host: string; readonly port: number },

@@ -24,8 +24,16 @@ export async function ensureScramUsers(
   const users = Object.entries(secured?.users ?? {});
   if (users.length === 0) return;
   const port = brokers[0]?.port ?? 0;
-  const where = { network, clock, host, port, clientId: 'highwater', connectTimeoutMs: 2000, requestTimeoutMs };
-  const client = await RpcClient.connect(where);
+  const connectOptions = {
+    network,
+    clock,
+    host,
+    port,
+    clientId: 'highwater',
+    connectTimeoutMs: 2000,
+    requestTimeoutMs,
+  };
+  const client = await RpcClient.connect(connectOptions);
   try {
     const known = await client.send(describeUserScramCredentialsApi, { users: null });
     const mustRenew = new Set(renewed);

@@ -26,13 +26,19 @@ const processes: Pick<Processes, 'spawn'> = {
   spawn: () => {
     let receive = (_: unknown): void => undefined;
     let exit = (_: ExitStatus): void => undefined;
-    const told: Child['told'] = [];
+    const sentCommands: Child['told'] = [];
     const signals: string[] = [];
     const pid = 100 + children.length;
-    children.push({ pid, told, signals, say: (report) => receive(report), exit: (status) => exit(status) });
+    children.push({
+      pid,
+      told: sentCommands,
+      signals,
+      say: (report) => receive(report),
+      exit: (status) => exit(status),
+    });
     return {
       pid,
-      send: (message) => told.push((message as BrokerCommand).type) > 0,
+      send: (message) => sentCommands.push((message as BrokerCommand).type) > 0,
       onMessage: (listener) => void (receive = listener),
       onExit: (listener) => void (exit = listener),
       signal: (name) => {

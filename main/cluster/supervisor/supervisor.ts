@@ -308,8 +308,8 @@ export class Supervisor implements ClusterControlOperations {
     return Promise.resolve();
   }
 
-  async powerLoss(brokerId: number, how: PowerLossOptions = { torn: false }): Promise<void> {
-    await this.#broker(brokerId).losePower(how);
+  async powerLoss(brokerId: number, options: PowerLossOptions = { torn: false }): Promise<void> {
+    await this.#broker(brokerId).losePower(options);
   }
 
   addFault(fault: Fault): Promise<ActiveFault> {
@@ -344,9 +344,9 @@ export class Supervisor implements ClusterControlOperations {
 
   /** Maps topic ids to names. */
   topicNames(): ReadonlyMap<string, string> {
-    const own = this.view.view().topics.map(({ topicId, topic }): [string, string] => [topicId, topic]);
+    const regularTopics = this.view.view().topics.map(({ topicId, topic }): [string, string] => [topicId, topic]);
     // Include the metadata log, which is not a regular topic but is fetched like one.
-    return new Map([[metadataTopicId, metadataTopicName], ...own]);
+    return new Map([[metadataTopicId, metadataTopicName], ...regularTopics]);
   }
 
   /**

@@ -40,9 +40,9 @@ export async function estimateUncleanElectionLosses(
   });
   const ends = new Map<number, number>();
   await Promise.all(
-    [...groupBy(candidates, ({ brokerId }) => brokerId)].map(async ([brokerId, some]) => {
+    [...groupBy(candidates, ({ brokerId }) => brokerId)].map(async ([brokerId, brokerCandidates]) => {
       if (brokerId === null) return;
-      const partitions = some.map(({ partition }) => ({
+      const partitions = brokerCandidates.map(({ partition }) => ({
         partitionIndex: partition,
         timestamp: listOffsetsSpecialTimestamps.latest,
       }));

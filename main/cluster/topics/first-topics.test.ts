@@ -8,7 +8,7 @@ import { createStartupTopics } from './first-topics.ts';
  * Starts a simulated cluster. In the result, `late` is the id of a broker that tests can delay or kill, because it is
  * neither the controller nor the bootstrap server.
  */
-async function started() {
+async function startCluster() {
   const cluster = new SimulatedCluster(1);
   await cluster.startAll();
   await cluster.world.runFor(1000);
@@ -27,14 +27,14 @@ async function started() {
 }
 
 test('createStartupTopics waits for a broker that receives metadata late', async () => {
-  const { cluster, late, create } = await started();
+  const { cluster, late, create } = await startCluster();
   cluster.world.setDelay(cluster.controllerId, late, { minMs: 150, maxMs: 150 });
   await create();
   expect((await cluster.metadata(late, 'orders')).partitions).toHaveLength(2);
 });
 
 test('createStartupTopics does not wait for a broker that is down', async () => {
-  const { cluster, late, create } = await started();
+  const { cluster, late, create } = await startCluster();
   cluster.world.kill(late);
   const startMs = cluster.world.nowMs;
   await create();
@@ -42,7 +42,7 @@ test('createStartupTopics does not wait for a broker that is down', async () => 
 });
 
 test('createStartupTopics fails if a partition never gets a leader', async () => {
-  const { cluster, late, create } = await started();
+  const { cluster, late, create } = await startCluster();
   await create([{ name: 'orders', replicaAssignment: [[cluster.controllerId], [late]] }]);
   cluster.world.kill(late);
   await cluster.world.runFor(15_000);

@@ -43,7 +43,7 @@ export async function createStartupTopics(
   if (topics.length === 0 && !offsetsTopic) return [];
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });
   try {
-    const created = topics.length === 0 ? [] : await create(client, topics);
+    const created = topics.length === 0 ? [] : await createTopics(client, topics);
     if (offsetsTopic) await waitUntilAvailable(runtime.clock, () => findCoordinatorProblem(client));
     const names = [...topics.map(({ name }) => name), ...(offsetsTopic ? ['__consumer_offsets'] : [])];
     await waitUntilAvailable(runtime.clock, () => findLeaderProblem(client, names));
@@ -54,7 +54,7 @@ export async function createStartupTopics(
   }
 }
 
-async function create(client: ClusterClient, topics: readonly FirstTopic[]): Promise<readonly string[]> {
+async function createTopics(client: ClusterClient, topics: readonly FirstTopic[]): Promise<readonly string[]> {
   const wanted = topics.map(({ name, partitions, replicationFactor, replicaAssignment = [], configs = {} }) => ({
     name,
     // Send −1 for the partition count and the replication factor if there is a replica assignment, because Kafka

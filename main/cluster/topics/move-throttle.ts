@@ -33,7 +33,10 @@ type Resource = { readonly type: number; readonly name: string };
 type Values = Readonly<Record<string, string | null>>;
 
 const timeoutMs = 10_000;
-const ownSource: Readonly<Record<number, number>> = { [configResourceType.topic]: 1, [configResourceType.broker]: 2 };
+const dynamicSourceByResourceType: Readonly<Record<number, number>> = {
+  [configResourceType.topic]: 1,
+  [configResourceType.broker]: 2,
+};
 const throttledReplicasConfigs = [
   'leader.replication.throttled.replicas',
   'follower.replication.throttled.replicas',
@@ -85,9 +88,10 @@ export class ReassignmentThrottle {
     }
     // Save the previous config values before changing any, so that a partly applied throttle can still be removed.
     this.#save({ topics: before, rates });
-    for (const id of limited) await this.#alter(brokerOf(id), all(throttleRateConfigs, rate)).catch(ignoreNetworkError);
+    for (const id of limited)
+      await this.#alter(brokerOf(id), withSameValue(throttleRateConfigs, rate)).catch(ignoreNetworkError);
     // Configure the topics last, so that no replica is throttled before its rate is set.
-    for (const topic of topics) await this.#alter(topicOf(topic), all(throttledReplicasConfigs, allReplicas));
+    for (const topic of topics) await this.#alter(topicOf(topic), withSameValue(throttledReplicasConfigs, allReplicas));
     return others;
   }
 
@@ -96,10 +100,10 @@ export class ReassignmentThrottle {
     await this.#client.refresh([topic]);
     const before = this.#record.topics[topic] ?? [];
     const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
-    const ours = throttledReplicasConfigs.flatMap((name, index) =>
+    const valuesToRestore = throttledReplicasConfigs.flatMap((name, index) =>
       now[name] === allReplicas ? [[name, before[index] ?? null] as const] : [],
     );
-    await this.#alter(topicOf(topic), Object.fromEntries(ours));
+    await this.#alter(topicOf(topic), Object.fromEntries(valuesToRestore));
     const { [topic]: _, ...others } = this.#record.topics;
     if (Object.keys(others).length === 0) {
       this.#save({ topics: {}, rates: await this.#releaseRates(moving) });
@@ -125,10 +129,10 @@ export class ReassignmentThrottle {
       if (rates !== undefined && given === undefined) continue;
       const now = await this.#fetchConfigValues(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
-      const ours = throttleRateConfigs.filter(
+      const namesToClear = throttleRateConfigs.filter(
         (name) => now[name] !== null && (rates === undefined || now[name] === given),
       );
-      const outcome = await this.#alter(brokerOf(id), all(ours, null)).catch(ignoreNetworkError);
+      const outcome = await this.#alter(brokerOf(id), withSameValue(namesToClear, null)).catch(ignoreNetworkError);
       if (outcome !== null) remaining.delete(String(id));
     }
     return Object.fromEntries(remaining);
@@ -150,8 +154,10 @@ export class ReassignmentThrottle {
     const unset = Object.fromEntries(names.map((each) => [each, null]));
     if (result === undefined || result.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) return unset;
     requireOk(result.errorCode, result.errorMessage);
-    const own = result.configs.filter(({ configSource, value }) => configSource === ownSource[type] && value !== '');
-    return { ...unset, ...Object.fromEntries(own.map((config) => [config.name, config.value])) };
+    const overrides = result.configs.filter(
+      ({ configSource, value }) => configSource === dynamicSourceByResourceType[type] && value !== '',
+    );
+    return { ...unset, ...Object.fromEntries(overrides.map((config) => [config.name, config.value])) };
   }
 
   /**
@@ -174,7 +180,7 @@ export class ReassignmentThrottle {
 const brokerOf = (id: number): Resource => ({ type: configResourceType.broker, name: String(id) });
 const topicOf = (name: string): Resource => ({ type: configResourceType.topic, name });
 
-function all(names: readonly string[], value: string | null): Values {
+function withSameValue(names: readonly string[], value: string | null): Values {
   return Object.fromEntries(names.map((name) => [name, value]));
 }
 

@@ -18,7 +18,7 @@ const pollIntervalMs = 1000;
  * How long to wait for a reassignment to be requested after its throttle was set. After that, the throttle is removed
  * unless the topic has a reassignment in progress.
  */
-const moveWithinMs = 30_000;
+const reassignmentWaitMs = 30_000;
 
 type Throttle = { sinceMs: number; isRequested: boolean };
 
@@ -88,6 +88,6 @@ export class ThrottleRemover {
   }
 
   #isDue({ isRequested, sinceMs }: Throttle): boolean {
-    return isRequested || this.#options.clock.monotonicMs() - sinceMs >= moveWithinMs;
+    return isRequested || this.#options.clock.monotonicMs() - sinceMs >= reassignmentWaitMs;
   }
 }

@@ -35,7 +35,7 @@ const probeTopic = 'highwater.defaults';
 
 type Deletion = TopicEndpointOutputs['topic.deleteRecords']['results'][number];
 
-function deletion(response: DeleteRecordsResponse['topics'][number]['partitions'][number]): Deletion {
+function toDeletion(response: DeleteRecordsResponse['topics'][number]['partitions'][number]): Deletion {
   const { partitionIndex: partition, lowWatermark: logStartOffset, errorCode } = response;
   return { partition, code: errorName(errorCode), message: null, logStartOffset };
 }
@@ -144,9 +144,11 @@ export class TopicAdmin {
   #waitUntilConfigsVisible({ topic, set, unset }: InputOf<'topic.alterConfigs'>): Promise<void> {
     return pollUntil(this.#clock, async () => {
       const { configs } = await this.#describeConfigs(topic);
-      const own = new Map(configs.flatMap(({ name, value, source }) => (source === 'topic' ? [[name, value]] : [])));
-      const isSet = Object.entries(set).every(([name, value]) => own.get(name) === value);
-      return isSet && !unset.some((name) => own.has(name));
+      const overrides = new Map(
+        configs.flatMap(({ name, value, source }) => (source === 'topic' ? [[name, value]] : [])),
+      );
+      const isSet = Object.entries(set).every(([name, value]) => overrides.get(name) === value);
+      return isSet && !unset.some((name) => overrides.has(name));
     });
   }
 
@@ -201,16 +203,16 @@ export class TopicAdmin {
     await fetchPartitionNumbers(this.#client, topic);
     const wanted = new Map(before.map(({ partition, offset }) => [partition, offset]));
     const requested = [...wanted.keys()].map((partition) => ({ topic, partition }));
-    const responses = await sendToLeaders(this.#client, requested, (leader, led) => {
-      const topics = led.map(({ name, partitions }) => ({
+    const responses = await sendToLeaders(this.#client, requested, (leader, leaderTopics) => {
+      const topics = leaderTopics.map(({ name, partitions }) => ({
         name,
         partitions: partitions.map((partitionIndex) => ({ partitionIndex, offset: wanted.get(partitionIndex) ?? -1 })),
       }));
       return this.#client.send(leader, deleteRecordsApi, { topics, timeoutMs }).then(
-        (response) => (response.topics[0]?.partitions ?? []).map(deletion),
+        (response) => (response.topics[0]?.partitions ?? []).map(toDeletion),
         // Report the failure per partition, because the other leaders still delete their records.
         (error: unknown) =>
-          led.flatMap(({ partitions }) => partitions.map((each) => noResponseResult(each, leader, error))),
+          leaderTopics.flatMap(({ partitions }) => partitions.map((each) => noResponseResult(each, leader, error))),
       );
     });
     return { results: responses.flat().toSorted((a, b) => a.partition - b.partition) };

@@ -52,7 +52,7 @@ export class ClusterSampler {
         : zeroSample;
       brokers[broker.id] = sample;
       const history = this.#brokers.get(broker.id) ?? [];
-      keep(history, { ...sample, wallMs });
+      appendSample(history, { ...sample, wallMs });
       this.#brokers.set(broker.id, history);
     }
     return { wallMs, brokers, groups: this.#addGroups(view.groups, wallMs, monotonicMs) };
@@ -70,7 +70,7 @@ export class ClusterSampler {
       this.#groups.set(view.groupId, state);
       const sample = groupSample(view, state.rates, monotonicMs);
       groups[view.groupId] = sample;
-      keep(state.samples, { ...sample, wallMs });
+      appendSample(state.samples, { ...sample, wallMs });
     }
     for (const groupId of this.#groups.keys()) if (!present.has(groupId)) this.#groups.delete(groupId);
     return groups;
@@ -85,7 +85,7 @@ const zeroSample: BrokerSample = {
   residentBytes: 0,
 };
 
-function keep<T>(samples: T[], sample: T): void {
+function appendSample<T>(samples: T[], sample: T): void {
   samples.push(sample);
   if (samples.length > maxRetainedMetricsSamples) samples.shift();
 }

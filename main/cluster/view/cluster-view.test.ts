@@ -118,9 +118,13 @@ test('a partition shows its leader’s offsets, and each replica shows the offse
 test('userTopicMetrics() excludes internal topics from the topic count and message rate', () => {
   const offsets = { ...topic, topic: '__consumer_offsets', topicId: 'offsets'.padEnd(22, 'A'), internal: true };
   const at = (logEndOffset: number, monotonicMs: number) => {
-    const own = replica('leader', logEndOffset, logEndOffset);
-    const internal = { ...own, topic: offsets.topic, topicId: offsets.topicId };
-    state.applyTelemetry(1, { ...telemetry({ topics: [offsets], replicas: [own, internal] }), monotonicMs }, 1);
+    const leaderReplica = replica('leader', logEndOffset, logEndOffset);
+    const internal = { ...leaderReplica, topic: offsets.topic, topicId: offsets.topicId };
+    state.applyTelemetry(
+      1,
+      { ...telemetry({ topics: [offsets], replicas: [leaderReplica, internal] }), monotonicMs },
+      1,
+    );
   };
   at(100, 10_000);
   at(300, 12_000);
@@ -344,10 +348,10 @@ test('the view never shows an in-sync follower’s log end offset below the lead
 
 test.each(['before', 'after'])(
   "a killed leader's offsets are updated from an in-sync follower's report that arrives %s the kill",
-  (when) => {
-    if (when === 'after') setProcess(1, 'killed');
+  (timing) => {
+    if (timing === 'after') setProcess(1, 'killed');
     state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);
-    if (when === 'before') setProcess(1, 'killed');
+    if (timing === 'before') setProcess(1, 'killed');
     expect(state.view().partitions[0]).toMatchObject({ logEndOffset: 40, highWatermark: 38 });
     const partitions = topic.partitions.map((each) => ({ ...each, leader: 2, leaderEpoch: 4, inSyncReplicas: [2] }));
     state.applyTelemetry(2, telemetry({ topics: [{ ...topic, partitions }] }), 1);

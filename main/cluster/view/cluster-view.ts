@@ -176,7 +176,7 @@ export class ClusterViewBuilder {
     else {
       broker.setProcess(facts, status);
       for (const key of broker.replicas.keys()) this.#changes.partitions.touch(key);
-      for (const partition of known(this.#partitions, broker.replicas.keys()))
+      for (const partition of lookUpValues(this.#partitions, broker.replicas.keys()))
         inferLeaderOffsetsFromFollowers(partition, this.#brokers);
     }
     this.#changes.brokers.put(id);
@@ -241,7 +241,7 @@ export class ClusterViewBuilder {
 
   /** Returns the views of the given groups, skipping ids that do not exist. */
   groupViews(groupIds: Iterable<string>): readonly GroupView[] {
-    return known(this.#groups, groupIds).map((group) => this.#groupView(group));
+    return lookUpValues(this.#groups, groupIds).map((group) => this.#groupView(group));
   }
 
   /** Applies one broker's report to the view. `wallMs` is the wall-clock time at which the report arrived. */
@@ -419,9 +419,11 @@ export class ClusterViewBuilder {
     const lists = {
       brokers: this.#brokerViews(brokers.changed),
       removedBrokers: [...brokers.removed],
-      topics: known(this.#topics, topics.changed).map(buildTopicView),
+      topics: lookUpValues(this.#topics, topics.changed).map(buildTopicView),
       removedTopics: [...topics.removed],
-      partitions: known(this.#partitions, partitions.changed).map((each) => buildPartitionView(each, this.#brokers)),
+      partitions: lookUpValues(this.#partitions, partitions.changed).map((each) =>
+        buildPartitionView(each, this.#brokers),
+      ),
       figures: this.#takeMetrics(),
       removedPartitions: [...partitions.removed],
       groups: this.groupViews(groups.changed),
@@ -465,7 +467,7 @@ export class ClusterViewBuilder {
     const counts = this.#counts;
     const described = this.#describedQuorum;
     const controllerId = described === null ? activeControllerOf(this.#brokers) : described.leaderId;
-    return known(this.#brokers, ids).map((broker) => {
+    return lookUpValues(this.#brokers, ids).map((broker) => {
       const { id } = broker.facts;
       return broker.view(id === controllerId, counts.get(id));
     });
@@ -486,7 +488,7 @@ export class ClusterViewBuilder {
    * offsets.
    */
   #countUncommitted({ offsets }: KnownGroup['report'], commits: KnownGroup['commits']): number {
-    const topics = known(this.#topics, new Set(offsets.map(({ topic }) => topic)));
+    const topics = lookUpValues(this.#topics, new Set(offsets.map(({ topic }) => topic)));
     const keys = topics.flatMap(({ topic, partitions }) =>
       partitions.map((each) => partitionName(topic, each.partition)),
     );
@@ -516,7 +518,7 @@ export class ClusterViewBuilder {
 }
 
 /** Looks up each of `keys` in the map and returns the values. Missing keys are skipped. */
-function known<Key, Value>(values: ReadonlyMap<Key, Value>, keys: Iterable<Key>): Value[] {
+function lookUpValues<Key, Value>(values: ReadonlyMap<Key, Value>, keys: Iterable<Key>): Value[] {
   return [...keys].flatMap((key) => {
     const value = values.get(key);
     return value === undefined ? [] : [value];

@@ -77,8 +77,8 @@ export function inferLeaderOffsetsFromFollowers({ key, topic, report }: KnownPar
   const followers = report.inSyncReplicas
     .flatMap((id) => brokers.get(id)?.replica(key, topic.topicId) ?? [])
     .filter(({ role, leaderEpoch }) => role === 'follower' && leaderEpoch === last.leaderEpoch);
-  const highest = (of: 'logEndOffset' | 'highWatermark'): number | null =>
-    last[of] === null ? null : Math.max(last[of], ...followers.map((follower) => follower[of] ?? 0));
+  const highest = (field: 'logEndOffset' | 'highWatermark'): number | null =>
+    last[field] === null ? null : Math.max(last[field], ...followers.map((follower) => follower[field] ?? 0));
   leader.replicas.set(key, { ...last, logEndOffset: highest('logEndOffset'), highWatermark: highest('highWatermark') });
 }
 

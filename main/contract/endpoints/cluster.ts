@@ -9,12 +9,12 @@ const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minVa
  * and their progress and errors appear in the cluster view.
  */
 const waitsForMoves = v.optional(v.boolean());
-const nothing = v.object({});
+const emptyInput = v.object({});
 /** Maximum number of topics in one delete request. */
 export const topicsPerDeleteRequestMax = 1000;
 
 export const clusterEndpointInputs = {
-  'cluster.snapshot': nothing,
+  'cluster.snapshot': emptyInput,
   'broker.start': brokerInput,
   /** Performs a controlled shutdown. */
   'broker.stop': brokerInput,
@@ -38,11 +38,11 @@ export const clusterEndpointInputs = {
    */
   'broker.remove': v.object({ ...brokerInput.entries, waitsForMoves }),
   /** Cancels the reassignments that were started for adding or removing a broker. */
-  'broker.cancelMoves': nothing,
+  'broker.cancelMoves': emptyInput,
   /**
    * Starts a schema registry on a running local cluster. From then on, the registry starts whenever the cluster does.
    */
-  'cluster.enableRegistry': nothing,
+  'cluster.enableRegistry': emptyInput,
   'topic.create': v.object({
     topic: v.pipe(v.string(), v.minLength(1), v.maxLength(249)),
     /** The partition count and the replication factor default to the brokers' settings. */
@@ -60,7 +60,7 @@ export const clusterEndpointInputs = {
   'workload.start': v.object({
     messagesPerSecond: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
   }),
-  'workload.stop': nothing,
+  'workload.stop': emptyInput,
   /** Logs an AI assistant's MCP tool call in the cluster's event journal. */
   'assistant.record': v.object({ tool: v.string(), subject: v.pipe(v.string(), v.maxLength(65_536)) }),
 } as const;

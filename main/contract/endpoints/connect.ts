@@ -11,11 +11,11 @@ import type {
 
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(1024));
 const config = v.record(v.string(), v.string());
-const named = v.object({ name });
+const connectorNameInput = v.object({ name });
 
 export const connectEndpointInputs = {
   'connect.list': v.object({}),
-  'connect.describe': named,
+  'connect.describe': connectorNameInput,
   'connect.plugins': v.object({}),
   /**
    * Validates a connector config. To validate an edit, pass the connector's name as `existing`. The masked secrets in
@@ -25,9 +25,9 @@ export const connectEndpointInputs = {
   'connect.create': v.object({ name, config, stopped: v.boolean() }),
   /** Changes only the given keys. Null removes a key. */
   'connect.update': v.object({ name, changes: v.record(v.string(), v.nullable(v.string())) }),
-  'connect.pause': named,
-  'connect.resume': named,
-  'connect.stop': named,
+  'connect.pause': connectorNameInput,
+  'connect.resume': connectorNameInput,
+  'connect.stop': connectorNameInput,
   /**
    * Restarts a connector. `scope` is `all` for the connector and its tasks, `failed` for only those that have failed,
    * or the id of one task.
@@ -37,12 +37,12 @@ export const connectEndpointInputs = {
     scope: v.union([v.picklist(['failed', 'all']), v.pipe(v.number(), v.integer(), v.minValue(0))]),
   }),
   'connect.delete': v.object({ name, withOffsets: v.boolean() }),
-  'connect.offsets': named,
+  'connect.offsets': connectorNameInput,
   'connect.alterOffsets': v.object({
     name,
     offsets: v.pipe(v.array(v.object({ partition: v.string(), offset: v.nullable(v.string()) })), v.minLength(1)),
   }),
-  'connect.resetOffsets': named,
+  'connect.resetOffsets': connectorNameInput,
 } as const;
 
 export type ConnectEndpointOutputs = {

@@ -9,7 +9,7 @@ import { copiedRecordsMax, type MessageEndpointOutputs, type PartitionOffset } f
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const positions = v.array(v.object({ partition: count, offset: count }));
-const places = v.pipe(positions, v.minLength(1), v.maxLength(copiedRecordsMax));
+const selectedPositions = v.pipe(positions, v.minLength(1), v.maxLength(copiedRecordsMax));
 
 const maskRulesSchema = v.object({
   mode: v.picklist(['only', 'allExcept']),
@@ -32,13 +32,13 @@ export const copyEndpointInputs = {
     masking: maskingOptionsSchema,
   }),
   /** Reads the records at the given offsets. */
-  'copy.readSelected': v.object({ topic, places, masking: maskingOptionsSchema }),
+  'copy.readSelected': v.object({ topic, places: selectedPositions, masking: maskingOptionsSchema }),
   /**
-   * Shows how the masking rules would change sample records, and suggests fields to mask. `places` gives the partition
+   * Shows how the masking rules would change sample records, and suggests fields to mask. `selectedPositions` gives the partition
    * and offset of each sample record, or is null to use the topic's newest records. The preview uses a throwaway
    * masking secret.
    */
-  'copy.previewMask': v.object({ topic, places: v.nullable(places), rules: v.nullable(maskRulesSchema) }),
+  'copy.previewMask': v.object({ topic, places: v.nullable(selectedPositions), rules: v.nullable(maskRulesSchema) }),
 } as const;
 
 export type RecordsReadForCopy = {

@@ -6,10 +6,10 @@ import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } fro
 
 const source = v.pipe(v.string(), v.maxLength(262_144));
 const runId = v.pipe(v.string(), v.regex(/^[a-z0-9.-]+$/));
-const nothing = v.object({});
+const emptyInput = v.object({});
 
 export const drillEndpointInputs = {
-  'drill.list': nothing,
+  'drill.list': emptyInput,
   /** Validates a drill file and returns its problems with line numbers. */
   'drill.check': v.object({ source }),
   /**
@@ -25,8 +25,8 @@ export const drillEndpointInputs = {
     mayRunPrograms: v.optional(v.boolean()),
   }),
   /** Ends the run and clears its faults. */
-  'drill.abort': nothing,
-  'drill.runs': nothing,
+  'drill.abort': emptyInput,
+  'drill.runs': emptyInput,
   'drill.get': v.object({ runId }),
   'drill.report': v.object({ runId, form: v.picklist(['html', 'json', 'junit']) }),
 } as const;

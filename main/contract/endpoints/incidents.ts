@@ -4,8 +4,8 @@
 import * as v from 'valibot';
 import { incidentCauseKinds, repairKinds } from '../incident-views.ts';
 
-const nothing = v.object({});
-const place = v.pipe(v.string(), v.maxLength(249));
+const emptyInput = v.object({});
+const targetName = v.pipe(v.string(), v.maxLength(249));
 
 export const incidentEndpointInputs = {
   /**
@@ -16,10 +16,10 @@ export const incidentEndpointInputs = {
     level: v.optional(v.picklist(['first', 'basic', 'advanced'])),
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
   }),
-  'incident.notice': nothing,
-  'incident.diagnose': v.object({ cause: v.picklist(incidentCauseKinds), place }),
-  'incident.repair': v.object({ repair: v.picklist(repairKinds), place }),
-  'incident.close': nothing,
+  'incident.notice': emptyInput,
+  'incident.diagnose': v.object({ cause: v.picklist(incidentCauseKinds), place: targetName }),
+  'incident.repair': v.object({ repair: v.picklist(repairKinds), place: targetName }),
+  'incident.close': emptyInput,
 } as const;
 
 export type IncidentEndpointOutputs = {

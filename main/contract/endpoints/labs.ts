@@ -3,8 +3,7 @@
 import * as v from 'valibot';
 import type { KeySkewLabRunView, KeySkewLabSetup, KeySkewLabTuning } from '../lab-views.ts';
 
-const integerBetween = (least: number, most: number) =>
-  v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
+const integerBetween = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const keyCount = integerBetween(0, 50_000);
 const key = v.pipe(v.string(), v.maxLength(200));
 const share = v.pipe(v.number(), v.minValue(0), v.maxValue(1));

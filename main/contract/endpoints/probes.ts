@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { deliveryGuarantees, type ProbeReport, type ProbeSummary, type ProbeView } from '../probe-views.ts';
 import { portSchema, recordIdKinds } from '../program-settings.ts';
 
-const words = v.pipe(v.string(), v.minLength(1), v.maxLength(4096));
+const nonEmptyText = v.pipe(v.string(), v.minLength(1), v.maxLength(4096));
 const topic = v.pipe(
   v.string(),
   v.regex(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,200}$/, 'a topic name may contain only letters, digits, ".", "_" and "-"'),
@@ -13,39 +13,39 @@ const topic = v.pipe(
 const topics = v.union([topic, v.pipe(v.array(topic), v.maxLength(20))]);
 const helperCommand = v.optional(v.pipe(v.array(v.string()), v.minLength(1)));
 const probeId = v.pipe(v.string(), v.regex(/^[a-z0-9]+$/));
-const nothing = v.object({});
+const emptyInput = v.object({});
 
 export const probeEndpointInputs = {
   'probe.start': v.object({
     /** The program and its arguments. `{bootstrap}` is replaced with the cluster's address. */
     command: v.pipe(v.array(v.pipe(v.string(), v.maxLength(4096))), v.minLength(1), v.maxLength(256)),
     /** The working directory. Defaults to the directory in which Highwater was started. */
-    directory: v.optional(words),
+    directory: v.optional(nonEmptyText),
     env: v.optional(v.record(v.string(), v.string())),
     from: v.optional(topics),
     to: v.optional(topics),
-    match: v.optional(words),
+    match: v.optional(nonEmptyText),
     check: helperCommand,
     reset: helperCommand,
     send: helperCommand,
-    key: v.optional(words),
+    key: v.optional(nonEmptyText),
     headers: v.optional(v.record(v.string(), v.string())),
     ids: v.optional(v.picklist(recordIdKinds)),
-    schema: v.optional(words),
-    message: v.optional(words),
-    file: v.optional(words),
+    schema: v.optional(nonEmptyText),
+    message: v.optional(nonEmptyText),
+    file: v.optional(nonEmptyText),
     port: v.optional(portSchema),
     registryPort: v.optional(portSchema),
-    record: v.optional(words),
-    ready: v.optional(words),
+    record: v.optional(nonEmptyText),
+    ready: v.optional(nonEmptyText),
     promise: v.picklist(deliveryGuarantees),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(12)),
     /** How long to test the user's program. No new fault is injected after this time. */
     forMs: v.pipe(v.number(), v.minValue(1000), v.maxValue(3_600_000)),
   }),
   /** Stops testing the user's program, and keeps the results found so far. */
-  'probe.stop': nothing,
-  'probe.list': nothing,
+  'probe.stop': emptyInput,
+  'probe.list': emptyInput,
   'probe.get': v.object({ probeId }),
   /**
    * Exports the report of a fault-injection test of the user's program. The `drill` format is a scenario file that

@@ -66,10 +66,14 @@ export function predictPartitionOutcome(
   }
   const inSyncReplicas =
     canReplicate === undefined ? survivors : survivors.filter((id) => id === leader || canReplicate(id, leader));
-  if (hasController) return withLeader(topic, partition, { leader, inSyncReplicas, isUnclean: false });
+  if (hasController) return outcomeWithLeader(topic, partition, { leader, inSyncReplicas, isUnclean: false });
   // Without a controller, the ISR cannot shrink. The leader checks `min.insync.replicas` against the old ISR, so
   // acks=all writes can pass that check and then time out waiting for a replica that is down or unreachable.
-  const frozen = withLeader(topic, partition, { leader, inSyncReplicas: partition.inSyncReplicas, isUnclean: false });
+  const frozen = outcomeWithLeader(topic, partition, {
+    leader,
+    inSyncReplicas: partition.inSyncReplicas,
+    isUnclean: false,
+  });
   if (inSyncReplicas.length === partition.inSyncReplicas.length) return frozen;
   return {
     state: frozen.state === 'below-minimum' ? frozen.state : 'timing-out',
@@ -95,30 +99,34 @@ function electOutsideIsr(
   // The controller clears the ELR whenever the ISR meets `min.insync.replicas`. In that case, the ELR is known to be
   // empty even if it could not be read.
   const eligible =
-    partition.eligibleLeaderReplicas ?? (hasMinimum(topic, partition, partition.inSyncReplicas) === true ? [] : null);
+    partition.eligibleLeaderReplicas ?? (meetsMinIsr(topic, partition, partition.inSyncReplicas) === true ? [] : null);
   if (eligible === null) return { state: 'unknown', missing: 'eligible leader replicas' };
   const clean = live.find((id) => eligible.includes(id));
   if (clean !== undefined) {
-    return withLeader(topic, partition, { leader: clean, inSyncReplicas: [clean], isUnclean: false });
+    return outcomeWithLeader(topic, partition, { leader: clean, inSyncReplicas: [clean], isUnclean: false });
   }
   if (topic.allowsUncleanElection === null) return { state: 'unknown', missing: 'unclean.leader.election.enable' };
   if (!topic.allowsUncleanElection) return { state: 'offline' };
-  return withLeader(topic, partition, { leader: firstLive, inSyncReplicas: [firstLive], isUnclean: true });
+  return outcomeWithLeader(topic, partition, { leader: firstLive, inSyncReplicas: [firstLive], isUnclean: true });
 }
 
-function withLeader(
+function outcomeWithLeader(
   topic: TopicSettings,
   partition: PartitionBeforeOutage,
   leadership: Leadership,
 ): PartitionOutageOutcome {
   const { leader, inSyncReplicas, isUnclean } = leadership;
-  const isEnough = hasMinimum(topic, partition, inSyncReplicas);
+  const isEnough = meetsMinIsr(topic, partition, inSyncReplicas);
   const state = isEnough === null ? 'unknown-minimum' : isEnough ? 'available' : 'below-minimum';
   return { state, leader, inSyncReplicas, isUnclean };
 }
 
 /** Kafka caps `min.insync.replicas` at the number of replicas, so a complete ISR satisfies every minimum. */
-function hasMinimum(topic: TopicSettings, partition: PartitionBeforeOutage, inSync: readonly number[]): boolean | null {
+function meetsMinIsr(
+  topic: TopicSettings,
+  partition: PartitionBeforeOutage,
+  inSync: readonly number[],
+): boolean | null {
   if (inSync.length >= partition.replicas.length) return true;
   return topic.minInSyncReplicas === null ? null : inSync.length >= topic.minInSyncReplicas;
 }

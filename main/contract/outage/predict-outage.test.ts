@@ -35,13 +35,13 @@ function cluster(topics: TopicBeforeOutage[], changes: Partial<ClusterBeforeOuta
 
 const brokers = (...ids: number[]): OutageTarget[] => ids.map((id) => ({ kind: 'broker', id }));
 const rackA: OutageTarget[] = [{ kind: 'rack', name: 'a' }];
-const everywhere = { replicas: [1, 2, 3] };
+const onAllBrokers = { replicas: [1, 2, 3] };
 
 describe('partitions', () => {
   it('applies each topic’s min.insync.replicas, capped at its replica count', () => {
     const topics = [
-      topic('safe', 2, everywhere),
-      topic('strict', 3, everywhere),
+      topic('safe', 2, onAllBrokers),
+      topic('strict', 3, onAllBrokers),
       topic('single', 2, { replicas: [1] }, { replicas: [2] }),
       topic('pair', 3, { replicas: [1, 2] }, { replicas: [2, 3] }),
     ];
@@ -60,7 +60,7 @@ describe('partitions', () => {
   });
 
   it('elects an eligible leader replica when the whole ISR is lost', () => {
-    const lagging = { ...everywhere, inSyncReplicas: [1] };
+    const lagging = { ...onAllBrokers, inSyncReplicas: [1] };
     const topics = [topic('t', 2, { ...lagging, eligibleLeaderReplicas: [3] }, lagging)];
     expect(predictOutage(cluster(topics), brokers(1))).toMatchObject({
       offline: ['t-1'],
@@ -77,9 +77,9 @@ describe('partitions', () => {
   });
 
   it('reports a partition as unknown only if its outcome depends on metadata that could not be read', () => {
-    const unread = { ...everywhere, inSyncReplicas: [1], eligibleLeaderReplicas: null };
+    const unread = { ...onAllBrokers, inSyncReplicas: [1], eligibleLeaderReplicas: null };
     const topics = [
-      topic('minimum', null, everywhere, { replicas: [1] }, { replicas: [2, 3] }),
+      topic('minimum', null, onAllBrokers, { replicas: [1] }, { replicas: [2, 3] }),
       topic('elr', 2, unread),
       topic('no-elr', 1, unread),
       { ...topic('unclean', 1, unread), allowsUncleanElection: null },
@@ -93,7 +93,7 @@ describe('partitions', () => {
 
 describe('quorum loss', () => {
   it('leaders and ISRs stay frozen when the quorum loses its majority', () => {
-    const topics = [topic('t', 1, everywhere, { replicas: [3, 1] }, { replicas: [3, 4] })];
+    const topics = [topic('t', 1, onAllBrokers, { replicas: [3, 1] }, { replicas: [3, 4] })];
     expect(predictOutage(cluster(topics), brokers(1, 2))).toMatchObject({
       quorumLost: true,
       offline: ['t-0'],
@@ -123,11 +123,15 @@ describe('quorum loss', () => {
 
 describe('groups and transactions', () => {
   const reader = (groupId: string, name: string) => ({ groupId, partitions: [{ topic: name, partition: 0 }] });
-  const data = [topic('single', 1, { replicas: [1] }), topic('strict', 3, everywhere), topic('safe', 2, everywhere)];
+  const data = [
+    topic('single', 1, { replicas: [1] }),
+    topic('strict', 3, onAllBrokers),
+    topic('safe', 2, onAllBrokers),
+  ];
 
   it('a group stops if its __consumer_offsets partition is unwritable or a partition that it reads is offline', () => {
     // The group ids b, d and f hash to partition 0 of `__consumer_offsets`, and the group id a hashes to partition 1.
-    const offsets = topic('__consumer_offsets', 2, everywhere, { replicas: [2, 1] });
+    const offsets = topic('__consumer_offsets', 2, onAllBrokers, { replicas: [2, 1] });
     const groups = [reader('a', 'safe'), reader('b', 'single'), reader('d', 'strict'), reader('f', 'safe')];
     expect(predictOutage(cluster([...data, offsets], { groups }), brokers(1))).toMatchObject({
       groupsStopped: ['a', 'b'],
@@ -143,13 +147,13 @@ describe('groups and transactions', () => {
     const index = coordinatorPartition(shareCoordinatorKey('queue', 'safe-id', 0), 2);
     const state = topic('__share_group_state', 1, ...[0, 1].map((each) => ({ replicas: [each === index ? 1 : 2] })));
     const groups = [{ ...reader('queue', 'safe'), isShareGroup: true }];
-    const shared = cluster([...data, state, topic('__consumer_offsets', 2, everywhere)], { groups });
+    const shared = cluster([...data, state, topic('__consumer_offsets', 2, onAllBrokers)], { groups });
     expect(predictOutage(shared, brokers(1)).groupCauses).toMatchObject([{ cause: 'share-state' }]);
     expect(predictOutage(shared, brokers(2)).groupsStopped).toEqual([]);
   });
 
   it('reports a group as unknown if the group or its coordinator could not be read', () => {
-    const hidden = cluster([topic('safe', 2, everywhere)], { groups: [reader('a', 'safe')] });
+    const hidden = cluster([topic('safe', 2, onAllBrokers)], { groups: [reader('a', 'safe')] });
     expect(predictOutage(hidden, brokers(1)).unknown.groups).toEqual(['a']);
     expect(buildOutageTable(hidden)[0]).toMatchObject({ verdict: 'unknown', groupsStopped: null });
     expect(predictOutage(cluster([], { incomplete: ['groups'] }), brokers(1)).unknown.reasons).toHaveLength(1);
@@ -171,17 +175,19 @@ describe('groups and transactions', () => {
   });
 
   it('counts the transaction coordinators that stop', () => {
-    const state = topic('__transaction_state', 2, everywhere, { replicas: [1, 2] });
+    const state = topic('__transaction_state', 2, onAllBrokers, { replicas: [1, 2] });
     expect(predictOutage(cluster([state]), brokers(1)).transactionCoordinators).toEqual({ stopped: 1, total: 2 });
   });
 });
 
 describe('buildOutageTable', () => {
-  const verdicts = (of: ClusterBeforeOutage) =>
-    Object.fromEntries(buildOutageTable(of).map(({ target, verdict }) => [formatOutageTarget(target), verdict]));
+  const verdicts = (clusterState: ClusterBeforeOutage) =>
+    Object.fromEntries(
+      buildOutageTable(clusterState).map(({ target, verdict }) => [formatOutageTarget(target), verdict]),
+    );
 
   it('marks a broker as unsafe to stop if it is in an ISR with exactly min.insync.replicas members', () => {
-    expect(verdicts(cluster([topic('t', 2, { ...everywhere, inSyncReplicas: [1, 2] })]))).toEqual({
+    expect(verdicts(cluster([topic('t', 2, { ...onAllBrokers, inSyncReplicas: [1, 2] })]))).toEqual({
       'broker:1': 'unsafe',
       'broker:2': 'unsafe',
       'broker:3': 'safe',
@@ -201,7 +207,7 @@ describe('buildOutageTable', () => {
   });
 
   it('reports unknown instead of safe if min.insync.replicas, the voters or the topics could not be read', () => {
-    expect(verdicts(cluster([topic('t', null, everywhere)]))).toMatchObject({
+    expect(verdicts(cluster([topic('t', null, onAllBrokers)]))).toMatchObject({
       'broker:1': 'unknown',
       'broker:4': 'safe',
     });

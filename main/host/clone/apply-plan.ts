@@ -21,8 +21,8 @@ export type CloneTarget = {
 };
 
 /** Topics are created in batches of about this many partitions, so that each batch is ready within its time limit. */
-const batchPartitions = 200;
-const groupsAtOnce = 16;
+const partitionsPerBatch = 200;
+const concurrentGroupsMax = 16;
 const metadataTimeoutMs = 10_000;
 
 export function buildLaunchOptionsForClone({ brokers, settings }: ClonePlan) {
@@ -45,7 +45,7 @@ export async function createTopicsInClone(target: CloneTarget, topics: readonly 
   for (const [index, topic] of topics.entries()) {
     batch.push({ ...topic, replicaAssignment: trimAssignmentToUniformSize(topic) });
     partitions += topic.replicaAssignment.length;
-    if (partitions < batchPartitions && index < topics.length - 1) continue;
+    if (partitions < partitionsPerBatch && index < topics.length - 1) continue;
     await createStartupTopics(target.runtime, target.bootstrap, { topics: batch });
     target.onProgress?.(index + 1, topics.length);
     batch = [];
@@ -59,7 +59,7 @@ export async function createTopicsInClone(target: CloneTarget, topics: readonly 
  * rejects a new topic whose partitions have different replica counts.
  */
 export function trimAssignmentToUniformSize({ replicaAssignment }: PlannedCloneTopic): number[][] {
-  const fewest = replicaAssignment.reduce((least, replicas) => Math.min(least, replicas.length), Infinity);
+  const fewest = replicaAssignment.reduce((min, replicas) => Math.min(min, replicas.length), Infinity);
   return replicaAssignment.map((replicas) => replicas.slice(0, fewest));
 }
 
@@ -100,8 +100,8 @@ export async function createGroupsInClone(target: CloneTarget, groups: readonly 
     });
     for (const errorCode of await coordinator.commit(groupId, committed)) requireGroupOk(errorCode);
   };
-  for (let from = 0; from < groups.length; from += groupsAtOnce) {
-    await Promise.all(groups.slice(from, from + groupsAtOnce).map(commit));
-    target.onProgress?.(Math.min(groups.length, from + groupsAtOnce), groups.length);
+  for (let from = 0; from < groups.length; from += concurrentGroupsMax) {
+    await Promise.all(groups.slice(from, from + concurrentGroupsMax).map(commit));
+    target.onProgress?.(Math.min(groups.length, from + concurrentGroupsMax), groups.length);
   }
 }

@@ -31,9 +31,12 @@ export function convertCloneToProject({
     configs: parseConfigValues(Object.entries(configs)),
   };
   const entries = topics.map((topic) => {
-    const own = Object.entries(topic.configs);
+    const configEntries = Object.entries(topic.configs);
     const replicaAssignment = trimAssignmentToUniformSize(topic);
-    return [topic.name, { replicaAssignment, configs: own.length === 0 ? undefined : parseConfigValues(own) }] as const;
+    return [
+      topic.name,
+      { replicaAssignment, configs: configEntries.length === 0 ? undefined : parseConfigValues(configEntries) },
+    ] as const;
   });
   return { file: { cluster, topics: Object.fromEntries(entries) }, skipped: listSkipped(plan, topics, schemas) };
 }
@@ -61,7 +64,7 @@ function listSkipped(
 ): string[] {
   const notes = new CloneDifferenceCollector();
   const add = (text: string, subjects: readonly string[]) => notes.addFor('left-out', text, subjects);
-  const names = (some: readonly PlannedCloneTopic[]) => some.map(({ name }) => name);
+  const names = (plannedTopics: readonly PlannedCloneTopic[]) => plannedTopics.map(({ name }) => name);
   const isUneven = ({ replicaAssignment }: PlannedCloneTopic) =>
     new Set(replicaAssignment.map(({ length }) => length)).size > 1;
   const observers = plan.brokers.filter(({ isVoter }) => !isVoter).map(({ id }) => `broker ${id}`);

@@ -44,7 +44,7 @@ export function planBrokersForClone(
 const brokerName = ({ id }: { readonly id: number }): string => `broker ${id}`;
 
 /** Orders brokers round-robin across racks: one broker from each rack, then a second from each, and so on. */
-function acrossRacks(brokers: readonly ClusterShapeBroker[]): ClusterShapeBroker[] {
+function interleaveByRack(brokers: readonly ClusterShapeBroker[]): ClusterShapeBroker[] {
   const racks = [...groupBy(brokers, ({ rack }) => rack).values()];
   const ranked = racks.flatMap((members) => members.map((broker, rank) => ({ broker, rank })));
   return ranked.toSorted((a, b) => a.rank - b.rank).map(({ broker }) => broker);
@@ -58,8 +58,8 @@ function chooseBrokers(
   if (brokers.length <= brokersMax) return brokers;
   const required = new Set([...keptBrokerIds, ...(quorum?.voters.map(({ id }) => id) ?? [])]);
   const first = brokers.filter(({ id }) => required.has(id));
-  const others = acrossRacks(brokers.filter(({ id }) => !required.has(id)));
-  const widest = placements.reduce((most, replicas) => Math.max(most, replicas.length), 0);
+  const others = interleaveByRack(brokers.filter(({ id }) => !required.has(id)));
+  const widest = placements.reduce((max, replicas) => Math.max(max, replicas.length), 0);
   const chosen = new Set([...first, ...others].slice(0, Math.max(brokersMax, first.length + widest)));
   return brokers.filter((broker) => chosen.has(broker));
 }
@@ -108,7 +108,7 @@ function withVoters(
     const added = controllers.map(({ id }) => ({ id, rack: null, isVoter: true }));
     return [...brokersWith(voters), ...added].toSorted((a, b) => a.id - b.id);
   }
-  const chosen = acrossRacks(kept).slice(0, voters.length || defaultVoterCount);
+  const chosen = interleaveByRack(kept).slice(0, voters.length || defaultVoterCount);
   const cause = quorum === null ? "The source's quorum is unknown" : 'The source has dedicated controllers';
   notes.add('changed', `${cause}, so these brokers are the voters`, chosen.map(brokerName));
   return brokersWith(chosen);

@@ -10,8 +10,8 @@ import type { ConfigValues, ClusterShapeTopic } from '../../contract/cluster-sha
 import { planClone } from './plan-clone.ts';
 
 const topicOf = (plan: ClonePlan, name: string) => plan.topics.find((topic) => topic.name === name);
-const noted = (plan: ClonePlan, text: RegExp) => plan.notes.find((note) => text.test(note.text))?.subjects;
-const inheriting = (topic: ClusterShapeTopic, settings: ConfigValues): ClusterShapeTopic => ({
+const noteSubjects = (plan: ClonePlan, text: RegExp) => plan.notes.find((note) => text.test(note.text))?.subjects;
+const withInheritedSettings = (topic: ClusterShapeTopic, settings: ConfigValues): ClusterShapeTopic => ({
   ...topic,
   effectiveSettings: { ...topic.effectiveSettings, ...settings },
 });
@@ -28,8 +28,8 @@ test('a small cluster is cloned unchanged, with its internal topics and groups',
 
 test('infers a clone’s default configs from the source’s topics when the broker configs cannot be read', () => {
   const defaults = { 'min.insync.replicas': '1', 'retention.ms': '5000' };
-  const topics = ['__consumer_offsets', 'a', 'b'].map((name) => inheriting(buildTestTopic(name), defaults));
-  const odd = inheriting(buildTestTopic('odd'), { ...defaults, 'min.insync.replicas': '3' });
+  const topics = ['__consumer_offsets', 'a', 'b'].map((name) => withInheritedSettings(buildTestTopic(name), defaults));
+  const odd = withInheritedSettings(buildTestTopic('odd'), { ...defaults, 'min.insync.replicas': '3' });
   const brokers = [1, 2, 3].map((id) => buildTestBroker(id, null, { settings: null }));
   const plan = planClone(buildTestClusterShape({ brokers, topics: [...topics, odd] }));
   expect(plan.settings).toEqual({ 'min.insync.replicas': '1', 'log.retention.ms': '5000' });
@@ -63,10 +63,10 @@ test('reports unselected topics and groups, and unreadable data, in the notes of
   const shape = buildTestClusterShape({ topics: [orders, other], groups, gaps });
   const plan = planClone(shape, { includesTopic: (name) => name === 'orders' });
   expect(plan.groups).toEqual([]);
-  expect(noted(plan, /not selected/)).toEqual(['other']);
-  expect(noted(plan, /without offsets/)).toEqual(['reader']);
-  expect(noted(plan, /offsets could not be read/)).toEqual(['denied']);
-  expect(noted(plan, /not authorized/)).toEqual(['orders']);
+  expect(noteSubjects(plan, /not selected/)).toEqual(['other']);
+  expect(noteSubjects(plan, /without offsets/)).toEqual(['reader']);
+  expect(noteSubjects(plan, /offsets could not be read/)).toEqual(['denied']);
+  expect(noteSubjects(plan, /not authorized/)).toEqual(['orders']);
 });
 
 test('a clone replaces dedicated controllers with voting brokers in different racks, unless addsControllers is set', () => {
@@ -88,8 +88,8 @@ test('a cluster with too many replicas is cloned with only a representative samp
   const counts = plan.topics.slice(1).map(({ name, replicaAssignment }) => `${name}:${replicaAssignment.length}`);
   expect(counts).toEqual(['healthy-0:3', 'on-1:1', 'on-2:1', 'wide:2', 'strict:3']);
   expect(plan.isReduced).toBe(true);
-  expect(noted(plan, /too large/)).toHaveLength(20);
-  expect(noted(plan, /^Partitions/)).toEqual(['wide (2 of 102 kept)']);
+  expect(noteSubjects(plan, /too large/)).toHaveLength(20);
+  expect(noteSubjects(plan, /^Partitions/)).toEqual(['wide (2 of 102 kept)']);
 });
 
 test('cloning 60 brokers onto 12 keeps each partition’s replicas in their original racks', () => {

@@ -54,11 +54,11 @@ export function selectRepresentativeTopics(
     }
     if (needed > 0) shortened.set(topic, { ...topic, replicaAssignment: topic.replicaAssignment.slice(0, needed) });
   }
-  let room = replicasMax - countReplicas([...shortened.values()]);
+  let remainingReplicaBudget = replicasMax - countReplicas([...shortened.values()]);
   for (const [fullTopic, part] of shortened) {
     const missing = countReplicas([fullTopic]) - countReplicas([part]);
-    if (missing === 0 || missing <= room) {
-      room -= missing;
+    if (missing === 0 || missing <= remainingReplicaBudget) {
+      remainingReplicaBudget -= missing;
       shortened.set(fullTopic, fullTopic);
     } else {
       const counts = `${part.replicaAssignment.length} of ${fullTopic.replicaAssignment.length} kept`;

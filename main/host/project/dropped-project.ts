@@ -21,8 +21,8 @@ const defaultBrokers = 3;
  * Summarizes an uploaded project file, including the schema and seed files that the user still has to select. Throws
  * ProjectFileError.
  */
-export function summarizeProject(where: string, text: string): ProjectSummary {
-  const { file } = parseProjectFile(text, where);
+export function summarizeProject(sourceName: string, text: string): ProjectSummary {
+  const { file } = parseProjectFile(text, sourceName);
   return {
     name: file.name ?? null,
     brokers: file.cluster?.brokers ?? file.cluster?.brokerIds?.length ?? defaultBrokers,
@@ -103,11 +103,11 @@ export function readPendingProjectFile(directory: ClusterDirectory): ProjectStar
   return upload && { project: loadUpload(upload), onComplete: () => directory.removeDocument(fileName) };
 }
 
-function loadUpload({ fileName: where, text, files }: ProjectUpload): Project {
+function loadUpload({ fileName: sourceName, text, files }: ProjectUpload): Project {
   const read = (path: string): Uint8Array => {
     const file = files.find((each) => each.path === path);
     if (file === undefined) throw new Error('it was not selected');
     return decodeBase64(file.base64);
   };
-  return loadProject({ where, text, read });
+  return loadProject({ where: sourceName, text, read });
 }

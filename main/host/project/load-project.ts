@@ -207,13 +207,13 @@ function readFile(file: string, path: YamlPath, { read, problem }: LoadContext):
 
 function loadAcl(acl: ProjectFileAcl, path: YamlPath, { problem }: LoadContext): AclView[] {
   const { principal, operations, host = '*', patternType = 'literal', permission = 'allow' } = acl;
-  const named = [
+  const resourceCandidates = [
     ['topic', acl.topic],
     ['group', acl.group],
     ['transactional-id', acl.transactionalId],
     ['cluster', acl.cluster && 'kafka-cluster'],
   ] as const;
-  const [resource, ...others] = named.flatMap(([resourceType, resourceName]) =>
+  const [resource, ...others] = resourceCandidates.flatMap(([resourceType, resourceName]) =>
     resourceName === undefined ? [] : [{ resourceType, resourceName }],
   );
   if (resource === undefined || others.length > 0) {

@@ -122,18 +122,18 @@ export type ProjectFileAcl = v.InferOutput<typeof acl>;
 export class ProjectFileError extends InvalidFileError {
   readonly code = 'BAD_PROJECT_FILE';
   readonly advice = 'docs/PROJECT-FILE.md describes the format; docs/highwater.schema.json provides editor completion';
-  constructor(where: string, problems: readonly string[]) {
-    super(`${where} is not a valid project file`, problems);
+  constructor(sourceName: string, problems: readonly string[]) {
+    super(`${sourceName} is not a valid project file`, problems);
   }
 }
 
-/** Parses a project file. `where` is the file name to show in errors. Throws ProjectFileError. */
-export function parseProjectFile(source: string, where: string): ParsedYamlFile<ProjectFile> {
+/** Parses a project file. `sourceName` is the file name to show in errors. Throws ProjectFileError. */
+export function parseProjectFile(source: string, sourceName: string): ParsedYamlFile<ProjectFile> {
   return parseYamlFile(source, {
     schema: projectSchema,
     subject: 'a project',
     charactersMax: maxProjectFileLength,
-    toError: (problems) => new ProjectFileError(where, problems),
+    toError: (problems) => new ProjectFileError(sourceName, problems),
     checkShape: checkProjectFileStructure,
   });
 }

@@ -88,9 +88,10 @@ export async function seedTopic(
   }
   report.changes.push(`generating ${plural(rate, 'record')} per second into ${name}`);
   return async () => {
-    const outcome = await writeSeedRecords({ ...write, ...pacing(rate, context, clock.monotonicMs()) }).catch(
-      (error: unknown): TopicSeedingOutcome => ({ kind: 'rejected', reason: errorMessage(error) }),
-    );
+    const outcome = await writeSeedRecords({
+      ...write,
+      ...createRateLimiter(rate, context, clock.monotonicMs()),
+    }).catch((error: unknown): TopicSeedingOutcome => ({ kind: 'rejected', reason: errorMessage(error) }));
     if (outcome.kind === 'abandoned') context.onProblem(locate(incomplete(outcome.reason)));
     if (outcome.kind === 'rejected' && !context.isStopped()) {
       context.onProblem(locate(`generating into ${name} has stopped until the next start: ${outcome.reason}`));
@@ -100,7 +101,7 @@ export async function seedTopic(
 }
 
 /** Limits seeding to `perSecond` records per second. After a slow batch, it does not speed up to catch up. */
-function pacing(
+function createRateLimiter(
   perSecond: number,
   { clock, isStopped }: SeedingContext,
   startMs: number,

@@ -83,18 +83,18 @@ async function applyLayout(
   );
   await waitUntilAvailable(runtime.clock, async () => {
     await client.refresh([name]);
-    const led = client.topic(name)?.partitions.filter(({ leader }) => leader >= 0).length ?? 0;
-    return led >= partitions ? null : `the new partitions of ${name} have no leader`;
+    const onlineCount = client.topic(name)?.partitions.filter(({ leader }) => leader >= 0).length ?? 0;
+    return onlineCount >= partitions ? null : `the new partitions of ${name} have no leader`;
   });
 }
 
 async function applyConfigs(context: ProjectTopicUpdateContext, { name, configs }: ProjectTopic): Promise<void> {
   const { handlers, project, report } = context;
   const described = await handlers['topic.configs']({ topic: name });
-  const own = new Map(
+  const overrides = new Map(
     described.configs.filter(({ source }) => source === 'topic').map((each) => [each.name, each.value]),
   );
-  const changed = Object.entries(configs).filter(([setting, value]) => own.get(setting) !== value);
+  const changed = Object.entries(configs).filter(([setting, value]) => overrides.get(setting) !== value);
   if (changed.length > 0) {
     const change = `set ${changed.map(([setting, value]) => `${setting}=${value}`).join(', ')} on ${name}`;
     await attemptChange(context, [name, 'configs'], change, async () => {
@@ -106,7 +106,7 @@ async function applyConfigs(context: ProjectTopicUpdateContext, { name, configs 
       });
     });
   }
-  const extra = [...own.keys()].filter((setting) => !(setting in configs));
+  const extra = [...overrides.keys()].filter((setting) => !(setting in configs));
   if (extra.length === 0) return;
   const message = `${name} keeps settings that the file does not have: ${extra.join(', ')}`;
   report.warnings.push(project.locate(['topics', name, 'configs'], message));

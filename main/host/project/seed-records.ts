@@ -57,7 +57,7 @@ export async function openSeedRecordSource(
   try {
     if (seed.kind === 'generate') return generatedRecords(seed, schemas);
     const source = { blob: new Blob([seed.read().slice()]), fileName: seed.path };
-    const view = await inspect(seed, source);
+    const view = await inspectFile(seed, source);
     const records = () => fileRecords(source, view, schemas);
     const isCompacted = topic.configs['cleanup.policy']?.includes('compact') === true;
     for await (const { key, origin } of records()) {
@@ -103,7 +103,7 @@ function generatedRecords(
  * Detects the format of a file of seed records. Throws if it cannot tell whether the first line is a header, or whether
  * dates start with the day or the month. The error asks the user to specify that in the project file.
  */
-async function inspect({ path, choices }: FileSeedData, source: ImportSource): Promise<InspectedFile> {
+async function inspectFile({ path, choices }: FileSeedData, source: ImportSource): Promise<InspectedFile> {
   let view: InspectedFile | null = null;
   for await (const scanned of scanFile(source, choices)) view = scanned.view;
   if (view?.hasRows !== true) throw new UnreadableFile(`${path} has no records`);

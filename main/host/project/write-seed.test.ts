@@ -44,9 +44,14 @@ function createWorld(step: () => void) {
         write(batch) {
           for (const [partition, log] of logs.entries()) {
             step();
-            const own = batch.filter((record) => (record.partition ?? (record.key?.[0] ?? 0) % 3) === partition);
+            const partitionRecords = batch.filter(
+              (record) => (record.partition ?? (record.key?.[0] ?? 0) % 3) === partition,
+            );
             log.push(
-              ...own.map(({ key, value }) => ({ key: key && encodeBase64(key), value: value && encodeBase64(value) })),
+              ...partitionRecords.map(({ key, value }) => ({
+                key: key && encodeBase64(key),
+                value: value && encodeBase64(value),
+              })),
             );
           }
           return Promise.resolve(null);

@@ -10,7 +10,7 @@ import type {
 import { canProbeWrites, type OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
 import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
 
-const sorted = (names: Iterable<string>): string[] =>
+const sortNames = (names: Iterable<string>): string[] =>
   [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 
 /**
@@ -24,9 +24,11 @@ export function compareOutageOutcomes(
   const { prediction, clone } = plan;
   const untestable = clone.topics.map(({ name }) => name).filter((name) => !canProbeWrites(name));
   const predicted: OutageOutcome = {
-    offline: sorted(prediction.offline),
-    writesRefused: sorted(prediction.writesRefused.filter((name) => !untestable.includes(name.replace(/-\d+$/, '')))),
-    groupsStopped: sorted(prediction.groupsStopped),
+    offline: sortNames(prediction.offline),
+    writesRefused: sortNames(
+      prediction.writesRefused.filter((name) => !untestable.includes(name.replace(/-\d+$/, ''))),
+    ),
+    groupsStopped: sortNames(prediction.groupsStopped),
     quorumLost: prediction.quorumLost,
   };
   const responses = {
@@ -35,9 +37,9 @@ export function compareOutageOutcomes(
     groupsStopped: Object.fromEntries(observation === null ? [] : findStoppedGroups(plan.groups, observation)),
   };
   const observed = observation && {
-    offline: sorted(Object.keys(responses.offline)),
-    writesRefused: sorted(Object.keys(responses.writesRefused)),
-    groupsStopped: sorted(Object.keys(responses.groupsStopped)),
+    offline: sortNames(Object.keys(responses.offline)),
+    writesRefused: sortNames(Object.keys(responses.writesRefused)),
+    groupsStopped: sortNames(Object.keys(responses.groupsStopped)),
     quorumLost: observation.isQuorumLost,
   };
   const untestableNote = {
@@ -84,11 +86,14 @@ function findDifferences(
   unknown: OutageRehearsalPlan['prediction']['unknown'],
 ): OutagePredictionMismatch[] {
   const compareList = (field: OutageImpactKind, undecided: readonly string[]): OutagePredictionMismatch[] => {
-    const only = (side: OutagePredictionMismatch['only'], names: readonly string[], others: ReadonlySet<string>) =>
-      names.filter((name) => !others.has(name)).map((subject) => ({ field, subject, only: side }));
+    const findOneSided = (
+      side: OutagePredictionMismatch['only'],
+      names: readonly string[],
+      others: ReadonlySet<string>,
+    ) => names.filter((name) => !others.has(name)).map((subject) => ({ field, subject, only: side }));
     return [
-      ...only('predicted', predicted[field], new Set(observed[field])),
-      ...only('observed', observed[field], new Set([...predicted[field], ...undecided])),
+      ...findOneSided('predicted', predicted[field], new Set(observed[field])),
+      ...findOneSided('observed', observed[field], new Set([...predicted[field], ...undecided])),
     ];
   };
   const isQuorumDifferent = predicted.quorumLost !== null && predicted.quorumLost !== observed.quorumLost;

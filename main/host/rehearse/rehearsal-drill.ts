@@ -78,9 +78,9 @@ export function buildOutageDrillPlan(
   const kill = (id: number) => step({ kind: 'broker', verb: 'kill', who: { kind: 'id', id } });
   const react = (ids: readonly number[]) =>
     measure('Wait until the controller reacts', () => measurements.waitForReaction(ids));
-  const warmUp = (kind: 'acknowledged' | 'consumed', by: string): PlannedStep => ({
-    ...step({ kind: 'wait', wait: { kind, by, more: 1 }, withinMs: warmUpMs }),
-    text: kind === 'consumed' ? `Wait until group ${by} is consuming` : `Wait until ${by} is producing`,
+  const warmUp = (kind: 'acknowledged' | 'consumed', clientName: string): PlannedStep => ({
+    ...step({ kind: 'wait', wait: { kind, by: clientName, more: 1 }, withinMs: warmUpMs }),
+    text: kind === 'consumed' ? `Wait until group ${clientName} is consuming` : `Wait until ${clientName} is producing`,
   });
   const reproduce = downIds.map((id) => ({ ...kill(id), text: `Kill broker ${id} to match the source’s state` }));
   const outage = without.length === 0 ? 'Current cluster state' : `Without ${formatOutageTargets(without)}`;

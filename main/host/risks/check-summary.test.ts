@@ -11,10 +11,10 @@ import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts'
 import { listOutageReportSections } from './summary-words.ts';
 
 const broker = (id: number) => [{ kind: 'broker', id } as const];
-const tight = buildTestTopic('orders', undefined, { 'min.insync.replicas': '3' });
+const noSpareReplicaTopic = buildTestTopic('orders', undefined, { 'min.insync.replicas': '3' });
 
 test('--fail-on fails for a finding at or above the given level, unless the finding or its check is ignored', () => {
-  const report = runHealthChecks(buildTestClusterShape({ topics: [tight] }));
+  const report = runHealthChecks(buildTestClusterShape({ topics: [noSpareReplicaTopic] }));
   expect(computeHealthCheckVerdict(report, 'critical', [])).toBe('passed');
   expect(computeHealthCheckVerdict(report, 'warning', [])).toBe('failed');
   expect(computeHealthCheckVerdict(report, 'info', ['single-replica'])).toBe('failed');
@@ -33,7 +33,9 @@ test('--fail-on warning reports "incomplete" if the data for a warning-level hea
 
 test('the outage verdict is "passed" if everything stays available, and "incomplete" if the quorum state is unknown', () => {
   expect(computeOutageVerdict(summarizeOutage(buildTestClusterShape(), broker(2)))).toBe('passed');
-  expect(computeOutageVerdict(summarizeOutage(buildTestClusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
+  expect(
+    computeOutageVerdict(summarizeOutage(buildTestClusterShape({ topics: [noSpareReplicaTopic] }), broker(2))),
+  ).toBe('failed');
   expect(computeOutageVerdict(summarizeOutage(buildTestClusterShape({ quorum: null }), broker(2)))).toBe('incomplete');
   expect(
     summarizeOutage(buildTestClusterShape({ quorum: null, isQuorumUnreachable: true }), broker(2)).quorumLost,

@@ -52,12 +52,12 @@ export function summarizeOutage(shape: ClusterShape, targets: readonly OutageTar
   const cluster = toClusterBeforeOutage(shape);
   const controllers = (shape.quorum?.voters ?? []).map(({ id }): OutageTarget => ({ kind: 'broker', id }));
   const known = new Set([...listOutageTargets(cluster.brokers), ...controllers].map(formatOutageTarget));
-  const without = [...new Set(targets.map(formatOutageTarget))];
-  const unknown = without.find((target) => !known.has(target));
+  const failedTargets = [...new Set(targets.map(formatOutageTarget))];
+  const unknown = failedTargets.find((target) => !known.has(target));
   if (unknown !== undefined) {
     throw new ClusterError('UNKNOWN_BROKER', `this cluster has no ${unknown}`, `it has ${[...known].join(', ')}`);
   }
-  return { ...factsOf(shape), without, ...predictOutage(cluster, targets) };
+  return { ...factsOf(shape), without: failedTargets, ...predictOutage(cluster, targets) };
 }
 
 /**

@@ -17,8 +17,9 @@ const forecastMs = 24 * 3_600_000;
  */
 const growthObservedMsMin = 5000;
 
-const brokerStops = 'A log directory fails when its disk is full, and a broker stops when its last directory fails.';
-const freeSpace =
+const fullDiskConsequence =
+  'A log directory fails when its disk is full, and a broker stops when its last directory fails.';
+const freeSpaceAdvice =
   'Add disk space, move replicas to other brokers, or lower the retention of the largest topics. retention.bytes ' +
   'applies to each replica of each partition, and can be exceeded by one segment.';
 
@@ -37,7 +38,7 @@ export function checkDisks(evidence: HealthCheckInput): HealthFinding[] {
     .map((dir) => ({ ...dir, growthBytes: forecastGrowth(evidence, topics, dir) }))
     .filter(({ growthBytes, usableBytes }) => growthBytes > usableBytes);
   const unbounded = evidence.shape.topics.filter(isUnbounded);
-  const brokersOf = (own: readonly { readonly id: number }[]) => ({ brokers: own.map(({ id }) => id) });
+  const brokersOf = (directories: readonly { readonly id: number }[]) => ({ brokers: directories.map(({ id }) => id) });
   return [
     ...buildFindingsFromDraft('disk-filling:failed', {
       level: 'critical',
@@ -50,29 +51,29 @@ export function checkDisks(evidence: HealthCheckInput): HealthFinding[] {
     ...buildFindingsFromDraft('disk-filling:full', {
       level: full.some(({ usedShare }) => usedShare >= usedShareCritical) ? 'critical' : 'warning',
       title: `${formatCountWithPlural(full.length, 'disk is', 'disks are')} at least ${formatPercent(usedShareWarning)} full`,
-      consequence: brokerStops,
+      consequence: fullDiskConsequence,
       affected: brokersOf(full),
       details: full.map(
         ({ id, path, usedShare, usableBytes }) =>
           `broker ${id}, ${path}: ${formatPercent(usedShare)} used, ${formatBytes(usableBytes)} free`,
       ),
-      fix: freeSpace,
+      fix: freeSpaceAdvice,
     }),
     ...buildFindingsFromDraft('disk-filling:growth', {
       level: timeBetweenSamplesMs(evidence) >= groupStallThresholdMs ? 'warning' : 'info',
       title: `${plural(filling.length, 'disk')} may fill up within a day`,
-      consequence: `At the rate observed over ${formatDuration(timeBetweenSamplesMs(evidence))}, the logs outgrow the disk before retention limits them. ${brokerStops}`,
+      consequence: `At the rate observed over ${formatDuration(timeBetweenSamplesMs(evidence))}, the logs outgrow the disk before retention limits them. ${fullDiskConsequence}`,
       affected: brokersOf(filling),
       details: filling.map(
         ({ id, path, growthBytes, usableBytes }) =>
           `broker ${id}, ${path}: ${formatBytes(growthBytes)} more within a day, ${formatBytes(usableBytes)} free`,
       ),
-      fix: freeSpace,
+      fix: freeSpaceAdvice,
     }),
     ...buildFindingsFromDraft('disk-filling:unbounded', {
       level: 'info',
       title: `${formatCountWithPlural(unbounded.length, 'topic grows', 'topics grow')} without limit`,
-      consequence: `Neither retention nor compaction ever removes a record. ${brokerStops}`,
+      consequence: `Neither retention nor compaction ever removes a record. ${fullDiskConsequence}`,
       affected: { topics: unbounded.map(({ name }) => name) },
       details: unbounded.map((topic) => {
         const cause = retentionOf(topic)?.deletes ? 'retention.ms=-1, retention.bytes=-1' : 'cleanup.policy is empty';

@@ -95,8 +95,8 @@ export function formatPartitionLines<Item extends PartitionWithTopic>(
   located: readonly Item[],
   describe: (item: Item) => string,
 ): string[] {
-  return [...groupBy(located, ({ topic }) => topic)].flatMap(([topic, own]) =>
-    [...groupBy(own, describe)].map(([description, same]) => {
+  return [...groupBy(located, ({ topic }) => topic)].flatMap(([topic, topicPartitions]) =>
+    [...groupBy(topicPartitions, describe)].map(([description, same]) => {
       const numbers = distinct(same.map(({ partition }) => partition.partition));
       if (numbers.length === topic.partitions.length) return `${topic.name}: ${description}`;
       return `${topic.name}, partition${numbers.length === 1 ? '' : 's'} ${formatPartitionRanges(numbers)}: ${description}`;

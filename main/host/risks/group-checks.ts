@@ -64,11 +64,14 @@ const hasMoved = ({ before, committed }: TrackedPosition): boolean =>
 const groupCount = (items: readonly GroupPartition[]): number => distinct(items.map(({ group }) => group)).length;
 
 /** Returns a finding's `affected` and `details` fields. The details have one line per group and topic. */
-function groupFields<Item extends GroupPartition>(items: readonly Item[], describe: (own: readonly Item[]) => string) {
+function groupFields<Item extends GroupPartition>(
+  items: readonly Item[],
+  describe: (topicItems: readonly Item[]) => string,
+) {
   const details = [...groupBy(items, ({ group }) => group.groupId)].flatMap(([groupId, ofGroup]) =>
-    [...groupBy(ofGroup, ({ topic }) => topic).values()].flatMap((own) => {
-      const description = describe(own);
-      return formatPartitionLines(own, () => description).map((line) => `${groupId} on ${line}`);
+    [...groupBy(ofGroup, ({ topic }) => topic).values()].flatMap((topicItems) => {
+      const description = describe(topicItems);
+      return formatPartitionLines(topicItems, () => description).map((line) => `${groupId} on ${line}`);
     }),
   );
   const affected = {
@@ -79,10 +82,10 @@ function groupFields<Item extends GroupPartition>(items: readonly Item[], descri
   return { details, affected };
 }
 
-const sum = (own: readonly GroupPosition[], of: (position: GroupPosition) => number): number =>
-  own.reduce((total, each) => total + of(each), 0);
-const lagText = (own: readonly GroupPosition[]): string =>
-  `lag ${formatCount(sum(own, ({ highWatermark, next }) => highWatermark - next))}`;
+const sum = (items: readonly GroupPosition[], valueOf: (position: GroupPosition) => number): number =>
+  items.reduce((total, each) => total + valueOf(each), 0);
+const lagText = (items: readonly GroupPosition[]): string =>
+  `lag ${formatCount(sum(items, ({ highWatermark, next }) => highWatermark - next))}`;
 
 function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedPosition[]): HealthFinding[] {
   const deleting = positions.filter(({ topic }) => retentionOf(topic)?.deletes !== false);
@@ -93,10 +96,10 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
   );
   const bySize = intact.filter(isNearSizeLimit);
   const beyond = positions.filter(({ committed, highWatermark }) => committed > highWatermark);
-  const doubled = (own: readonly GroupPosition[], setting: string, limit: 'retentionMs' | 'retentionBytes') =>
+  const doubled = (items: readonly GroupPosition[], setting: string, limit: 'retentionMs' | 'retentionBytes') =>
     buildFix(
       `Let the consumers catch up. To gain time, the fix doubles ${setting}, which needs up to twice the disk space.`,
-      topicsOf(own).map((topic) =>
+      topicsOf(items).map((topic) =>
         buildTopicSettingsFixAction(topic.name, { [setting]: String(2 * (retentionOf(topic)?.[limit] ?? 0)) }),
       ),
     );
@@ -109,9 +112,9 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
       level: lost.some(({ group }) => group.memberCount !== 0) ? 'critical' : 'warning',
       title: `Records were deleted before ${plural(groupCount(lost), 'group')} read them`,
       consequence: `The committed offset is below the log start. After a restart, ${reset}`,
-      ...groupFields(lost, (own) => {
+      ...groupFields(lost, (topicPositions) => {
         return `${plural(
-          sum(own, ({ logStartOffset, committed }) => logStartOffset - committed),
+          sum(topicPositions, ({ logStartOffset, committed }) => logStartOffset - committed),
           'offset',
         )} deleted unread`;
       }),
@@ -121,9 +124,9 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
       level: 'warning',
       title: `${formatCountWithPlural(groupCount(byTime), 'group is', 'groups are')} about to lose records to retention.ms`,
       consequence: `The oldest unread record has used up over ${retentionLagWarningFraction * 100} % of its retention. ${soon}`,
-      ...groupFields(byTime, (own) => {
-        const periods = topicsOf(own).map((topic) => formatPeriod(retentionOf(topic)?.retentionMs ?? 0));
-        return `${lagText(own)}, retention ${periods.join()}`;
+      ...groupFields(byTime, (topicPositions) => {
+        const periods = topicsOf(topicPositions).map((topic) => formatPeriod(retentionOf(topic)?.retentionMs ?? 0));
+        return `${lagText(topicPositions)}, retention ${periods.join()}`;
       }),
       fix: doubled(byTime, 'retention.ms', 'retentionMs'),
     }),
@@ -140,9 +143,9 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
       consequence:
         'The topic was probably created again or truncated. If the log grows past the offset before a consumer ' +
         `resumes, the records below it are silently skipped. Otherwise ${reset}`,
-      ...groupFields(beyond, (own) => {
+      ...groupFields(beyond, (topicPositions) => {
         return `${plural(
-          sum(own, ({ committed, highWatermark }) => committed - highWatermark),
+          sum(topicPositions, ({ committed, highWatermark }) => committed - highWatermark),
           'offset',
         )} beyond the end`;
       }),
@@ -169,8 +172,8 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
  * offsets and stop the consumers first.
  */
 function resetFix(advice: string, positions: readonly GroupPosition[]): HealthFinding['fix'] {
-  const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, own]) => {
-    const topics = [...groupBy(own, ({ topic }) => topic.name)].flatMap(([name, same]) => [
+  const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, groupPositions]) => {
+    const topics = [...groupBy(groupPositions, ({ topic }) => topic.name)].flatMap(([name, same]) => [
       '--topic',
       `${name}:${same
         .map(({ partition }) => partition.partition)

@@ -23,14 +23,14 @@ import {
 
 const offsetsPartitionBytesMax = 1e9;
 /** By default, Kafka 4 rejects records whose timestamp is further in the future than this. */
-const aheadMsMax = 3_600_000;
+const futureTimestampMsMax = 3_600_000;
 /**
  * A timestamp below this limit was probably given in seconds. Read as milliseconds, the limit is in 1973. Read as
  * seconds, it is beyond the year 5000.
  */
 const secondsTimestampMax = 1e11;
 
-type Named = PartitionWithTopic & { readonly name: string };
+type NamedPartition = PartitionWithTopic & { readonly name: string };
 
 export function checkPartitionLogs(evidence: HealthCheckInput): HealthFinding[] {
   const all = evidence.shape.topics.flatMap((topic) =>
@@ -44,17 +44,20 @@ export function checkPartitionLogs(evidence: HealthCheckInput): HealthFinding[] 
   ];
 }
 
-function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all: readonly Named[]): HealthFinding[] {
+function checkTransactions(
+  { shape, hangingTransactions }: HealthCheckInput,
+  all: readonly NamedPartition[],
+): HealthFinding[] {
   const nameOf = ({ topic, partition }: HangingTransaction): string => partitionName(topic, partition);
-  const fields = (own: readonly HangingTransaction[]) => {
-    const names = new Set(own.map(nameOf));
+  const fields = (transactions: readonly HangingTransaction[]) => {
+    const names = new Set(transactions.map(nameOf));
     const blocked = all.filter(({ name }) => names.has(name));
     return {
       consequence:
         'The last stable offset cannot pass an open transaction. Consumers with isolation.level=read_committed stop ' +
         'there, and so does compaction.',
       affected: findAffectedResources(shape, blocked),
-      details: own.map(
+      details: transactions.map(
         (each) =>
           `${nameOf(each)}: producer ${each.producerId}, open from offset ${each.firstOffset}, last written ` +
           `${formatDuration(shape.readWallMs - each.lastWallMs)} ago${each.doubt === null ? '' : `; ${each.doubt}`}`,
@@ -96,7 +99,7 @@ function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all
   ];
 }
 
-const connectTopic =
+const connectTopicPattern =
   /^(.*(?:^|[-_.])(?:connect|mm2)(?:[-_.].*)?[-_.]|(?:connect|mm2)[-_.])(config|offset|status)(?:e?s)?([-_.].*)?$/;
 
 /**
@@ -105,13 +108,13 @@ const connectTopic =
  * set such as `my-connect-configs` and `my-connect-offsets`.
  */
 function connectTopics({ topics }: ClusterShape): readonly string[] {
-  const matches = topics.map(({ name }) => connectTopic.exec(name)).filter((match) => match !== null);
+  const matches = topics.map(({ name }) => connectTopicPattern.exec(name)).filter((match) => match !== null);
   return [...groupBy(matches, ([, prefix, , suffix]) => `${prefix} ${suffix ?? ''}`)]
-    .filter(([family, own]) => family === 'connect- ' || own.length > 1)
-    .flatMap(([, own]) => own.map(([name]) => name));
+    .filter(([family, familyMatches]) => family === 'connect- ' || familyMatches.length > 1)
+    .flatMap(([, familyMatches]) => familyMatches.map(([name]) => name));
 }
 
-function checkStateTopics(shape: ClusterShape, all: readonly Named[]): HealthFinding[] {
+function checkStateTopics(shape: ClusterShape, all: readonly NamedPartition[]): HealthFinding[] {
   const stateTopics = new Set([schemasTopic, offsetsTopic, transactionsTopic, ...connectTopics(shape)]);
   const deletingStateTopics = shape.topics.filter(
     (topic) => stateTopics.has(topic.name) && retentionOf(topic)?.deletes === true,
@@ -151,7 +154,7 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): HealthFin
   ];
 }
 
-function checkProducerIds({ producerCounts }: HealthCheckInput, all: readonly Named[]): HealthFinding[] {
+function checkProducerIds({ producerCounts }: HealthCheckInput, all: readonly NamedPartition[]): HealthFinding[] {
   const crowded = all.flatMap((each) => {
     const { first = 0, now = null } = producerCounts.get(each.name) ?? {};
     const count = now ?? first;
@@ -177,30 +180,30 @@ function checkProducerIds({ producerCounts }: HealthCheckInput, all: readonly Na
   });
 }
 
-function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readonly Named[]): HealthFinding[] {
+function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readonly NamedPartition[]): HealthFinding[] {
   const timed = all.flatMap((each) => {
     const [retention, timestamp] = [retentionOf(each.topic), maxTimestamps.get(each.name)];
     return retention?.deletes === true && retention.retentionMs >= 0 && timestamp !== undefined
       ? [{ ...each, timestamp }]
       : [];
   });
-  const future = timed.filter(({ timestamp }) => timestamp > shape.readWallMs + aheadMsMax);
+  const future = timed.filter(({ timestamp }) => timestamp > shape.readWallMs + futureTimestampMsMax);
   const inSeconds = timed.filter(({ timestamp }) => timestamp >= 0 && timestamp < secondsTimestampMax);
   const limitFix = (
     advice: string,
-    own: readonly PartitionWithTopic[],
+    affectedPartitions: readonly PartitionWithTopic[],
     setting: string,
     limitMs: (each: PartitionWithTopic['topic']) => number,
   ) =>
     buildFix(
       `${advice} After that, ${setting} (Kafka 3.6 and later) makes the brokers reject such records.`,
-      topicsOf(own)
+      topicsOf(affectedPartitions)
         .filter((topic) => Number(topic.effectiveSettings?.[setting]) > limitMs(topic))
         .map((topic) => buildTopicSettingsFixAction(topic.name, { [setting]: String(limitMs(topic)) })),
     );
-  const affected = (own: readonly Named[]) => ({
-    topics: own.map(({ topic }) => topic.name),
-    partitions: own.map(({ name }) => name),
+  const affected = (affectedPartitions: readonly NamedPartition[]) => ({
+    topics: affectedPartitions.map(({ topic }) => topic.name),
+    partitions: affectedPartitions.map(({ name }) => name),
   });
   return [
     ...buildFindingsFromDraft('timestamps-defeat-retention:future', {
@@ -215,7 +218,7 @@ function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readon
         'Correct the producer’s clock or time unit. Only retention.bytes or deleting records removes the existing segments.',
         future,
         'message.timestamp.after.max.ms',
-        () => aheadMsMax,
+        () => futureTimestampMsMax,
       ),
     }),
     ...buildFindingsFromDraft('timestamps-defeat-retention:past', {

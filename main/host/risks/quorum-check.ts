@@ -7,7 +7,7 @@ import { groupBy } from '../../core/group-by.ts';
 import { formatList } from '../../rehearsal/timeline/format.ts';
 import { buildFindingsFromDraft } from './finding.ts';
 
-const frozen =
+const quorumLossConsequence =
   'Without a majority of voters, the metadata freezes: no leader is elected and no ISR shrinks, so writes with ' +
   'acks=all time out on every partition that has a replica on a dead broker.';
 
@@ -16,7 +16,7 @@ export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterSha
     return buildFindingsFromDraft('fragile-quorum:no-leader', {
       level: 'critical',
       title: 'No active controller is responding',
-      consequence: `${frozen} Dead brokers stay listed as in sync, so the cluster looks healthier than it is.`,
+      consequence: `${quorumLossConsequence} Dead brokers stay listed as in sync, so the cluster looks healthier than it is.`,
       affected: {},
       details: ['Brokers are reachable, but DescribeQuorum gets no response.'],
       fix: 'Start the controllers that are down, and stop no other node until the quorum has a leader.',
@@ -36,7 +36,7 @@ export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterSha
     return buildFindingsFromDraft('fragile-quorum:node', {
       level: 'critical',
       title: 'The quorum cannot lose a node',
-      consequence: `It needs ${majority} of its ${voters.length} voters, and has ${caughtUp.length} that are caught up. ${frozen}`,
+      consequence: `It needs ${majority} of its ${voters.length} voters, and has ${caughtUp.length} that are caught up. ${quorumLossConsequence}`,
       affected: { brokers: caughtUp.filter((id) => byId.has(id)) },
       details,
       outage: byId.has(leaderId) ? { brokers: [leaderId], rack: null } : null,
@@ -46,15 +46,15 @@ export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterSha
           : `Start or repair voter${behind.length === 1 ? '' : 's'} ${formatList(behind)} before you stop another one.`,
     });
   }
-  return [...groupBy(brokers, ({ rack }) => rack)].flatMap(([rack, own]) => {
-    const ids = own.map(({ id }) => id);
+  return [...groupBy(brokers, ({ rack }) => rack)].flatMap(([rack, rackBrokers]) => {
+    const ids = rackBrokers.map(({ id }) => id);
     const remaining = caughtUp.filter((id) => !ids.includes(id)).length;
     // Skip a rack that contains all brokers, because the rack check already reports such a cluster.
-    if (rack === null || own.length === brokers.length || remaining >= majority) return [];
+    if (rack === null || rackBrokers.length === brokers.length || remaining >= majority) return [];
     return buildFindingsFromDraft(`fragile-quorum:rack:${rack}`, {
       level: 'critical',
       title: `The quorum cannot lose rack ${rack}`,
-      consequence: `It needs ${majority} of its ${voters.length} voters, and would keep ${remaining}. ${frozen}`,
+      consequence: `It needs ${majority} of its ${voters.length} voters, and would keep ${remaining}. ${quorumLossConsequence}`,
       affected: { brokers: ids.filter((id) => caughtUp.includes(id)) },
       details,
       outage: { brokers: ids, rack },

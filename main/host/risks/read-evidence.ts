@@ -61,7 +61,7 @@ export type ReadHealthCheckInputOptions = {
   pause(ms: number): Promise<void>;
 };
 
-type Reading = {
+type ReadContext = {
   readonly client: ClusterClient;
   readonly shape: ClusterShape;
   readonly gaps: MissingClusterDataCollector<HealthCheckDataKind>;
@@ -141,7 +141,7 @@ function nonEmptyPartitions({ topics }: ClusterShape, withInternal = false) {
     );
 }
 
-async function readMaxTimestamps({ client, shape, gaps }: Reading): Promise<ReadonlyMap<string, number>> {
+async function readMaxTimestamps({ client, shape, gaps }: ReadContext): Promise<ReadonlyMap<string, number>> {
   const queries = nonEmptyPartitions(shape).map((each) => ({
     ...each,
     timestamp: listOffsetsSpecialTimestamps.maxTimestamp,
@@ -156,7 +156,7 @@ async function readMaxTimestamps({ client, shape, gaps }: Reading): Promise<Read
  * permission.
  */
 async function readOffsetsByAge(
-  { client, shape, gaps }: Reading,
+  { client, shape, gaps }: ReadContext,
   positions: readonly GroupPosition[],
   ageMsOf: (position: GroupPosition) => number | null,
 ): Promise<ReadonlyMap<string, number>> {
@@ -205,7 +205,7 @@ async function readNextRecords(
  * Finds hanging transactions. Only partitions whose last stable offset is below the high watermark can have one, and at
  * most `openTransactionPartitionsMax` of them are searched.
  */
-async function readHangingTransactions({ client, shape, gaps }: Reading): Promise<readonly HangingTransaction[]> {
+async function readHangingTransactions({ client, shape, gaps }: ReadContext): Promise<readonly HangingTransaction[]> {
   const partitions = nonEmptyPartitions(shape, true);
   const queries = partitions.map((each) => ({ ...each, timestamp: listOffsetsSpecialTimestamps.latest }));
   const stable = await readOffsets(client, queries, { gaps, part: 'transactions', isolationLevel: readCommitted });
@@ -228,7 +228,7 @@ async function readHangingTransactions({ client, shape, gaps }: Reading): Promis
  * with fewer than `producersPerPartitionMax` records is skipped, because its producer count cannot reach that limit.
  */
 function chooseProducerSample(
-  { shape, gaps }: Reading,
+  { shape, gaps }: ReadContext,
   maxTimestamps: HealthCheckInput['maxTimestamps'],
 ): TopicPartition[] {
   const candidates = shape.topics
@@ -246,17 +246,18 @@ function chooseProducerSample(
 }
 
 async function countProducers(
-  { client, gaps }: Reading,
+  { client, gaps }: ReadContext,
   partitions: readonly TopicPartition[],
 ): Promise<ReadonlyMap<string, number>> {
   const counts = new Map<string, number>();
   const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
   await Promise.all(
-    [...byLeader.values()].map(async (led) => {
-      for (const chunk of splitIntoChunks(led, producerPartitionsPerRequest)) {
+    [...byLeader.values()].map(async (leaderPartitions) => {
+      for (const chunk of splitIntoChunks(leaderPartitions, producerPartitionsPerRequest)) {
         const { producers, problems } = await describeProducers(client, chunk);
         noteProblems(gaps, 'producers', chunk, problems);
-        for (const [name, own] of groupBy(producers, nameOf)) counts.set(name, own.length);
+        for (const [name, partitionProducers] of groupBy(producers, nameOf))
+          counts.set(name, partitionProducers.length);
       }
     }),
   );
@@ -264,7 +265,7 @@ async function countProducers(
 }
 
 function noteProblems(
-  gaps: Reading['gaps'],
+  gaps: ReadContext['gaps'],
   part: HealthCheckDataKind,
   partitions: readonly TopicPartition[],
   problems: ReadonlyMap<string, string>,

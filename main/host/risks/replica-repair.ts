@@ -91,10 +91,7 @@ export class ReplicationFixPlanner {
   }
 
   #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: ClusterShapeTopic): TopicRepair {
-    const factor = partitions.reduce(
-      (least, each) => Math.min(least, replicasBeforeReassignment(each).length),
-      Infinity,
-    );
+    const factor = partitions.reduce((min, each) => Math.min(min, replicasBeforeReassignment(each).length), Infinity);
     const wanted = Math.max(2, Math.min(minInSyncReplicas ?? 2, factor - 1));
     const placed = partitions.map((partition) => {
       const replicas =

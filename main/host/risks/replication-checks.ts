@@ -25,8 +25,8 @@ type PartitionWithReplicas = PartitionWithTopic & {
 };
 type Context = { readonly shape: ClusterShape; readonly planner: ReplicationFixPlanner };
 
-const isSingle = ({ replicas }: PartitionWithReplicas): boolean => replicas.length === 1;
-const hasNoSpare = ({ replicas, minimum }: PartitionWithReplicas): boolean =>
+const hasSingleReplica = ({ replicas }: PartitionWithReplicas): boolean => replicas.length === 1;
+const hasNoSpareReplica = ({ replicas, minimum }: PartitionWithReplicas): boolean =>
   replicas.length > 1 && minimum === replicas.length;
 
 export function checkReplication(shape: ClusterShape): HealthFinding[] {
@@ -41,19 +41,23 @@ export function checkReplication(shape: ClusterShape): HealthFinding[] {
   // On a cluster with one broker, skip the placement checks, because its topics cannot have more replicas.
   if (shape.brokers.length === 1) return checkCurrentState(shape, all);
   const ordinary = all.filter(({ topic }) => !topic.isInternal);
-  const weakInternal = all.filter((each) => each.topic.isInternal && (isSingle(each) || hasNoSpare(each)));
+  const weakInternal = all.filter(
+    (each) => each.topic.isInternal && (hasSingleReplica(each) || hasNoSpareReplica(each)),
+  );
   // Run the rack and durability checks only on partitions that tolerate the loss of one replica. The others already
   // have their own findings, and would be reported again for each rack.
-  const redundant = all.filter((each) => !isSingle(each) && !hasNoSpare(each));
+  const redundant = all.filter((each) => !hasSingleReplica(each) && !hasNoSpareReplica(each));
   return [
     ...checkCurrentState(shape, all),
-    ...singleReplica(context, ordinary.filter(isSingle)),
-    ...singleReplicaDefaults(shape),
-    ...restartStopsWrites(context, ordinary.filter(hasNoSpare)),
-    ...[...groupBy(weakInternal, ({ topic }) => topic.name)].flatMap(([name, own]) => weakTopic(context, name, own)),
-    ...weakInternalDefaults(shape),
-    ...rackLoss(context, redundant),
-    ...singleCopyAcks(context, redundant),
+    ...checkSingleReplica(context, ordinary.filter(hasSingleReplica)),
+    ...checkSingleReplicaDefaults(shape),
+    ...checkRestartStopsWrites(context, ordinary.filter(hasNoSpareReplica)),
+    ...[...groupBy(weakInternal, ({ topic }) => topic.name)].flatMap(([name, topicPartitions]) =>
+      checkWeakInternalTopic(context, name, topicPartitions),
+    ),
+    ...checkWeakInternalDefaults(shape),
+    ...checkRackLoss(context, redundant),
+    ...checkSingleCopyAcks(context, redundant),
   ];
 }
 
@@ -86,7 +90,7 @@ function replicaFields(shape: ClusterShape, placed: readonly PartitionWithReplic
   };
 }
 
-function singleReplica({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
+function checkSingleReplica({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
   const topics = topicsOf(placed);
   return buildFindingsFromDraft('single-replica', {
     level: 'critical',
@@ -97,7 +101,7 @@ function singleReplica({ shape, planner }: Context, placed: readonly PartitionWi
   });
 }
 
-function singleReplicaDefaults({ brokers }: ClusterShape): HealthFinding[] {
+function checkSingleReplicaDefaults({ brokers }: ClusterShape): HealthFinding[] {
   const risky = brokers.filter(
     ({ settings }) =>
       settings?.['default.replication.factor'] === '1' && isBooleanSettingTrue(settings['auto.create.topics.enable']),
@@ -114,7 +118,10 @@ function singleReplicaDefaults({ brokers }: ClusterShape): HealthFinding[] {
   });
 }
 
-function restartStopsWrites({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
+function checkRestartStopsWrites(
+  { shape, planner }: Context,
+  placed: readonly PartitionWithReplicas[],
+): HealthFinding[] {
   const topics = topicsOf(placed);
   return buildFindingsFromDraft('restart-stops-writes', {
     level: 'warning',
@@ -133,7 +140,7 @@ const internalTopicEffects: Readonly<Record<string, string>> = {
   __share_group_state: 'share groups cannot store acknowledgements, and stop receiving records',
 };
 
-function weakTopic(
+function checkWeakInternalTopic(
   { shape, planner }: Context,
   name: string,
   placed: readonly PartitionWithReplicas[],
@@ -141,7 +148,7 @@ function weakTopic(
   const effect = internalTopicEffects[name] ?? 'its partitions accept no writes';
   return buildFindingsFromDraft(`weak-internal-topic:${name}`, {
     level: 'critical',
-    title: placed.some(isSingle) ? `${name} has only one replica` : `Any restart stops writes to ${name}`,
+    title: placed.some(hasSingleReplica) ? `${name} has only one replica` : `Any restart stops writes to ${name}`,
     consequence: `While a broker with one of its replicas is down, ${effect}.`,
     ...replicaFields(shape, placed),
     fix: planner.fix(
@@ -160,7 +167,7 @@ const creationSettings = {
  * Reports broker settings that would create `__consumer_offsets` or `__transaction_state` with a single replica. A
  * topic that already exists is skipped, because these settings apply only at creation.
  */
-function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): HealthFinding[] {
+function checkWeakInternalDefaults({ brokers, topics, gaps }: ClusterShape): HealthFinding[] {
   if (gaps.some(({ part }) => part === 'topics')) return [];
   const risky = Object.entries(creationSettings)
     .filter(([topic]) => !topics.some(({ name }) => name === topic))
@@ -241,17 +248,17 @@ function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithRepli
   ];
 }
 
-function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
+function checkRackLoss({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
   const racks = groupBy(
     shape.brokers.filter(({ isRackKnown }) => isRackKnown),
     ({ rack }) => rack,
   );
   const rackless = racks.get(null) ?? [];
-  const named = [...racks].flatMap(([rack, brokers]) => (rack === null ? [] : [{ rack, brokers }]));
-  const [first] = named;
+  const namedRacks = [...racks].flatMap(([rack, brokers]) => (rack === null ? [] : [{ rack, brokers }]));
+  const [first] = namedRacks;
   if (first === undefined) return [];
-  if (first.brokers.length === shape.brokers.length) return singleRack(first.rack, first.brokers);
-  const ofRack = ({ rack, brokers }: (typeof named)[number]): HealthFinding[] => {
+  if (first.brokers.length === shape.brokers.length) return singleRackFindings(first.rack, first.brokers);
+  const ofRack = ({ rack, brokers }: (typeof namedRacks)[number]): HealthFinding[] => {
     const ids = brokers.map(({ id }) => id);
     const outside = ({ replicas }: PartitionWithReplicas): number => replicas.filter((id) => !ids.includes(id)).length;
     const offline = placed.filter((each) => outside(each) === 0);
@@ -282,7 +289,7 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
     ];
   };
   return [
-    ...named.flatMap(ofRack),
+    ...namedRacks.flatMap(ofRack),
     ...buildFindingsFromDraft('rack-loss:no-rack', {
       level: 'warning',
       title: `${formatCountWithPlural(rackless.length, 'broker has', 'brokers have')} no rack, although others do`,
@@ -294,7 +301,7 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
   ];
 }
 
-function singleRack(rack: string, brokers: readonly ClusterShapeBroker[]): HealthFinding[] {
+function singleRackFindings(rack: string, brokers: readonly ClusterShapeBroker[]): HealthFinding[] {
   const ids = brokers.map(({ id }) => id);
   return buildFindingsFromDraft('rack-loss:single-rack', {
     level: 'warning',
@@ -307,14 +314,17 @@ function singleRack(rack: string, brokers: readonly ClusterShapeBroker[]): Healt
   });
 }
 
-function singleCopyAcks({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
+function checkSingleCopyAcks({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
   const weak = placed.filter(({ minimum }) => minimum === 1);
   const unclean = weak.filter(({ topic }) => topic.allowsUncleanElection === true);
   const clean = weak.filter(({ topic }) => topic.allowsUncleanElection !== true);
-  const fields = (own: readonly PartitionWithReplicas[]) => ({
-    affected: findAffectedResources(shape, own),
-    details: formatPartitionLines(own, placementText),
-    fix: planner.fix('Require two in-sync replicas, and keep a third so that a broker can restart.', topicsOf(own)),
+  const fields = (affectedPartitions: readonly PartitionWithReplicas[]) => ({
+    affected: findAffectedResources(shape, affectedPartitions),
+    details: formatPartitionLines(affectedPartitions, placementText),
+    fix: planner.fix(
+      'Require two in-sync replicas, and keep a third so that a broker can restart.',
+      topicsOf(affectedPartitions),
+    ),
   });
   const shrinks = 'The ISR can shrink to the leader alone, and acks=all then means one disk.';
   return [

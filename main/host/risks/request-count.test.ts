@@ -68,12 +68,12 @@ const responses: Readonly<Record<string, (request: never, brokerId: number) => o
   }),
   OffsetFetch: ({ groups }: OffsetFetchRequest) => ({
     groups: groups.map(({ groupId }) => {
-      const own = partitions.map(({ partitionIndex }) => ({
+      const committedOffsets = partitions.map(({ partitionIndex }) => ({
         partitionIndex,
         errorCode: 0,
         committedOffset: endOffset - 5,
       }));
-      return { groupId, errorCode: 0, topics: [{ name: groupId, partitions: own }] };
+      return { groupId, errorCode: 0, topics: [{ name: groupId, partitions: committedOffsets }] };
     }),
   }),
   DescribeProducers: (request: DescribeProducersRequest) => ({

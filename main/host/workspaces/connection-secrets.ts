@@ -17,11 +17,11 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 
 const fileName = 'secrets.json';
-const none: ConnectionSecrets = { password: null, privateKey: null };
+const noSecrets: ConnectionSecrets = { password: null, privateKey: null };
 
 export function readSecrets(disk: Disk, directory: ClusterDirectory): ConnectionSecrets {
   const path = directory.file(fileName);
-  if (!disk.exists(path)) return none;
+  if (!disk.exists(path)) return noSecrets;
   try {
     return v.parse(secretsSchema, JSON.parse(Buffer.from(disk.readFile(path)).toString('utf8')));
   } catch (error) {
@@ -43,7 +43,7 @@ export function writeSecrets(disk: Disk, directory: ClusterDirectory, secrets: C
   else disk.writeFileAtomic(path, Buffer.from(JSON.stringify(secrets)));
 }
 
-type Changed<T> = { readonly [Name in keyof T]?: T[Name] | undefined };
+type PartialUpdate<T> = { readonly [Name in keyof T]?: T[Name] | undefined };
 
 export type SavedConnection = { readonly settings: ExternalSettings; readonly secrets: ConnectionSecrets };
 /** Saved registry settings with their secrets, which may come from another connection that shares the registry. */
@@ -57,12 +57,12 @@ export type SavedRegistrySettings = { readonly settings: RegistrySettings; reado
  */
 export function resolveConnectionSecrets(
   now: ExternalSettings,
-  given: Changed<ConnectionSecrets>,
+  given: PartialUpdate<ConnectionSecrets>,
   { kept, registry }: { readonly kept: SavedConnection | null; readonly registry: SavedRegistrySettings | null },
   hasAgreedToDisableTls: boolean,
 ): ConnectionSecrets {
   const registryValues = registrySecrets(now, given, registry);
-  if (kept === null) return { ...none, ...defined(given), ...registryValues };
+  if (kept === null) return { ...noSecrets, ...omitUndefined(given), ...registryValues };
   const { settings: before, secrets } = kept;
   if (disablesTls(before, now) && !hasAgreedToDisableTls) {
     const message = `${now.protocol} is not encrypted, but this connection used TLS`;
@@ -72,13 +72,13 @@ export function resolveConnectionSecrets(
       `choose ${before.protocol}, or confirm that you want to continue without TLS`,
     );
   }
-  if (canReuseSavedSecrets(before, now)) return { ...secrets, ...defined(given), ...registryValues };
+  if (canReuseSavedSecrets(before, now)) return { ...secrets, ...omitUndefined(given), ...registryValues };
   const isMissing = (name: keyof ConnectionSecrets) => given[name] === undefined && secrets[name] !== null;
   const isEnteredHere = (now.loginFrom?.from ?? 'form') === 'form';
   if (usesSasl(now.protocol) && isEnteredHere && isMissing('password'))
     throw secretBoundElsewhereError('password', before);
   if (usesTls(now.protocol) && isMissing('privateKey')) throw secretBoundElsewhereError('private key', before);
-  return { ...none, ...defined(given), ...registryValues };
+  return { ...noSecrets, ...omitUndefined(given), ...registryValues };
 }
 
 /**
@@ -87,16 +87,16 @@ export function resolveConnectionSecrets(
  */
 function registrySecrets(
   { registry }: ExternalSettings,
-  given: Changed<ConnectionSecrets>,
+  given: PartialUpdate<ConnectionSecrets>,
   kept: SavedRegistrySettings | null,
 ): Partial<ConnectionSecrets> {
   const isSame = registry && kept && canReuseRegistrySecrets(kept.settings, registry);
-  const use = (name: 'registryPassword' | 'registryKey', what: string, isUsed: boolean): string | null => {
+  const use = (name: 'registryPassword' | 'registryKey', label: string, isUsed: boolean): string | null => {
     const saved = kept?.secrets[name] ?? null;
     if (!isUsed) return null;
     if (given[name] !== undefined) return given[name];
     if (saved === null || isSame) return saved;
-    throw secretBoundElsewhereError(what, { bootstrap: kept?.settings.url ?? '' });
+    throw secretBoundElsewhereError(label, { bootstrap: kept?.settings.url ?? '' });
   };
   return {
     registryPassword: use('registryPassword', 'registry password', (registry?.login ?? 'none') !== 'none'),
@@ -104,18 +104,20 @@ function registrySecrets(
   };
 }
 
-function secretBoundElsewhereError(what: string, { bootstrap }: Pick<ExternalSettings, 'bootstrap'>): ClusterError {
+function secretBoundElsewhereError(label: string, { bootstrap }: Pick<ExternalSettings, 'bootstrap'>): ClusterError {
   return new ClusterError(
     'SAVED_FOR_OTHERS',
-    `the saved ${what} is for ${bootstrap}`,
+    `the saved ${label} is for ${bootstrap}`,
     'enter it again for this address',
   );
 }
 
-const names = ['password', 'privateKey', 'sessionToken', 'registryPassword', 'registryKey'] as const;
+const allSecretNames = ['password', 'privateKey', 'sessionToken', 'registryPassword', 'registryKey'] as const;
 
-function defined(secrets: Changed<ConnectionSecrets>): Partial<ConnectionSecrets> {
-  return Object.fromEntries(names.flatMap((name) => (secrets[name] === undefined ? [] : [[name, secrets[name]]])));
+function omitUndefined(secrets: PartialUpdate<ConnectionSecrets>): Partial<ConnectionSecrets> {
+  return Object.fromEntries(
+    allSecretNames.flatMap((name) => (secrets[name] === undefined ? [] : [[name, secrets[name]]])),
+  );
 }
 
 export function pickRegistrySecrets({ registryPassword, registryKey }: Partial<ConnectionSecrets>) {
@@ -123,5 +125,5 @@ export function pickRegistrySecrets({ registryPassword, registryKey }: Partial<C
 }
 
 export function secretNames(secrets: ConnectionSecrets): readonly (keyof ConnectionSecrets)[] {
-  return names.filter((name) => (secrets[name] ?? null) !== null);
+  return allSecretNames.filter((name) => (secrets[name] ?? null) !== null);
 }

@@ -21,11 +21,11 @@ export function listLocalClusterPorts(first: number, brokers: number): number[] 
 export async function findFreePortRange(
   network: Network,
   brokers: number,
-  taken: ReadonlySet<number>,
+  reservedPorts: ReadonlySet<number>,
 ): Promise<number> {
   for (let first = defaultPort; first + metricsPortOffset + brokers <= lastPort; first += rangeStep) {
     const ports = listLocalClusterPorts(first, brokers);
-    if (ports.some((port) => taken.has(port))) continue;
+    if (ports.some((port) => reservedPorts.has(port))) continue;
     const free = await Promise.all(ports.map((port) => isFree(network, port)));
     if (free.every(Boolean)) return first;
   }

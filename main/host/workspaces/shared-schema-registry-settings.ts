@@ -25,10 +25,10 @@ export class SharedSchemaRegistrySettings {
    * and secrets instead. Throws ClusterError if its settings differ from `registry`.
    */
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistrySettings | null {
-    const own = id === null ? null : this.#savedRegistryOf(id);
-    if (registry?.name === undefined || own?.settings.name === registry.name) return own;
+    const savedRegistry = id === null ? null : this.#savedRegistryOf(id);
+    if (registry?.name === undefined || savedRegistry?.settings.name === registry.name) return savedRegistry;
     const [other] = this.#connectionsSharing(registry.name, id);
-    if (other === undefined) return own;
+    if (other === undefined) return savedRegistry;
     if (isSame(other.settings.registry, registry)) return this.#savedRegistryOf(other.id);
     throw new ClusterError(
       'REGISTRY_NAME_TAKEN',

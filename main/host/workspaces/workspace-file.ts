@@ -26,8 +26,8 @@ export type WorkspaceFile = {
   readonly connect?: ConnectSettingsWithSecrets | undefined;
 };
 
-const head = v.object({ format: v.literal(format), version: v.number() });
-const body = v.object({
+const headerSchema = v.object({ format: v.literal(format), version: v.number() });
+const bodySchema = v.object({
   name: v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60)),
   settings: workspaceSettingsSchema,
   secrets: v.optional(secretsSchema),
@@ -38,30 +38,30 @@ export function serializeWorkspaceFile({ name, settings, secrets, connect }: Wor
   return `${JSON.stringify({ format, version, name, settings, secrets, connect }, null, 2)}\n`;
 }
 
-/** Throws ClusterError if the file is invalid. `where` names the file in the message. */
-export function parseWorkspaceFile(text: string, where: string): WorkspaceFile {
+/** Throws ClusterError if the file is invalid. `sourceName` names the file in the message. */
+export function parseWorkspaceFile(text: string, sourceName: string): WorkspaceFile {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new ClusterError('WORKSPACE_DAMAGED', `${where} is not JSON`, 'export the workspace again', error);
+    throw new ClusterError('WORKSPACE_DAMAGED', `${sourceName} is not JSON`, 'export the workspace again', error);
   }
-  const stated = v.safeParse(head, value);
+  const stated = v.safeParse(headerSchema, value);
   if (!stated.success) {
     const advice = `it must begin with "format": "${format}" and "version": ${version}`;
-    throw new ClusterError('WORKSPACE_DAMAGED', `${where} is not a workspace file`, advice);
+    throw new ClusterError('WORKSPACE_DAMAGED', `${sourceName} is not a workspace file`, advice);
   }
   if (stated.output.version !== version) {
     throw new ClusterError(
       'WORKSPACE_TOO_NEW',
-      `${where} has version ${stated.output.version}, but this version of Highwater reads version ${version}`,
+      `${sourceName} has version ${stated.output.version}, but this version of Highwater reads version ${version}`,
       'use the version that wrote it',
     );
   }
-  const read = v.safeParse(body, value);
+  const read = v.safeParse(bodySchema, value);
   if (read.success) return read.output;
   const [issue] = read.issues;
-  const message = `${where}: ${v.getDotPath(issue) ?? 'the file'}: ${issue.message}`;
+  const message = `${sourceName}: ${v.getDotPath(issue) ?? 'the file'}: ${issue.message}`;
   throw new ClusterError('WORKSPACE_DAMAGED', message, 'correct the value and try again');
 }
 
@@ -69,8 +69,8 @@ export function parseWorkspaceFile(text: string, where: string): WorkspaceFile {
 const deviceName = /^(con|prn|aux|nul|com\d|lpt\d)$/;
 
 /** Derives a directory name from a workspace name. The result differs from all of `taken`, ignoring case. */
-export function deriveUniqueWorkspaceId(name: string, taken: ReadonlySet<string>): string {
-  const lower = new Set([...taken].map((each) => each.toLowerCase()));
+export function deriveUniqueWorkspaceId(name: string, existingIds: ReadonlySet<string>): string {
+  const lower = new Set([...existingIds].map((each) => each.toLowerCase()));
   const plain = name.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase();
   const slug = plain.replaceAll(/[^a-z0-9]+/g, '-').replaceAll(/^-+|-+$/g, '');
   const base = slug.slice(0, 40) || 'workspace';

@@ -3,7 +3,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { WorkspaceLifecycle } from './workspace-lifecycle.ts';
 
-function host() {
+function createLifecycle() {
   const log: string[] = [];
   const workspace = new WorkspaceLifecycle({
     uiUrl: () => null,
@@ -29,7 +29,7 @@ function host() {
 }
 
 test('a subscription is reconnected when the workspace’s cluster restarts', async () => {
-  const { workspace, cluster, log } = host();
+  const { workspace, cluster, log } = createLifecycle();
   const end = workspace.subscribe((api) => api.subscribe('cluster.delta', () => undefined));
   await workspace.start(() => Promise.resolve(cluster('the first')));
   await workspace.stop();
@@ -47,9 +47,9 @@ test('a subscription is reconnected when the workspace’s cluster restarts', as
 });
 
 test('the error for a port in use advises changing the workspace’s port and does not mention --port', async () => {
-  const { workspace } = host();
-  const taken = new ClusterError('PORT_TAKEN', 'port 9092 is taken', 'give another one with --port');
-  await expect(workspace.start(() => Promise.reject(taken))).rejects.toMatchObject({ code: 'PORT_TAKEN' });
+  const { workspace } = createLifecycle();
+  const portTakenError = new ClusterError('PORT_TAKEN', 'port 9092 is taken', 'give another one with --port');
+  await expect(workspace.start(() => Promise.reject(portTakenError))).rejects.toMatchObject({ code: 'PORT_TAKEN' });
   expect(workspace.view).toMatchObject({
     state: 'failed',
     problem: 'port 9092 is taken. stop the program that uses this port, or change the workspace’s first port',
@@ -59,7 +59,7 @@ test('the error for a port in use advises changing the workspace’s port and do
 });
 
 test('a cluster stopped while starting is not marked as failed', async () => {
-  const { workspace, cluster } = host();
+  const { workspace, cluster } = createLifecycle();
   let fail = (_: Error): void => undefined;
   const starting = new Promise<{ readyMs: number }>((_, reject) => (fail = reject));
   await workspace.start(() => Promise.resolve(cluster('it', () => starting)));
@@ -71,7 +71,7 @@ test('a cluster stopped while starting is not marked as failed', async () => {
 });
 
 test('if close() is called while the cluster is being created, the cluster is never started', async () => {
-  const { workspace, cluster, log } = host();
+  const { workspace, cluster, log } = createLifecycle();
   let open = (_: LocalOrExternalCluster): void => undefined;
   const started = workspace.start(() => new Promise((resolve) => (open = resolve)));
   await workspace.close();
@@ -81,7 +81,7 @@ test('if close() is called while the cluster is being created, the cluster is ne
 });
 
 test('stop() cancels a start that is still creating the cluster, and a later start succeeds', async () => {
-  const { workspace, cluster, log } = host();
+  const { workspace, cluster, log } = createLifecycle();
   const opened: ((cluster: LocalOrExternalCluster) => void)[] = [];
   const open = () => new Promise<LocalOrExternalCluster>((resolve) => opened.push(resolve));
   const first = workspace.start(open);
@@ -98,7 +98,7 @@ test('stop() cancels a start that is still creating the cluster, and a later sta
 });
 
 test('close waits for a stop that is already in progress', async () => {
-  const { workspace, cluster } = host();
+  const { workspace, cluster } = createLifecycle();
   let finishStop = (): void => undefined;
   const stop = () => new Promise<void>((resolve) => (finishStop = resolve));
   await workspace.start(() => Promise.resolve({ ...cluster('it'), stop }));

@@ -20,7 +20,7 @@ import { WorkspaceManager } from './workspace-manager.ts';
 
 const jaas = 'listener.name.sasl_plaintext.plain.sasl.jaas.config';
 const configs = { 'num.partitions': '2', 'delegation.token.secret.key': 'hush', [jaas]: 'x required user_a="b";' };
-const hidden = { 'num.partitions': '2', 'delegation.token.secret.key': '[hidden]', [jaas]: '[hidden]' };
+const maskedConfigs = { 'num.partitions': '2', 'delegation.token.secret.key': '[hidden]', [jaas]: '[hidden]' };
 type Local = Extract<InputOf<'workspaces.create'>['settings'], { kind: 'local' }>;
 const local: Local = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs };
 
@@ -40,7 +40,10 @@ const secured: ExternalWorkspace = {
  * Creates the app on a simulated disk. A test can delay or fail a cluster's startup by returning a promise from the
  * `opening` callback. If the callback returns null, a stub cluster is used immediately.
  */
-function open(opening: (id: string) => Promise<LocalOrExternalCluster> | null = () => null, isEphemeral = false) {
+function createManager(
+  opening: (id: string) => Promise<LocalOrExternalCluster> | null = () => null,
+  isEphemeral = false,
+) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
   const processes = { pid: 1, isAlive: () => false, lockHolder: () => null } as unknown as Processes;
@@ -68,59 +71,59 @@ function open(opening: (id: string) => Promise<LocalOrExternalCluster> | null = 
 }
 
 test('secret configs are hidden in lists and exports, and survive an update that sends the placeholder', async () => {
-  const { handlers, store } = open();
+  const { handlers, store } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   const { workspaces } = await handlers['workspaces.list']({});
   const shown = workspaces.find((each) => each.id === id)?.settings;
-  expect(shown).toMatchObject({ configs: hidden });
+  expect(shown).toMatchObject({ configs: maskedConfigs });
   expect((await handlers['workspaces.export']({ id })).text).not.toMatch(/hush|user_a|hidden/);
   expect((await handlers['workspaces.export']({ id, withSecrets: true })).text).toContain('hush');
   await handlers['workspaces.update']({
     id,
     name: 'orders',
-    settings: { ...local, configs: { ...hidden, 'num.partitions': '3' } },
+    settings: { ...local, configs: { ...maskedConfigs, 'num.partitions': '3' } },
   });
   expect(store.get(id).settings).toMatchObject({ configs: { ...configs, 'num.partitions': '3' } });
 });
 
 test('a `[hidden]` placeholder is rejected if no value was saved for that config', async () => {
-  const { handlers } = open();
-  const made = handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: hidden } });
-  await expect(made).rejects.toMatchObject({ code: 'HIDDEN_VALUE' });
+  const { handlers } = createManager();
+  const creation = handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: maskedConfigs } });
+  await expect(creation).rejects.toMatchObject({ code: 'HIDDEN_VALUE' });
 });
 
-async function connection() {
-  const { handlers, store } = open();
+async function createConnection() {
+  const { handlers, store } = createManager();
   const secrets = { password: 'saved' };
   const { id } = await handlers['workspaces.create']({ name: 'theirs', settings: secured, secrets });
   const change = async (
     settings: ExternalWorkspace,
-    more: { secrets?: { password: string }; withoutTls?: true } = {},
-  ) => handlers['workspaces.update']({ id, name: 'theirs', settings, ...more });
+    extraInput: { secrets?: { password: string }; withoutTls?: true } = {},
+  ) => handlers['workspaces.update']({ id, name: 'theirs', settings, ...extraInput });
   const tryIt = async (settings: ExternalWorkspace) => handlers['workspaces.testConnection']({ id, settings });
   return { change, tryIt, password: () => store.secretsOf(id).password };
 }
 
-const elsewhere = { ...secured, bootstrap: 'evil.example:9093' };
+const otherHostSettings = { ...secured, bootstrap: 'evil.example:9093' };
 
 test('a saved password is reused only for the addresses it was saved for', async () => {
-  const { change, tryIt, password } = await connection();
-  await expect(tryIt(elsewhere)).rejects.toMatchObject({ code: 'SAVED_FOR_OTHERS' });
-  await expect(change(elsewhere)).rejects.toMatchObject({ code: 'SAVED_FOR_OTHERS' });
+  const { change, tryIt, password } = await createConnection();
+  await expect(tryIt(otherHostSettings)).rejects.toMatchObject({ code: 'SAVED_FOR_OTHERS' });
+  await expect(change(otherHostSettings)).rejects.toMatchObject({ code: 'SAVED_FOR_OTHERS' });
   await change({ ...secured, bootstrap: 'SASL_SSL://KAFKA-2.example:9093' });
   expect(password()).toBe('saved');
-  await change(elsewhere, { secrets: { password: 'theirs' } });
+  await change(otherHostSettings, { secrets: { password: 'theirs' } });
   expect(password()).toBe('theirs');
 });
 
 test('a saved password is discarded when one edit both changes the address and turns off SASL', async () => {
-  const { change, password } = await connection();
-  await change({ ...elsewhere, protocol: 'SSL' });
+  const { change, password } = await createConnection();
+  await change({ ...otherHostSettings, protocol: 'SSL' });
   expect(password()).toBeNull();
 });
 
 test('turning off TLS requires the user’s consent', async () => {
-  const { change, tryIt, password } = await connection();
+  const { change, tryIt, password } = await createConnection();
   const open = { ...secured, protocol: 'SASL_PLAINTEXT' } as const;
   await expect(tryIt(open)).rejects.toMatchObject({ code: 'ENDS_ENCRYPTION' });
   await expect(change(open)).rejects.toMatchObject({ code: 'ENDS_ENCRYPTION' });
@@ -129,7 +132,7 @@ test('turning off TLS requires the user’s consent', async () => {
 });
 
 test('schema registry secrets are hidden from the UI and from exports, and are never reused for another registry', async () => {
-  const { handlers, store } = open();
+  const { handlers, store } = createManager();
   const registry = {
     url: 'https://one.example,https://two.example',
     login: 'oauth',
@@ -166,7 +169,7 @@ test('schema registry secrets are hidden from the UI and from exports, and are n
 });
 
 test('connections with the same registry name share one schema registry password, and editing the registry updates them all', async () => {
-  const { handlers, store } = open();
+  const { handlers, store } = createManager();
   const registry = {
     name: 'payments',
     url: 'https://one.example',
@@ -183,7 +186,7 @@ test('connections with the same registry name share one schema registry password
   const stage = await create('stage');
   expect(store.secretsOf(stage).registryPassword).toBe('hush');
   await expect(create('test', { url: 'https://evil.example' })).rejects.toMatchObject({ code: 'REGISTRY_NAME_TAKEN' });
-  const alone = await create('alone', { name: undefined }, 'own');
+  const unshared = await create('alone', { name: undefined }, 'own');
 
   const moved = { ...registry, url: 'https://two.example' };
   const update = async (id: string, name: string, changed: RegistrySettings, secrets = {}) =>
@@ -192,7 +195,7 @@ test('connections with the same registry name share one schema registry password
   await update(stage, 'stage', moved, { registryPassword: 'new' });
   expect(store.get(shop).settings).toMatchObject({ registry: moved, bootstrap: secured.bootstrap });
   expect(store.secretsOf(shop)).toMatchObject({ password: 'saved', registryPassword: 'new' });
-  expect(store.get(alone).settings).toMatchObject({ registry: { url: 'https://one.example' } });
+  expect(store.get(unshared).settings).toMatchObject({ registry: { url: 'https://one.example' } });
   // Removing the registry name from one connection ends the sharing, so later edits to it do not affect the other
   // connection.
   await update(stage, 'stage', { ...moved, name: undefined });
@@ -212,7 +215,7 @@ test('connections with the same registry name share one schema registry password
 });
 
 test('a workspace cannot be deleted while it is being opened', async () => {
-  const { handlers, store } = open(() => new Promise(() => undefined));
+  const { handlers, store } = createManager(() => new Promise(() => undefined));
   const { id } = await handlers['workspaces.create']({ name: 'theirs', settings: secured, secrets: { password: 'p' } });
   void handlers['workspaces.start']({ id });
   await expect(async () => handlers['workspaces.delete']({ id })).rejects.toMatchObject({ code: 'WORKSPACE_RUNS' });
@@ -220,7 +223,7 @@ test('a workspace cannot be deleted while it is being opened', async () => {
 });
 
 test('an imported cluster gets new ports if another workspace uses the ports in the file', async () => {
-  const { handlers, store } = open();
+  const { handlers, store } = createManager();
   const plain: Local = { ...local, brokers: 3, configs: {} };
   await handlers['workspaces.create']({ name: 'here', settings: { ...plain, port: 20_000 } });
   const text = serializeWorkspaceFile({ name: 'there', settings: { ...plain, port: 20_002 } });
@@ -229,24 +232,27 @@ test('an imported cluster gets new ports if another workspace uses the ports in 
 });
 
 test('a cluster that never ran moves to free ports if its automatically chosen ports are taken', async () => {
-  const taken = new ClusterError('PORT_TAKEN', 'port 19092 is taken');
-  const openErrors = [taken, null, taken];
-  const { handlers, store, runtime } = open(() => {
+  const portTakenError = new ClusterError('PORT_TAKEN', 'port 19092 is taken');
+  const openErrors = [portTakenError, null, portTakenError];
+  const { handlers, store, runtime } = createManager(() => {
     const refusal = openErrors.shift() ?? null;
     return refusal && Promise.reject(refusal);
   });
   const plain: Local = { ...local, configs: {} };
   const { id } = await handlers['workspaces.create']({ name: 'here', settings: plain });
-  const named = await handlers['workspaces.create']({ name: 'named', settings: { ...plain, port: 20_000 } });
+  const fixedPortWorkspace = await handlers['workspaces.create']({
+    name: 'named',
+    settings: { ...plain, port: 20_000 },
+  });
   await runtime.network.listen({ host: '127.0.0.1', port: 19_092 }, () => undefined);
   await handlers['workspaces.start']({ id });
   expect(store.get(id).settings).toMatchObject({ port: 19_292 });
-  await expect(handlers['workspaces.start'](named)).rejects.toMatchObject({ code: 'PORT_TAKEN' });
-  expect(store.get(named.id).settings).toMatchObject({ port: 20_000 });
+  await expect(handlers['workspaces.start'](fixedPortWorkspace)).rejects.toMatchObject({ code: 'PORT_TAKEN' });
+  expect(store.get(fixedPortWorkspace.id).settings).toMatchObject({ port: 20_000 });
 });
 
 test('a workspace cannot start while it is being copied, and closing the app deletes the partial copy', async () => {
-  const { app, handlers, store, world, runtime } = open();
+  const { app, handlers, store, world, runtime } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'one', settings: { ...local, configs: {} } });
   const node = `${store.pathOf(id)}/node-1`;
   runtime.disk.makeDirectory(node);
@@ -263,7 +269,7 @@ test('a workspace cannot start while it is being copied, and closing the app del
 });
 
 test('preferences are stored per cluster and deleted with it', async () => {
-  const { handlers, runtime } = open();
+  const { handlers, runtime } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'remote', settings: secured });
   const scope = { workspace: id };
   await handlers['preferences.write']({ scope, name: '__proto__', value: '1' });
@@ -278,7 +284,7 @@ test('preferences are stored per cluster and deleted with it', async () => {
 });
 
 test('an ephemeral run keeps preferences only in memory', async () => {
-  const { handlers, runtime } = open(undefined, true);
+  const { handlers, runtime } = createManager(undefined, true);
   for (const scope of ['app', { workspace: null }] as const) {
     await handlers['preferences.write']({ scope, name: 'a', value: '1' });
     expect(await handlers['preferences.read']({ scope })).toEqual({ entries: [['a', '1']], isPersistent: false });
@@ -287,7 +293,7 @@ test('an ephemeral run keeps preferences only in memory', async () => {
 });
 
 test('rejects a preference write and leaves the file unchanged if it is damaged or would grow too large', async () => {
-  const { handlers, runtime } = open();
+  const { handlers, runtime } = createManager();
   const write = (name: string, value: string) => handlers['preferences.write']({ scope: 'app', name, value });
   await write('a', '1');
   expect(() => write('b', 'x'.repeat(preferenceLimits.bytesMax))).toThrow('limited to');
@@ -299,13 +305,13 @@ test('rejects a preference write and leaves the file unchanged if it is damaged 
 });
 
 test('hides a saved Kafka Connect password from the UI, exports it only on request, and rejects a changed URL', async () => {
-  const { handlers } = open();
+  const { handlers } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: {} } });
   const settings = { url: 'https://connect.example', login: 'basic', user: 'ann', readOnly: false } as const;
   await handlers['workspaces.setConnect']({ id, settings, secrets: { password: 'hush' } });
   await handlers['workspaces.setConnect']({ id, settings: { ...settings, readOnly: true }, secrets: {} });
-  const connectOf = async (of: string) =>
-    (await handlers['workspaces.list']({})).workspaces.find((each) => each.id === of)?.connect;
+  const connectOf = async (workspaceId: string) =>
+    (await handlers['workspaces.list']({})).workspaces.find((each) => each.id === workspaceId)?.connect;
   const saved = { settings: { ...settings, readOnly: true }, secrets: ['password'] };
   expect(await connectOf(id)).toEqual(saved);
   expect((await handlers['workspaces.export']({ id })).text).not.toContain('hush');
@@ -319,7 +325,7 @@ test('hides a saved Kafka Connect password from the UI, exports it only on reque
 });
 
 test('the next launch resumes the clusters that were running at exit, but not those that the user stopped', async () => {
-  const { app, launch, handlers } = open();
+  const { app, launch, handlers } = createManager();
   const connection: ExternalWorkspace = { ...secured, protocol: 'PLAINTEXT' };
   for (const [name, settings] of [
     ['kept', local],
@@ -344,7 +350,7 @@ test('the next launch resumes the clusters that were running at exit, but not th
 
 test('at launch, a saved connection that points to a local cluster is retried once that cluster has started', async () => {
   let isListening = true;
-  const { app, launch, handlers, cluster } = open((id) =>
+  const { app, launch, handlers, cluster } = createManager((id) =>
     id === 'mine' && !isListening ? Promise.reject(new ClusterError('CLUSTER_UNREACHABLE', 'no broker answers')) : null,
   );
   const settings: ExternalWorkspace = { ...secured, protocol: 'PLAINTEXT' };
@@ -364,7 +370,7 @@ test('at launch, a saved connection that points to a local cluster is retried on
 });
 
 test('a stopped cluster is not restarted at the next launch, even if stopping it reported an error', async () => {
-  const { launch, handlers, cluster } = open();
+  const { launch, handlers, cluster } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   await handlers['workspaces.start']({ id });
   vi.spyOn(cluster, 'stop').mockRejectedValueOnce(new ClusterError('BROKER_STOP_FORCED', 'broker 1 was killed'));
@@ -375,7 +381,7 @@ test('a stopped cluster is not restarted at the next launch, even if stopping it
 });
 
 test('unreadable preferences do not prevent resuming or starting a cluster', async () => {
-  const { app, handlers, runtime } = open();
+  const { app, handlers, runtime } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   const denied = '/highwater/preferences.json';
   runtime.disk.writeFileAtomic(denied, Buffer.from('{"entries":[]}'));
@@ -389,7 +395,7 @@ test('unreadable preferences do not prevent resuming or starting a cluster', asy
 });
 
 test('damaged preferences do not keep a cluster from starting', async () => {
-  const { app, handlers, runtime } = open();
+  const { app, handlers, runtime } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   runtime.disk.writeFileAtomic('/highwater/preferences.json', Buffer.from('{"entr'));
   await app.resume();
@@ -401,7 +407,7 @@ const waitOptions = { timeout: 10_000, interval: 5 };
 
 /** Starts a clone whose brokers never start. `interrupt` makes the job fail in a state from which it can be resumed. */
 async function startClone() {
-  const { handlers, store, runtime, cluster } = open();
+  const { handlers, store, runtime, cluster } = createManager();
   const shape = { ...buildTestClusterShape({}), clusterId: 'original' };
   const api = { ...cluster.api(), handlers: { 'health.shape': () => shape } };
   Object.assign(cluster, { api: () => api });

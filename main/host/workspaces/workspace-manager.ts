@@ -377,8 +377,8 @@ export class WorkspaceManager implements AppApi {
     try {
       return await open();
     } catch (error) {
-      const isTaken = error instanceof ClusterError && error.code === 'PORT_TAKEN';
-      if (isTaken && (await this.#store.reassignUnusedPorts(workspace.id))) return open();
+      const isPortTaken = error instanceof ClusterError && error.code === 'PORT_TAKEN';
+      if (isPortTaken && (await this.#store.reassignUnusedPorts(workspace.id))) return open();
       throw error;
     }
   }

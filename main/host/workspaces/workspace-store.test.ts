@@ -9,7 +9,7 @@ import { WorkspaceStore } from './workspace-store.ts';
 
 const root = '/highwater';
 
-function local(changes: Partial<LocalClusterSettings> = {}): LocalWorkspace {
+function localWorkspace(changes: Partial<LocalClusterSettings> = {}): LocalWorkspace {
   return { kind: 'local', brokers: 2, racks: ['a', 'b'], profile: 'laptop', port: null, configs: {}, ...changes };
 }
 
@@ -26,14 +26,17 @@ function open({ alive = [], lockedBy = null }: { alive?: readonly number[]; lock
 
 test('each new workspace is saved with its settings and gets its own port range', async () => {
   const { store, runtime, processes } = open();
-  const first = await store.create({ name: 'Orders dev', settings: local({ configs: { 'num.partitions': '2' } }) });
-  const second = await store.create({ name: 'Staging', settings: local() });
+  const first = await store.create({
+    name: 'Orders dev',
+    settings: localWorkspace({ configs: { 'num.partitions': '2' } }),
+  });
+  const second = await store.create({ name: 'Staging', settings: localWorkspace() });
   expect([first, second]).toEqual(['orders-dev', 'staging']);
-  const again = new WorkspaceStore({ root, runtime, processes, home: null }).list();
-  expect(again.damaged).toEqual([]);
-  expect(again.workspaces).toMatchObject([
-    { name: 'Orders dev', settings: local({ port: 19092, configs: { 'num.partitions': '2' } }) },
-    { name: 'Staging', settings: local({ port: 19292 }) },
+  const reloaded = new WorkspaceStore({ root, runtime, processes, home: null }).list();
+  expect(reloaded.damaged).toEqual([]);
+  expect(reloaded.workspaces).toMatchObject([
+    { name: 'Orders dev', settings: localWorkspace({ port: 19092, configs: { 'num.partitions': '2' } }) },
+    { name: 'Staging', settings: localWorkspace({ port: 19292 }) },
   ]);
 });
 
@@ -44,15 +47,15 @@ test('the data directory that the app started with is listed under a default nam
   const store = new WorkspaceStore({ root, runtime, processes, home, homeName: 'Ephemeral cluster' });
   const id = store.idOf(home) ?? '';
   expect(store.get(id).name).toBe('Ephemeral cluster');
-  await store.update(id, { name: 'Try-out', settings: local() });
+  await store.update(id, { name: 'Try-out', settings: localWorkspace() });
   expect(store.get(id).name).toBe('Try-out');
 });
 
 test('a Windows home path with mixed slashes is not listed as a second workspace', async () => {
   const { runtime, processes } = open();
-  const there = { root: 'C:\\Users\\a\\.highwater', runtime, processes };
-  await new WorkspaceStore({ ...there, home: null }).create({ name: 'default', settings: local() });
-  const store = new WorkspaceStore({ ...there, home: 'C:\\Users\\a\\.highwater\\default' });
+  const storeOptions = { root: 'C:\\Users\\a\\.highwater', runtime, processes };
+  await new WorkspaceStore({ ...storeOptions, home: null }).create({ name: 'default', settings: localWorkspace() });
+  const store = new WorkspaceStore({ ...storeOptions, home: 'C:\\Users\\a\\.highwater\\default' });
   expect(store.list().workspaces.map(({ id }) => id)).toEqual(['default']);
   expect(store.idOf('C:\\Users\\a\\.highwater\\default')).toBe('default');
   expect(store.isAdopted('default')).toBe(false);
@@ -60,25 +63,25 @@ test('a Windows home path with mixed slashes is not listed as a second workspace
 
 test('a port or name used by another workspace is rejected', async () => {
   const { store } = open();
-  await store.create({ name: 'one', settings: local({ port: 20000 }) });
-  await expect(store.create({ name: 'two', settings: local({ port: 20001 }) })).rejects.toMatchObject({
+  await store.create({ name: 'one', settings: localWorkspace({ port: 20000 }) });
+  await expect(store.create({ name: 'two', settings: localWorkspace({ port: 20001 }) })).rejects.toMatchObject({
     code: 'PORT_TAKEN',
     message: 'port 20001 belongs to the workspace one',
   });
-  await expect(store.create({ name: 'one', settings: local() })).rejects.toMatchObject({ code: 'NAME_TAKEN' });
+  await expect(store.create({ name: 'one', settings: localWorkspace() })).rejects.toMatchObject({ code: 'NAME_TAKEN' });
 });
 
 test('concurrently created workspaces get distinct names and ports', async () => {
   const { store } = open();
   const names = ['one', 'two', 'one'];
-  const made = await Promise.allSettled(names.map((name) => store.create({ name, settings: local() })));
-  expect(made).toMatchObject([{ value: 'one' }, { value: 'two' }, { reason: { code: 'NAME_TAKEN' } }]);
+  const results = await Promise.allSettled(names.map((name) => store.create({ name, settings: localWorkspace() })));
+  expect(results).toMatchObject([{ value: 'one' }, { value: 'two' }, { reason: { code: 'NAME_TAKEN' } }]);
   expect(store.list().workspaces).toMatchObject([{ settings: { port: 19092 } }, { settings: { port: 19292 } }]);
 });
 
 test('duplicating a workspace assigns new ports, and resetting one deletes only its data', async () => {
   const { store, runtime, write } = open();
-  const id = await store.create({ name: 'one', settings: local() });
+  const id = await store.create({ name: 'one', settings: localWorkspace() });
   runtime.disk.makeDirectory(`${root}/${id}/node-1/orders-0`);
   write(`${root}/${id}/node-1/meta.properties`, 'version=1\ncluster.id=old\nnode.id=1\n');
   write(`${root}/${id}/node-1/orders-0/00000000000000000000.log`, 'records');
@@ -88,13 +91,13 @@ test('duplicating a workspace assigns new ports, and resetting one deletes only 
   expect(store.get(copy).settings).toEqual({ ...before.settings, port: 19292 });
   expect(store.dataBytes(copy)).toBe(0);
 
-  await expect(store.update(id, { name: 'one', settings: local({ brokers: 3 }) })).rejects.toMatchObject({
+  await expect(store.update(id, { name: 'one', settings: localWorkspace({ brokers: 3 }) })).rejects.toMatchObject({
     code: 'WORKSPACE_HAS_DATA',
   });
   expect(store.reset(id)).toBe('version=1\ncluster.id=old\nnode.id=1\n'.length + 'records'.length);
   expect(runtime.disk.exists(`${root}/${id}/node-1`)).toBe(false);
   expect(store.get(id).settings).toEqual(before.settings);
-  await store.update(id, { name: 'one', settings: local({ brokers: 3, racks: [] }) });
+  await store.update(id, { name: 'one', settings: localWorkspace({ brokers: 3, racks: [] }) });
   expect(store.get(id).settings).toMatchObject({ brokers: 3 });
   store.remove(id);
   expect(store.list().workspaces.map((each) => each.id)).toEqual([copy]);
@@ -119,7 +122,7 @@ test.each([
   });
 });
 
-const elsewhere: ExternalWorkspace = {
+const externalWorkspace: ExternalWorkspace = {
   kind: 'external',
   bootstrap: 'kafka-1:9093,kafka-2:9093',
   protocol: 'SASL_SSL',
@@ -134,17 +137,21 @@ const elsewhere: ExternalWorkspace = {
 test('a connection stores its secrets in a separate file', async () => {
   const { store, runtime } = open();
   const secrets = { password: 'pa,ss', privateKey: null };
-  const id = await store.create({ name: 'Shop', settings: elsewhere, secrets });
-  expect(store.get(id)).toMatchObject({ settings: elsewhere, secrets: ['password'] });
+  const id = await store.create({ name: 'Shop', settings: externalWorkspace, secrets });
+  expect(store.get(id)).toMatchObject({ settings: externalWorkspace, secrets: ['password'] });
   expect(store.secretsOf(id)).toEqual(secrets);
   const stored = Buffer.from(runtime.disk.readFile(`${root}/${id}/highwater/workspace.json`)).toString('utf8');
   expect(stored).not.toContain('pa,ss');
   const copy = await store.duplicate(id, 'Shop 2', false);
   expect(store.secretsOf(copy)).toEqual(secrets);
-  await store.update(id, { name: 'Shop', settings: { ...elsewhere, protocol: 'SSL' } });
+  await store.update(id, { name: 'Shop', settings: { ...externalWorkspace, protocol: 'SSL' } });
   expect(store.get(id).secrets).toEqual([]);
-  await expect(store.update(id, { name: 'Shop', settings: local() })).rejects.toMatchObject({ code: 'ANOTHER_KIND' });
-  await expect(store.create({ name: 'nowhere', settings: { ...elsewhere, bootstrap: 'a b' } })).rejects.toMatchObject({
+  await expect(store.update(id, { name: 'Shop', settings: localWorkspace() })).rejects.toMatchObject({
+    code: 'ANOTHER_KIND',
+  });
+  await expect(
+    store.create({ name: 'nowhere', settings: { ...externalWorkspace, bootstrap: 'a b' } }),
+  ).rejects.toMatchObject({
     code: 'BAD_ADDRESS',
   });
   store.remove(copy);
@@ -153,17 +160,17 @@ test('a connection stores its secrets in a separate file', async () => {
 
 test('a workspace file round-trips with and without secrets', () => {
   const secrets = { password: 'pa,ss', privateKey: null };
-  const plain = serializeWorkspaceFile({ name: 'Shop', settings: elsewhere });
-  expect(parseWorkspaceFile(plain, 'the file')).toEqual({ name: 'Shop', settings: elsewhere });
+  const plain = serializeWorkspaceFile({ name: 'Shop', settings: externalWorkspace });
+  expect(parseWorkspaceFile(plain, 'the file')).toEqual({ name: 'Shop', settings: externalWorkspace });
   expect(
-    parseWorkspaceFile(serializeWorkspaceFile({ name: 'Shop', settings: elsewhere, secrets }), 'it').secrets,
+    parseWorkspaceFile(serializeWorkspaceFile({ name: 'Shop', settings: externalWorkspace, secrets }), 'it').secrets,
   ).toEqual(secrets);
 });
 
 test('a damaged workspace is reported without hiding the others', async () => {
   const { store, write } = open();
-  await store.create({ name: 'good', settings: local() });
-  const bad = await store.create({ name: 'bad', settings: local() });
+  await store.create({ name: 'good', settings: localWorkspace() });
+  const bad = await store.create({ name: 'bad', settings: localWorkspace() });
   write(`${root}/${bad}/highwater/workspace.json`, '{');
   const { workspaces, damaged } = store.list();
   expect(workspaces.map(({ name }) => name)).toEqual(['good']);
@@ -176,7 +183,7 @@ test.each([
   ['a newer one', '{"format":"highwater-workspace","version":2}', 'WORKSPACE_TOO_NEW', /version 2/],
   [
     'a wrong value',
-    serializeWorkspaceFile({ name: 'x', settings: local({ brokers: 99 }) }),
+    serializeWorkspaceFile({ name: 'x', settings: localWorkspace({ brokers: 99 }) }),
     'WORKSPACE_DAMAGED',
     /settings\.brokers/,
   ],
@@ -198,7 +205,7 @@ test('deriveUniqueWorkspaceId derives a unique directory name', () => {
 test('duplicating a workspace copies all log directories, and resetting it deletes them but keeps unrelated files', async () => {
   const { world, store, runtime, write } = open();
   const { disk } = runtime;
-  const id = await store.create({ name: 'one', settings: local() });
+  const id = await store.create({ name: 'one', settings: localWorkspace() });
   const path = store.pathOf(id);
   for (const node of ['node-1', 'node-1-disk-2']) {
     disk.makeDirectory(`${path}/${node}`);
@@ -224,10 +231,10 @@ test('duplicating a workspace copies all log directories, and resetting it delet
 
 test('renaming a workspace keeps the ids, ports and quorum roles of added brokers', async () => {
   const { world, store, runtime, write } = open();
-  const id = await store.create({ name: 'one', settings: local({ brokers: 3, racks: [] }) });
+  const id = await store.create({ name: 'one', settings: localWorkspace({ brokers: 3, racks: [] }) });
   const path = store.pathOf(id);
-  const readTopology = (of: string) =>
-    JSON.parse(Buffer.from(runtime.disk.readFile(`${of}/highwater/cluster.json`)).toString()) as Record<
+  const readTopology = (directory: string) =>
+    JSON.parse(Buffer.from(runtime.disk.readFile(`${directory}/highwater/cluster.json`)).toString()) as Record<
       string,
       unknown
     >;

@@ -216,10 +216,10 @@ export class WorkspaceStore {
     });
     ids.push(copy);
     const origin = this.#directory(id).readTopology();
-    const made = this.#directory(copy).readTopology();
-    if (origin !== null && made !== null)
-      this.#directory(copy).writeTopology(inheritFromOriginal(made, origin, withData));
-    if (withData) await this.#copyData(path, copy, made?.clusterId ?? '');
+    const copyTopology = this.#directory(copy).readTopology();
+    if (origin !== null && copyTopology !== null)
+      this.#directory(copy).writeTopology(inheritFromOriginal(copyTopology, origin, withData));
+    if (withData) await this.#copyData(path, copy, copyTopology?.clusterId ?? '');
     return copy;
   }
 
@@ -364,9 +364,9 @@ export class WorkspaceStore {
 
   async #buildTopology(settings: LocalClusterSettings, id: string, known: Topology | null): Promise<Topology> {
     const others = this.list().workspaces.filter((each) => each.id !== id);
-    const taken = new Set(others.flatMap(({ settings: each }) => listWorkspacePorts(each)));
+    const usedPorts = new Set(others.flatMap(({ settings: each }) => listWorkspacePorts(each)));
     const { port, brokers, racks, profile, configs, schemaRegistry, advertise } = settings;
-    const clash = port === null ? undefined : listLocalClusterPorts(port, brokers).find((each) => taken.has(each));
+    const clash = port === null ? undefined : listLocalClusterPorts(port, brokers).find((each) => usedPorts.has(each));
     if (clash !== undefined) {
       const holder = others.find(({ settings: each }) => listWorkspacePorts(each).includes(clash));
       throw new ClusterError(
@@ -375,7 +375,7 @@ export class WorkspaceStore {
         'choose another first port, or leave the field empty',
       );
     }
-    const first = port ?? (await findFreePortRange(this.#runtime.network, brokers, taken));
+    const first = port ?? (await findFreePortRange(this.#runtime.network, brokers, usedPorts));
     const hasMoved = known?.brokers[0]?.port !== first;
     const registryPort = (hasMoved ? undefined : known.schemaRegistryPort) ?? first + schemaRegistryPortOffset;
     const securedRegistryPort = hasMoved ? undefined : known.securedSchemaRegistryPort;

@@ -18,10 +18,10 @@ async function startMockRegistry(cannedResponses: CannedResponses, otherwise: re
 const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields });
 const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
-const sent = { subject: 'orders', kind: 'AVRO' as const, text: avro(id, note), references: [] };
+const submitted = { subject: 'orders', kind: 'AVRO' as const, text: avro(id, note), references: [] };
 
 test('works with Apicurio, which implements only part of Confluent’s schema registry API', async () => {
-  const gone = { message: 'RESTEASY003210: Could not find resource for full path', error_code: 0 };
+  const notFoundBody = { message: 'RESTEASY003210: Could not find resource for full path', error_code: 0 };
   const first = [200, { id: 1, subject: 'orders', version: 1, schema: avro(id), references: [] }] as const;
   const handlers = await startMockRegistry(
     {
@@ -34,7 +34,7 @@ test('works with Apicurio, which implements only part of Confluent’s schema re
       'POST /compatibility/subjects/orders/versions/latest?verbose=true': [200, { is_compatible: false }],
       'DELETE /config/orders': [405, { message: 'RESTEASY003650: No resource method found', error_code: 0 }],
     },
-    [404, gone],
+    [404, notFoundBody],
   );
   expect(await handlers['schemas.list']({})).toEqual({
     level: 'BACKWARD',
@@ -43,7 +43,7 @@ test('works with Apicurio, which implements only part of Confluent’s schema re
   const [row] = await handlers['schemas.rows']({ subjects: ['orders'] });
   expect(row).toMatchObject({ latest: { version: 1 } });
   expect(row).not.toHaveProperty('level');
-  const { conflict } = await handlers['schemas.check'](sent);
+  const { conflict } = await handlers['schemas.check'](submitted);
   expect(conflict?.reasons.join()).toContain('field "note" has no default');
   await expect(handlers['schemas.setLevel']({ subject: 'orders', level: null })).rejects.toThrow(
     /does not support this operation/,
@@ -85,7 +85,7 @@ test('Karapace: checks compatibility one version at a time, and replaces its ter
     },
     [404, { detail: 'Not Found' }],
   );
-  const { conflict } = await handlers['schemas.check'](sent);
+  const { conflict } = await handlers['schemas.check'](submitted);
   expect(conflict).toMatchObject({ version: 1, reasons: [expect.stringContaining('"note" has no default')] });
 });
 
@@ -105,7 +105,7 @@ test('Confluent: extracts the readable reasons from a verbose compatibility resp
     },
     [404, { error_code: 40403, message: 'Schema not found' }],
   );
-  expect((await handlers['schemas.check'](sent)).conflict).toEqual({
+  expect((await handlers['schemas.check'](submitted)).conflict).toEqual({
     version: 3,
     reasons: ["The name of the schema has changed (path '/name')"],
   });

@@ -19,13 +19,13 @@ type ReceivedRequest = {
 };
 
 async function serve(
-  answer: (request: ReceivedRequest) => { readonly status: number; readonly body: string },
+  respond: (request: ReceivedRequest) => { readonly status: number; readonly body: string },
 ): Promise<string> {
   const server = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
     request.on('end', () => {
-      const { status, body } = answer({ headers: request.headers, body: Buffer.concat(chunks).toString() });
+      const { status, body } = respond({ headers: request.headers, body: Buffer.concat(chunks).toString() });
       response.writeHead(status).end(body);
     });
   });
@@ -46,12 +46,14 @@ async function describeFailedSteps(access: RegistryConnectionOptions): Promise<s
 
 test('fails over to the next address when one is down or its proxy returns 503', async () => {
   const { url } = await startTestRegistry();
-  const gone = await startTestRegistry();
-  await gone.stop();
+  const stoppedRegistry = await startTestRegistry();
+  await stoppedRegistry.stop();
   const proxy = await serve(() => ({ status: 503, body: '<html>no upstream</html>' }));
-  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(`${gone.url}, ${proxy}/,${url}`));
+  const handlers = createRemoteRegistryHandlers(
+    createTestRegistryConnectionOptions(`${stoppedRegistry.url}, ${proxy}/,${url}`),
+  );
   expect((await handlers['schemas.list']({})).subjects).toEqual([]);
-  const silent = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(gone.url));
+  const silent = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(stoppedRegistry.url));
   await expect(silent['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_UNREACHABLE' });
   const guessed = createRemoteRegistryHandlers(
     createTestRegistryConnectionOptions(url, {}, { registryPassword: 'guessed' }),
@@ -89,8 +91,8 @@ test('fetches an OAuth token and sends Confluent Cloud’s cluster and identity 
 
 test('connects with mutual TLS to a registry that has a private CA', async () => {
   const { authority, broker, client } = await getTestCertificates();
-  const own = { key: broker.privateKey, cert: broker.certificate, ca: authority.certificate, requestCert: true };
-  const { url } = await startTestRegistry({ tls: own });
+  const serverTls = { key: broker.privateKey, cert: broker.certificate, ca: authority.certificate, requestCert: true };
+  const { url } = await startTestRegistry({ tls: serverTls });
   const tls = { authority: authority.certificate, certificate: client.certificate };
   const mutual = createTestRegistryConnectionOptions(url, { tls }, { registryKey: client.privateKey });
   expect(await describeFailedSteps(mutual)).toBe('');

@@ -122,8 +122,8 @@ export class RegistryClient {
 }
 
 function throttledError({ host }: URL, waitMs: number | null): RemoteRegistryError {
-  const when = waitMs === null || waitMs === 0 ? 'later' : `in ${Math.ceil(waitMs / 1000)} s`;
-  return new RemoteRegistryError(429, `the registry at ${host} is limiting the request rate`, `try again ${when}`);
+  const retryText = waitMs === null || waitMs === 0 ? 'later' : `in ${Math.ceil(waitMs / 1000)} s`;
+  return new RemoteRegistryError(429, `the registry at ${host} is limiting the request rate`, `try again ${retryText}`);
 }
 
 const loginAdvice = 'check the registry’s login in the connection’s settings';
@@ -135,18 +135,19 @@ function parseResponseBody({ status, body }: HttpResponse, url: URL): Json {
   } catch {
     // Proxies often reject credentials with an HTML page.
     const isLogin = status === 401 || status === 403;
-    const what = status === 200 ? 'something that is not JSON' : String(status);
+    const responseText = status === 200 ? 'something that is not JSON' : String(status);
     const advice = isLogin ? loginAdvice : 'check that this is the address of a schema registry';
-    throw new RemoteRegistryError(status, `${url.host} returned ${what}`, advice, true);
+    throw new RemoteRegistryError(status, `${url.host} returned ${responseText}`, advice, true);
   }
   if (status >= 200 && status < 300) return value;
   const errorBody = isJsonObject(value) ? value : {};
   // Use the body's `error_code` only if it is consistent with the HTTP status. Apicurio sends code 0 for unknown paths.
   const given = typeof errorBody['error_code'] === 'number' ? errorBody['error_code'] : status;
   const code = String(given).startsWith(String(status)) ? given : status;
-  const own = typeof errorBody['message'] === 'string' ? errorBody['message'] : `${url.host} returned ${status}`;
+  const reportedMessage =
+    typeof errorBody['message'] === 'string' ? errorBody['message'] : `${url.host} returned ${status}`;
   const message =
-    status === 405 || status === 501 ? `the registry at ${url.host} does not support this operation` : own;
+    status === 405 || status === 501 ? `the registry at ${url.host} does not support this operation` : reportedMessage;
   const advice = status === 401 || status === 403 ? loginAdvice : null;
   throw new RemoteRegistryError(code, message, advice);
 }

@@ -10,24 +10,26 @@ afterEach(stopTestRegistries);
 const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields });
 const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
-const sent = (subject: string, text: string) => ({ subject, kind: 'AVRO' as const, text, references: [] });
+const submission = (subject: string, text: string) => ({ subject, kind: 'AVRO' as const, text, references: [] });
 
 test('manages a subject on a remote registry from registration to deletion', async () => {
   const { url, requests } = await startTestRegistry();
   const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   expect(await handlers['schemas.list']({})).toEqual({ level: 'BACKWARD', subjects: [] });
-  expect(await handlers['schemas.check'](sent('orders-value', avro(id)))).toMatchObject({
+  expect(await handlers['schemas.check'](submission('orders-value', avro(id)))).toMatchObject({
     known: null,
     conflict: null,
   });
-  expect(await handlers['schemas.register'](sent('orders-value', avro(id)))).toEqual({ id: 1, version: 1 });
+  expect(await handlers['schemas.register'](submission('orders-value', avro(id)))).toEqual({ id: 1, version: 1 });
 
-  const refused = await handlers['schemas.check'](sent('orders-value', avro(id, note)));
+  const refused = await handlers['schemas.check'](submission('orders-value', avro(id, note)));
   expect(refused).toMatchObject({ problem: null, conflict: { version: 1 } });
   expect(refused.conflict?.reasons.join()).toContain('note');
-  expect((await handlers['schemas.check'](sent('orders-value', '{'))).problem).toContain('not a valid AVRO schema');
+  expect((await handlers['schemas.check'](submission('orders-value', '{'))).problem).toContain(
+    'not a valid AVRO schema',
+  );
 
-  await handlers['schemas.register'](sent('orders-value', avro(id, { ...note, default: '' })));
+  await handlers['schemas.register'](submission('orders-value', avro(id, { ...note, default: '' })));
   const { level, versions } = await handlers['schemas.subject']({ subject: 'orders-value' });
   expect(level).toBe('BACKWARD');
   expect(versions.map(({ version, changes }) => [version, changes.map(({ kind }) => kind)])).toEqual([
@@ -52,8 +54,8 @@ test('manages a subject on a remote registry from registration to deletion', asy
 test('resolves an id in the subject’s context, and falls back to the default context', async () => {
   const { url } = await startTestRegistry();
   const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
-  await handlers['schemas.register'](sent('refunds-value', avro(id)));
-  await handlers['schemas.register'](sent(':.staging:payments-value', avro(id, note)));
+  await handlers['schemas.register'](submission('refunds-value', avro(id)));
+  await handlers['schemas.register'](submission(':.staging:payments-value', avro(id, note)));
   const subjectOf = async (subject: string, reference: number | string) =>
     (await handlers['schemas.resolve']({ subject, reference }))?.subject;
   expect(await subjectOf('payments-value', 1)).toBe(':.staging:payments-value');
@@ -69,9 +71,9 @@ test('returns a schema with its references inlined', async () => {
     createTestRegistryConnectionOptions(url, { login: 'bearer' }, { registryPassword: 'my-token' }),
   );
   const money = JSON.stringify({ type: 'record', name: 'Money', fields: [{ name: 'cents', type: 'long' }] });
-  await handlers['schemas.register'](sent('money', money));
+  await handlers['schemas.register'](submission('money', money));
   const references = [{ name: 'Money', subject: 'money', version: 1 }];
-  const order = { ...sent('orders-value', avro(id, { name: 'price', type: 'Money' })), references };
+  const order = { ...submission('orders-value', avro(id, { name: 'price', type: 'Money' })), references };
   const { id: orderId } = await handlers['schemas.register'](order);
   const [read] = await handlers['schemas.byIds']({ ids: [orderId] });
   expect(read?.text).toContain('cents');
@@ -84,21 +86,21 @@ test('falls back to older endpoints when a registry lacks the newer ones', async
     unknown: /^\/schemas\?|\/ids\/\d+\/versions|referencedby|\/versions\?verbose/,
   });
   const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
-  await handlers['schemas.register'](sent('orders-value', avro(id)));
+  await handlers['schemas.register'](submission('orders-value', avro(id)));
   expect((await handlers['schemas.list']({})).subjects).toEqual([{ subject: 'orders-value', latest: null }]);
   expect(await handlers['schemas.rows']({ subjects: ['orders-value', 'gone'] })).toMatchObject([
     { subject: 'orders-value', latest: { version: 1 }, level: null },
   ]);
   expect((await handlers['schemas.subject']({ subject: 'orders-value' })).versions).toHaveLength(1);
   expect(await handlers['schemas.byIds']({ ids: [1] })).toHaveLength(1);
-  expect((await handlers['schemas.check'](sent('orders-value', avro(id, note)))).conflict?.version).toBe(1);
+  expect((await handlers['schemas.check'](submission('orders-value', avro(id, note)))).conflict?.version).toBe(1);
 });
 
 test('lists the subjects of all contexts', async () => {
   const { url } = await startTestRegistry();
   const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   for (const subject of ['orders-value', ':.other:orders-value'])
-    await handlers['schemas.register'](sent(subject, avro(id)));
+    await handlers['schemas.register'](submission(subject, avro(id)));
   const { subjects } = await handlers['schemas.list']({});
   expect(subjects.map(({ subject }) => subject).toSorted()).toEqual([':.other:orders-value', 'orders-value']);
 });
@@ -106,14 +108,14 @@ test('lists the subjects of all contexts', async () => {
 test('removing a compatibility level that is not set succeeds', async () => {
   const { url } = await startTestRegistry();
   const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
-  await handlers['schemas.register'](sent('orders-value', avro(id)));
+  await handlers['schemas.register'](submission('orders-value', avro(id)));
   expect(await handlers['schemas.setLevel']({ subject: 'orders-value', level: null })).toBeNull();
 });
 
 test('removing a compatibility level keeps the subject’s other settings', async () => {
   const { url } = await startTestRegistry();
   const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
-  await handlers['schemas.register'](sent('orders-value', avro(id)));
+  await handlers['schemas.register'](submission('orders-value', avro(id)));
   const requestConfig = async (method: string, body?: object): Promise<unknown> => {
     const headers = { authorization: 'Bearer my-token', 'content-type': 'application/json' };
     const sending = body === undefined ? {} : { body: JSON.stringify(body) };
@@ -137,7 +139,7 @@ test('removing a compatibility level keeps the subject’s other settings', asyn
 test('reports the compatibility level as unknown when access to the registry’s config is denied', async () => {
   const { url } = await startTestRegistry({ secret: /^\/config/ });
   const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
-  await handlers['schemas.register'](sent('orders-value', avro(id)));
+  await handlers['schemas.register'](submission('orders-value', avro(id)));
   expect((await handlers['schemas.list']({})).level).toBeNull();
   expect((await handlers['schemas.rows']({ subjects: ['orders-value'] }))[0]).not.toHaveProperty('level');
   expect((await handlers['schemas.subject']({ subject: 'orders-value' })).level).toBeNull();
@@ -146,8 +148,8 @@ test('reports the compatibility level as unknown when access to the registry’s
 test('schemas.forWriting returns the latest version of a subject with its GUID and fields', async () => {
   const { url } = await startTestRegistry();
   const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
-  await handlers['schemas.register'](sent('orders-value', avro(id)));
-  await handlers['schemas.register'](sent('orders-value', avro(id, { ...note, default: '' })));
+  await handlers['schemas.register'](submission('orders-value', avro(id)));
+  await handlers['schemas.register'](submission('orders-value', avro(id, { ...note, default: '' })));
   expect(await handlers['schemas.forWriting']({ subject: 'orders-value' })).toMatchObject({
     id: 2,
     version: 2,

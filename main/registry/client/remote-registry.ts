@@ -58,10 +58,10 @@ export class RemoteRegistry {
   readonly #byVersion: ExpiringCache<RemoteSchema>;
   #modes: Promise<boolean> | null = null;
 
-  constructor(place: RegistryEndpoint) {
-    this.#client = new RegistryClient(place);
-    this.#byId = new ExpiringCache(place.clock, cacheLimits);
-    this.#byVersion = new ExpiringCache(place.clock, cacheLimits);
+  constructor(endpoint: RegistryEndpoint) {
+    this.#client = new RegistryClient(endpoint);
+    this.#byId = new ExpiringCache(endpoint.clock, cacheLimits);
+    this.#byVersion = new ExpiringCache(endpoint.clock, cacheLimits);
   }
 
   handlers(): SchemaHandlers {
@@ -109,8 +109,8 @@ export class RemoteRegistry {
       'schemas.export': async ({ except }) => {
         const [level, hasContexts] = await Promise.all([this.#fetchDefaultLevel(), this.#hasContexts()]);
         const ownLevelOf = async (subject: string) => {
-          const own = await this.#fetchSubjectLevel(subject);
-          return own.builtInLevel ?? own.level;
+          const subjectLevels = await this.#fetchSubjectLevel(subject);
+          return subjectLevels.builtInLevel ?? subjectLevels.level;
         };
         return { level, ...(await exportRemoteSubjects({ client: this.#client, hasContexts, ownLevelOf }, except)) };
       },
@@ -265,8 +265,8 @@ export class RemoteRegistry {
     sent: SubmittedSchema,
     parsed: ParsedSchema,
   ): Promise<SchemaEndpointOutputs['schemas.check']['conflict']> {
-    const { level: own, builtInLevel } = await this.#fetchSubjectLevel(sent.subject);
-    const level = own ?? builtInLevel ?? (await this.#fetchDefaultLevel()) ?? '';
+    const { level: subjectLevel, builtInLevel } = await this.#fetchSubjectLevel(sent.subject);
+    const level = subjectLevel ?? builtInLevel ?? (await this.#fetchDefaultLevel()) ?? '';
     const conflict = await checkCompatibilityOnRemoteRegistry(this.#client, sent, async () =>
       level.endsWith('_TRANSITIVE')
         ? (await this.#listVersions(sent.subject)).slice(-checkedVersionsMax).toReversed()
@@ -385,8 +385,8 @@ export class RemoteRegistry {
       if (!(error instanceof InvalidSchema)) throw error;
       throw new ClusterError('INVALID_SCHEMA', `the schema of ${subject} can’t be used: ${error.message}`, null, error);
     });
-    const place = { subject, version: schema.version ?? 0, id: schema.id ?? 0, guid: schema.guid };
-    return { ...place, kind: schema.kind, text: parsed.standalone(), fields: listSchemaFields(parsed) };
+    const identity = { subject, version: schema.version ?? 0, id: schema.id ?? 0, guid: schema.guid };
+    return { ...identity, kind: schema.kind, text: parsed.standalone(), fields: listSchemaFields(parsed) };
   }
 
   /** Fetches a schema by GUID. Returns null if the GUID is unknown or the registry does not support GUIDs. */
@@ -394,7 +394,9 @@ export class RemoteRegistry {
     const response = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(nullIfNotFound);
     const subjectVersions = arrayOrEmpty(response ?? []).filter(isJsonObject);
     const { id, context } =
-      subjectVersions.find((place) => place['context'] === defaultContext) ?? subjectVersions[0] ?? {};
+      subjectVersions.find((subjectVersion) => subjectVersion['context'] === defaultContext) ??
+      subjectVersions[0] ??
+      {};
     if (typeof id !== 'number' || typeof context !== 'string') return null;
     return this.#fetchForDecoding(id, qualifySubjectWithContext(context, ''));
   }
@@ -414,9 +416,10 @@ export class RemoteRegistry {
     let subjectVersions = await this.#subjectVersionsOf(id, query);
     if (subjectVersions.length === 0 && schema.subject === null && query !== '')
       subjectVersions = await this.#subjectVersionsOf(id);
-    const own = subjectVersions.find((each) => splitSubject(each.subject).subject === subject);
-    const place = own ?? subjectVersions[0] ?? { subject: schema.subject ?? '', version: schema.version ?? 0 };
-    const text = await this.#parseWithReferences(place.subject, schema).then(
+    const matchingVersion = subjectVersions.find((each) => splitSubject(each.subject).subject === subject);
+    const subjectVersion = matchingVersion ??
+      subjectVersions[0] ?? { subject: schema.subject ?? '', version: schema.version ?? 0 };
+    const text = await this.#parseWithReferences(subjectVersion.subject, schema).then(
       (parsed) => parsed.standalone(),
       (error: unknown) => {
         if (!(error instanceof InvalidSchema) && !isNotFound(error)) throw error;
@@ -426,7 +429,7 @@ export class RemoteRegistry {
         throw new ClusterError('INVALID_SCHEMA', `it can’t be used: ${errorMessage(error)}`, null, error);
       },
     );
-    const found = { id, kind: schema.kind, text, ...place };
+    const found = { id, kind: schema.kind, text, ...subjectVersion };
     this.#byId.set(`${id}${query}`, found);
     return found;
   }

@@ -71,25 +71,26 @@ export function diffSchemaFields(
   old: readonly FlattenedSchemaEntry[],
   next: readonly FlattenedSchemaEntry[],
 ): readonly SchemaChange[] {
-  const was = new Map(old.map((part) => [part.key, part]));
-  const is = new Set(next.map(({ key }) => key));
+  const oldByKey = new Map(old.map((part) => [part.key, part]));
+  const newKeys = new Set(next.map(({ key }) => key));
   return [
     ...next.flatMap((part) => {
-      const before = was.get(part.key);
-      return before === undefined ? [change('added', `${part.name}: ${part.text}`)] : changed(before, part);
+      const before = oldByKey.get(part.key);
+      return before === undefined ? [change('added', `${part.name}: ${part.text}`)] : diffEntry(before, part);
     }),
-    ...old.filter(({ key }) => !is.has(key)).map((part) => change('removed', `${part.name}: ${part.text}`)),
+    ...old.filter(({ key }) => !newKeys.has(key)).map((part) => change('removed', `${part.name}: ${part.text}`)),
   ];
 }
 
-function changed(was: FlattenedSchemaEntry, is: FlattenedSchemaEntry): readonly SchemaChange[] {
-  const renamed = was.name === is.name ? [] : [change('changed', `${was.name} was renamed to ${is.name}`)];
-  if (was.text === is.text) return renamed;
-  const isOtherUnit = was.unit !== is.unit && was.unit !== null && is.unit !== null;
+function diffEntry(oldEntry: FlattenedSchemaEntry, newEntry: FlattenedSchemaEntry): readonly SchemaChange[] {
+  const renamed =
+    oldEntry.name === newEntry.name ? [] : [change('changed', `${oldEntry.name} was renamed to ${newEntry.name}`)];
+  if (oldEntry.text === newEntry.text) return renamed;
+  const isOtherUnit = oldEntry.unit !== newEntry.unit && oldEntry.unit !== null && newEntry.unit !== null;
   const warning = isOtherUnit
-    ? `Compatible, but old and new data are read differently: ${was.unit} became ${is.unit}`
+    ? `Compatible, but old and new data are read differently: ${oldEntry.unit} became ${newEntry.unit}`
     : null;
-  return [...renamed, { kind: 'changed', text: `${is.name}: ${was.text} → ${is.text}`, warning }];
+  return [...renamed, { kind: 'changed', text: `${newEntry.name}: ${oldEntry.text} → ${newEntry.text}`, warning }];
 }
 
 function change(kind: SchemaChange['kind'], text: string): SchemaChange {

@@ -10,7 +10,7 @@ import { InvalidSchema, type ParsedSchema, type ParseOptions, type SchemaType } 
 /** Parses a schema of the given type. Throws InvalidSchema if the text is not a valid schema. */
 export function parseSchema(type: SchemaType, text: string, options: ParseOptions): ParsedSchema {
   try {
-    return guarded(withSchemaStackOverflowGuard(() => parsers[type](text, options)));
+    return withOverflowGuard(withSchemaStackOverflowGuard(() => parsers[type](text, options)));
   } catch (error) {
     if (error instanceof JsonParseError)
       throw new InvalidSchema(`it is not valid JSON: ${error.message}`, { cause: error });
@@ -24,7 +24,7 @@ const originals = new WeakMap<ParsedSchema, ParsedSchema>();
  * Wraps a schema so that its operations throw InvalidSchema instead of a stack overflow when types are nested too
  * deeply.
  */
-function guarded(schema: ParsedSchema): ParsedSchema {
+function withOverflowGuard(schema: ParsedSchema): ParsedSchema {
   const wrapper: ParsedSchema = {
     type: schema.type,
     canonical: schema.canonical,

@@ -22,7 +22,7 @@ import type { SchemaTextWithReferences } from './operations/schema-reader.ts';
 import { resolveEffectiveConfig, deleteCompatibilityLevel, updateConfig } from './operations/settings.ts';
 import type { SchemaVersion } from './state/registry-state.ts';
 
-const plain = { normalize: false, force: false };
+const defaultOptions = { normalize: false, force: false };
 
 export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHandlers {
   const { registry } = logged;
@@ -40,7 +40,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
         text: version.schema,
         references: version.references,
         registeredMs: version.writtenMs,
-        changes: changes(versions[index - 1], version),
+        changes: diffVersions(versions[index - 1], version),
         usedBy: state.referringTo(subject, version.version, 'live').map((each) => `${each.subject} v${each.version}`),
       }));
       views.reverse();
@@ -56,7 +56,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
           problem: null,
           known: known?.version ?? null,
           conflict: conflict && { version: conflict.with.version, reasons: reasons ?? [] },
-          changes: changes(live.at(-1), { ...toSubmittedSchema(input), subject: input.subject }),
+          changes: diffVersions(live.at(-1), { ...toSubmittedSchema(input), subject: input.subject }),
         };
       } catch (error) {
         const refused = toRegistryError(error);
@@ -66,7 +66,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     },
     'schemas.register': async (input) => {
       const { id, version } = await logged.write(() =>
-        registration.register(input.subject, toSubmittedSchema(input), plain),
+        registration.register(input.subject, toSubmittedSchema(input), defaultOptions),
       );
       return { id, version };
     },
@@ -82,22 +82,22 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
       await logged.write(() => deleteSubject(state, subject, false));
       return null;
     },
-    'schemas.byIds': ({ ids }) => ids.flatMap((id): readonly SchemaForDecoding[] => forReading(id)),
+    'schemas.byIds': ({ ids }) => ids.flatMap((id): readonly SchemaForDecoding[] => schemasForDecoding(id)),
     'schemas.byGuids': ({ guids }) =>
       guids.flatMap((guid) =>
         registry
           .findByGuid(guid)
           .slice(0, 1)
-          .map((version) => ({ ...readingView(version), guid })),
+          .map((version) => ({ ...toSchemaForDecoding(version), guid })),
       ),
     'schemas.resolve': ({ subject, reference }) => {
       const [version] =
         typeof reference === 'number' ? registry.findById(reference, subject) : registry.findByGuid(reference);
-      return version === undefined ? null : readingView(version);
+      return version === undefined ? null : toSchemaForDecoding(version);
     },
     'schemas.forWriting': ({ subject }) => {
       const latest = registry.versionOf(subject, -1, false);
-      return { ...readingView(latest), guid: latest.guid, fields: listSchemaFields(registry.parse(latest)) };
+      return { ...toSchemaForDecoding(latest), guid: latest.guid, fields: listSchemaFields(registry.parse(latest)) };
     },
     'schemas.export': async ({ except }) => {
       const excluded = new Set(except);
@@ -120,7 +120,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     return [{ subject, latest: { kind, id, version, registeredMs }, level, ...builtIn }];
   }
 
-  function changes(
+  function diffVersions(
     old: SchemaVersion | undefined,
     next: SchemaVersion | SchemaTextWithReferences,
   ): readonly SchemaChangeView[] {
@@ -128,12 +128,12 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     return diffSchemaFields(registry.parse(old).outline(), registry.parse(next).outline());
   }
 
-  function forReading(id: number): readonly SchemaForDecoding[] {
+  function schemasForDecoding(id: number): readonly SchemaForDecoding[] {
     const [version] = state.withId('.', id);
-    return version === undefined ? [] : [readingView(version)];
+    return version === undefined ? [] : [toSchemaForDecoding(version)];
   }
 
-  function readingView(schema: SchemaVersion): SchemaForDecoding {
+  function toSchemaForDecoding(schema: SchemaVersion): SchemaForDecoding {
     const { id, schemaType: kind, subject, version } = schema;
     return { id, kind, text: registry.parse(schema).standalone(), subject, version };
   }

@@ -28,7 +28,7 @@ export class BrokerSockets {
     const broker = `${host}:${port}`;
     const socket = new ResponseValidatingSocket();
     const isAvoided = this.#clock.monotonicMs() < (this.#avoidedUntilMs.get(broker) ?? -Infinity);
-    if (isAvoided) return socket.destroy(unresponsive(broker));
+    if (isAvoided) return socket.destroy(timeoutError(broker));
     this.#open.set(socket, broker);
     socket.once('close', () => this.#open.delete(socket));
     return socket.connect(this.#resolveAddress({ host, port }), onConnect);
@@ -37,10 +37,10 @@ export class BrokerSockets {
   /** Closes all connections to `broker` (`host:port`) and refuses new ones for `durationMs`. */
   avoid(broker: string, durationMs: number): void {
     this.#avoidedUntilMs.set(broker, this.#clock.monotonicMs() + durationMs);
-    for (const [socket, peer] of this.#open) if (peer === broker) socket.destroy(unresponsive(broker));
+    for (const [socket, peer] of this.#open) if (peer === broker) socket.destroy(timeoutError(broker));
   }
 }
 
-function unresponsive(broker: string): NetworkError {
+function timeoutError(broker: string): NetworkError {
   return new NetworkError('timeout', `a request to ${broker} timed out`);
 }

@@ -9,7 +9,7 @@ let server: Server | null = null;
 afterEach(() => server?.close());
 
 /** Serves `bytes` from a mock server and returns the data and the error that the socket emits. */
-async function received(bytes: Buffer): Promise<{ data: string; error: string | null }> {
+async function serveAndReceive(bytes: Buffer): Promise<{ data: string; error: string | null }> {
   const mock = createServer((socket) => socket.on('error', () => undefined).end(bytes));
   server = mock;
   await new Promise<void>((resolve) => mock.listen(0, '127.0.0.1', resolve));
@@ -29,14 +29,14 @@ test.each([
   ['with a negative length', 'ffffffff00000000', /-1/],
   ['that exceeds the size limit', '7fffffff00000000', /2147483647/],
 ])('given a response %s, closes the connection and emits no data', async (_, hex, message) => {
-  const { data, error } = await received(Buffer.from(hex, 'hex'));
+  const { data, error } = await serveAndReceive(Buffer.from(hex, 'hex'));
   expect(data).toBe('');
   expect(error).toMatch(message);
 });
 
 test('withholds a partial response, which kafkajs would prepend to the data of its next connection', async () => {
   const completeResponse = '00000006000000070001';
-  expect(await received(Buffer.from(`${completeResponse}0000000800000008`, 'hex'))).toEqual({
+  expect(await serveAndReceive(Buffer.from(`${completeResponse}0000000800000008`, 'hex'))).toEqual({
     data: completeResponse,
     error: null,
   });
@@ -44,5 +44,5 @@ test('withholds a partial response, which kafkajs would prepend to the data of i
 
 test('emits valid responses unchanged', async () => {
   const hex = '0000000600000007000100000004000000080000000400000009';
-  expect(await received(Buffer.from(hex, 'hex'))).toEqual({ data: hex, error: null });
+  expect(await serveAndReceive(Buffer.from(hex, 'hex'))).toEqual({ data: hex, error: null });
 });

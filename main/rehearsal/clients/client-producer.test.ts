@@ -166,9 +166,9 @@ describe('errors', () => {
 
 it('send returns false while buffer.memory is full, and room() resolves when space is free', async () => {
   const { world, producer, send } = await start({ bufferMemory: 400, lingerMs: 50 });
-  let taken = 0;
-  while (send('x'.repeat(100))) taken += 1;
-  expect(taken).toBeLessThan(6);
+  let acceptedCount = 0;
+  while (send('x'.repeat(100))) acceptedCount += 1;
+  expect(acceptedCount).toBeLessThan(6);
   await world.settle(producer.waitForBufferSpace());
   expect(send('y')).toBe(true);
   await world.settle(producer.close());

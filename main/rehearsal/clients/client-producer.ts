@@ -105,8 +105,8 @@ export class BatchingProducer {
     const partitions = this.#client.topic(record.topic)?.partitions ?? [];
     if (record.key !== null) return partitionOfKey(record.key, Math.max(1, partitions.length));
     const all = partitions.map((_, index) => index);
-    const led = all.filter((index) => (partitions[index]?.leader ?? -1) >= 0);
-    return this.#partitioner.choose(record.topic, led.length > 0 ? led : all, recordBytes);
+    const withLeader = all.filter((index) => (partitions[index]?.leader ?? -1) >= 0);
+    return this.#partitioner.choose(record.topic, withLeader.length > 0 ? withLeader : all, recordBytes);
   }
 
   /** Resolves when `send` may be tried again. */

@@ -58,7 +58,7 @@ class Ended extends Error {
   override readonly name = 'Ended';
 }
 
-const fencing: ReadonlySet<number> = new Set([
+const fencingCodes: ReadonlySet<number> = new Set([
   ErrorCode.PRODUCER_FENCED,
   ErrorCode.INVALID_PRODUCER_EPOCH,
   ErrorCode.INVALID_TXN_STATE,
@@ -370,20 +370,20 @@ export class Copier {
    * Throws `Fenced` on a fencing error code. After a call to `stop`, it retries for `stopRetryMs` more and then throws
    * `Ended`.
    */
-  async #withRetries(what: string, attempt: () => Promise<number | null>): Promise<void> {
+  async #withRetries(operation: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#options.runtime.clock.monotonicMs() < this.#retryUntilMs) {
       let failure: string;
       try {
         const code = (await attempt()) ?? ErrorCode.UNKNOWN_SERVER_ERROR;
         if (code === ErrorCode.NONE) return;
-        if (fencing.has(code)) throw new Fenced(`${what} was rejected with ${errorName(code)}`);
-        if (!isRetriable(code)) throw new Error(`${what}: ${errorName(code)}`);
+        if (fencingCodes.has(code)) throw new Fenced(`${operation} was rejected with ${errorName(code)}`);
+        if (!isRetriable(code)) throw new Error(`${operation}: ${errorName(code)}`);
         failure = errorName(code);
       } catch (error) {
         if (error instanceof Fenced || this.#options.plan.mode === 'at-most-once') throw error;
         failure = errorMessage(error);
       }
-      this.#addMark('error', `${what}: ${failure}`);
+      this.#addMark('error', `${operation}: ${failure}`);
       await pause(this.#options.runtime.clock, retryMs);
       const { from, to, identity } = this.#options;
       this.#client.forgetCoordinator(identity);

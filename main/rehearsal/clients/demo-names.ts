@@ -35,7 +35,7 @@ export async function chooseDemoNames(
   if (group?.partitions.some(({ topic }) => topic !== defaultDemoNames.topic) === true) return fallbackDemoNames;
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-demo' });
   try {
-    return (await isFreeOrOwn(client, runtime.clock)) ? defaultDemoNames : fallbackDemoNames;
+    return (await isTopicAbsentOrDemo(client, runtime.clock)) ? defaultDemoNames : fallbackDemoNames;
   } finally {
     client.close();
   }
@@ -54,7 +54,7 @@ export async function waitForDemoTopicPropagation(
   }
 }
 
-async function isFreeOrOwn(client: ClusterClient, clock: Clock): Promise<boolean> {
+async function isTopicAbsentOrDemo(client: ClusterClient, clock: Clock): Promise<boolean> {
   const { topic } = defaultDemoNames;
   await client.refresh([topic]);
   if (client.topic(topic) === null) return true;

@@ -30,7 +30,7 @@ const batchesPerSecond = 20;
 const viewIntervalMs = 250;
 /** After a stall, the producer catches up on at most this many milliseconds' worth of records. */
 const backlogMsMax = 1000;
-const keys = 500;
+const keyCount = 500;
 const resendPauseMs = 50;
 const disconnectMsMax = 2000;
 /**
@@ -230,7 +230,7 @@ export class DemoWorkload {
     this.#lastError = null;
     this.#acknowledged += count;
     this.#latencies.add(nowMs, nowMs - sentMs);
-    if (unavailableMs >= unavailableFromMs) {
+    if (unavailableMs >= unavailableThresholdMs) {
       this.#options.record({ kind: 'client.recovered', client: 'producer', unavailableMs: Math.round(unavailableMs) });
     }
   }
@@ -257,7 +257,7 @@ export class DemoWorkload {
   #publish(): void {
     const nowMs = this.#options.clock.monotonicMs();
     this.#rates.add(nowMs, { acknowledged: this.#acknowledged, consumed: this.#consumed });
-    const unansweredMs = this.#unacknowledgedSinceMs === null ? 0 : nowMs - this.#unacknowledgedSinceMs;
+    const unacknowledgedMs = this.#unacknowledgedSinceMs === null ? 0 : nowMs - this.#unacknowledgedSinceMs;
     const { p50, p99 } = this.#latencies.percentiles(nowMs);
     this.#options.onChange({
       running: this.#running,
@@ -271,7 +271,8 @@ export class DemoWorkload {
       consumedPerSecond: this.#running ? (this.#rates.perSecond('consumed') ?? 0) : 0,
       latencyP50Ms: p50,
       latencyP99Ms: p99,
-      unavailableForMs: this.#running && unansweredMs >= unavailableFromMs ? Math.round(unansweredMs) : null,
+      unavailableForMs:
+        this.#running && unacknowledgedMs >= unavailableThresholdMs ? Math.round(unacknowledgedMs) : null,
       lastError: this.#lastError,
     });
   }
@@ -282,7 +283,7 @@ function isOutOfOrder(error: unknown): boolean {
 }
 
 /** Writes are reported as unavailable when a send has gone unacknowledged for at least this long. */
-const unavailableFromMs = 250;
+const unavailableThresholdMs = 250;
 
 async function createTopic(kafka: Kafka, topic: string, replicationFactor: number): Promise<void> {
   const admin = kafka.admin();
@@ -301,7 +302,7 @@ async function createTopic(kafka: Kafka, topic: string, replicationFactor: numbe
 }
 
 function order(number: number, wallMs: number): { key: string; value: string } {
-  const customer = (number * 7919) % keys;
+  const customer = (number * 7919) % keyCount;
   const value: DemoOrder = {
     order: number,
     customer: `customer-${customer}`,

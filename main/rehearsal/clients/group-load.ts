@@ -39,7 +39,7 @@ type PartitionProgress = {
 /** The delay before a crashed consumer is replaced. */
 const restartMs = 500;
 /** A read outage is recorded when a partition has a backlog but is not read for at least this long. */
-const unavailableFromMs = 500;
+const unavailableThresholdMs = 500;
 
 export class ConsumerGroupWorkload {
   readonly #options: ConsumerGroupWorkloadOptions;
@@ -357,7 +357,7 @@ export class ConsumerGroupWorkload {
     const fromMs = progress.behindSinceMs;
     if (fromMs === null) return;
     const beganMs = Math.max(fromMs, progress.lastReadMs);
-    if (nowMs - beganMs >= unavailableFromMs) {
+    if (nowMs - beganMs >= unavailableThresholdMs) {
       const { plan, topic } = this.#options;
       this.gaps.push({
         client: plan.name,

@@ -248,7 +248,7 @@ export class PacedProducer {
       attempts: 0,
       isRefused: false,
     };
-    const isTaken = this.#producer.send({ topic, key, value }, (outcome) => {
+    const isAccepted = this.#producer.send({ topic, key, value }, (outcome) => {
       const atMs = this.#nowMs;
       sentRecord.endMs = atMs;
       sentRecord.partition = outcome.partition;
@@ -267,39 +267,49 @@ export class PacedProducer {
         history.push({ type: 'failed', ...eventFields, error: outcome.error, isRefused: !outcome.mayBeWritten });
       }
     });
-    if (!isTaken) return false;
+    if (!isAccepted) return false;
     this.sentRecords.push(sentRecord);
     return true;
   }
 
   #onEvent(event: ProducerEvent): void {
     const { plan, addMark } = this.#options;
-    const where = `${event.topic}-${event.partition}`;
-    const base = { atMs: this.#nowMs, client: plan.name, partition: where };
+    const partitionName = `${event.topic}-${event.partition}`;
+    const base = { atMs: this.#nowMs, client: plan.name, partition: partitionName };
     if (event.type === 'new-epoch') {
       // Omit the epoch number, so that repeated events have the same text and are merged on the timeline.
-      addMark({ ...base, kind: 'note', text: `switched to a new producer epoch on ${where}` });
+      addMark({ ...base, kind: 'note', text: `switched to a new producer epoch on ${partitionName}` });
       return;
     }
     if (event.type === 'refreshed') {
       const { leader, isNew } = event;
       if (isNew)
-        addMark({ ...base, kind: 'leader', text: `learned from metadata that broker ${leader} leads ${where}` });
-      else if (leader < 0) addMark({ ...base, kind: 'refresh', text: `refreshed metadata: ${where} has no leader` });
-      else addMark({ ...base, kind: 'refresh', text: `refreshed metadata: broker ${leader} leads ${where}` });
+        addMark({
+          ...base,
+          kind: 'leader',
+          text: `learned from metadata that broker ${leader} leads ${partitionName}`,
+        });
+      else if (leader < 0)
+        addMark({ ...base, kind: 'refresh', text: `refreshed metadata: ${partitionName} has no leader` });
+      else addMark({ ...base, kind: 'refresh', text: `refreshed metadata: broker ${leader} leads ${partitionName}` });
       return;
     }
     if (event.type === 'recovered') {
-      addMark({ ...base, kind: 'recovered', text: `resumed writing to ${where}` });
+      addMark({ ...base, kind: 'recovered', text: `resumed writing to ${partitionName}` });
       return;
     }
     if (event.type === 'unreachable') {
-      addMark({ ...base, kind: 'error', text: `can't reach broker ${event.leader}, which leads ${where}: retrying` });
+      addMark({
+        ...base,
+        kind: 'error',
+        text: `can't reach broker ${event.leader}, which leads ${partitionName}: retrying`,
+      });
       return;
     }
     this.sendErrorCounts.set(event.error, (this.sendErrorCounts.get(event.error) ?? 0) + 1);
-    if (event.type === 'retry') addMark({ ...base, kind: 'error', text: `${event.error} from ${where}: retrying` });
-    else addMark({ ...base, kind: 'failed', text: `gave up on ${where}: ${event.error}` });
+    if (event.type === 'retry')
+      addMark({ ...base, kind: 'error', text: `${event.error} from ${partitionName}: retrying` });
+    else addMark({ ...base, kind: 'failed', text: `gave up on ${partitionName}: ${event.error}` });
   }
 }
 

@@ -87,7 +87,8 @@ async function readPartition(partitionRead: PartitionRead): Promise<FinalLog> {
   while (offset < highWatermark) {
     const fetched = await withRetries(partitionRead, (leader) => fetchFrom(partitionRead, leader, offset));
     const { names, nextOffset } = await readRecordIds(fetched, offset);
-    if (nextOffset === offset) throw unreadable(partitionRead, `the fetch at offset ${offset} returned no records`);
+    if (nextOffset === offset)
+      throw unreadableError(partitionRead, `the fetch at offset ${offset} returned no records`);
     for (const name of names) if (name.offset < highWatermark) records.push(name);
     offset = nextOffset;
   }
@@ -101,7 +102,7 @@ async function withRetries<T>(partitionRead: PartitionRead, request: (leader: nu
       return await request(client.leaderOf(topic, partition));
     } catch (error) {
       if (clock.monotonicMs() >= deadlineMs)
-        throw unreadable(partitionRead, error instanceof Error ? error.message : '', error);
+        throw unreadableError(partitionRead, error instanceof Error ? error.message : '', error);
     }
     await pause(clock, retryMs);
     await client.refresh([topic]).catch(() => undefined);
@@ -139,6 +140,6 @@ async function fetchFrom(
   return part?.records ?? Buffer.alloc(0);
 }
 
-function unreadable({ topic, partition }: PartitionRead, why: string, cause?: unknown): ClusterError {
-  return new ClusterError('UNREADABLE', `${topic}-${partition} could not be read back: ${why}`, null, cause);
+function unreadableError({ topic, partition }: PartitionRead, reason: string, cause?: unknown): ClusterError {
+  return new ClusterError('UNREADABLE', `${topic}-${partition} could not be read back: ${reason}`, null, cause);
 }

@@ -28,9 +28,9 @@ const retryMs = 100;
  * A registration that takes at least this long is marked on the timeline. It usually means that the `_schemas` topic
  * had no leader.
  */
-const slowFromMs = 250;
+const slowThresholdMs = 250;
 /** How long a pending registration is retried after `stop`, so that a run always ends. */
-const closeMs = 30_000;
+const closeTimeoutMs = 30_000;
 
 export class SchemaRegistrationWorkload {
   readonly acknowledged: SchemaRegistration[] = [];
@@ -73,13 +73,13 @@ export class SchemaRegistrationWorkload {
   longestWaitMs(sinceMs: number): number {
     return this.acknowledged
       .filter(({ endMs }) => endMs > sinceMs)
-      .reduce((most, { sentMs, endMs }) => Math.max(most, endMs - Math.max(sentMs, sinceMs)), 0);
+      .reduce((maxMs, { sentMs, endMs }) => Math.max(maxMs, endMs - Math.max(sentMs, sinceMs)), 0);
   }
 
   /** Stops registering schemas. Resolves when the registration in progress, if any, has succeeded or timed out. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    this.#untilMs = this.#options.clock.monotonicMs() + closeMs;
+    this.#untilMs = this.#options.clock.monotonicMs() + closeTimeoutMs;
     await this.#done;
   }
 
@@ -103,7 +103,7 @@ export class SchemaRegistrationWorkload {
         const endMs = clock.monotonicMs();
         this.acknowledged.push({ text, sentMs, endMs, id });
         const tookMs = Math.round(endMs - sentMs);
-        if (tookMs >= slowFromMs)
+        if (tookMs >= slowThresholdMs)
           addMark({
             atMs: endMs,
             client: plan.name,

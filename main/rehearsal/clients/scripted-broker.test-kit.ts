@@ -78,7 +78,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
       defineRoute(initProducerIdApi, {}, () => ({ producerId: 77, producerEpoch: 0 })),
       defineRoute(produceApi, { isPipelined: true }, (_context, request) => {
         const partitionResponses = (request.topicData[0]?.partitionData ?? []).map(({ index, records }) => {
-          const batch = read(index, records as Buffer, world.nowMs);
+          const batch = decodeBatch(index, records as Buffer, world.nowMs);
           arrived.push(batch);
           const errorCode = script(arrived.length - 1, batch);
           const isAppended = errorCode === null || options.failsAfterAppend === true;
@@ -93,7 +93,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
   return { arrived, log, metadataRequestedAtMs };
 }
 
-function read(partition: number, records: Buffer, atMs: number): ReceivedBatch {
+function decodeBatch(partition: number, records: Buffer, atMs: number): ReceivedBatch {
   const batch = new RecordBatch(Buffer.from(records));
   expect(batch.isValid).toBe(true);
   const values = [...readBatchRecords(batch)].map((record) => String(record.value));

@@ -67,18 +67,18 @@ const log = (...records: StoredRecord[]): FinalLog => ({
   records,
 });
 
-function history(events: HistoryEvent[], final: FinalLog, more: Partial<ClientHistory> = {}): ClientHistory {
-  return { producers: [safe, plain, fast], events, logs: [final], inSync: [], diskLosses: [], ...more };
+function history(events: HistoryEvent[], final: FinalLog, overrides: Partial<ClientHistory> = {}): ClientHistory {
+  return { producers: [safe, plain, fast], events, logs: [final], inSync: [], diskLosses: [], ...overrides };
 }
 
-const rules = (each: ClientHistory): DeliveryViolationKind[] =>
+const violatedRules = (each: ClientHistory): DeliveryViolationKind[] =>
   checkHistory(each).violations.map((violation) => violation.rule);
-const soundEvents = [sent(0), sent(1), acknowledged(0, 0), acknowledged(1, 1), read([stored(0, 0), stored(1, 1)])];
-const soundLog = log(stored(0, 0), stored(1, 1));
+const validEvents = [sent(0), sent(1), acknowledged(0, 0), acknowledged(1, 1), read([stored(0, 0), stored(1, 1)])];
+const validLog = log(stored(0, 0), stored(1, 1));
 
 it('reports no violations for a valid history, and counts its events', () => {
   const group = { ...read([stored(0, 0), stored(1, 1)]), group: 'g' } as HistoryEvent;
-  const report = checkHistory(history([...soundEvents, group, commit(10, 1), commit(20, 2)], soundLog));
+  const report = checkHistory(history([...validEvents, group, commit(10, 1), commit(20, 2)], validLog));
   expect(report.violations).toEqual([]);
   expect(report.counts).toMatchObject({ sent: 2, acknowledged: 2, read: 4, commits: 2, lost: { all: 0, leader: 0 } });
 });
@@ -86,7 +86,7 @@ it('reports no violations for a valid history, and counts its events', () => {
 describe('violations', () => {
   const sentTwo = [sent(0), sent(1)];
   const breaches: [DeliveryViolationKind, string, ClientHistory][] = [
-    ['lost', 'an acknowledged record is gone', history([...soundEvents.slice(0, 4)], log(stored(0, 0)))],
+    ['lost', 'an acknowledged record is gone', history([...validEvents.slice(0, 4)], log(stored(0, 0)))],
     ['lost', 'an acknowledged record with an unknown offset is gone', history([sent(0), acknowledged(0, null)], log())],
     ['moved', 'a record is not at its acknowledged offset', history([sent(0), acknowledged(0, 0)], log(stored(3, 0)))],
     ['duplicated', 'an idempotent record twice', history(sentTwo, log(stored(0, 0), stored(1, 1), stored(2, 0)))],
@@ -103,18 +103,18 @@ describe('violations', () => {
     [
       'read-above-high-watermark',
       'a record is read before it is committed',
-      history([...sentTwo, read([stored(0, 0), stored(1, 1)], 1)], soundLog),
+      history([...sentTwo, read([stored(0, 0), stored(1, 1)], 1)], validLog),
     ],
     [
       'read-changed',
       'a record is read and later missing',
       history([...sentTwo, read([stored(1, 1)])], log(stored(0, 0))),
     ],
-    ['read-changed', 'two readers differ', history([...sentTwo, read([stored(0, 1)]), read([stored(0, 0)])], soundLog)],
+    ['read-changed', 'two readers differ', history([...sentTwo, read([stored(0, 1)]), read([stored(0, 0)])], validLog)],
     [
       'read-out-of-order',
       'offsets decrease within a read',
-      history([...sentTwo, read([stored(1, 1), stored(0, 0)])], soundLog),
+      history([...sentTwo, read([stored(1, 1), stored(0, 0)])], validLog),
     ],
     ['high-watermark-fell', 'in one epoch', history([read([], 5), read([], 4)], log())],
     [
@@ -135,10 +135,10 @@ describe('violations', () => {
         log(),
       ),
     ],
-    ['skipped-by-group', 'a group commits past unread records', history([...sentTwo, commit(1, 2)], soundLog)],
+    ['skipped-by-group', 'a group commits past unread records', history([...sentTwo, commit(1, 2)], validLog)],
   ];
   it.each(breaches)('reports the violation %s: %s', (rule, _, broken) => {
-    expect(rules(broken)).toContain(rule);
+    expect(violatedRules(broken)).toContain(rule);
   });
 });
 
@@ -152,16 +152,16 @@ describe('behavior that no guarantee forbids', () => {
 
   it('allows retention to delete records at the start of the log', () => {
     const final = { ...log(stored(1, 1)), logStartOffset: 1 };
-    expect(rules(history(soundEvents, final))).toEqual([]);
+    expect(violatedRules(history(validEvents, final))).toEqual([]);
   });
 
   it('allows a new leader to start with a lower high watermark', () => {
-    expect(rules(history([read([], 5, 0), read([], 4, 1)], log()))).toEqual([]);
+    expect(violatedRules(history([read([], 5, 0), read([], 4, 1)], log()))).toEqual([]);
   });
 
   it('allows concurrent commits in either order', () => {
     const slow = { ...commit(1, 2), atMs: 9 } as HistoryEvent;
-    expect(rules(history([slow, commit(5, 1)], log()))).toEqual([]);
+    expect(violatedRules(history([slow, commit(5, 1)], log()))).toEqual([]);
   });
 });
 
@@ -190,10 +190,12 @@ describe('records lost in a power failure', () => {
       { atMs: 6, broker: 2 },
     ];
     const facts = { inSync: [inSync(0, 1, 1, 2)], diskLosses };
-    const twice = (producer: string): HistoryEvent[] => [sent(0, producer), acknowledged(0, 3, producer)];
-    expect(rules(history(twice('plain'), log(stored(0, 0, 'plain')), facts))).toEqual([]);
-    expect(rules(history(twice('safe'), log(stored(0, 0)), facts))).toEqual(['moved']);
-    expect(rules(history(twice('plain'), log(stored(0, 0, 'plain')), { ...facts, diskLosses: [] }))).toEqual(['moved']);
+    const retriedWrite = (producer: string): HistoryEvent[] => [sent(0, producer), acknowledged(0, 3, producer)];
+    expect(violatedRules(history(retriedWrite('plain'), log(stored(0, 0, 'plain')), facts))).toEqual([]);
+    expect(violatedRules(history(retriedWrite('safe'), log(stored(0, 0)), facts))).toEqual(['moved']);
+    expect(
+      violatedRules(history(retriedWrite('plain'), log(stored(0, 0, 'plain')), { ...facts, diskLosses: [] })),
+    ).toEqual(['moved']);
   });
 
   it('after a power failure, accepts an idempotent record at a different offset only if its leader epoch is older', () => {
@@ -207,15 +209,17 @@ describe('records lost in a power failure', () => {
         { ...inSync(1, 2, 1, 2), leaderEpoch: 1 },
       ],
     };
-    const twice = [sent(0), acknowledged(0, 3)];
-    expect(rules(history(twice, log(stored(5, 0, 'safe', 0)), { ...facts, diskLosses }))).toEqual([]);
-    expect(rules(history(twice, log(stored(5, 0, 'safe', 1)), { ...facts, diskLosses }))).toEqual(['moved']);
-    expect(rules(history(twice, log(stored(5, 0, 'safe', 0)), facts))).toEqual(['moved']);
+    const retriedWrite = [sent(0), acknowledged(0, 3)];
+    expect(violatedRules(history(retriedWrite, log(stored(5, 0, 'safe', 0)), { ...facts, diskLosses }))).toEqual([]);
+    expect(violatedRules(history(retriedWrite, log(stored(5, 0, 'safe', 1)), { ...facts, diskLosses }))).toEqual([
+      'moved',
+    ]);
+    expect(violatedRules(history(retriedWrite, log(stored(5, 0, 'safe', 0)), facts))).toEqual(['moved']);
   });
 
   it('a lost record is a violation if one in-sync replica kept its data', () => {
     const diskLosses = [{ atMs: 5, broker: 1 }];
-    expect(rules(history(events, log(), { inSync: [inSync(0, 1, 1, 2)], diskLosses }))).toEqual(['lost']);
+    expect(violatedRules(history(events, log(), { inSync: [inSync(0, 1, 1, 2)], diskLosses }))).toEqual(['lost']);
   });
 
   it('reports a missing record as lost if a new follower copied it before the other replicas lost their data', () => {
@@ -224,7 +228,7 @@ describe('records lost in a power failure', () => {
       { atMs: 7, broker: 2 },
     ];
     const facts = [inSync(0, 1, 1, 2), inSync(6, 2, 2, 3)];
-    expect(rules(history(events, log(), { inSync: facts, diskLosses }))).toEqual(['lost']);
+    expect(violatedRules(history(events, log(), { inSync: facts, diskLosses }))).toEqual(['lost']);
   });
 });
 
@@ -235,9 +239,9 @@ it('a record read from a deposed leader may be lost if the topic allows unclean 
   const uncleanTopics = [orders.topic];
   // Both reads happen after the unclean election of leader epoch 2. Only the record served by the deposed leader (epoch
   // 0) may be lost.
-  expect(rules({ ...shown(0), uncleanTopics })).toEqual([]);
-  expect(rules({ ...shown(2), uncleanTopics })).toEqual(['read-changed']);
-  expect(rules(shown(0))).toEqual(['read-changed']);
+  expect(violatedRules({ ...shown(0), uncleanTopics })).toEqual([]);
+  expect(violatedRules({ ...shown(2), uncleanTopics })).toEqual(['read-changed']);
+  expect(violatedRules(shown(0))).toEqual(['read-changed']);
 });
 
 describe('losses that Kafka permits (KIP-966)', () => {
@@ -270,17 +274,21 @@ describe('losses that Kafka permits (KIP-966)', () => {
 
   it('a lost record is a violation if one replica stayed in the ISR and never shut down uncleanly', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
-    const stays = [...inSync.slice(0, 3), fact(12, 1, true, 1)];
-    expect(rules(history(events, log(), { inSync: stays, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
+    const isrWithSurvivor = [...inSync.slice(0, 3), fact(12, 1, true, 1)];
+    expect(violatedRules(history(events, log(), { inSync: isrWithSurvivor, diskLosses, uncleanEnds: but2 }))).toEqual([
+      'lost',
+    ]);
   });
 
   it('a lost record is a violation if the last in-sync replica had no unclean shutdown', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
-    expect(rules(history(events, log(), { inSync, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
+    expect(violatedRules(history(events, log(), { inSync, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
   it('a loss is not permitted unless an unclean election took place', () => {
-    expect(rules(history(events, log(), { inSync: inSync.slice(0, 4), diskLosses, uncleanEnds }))).toEqual(['lost']);
+    expect(violatedRules(history(events, log(), { inSync: inSync.slice(0, 4), diskLosses, uncleanEnds }))).toEqual([
+      'lost',
+    ]);
   });
 
   it('counts a loss as `lostExcused` instead of `lostGivenUp` if every replica lost its unsynced data', () => {
@@ -292,7 +300,7 @@ describe('losses that Kafka permits (KIP-966)', () => {
 
   it('a loss after an unclean election is permitted only for topics that allow such elections', () => {
     const unclean = { inSync: [fact(0, 1, false, 1, 2), fact(6, 3, true, 3)], diskLosses: [], uncleanEnds: [] };
-    expect(rules(history(events, log(), unclean))).toEqual(['lost']);
+    expect(violatedRules(history(events, log(), unclean))).toEqual(['lost']);
     const report = checkHistory(history(events, log(), { ...unclean, uncleanTopics: ['orders'] }));
     expect(report.violations).toEqual([]);
     expect(report.counts.lostToUnclean).toBe(1);
@@ -305,13 +313,13 @@ describe('deleted records, compaction and group ownership', () => {
   const inSync = (eligibleOnly: number[]) => [{ ...orders, atMs: 0, leader: 2, inSyncReplicas: [2, 1], eligibleOnly }];
 
   it('reports a log start offset that is below the low watermark of an earlier DeleteRecords response', () => {
-    expect(rules(history([deleted, begins(4)], log()))).toEqual(['log-start-fell']);
-    expect(rules(history([deleted, begins(5)], log()))).toEqual([]);
-    expect(rules(history([deleted, begins(4)], log(), { inSync: inSync([]) }))).toEqual(['log-start-fell']);
+    expect(violatedRules(history([deleted, begins(4)], log()))).toEqual(['log-start-fell']);
+    expect(violatedRules(history([deleted, begins(5)], log()))).toEqual([]);
+    expect(violatedRules(history([deleted, begins(4)], log(), { inSync: inSync([]) }))).toEqual(['log-start-fell']);
   });
 
   it('allows deleted records to reappear on a leader that was outside the ISR during DeleteRecords', () => {
-    expect(rules(history([deleted, begins(4)], log(), { inSync: inSync([1]) }))).toEqual([]);
+    expect(violatedRules(history([deleted, begins(4)], log(), { inSync: inSync([1]) }))).toEqual([]);
   });
 
   it('reports a violation if compaction removes the latest record of a key', () => {
@@ -323,9 +331,9 @@ describe('deleted records, compaction and group ownership', () => {
       { ...stored(1, 1), key: 'a' },
       { ...stored(2, 2), key: 'b' },
     ];
-    expect(rules(history(events as HistoryEvent[], compacted(second, third)))).toEqual([]);
-    expect(rules(history(events as HistoryEvent[], compacted(first, third)))).toEqual(['latest-of-key-lost']);
-    expect(rules(history(events as HistoryEvent[], compacted(second)))).toEqual(['latest-of-key-lost']);
+    expect(violatedRules(history(events as HistoryEvent[], compacted(second, third)))).toEqual([]);
+    expect(violatedRules(history(events as HistoryEvent[], compacted(first, third)))).toEqual(['latest-of-key-lost']);
+    expect(violatedRules(history(events as HistoryEvent[], compacted(second)))).toEqual(['latest-of-key-lost']);
   });
 
   it('reports two owners of a partition in the same epoch', () => {
@@ -338,12 +346,12 @@ describe('deleted records, compaction and group ownership', () => {
       epoch,
       coordinator: 1,
     });
-    expect(rules(history([owned('a', 1), owned('a', 1), owned('b', 2)], log()))).toEqual([]);
+    expect(violatedRules(history([owned('a', 1), owned('a', 1), owned('b', 2)], log()))).toEqual([]);
     const committed = { type: 'committed', startMs: 0, atMs: 0, ...orders, group: 'g', offset: 0 } as const;
-    expect(rules(history([committed, owned('a', 1), owned('b', 1)], log()))).toEqual(['owned-twice']);
+    expect(violatedRules(history([committed, owned('a', 1), owned('b', 1)], log()))).toEqual(['owned-twice']);
     // A group without committed offsets may have been deleted and recreated, which restarts its epochs. Two members may
     // then own the partition in the same epoch.
-    expect(rules(history([owned('a', 1), owned('b', 1)], log()))).toEqual([]);
+    expect(violatedRules(history([owned('a', 1), owned('b', 1)], log()))).toEqual([]);
   });
 
   it('reports a partition that is assigned to one member while another member is still the owner', () => {
@@ -355,14 +363,14 @@ describe('deleted records, compaction and group ownership', () => {
       return { type: 'held', startMs, atMs: startMs + 1, ...groupPartition, member, coordinator };
     };
     const given = [owned('a', 1, 1), owned('b', 2, 5)];
-    expect(rules(history([...given, held('a', 4), held('b', 7)], log()))).toEqual([]);
-    expect(rules(history([...given, held('a', 6)], log()))).toEqual(['given-while-held']);
-    expect(rules(history([...given, held('a', 6, 2)], log()))).toEqual([]);
-    expect(rules(history([...given, owned('a', 3, 6), held('a', 7)], log()))).toEqual([]);
+    expect(violatedRules(history([...given, held('a', 4), held('b', 7)], log()))).toEqual([]);
+    expect(violatedRules(history([...given, held('a', 6)], log()))).toEqual(['given-while-held']);
+    expect(violatedRules(history([...given, held('a', 6, 2)], log()))).toEqual([]);
+    expect(violatedRules(history([...given, owned('a', 3, 6), held('a', 7)], log()))).toEqual([]);
     const committed = { type: 'committed', startMs: 0, atMs: 0, ...orders, group: 'g', offset: 0 } as const;
     const late = owned('a', 1, 6);
-    expect(rules(history([committed, ...given, late, held('b', 7)], log()))).toEqual([]);
-    expect(rules(history([committed, ...given, late, held('a', 8)], log()))).toEqual(['given-while-held']);
+    expect(violatedRules(history([committed, ...given, late, held('b', 7)], log()))).toEqual([]);
+    expect(violatedRules(history([committed, ...given, late, held('a', 8)], log()))).toEqual(['given-while-held']);
   });
 });
 
@@ -376,5 +384,5 @@ it("parseRecordIdPrefix reads the producer name and record number that formatRec
 
 it('an idempotent retry acknowledged by a later leader does not count as two leaders in one epoch', () => {
   const events = [sent(0), sent(0, 'plain'), acknowledged(0, 0, 'safe', 2), acknowledged(0, 1, 'plain', 1)];
-  expect(rules(history(events, log(stored(0, 0), stored(1, 0, 'plain'))))).toEqual([]);
+  expect(violatedRules(history(events, log(stored(0, 0), stored(1, 0, 'plain'))))).toEqual([]);
 });

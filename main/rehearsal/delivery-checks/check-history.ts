@@ -26,7 +26,7 @@ import { isLossPermitted, classifyLoss, type LossClassification } from './loss-e
 export const violationCountMax = 100;
 
 /** The record that was read at an offset, with the time and leader epoch of the read that first returned it. */
-type Seen = { readonly name: string; readonly atMs: number; readonly leaderEpoch: number | null };
+type FirstRead = { readonly name: string; readonly atMs: number; readonly leaderEpoch: number | null };
 
 export function checkHistory(history: ClientHistory): DeliveryCheckReport {
   return new HistoryCheck(history).run();
@@ -117,15 +117,19 @@ class HistoryCheck {
           this.#counts.reordered++;
           if (isIdempotent) {
             this.#counts.reorderedIdempotent++;
-            const place = `${name} is at offset ${record.offset}`;
-            this.#addViolation('reordered', log, `${place}, behind ${record.producer}#${before}, which was sent later`);
+            const locationText = `${name} is at offset ${record.offset}`;
+            this.#addViolation(
+              'reordered',
+              log,
+              `${locationText}, behind ${record.producer}#${before}, which was sent later`,
+            );
           }
         }
         newest.set(record.producer, Math.max(before, record.number));
       }
       if (record.leaderEpoch !== null && record.leaderEpoch < epoch) {
-        const what = `offset ${record.offset} has leader epoch ${record.leaderEpoch}, after a record of epoch ${epoch}`;
-        this.#addViolation('leader-epoch-fell', log, what);
+        const message = `offset ${record.offset} has leader epoch ${record.leaderEpoch}, after a record of epoch ${epoch}`;
+        this.#addViolation('leader-epoch-fell', log, message);
       }
       epoch = Math.max(epoch, record.leaderEpoch ?? -1);
     }
@@ -149,8 +153,8 @@ class HistoryCheck {
         const copies = byName.get(recordIdToString(event)) ?? [];
         if (event.type === 'acknowledged') this.#checkAcknowledged(event, log, copies);
         else if (event.isRefused && copies[0] !== undefined) {
-          const what = `${recordIdToString(event)} was rejected (${event.error}) and is at offset ${copies[0].offset}`;
-          this.#addViolation('refused-but-written', log, what);
+          const message = `${recordIdToString(event)} was rejected (${event.error}) and is at offset ${copies[0].offset}`;
+          this.#addViolation('refused-but-written', log, message);
         }
       }
       if (log !== null) this.#checkLeaders(log, acknowledged);
@@ -181,9 +185,9 @@ class HistoryCheck {
     this.#counts.lost[acks]++;
     if (acks !== 'all') return;
     if (this.#countIfExcused(event)) return;
-    const where = event.offset === null ? '' : ` at offset ${event.offset}`;
-    const what = `${recordIdToString(event)} was acknowledged${where} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
-    this.#addViolation('lost', log, what);
+    const offsetSuffix = event.offset === null ? '' : ` at offset ${event.offset}`;
+    const message = `${recordIdToString(event)} was acknowledged${offsetSuffix} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
+    this.#addViolation('lost', log, message);
   }
 
   /**
@@ -233,8 +237,8 @@ class HistoryCheck {
       const known = leaders.get(record.leaderEpoch);
       if (known === undefined) leaders.set(record.leaderEpoch, event.leader);
       else if (known !== event.leader) {
-        const what = `brokers ${known} and ${event.leader} both acknowledged in leader epoch ${record.leaderEpoch}`;
-        this.#addViolation('two-leaders-in-one-epoch', log, what);
+        const message = `brokers ${known} and ${event.leader} both acknowledged in leader epoch ${record.leaderEpoch}`;
+        this.#addViolation('two-leaders-in-one-epoch', log, message);
       }
     }
   }
@@ -245,7 +249,7 @@ class HistoryCheck {
   #checkReads(): void {
     const reads = this.#history.events.filter((event) => event.type === 'read');
     for (const [key, events] of groupBy(reads, formatTopicPartition)) {
-      const seen = new Map<number, Seen>();
+      const seen = new Map<number, FirstRead>();
       const log = this.#logs.get(key);
       const final = new Map((log?.records ?? []).map((record) => [record.offset, recordIdToString(record)]));
       const highWatermarks = new Map<string, number>();
@@ -274,7 +278,7 @@ class HistoryCheck {
    * Checks one fetch response. Its offsets must ascend and stay below the high watermark and the last stable offset.
    * Each offset must hold the same record as in earlier reads, unless Kafka permits the loss of that record.
    */
-  #checkRead(event: HistoryEventOfType<'read'>, seen: Map<number, Seen>): void {
+  #checkRead(event: HistoryEventOfType<'read'>, seen: Map<number, FirstRead>): void {
     let previous = -1;
     for (const record of event.records) {
       this.#counts.read++;
@@ -288,19 +292,19 @@ class HistoryCheck {
       }
       previous = record.offset;
       if (event.highWatermark !== null && record.offset >= event.highWatermark) {
-        const what = `${event.reader} read ${name} at offset ${record.offset} with high watermark ${event.highWatermark}`;
-        this.#addViolation('read-above-high-watermark', event, what);
+        const message = `${event.reader} read ${name} at offset ${record.offset} with high watermark ${event.highWatermark}`;
+        this.#addViolation('read-above-high-watermark', event, message);
       }
       if (typeof event.lastStableOffset === 'number' && record.offset >= event.lastStableOffset) {
-        const what = `${event.reader} read ${name} at offset ${record.offset} with last stable offset ${event.lastStableOffset}`;
-        this.#addViolation('read-above-last-stable-offset', event, what);
+        const message = `${event.reader} read ${name} at offset ${record.offset} with last stable offset ${event.lastStableOffset}`;
+        this.#addViolation('read-above-last-stable-offset', event, message);
       }
       const known = seen.get(record.offset);
       if (known !== undefined && known.name !== name) {
         const { atMs, leaderEpoch } = known;
         if (!isLossPermitted({ ...partitionOf(event), atMs, leaderEpoch }, this.#history)) {
-          const what = `offset ${record.offset} was read as ${known.name}, then as ${name} by ${event.reader}`;
-          this.#addViolation('read-changed', event, what);
+          const message = `offset ${record.offset} was read as ${known.name}, then as ${name} by ${event.reader}`;
+          this.#addViolation('read-changed', event, message);
         }
       }
       if (known?.name !== name) {
@@ -323,8 +327,8 @@ class HistoryCheck {
     const key = `${event.reader} ${event.leader} ${event.leaderEpoch}`;
     const before = known.get(key) ?? 0;
     if (reported < before) {
-      const what = `leader ${event.leader} in epoch ${event.leaderEpoch} reported ${before}, then ${reported}`;
-      this.#addViolation(rule, event, what);
+      const message = `leader ${event.leader} in epoch ${event.leaderEpoch} reported ${before}, then ${reported}`;
+      this.#addViolation(rule, event, message);
     }
     known.set(key, reported);
   }
@@ -349,8 +353,8 @@ class HistoryCheck {
         const partition = this.#history.groupPartitions?.get(event.group) ?? null;
         if (isBelow && !isLossPermitted({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
           const verb = event.type === 'committed' ? 'committed' : 'fetched';
-          const what = `group ${event.group} had ${bound.offset} acknowledged, then ${verb} ${event.offset ?? 'none'}`;
-          this.#addViolation('commit-fell', event, what);
+          const message = `group ${event.group} had ${bound.offset} acknowledged, then ${verb} ${event.offset ?? 'none'}`;
+          this.#addViolation('commit-fell', event, message);
         }
         if (event.type === 'committed') acknowledged.push(event);
       }
@@ -367,8 +371,8 @@ class HistoryCheck {
     for (const event of reads) for (const record of event.records) given.add(record.offset);
     for (const { offset } of log.records) {
       if (offset >= commit.offset || given.has(offset)) continue;
-      const what = `group ${commit.group} committed ${commit.offset} but never received offset ${offset}`;
-      this.#addViolation('skipped-by-group', commit, what);
+      const message = `group ${commit.group} committed ${commit.offset} but never received offset ${offset}`;
+      this.#addViolation('skipped-by-group', commit, message);
     }
   }
 }

@@ -38,8 +38,8 @@ function checkLogStarts(history: ClientHistory, report: DeliveryViolationCallbac
     );
     if (bound === undefined) continue;
     if (isLossPermitted({ topic: event.topic, partition: event.partition, atMs: bound.startMs }, history)) continue;
-    const what = `records below ${bound.lowWatermark} were deleted; broker ${event.leader ?? '?'} reports log start offset ${logStartOffset}`;
-    report('log-start-fell', event, what);
+    const message = `records below ${bound.lowWatermark} were deleted; broker ${event.leader ?? '?'} reports log start offset ${logStartOffset}`;
+    report('log-start-fell', event, message);
   }
 }
 
@@ -88,8 +88,8 @@ function checkKeys(log: FinalLog, history: ClientHistory, report: DeliveryViolat
     const write = { topic: log.topic, partition: log.partition, atMs: event.startMs ?? event.atMs };
     if (isLossPermitted(write, history)) continue;
     const newestOffset = newest.get(key);
-    const what = `the latest record of key ${key} was acknowledged at offset ${event.offset}; the newest in the log is at ${newestOffset ?? 'none'}`;
-    report('latest-of-key-lost', log, what);
+    const message = `the latest record of key ${key} was acknowledged at offset ${event.offset}; the newest in the log is at ${newestOffset ?? 'none'}`;
+    report('latest-of-key-lost', log, message);
   }
 }
 
@@ -145,7 +145,7 @@ function checkHolders(history: ClientHistory, report: DeliveryViolationCallback)
     if (owner === undefined || owner.member === event.member || owner.coordinator !== event.coordinator) continue;
     const partition = history.groupPartitions?.get(event.group) ?? null;
     if (isLossPermitted({ topic: offsetsTopic, partition, atMs: owner.atMs }, history)) continue;
-    const what = `${owner.member} was assigned it in epoch ${owner.epoch} of ${event.group} while ${event.member} held it`;
-    report('given-while-held', event, what);
+    const message = `${owner.member} was assigned it in epoch ${owner.epoch} of ${event.group} while ${event.member} held it`;
+    report('given-while-held', event, message);
   }
 }

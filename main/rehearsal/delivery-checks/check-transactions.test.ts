@@ -72,7 +72,7 @@ const read = (lastStableOffset: number, records: StoredRecord[], leader = 1): Hi
   lastStableOffset,
   records,
 });
-const given = (producer: string, isInitial: boolean): HistoryEvent => ({
+const epochGranted = (producer: string, isInitial: boolean): HistoryEvent => ({
   type: 'epochGiven',
   startMs: 1,
   atMs: 2,
@@ -92,36 +92,39 @@ const inputs: FinalLog = {
 function history(
   events: readonly HistoryEvent[],
   logs: readonly FinalLog[],
-  more: Partial<ClientHistory> = {},
+  overrides: Partial<ClientHistory> = {},
 ): ClientHistory {
   const sent = [...logs, inputs].flatMap(({ topic, partition, records }) =>
     records.map(({ producer, number }): HistoryEvent => {
       return { type: 'sent', atMs: 0, topic, partition, producer, number };
     }),
   );
-  const facts = { producers: [copier, input], inSync: [], diskLosses: [], ...more };
+  const facts = { producers: [copier, input], inSync: [], diskLosses: [], ...overrides };
   return { ...facts, events: [...sent, ...events], logs: [inputs, ...logs] };
 }
 
-const rules = (each: ClientHistory): DeliveryViolationKind[] => checkHistory(each).violations.map(({ rule }) => rule);
-const sound = [
+const violatedRules = (each: ClientHistory): DeliveryViolationKind[] =>
+  checkHistory(each).violations.map(({ rule }) => rule);
+const validTransactions = [
   transaction('committed', [copy(0, 0), copy(1, 1, 1)], 2),
   transaction('aborted', [copy(2, 2)], 3),
   transaction('unknown', [copy(3, 2)], 3),
 ];
-const soundLogs = [
+const validLogs = [
   log(0, [stored(0, 0), stored(2, 2), stored(4, 3)], [stored(0, 0), stored(4, 3)]),
   log(1, [stored(0, 1)]),
 ];
 
 it('reports no violations for a valid history, and counts its transactions', () => {
-  const report = checkHistory(history([...sound, read(3, [stored(0, 0)]), read(6, []), offsetFetch(3)], soundLogs));
+  const report = checkHistory(
+    history([...validTransactions, read(3, [stored(0, 0)]), read(6, []), offsetFetch(3)], validLogs),
+  );
   expect(report.violations).toEqual([]);
   expect(report.counts.transactions).toEqual({ committed: 1, aborted: 1, unknown: 1 });
 });
 
 describe('violations', () => {
-  const [committedTransaction] = sound;
+  const [committedTransaction] = validTransactions;
   const events = committedTransaction === undefined ? [] : [committedTransaction];
   const breaches: [DeliveryViolationKind, string, ClientHistory][] = [
     ['transaction-torn', 'one of its partitions lacks it', history(events, [log(0, [stored(0, 0)]), log(1, [])])],
@@ -159,31 +162,35 @@ describe('violations', () => {
       'the copy is there without the offset',
       history([transaction('committed', [copy(0, 0)], 1), offsetFetch(0)], [log(0, [stored(0, 0)])]),
     ],
-    ['epoch-given-twice', 'to another instance', history([given('copier', true), given('next', true)], soundLogs)],
+    [
+      'epoch-given-twice',
+      'to another instance',
+      history([epochGranted('copier', true), epochGranted('next', true)], validLogs),
+    ],
     [
       'epoch-given-twice',
       'to the same instance again',
-      history([given('copier', false), given('copier', true)], soundLogs),
+      history([epochGranted('copier', false), epochGranted('copier', true)], validLogs),
     ],
-    ['last-stable-offset-fell', 'of one leader', history([read(5, []), read(4, [])], soundLogs)],
+    ['last-stable-offset-fell', 'of one leader', history([read(5, []), read(4, [])], validLogs)],
     [
       'read-above-last-stable-offset',
       'a record of an open transaction is read',
-      history([read(2, [stored(4, 3)])], soundLogs),
+      history([read(2, [stored(4, 3)])], validLogs),
     ],
   ];
   it.each(breaches)('checkHistory reports the violation %s: %s', (rule, _, broken) => {
-    expect(rules(broken)).toContain(rule);
+    expect(violatedRules(broken)).toContain(rule);
   });
 });
 
 it("does not report missing records if the transaction's outcome is unknown or a power failure destroyed them", () => {
-  expect(rules(history([transaction('unknown', [copy(0, 0)], 1)], [log(0, [])]))).toEqual([]);
+  expect(violatedRules(history([transaction('unknown', [copy(0, 0)], 1)], [log(0, [])]))).toEqual([]);
   const inSync = [{ ...copies(), atMs: 0, leader: 1, inSyncReplicas: [1] }];
-  const more = { inSync, diskLosses: [{ atMs: 5, broker: 1 }] };
-  expect(rules(history([transaction('committed', [copy(0, 0)], 1)], [log(0, [])], more))).toEqual([]);
+  const overrides = { inSync, diskLosses: [{ atMs: 5, broker: 1 }] };
+  expect(violatedRules(history([transaction('committed', [copy(0, 0)], 1)], [log(0, [])], overrides))).toEqual([]);
   // The power loss may have removed the abort marker. The next transaction's commit marker then makes the aborted
   // record visible.
   const shown = [transaction('aborted', [copy(0, 0)], 1), read(5, [stored(0, 0)])];
-  expect(rules(history(shown, [log(0, [stored(0, 0)])], more))).toEqual([]);
+  expect(violatedRules(history(shown, [log(0, [stored(0, 0)])], overrides))).toEqual([]);
 });

@@ -24,32 +24,32 @@ export function checkTransactions(history: ClientHistory, report: DeliveryViolat
   const logs = new Map(
     history.logs.filter((log) => log.committed !== undefined).map((log) => [formatTopicPartition(log), log]),
   );
-  for (const each of transactions) checkOne(each, { history, logs, visible, report });
+  for (const each of transactions) checkTransaction(each, { history, logs, visible, report });
   checkReads(history, transactions, report);
   for (const group of new Set(transactions.map((each) => each.group))) {
-    const own = transactions.filter((each) => each.group === group);
-    checkExactlyOnce(group, own, { history, logs, visible, report });
+    const groupTransactions = transactions.filter((each) => each.group === group);
+    checkExactlyOnce(group, groupTransactions, { history, logs, visible, report });
   }
 }
 
-type Facts = {
+type CheckContext = {
   readonly history: ClientHistory;
   readonly logs: ReadonlyMap<string, FinalLog>;
   readonly visible: ReadonlySet<string>;
   readonly report: DeliveryViolationCallback;
 };
 
-function checkOne(event: TransactionEvent, { history, logs, visible, report }: Facts): void {
+function checkTransaction(event: TransactionEvent, { history, logs, visible, report }: CheckContext): void {
   // Ignore partitions whose committed records were not read back at the end of the run.
   const records = event.records.filter((record) => logs.has(formatTopicPartition(record)));
   const shown = records.filter((record) => visible.has(recordIdToString(record)));
   const missing = records.filter((record) => !visible.has(recordIdToString(record)));
   const [first] = shown;
-  const [gone] = missing;
+  const [firstMissing] = missing;
   if (event.outcome === 'aborted' && first !== undefined && !mayStayOpen(first.topic, history)) {
     report('aborted-visible', first, `${recordIdToString(first)} of an uncommitted transaction is visible`);
   }
-  if (gone === undefined) return;
+  if (firstMissing === undefined) return;
   const isExcused = missing.every(({ topic, partition }) =>
     isLossPermitted({ topic, partition, atMs: event.startMs }, history),
   );
@@ -57,10 +57,14 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   // to commit.
   if (isExcused || mayHaveLostRecords(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
-    const what = `${recordIdToString(first)} is visible in ${formatTopicPartition(first)}, but ${recordIdToString(gone)} of the same transaction is not`;
-    report('transaction-torn', gone, what);
+    const message = `${recordIdToString(first)} is visible in ${formatTopicPartition(first)}, but ${recordIdToString(firstMissing)} of the same transaction is not`;
+    report('transaction-torn', firstMissing, message);
   } else if (event.outcome === 'committed') {
-    report('transaction-lost', gone, `${recordIdToString(gone)} of a committed transaction is not visible`);
+    report(
+      'transaction-lost',
+      firstMissing,
+      `${recordIdToString(firstMissing)} of a committed transaction is not visible`,
+    );
   }
 }
 
@@ -116,7 +120,7 @@ function checkReads(
  * Checks that each input record below the group's final committed offset was copied exactly once, and that no later one
  * was copied.
  */
-function checkExactlyOnce(group: string, transactions: readonly TransactionEvent[], facts: Facts): void {
+function checkExactlyOnce(group: string, transactions: readonly TransactionEvent[], facts: CheckContext): void {
   const { history, visible, report } = facts;
   const records = transactions.flatMap((each) => each.records);
   const topics = new Set(records.flatMap((record) => [record.topic, record.source.topic]));
@@ -131,8 +135,8 @@ function checkExactlyOnce(group: string, transactions: readonly TransactionEvent
     copies.set(topicPartition, known);
     const other = known.get(record.source.offset);
     if (other !== undefined) {
-      const what = `offset ${record.source.offset} of ${topicPartition} was copied as ${recordIdToString(other)} and as ${recordIdToString(record)}`;
-      report('copied-twice', record, what);
+      const message = `offset ${record.source.offset} of ${topicPartition} was copied as ${recordIdToString(other)} and as ${recordIdToString(record)}`;
+      report('copied-twice', record, message);
     }
     known.set(record.source.offset, record);
   }
@@ -166,7 +170,7 @@ function checkOffsets(
   }
   for (const [offset, copy] of copies) {
     if (offset < committed) continue;
-    const what = `offset ${offset} was copied as ${recordIdToString(copy)}, but the committed offset is ${committed}`;
-    report('offsets-apart', log, what);
+    const message = `offset ${offset} was copied as ${recordIdToString(copy)}, but the committed offset is ${committed}`;
+    report('offsets-apart', log, message);
   }
 }

@@ -30,28 +30,29 @@ export type LossClassification =
   /** The topic allows unclean elections, and one took place. */
   | 'unclean-election';
 
-type Facts = Pick<ClientHistory, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
+type LossEvidence = Pick<ClientHistory, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
 type Step = { readonly atMs: number; readonly fact: IsrSnapshot | null; readonly end: UnsyncedDataLoss | null };
 
-export function isLossPermitted(write: GuaranteedWrite, facts: Facts): boolean {
+export function isLossPermitted(write: GuaranteedWrite, facts: LossEvidence): boolean {
   return classifyLoss(write, facts) !== 'violation';
 }
 
-export function classifyLoss(write: GuaranteedWrite, facts: Facts): LossClassification {
+export function classifyLoss(write: GuaranteedWrite, facts: LossEvidence): LossClassification {
   const { diskLosses, uncleanEnds = [], uncleanTopics = [] } = facts;
   if (diskLosses.length === 0 && uncleanEnds.length === 0 && uncleanTopics.length === 0) return 'violation';
   const ofTopic = facts.inSync.filter((fact) => fact.topic === write.topic);
   const partition = write.partition ?? ofTopic[0]?.partition;
-  const own = ofTopic.filter((fact) => fact.partition === partition);
-  const isrAtWrite = own.findLast((fact) => fact.atMs <= write.atMs) ?? own[0];
+  const partitionSnapshots = ofTopic.filter((fact) => fact.partition === partition);
+  const isrAtWrite = partitionSnapshots.findLast((fact) => fact.atMs <= write.atMs) ?? partitionSnapshots[0];
   if (isrAtWrite === undefined) return 'violation';
-  const later = own.filter((fact) => fact.atMs > write.atMs);
+  const later = partitionSnapshots.filter((fact) => fact.atMs > write.atMs);
   const { leaderEpoch = null } = write;
-  const newer = leaderEpoch === null ? later : own.filter((fact) => (fact.leaderEpoch ?? -1) > leaderEpoch);
+  const newer =
+    leaderEpoch === null ? later : partitionSnapshots.filter((fact) => (fact.leaderEpoch ?? -1) > leaderEpoch);
   if (uncleanTopics.includes(write.topic) && newer.some((fact) => fact.isUnclean === true)) return 'unclean-election';
   const areComplete = facts.uncleanEnds !== undefined;
-  if (areAllDisksLost(isrAtWrite, inOrder(write, later, diskLosses), areComplete)) return 'no-disk-left';
-  if (areComplete && isPermittedByKip966(isrAtWrite, inOrder(write, later, uncleanEnds))) return 'kip-966';
+  if (areAllDisksLost(isrAtWrite, chronologicalSteps(write, later, diskLosses), areComplete)) return 'no-disk-left';
+  if (areComplete && isPermittedByKip966(isrAtWrite, chronologicalSteps(write, later, uncleanEnds))) return 'kip-966';
   return 'violation';
 }
 
@@ -59,12 +60,16 @@ export function classifyLoss(write: GuaranteedWrite, facts: Facts): LossClassifi
  * Whether the topic went through a failure in which Kafka may lose acknowledged records, such as a power loss on all
  * in-sync replicas of a partition.
  */
-export function mayHaveLostRecords(topic: string, facts: Facts): boolean {
+export function mayHaveLostRecords(topic: string, facts: LossEvidence): boolean {
   const isExcused = ({ partition, atMs }: IsrSnapshot): boolean => isLossPermitted({ topic, partition, atMs }, facts);
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
 }
 
-function inOrder(write: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: readonly UnsyncedDataLoss[]): Step[] {
+function chronologicalSteps(
+  write: GuaranteedWrite,
+  facts: readonly IsrSnapshot[],
+  ends: readonly UnsyncedDataLoss[],
+): Step[] {
   return [
     ...facts.map((fact) => ({ atMs: fact.atMs, fact, end: null })),
     ...ends.filter((end) => end.atMs > write.atMs).map((end) => ({ atMs: end.atMs, fact: null, end })),
@@ -101,9 +106,9 @@ function isPermittedByKip966(isrAtWrite: IsrSnapshot, steps: readonly Step[]): b
     if (end !== null) trusted.delete(end.broker);
     if (fact === null) continue;
     if (fact.isUnclean === true) return trusted.size === 0;
-    const stay = [...trusted].filter((each) => fact.inSyncReplicas.includes(each));
-    if (trusted.size > 0 && stay.length === 0) return false;
-    for (const each of [...trusted]) if (!stay.includes(each)) trusted.delete(each);
+    const stillInSync = [...trusted].filter((each) => fact.inSyncReplicas.includes(each));
+    if (trusted.size > 0 && stillInSync.length === 0) return false;
+    for (const each of [...trusted]) if (!stillInSync.includes(each)) trusted.delete(each);
     if (trusted.has(fact.leader)) for (const replica of fact.inSyncReplicas) trusted.add(replica);
   }
   return false;

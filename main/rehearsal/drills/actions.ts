@@ -51,9 +51,9 @@ export async function performDrillAction(
       return { detail: faults.map(describeFaultTarget).join(', '), brokerId };
     }
     case 'dropMessages': {
-      const held = world.control.listFaults().filter((each) => each.held !== undefined);
-      for (const { id } of held) await world.control.dropMessage(id);
-      return { detail: `${held.length} dropped`, brokerId: null };
+      const holdingFaults = world.control.listFaults().filter((each) => each.held !== undefined);
+      for (const { id } of holdingFaults) await world.control.dropMessage(id);
+      return { detail: `${holdingFaults.length} dropped`, brokerId: null };
     }
     case 'heal':
       return heal(action.who === null ? null : resolve(action.who), world);
@@ -202,24 +202,24 @@ async function actOnCopier(
 
 /**
  * Creates the drill's topics, except those with `exists: true`. Returns the topic ids, keyed by the names in the drill
- * file. `onMade` is called after each creation, so that the caller can clean up if a later one fails.
+ * file. `onCreated` is called after each creation, so that the caller can clean up if a later one fails.
  */
 export async function createDrillTopics(
   plan: DrillPlan,
   { world, client, resolve }: Pick<DrillActionContext, 'world' | 'client' | 'resolve'>,
-  onMade: (topicId: string) => void,
+  onCreated: (topicId: string) => void,
 ): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>();
   for (const topic of plan.topics.filter(({ exists }) => exists !== true)) {
     const first = topic.leadBy === null ? null : resolve(topic.leadBy);
-    const without = topic.without === null ? null : resolve(topic.without);
-    const isPlaced = first !== null || without !== null || topic.rotateLeaders === true;
-    const rest = world.own.brokerIds.filter((id) => id !== first && id !== without);
+    const excludedBroker = topic.without === null ? null : resolve(topic.without);
+    const isPlaced = first !== null || excludedBroker !== null || topic.rotateLeaders === true;
+    const rest = world.own.brokerIds.filter((id) => id !== first && id !== excludedBroker);
     const replicas = [...(first === null ? [] : [first]), ...rest].slice(0, topic.replicationFactor);
     const name = world.prefix + topic.name;
     await removeLeftoverDrillTopic(client, world.runtime.clock, name);
     const topicId = await createTopic(client, name, topic, isPlaced ? replicas : null);
-    onMade(topicId);
+    onCreated(topicId);
     ids.set(topic.name, topicId);
   }
   return ids;

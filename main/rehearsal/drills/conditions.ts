@@ -92,20 +92,20 @@ export function checkWaitCondition(wait: WaitCondition, facts: DrillObservations
   switch (wait.kind) {
     case 'acknowledged':
     case 'failed': {
-      const more = (facts.producer(wait.by)?.[wait.kind] ?? 0) - facts.baseline[wait.kind];
-      return { isMet: more >= wait.more, seen: `${progress(more, wait.more)} records ${wait.kind}` };
+      const increase = (facts.producer(wait.by)?.[wait.kind] ?? 0) - facts.baseline[wait.kind];
+      return { isMet: increase >= wait.more, seen: `${progress(increase, wait.more)} records ${wait.kind}` };
     }
     case 'consumed': {
-      const more = (facts.group(wait.by)?.consumed ?? 0) - facts.baseline.consumed;
-      return { isMet: more >= wait.more, seen: `${progress(more, wait.more)} records read` };
+      const increase = (facts.group(wait.by)?.consumed ?? 0) - facts.baseline.consumed;
+      return { isMet: increase >= wait.more, seen: `${progress(increase, wait.more)} records read` };
     }
     case 'copied': {
-      const more = (facts.copier(wait.by)?.copied ?? 0) - facts.baseline.copied;
-      return { isMet: more >= wait.more, seen: `${progress(more, wait.more)} records copied` };
+      const increase = (facts.copier(wait.by)?.copied ?? 0) - facts.baseline.copied;
+      return { isMet: increase >= wait.more, seen: `${progress(increase, wait.more)} records copied` };
     }
     case 'registered': {
-      const more = (facts.registrar(wait.by)?.acknowledged.length ?? 0) - facts.baseline.registered;
-      return { isMet: more >= wait.more, seen: `${progress(more, wait.more)} schemas registered` };
+      const increase = (facts.registrar(wait.by)?.acknowledged.length ?? 0) - facts.baseline.registered;
+      return { isMet: increase >= wait.more, seen: `${progress(increase, wait.more)} schemas registered` };
     }
     case 'copierFenced': {
       const count = facts.copier(wait.by)?.fenced ?? 0;

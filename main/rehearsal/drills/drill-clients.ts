@@ -18,7 +18,7 @@ import type { DrillEnvironment } from '../drill-environment.ts';
  * Identical timeline events of one client that are at most this far apart are merged into one event with a repeat
  * count.
  */
-const sameMarkMs = 1000;
+const markMergeWindowMs = 1000;
 const marksMax = 2000;
 const producerCloseMs = 35_000;
 
@@ -59,11 +59,11 @@ export class DrillClients {
    * the existing event. See `mergeClientTimelineEvents`.
    */
   newMarks(): readonly ClientTimelineEvent[] {
-    const again = [...this.#updatedMarks].flatMap((index) => this.#marks[index] ?? []);
+    const updated = [...this.#updatedMarks].flatMap((index) => this.#marks[index] ?? []);
     const fresh = this.#marks.slice(this.#marksTaken);
     this.#marksTaken = this.#marks.length;
     this.#updatedMarks.clear();
-    return [...again, ...fresh];
+    return [...updated, ...fresh];
   }
 
   async startProducer(name: string): Promise<void> {
@@ -266,7 +266,7 @@ export class DrillClients {
     for (let index = this.#marks.length - 1; index >= Math.max(0, this.#marks.length - 20); index--) {
       const before = this.#marks[index];
       if (before === undefined || before.client !== mark.client || before.text !== mark.text) continue;
-      if (atMs - before.untilMs > sameMarkMs) break;
+      if (atMs - before.untilMs > markMergeWindowMs) break;
       this.#marks[index] = { ...before, count: before.count + 1, untilMs: atMs };
       if (index < this.#marksTaken) this.#updatedMarks.add(index);
       return;

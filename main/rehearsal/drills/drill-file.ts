@@ -113,14 +113,14 @@ const registrar = v.strictObject({
 });
 
 const byPartition = v.strictObject({ of: v.string(), size: v.pipe(v.number(), v.integer(), v.minValue(0)) });
-const more = v.strictObject({ by: drillIdentifierSchema, more: positiveIntegerSchema });
+const countCondition = v.strictObject({ by: drillIdentifierSchema, more: positiveIntegerSchema });
 
 const wait = v.strictObject({
-  acknowledged: v.optional(more),
-  consumed: v.optional(more),
-  copied: v.optional(more),
+  acknowledged: v.optional(countCondition),
+  consumed: v.optional(countCondition),
+  copied: v.optional(countCondition),
   copierFenced: v.optional(drillIdentifierSchema),
-  registered: v.optional(more),
+  registered: v.optional(countCondition),
   refused: v.optional(
     v.strictObject({
       by: drillIdentifierSchema,
@@ -128,7 +128,7 @@ const wait = v.strictObject({
       more: v.optional(positiveIntegerSchema, 1),
     }),
   ),
-  failed: v.optional(more),
+  failed: v.optional(countCondition),
   /** Waits until the producer is healthy: its recent records have had no failure and no wait longer than `within`. */
   answered: v.optional(v.strictObject({ by: drillIdentifierSchema, within: durationSchema })),
   writesResume: v.optional(drillIdentifierSchema),
@@ -340,20 +340,20 @@ export const isActionName = (key: string): boolean => Object.hasOwn(allActions, 
 export class DrillFileError extends InvalidFileError {
   readonly code = 'BAD_DRILL';
   readonly advice = 'docs/DRILLS.md describes the format; docs/drill.schema.json enables completion in editors';
-  constructor(where: string, problems: readonly string[]) {
-    super(`${where} is not a valid drill file`, problems);
+  constructor(sourceName: string, problems: readonly string[]) {
+    super(`${sourceName} is not a valid drill file`, problems);
   }
 }
 
 /** The location of a value in a drill file, such as `['steps', 3, 'kill']`. */
 export type DrillFileValuePath = YamlPath;
 
-/** Parses and validates a drill file. `where` names the file in errors. Throws DrillFileError. */
-export function parseDrillFile(source: string, where: string): ParsedYamlFile<DrillFile> {
+/** Parses and validates a drill file. `sourceName` names the file in errors. Throws DrillFileError. */
+export function parseDrillFile(source: string, sourceName: string): ParsedYamlFile<DrillFile> {
   return parseYamlFile(source, {
     schema: drillFileSchema,
     subject: 'a drill',
     charactersMax: drillFileCharactersMax,
-    toError: (problems) => new DrillFileError(where, problems),
+    toError: (problems) => new DrillFileError(sourceName, problems),
   });
 }

@@ -64,7 +64,7 @@ export class DrillLibrary {
     return this.#read(nameOrPath, nameOrPath);
   }
 
-  #read(path: string, where: string): DrillPlan {
+  #read(path: string, sourceName: string): DrillPlan {
     let bytes: Uint8Array;
     try {
       bytes = this.#disk.readFile(path);
@@ -75,10 +75,10 @@ export class DrillLibrary {
     if (bytes.length > fileBytesMax) {
       throw new ClusterError(
         'BAD_DRILL',
-        `${where} is ${bytes.length} bytes long; the limit for a drill file is ${fileBytesMax} bytes`,
+        `${sourceName} is ${bytes.length} bytes long; the limit for a drill file is ${fileBytesMax} bytes`,
       );
     }
-    return planDrill(decodeTextFile(bytes), where);
+    return planDrill(decodeTextFile(bytes), sourceName);
   }
 }
 

@@ -28,12 +28,12 @@ test('when the disk is full, the unsaved drill run stays readable in memory unti
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };
   const runs = new DrillRunStore(options);
   runs.save(run('full-disk-1', 1));
-  const room = world.disk(1).capacityBytes;
+  const originalCapacity = world.disk(1).capacityBytes;
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
   runs.save(run('full-disk-2', 2));
   expect(runs.list().map(({ runId }) => runId)).toEqual(['full-disk-2', 'full-disk-1']);
   expect(runs.read('full-disk-2')).toMatchObject({ narration: 'All is well.' });
-  world.disk(1).capacityBytes = room;
+  world.disk(1).capacityBytes = originalCapacity;
   runs.save(run('full-disk-3', 3));
   expect(runs.list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);
   expect(new DrillRunStore(options).list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);

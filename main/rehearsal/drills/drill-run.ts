@@ -115,8 +115,8 @@ export class DrillRun {
 
   constructor(options: DrillRunOptions) {
     const { seed, plan } = options;
-    const own = new DrillChangeTracker(options.world, options.quotas);
-    const world = { ...options.world, control: own.control, own };
+    const changeTracker = new DrillChangeTracker(options.world, options.quotas);
+    const world = { ...options.world, control: changeTracker.control, own: changeTracker };
     this.#options = { ...options, world };
     this.#startedWallMs = world.runtime.clock.wallMs();
     this.#clock = new DrillClock(world.runtime.clock, () => this.#poll());
@@ -259,8 +259,8 @@ export class DrillRun {
       },
       nowMs: () => Math.round(this.#clock.elapsedMs),
       addNote: (text) => this.#clients.addMark({ atMs: this.#clock.nowMs, client: 'on call', kind: 'note', text }),
-      repair: (repair, place) =>
-        performIncidentRepair(repair, place, {
+      repair: (repair, target) =>
+        performIncidentRepair(repair, target, {
           control: world.control,
           clients: this.#clients,
           hasProcess: (id) => world.view().brokers.some((each) => each.id === id && each.pid !== null),
@@ -276,11 +276,11 @@ export class DrillRun {
     const { world } = this.#options;
     const isTopic = incidentCauses[incident.cause].at === 'topic';
     const lastAction = this.#progress.steps.findLast(({ kind }) => kind !== 'wait');
-    const places = incident.at.map((at) => {
+    const targets = incident.at.map((at) => {
       if (typeof at !== 'string') return String(this.#steps.resolve(at));
       return isTopic ? world.prefix + at : at;
     });
-    this.#incident?.recordFault(this.#clock.originMs + (lastAction?.startMs ?? 0), places);
+    this.#incident?.recordFault(this.#clock.originMs + (lastAction?.startMs ?? 0), targets);
     const { onCall } = this;
     if (onCall === null) {
       await this.#step(waitStep('unwell', incident));

@@ -153,7 +153,7 @@ export class DrillService {
     return onCall;
   }
 
-  #startIncident(level: string | null, wanted: number | null): Started {
+  #startIncident(level: string | null, wanted: number | null): StartResult {
     const { random } = this.#options.runtime;
     const plans = this.#library.plans();
     const known = this.#runStore.list().filter(({ runId }) => runId.startsWith(incidentRunIdPrefix));
@@ -167,40 +167,44 @@ export class DrillService {
     return this.#start(plan.source, seed, { isOnCall: true });
   }
 
-  #start(source: string, seed: number | null, runOptions: RunOptions): Started {
+  #start(source: string, seed: number | null, runOptions: RunOptions): StartResult {
     if (this.#current !== null || this.#starting !== null) {
       throw new ClusterError('DRILL_RUNNING', 'a drill is already running', 'wait until it ends, or stop it');
     }
     const plan = planDrill(source, 'the drill');
     if (!needsTemporaryCluster(plan, this.#options.world().view())) return this.#begin(plan, seed, runOptions, null);
-    const starting = this.#options.openCluster(plan).then((own) => this.#begin(plan, seed, runOptions, own));
+    const starting = this.#options
+      .openCluster(plan)
+      .then((temporaryCluster) => this.#begin(plan, seed, runOptions, temporaryCluster));
     this.#starting = starting.finally(() => (this.#starting = null));
     return this.#starting;
   }
 
-  /** Starts running the drill. `own` is a temporary cluster opened for it, or null to use the current cluster. */
+  /** Starts running the drill. `temporaryCluster` is a temporary cluster opened for it, or null to use the current cluster. */
   #begin(
     plan: DrillPlan,
     seed: number | null,
     runOptions: RunOptions,
-    own: TemporaryCluster | null,
+    temporaryCluster: TemporaryCluster | null,
   ): { readonly runId: string } {
     const { clock, random } = this.#options.runtime;
     const isSecret = plan.incident !== null && runOptions.isOnCall === true;
-    const isOnOwnCluster = own !== null;
+    const isOnOwnCluster = temporaryCluster !== null;
     const runId = `${isSecret ? incidentRunIdPrefix : `${plan.name}-`}${clock.wallMs().toString(36)}`;
     const run = new DrillRun({
       plan,
-      world: own?.world ?? this.#options.world(),
+      world: temporaryCluster?.world ?? this.#options.world(),
       runId,
       seed: seed ?? random.below(seedsMax),
       ...runOptions,
-      ...(own === null
+      ...(temporaryCluster === null
         ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicCreated: (id) => this.#createdTopics.add(id) }
         : {}),
       onProgress: (update) => {
         const shown =
-          own === null || isSecret ? {} : { ownCluster: filterViewByTopics(own.world.view(), update.topics) };
+          temporaryCluster === null || isSecret
+            ? {}
+            : { ownCluster: filterViewByTopics(temporaryCluster.world.view(), update.topics) };
         const progress = { ...update, ...shown, isOnOwnCluster };
         this.#progress = mergeDrillProgress(this.#progress, progress);
         // Do not push the final update here. `#onEnd` pushes it after saving the run, so that the UI can load the run
@@ -210,7 +214,7 @@ export class DrillService {
     });
     const done = run.run().then(async (record) => {
       // Save the run even if the temporary cluster fails to shut down.
-      await own?.close().catch(() => undefined);
+      await temporaryCluster?.close().catch(() => undefined);
       this.#onEnd(record);
     });
     this.#current = { runId, run, done };
@@ -256,7 +260,7 @@ export class DrillService {
 }
 
 type RunOptions = Pick<DrillRunOptions, 'predictions' | 'isOnCall'>;
-type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
+type StartResult = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
 /**
  * The run id prefix for an exercise in which the user must find a hidden fault. Other run ids start with the drill's

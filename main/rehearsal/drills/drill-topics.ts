@@ -14,8 +14,8 @@ export function prefixedTopicName(prefix: string, name: string): string {
  * drill registers schemas.
  */
 export function listDisplayedTopics(plan: Pick<DrillPlan, 'topics' | 'registrars'>, prefix: string): readonly string[] {
-  const own = plan.topics.map(({ name }) => prefix + name);
-  return plan.registrars.length === 0 ? own : [...own, schemasTopic];
+  const plannedTopics = plan.topics.map(({ name }) => prefix + name);
+  return plan.registrars.length === 0 ? plannedTopics : [...plannedTopics, schemasTopic];
 }
 
 /**

@@ -11,18 +11,18 @@ export const positiveIntegerSchema = v.pipe(v.number(), v.integer(), v.minValue(
 
 export const configsSchema = v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]));
 
-const durationForm = 'expected a duration like 250ms, 10s or 2m';
+const durationErrorText = 'expected a duration like 250ms, 10s or 2m';
 /** A duration: a string such as `10s` or `250ms`, or a number of milliseconds. */
 export const durationSchema = v.union(
-  [v.pipe(v.string(), v.regex(/^\d+(\.\d+)?(ms|s|m)$/, durationForm)), v.pipe(v.number(), v.minValue(0))],
-  durationForm,
+  [v.pipe(v.string(), v.regex(/^\d+(\.\d+)?(ms|s|m)$/, durationErrorText)), v.pipe(v.number(), v.minValue(0))],
+  durationErrorText,
 );
 
-const offsetForm = 'expected an offset like 10s or -2m';
+const offsetErrorText = 'expected an offset like 10s or -2m';
 /** A duration that may be negative. */
 export const signedDurationSchema = v.union(
-  [v.pipe(v.string(), v.regex(/^[-+]?\d+(\.\d+)?(ms|s|m)$/, offsetForm)), v.number()],
-  offsetForm,
+  [v.pipe(v.string(), v.regex(/^[-+]?\d+(\.\d+)?(ms|s|m)$/, offsetErrorText)), v.number()],
+  offsetErrorText,
 );
 
 export const brokerRoleSchema = v.pipe(

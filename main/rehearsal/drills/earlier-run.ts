@@ -68,15 +68,15 @@ export async function removeEarlierRunResources(
     return earlier.hadTopic(name) && (await holdsDrillRecords(client, clock, name));
   };
   const proven = await Promise.all(topics.map(isDrillTopic));
-  const own = topics.filter((_, index) => proven[index]);
-  const names = new Set(own.map(({ name }) => name));
+  const drillTopics = topics.filter((_, index) => proven[index]);
+  const names = new Set(drillTopics.map(({ name }) => name));
   const isLeftoverGroup = ({ groupId, members, partitions }: GroupView): boolean =>
     groupId.startsWith(prefix) &&
     members.length === 0 &&
     partitions.length > 0 &&
     partitions.every(({ topic }) => names.has(topic));
   for (const { groupId } of groups.filter(isLeftoverGroup)) await removeGroupIfEmpty(client, groupId);
-  const former = own.filter(({ name }) => !replaced.includes(name));
+  const former = drillTopics.filter(({ name }) => !replaced.includes(name));
   await removeTopics(
     client,
     former.map(({ topicId }) => topicId),

@@ -41,13 +41,13 @@ export const faultSteps = Object.fromEntries(
   faultKindNames.map((kind) => [faultStepName(kind), stepSchema(kind)]),
 ) as Readonly<Record<StepName<FaultKind>, StepSchema>>;
 
-const renamed = (schema: StepSchema, currentName: string): StepSchema =>
+const legacyAlias = (schema: StepSchema, currentName: string): StepSchema =>
   v.pipe(schema, v.description(`Former name of ${currentName}`));
 
 export const legacyFaultStepSchemas = {
-  fullDisk: renamed(faultSteps.diskFull, 'diskFull'),
-  skewClock: renamed(faultSteps.clockSkew, 'clockSkew'),
-  holdMessage: renamed(
+  fullDisk: legacyAlias(faultSteps.diskFull, 'diskFull'),
+  skewClock: legacyAlias(faultSteps.clockSkew, 'clockSkew'),
+  holdMessage: legacyAlias(
     v.pipe(
       v.strictObject({ ...settingsOf('hold'), answer: v.optional(v.boolean(), false) }),
       v.transform(({ answer, ...given }) => toStep('hold', answer ? { ...given, message: 'answer' } : given)),
@@ -69,17 +69,17 @@ export function faultStepName(kind: FaultKind): string {
 
 function stepSchema(kind: FaultKind): StepSchema {
   const { amounts, requiresAnyParameter } = faultKindDefinition(kind);
-  const own = Object.values(amounts);
+  const parameters = Object.values(amounts);
   const settings = v.pipe(
     v.strictObject(settingsOf(kind)),
     v.check(
       (given: Readonly<Record<string, unknown>>) =>
-        requiresAnyParameter !== true || own.some(({ setting }) => setting in given),
-      `it needs ${own.map(({ setting }) => setting).join(' or ')}`,
+        requiresAnyParameter !== true || parameters.some(({ setting }) => setting in given),
+      `it needs ${parameters.map(({ setting }) => setting).join(' or ')}`,
     ),
     v.transform((given) => toStep(kind, given)),
   );
-  const needsNone = requiresAnyParameter !== true && own.every(({ otherwise }) => otherwise !== undefined);
+  const needsNone = requiresAnyParameter !== true && parameters.every(({ otherwise }) => otherwise !== undefined);
   if (!needsNone) return settings;
   // If a fault has no required settings, its YAML step can name just the target broker, as in `diskFull: broker 1`.
   const shortForm = v.pipe(
@@ -92,14 +92,14 @@ function stepSchema(kind: FaultKind): StepSchema {
 /** Returns the schemas of a fault step's settings as they are written in YAML, for example a duration as `10s`. */
 function settingsOf(kind: FaultKind): v.ObjectEntries {
   const { on, amounts } = faultKindDefinition(kind);
-  const own = Object.values(amounts).map((amount) => {
-    const schema = writtenSchema(amount);
+  const entries = Object.values(amounts).map((amount) => {
+    const schema = parameterSchema(amount);
     return [amount.setting, amount.otherwise === undefined ? schema : v.optional(schema)];
   });
-  return { ...targetSchemas[on], ...(Object.fromEntries(own) as v.ObjectEntries) };
+  return { ...targetSchemas[on], ...(Object.fromEntries(entries) as v.ObjectEntries) };
 }
 
-function writtenSchema(amount: FaultParameter): v.GenericSchema {
+function parameterSchema(amount: FaultParameter): v.GenericSchema {
   switch (amount.form) {
     case 'text':
       return v.pipe(v.string(), v.minLength(1));

@@ -24,15 +24,19 @@ export type PostIncidentState = {
  */
 export async function isCauseRemoved(
   steps: readonly PlannedStep[],
-  cure: readonly PlannedStep[],
+  fixSteps: readonly PlannedStep[],
   state: PostIncidentState,
 ): Promise<boolean> {
   if (state.faultCount > 0 || state.brokers.some(({ process }) => process !== 'running')) return false;
-  for (const { action } of steps) if (!(await isUndone(action, cure, state))) return false;
+  for (const { action } of steps) if (!(await isUndone(action, fixSteps, state))) return false;
   return true;
 }
 
-async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: PostIncidentState): Promise<boolean> {
+async function isUndone(
+  action: DrillAction,
+  fixSteps: readonly PlannedStep[],
+  state: PostIncidentState,
+): Promise<boolean> {
   switch (action.kind) {
     // `isCauseRemoved` has already checked that all brokers are running and no fault is active, so the following cases
     // need no further check.
@@ -56,7 +60,7 @@ async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state
     case 'quota':
       return (await state.fetchQuota(action.producer)) === null;
     case 'config':
-      return Object.keys(action.set).every((name) => isSettingRestored(action.topic, name, cure, state));
+      return Object.keys(action.set).every((name) => isSettingRestored(action.topic, name, fixSteps, state));
     default:
       return false;
   }
@@ -64,12 +68,12 @@ async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state
 
 /**
  * Whether the topic config `name` has been restored: its last change either deleted the override or set the value that
- * the scripted fix (`cure`) uses.
+ * the scripted fix (`fixSteps`) uses.
  */
 function isSettingRestored(
   topic: string,
   name: string,
-  cure: readonly PlannedStep[],
+  fixSteps: readonly PlannedStep[],
   state: PostIncidentState,
 ): boolean {
   const resource = `topic ${state.topicPrefix}${topic}`;
@@ -80,5 +84,5 @@ function isSettingRestored(
   if (value === undefined) return false;
   const isFixedValue = ({ action }: PlannedStep) =>
     action.kind === 'config' && action.topic === topic && action.set[name] === value;
-  return value === null || cure.some(isFixedValue);
+  return value === null || fixSteps.some(isFixedValue);
 }

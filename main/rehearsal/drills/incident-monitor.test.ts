@@ -64,7 +64,7 @@ function factsAt(nowMs: number, seconds: number, scenario: Scenario): DrillObser
   };
 }
 
-async function close(scenario: Scenario) {
+async function closeIncident(scenario: Scenario) {
   const { isRepairing = () => false, isCauseRemoved = false } = scenario;
   const world = new SimulatedWorld({ seed: 1 });
   const seconds = (): number => (clock.elapsedMs - closedAtMs) / 1000;
@@ -93,7 +93,7 @@ test.each<[string, Scenario, number]>([
   ['a backlog has to drain', { lag: (s) => Math.max(0, 4250 - 100 * s) }, 42],
   ['it was fixed before the clients were affected', {}, 8],
 ])('a closed incident counts as fixed when %s', async (_, scenario, afterSeconds) => {
-  expect(await close(scenario)).toEqual({ isFixed: true, afterSeconds });
+  expect(await closeIncident(scenario)).toEqual({ isFixed: true, afterSeconds });
 });
 
 test.each<[string, Scenario, number]>([
@@ -103,7 +103,7 @@ test.each<[string, Scenario, number]>([
   ['the symptom first appears after closing', { isAnswered: (s) => s < 3 }, 15],
   ['the repair never ends', { isRepairing: () => true, isAnswered: () => false }, 120],
 ])('reports the injected fault as not fixed when %s', async (_, scenario, afterSeconds) => {
-  expect(await close(scenario)).toEqual({ isFixed: false, afterSeconds });
+  expect(await closeIncident(scenario)).toEqual({ isFixed: false, afterSeconds });
 });
 
 test.each<[string, Scenario]>([
@@ -115,7 +115,7 @@ test.each<[string, Scenario]>([
   ],
   ['the consumers cannot keep up', { lag: (s) => 1000 + 10 * s }],
 ])('reports an injected fault as fixed once it is removed, even if %s', async (_, scenario) => {
-  expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(true);
+  expect((await closeIncident({ ...scenario, isCauseRemoved: true })).isFixed).toBe(true);
 });
 
 test.each<[string, Scenario]>([
@@ -123,5 +123,5 @@ test.each<[string, Scenario]>([
   ['a record is never acknowledged', { isAnswered: () => false, pendingMs: (s) => 5000 + s * 1000 }],
   ['the consumers read nothing', { lag: () => 1000, consumed: () => 0 }],
 ])('removing the fault does not count as a fix if %s', async (_, scenario) => {
-  expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(false);
+  expect((await closeIncident({ ...scenario, isCauseRemoved: true })).isFixed).toBe(false);
 });

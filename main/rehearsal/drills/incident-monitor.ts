@@ -25,7 +25,7 @@ const closingMsMax = 120_000;
  * To count as working again after the fault is removed, a producer must get an acknowledgement for every record that it
  * sends during a period of this length.
  */
-const workingMs = 2500;
+const healthyWindowMs = 2500;
 
 export class IncidentMonitor {
   readonly #plan: IncidentPlan;
@@ -51,9 +51,9 @@ export class IncidentMonitor {
   }
 
   /** Stores the time at which the fault was injected, and the brokers, topics or clients that it targets. */
-  recordFault(atMs: number, places: readonly string[]): void {
+  recordFault(atMs: number, targets: readonly string[]): void {
     this.#faultAtMs = atMs;
-    this.#faultTargets = places;
+    this.#faultTargets = targets;
   }
 
   observe(facts: DrillObservations): void {
@@ -131,7 +131,7 @@ export class IncidentMonitor {
       const producer = facts.producer(wait.by);
       if (producer === null) return false;
       const oldestPendingMs = facts.nowMs - producer.oldestPendingAgeMs(facts.nowMs);
-      return oldestPendingMs >= sinceMs + workingMs && producer.acknowledgedSince(sinceMs);
+      return oldestPendingMs >= sinceMs + healthyWindowMs && producer.acknowledgedSince(sinceMs);
     };
     return (await clock.until(() => hasFailed() || well.every(isWorking), closingMsMax)) && !hasFailed();
   }

@@ -1,6 +1,6 @@
 // The names of the metrics that a drill file can use in its `expect` and `predict` sections.
 
-const perClient = [
+const perClientMetrics = [
   'sent',
   'acknowledged',
   'failed',
@@ -40,7 +40,7 @@ const perClient = [
   'registryUnavailableMs',
 ] as const;
 
-const perRun = [
+const perRunMetrics = [
   'elections',
   'uncleanElections',
   'controllerElections',
@@ -62,7 +62,7 @@ const perRun = [
   'repairMs',
 ] as const;
 
-export const drillMetricNames: readonly string[] = [...perClient, ...perRun];
+export const drillMetricNames: readonly string[] = [...perClientMetrics, ...perRunMetrics];
 
 /**
  * Whether `name` is a known metric (`lost`), or a per-client metric followed by one of `clients` (`lost.my-producer`).
@@ -71,5 +71,5 @@ export function isValidDrillMetricName(name: string, clients: readonly string[])
   const [measure = '', client, extra] = name.split('.');
   if (extra !== undefined) return false;
   if (client === undefined) return drillMetricNames.includes(measure);
-  return (perClient as readonly string[]).includes(measure) && clients.includes(client);
+  return (perClientMetrics as readonly string[]).includes(measure) && clients.includes(client);
 }

@@ -30,12 +30,12 @@ describe('the drill library', () => {
 });
 
 describe('a drill file', () => {
-  const file = (steps: string, more = '') => `name: mine
+  const file = (steps: string, extraSettings = '') => `name: mine
 title: Mine
 teaches: Something.
 story: Something happens.
 topics: { payments: { partitions: 2 } }
-producers: { checkout: { topic: payments${more} } }
+producers: { checkout: { topic: payments${extraSettings} } }
 steps:
 ${steps}
 `;
@@ -74,10 +74,10 @@ ${steps}
       'line 9',
       'there is no client "nobody" (known: checkout)',
     ],
-  ])('rejects %j with the line and the reason', (steps, line, named) => {
+  ])('rejects %j with the line and the reason', (steps, line, expectedText) => {
     const problems = problemsOf(file(steps));
     expect(problems).toContain(line);
-    expect(problems.toLowerCase()).toContain(named.toLowerCase());
+    expect(problems.toLowerCase()).toContain(expectedText.toLowerCase());
   });
 
   test.each([

@@ -11,8 +11,8 @@ import { planWaitCondition } from './planning/waits.ts';
 import type { BrokerRole } from './roles.ts';
 
 /** Parses a drill file and converts it to a plan. Throws DrillFileError if the file is invalid. */
-export function planDrill(text: string, where: string): DrillPlan {
-  const located = parseDrillFile(text, where);
+export function planDrill(text: string, sourceName: string): DrillPlan {
+  const located = parseDrillFile(text, sourceName);
   const { file } = located;
   const problems: string[] = [];
   const problem: DrillProblemReporter = (path, message) =>
@@ -49,7 +49,7 @@ export function planDrill(text: string, where: string): DrillPlan {
   };
   for (const { measure } of plan.expectations) names.checkMetric(measure, ['expect', measure]);
   predict.forEach(({ measure }, index) => names.checkMetric(measure, ['predict', index, 'measure']));
-  if (problems.length > 0) throw new DrillFileError(where, problems);
+  if (problems.length > 0) throw new DrillFileError(sourceName, problems);
   return plan;
 }
 

@@ -16,18 +16,18 @@ export type IncidentRepairContext = {
 export async function performIncidentRepair(
   repair: RepairKind,
   target: string,
-  { control, clients, hasProcess: isThere }: IncidentRepairContext,
+  { control, clients, hasProcess }: IncidentRepairContext,
 ): Promise<void> {
   const brokerId = Number(target);
   switch (repair) {
     case 'restart-broker':
-      if (isThere(brokerId)) await control.stop(brokerId);
+      if (hasProcess(brokerId)) await control.stop(brokerId);
       return control.start(brokerId);
     case 'network':
     case 'disk':
     case 'clock':
       for (const { id, fault } of control.listFaults()) {
-        if (familyOf(fault) === repair && concerns(fault, brokerId)) await control.clearFault(id);
+        if (familyOf(fault) === repair && involvesBroker(fault, brokerId)) await control.clearFault(id);
       }
       return;
     case 'restart-client':
@@ -43,6 +43,6 @@ function familyOf({ kind }: Fault): RepairKind {
 }
 
 /** Whether a fault involves the broker. A network fault involves the brokers at both ends of the link. */
-function concerns(fault: Fault, brokerId: number): boolean {
+function involvesBroker(fault: Fault, brokerId: number): boolean {
   return fault.brokerId === brokerId || ('peer' in fault && fault.peer === brokerId);
 }

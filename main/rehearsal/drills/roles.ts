@@ -4,10 +4,10 @@
 import type { Random } from '../../runtime/runtime.ts';
 import type { ClusterView, PartitionView } from '../../contract/views.ts';
 
-type OfPartition = { readonly topic: string; readonly partition: number };
+type PartitionRef = { readonly topic: string; readonly partition: number };
 
 export type BrokerRole =
-  | ({ readonly kind: 'leader' | 'follower' | 'otherFollower' | 'isrFollower' | 'plainFollower' } & OfPartition)
+  | ({ readonly kind: 'leader' | 'follower' | 'otherFollower' | 'isrFollower' | 'plainFollower' } & PartitionRef)
   | { readonly kind: 'controller' }
   | { readonly kind: 'otherVoter' }
   | { readonly kind: 'coordinator'; readonly group: string }
@@ -33,8 +33,8 @@ export function parseBrokerRole(text: string): BrokerRole | string {
   const words = text.trim();
   const ofPartition = partitionRole.exec(words);
   if (ofPartition !== null) {
-    const [, who = '', topic = '', partition = ''] = ofPartition;
-    return { kind: kinds[who as keyof typeof kinds], topic, partition: Number(partition) };
+    const [, roleName = '', topic = '', partition = ''] = ofPartition;
+    return { kind: kinds[roleName as keyof typeof kinds], topic, partition: Number(partition) };
   }
   if (/^(the )?(active )?controller$/.test(words)) return { kind: 'controller' };
   if (/^(an |the )?other voter$/.test(words)) return { kind: 'otherVoter' };
@@ -111,7 +111,10 @@ export function resolveRoleToBrokerId(role: BrokerRole, context: BrokerRoleResol
   }
 }
 
-function resolveReplica(role: Extract<BrokerRole, OfPartition>, context: BrokerRoleResolutionContext): number | string {
+function resolveReplica(
+  role: Extract<BrokerRole, PartitionRef>,
+  context: BrokerRoleResolutionContext,
+): number | string {
   const { view, remembered } = context;
   const topic = context.topicName(role.topic);
   const partition = view.partitions.find((each) => each.topic === topic && each.partition === role.partition);
@@ -128,8 +131,8 @@ function resolveReplica(role: Extract<BrokerRole, OfPartition>, context: BrokerR
     return chooseFrom(plain, context) ?? `${name} has no follower that is not the controller`;
   }
   if (role.kind === 'follower') return chooseFrom(followers, context) ?? `no follower of ${name} is running`;
-  const named = new Set(remembered.values());
-  return followers.find((id) => !named.has(id)) ?? `${name} has no other running follower`;
+  const rememberedIds = new Set(remembered.values());
+  return followers.find((id) => !rememberedIds.has(id)) ?? `${name} has no other running follower`;
 }
 
 function followersOf(partition: PartitionView, view: ClusterView): number[] {

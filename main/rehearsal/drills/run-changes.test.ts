@@ -36,24 +36,24 @@ test("restore() undoes the run's own changes and keeps the user's changes", asyn
     dropMessage: (id) => Promise.resolve(void faults.remove(id)),
     listFaults: () => faults.all,
   };
-  const theirs = await control.addFault(slowDisk(1, 10));
+  const existingFault = await control.addFault(slowDisk(1, 10));
   await world.settle(setQuota(client, 'checkout', 5000));
 
   const brokers = () => [...processes].map(([id, process]) => ({ id, process }));
-  const own = new DrillChangeTracker({ control, view: () => ({ brokers: brokers() }) });
-  expect(own.brokerIds).toEqual([1, 2, 3, 4]);
-  await own.control.addFault(slowDisk(1, 20));
-  await own.control.kill(2);
-  await own.control.pause(3);
-  expect(own.frozen).toEqual([3]);
+  const tracker = new DrillChangeTracker({ control, view: () => ({ brokers: brokers() }) });
+  expect(tracker.brokerIds).toEqual([1, 2, 3, 4]);
+  await tracker.control.addFault(slowDisk(1, 20));
+  await tracker.control.kill(2);
+  await tracker.control.pause(3);
+  expect(tracker.frozen).toEqual([3]);
   // A fault crashes broker 1, and a user stops broker 4 during the run.
   processes.set(1, 'crashed').set(4, 'stopped');
-  for (const bytes of [100, 200]) await world.settle(own.setQuota(client, 'checkout', bytes));
-  await world.settle(own.setQuota(client, 'support', 100));
+  for (const bytes of [100, 200]) await world.settle(tracker.setQuota(client, 'checkout', bytes));
+  await world.settle(tracker.setQuota(client, 'support', 100));
   expect(await world.settle(fetchProducerQuota(client, 'checkout'))).toBe(200);
 
-  await world.settle(own.restore(client));
-  expect(faults.all).toEqual([theirs]);
+  await world.settle(tracker.restore(client));
+  expect(faults.all).toEqual([existingFault]);
   expect([...processes.values()]).toEqual(['running', 'running', 'running', 'stopped', 'stopped', 'paused']);
   expect(await world.settle(fetchProducerQuota(client, 'checkout'))).toBe(5000);
   expect(await world.settle(fetchProducerQuota(client, 'support'))).toBeNull();
@@ -104,11 +104,11 @@ function votersUnderControl() {
     addFault: () => Promise.reject(new Error('nobody clears it any more')),
     listFaults: () => [],
   } as unknown as ClusterControlOperations;
-  const own = new DrillChangeTracker({
+  const tracker = new DrillChangeTracker({
     control,
     view: () => ({ brokers: [...processes].map(([id, process]) => ({ id, process })) }),
   });
-  return { processes, own, endNow: () => waiting.splice(0).forEach((end) => end()) };
+  return { processes, own: tracker, endNow: () => waiting.splice(0).forEach((end) => end()) };
 }
 
 test('heal() restarts a broker that was still stopping, and blocks any further changes by the drill', async () => {

@@ -102,9 +102,9 @@ export class DrillChangeTracker {
     for (const id of this.frozen) await this.#cluster.resume(id);
     await Promise.allSettled(this.#pendingChanges);
     // Also restart crashed brokers, since an injected fault such as a full disk can crash one.
-    const isOurs = ({ id, process }: Broker) => this.#stoppedByRun.has(id) || process === 'crashed';
+    const shouldRestart = ({ id, process }: Broker) => this.#stoppedByRun.has(id) || process === 'crashed';
     const down = this.#view().brokers.filter(
-      (broker) => isOurs(broker) && isDown(broker.process) && !this.#initiallyDown.has(broker.id),
+      (broker) => shouldRestart(broker) && isDown(broker.process) && !this.#initiallyDown.has(broker.id),
     );
     // Start the brokers concurrently, because each start waits until a majority of the voters is up.
     await Promise.all(down.map(({ id }) => this.#cluster.start(id)));
@@ -128,7 +128,7 @@ export class DrillChangeTracker {
       stop: (id) => this.#trackPending(control.stop(markStopped(id))),
       kill: (id) => this.#trackPending(control.kill(markStopped(id))),
       pause: (id) => control.pause(markStopped(id)),
-      powerLoss: (id, how) => this.#trackPending(control.powerLoss(markStopped(id), how)),
+      powerLoss: (id, options) => this.#trackPending(control.powerLoss(markStopped(id), options)),
       addFault: (fault) => {
         this.#requireActive();
         this.#faults.add(fault);
@@ -136,9 +136,9 @@ export class DrillChangeTracker {
       },
       clearFault: (id) => control.clearFault(id),
       clearFaults: async () => {
-        const own = listFaults();
-        await Promise.all(own.map(({ id }) => control.clearFault(id)));
-        return own.length;
+        const runFaults = listFaults();
+        await Promise.all(runFaults.map(({ id }) => control.clearFault(id)));
+        return runFaults.length;
       },
       dropMessage: (id) => control.dropMessage(id),
       listFaults,

@@ -27,14 +27,14 @@ export function serializeRun(run: DrillRunRecord): string {
 }
 
 /** Throws ClusterError if a line is malformed, or if the header or the cluster snapshot is missing. */
-export function parseSavedRun(text: string, where: string): DrillRunRecord {
+export function parseSavedRun(text: string, sourceName: string): DrillRunRecord {
   const lists: Record<string, unknown[]> = { step: [], sample: [], mark: [], delta: [], event: [] };
   let head: Record<string, unknown> | null = null;
   let snapshot: unknown = null;
   let verdict: unknown = null;
   text.split('\n').forEach((line, index) => {
     if (line === '') return;
-    const { type, ...rest } = parseLine(line, where, index + 1);
+    const { type, ...rest } = parseLine(line, sourceName, index + 1);
     if (type === 'head') head = rest;
     else if (type === 'snapshot') snapshot = rest['view'];
     else if (type === 'verdict') verdict = rest['verdict'];
@@ -45,7 +45,7 @@ export function parseSavedRun(text: string, where: string): DrillRunRecord {
   if (facts === null || facts['format'] !== format || snapshot === null) {
     throw new ClusterError(
       'BAD_RUN',
-      `${where} is not the journal of a drill run`,
+      `${sourceName} is not the journal of a drill run`,
       'use the journal file that "highwater drill run" writes at the end of a run',
     );
   }
@@ -54,11 +54,11 @@ export function parseSavedRun(text: string, where: string): DrillRunRecord {
   return { ...known, snapshot, steps, samples, marks, deltas, events, verdict } as unknown as DrillRunRecord;
 }
 
-function parseLine(line: string, where: string, number: number): { type: string; [name: string]: unknown } {
+function parseLine(line: string, sourceName: string, number: number): { type: string; [name: string]: unknown } {
   try {
     return v.parse(lineSchema, JSON.parse(line));
   } catch (error) {
-    throw new ClusterError('BAD_RUN', `${where}, line ${number} can’t be read`, null, error);
+    throw new ClusterError('BAD_RUN', `${sourceName}, line ${number} can’t be read`, null, error);
   }
 }
 

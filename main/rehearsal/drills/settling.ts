@@ -34,7 +34,7 @@ export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<F
   await clock.pollWhile(clients.stopRegistrars());
   await waitForGroupsToCatchUp(options);
   await clock.pollWhile(clients.stopGroups());
-  await untilCopied(options);
+  await drainCopiers(options);
   await clock.pollWhile(clients.stopCopiers());
   await clock.pollWhile(drainPrograms(clients));
   const topics = plan.topics.map((topic) => world.prefix + topic.name);
@@ -49,11 +49,11 @@ export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<F
 async function waitForGroupsToCatchUp({ clients, clock }: FinishRunOptions): Promise<void> {
   const groups = [...clients.groups.values()];
   if (groups.length === 0) return;
-  let quietSinceMs = clock.nowMs;
+  let zeroLagSinceMs = clock.nowMs;
   await clock.until(() => {
-    if (groups.some((group) => group.lag() > 0)) quietSinceMs = clock.nowMs;
+    if (groups.some((group) => group.lag() > 0)) zeroLagSinceMs = clock.nowMs;
     // The lag must stay at zero for a while, because it is computed from high watermarks that arrive with a delay.
-    return clock.nowMs - quietSinceMs >= telemetryDelayMs;
+    return clock.nowMs - zeroLagSinceMs >= telemetryDelayMs;
   }, drainMs);
 }
 
@@ -61,7 +61,7 @@ async function waitForGroupsToCatchUp({ clients, clock }: FinishRunOptions): Pro
  * Waits until the read-process-write clients (copiers) have copied their remaining input to their output topics. Throws
  * on timeout.
  */
-async function untilCopied({ clients, clock }: FinishRunOptions): Promise<void> {
+async function drainCopiers({ clients, clock }: FinishRunOptions): Promise<void> {
   const copiers = [...clients.copiers.values()];
   for (const copier of copiers) copier.beginDrain();
   const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), drainMs);

@@ -39,9 +39,9 @@ export function formatIncidentReport(report: IncidentReport): string {
       `fixed             ${recoveryText}`,
       '',
       'Your diagnoses',
-      ...listed(diagnosisLines),
+      ...indentedList(diagnosisLines),
       'Your repairs',
-      ...listed(done),
+      ...indentedList(done),
     );
   } else lines.push(`fixed             ${recoveryText}`);
   lines.push('', 'Signs of the cause');
@@ -53,6 +53,6 @@ export function formatIncidentReport(report: IncidentReport): string {
   return lines.join('\n');
 }
 
-function listed(lines: readonly string[]): readonly string[] {
+function indentedList(lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? ['  nothing'] : lines.map((line) => `  ${line}`);
 }

@@ -3,10 +3,10 @@ import type { IncidentTargets } from '../../contract/incident-views.ts';
 import { OnCallSession } from './on-call.ts';
 
 test('an on-call exercise accepts at most 100 diagnosis attempts and 100 repair attempts', async () => {
-  const places = { broker: ['1'] };
+  const targets = { broker: ['1'] };
   const session = new OnCallSession({
     level: 'basic',
-    places: places as unknown as IncidentTargets,
+    places: targets as unknown as IncidentTargets,
     nowMs: () => 0,
     addNote: () => undefined,
     repair: () => Promise.resolve(),

@@ -23,7 +23,7 @@ export type OnCallSessionOptions = {
   nowMs(): number;
   /** Adds a note about the user's action to the run's timeline. */
   addNote(text: string): void;
-  repair(repair: RepairKind, place: string): Promise<void>;
+  repair(repair: RepairKind, target: string): Promise<void>;
 };
 
 /** The maximum number of diagnoses, and also of repairs, per incident. Further requests are rejected. */
@@ -70,30 +70,30 @@ export class OnCallSession {
   }
 
   /** Records the user's guess at the cause of the failure. The exercise is passed only if the last guess is correct. */
-  diagnose(cause: IncidentCauseKind, place: string): void {
-    this.#requireTarget(incidentCauses[cause].at, place);
+  diagnose(cause: IncidentCauseKind, target: string): void {
+    this.#requireTarget(incidentCauses[cause].at, target);
     this.notice();
-    requireRoom(this.#diagnoses, 'diagnoses');
-    this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place });
-    this.#options.addNote(`diagnosis: ${formatCauseOrRepair(incidentCauses[cause], [place])}`);
+    requireBelowLimit(this.#diagnoses, 'diagnoses');
+    this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place: target });
+    this.#options.addNote(`diagnosis: ${formatCauseOrRepair(incidentCauses[cause], [target])}`);
   }
 
   /**
    * Performs an action that the user chose to fix the failure, such as restarting a broker, and records the attempt.
    * Rejects if the action could not be performed, but not if it merely did not help.
    */
-  async repair(repair: RepairKind, place: string): Promise<void> {
-    this.#requireTarget(repairChoices[repair].at, place);
+  async repair(repair: RepairKind, target: string): Promise<void> {
+    this.#requireTarget(repairChoices[repair].at, target);
     this.notice();
-    requireRoom(this.#repairs, 'repairs');
+    requireBelowLimit(this.#repairs, 'repairs');
     const atMs = this.#options.nowMs();
-    this.#options.addNote(formatCauseOrRepair(repairChoices[repair], [place]));
+    this.#options.addNote(formatCauseOrRepair(repairChoices[repair], [target]));
     this.#repairsInProgress += 1;
     try {
-      await this.#options.repair(repair, place);
-      this.#repairs.push({ atMs, repair, place, refusal: null });
+      await this.#options.repair(repair, target);
+      this.#repairs.push({ atMs, repair, place: target, refusal: null });
     } catch (error) {
-      this.#repairs.push({ atMs, repair, place, refusal: errorMessage(error) });
+      this.#repairs.push({ atMs, repair, place: target, refusal: errorMessage(error) });
       throw error;
     } finally {
       this.#repairsInProgress -= 1;
@@ -110,15 +110,15 @@ export class OnCallSession {
     if (this.#isClosed) throw new ClusterError('INCIDENT_CLOSED', 'the incident is already closed');
   }
 
-  #requireTarget(kind: IncidentTargetKind, place: string): void {
+  #requireTarget(kind: IncidentTargetKind, target: string): void {
     this.#requireOpen();
     const known = this.#options.places[kind];
-    if (known.includes(place)) return;
-    throw new ClusterError('UNKNOWN_PLACE', `there is no ${kind} "${place}"`, `valid values: ${known.join(', ')}`);
+    if (known.includes(target)) return;
+    throw new ClusterError('UNKNOWN_PLACE', `there is no ${kind} "${target}"`, `valid values: ${known.join(', ')}`);
   }
 }
 
-function requireRoom(entries: readonly unknown[], noun: string): void {
+function requireBelowLimit(entries: readonly unknown[], noun: string): void {
   if (entries.length < entriesMax) return;
   throw new ClusterError('TOO_MANY_ENTRIES', `an incident allows at most ${entriesMax} ${noun}`, 'Close the incident.');
 }

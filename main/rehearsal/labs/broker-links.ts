@@ -32,7 +32,7 @@ export class BrokerBandwidthLimiter {
 
   /** Clears the bandwidth limits that `limit` added. Faults injected by the user remain. */
   async restore(): Promise<void> {
-    const own = this.#control.listFaults().filter(({ id }) => this.#faultIds.has(id));
-    await Promise.all(own.map(({ id }) => this.#control.clearFault(id)));
+    const labFaults = this.#control.listFaults().filter(({ id }) => this.#faultIds.has(id));
+    await Promise.all(labFaults.map(({ id }) => this.#control.clearFault(id)));
   }
 }

@@ -73,10 +73,10 @@ export class KeySkewLabProducer {
       const value = Buffer.from(
         formatRecordIdPrefix({ producer: 'shop', number: this.#sent }).padEnd(setup.recordBytes, '.'),
       );
-      const isTaken = this.#producer.send({ topic, key: this.#nextKey(), value }, (outcome) =>
+      const isAccepted = this.#producer.send({ topic, key: this.#nextKey(), value }, (outcome) =>
         settled(outcome.partition, outcome.type === 'acknowledged' ? outcome.offset : null),
       );
-      if (!isTaken) return;
+      if (!isAccepted) return;
       this.#sent += 1;
     }
   }

@@ -34,8 +34,8 @@ export type KeySkewLabRunOptions = {
 const topic = 'highwater-lab-keys';
 const groupId = topic;
 const sampleMs = 500;
-const ratesMs = 2000;
-const readyMs = 20_000;
+const rateWindowMs = 2000;
+const readyTimeoutMs = 20_000;
 /** The maximum duration of a run. */
 const runMsMax = 600_000;
 /** Once a fix by the user has drained the group's lag, the run ends after this delay. */
@@ -57,9 +57,9 @@ export class KeySkewLabRun {
   /** The number of processed records per member. */
   readonly #processedByMember = new Map<string, number>();
   readonly #positions = new Map<number, number>();
-  readonly #produceRates = new SlidingWindowRates(ratesMs);
-  readonly #processingRates = new SlidingWindowRates(ratesMs);
-  readonly #fetchRates = new SlidingWindowRates(ratesMs);
+  readonly #produceRates = new SlidingWindowRates(rateWindowMs);
+  readonly #processingRates = new SlidingWindowRates(rateWindowMs);
+  readonly #fetchRates = new SlidingWindowRates(rateWindowMs);
   readonly #links: BrokerBandwidthLimiter;
   #producer: KeySkewLabProducer | null = null;
   #layout: KeySkewLabTuning;
@@ -180,7 +180,7 @@ export class KeySkewLabRun {
     await createTopic(this.#client, topic, plan, brokers?.ids ?? null);
     await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(partitions));
     for (let count = 0; count < members; count++) this.#group.addMember();
-    const deadlineMs = this.#elapsedMs + readyMs;
+    const deadlineMs = this.#elapsedMs + readyTimeoutMs;
     while (
       this.#state === 'preparing' &&
       this.#group.partitionPositions().filter(({ owner }) => owner).length < partitions
@@ -263,9 +263,9 @@ export class KeySkewLabRun {
     // Clear the clients' event history so that it does not grow. Only drills use it.
     this.#history.length = 0;
     for (const { partition, nextOffset, owner } of this.#group.partitionPositions()) {
-      const more = nextOffset - (this.#positions.get(partition) ?? 0);
+      const processed = nextOffset - (this.#positions.get(partition) ?? 0);
       this.#positions.set(partition, nextOffset);
-      if (owner !== null) this.#processedByMember.set(owner, (this.#processedByMember.get(owner) ?? 0) + more);
+      if (owner !== null) this.#processedByMember.set(owner, (this.#processedByMember.get(owner) ?? 0) + processed);
     }
     const atMs = this.#elapsedMs;
     this.#produceRates.add(atMs, this.#acknowledged);

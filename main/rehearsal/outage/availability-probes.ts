@@ -46,13 +46,16 @@ export type PartitionsOfLeader = {
 };
 
 /** Requests the first offset of each partition from the leader. Returns the responses by `topic-partition`. */
-export function probeReads(client: ClusterClient, led: PartitionsOfLeader): Promise<Map<string, ProbeErrorName>> {
-  return collectResponses(led, async () => {
-    const topics = byTopic(led).map(([name, indexes]) => ({
+export function probeReads(
+  client: ClusterClient,
+  leaderPartitions: PartitionsOfLeader,
+): Promise<Map<string, ProbeErrorName>> {
+  return collectResponses(leaderPartitions, async () => {
+    const topics = byTopic(leaderPartitions).map(([name, indexes]) => ({
       name,
       partitions: indexes.map((partitionIndex) => ({ partitionIndex, timestamp: earliestTimestamp })),
     }));
-    const response = await client.send(led.leader, listOffsetsApi, {
+    const response = await client.send(leaderPartitions.leader, listOffsetsApi, {
       replicaId: -1,
       topics,
       timeoutMs: writeTimeoutMs,
@@ -66,19 +69,19 @@ export function probeReads(client: ClusterClient, led: PartitionsOfLeader): Prom
 /** Writes one record with acks=all to each partition. Returns the responses by `topic-partition`. */
 export function probeWrites(
   client: ClusterClient,
-  led: PartitionsOfLeader,
+  leaderPartitions: PartitionsOfLeader,
   timestamp: number,
 ): Promise<Map<string, ProbeErrorName>> {
-  return collectResponses(led, async () => {
+  return collectResponses(leaderPartitions, async () => {
     // The record has a key, because a compacted topic rejects records without one.
     const records = buildBatch({}, [{ key: probeKey, value: probeKey, timestamp }]);
-    const topicData = byTopic(led).map(([name, indexes]) => ({
+    const topicData = byTopic(leaderPartitions).map(([name, indexes]) => ({
       name,
       topicId: client.topic(name)?.topicId ?? '',
       partitionData: indexes.map((index) => ({ index, records })),
     }));
     const body = { acks: -1, timeoutMs: writeTimeoutMs, topicData };
-    const response = await client.send(led.leader, produceApi, body, { timeoutMs: produceTimeoutMs });
+    const response = await client.send(leaderPartitions.leader, produceApi, body, { timeoutMs: produceTimeoutMs });
     // From version 13 on, the response identifies a topic only by its id.
     const names = new Map(topicData.map(({ name, topicId }) => [topicId, name]));
     return response.responses.flatMap(({ name, topicId, partitionResponses }) =>
@@ -89,7 +92,7 @@ export function probeWrites(
 
 /** Commits offset 0 of the topic's first partition for a group that has no members. */
 export function probeOffsetCommit(client: ClusterClient, groupId: string, topic: string): Promise<ProbeErrorName> {
-  return toResponse(async () => {
+  return sendProbe(async () => {
     await client.refresh([topic]);
     const partitions = [{ partitionIndex: 0, committedOffset: 0, committedMetadata: '' }];
     const topics = [{ name: topic, topicId: client.topic(topic)?.topicId ?? '', partitions }];
@@ -106,7 +109,7 @@ export function probeOffsetCommit(client: ClusterClient, groupId: string, topic:
 
 /** Initializes a transactional producer, which the coordinator records in `__transaction_state`. */
 export function probeTransactionCoordinator(client: ClusterClient, transactionalId: string): Promise<ProbeErrorName> {
-  return toResponse(async () => {
+  return sendProbe(async () => {
     await client.refresh([]);
     const found = await client.sendToAny(findCoordinatorApi, {
       keyType: transactionKeyType,
@@ -121,7 +124,7 @@ export function probeTransactionCoordinator(client: ClusterClient, transactional
 
 function byTopic({ partitions }: PartitionsOfLeader): [string, number[]][] {
   const topics = groupBy(partitions, ({ topic }) => topic);
-  return [...topics].map(([topic, own]) => [topic, own.map(({ partition }) => partition)]);
+  return [...topics].map(([topic, topicPartitions]) => [topic, topicPartitions.map(({ partition }) => partition)]);
 }
 
 /**
@@ -141,7 +144,7 @@ async function collectResponses(
   }
 }
 
-function toResponse(send: () => Promise<number>): Promise<ProbeErrorName> {
+function sendProbe(send: () => Promise<number>): Promise<ProbeErrorName> {
   return send().then(errorName, describeFailure);
 }
 

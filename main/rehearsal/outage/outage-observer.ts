@@ -111,16 +111,19 @@ export class OutageObserver {
 
   /**
    * Resolves when the controller has fenced the brokers in `down`, or when the quorum has had no leader for
-   * `patienceMs`. Throws ClusterError if neither happens within `settleMsMax`.
+   * `leaderlessTimeoutMs`. Throws ClusterError if neither happens within `settleMsMax`.
    */
-  async waitForReaction(down: readonly number[], patienceMs = quorumTimeoutMs): Promise<'fenced' | 'leaderless'> {
+  async waitForReaction(
+    down: readonly number[],
+    leaderlessTimeoutMs = quorumTimeoutMs,
+  ): Promise<'fenced' | 'leaderless'> {
     const deadlineMs = this.#nowMs + settleMsMax;
-    let ledMs = this.#nowMs;
+    let leaderSeenMs = this.#nowMs;
     while (this.#nowMs < deadlineMs) {
       const state = await this.#withClient((client) => readQuorumState(client, down));
       if (state === 'fenced') return state;
-      if (state === 'led') ledMs = this.#nowMs;
-      else if (this.#nowMs - ledMs >= patienceMs) return state;
+      if (state === 'led') leaderSeenMs = this.#nowMs;
+      else if (this.#nowMs - leaderSeenMs >= leaderlessTimeoutMs) return state;
       await this.#pause();
     }
     throw new ClusterError('OUTAGE_UNSETTLED', `the controller did not fence the brokers in ${settleMsMax / 1000} s`);
@@ -175,7 +178,7 @@ export class OutageObserver {
     const [produced, coordinated, cannotCommit] = await Promise.all([
       this.#probeLeaders(
         readable.filter(({ topic }) => !isInternalTopic(topic)),
-        (client, led) => probeWrites(client, led, clock.wallMs()),
+        (client, leaderPartitions) => probeWrites(client, leaderPartitions, clock.wallMs()),
       ),
       this.#probeEach(
         readable.filter(({ topic }) => isInternalTopic(topic)),
@@ -217,13 +220,13 @@ export class OutageObserver {
   /** Sends one request to each leader, and returns the failures. */
   #probeLeaders(
     partitions: readonly Partition[],
-    probe: (client: ClusterClient, led: PartitionsOfLeader) => Promise<Responses>,
+    probe: (client: ClusterClient, leaderPartitions: PartitionsOfLeader) => Promise<Responses>,
   ): Promise<Responses> {
     return this.#withClient(async (client) => {
       if (!(await refreshMetadata(client))) return new Map(partitions.map((each) => [nameOf(each), 'UNREACHABLE']));
       const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
       const responses = await Promise.all(
-        [...byLeader].map(([leader, led]) => probe(client, { leader, partitions: led })),
+        [...byLeader].map(([leader, ledPartitions]) => probe(client, { leader, partitions: ledPartitions })),
       );
       return new Map(responses.flatMap((each) => [...each]).filter(([, response]) => response !== 'NONE'));
     });

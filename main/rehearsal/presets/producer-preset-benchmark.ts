@@ -34,7 +34,7 @@ export type ProducerPresetBenchmarkOptions = BenchmarkLoadOptions & {
 
 const warmUpMs = 700;
 /** How long a new producer sends unmeasured records, so that its connections are open before throughput is measured. */
-const connectedMs = 150;
+const connectionWarmUpMs = 150;
 const latencyRatePerSecond = 1000;
 const killRatePerSecond = 10_000;
 /** How long the killed broker stays down. */
@@ -44,7 +44,7 @@ const adminTimeoutMs = 10_000;
 const settleTimeoutMs = 60_000;
 
 /** Counters that are summed over all rounds. */
-const summed = ['acknowledged', 'batches', 'requests', 'uncompressedBytes', 'compressedBytes'] as const;
+const summedCounters = ['acknowledged', 'batches', 'requests', 'uncompressedBytes', 'compressedBytes'] as const;
 
 /**
  * Benchmarks one producer preset (a named set of producer settings) on its own topic. The work is split into rounds, so
@@ -124,12 +124,12 @@ export class ProducerPresetBenchmark {
   async #measureSpeed(forMs: number): Promise<number> {
     this.#options.onPhase('throughput');
     const load = await BenchmarkLoadGenerator.start(this.#options, this.#topic);
-    await load.sendAtFullSpeed(connectedMs);
+    await load.sendAtFullSpeed(connectionWarmUpMs);
     const before = load.producer.counters;
     const tookMs = await load.sendAtFullSpeed(forMs);
     const after = load.producer.counters;
     await load.producer.close();
-    for (const name of summed) this.#sums[name] += after[name] - before[name];
+    for (const name of summedCounters) this.#sums[name] += after[name] - before[name];
     return ((after.acknowledged - before.acknowledged) * 1000) / tookMs;
   }
 

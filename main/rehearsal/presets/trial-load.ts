@@ -24,7 +24,7 @@ const tickMs = 5;
 const burstRecords = 500;
 const numberAt = 7;
 const numberDigits = 10;
-const gapFromMs = 50;
+const gapThresholdMs = 50;
 const gapsMax = 1000;
 
 export class BenchmarkLoadGenerator {
@@ -99,7 +99,7 @@ export class BenchmarkLoadGenerator {
   }
 
   longestAckGapAfter(fromMs: number): number {
-    return this.#gaps.reduce((most, gap) => (gap.fromMs + gap.ms >= fromMs ? Math.max(most, gap.ms) : most), 0);
+    return this.#gaps.reduce((maxMs, gap) => (gap.fromMs + gap.ms >= fromMs ? Math.max(maxMs, gap.ms) : maxMs), 0);
   }
 
   /** Sends one record without a key. Returns false if the producer's buffer is full. */
@@ -109,10 +109,10 @@ export class BenchmarkLoadGenerator {
     const sentMs = this.#latencies === null ? 0 : clock.monotonicMs();
     const number = this.#sent;
     const value = Buffer.from(`{"id":"${String(number).padStart(numberDigits, '0')}"${this.#filler}`);
-    const isTaken = this.producer.send({ topic: this.#topic, key: null, value }, (outcome) =>
+    const isAccepted = this.producer.send({ topic: this.#topic, key: null, value }, (outcome) =>
       this.#settle(number, sentMs, outcome),
     );
-    if (!isTaken) return false;
+    if (!isAccepted) return false;
     this.#sent += 1;
     this.#ledger?.next();
     return true;
@@ -128,7 +128,7 @@ export class BenchmarkLoadGenerator {
     const nowMs = this.#options.runtime.clock.monotonicMs();
     this.#latencies?.add(nowMs - sentMs);
     const lastMs = this.#lastAckMs[outcome.partition] ?? nowMs;
-    if (nowMs - lastMs > gapFromMs && this.#gaps.length < gapsMax) {
+    if (nowMs - lastMs > gapThresholdMs && this.#gaps.length < gapsMax) {
       this.#gaps.push({ fromMs: lastMs, ms: nowMs - lastMs });
     }
     this.#lastAckMs[outcome.partition] = nowMs;

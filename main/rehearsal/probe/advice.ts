@@ -63,11 +63,11 @@ const libraries = [
 
 type Library = (typeof libraries)[number][0];
 
-type ByLibrary = Readonly<Partial<Record<Library | 'share' | 'external' | 'producer', string>>> & {
+type AdviceByLibrary = Readonly<Partial<Record<Library | 'share' | 'external' | 'producer', string>>> & {
   readonly other: string;
 };
 
-const commitAfter: ByLibrary = {
+const commitOrderAdvice: AdviceByLibrary = {
   share:
     'Set share.acknowledgement.mode=explicit, and call acknowledge() for a record only after its result is stored.',
   external:
@@ -88,7 +88,7 @@ const commitAfter: ByLibrary = {
     'Commit the offset only after the write is acknowledged. Turn automatic commits off if they can happen earlier. With several workers, commit only up to the oldest unfinished record.',
 };
 
-const stopOnErrors: ByLibrary = {
+const writeErrorAdvice: AdviceByLibrary = {
   share: 'Check the result of each write. After an error, acknowledge the record with RELEASE.',
   external: 'Check the result of each write to the sink. After an error, don’t commit: process the record again.',
   producer: 'Wait for the acknowledgement of each write, and report an error to the caller if it fails.',
@@ -102,7 +102,7 @@ const stopOnErrors: ByLibrary = {
   other: 'Check the result of each write. After an error, don’t commit: read the record again.',
 };
 
-const fromBeginning: ByLibrary = {
+const offsetResetAdvice: AdviceByLibrary = {
   kafkajs: 'Subscribe with fromBeginning: true.',
   java: 'Set auto.offset.reset=earliest.',
   librdkafka: 'Set auto.offset.reset to earliest.',
@@ -110,7 +110,7 @@ const fromBeginning: ByLibrary = {
   other: 'Start at the earliest offset where none is committed (auto.offset.reset=earliest).',
 };
 
-const idempotence: ByLibrary = {
+const idempotenceAdvice: AdviceByLibrary = {
   kafkajs: 'Create the producer with idempotent: true.',
   java: 'Set enable.idempotence=true.',
   librdkafka: 'Set enable.idempotence to true.',
@@ -118,7 +118,7 @@ const idempotence: ByLibrary = {
   other: 'Turn the idempotent producer on (enable.idempotence=true).',
 };
 
-const allReplicas: ByLibrary = {
+const acksAllAdvice: AdviceByLibrary = {
   spring: 'Set spring.kafka.producer.acks=all.',
   faststream: 'Create the broker with acks="all" and enable_idempotence=True.',
   sarama: 'Set Producer.RequiredAcks to sarama.WaitForAll.',
@@ -129,7 +129,7 @@ const allReplicas: ByLibrary = {
   other: 'Set acks=all and enable.idempotence=true.',
 };
 
-const transactions: ByLibrary = {
+const transactionAdvice: AdviceByLibrary = {
   external:
     'Make the write idempotent, for example with a unique key on the record’s id, or store the offset in the same database transaction.',
   kafkajs:
@@ -141,15 +141,15 @@ const transactions: ByLibrary = {
     'Write results and offsets in one transaction (transactional.id). Or make the effect harmless when repeated, for example by a unique key.',
 };
 
-const storeFirst =
+const storeFirstAdvice =
   'Confirm a record only after its write is acknowledged, or store it in an outbox and mark it as sent after the acknowledgement.';
 
-const sameId: ByLibrary = {
+const transactionalIdAdvice: AdviceByLibrary = {
   kafkajs: 'Use the same transactionalId after every restart.',
   other: 'Use the same transactional.id after every restart.',
 };
 
-const endOnFailure: ByLibrary = {
+const exitOnFailureAdvice: AdviceByLibrary = {
   kafkajs:
     'kafkajs stops its consumer after an error that it can’t retry, but the process keeps running. End the process on consumer.events.CRASH when payload.restart is false, so that it is restarted.',
   other: 'Exit the process when its consumer or producer fails permanently, so that it is restarted.',
@@ -161,48 +161,48 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
     why:
       when === null
         ? 'In the undisturbed run, the brokers received commits for records whose results did not exist yet. A crash in between loses those records.'
-        : `The offset of a record was committed before its result was written. ${sentence(when)}, so the result was never written, and the group does not read the record again.`,
-    advice: pick(commitAfter, traits),
+        : `The offset of a record was committed before its result was written. ${toSentenceStart(when)}, so the result was never written, and the group does not read the record again.`,
+    advice: selectAdvice(commitOrderAdvice, traits),
   }),
   'goes-on-after-errors': ({ when, traits }) => ({
     title: 'It continues after a failed write',
     why: `A write failed (${when}), the program committed the record anyway, and never wrote its result.`,
-    advice: pick(stopOnErrors, traits),
+    advice: selectAdvice(writeErrorAdvice, traits),
   }),
   'starts-at-end': ({ when, traits }) => ({
     title: 'Without a committed offset, it starts at the end',
-    why: `${sentence(when)}, before it had committed anything in this partition. After the restart it read from the end of the log, and skipped the records in between.`,
-    advice: pick(fromBeginning, traits),
+    why: `${toSentenceStart(when)}, before it had committed anything in this partition. After the restart it read from the end of the log, and skipped the records in between.`,
+    advice: selectAdvice(offsetResetAdvice, traits),
   }),
   'not-idempotent': ({ when, traits }) => ({
     title: 'Its retries write the same result again',
     why: `A result had been written when its producer lost the connection (${when}). The producer sent it again, and the broker could not detect the duplicate.`,
-    advice: pick(idempotence, traits),
+    advice: selectAdvice(idempotenceAdvice, traits),
   }),
   'two-writes': ({ when, traits }) => ({
     title: 'Result and offset are not written atomically',
-    why: `${sentence(when)}, when a result was written and its offset was not committed. The record was handled again.`,
-    advice: pick(transactions, traits),
+    why: `${toSentenceStart(when)}, when a result was written and its offset was not committed. The record was handled again.`,
+    advice: selectAdvice(transactionAdvice, traits),
   }),
   'not-fenced': ({ when, traits }) => ({
     title: 'Two instances can write at the same time',
     why: `The program uses transactions, and a record was still handled twice (${when}): the older instance was not fenced.`,
-    advice: pick(sameId, traits),
+    advice: selectAdvice(transactionalIdAdvice, traits),
   }),
   'open-transaction': ({ when, traits }) => ({
     title: 'A dead instance leaves its transaction open',
-    why: `${sentence(when)}, in the middle of a transaction. read_committed consumers are blocked by it until transaction.timeout.ms has passed, since the new instance did not end it.`,
-    advice: pick(sameId, traits),
+    why: `${toSentenceStart(when)}, in the middle of a transaction. read_committed consumers are blocked by it until transaction.timeout.ms has passed, since the new instance did not end it.`,
+    advice: selectAdvice(transactionalIdAdvice, traits),
   }),
   'stands-still': ({ when, traits, lastWords }) => ({
     title: 'It stops processing',
     why: `After this it processed no records until it was restarted: ${when}.${lastWords === null ? '' : ` Its last output: ${lastWords}`}`,
-    advice: pick(endOnFailure, traits),
+    advice: selectAdvice(exitOnFailureAdvice, traits),
   }),
   'weak-acks': ({ when, traits }) => ({
     title: 'It does not wait for replication',
-    why: `Its Produce requests do not use acks=all. ${sentence(when)}, so a result that the program considered written was lost.`,
-    advice: pick(allReplicas, traits),
+    why: `Its Produce requests do not use acks=all. ${toSentenceStart(when)}, so a result that the program considered written was lost.`,
+    advice: selectAdvice(acksAllAdvice, traits),
   }),
   'drops-batch': () => ({
     title: 'A malformed record makes it skip others',
@@ -213,7 +213,7 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
     title: 'Records are lost',
     why: `Records were not handled (${when}). The program’s requests do not show the cause.`,
     advice: traits.onlyProduces
-      ? storeFirst
+      ? storeFirstAdvice
       : 'Save the case with --save and inspect its requests on the Requests screen while it runs.',
   }),
 };
@@ -225,8 +225,8 @@ export function explainProgramFailure(
   return texts[cause](context);
 }
 
-function pick(
-  advice: ByLibrary,
+function selectAdvice(
+  advice: AdviceByLibrary,
   { hints, hasExternalSink, usesShareGroup, onlyProduces }: TestedProgramTraits,
 ): string {
   const text = hints.join(' ').toLowerCase();
@@ -240,7 +240,7 @@ function pick(
 }
 
 /** Turns a fault description, such as `killed after …`, into the start of a sentence. */
-function sentence(when: string | null): string {
-  if (when === null) return 'The program was disturbed';
-  return /^(killed|stopped|frozen)/.test(when) ? `The program was ${when}` : capitalize(when);
+function toSentenceStart(faultText: string | null): string {
+  if (faultText === null) return 'The program was disturbed';
+  return /^(killed|stopped|frozen)/.test(faultText) ? `The program was ${faultText}` : capitalize(faultText);
 }

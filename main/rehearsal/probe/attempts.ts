@@ -29,7 +29,7 @@ export type FaultAttemptContext = Omit<ProgramFailureEvidence, 'lastMs'> & {
 };
 
 const examplesMax = 20;
-const wordsMax = 240;
+const messageLengthMax = 240;
 /** The maximum number of attempts for one fault test. */
 const attemptsMax = 8;
 const raceAttempts = 3;
@@ -72,17 +72,23 @@ export function combineFaultAttempts(
 ): ProbeMomentResult {
   const { promise } = context;
   const counts = attempts.map((attempt) => attempt.count());
-  const [lost, twice] = [counts.flatMap((each) => each.lost), counts.flatMap((each) => each.twice)];
-  const struck = attempts.filter(({ struckMs }) => struckMs !== null);
+  const [lost, duplicated] = [counts.flatMap((each) => each.lost), counts.flatMap((each) => each.twice)];
+  const injectedAttempts = attempts.filter(({ struckMs }) => struckMs !== null);
   const stalls = attempts.filter(({ stoodStill }) => stoodStill);
   // A stall is detected only by a timeout, so it must happen twice to count as a bug. In contrast, one record that
   // violates the delivery guarantee is enough.
-  const stoodStill = stalls.length >= confirmingFailures;
+  const isStallConfirmed = stalls.length >= confirmingFailures;
   const violations = attempts.filter((attempt) => violates(attempt, promise));
-  const [failed] = [...violations, ...(stoodStill ? stalls : [])];
-  const doubt = findDoubt(moment, attempts, context);
+  const [failed] = [...violations, ...(isStallConfirmed ? stalls : [])];
+  const doubt = findInconclusiveReason(moment, attempts, context);
   const outcome =
-    failed !== undefined ? 'broken' : doubt !== null ? 'undecided' : struck.length === 0 ? 'not reached' : 'sound';
+    failed !== undefined
+      ? 'broken'
+      : doubt !== null
+        ? 'undecided'
+        : injectedAttempts.length === 0
+          ? 'not reached'
+          : 'sound';
   const note = outcome === 'undecided' ? doubt : (attempts.find((each) => each.note !== null)?.note ?? null);
   const times = counts.flatMap(({ slowestMs }) => slowestMs ?? []);
   const lastWords = stalls[0]?.lastWords ?? null;
@@ -92,25 +98,28 @@ export function combineFaultAttempts(
     outcome,
     ...(note === null ? {} : { note }),
     attempts: attempts.length,
-    failedAttempts: new Set([...violations, ...(stoodStill ? stalls : [])]).size,
+    failedAttempts: new Set([...violations, ...(isStallConfirmed ? stalls : [])]).size,
     elapsedMs: Math.round(elapsedMs),
     records: sum(counts.map(({ records }) => records)),
     lost: lost.length,
-    twice: twice.length,
+    twice: duplicated.length,
     outOfOrder: sum(counts.map(({ outOfOrder }) => outOfOrder)),
     slowestMs: times.length === 0 ? null : Math.round(Math.max(...times)),
-    stoodStill,
+    stoodStill: isStallConfirmed,
     ended: sum(attempts.map(({ ended }) => ended)),
     lastWords: lastWords === null ? null : extractMessage(lastWords),
-    examples: [...lost, ...twice].slice(0, examplesMax),
+    examples: [...lost, ...duplicated].slice(0, examplesMax),
     cause:
       failed === undefined
         ? null
-        : diagnoseCause({ moment, stoodStill, lost: offending }, { ...context, lastMs: failed.lastMs }),
+        : diagnoseCause(
+            { moment, stoodStill: isStallConfirmed, lost: offending },
+            { ...context, lastMs: failed.lastMs },
+          ),
   };
 }
 
-function findDoubt(
+function findInconclusiveReason(
   moment: ProbeMoment,
   attempts: readonly FaultTrialResult[],
   context: FaultAttemptContext,
@@ -144,5 +153,5 @@ function extractMessage(line: string): string {
   } catch {
     // The log line is not JSON, so use it unchanged.
   }
-  return words.length > wordsMax ? `${words.slice(0, wordsMax)}…` : words;
+  return words.length > messageLengthMax ? `${words.slice(0, messageLengthMax)}…` : words;
 }

@@ -23,20 +23,20 @@ export type ProgramFailureEvidence = {
   readonly lastMs: number;
 };
 
-type Broken = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
+type FailedTrial = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
   /** The records that were lost. Empty under at-most-once, which allows losses. */
   readonly lost: readonly RecordOutcome[];
 };
 
 /** Record timestamps have a resolution of one millisecond. */
-const clockGrainMs = 1;
+const clockResolutionMs = 1;
 
 export function hasProducerWithoutAcksAll(producers: readonly ProducerSettings[]): boolean {
   return producers.some(({ acks }) => acks !== -1);
 }
 
 export function diagnoseCause(
-  { moment, stoodStill, lost }: Broken,
+  { moment, stoodStill, lost }: FailedTrial,
   evidence: ProgramFailureEvidence,
 ): ProgramFailureCause {
   const [missing] = lost;
@@ -65,7 +65,7 @@ function causeOfLoss(
     if (commitsEarly) return 'commits-first';
     return api === 'Produce' ? 'goes-on-after-errors' : 'unknown-loss';
   }
-  if (commitsEarly || (commit !== null && commit.atMs <= lastMs + clockGrainMs)) return 'commits-first';
+  if (commitsEarly || (commit !== null && commit.atMs <= lastMs + clockResolutionMs)) return 'commits-first';
   const hadCommitted = commits.some(
     (each) => each.topic === topic && each.partition === partition && each.atMs <= lastMs,
   );
@@ -97,11 +97,11 @@ export function buildFindings(
   const found = [...byCause].map(([cause, all]): ProbeFinding => {
     const indexes = all.toSorted((a, b) => rate(b) - rate(a));
     const first = moments[indexes[0] ?? -1];
-    const when = first === undefined ? null : describeInjectedFault(first.moment);
+    const faultText = first === undefined ? null : describeInjectedFault(first.moment);
     return {
       cause,
       moments: indexes,
-      ...explainProgramFailure(cause, { when, traits, lastWords: first?.lastWords ?? null }),
+      ...explainProgramFailure(cause, { when: faultText, traits, lastWords: first?.lastWords ?? null }),
     };
   });
   return found.sort((a, b) => b.moments.length - a.moments.length);

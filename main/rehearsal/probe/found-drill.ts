@@ -56,7 +56,7 @@ export function generateDrillForFault(
     title: capitalize(describeInjectedFault(found.moment)),
     teaches: finding === undefined ? kept : `${finding.title}.`,
     story: finding === undefined ? kept : `${finding.why} ${finding.advice}`,
-    steps: [{ disturb: { ...disturbStep(plan.name, found, report), ...repetitionOf(found, report.promise) } }],
+    steps: [{ disturb: { ...faultStep(plan.name, found, report), ...repetitionOf(found, report.promise) } }],
     expect: expectationsByGuarantee[report.promise],
   });
 }
@@ -91,7 +91,7 @@ function repetitionOf(found: ProbeMomentResult, promise: DeliveryGuarantee) {
   return { tries, until: found.stoodStill ? 'standstills' : 'recordsTwice' };
 }
 
-function disturbStep(program: string, { moment }: ProbeMomentResult, { conversation }: ProbeReport) {
+function faultStep(program: string, { moment }: ProbeMomentResult, { conversation }: ProbeReport) {
   const { disturbance, when, api } = moment;
   const isAtStart = conversation.find((step) => step.api === api)?.phase === 'start';
   return { program, by: disturbance, when, request: api, ...(isAtStart ? { atStart: true } : {}) };

@@ -92,12 +92,13 @@ export class FaultTestRecorder implements ProbeRunListener {
     const recording = this.#recording;
     if (recording === null || recording.marks.length >= marksMax) return;
     const atMs = this.#sinceBegin(recording);
-    const lives = { started: 'joined', killed: 'crashed' } as const;
-    const life = kind === 'life' ? (lives[text as keyof typeof lives] ?? 'failed') : 'note';
-    recording.marks.push({ atMs, client, kind: life, text, count: 1, untilMs: atMs });
+    const markKindByLifecycleEvent = { started: 'joined', killed: 'crashed' } as const;
+    const markKind =
+      kind === 'life' ? (markKindByLifecycleEvent[text as keyof typeof markKindByLifecycleEvent] ?? 'failed') : 'note';
+    recording.marks.push({ atMs, client, kind: markKind, text, count: 1, untilMs: atMs });
   }
 
-  onTrialEnd(result: ProbeMomentResult, struckMs: number | null): void {
+  onTrialEnd(result: ProbeMomentResult, injectedMs: number | null): void {
     const recording = this.#recording;
     if (recording === null) return;
     recording.end();
@@ -105,8 +106,8 @@ export class FaultTestRecorder implements ProbeRunListener {
     const { plan, saveRun: keep } = this.#options;
     const elapsedMs = this.#sinceBegin(recording);
     const { cluster, snapshot, startedWallMs, samples, marks } = recording;
-    const struckAtMs = struckMs === null ? null : Math.min(elapsedMs, Math.max(0, struckMs - startedWallMs));
-    const steps = stepsOf(result, struckAtMs, elapsedMs);
+    const injectedAtMs = injectedMs === null ? null : Math.min(elapsedMs, Math.max(0, injectedMs - startedWallMs));
+    const steps = stepsOf(result, injectedAtMs, elapsedMs);
     const topics = [...plan.inputs, ...plan.outputs];
     const verdict = this.#computeVerdict(result, { recording, steps, topics });
     keep({
@@ -148,10 +149,12 @@ export class FaultTestRecorder implements ProbeRunListener {
       recordsTwice: twice,
       standstills: stoodStill ? 1 : 0,
     };
-    const expectations = Object.entries(expectationsByGuarantee[promise]).map(([measure, most]): ExpectationResult => {
-      const actual = measures[measure] ?? null;
-      return { measure, expected: String(most), actual, passed: actual === most };
-    });
+    const expectations = Object.entries(expectationsByGuarantee[promise]).map(
+      ([measure, expectedValue]): ExpectationResult => {
+        const actual = measures[measure] ?? null;
+        return { measure, expected: String(expectedValue), actual, passed: actual === expectedValue };
+      },
+    );
     const { cluster, samples } = run.recording;
     const { events, originMs } = cluster;
     const topics = new Set(run.topics);
@@ -188,23 +191,23 @@ export class FaultTestRecorder implements ProbeRunListener {
   }
 }
 
-function stepsOf(result: ProbeMomentResult, struckAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
+function stepsOf(result: ProbeMomentResult, injectedAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
   const disturbance: DrillStepRecord = {
     index: 0,
     text: capitalize(describeInjectedFault(result.moment)),
     kind: 'fault',
-    startMs: struckAtMs ?? elapsedMs,
-    endMs: struckAtMs ?? elapsedMs,
-    outcome: struckAtMs === null ? 'failed' : 'done',
-    detail: struckAtMs === null ? 'the program did not send this request' : '',
+    startMs: injectedAtMs ?? elapsedMs,
+    endMs: injectedAtMs ?? elapsedMs,
+    outcome: injectedAtMs === null ? 'failed' : 'done',
+    detail: injectedAtMs === null ? 'the program did not send this request' : '',
     brokerId: null,
   };
-  if (struckAtMs === null) return [disturbance];
+  if (injectedAtMs === null) return [disturbance];
   const recovery: DrillStepRecord = {
     index: 1,
     text: 'Wait until the program has handled new records of every partition',
     kind: 'wait',
-    startMs: struckAtMs,
+    startMs: injectedAtMs,
     endMs: elapsedMs,
     outcome: result.stoodStill ? 'failed' : 'done',
     detail: result.stoodStill ? 'it stopped processing and was restarted' : '',

@@ -7,7 +7,7 @@ import type { ApiUsageSummary, DeliveryGuarantee, Disturbance, ProbeMoment } fro
  * The APIs that commit offsets or write output. Faults at these requests are the most likely to expose lost or
  * duplicated records.
  */
-const decisive = ['OffsetCommit', 'ShareAcknowledge', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
+const commitAndWriteApis = ['OffsetCommit', 'ShareAcknowledge', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
 /** Routine APIs that client libraries call continuously and retry transparently. */
 const routineApis = [
   'Fetch',
@@ -22,12 +22,12 @@ const routineApis = [
  * The APIs for version negotiation, authentication and telemetry. They do not affect records, so they are excluded from
  * fault injection.
  */
-const ignored = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTelemetrySubscriptions', 'PushTelemetry'];
+const ignoredApis = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTelemetrySubscriptions', 'PushTelemetry'];
 
-type Rank = { readonly disturbance: Disturbance; readonly when: ProbeMoment['when']; readonly rank: number };
+type RankedFault = { readonly disturbance: Disturbance; readonly when: ProbeMoment['when']; readonly rank: number };
 
 /** The faults to inject at commits and writes. `rank` is a sort key: faults with a smaller value are tried earlier. */
-const commitAndWriteFaults: readonly Rank[] = [
+const commitAndWriteFaults: readonly RankedFault[] = [
   { disturbance: 'kill', when: 'after', rank: 0 },
   { disturbance: 'kill', when: 'before', rank: 1 },
   { disturbance: 'unreplicated', when: 'before', rank: 2 },
@@ -45,12 +45,12 @@ const commitAndWriteFaults: readonly Rank[] = [
 ];
 
 /** The faults to inject at routine requests such as Fetch and Heartbeat. */
-const routineFaults: readonly Rank[] = [
+const routineFaults: readonly RankedFault[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
   { disturbance: 'drop', when: 'after', rank: 12 },
 ];
 
-const startupFaults: readonly Rank[] = [
+const startupFaults: readonly RankedFault[] = [
   { disturbance: 'kill', when: 'after', rank: 11 },
   { disturbance: 'drop', when: 'after', rank: 15 },
   { disturbance: 'drop', when: 'before', rank: 16 },
@@ -79,9 +79,9 @@ export type FaultSelectionInput = {
 export function listFaultsToInject(features: FaultSelectionInput): readonly ProbeMoment[] {
   const { steps, promise } = features;
   const ranked = steps
-    .filter(({ api, phase }) => !ignored.includes(api) && !(routineApis.includes(api) && phase === 'start'))
+    .filter(({ api, phase }) => !ignoredApis.includes(api) && !(routineApis.includes(api) && phase === 'start'))
     .flatMap(({ api, phase }) => {
-      const apiIndex = decisive.indexOf(api);
+      const apiIndex = commitAndWriteApis.indexOf(api);
       const ranks = apiIndex >= 0 ? commitAndWriteFaults : phase === 'start' ? startupFaults : routineFaults;
       return ranks.map(({ disturbance, when, rank }) => ({
         moment: { disturbance, api, when },
@@ -101,7 +101,7 @@ export function listFaultsToInject(features: FaultSelectionInput): readonly Prob
 
 /** Whether this fault test is mandatory. A full test run cannot pass if it skips a mandatory test. */
 export function isMandatoryFault({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
-  if (!decisive.includes(api)) return false;
+  if (!commitAndWriteApis.includes(api)) return false;
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
   if (api !== 'Produce') return false;
   if (disturbance === 'refuse' || disturbance === 'fatal') return true;

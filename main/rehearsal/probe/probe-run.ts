@@ -48,10 +48,10 @@ export type ProbeRunListener = {
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
   /**
-   * Called when the testing of one fault has finished. `struckMs` is the wall-clock time at which that fault was first
+   * Called when the testing of one fault has finished. `injectedMs` is the wall-clock time at which that fault was first
    * injected, or null if it never was.
    */
-  onTrialEnd(result: ProbeMomentResult, struckMs: number | null): void;
+  onTrialEnd(result: ProbeMomentResult, injectedMs: number | null): void;
 };
 
 type Trial = { readonly attempts: readonly FaultTrialResult[]; readonly result: ProbeMomentResult };
@@ -288,7 +288,7 @@ export class ProbeRun {
 
   #storyOf(attempts: readonly FaultTrialResult[]): Pick<ProbeMomentResult, 'story'> {
     const { feed, requestLog: conversation } = this.#program;
-    const [story] = attempts.flatMap(
+    const [history] = attempts.flatMap(
       ({ count, lastMs }) =>
         buildLostRecordHistory({
           lost: count().lost,
@@ -297,7 +297,7 @@ export class ProbeRun {
           disturbedMs: lastMs,
         }) ?? [],
     );
-    return story === undefined ? {} : { story };
+    return history === undefined ? {} : { story: history };
   }
 
   #reportProgress(tried: number, planned: number, text: string): void {
@@ -317,8 +317,8 @@ export class ProbeRun {
  * Returns the client libraries that identified themselves to the brokers. If none did, guesses one from the program's
  * command line.
  */
-function clientsOf(named: readonly string[], command: readonly string[]): readonly string[] {
-  if (named.length > 0) return named;
+function clientsOf(clientNames: readonly string[], command: readonly string[]): readonly string[] {
+  if (clientNames.length > 0) return clientNames;
   const words = command.join(' ');
   if (/\b(node|npm|npx|tsx|bun)\b/.test(words)) return ['kafkajs'];
   return /\bpython/.test(words) ? ['kafka-python'] : [];

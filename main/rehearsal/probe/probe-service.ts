@@ -30,7 +30,7 @@ type Start = InputOf<'probe.start'>;
 
 /** The number of recent output lines that the view keeps. */
 const outputMax = 12;
-const pushMs = 100;
+const publishIntervalMs = 100;
 const settingNames: Readonly<Record<string, string>> = {
   from: 'an input topic',
   to: 'an output topic',
@@ -154,7 +154,7 @@ export class ProbeService {
   }
 
   /**
-   * Updates the state shown in the UI. The UI is notified at most every `pushMs` until the probe ends, because a
+   * Updates the state shown in the UI. The UI is notified at most every `publishIntervalMs` until the probe ends, because a
    * program may print thousands of lines per second.
    */
   #updateView(changes: Partial<ProbeView>): void {
@@ -162,7 +162,7 @@ export class ProbeService {
     this.#view = { ...this.#view, ...changes };
     const { clock } = this.#options.runtime;
     if (this.#view.isOver) return this.#push();
-    this.#nextPush ??= clock.at(clock.monotonicMs() + pushMs, () => this.#push());
+    this.#nextPush ??= clock.at(clock.monotonicMs() + publishIntervalMs, () => this.#push());
   }
 
   #push(): void {

@@ -43,14 +43,14 @@ test('if the disk is full, keeps the unsaved report in memory until the next rep
     ({ findings: [], command: ['node'], moments: [], notTried: [], failure }) as unknown as ProbeReport;
   const keep = (probeId: string) => kept.save(probeId, { report: reportOf(`of ${probeId}`), plan, partitions: 2 });
   keep('b1');
-  const room = world.disk(1).capacityBytes;
+  const originalCapacity = world.disk(1).capacityBytes;
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
   const run = { runId: buildProbeTrialId('b2', 0), steps: [], samples: [], marks: [], deltas: [], events: [] };
   kept.saveRun(run as unknown as DrillRunRecord);
   keep('b2');
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(['b2', 'b1']);
   expect(kept.read('b2').report.failure).toBe('of b2');
-  world.disk(1).capacityBytes = room;
+  world.disk(1).capacityBytes = originalCapacity;
   keep('b3');
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(['b3', 'b1']);
 });

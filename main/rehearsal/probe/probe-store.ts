@@ -17,7 +17,7 @@ export type SavedProbeResult = {
 };
 
 const format = 'highwater-probe/1';
-const ending = '.hwprobe.json';
+const fileExtension = '.hwprobe.json';
 /** The number of reports to keep. Older reports are deleted together with their recordings. */
 const keptMax = 10;
 const fileSchema = v.looseObject({ format: v.literal(format) });
@@ -90,9 +90,9 @@ export class ProbeStore {
   /** Returns the ids, newest first. They are timestamps, so they sort chronologically. */
   #ids(): readonly string[] {
     if (!this.#disk.isDirectory(this.#directory)) return [];
-    const names = this.#disk.list(this.#directory).filter((name) => name.endsWith(ending));
+    const names = this.#disk.list(this.#directory).filter((name) => name.endsWith(fileExtension));
     return names
-      .map((name) => name.slice(0, -ending.length))
+      .map((name) => name.slice(0, -fileExtension.length))
       .sort()
       .reverse();
   }
@@ -109,7 +109,7 @@ export class ProbeStore {
   }
 
   #path(probeId: string): string {
-    return `${this.#directory}/${probeId}${ending}`;
+    return `${this.#directory}/${probeId}${fileExtension}`;
   }
 }
 

@@ -8,14 +8,16 @@ import { renderLostRecordHistory } from './story-html.ts';
  */
 function stepsOf(committedMs: number | null, copies = 0): readonly string[] {
   const record = { id: 'r1', number: 1, topic: 'orders', partition: 0, offset: 4, sentMs: 1000 };
-  const story = buildLostRecordHistory({
+  const history = buildLostRecordHistory({
     lost: [{ ...record, copies, handledMs: null }],
     records: new Map([['r1', record]]),
     committedMs: () => committedMs,
     disturbedMs: 1050,
   });
   const html =
-    story === null ? '' : renderLostRecordHistory(story, { disturbance: 'kill', api: 'OffsetCommit', when: 'after' });
+    history === null
+      ? ''
+      : renderLostRecordHistory(history, { disturbance: 'kill', api: 'OffsetCommit', when: 'after' });
   return html.match(/(?<=<b>)[^<]+/g) ?? [];
 }
 

@@ -4,7 +4,7 @@
 import type { LostRecordHistory, RecordOutcome } from '../../contract/probe-views.ts';
 import type { InputRecord } from '../program/input-record-feed.ts';
 
-type StoryEvidence = {
+type LostRecordEvidence = {
   readonly lost: readonly RecordOutcome[];
   readonly records: ReadonlyMap<string, InputRecord>;
   /** Returns the wall-clock time of the first commit past a record, or null if none was observed. */
@@ -25,8 +25,8 @@ export function buildLostRecordHistory({
   records,
   committedMs,
   disturbedMs,
-}: StoryEvidence): LostRecordHistory | null {
-  const stories = lost.flatMap(({ id, copies }) => {
+}: LostRecordEvidence): LostRecordHistory | null {
+  const histories = lost.flatMap(({ id, copies }) => {
     const record = records.get(id);
     if (record === undefined) return [];
     const { topic, partition, offset, sentMs } = record;
@@ -42,8 +42,8 @@ export function buildLostRecordHistory({
       disturbedAfterMs: Math.round(disturbedMs - sentMs),
     };
   });
-  const clearest = stories.find(
+  const clearest = histories.find(
     ({ committedAfterMs, disturbedAfterMs }) => (committedAfterMs ?? Infinity) <= disturbedAfterMs,
   );
-  return clearest ?? stories[0] ?? null;
+  return clearest ?? histories[0] ?? null;
 }

@@ -33,7 +33,7 @@ export function renderProbeReportHtml(report: ProbeReport): string {
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
 ${findings.map((finding) => findingHtml(finding, report)).join('\n')}
 ${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(formatProbeVerdict(report))}</div>`}
-${storyHtml(report)}
+${lostRecordHistoryHtml(report)}
 ${conversation.length === 0 ? '' : sequenceDiagramHtml(report)}
 ${report.moments.length === 0 ? '' : listHtml(report)}
 ${untriedHtml(report)}`;
@@ -49,7 +49,7 @@ function findingHtml({ title, why, advice, moments }: ProbeFinding, report: Prob
 }
 
 /** Draws the timeline of one lost record as an example, or returns an empty string if the report has none. */
-function storyHtml({ findings, moments }: ProbeReport): string {
+function lostRecordHistoryHtml({ findings, moments }: ProbeReport): string {
   const found = findings
     .flatMap((finding) => finding.moments.map((index) => moments[index]))
     .find((each) => each?.story);

@@ -15,7 +15,7 @@ const examplesShown = 3;
 export function probeReportText(report: ProbeReport): string {
   const { conversation, failure, findings, moments } = report;
   const parts: string[] = [];
-  if (conversation.length > 0) parts.push(conversationText(conversation));
+  if (conversation.length > 0) parts.push(apiUsageText(conversation));
   if (failure !== null) parts.push(`The probe failed: ${failure}`);
   for (const { title, why, advice, moments: indexes } of findings) {
     const example = moments[indexes[0] ?? -1]?.examples.slice(0, examplesShown) ?? [];
@@ -31,7 +31,7 @@ export function formatFaultResultLine(result: ProbeMomentResult): string {
   return `${marks[result.outcome]} ${at}  ${describeInjectedFault(result.moment).padEnd(56)} ${describeFaultImpact(result)}`.trimEnd();
 }
 
-function conversationText(steps: readonly ApiUsageSummary[]): string {
+function apiUsageText(steps: readonly ApiUsageSummary[]): string {
   const list = (phase: ApiUsageSummary['phase']): string =>
     steps
       .filter((step) => step.phase === phase)

@@ -5,7 +5,7 @@ import { escapeMarkup as text } from '../escape-markup.ts';
 import { formatDuration } from '../timeline/format.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
 
-type StoryStep = {
+type HistoryStep = {
   readonly title: string;
   readonly detail: string;
   /** The time of this step relative to when the record was sent, or null if it is unknown. */
@@ -20,25 +20,25 @@ export const lostRecordHistoryCss = `
 .story .missing{border-top-color:transparent}.story .missing::before{border:2px solid var(--bad);background:var(--bg)}
 @media(max-width:640px){.story{display:block}.story li{padding-bottom:12px}}`;
 
-export function renderLostRecordHistory(story: LostRecordHistory, moment: ProbeMoment): string {
-  const items = listSteps(story, moment).map(({ title, detail, afterMs, kind }) => {
+export function renderLostRecordHistory(history: LostRecordHistory, moment: ProbeMoment): string {
+  const items = listSteps(history, moment).map(({ title, detail, afterMs, kind }) => {
     const time =
       afterMs === null
         ? ''
         : `<span class="soft">${afterMs < 0 ? '−' : '+'}${formatDuration(Math.abs(afterMs))}</span>`;
     return `<li class="${kind}"><b>${text(title)}</b><span>${text(detail)}</span>${time}</li>`;
   });
-  return `<h2>History of a lost record</h2><p><code>${text(story.id)}</code></p><ol class="story">${items.join('')}</ol>`;
+  return `<h2>History of a lost record</h2><p><code>${text(history.id)}</code></p><ol class="story">${items.join('')}</ol>`;
 }
 
-function listSteps(story: LostRecordHistory, moment: ProbeMoment): readonly StoryStep[] {
-  const { topic, partition, offset, copies, committedAfterMs, disturbedAfterMs } = story;
+function listSteps(history: LostRecordHistory, moment: ProbeMoment): readonly HistoryStep[] {
+  const { topic, partition, offset, copies, committedAfterMs, disturbedAfterMs } = history;
   const step = (
     title: string,
     detail: string,
     afterMs: number | null,
-    kind: StoryStep['kind'] = 'normal',
-  ): StoryStep => ({ title, detail, afterMs, kind });
+    kind: HistoryStep['kind'] = 'normal',
+  ): HistoryStep => ({ title, detail, afterMs, kind });
   const fault = step(
     moment.disturbance === 'kill' ? 'Killed' : 'Disturbed',
     describeInjectedFault(moment),

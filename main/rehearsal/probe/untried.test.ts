@@ -8,7 +8,7 @@ import {
 } from './untried.ts';
 
 const moment: ProbeMoment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
-const nothing: ProbeCoverage = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
+const emptyCoverage: ProbeCoverage = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
 
 test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
   ['a moment that was tried', { results: [{ outcome: 'sound' }], isAborted: true }, null],
@@ -26,22 +26,22 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
   ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
 ])('explains why no fault was injected, or returns null if one was: %s', (_what, change, reason) => {
-  const explanation = explainWhyNoFaultInjected({ ...nothing, ...change });
+  const explanation = explainWhyNoFaultInjected({ ...emptyCoverage, ...change });
   if (reason === null) expect(explanation).toBeNull();
   else expect(explanation).toMatch(reason);
 });
 
 const join: ProbeMoment = { disturbance: 'join', when: 'before', api: 'OffsetCommit' };
 const passed = { moment, outcome: 'sound' } as const;
-const noSecond = { moment: join, outcome: 'undecided', note: 'an instance exited' } as const;
+const undecidedJoin = { moment: join, outcome: 'undecided', note: 'an instance exited' } as const;
 
 test.each<[string, Partial<ProbeCompletenessInput>, RegExp | null]>([
   ['all decisive moments are sound', { left: [join] }, null],
   ['time runs out before a decisive moment', { left: [{ ...moment, when: 'before' }] }, /1 decisive moment left/],
   ['a decisive moment is not reached', { results: [{ moment, outcome: 'not reached' }] }, /was not reached/],
   ['no moment is decisive', { results: [{ moment: join, outcome: 'sound' }] }, /no commit and no write/],
-  ['the second instance of a whole run cannot start', { results: [passed, noSecond] }, null],
-  ['the selected second instance cannot start', { results: [noSecond], isSelection: true }, /an instance exited/],
+  ['the second instance of a whole run cannot start', { results: [passed, undecidedJoin] }, null],
+  ['the selected second instance cannot start', { results: [undecidedJoin], isSelection: true }, /an instance exited/],
 ])(
   'explainInconclusiveProbe returns why a test run is inconclusive, or null if it is conclusive: %s',
   (_what, change, reason) => {

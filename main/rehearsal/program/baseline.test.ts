@@ -10,18 +10,20 @@ import { buildObservedCommit, buildInputRecordWithOutput } from './evidence.test
 import { countRecordsToWrite } from './feed-pace.ts';
 import { deriveProgramTimeouts } from './patience.ts';
 
-const one = ['invoices'];
+const oneOutput = ['invoices'];
 
 test('chooseRecordsToResend returns nothing unless some input records produced more output records than others', () => {
-  expect(chooseRecordsToResend([buildInputRecordWithOutput(1, one), buildInputRecordWithOutput(2, one)])).toEqual([]);
-  expect(chooseRecordsToResend([buildInputRecordWithOutput(1, one), buildInputRecordWithOutput(2, [])])).toHaveLength(
-    2,
-  );
+  expect(
+    chooseRecordsToResend([buildInputRecordWithOutput(1, oneOutput), buildInputRecordWithOutput(2, oneOutput)]),
+  ).toEqual([]);
+  expect(
+    chooseRecordsToResend([buildInputRecordWithOutput(1, oneOutput), buildInputRecordWithOutput(2, [])]),
+  ).toHaveLength(2);
 });
 
 test('learnOutputCounts treats both one output and no output as normal for a program that filters records', () => {
   const learned = learnOutputCounts([
-    buildInputRecordWithOutput(1, one, { control: buildInputRecordWithOutput(8, one) }),
+    buildInputRecordWithOutput(1, oneOutput, { control: buildInputRecordWithOutput(8, oneOutput) }),
     buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, []) }),
   ]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]]), new Map()], irregularity: null });
@@ -29,21 +31,21 @@ test('learnOutputCounts treats both one output and no output as normal for a pro
 
 test('learnOutputCounts reports a mismatch if an input record produces output only when it is sent again', () => {
   const { irregularity } = learnOutputCounts([
-    buildInputRecordWithOutput(1, one),
-    buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, one) }),
+    buildInputRecordWithOutput(1, oneOutput),
+    buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, oneOutput) }),
   ]);
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
 test('learnOutputCounts ignores an extra output that does not recur when the record is sent again', () => {
   const learned = learnOutputCounts([
-    buildInputRecordWithOutput(1, [...one, ...one], { control: buildInputRecordWithOutput(9, one) }),
+    buildInputRecordWithOutput(1, [...oneOutput, ...oneOutput], { control: buildInputRecordWithOutput(9, oneOutput) }),
   ]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]])], irregularity: null });
 });
 
 const written = [10, 20, 30].map((absentUntilMs, offset) => ({
-  ...buildInputRecordWithOutput(offset, one),
+  ...buildInputRecordWithOutput(offset, oneOutput),
   absentUntilMs,
 }));
 
@@ -85,14 +87,14 @@ test('hasOutOfOrderCommits detects committed offsets that repeatedly move backwa
 });
 
 test('deriveProgramTimeouts allows more time for a program that is slow to start', () => {
-  const patience = deriveProgramTimeouts(measureProgramTimings([buildInputRecordWithOutput(1, one)], [], 18_000));
-  expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
+  const timeouts = deriveProgramTimeouts(measureProgramTimings([buildInputRecordWithOutput(1, oneOutput)], [], 18_000));
+  expect(Math.min(timeouts.silenceMs, timeouts.stallMs, timeouts.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
 test('deriveProgramTimeouts waits longer for an offset commit if the program is slow to commit', () => {
   const overtakeMs = (committedMs: number): number =>
     deriveProgramTimeouts(
-      measureProgramTimings([buildInputRecordWithOutput(1, one)], [buildObservedCommit(committedMs, 2)], 1000),
+      measureProgramTimings([buildInputRecordWithOutput(1, oneOutput)], [buildObservedCommit(committedMs, 2)], 1000),
     ).overtakeMs;
   expect(overtakeMs(1010)).toBeLessThan(1000);
   expect(overtakeMs(3000)).toBeGreaterThan(5000);
@@ -101,7 +103,7 @@ test('deriveProgramTimeouts waits longer for an offset commit if the program is 
 test('countRecordsToWrite gives a slow program no new record until the program has processed an earlier one', () => {
   const records = [1, 2].map((number) => ({ ...buildInputRecordWithOutput(number, []), number }));
   const input = { records, nowMs: 3000, progressMs: 2500, isConnected: true, paceMs: 1000, idleMs: 5000 };
-  const place = { topic: 'orders', partition: 0 };
-  expect(countRecordsToWrite(place, { ...input, isReached: () => false })).toBe(0);
-  expect(countRecordsToWrite(place, { ...input, isReached: ({ number }) => number === 1 })).toBe(1);
+  const inputPartition = { topic: 'orders', partition: 0 };
+  expect(countRecordsToWrite(inputPartition, { ...input, isReached: () => false })).toBe(0);
+  expect(countRecordsToWrite(inputPartition, { ...input, isReached: ({ number }) => number === 1 })).toBe(1);
 });

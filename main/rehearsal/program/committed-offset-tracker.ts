@@ -50,8 +50,10 @@ export class CommittedOffsetTracker {
   async skip({ topic, partition, offset }: Position): Promise<void> {
     const next = { topic, partition, committedOffset: offset + 1, committedLeaderEpoch: -1, metadata: '' };
     for (const group of this.#requests.readers.get(topic) ?? []) {
-      const own = (await this.#readGroup(group)).find((each) => each.topic === topic && each.partition === partition);
-      if ((own?.offset ?? 0) <= offset) await this.#coordinators.commit(group, [next]);
+      const committed = (await this.#readGroup(group)).find(
+        (each) => each.topic === topic && each.partition === partition,
+      );
+      if ((committed?.offset ?? 0) <= offset) await this.#coordinators.commit(group, [next]);
     }
   }
 

@@ -24,16 +24,16 @@ export type InjectedFault = {
 
 type Effect = Omit<InjectedFault, 'atMs'>;
 
-const lateMs = 3000;
+const deliveryDelayMs = 3000;
 /** How long Produce requests are dropped. This is longer than the 10 s after which kafkajs abandons a write. */
-const refusedMs = 12_000;
+const produceDropMs = 12_000;
 /**
  * After the tested program is sent SIGTERM, its intercepted request is held for up to this long, so that the shutdown
  * begins while the request is in flight.
  */
-const signalMs = 300;
+const sigtermHoldMs = 300;
 /** Kubernetes' default time between SIGTERM and SIGKILL. */
-const shutdownMs = 30_000;
+const gracePeriodMs = 30_000;
 /**
  * After cutting a leader off from its followers, wait up to this long for it to acknowledge a write, then kill it. With
  * acks=all, the wait always times out.
@@ -76,7 +76,7 @@ export async function injectFaultIntoProgram(
   const atMs = caught.held.sinceWallMs;
   if (disturbance === 'kill') return { atMs, exposed: await kill(program, moment, holds) };
   if (disturbance === 'refuse') {
-    await refuse(program, holds);
+    await dropProduceRequests(program, holds);
     return { atMs };
   }
   await holds.end('deliver', caught.id);
@@ -86,7 +86,7 @@ export async function injectFaultIntoProgram(
       await control.dropMessage(caught.id);
       return { atMs };
     case 'late':
-      await program.pollUntil(() => false, lateMs);
+      await program.pollUntil(() => false, deliveryDelayMs);
       await holds.end('deliver');
       return { atMs };
     case 'broker':
@@ -139,11 +139,11 @@ async function terminate(program: ProgramUnderTest, holds: BrokerFaultSet): Prom
   const { instances } = program;
   instances.terminate();
   const hasExited = (): boolean => instances.running === 0;
-  await program.pollUntil(hasExited, signalMs);
+  await program.pollUntil(hasExited, sigtermHoldMs);
   await holds.end(hasExited() ? 'drop' : 'deliver');
-  const isGraceful = await program.pollUntil(hasExited, shutdownMs);
+  const isGraceful = await program.pollUntil(hasExited, gracePeriodMs);
   await program.restart();
-  return isGraceful ? {} : { note: `it was killed ${shutdownMs / 1000} s after SIGTERM` };
+  return isGraceful ? {} : { note: `it was killed ${gracePeriodMs / 1000} s after SIGTERM` };
 }
 
 async function freeze(program: ProgramUnderTest, holds: BrokerFaultSet): Promise<Effect> {
@@ -162,7 +162,7 @@ async function freeze(program: ProgramUnderTest, holds: BrokerFaultSet): Promise
  * start counts as successful when no instance exits within twice the usual startup duration.
  */
 async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
-  const { instances, requestLog: conversation, timeouts: patience, times } = program;
+  const { instances, requestLog: conversation, timeouts, times } = program;
   const earlier = await program.listMembers();
   const { ended } = instances;
   program.instances.start();
@@ -174,7 +174,7 @@ async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
     await program.pollUntil(async () => {
       hasJoined = (await program.listMembers()).some((member) => !earlier.includes(member));
       return hasJoined || hasExited();
-    }, patience.startMs);
+    }, timeouts.startMs);
   }
   if (hasJoined) return {};
   if (!hasExited() || instances.lastExit === null) return { doubt: 'the second instance did not join the group' };
@@ -182,9 +182,9 @@ async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
 }
 
 /**
- * Makes the tested program's writes fail for `refusedMs`, by dropping each of its Produce requests, including retries.
+ * Makes the tested program's writes fail for `produceDropMs`, by dropping each of its Produce requests, including retries.
  */
-async function refuse(program: ProgramUnderTest, holds: BrokerFaultSet): Promise<void> {
+async function dropProduceRequests(program: ProgramUnderTest, holds: BrokerFaultSet): Promise<void> {
   await program.pollUntil(async () => {
     for (const { id, fault, held } of holds.active) {
       if (held === undefined) continue;
@@ -193,7 +193,7 @@ async function refuse(program: ProgramUnderTest, holds: BrokerFaultSet): Promise
       await program.world.control.dropMessage(id);
     }
     return false;
-  }, refusedMs);
+  }, produceDropMs);
   await holds.end('drop');
 }
 
@@ -249,7 +249,7 @@ async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: 
  * by committing the next offset for the program's group. Being stuck loses no data, so it is not reported as a failure.
  */
 async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> {
-  const { feed, ledger, instances, positions, timeouts: patience, times } = program;
+  const { feed, ledger, instances, positions, timeouts, times } = program;
   const [inputPartition] = feed.partitions;
   // Wait until all earlier records are processed. The malformed record written below may have to be skipped with an
   // offset commit, which would also skip any unprocessed records before it.
@@ -263,7 +263,7 @@ async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> 
   const position = { ...inputPartition, offset };
   feed.startProducing();
   const isBlocked = (): boolean => instances.ended - ended >= poisonExitsMax;
-  await program.pollUntil(() => positions.isPast(position) || isBlocked(), patience.reachMs + 2 * times.startMs);
+  await program.pollUntil(() => positions.isPast(position) || isBlocked(), timeouts.reachMs + 2 * times.startMs);
   if (positions.isPast(position)) return { atMs };
   await program.kill();
   await positions.skip(position);

@@ -27,13 +27,15 @@ const starvedPeriods = 5;
 
 export function countRecordsToWrite(inputPartition: InputPartition, input: InputPacingState): number {
   const { records, isReached, nowMs, progressMs, isConnected, paceMs, idleMs } = input;
-  const own = records.filter((record) => inputPartitionName(record) === inputPartitionName(inputPartition));
-  const backlog = own.length - 1 - own.findLastIndex(isReached);
+  const partitionRecords = records.filter(
+    (record) => inputPartitionName(record) === inputPartitionName(inputPartition),
+  );
+  const backlog = partitionRecords.length - 1 - partitionRecords.findLastIndex(isReached);
   const size = paceMs > slowProcessingThresholdMs ? 1 : burst;
   if (backlog <= size) return size;
   // The partition has a backlog, so write more input only if the program seems idle. The backlog may not be real: a
   // record that the program filters out looks unprocessed until its offset is committed.
-  const waitedMs = nowMs - (own.at(-1)?.sentMs ?? 0);
+  const waitedMs = nowMs - (partitionRecords.at(-1)?.sentMs ?? 0);
   const isIdle = waitedMs > idleMs && (nowMs - progressMs > idleMs || waitedMs > starvedPeriods * idleMs);
   return isConnected && isIdle ? size : 0;
 }

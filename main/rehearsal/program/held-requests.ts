@@ -10,7 +10,7 @@ import type { ProgramUnderTest } from './program-under-test.ts';
  * message explicitly. It is long so that it does not expire while a slow program is starting.
  */
 const holdMsMax = 600_000;
-const watchMs = 3;
+const pollIntervalMs = 3;
 
 /**
  * A group of injected faults that are ended together. Typically the same fault is added to every running broker,
@@ -121,7 +121,7 @@ export async function holdNextMessage(
 function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => ActiveFault | null): () => void {
   const { clock } = world.runtime;
   const check = (): void => {
-    if (find() === null) timer = clock.at(clock.monotonicMs() + watchMs, check);
+    if (find() === null) timer = clock.at(clock.monotonicMs() + pollIntervalMs, check);
     else void instances.kill();
   };
   let timer = clock.at(clock.monotonicMs(), check);

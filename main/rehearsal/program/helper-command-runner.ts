@@ -40,10 +40,10 @@ export class HelperCommandRunner {
   }
 
   /** Runs a command, and kills it if it takes longer than `timeoutMs`. A failure is reported in the outcome. */
-  run(command: readonly string[], timeoutMs: number, more: PlaceholderValues = {}): Promise<CommandOutcome> {
+  run(command: readonly string[], timeoutMs: number, extraValues: PlaceholderValues = {}): Promise<CommandOutcome> {
     if (this.#isStopped) return Promise.resolve({ lines: [], failure: 'the run has ended', isMissing: false });
     const { clock, programs, plan, values } = this.#options;
-    const program = programs.start(buildCommand(command, plan, { ...values(), ...more }));
+    const program = programs.start(buildCommand(command, plan, { ...values(), ...extraValues }));
     const lines: string[] = [];
     program.onLine((line) => void lines.push(line));
     let isLate = false;

@@ -48,7 +48,7 @@ export type InputRecordFeedOptions = {
  */
 export const probeClientId = 'highwater-ui-probe';
 
-const everyMs = 120;
+const intervalMs = 120;
 /** A record value that is not valid UTF-8 or JSON, and has no schema registry framing. */
 const malformedValue = Buffer.from([0xff, 0xfe, 0x7b, 0x00, 0x22]);
 /** Compression is off because not every client supports every codec. */
@@ -159,7 +159,7 @@ export class InputRecordFeed {
         this.#failure = error;
         return;
       }
-      this.#timer = clock.at(clock.monotonicMs() + everyMs, next);
+      this.#timer = clock.at(clock.monotonicMs() + intervalMs, next);
     };
     next();
   }

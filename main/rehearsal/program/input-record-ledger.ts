@@ -145,8 +145,8 @@ export class InputRecordLedger {
     const counts = this.#count(records, before);
     const duplicatesOf = (verdict: InputRecordVerdict): number => ('duplicates' in verdict ? verdict.duplicates : 0);
     this.#judged = new Map(records.map((record) => [record.id, duplicatesOf(this.classify(record))]));
-    const own = records.filter(({ id }) => !before.has(id));
-    return () => ({ ...counts, lost: counts.lost.length === 0 ? [] : this.count(own).lost });
+    const newRecords = records.filter(({ id }) => !before.has(id));
+    return () => ({ ...counts, lost: counts.lost.length === 0 ? [] : this.count(newRecords).lost });
   }
 
   #count(records: readonly InputRecord[], before: ReadonlyMap<string, number>): DeliveryOutcomeCounts {

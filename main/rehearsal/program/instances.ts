@@ -38,11 +38,11 @@ const restartMs = 150;
 const restartMsMax = 4000;
 const linesKept = 12;
 /**
- * An exit within this time after the start counts as a crash. After `shortLivesMax` such crashes in a row, the program
+ * An exit within this time after the start counts as a crash. After `quickExitsMax` such crashes in a row, the program
  * is in a crash loop.
  */
-const shortLifeMs = 10_000;
-const shortLivesMax = 6;
+const crashLoopUptimeMs = 10_000;
+const quickExitsMax = 6;
 
 export class ProgramInstances {
   readonly #options: ProgramInstancesOptions;
@@ -73,7 +73,7 @@ export class ProgramInstances {
 
   /** Whether the program keeps exiting soon after it starts. */
   get isCrashLooping(): boolean {
-    return this.#quickExits >= shortLivesMax;
+    return this.#quickExits >= quickExitsMax;
   }
 
   /** The number of the running instance that started last, or 1 if none is running. */
@@ -86,18 +86,18 @@ export class ProgramInstances {
     if (this.#isOver) return;
     const { clock, programs, plan, valuesOf, onOutput } = this.#options;
     const name = `${plan.name}-${this.#all.length + 1}`;
-    const taken = new Set(this.#all.flatMap(({ isGone, number }) => (isGone ? [] : [number])));
+    const usedNumbers = new Set(this.#all.flatMap(({ isGone, number }) => (isGone ? [] : [number])));
     let number = 1;
-    while (taken.has(number)) number += 1;
+    while (usedNumbers.has(number)) number += 1;
     const program = programs.start(buildCommand(plan.command, plan, valuesOf(number)));
     let resolveExited: () => void = () => undefined;
-    const gone = new Promise<void>((resolve) => (resolveExited = resolve));
+    const exited = new Promise<void>((resolve) => (resolveExited = resolve));
     const instance: Instance = {
       name,
       number,
       program,
       startedMs: clock.monotonicMs(),
-      gone,
+      gone: exited,
       isGone: false,
       isUnwanted: false,
     };
@@ -176,7 +176,7 @@ export class ProgramInstances {
     this.lastExit = exit;
     onOutput(name, `exited on its own: ${formatProgramExit(exit)}`, 'life');
     const nowMs = clock.monotonicMs();
-    this.#quickExits = nowMs - startedMs < shortLifeMs ? this.#quickExits + 1 : 0;
+    this.#quickExits = nowMs - startedMs < crashLoopUptimeMs ? this.#quickExits + 1 : 0;
     if (this.#isOver || !plan.restarts || exit.problem !== null) return;
     const kills = this.#kills;
     clock.at(nowMs + Math.min(restartMsMax, restartMs * 2 ** this.#quickExits), () => void this.#restart(kills));

@@ -14,25 +14,32 @@ const rules = (...patterns: Topics[]): ExpectedOutputRules => ({
   patterns: patterns.map((topics) => countOutputsByTopic(buildInputRecordWithOutput(0, topics).results)),
   countsDuplicates: true,
 });
-const one = ['invoices'];
-const two = ['invoices', 'invoices'];
+const oneOutput = ['invoices'];
+const twoOutputs = ['invoices', 'invoices'];
 const deadLetter = ['orders-dead-letter'];
 
 test.each<[string, Topics[], Topics, Topics, string, number]>([
-  ['a record without its result is lost', [one], [], one, 'lost', 0],
+  ['a record without its result is lost', [oneOutput], [], oneOutput, 'lost', 0],
   ['a record without its database row is lost', [[null]], [], [null], 'lost', 0],
-  ['a filtered record is not lost', [one, []], [], [], 'handled', 0],
-  ['a filter does not hide the loss of another record', [one, []], [], one, 'lost', 0],
-  ['a filter that the undisturbed run never showed is not a loss', [one], [], [], 'handled', 0],
-  ['a dead-lettered record is not lost', [one, deadLetter], deadLetter, deadLetter, 'handled', 0],
-  ['a record that is dead-lettered after a failed write is not lost', [one], deadLetter, one, 'handled', 0],
-  ['a missing dead letter is a loss', [one, deadLetter], [], deadLetter, 'lost', 0],
-  ['two results are normal for a fan-out', [two], two, two, 'handled', 0],
-  ['a missing second result is a loss', [two], one, two, 'lost', 0],
-  ['a missing result in a second topic is a loss', [['invoices', 'audit']], one, ['invoices', 'audit'], 'lost', 0],
-  ['a repeated fan-out is duplicated', [two], [...two, ...two], two, 'handled', 2],
-  ['a varying fan-out hides no loss', [one, two], one, two, 'lost', 0],
-  ['a varying fan-out hides no duplicate', [one, two], two, one, 'handled', 1],
+  ['a filtered record is not lost', [oneOutput, []], [], [], 'handled', 0],
+  ['a filter does not hide the loss of another record', [oneOutput, []], [], oneOutput, 'lost', 0],
+  ['a filter that the undisturbed run never showed is not a loss', [oneOutput], [], [], 'handled', 0],
+  ['a dead-lettered record is not lost', [oneOutput, deadLetter], deadLetter, deadLetter, 'handled', 0],
+  ['a record that is dead-lettered after a failed write is not lost', [oneOutput], deadLetter, oneOutput, 'handled', 0],
+  ['a missing dead letter is a loss', [oneOutput, deadLetter], [], deadLetter, 'lost', 0],
+  ['two results are normal for a fan-out', [twoOutputs], twoOutputs, twoOutputs, 'handled', 0],
+  ['a missing second result is a loss', [twoOutputs], oneOutput, twoOutputs, 'lost', 0],
+  [
+    'a missing result in a second topic is a loss',
+    [['invoices', 'audit']],
+    oneOutput,
+    ['invoices', 'audit'],
+    'lost',
+    0,
+  ],
+  ['a repeated fan-out is duplicated', [twoOutputs], [...twoOutputs, ...twoOutputs], twoOutputs, 'handled', 2],
+  ['a varying fan-out hides no loss', [oneOutput, twoOutputs], oneOutput, twoOutputs, 'lost', 0],
+  ['a varying fan-out hides no duplicate', [oneOutput, twoOutputs], twoOutputs, oneOutput, 'handled', 1],
 ])(
   'classifies an input record by comparing its output with that of a resent copy: %s',
   (_title, patterns, actual, control, state, duplicates) => {
@@ -45,29 +52,29 @@ test.each<[string, Topics[], Topics, Topics, string, number]>([
 );
 
 test('an input record with no output counts as waiting, not lost, until the program commits past it', () => {
-  const counts = countOutcomes([buildInputRecordWithOutput(1, [], { isFinished: false })], rules(one), new Map());
+  const counts = countOutcomes([buildInputRecordWithOutput(1, [], { isFinished: false })], rules(oneOutput), new Map());
   expect(counts).toMatchObject({ lost: [], waiting: 1 });
 });
 
 test('an input record with no output is sent again before it is counted as lost', () => {
-  expect(classifyInputRecord(buildInputRecordWithOutput(1, []), rules(one)).state).toBe('needs control');
+  expect(classifyInputRecord(buildInputRecordWithOutput(1, []), rules(oneOutput)).state).toBe('needs control');
   const control = buildInputRecordWithOutput(9, [], { isFinished: false });
-  expect(classifyInputRecord(buildInputRecordWithOutput(1, [], { control }), rules(one)).state).toBe('waiting');
+  expect(classifyInputRecord(buildInputRecordWithOutput(1, [], { control }), rules(oneOutput)).state).toBe('waiting');
 });
 
 test('an input record counts as handled once all its output is written, even before its offset is committed', () => {
-  expect(classifyInputRecord(buildInputRecordWithOutput(1, one, { isFinished: false }), rules(one, [])).state).toBe(
-    'handled',
-  );
+  expect(
+    classifyInputRecord(buildInputRecordWithOutput(1, oneOutput, { isFinished: false }), rules(oneOutput, [])).state,
+  ).toBe('handled');
 });
 
 test('counts an input record with no output as lost, unless the broker never acknowledged that input', () => {
   const records = [
-    buildInputRecordWithOutput(10, one),
-    buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, one) }),
+    buildInputRecordWithOutput(10, oneOutput),
+    buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, oneOutput) }),
     buildInputRecordWithOutput(3, [], { offset: null }),
   ];
-  const counts = countOutcomes(records, rules(one), new Map());
+  const counts = countOutcomes(records, rules(oneOutput), new Map());
   expect(counts).toMatchObject({ records: 3, lost: [{ id: 'r2', copies: 0, expected: 1 }], twice: [], slowestMs: 10 });
   expect(meetsGuarantee('at-least-once', counts)).toBe(false);
   expect(meetsGuarantee('at-most-once', counts)).toBe(true);
@@ -79,14 +86,14 @@ test('does not report a previously reported record again unless it has new dupli
     ['r2', 0],
     ['r3', 0],
   ]);
-  const control = buildInputRecordWithOutput(9, one);
+  const control = buildInputRecordWithOutput(9, oneOutput);
   const records = [
-    buildInputRecordWithOutput(1, two, { control }),
-    buildInputRecordWithOutput(2, two, { control }),
+    buildInputRecordWithOutput(1, twoOutputs, { control }),
+    buildInputRecordWithOutput(2, twoOutputs, { control }),
     buildInputRecordWithOutput(3, [], { control }),
-    buildInputRecordWithOutput(4, one),
+    buildInputRecordWithOutput(4, oneOutput),
   ];
-  const counts = countOutcomes(records, rules(one), before);
+  const counts = countOutcomes(records, rules(oneOutput), before);
   expect(counts).toMatchObject({ records: 1, lost: [], twice: [{ id: 'r2', copies: 2 }] });
   expect(meetsGuarantee('exactly-once', counts)).toBe(false);
   expect(meetsGuarantee('at-least-once', counts)).toBe(true);
@@ -94,9 +101,9 @@ test('does not report a previously reported record again unless it has new dupli
 
 test('counts output records that are out of order within a partition', () => {
   const records = [
-    buildInputRecordWithOutput(7, one),
-    buildInputRecordWithOutput(5, one),
-    buildInputRecordWithOutput(6, one),
+    buildInputRecordWithOutput(7, oneOutput),
+    buildInputRecordWithOutput(5, oneOutput),
+    buildInputRecordWithOutput(6, oneOutput),
   ];
-  expect(countOutcomes(records, rules(one), new Map()).outOfOrder).toBe(2);
+  expect(countOutcomes(records, rules(oneOutput), new Map()).outOfOrder).toBe(2);
 });

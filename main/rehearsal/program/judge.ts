@@ -99,7 +99,7 @@ export function countOutcomes(
   before: ReadonlyMap<string, number>,
 ): DeliveryOutcomeCounts {
   const lost: RecordOutcome[] = [];
-  const twice: RecordOutcome[] = [];
+  const duplicated: RecordOutcome[] = [];
   let waiting = 0;
   for (const record of records) {
     const verdict = classifyInputRecord(record, rules);
@@ -109,12 +109,19 @@ export function countOutcomes(
       continue;
     }
     if (verdict.state === 'lost' && known === undefined) lost.push(describeRecord(record, verdict.expected));
-    if (verdict.duplicates > (known ?? 0)) twice.push(describeRecord(record, verdict.expected));
+    if (verdict.duplicates > (known ?? 0)) duplicated.push(describeRecord(record, verdict.expected));
   }
-  const own = records.filter(({ id }) => !before.has(id));
-  const times = own.flatMap((record) => computeFirstOutputLatencyMs(record) ?? []);
+  const newRecords = records.filter(({ id }) => !before.has(id));
+  const times = newRecords.flatMap((record) => computeFirstOutputLatencyMs(record) ?? []);
   const slowestMs = times.length === 0 ? null : Math.max(...times);
-  return { records: own.length, lost, twice, waiting, slowestMs, outOfOrder: countOutOfOrder(own) };
+  return {
+    records: newRecords.length,
+    lost,
+    twice: duplicated,
+    waiting,
+    slowestMs,
+    outOfOrder: countOutOfOrder(newRecords),
+  };
 }
 
 export function meetsGuarantee(
@@ -151,8 +158,8 @@ export function computeFirstOutputLatencyMs({ results: [first], sentMs }: InputR
   return first === undefined ? null : Math.max(0, first.atMs - sentMs);
 }
 
-function covers(more: OutputCountsByTopic, fewer: OutputCountsByTopic): boolean {
-  return [...fewer].every(([topic, count]) => (more.get(topic) ?? 0) >= count);
+function covers(counts: OutputCountsByTopic, fewer: OutputCountsByTopic): boolean {
+  return [...fewer].every(([topic, count]) => (counts.get(topic) ?? 0) >= count);
 }
 
 /**

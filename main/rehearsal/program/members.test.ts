@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { GroupView } from '../../contract/views.ts';
 import { findGroupsOfProgram } from './members.ts';
 
-const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
+const groupReading = (groupId: string, ...topics: readonly string[]): GroupView => ({
   groupId,
   protocolType: 'consumer',
   state: 'Stable',
@@ -21,7 +21,11 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
 });
 
 test('attributes a group to the tested program if the group is new or reads one of its input topics', () => {
-  const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
+  const groups = [
+    groupReading('shop', 'payments'),
+    groupReading('service', 'orders'),
+    groupReading('service-2', 'steps'),
+  ];
   expect(findGroupsOfProgram(groups, ['orders'], new Set(['shop']))).toEqual(['service', 'service-2']);
   // The group `service` predates the program, but is still included because it reads the input topic `orders`.
   expect(findGroupsOfProgram(groups, ['orders'], new Set(['shop', 'service']))).toEqual(['service', 'service-2']);

@@ -12,7 +12,7 @@ import { streamsGroupHeartbeatApi } from '../../wire/protocol/messages/streams-g
 import type { Clock } from '../../runtime/runtime.ts';
 
 /** The member epoch that means "leave the group" (KIP-848). */
-const leaving = -1;
+const leaveEpoch = -1;
 
 /**
  * Returns the groups assumed to belong to the program under test: any group that is new or reads one of its input
@@ -43,7 +43,7 @@ export async function removeGroupMembers(
       continue;
     }
     for (const { memberId } of members) {
-      const leave = { groupId, memberId, memberEpoch: leaving };
+      const leave = { groupId, memberId, memberEpoch: leaveEpoch };
       if (type === 'share') await client.send(coordinator, shareGroupHeartbeatApi, leave);
       else if (type === 'streams') await client.send(coordinator, streamsGroupHeartbeatApi, leave);
       else await client.send(coordinator, consumerGroupHeartbeatApi, leave);

@@ -60,7 +60,10 @@ export function explainWhyProgramNotReady(
       'it may be stuck, or read only some partitions; if it reads one, use --partitions 1',
     );
   }
-  const where = to === '' ? 'the check command found no result' : `nothing was written to ${to}`;
+  const missingOutputText = to === '' ? 'the check command found no result' : `nothing was written to ${to}`;
   const action = from === '' ? 'accepts records' : `reads ${from}`;
-  return new ProgramNotReadyError(`the program ${action}, but ${where}${output}`, 'check the value of --out');
+  return new ProgramNotReadyError(
+    `the program ${action}, but ${missingOutputText}${output}`,
+    'check the value of --out',
+  );
 }

@@ -23,12 +23,12 @@ export function extractCommits(api: string, fields: readonly MessageField[], atM
   const group = fieldValue(fields, 'groupId');
   const isTransactional = api === 'TxnOffsetCommit';
   return findNestedFields(fields, 'topics').flatMap((entry) =>
-    findNestedFields(entry.fields, 'partitions').flatMap(({ fields: own }) => {
+    findNestedFields(entry.fields, 'partitions').flatMap(({ fields: partitionFields }) => {
       const topic = topicName(entry);
-      const partition = Number(fieldValue(own, 'partitionIndex'));
+      const partition = Number(fieldValue(partitionFields, 'partitionIndex'));
       const ranges = api.startsWith('Share')
-        ? acknowledgedRanges(own)
-        : [{ firstOffset: 0, offset: Number(fieldValue(own, 'committedOffset')) }];
+        ? acknowledgedRanges(partitionFields)
+        : [{ firstOffset: 0, offset: Number(fieldValue(partitionFields, 'committedOffset')) }];
       return ranges.map((range) => ({ ...range, atMs, group, topic, partition, isTransactional }));
     }),
   );

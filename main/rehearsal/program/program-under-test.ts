@@ -40,7 +40,7 @@ export type ProgramUnderTestOptions = {
 };
 
 const pollMs = 40;
-const positionsEveryMs = 150;
+const positionsIntervalMs = 150;
 /**
  * One polling iteration counts as at most this long toward a timeout, so that an overloaded machine is not mistaken for
  * a stalled program.
@@ -259,8 +259,8 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     while (!(await isMet())) {
       if (progress() !== seen) [seen, idleMs] = [progress(), 0];
       const isSilent = this.isConnected && Math.min(idleMs, this.requestLog.idleMs(this.#wallMs)) > silenceMs;
-      const isGone = !this.plan.restarts && this.instances.running === 0;
-      if (isSilent || isGone || idleMs > limitMs || totalMs > stallPeriodsMax * limitMs) return false;
+      const hasExited = !this.plan.restarts && this.instances.running === 0;
+      if (isSilent || hasExited || idleMs > limitMs || totalMs > stallPeriodsMax * limitMs) return false;
       const tookMs = await this.#poll();
       idleMs += tookMs;
       totalMs += tookMs;
@@ -294,7 +294,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     }
     if (startMs >= this.#nextPositionsMs) {
       await this.positions.refresh();
-      this.#nextPositionsMs = this.#nowMs + positionsEveryMs;
+      this.#nextPositionsMs = this.#nowMs + positionsIntervalMs;
     }
     await this.#io.poll();
     await pause(this.world.runtime.clock, pollMs);

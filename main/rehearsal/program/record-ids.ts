@@ -57,12 +57,12 @@ export function createRecordIdGenerator(
  */
 function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): RecordIdGenerator {
   const pattern = new RegExp(`${prefix}(\\d+)`, 'g');
-  const taken = new Set(
+  const usedBlocks = new Set(
     [...earlier].flatMap((id) => [...id.matchAll(pattern)].map(([, digits]) => Math.floor(Number(digits) / blockSize))),
   );
   const start = Math.floor(wallMs / 1000);
   const blocks = Array.from({ length: blockCount }, (_, index) => 1 + ((start + index) % blockCount));
-  const free = blocks.filter((block) => !taken.has(block));
+  const free = blocks.filter((block) => !usedBlocks.has(block));
   const repeats = new Map<number, number>();
   return (position, repeatedNumber) => {
     const number = repeatedNumber ?? position;

@@ -130,9 +130,9 @@ export class RequestLog {
     if (fields.length > 0) this.#decoded.add(key);
     if (api === 'Produce') return this.#noteWrite(fields);
     // Newer versions of OffsetFetch have a list of groups, and older ones have a single group.
-    for (const own of [fields, ...findNestedFields(fields, 'groups').map((each) => each.fields)]) {
-      const group = fieldValue(own, 'groupId');
-      for (const topic of findNestedFields(own, 'topics').map(topicName)) this.#noteReader(api, group, topic);
+    for (const groupFields of [fields, ...findNestedFields(fields, 'groups').map((each) => each.fields)]) {
+      const group = fieldValue(groupFields, 'groupId');
+      for (const topic of findNestedFields(groupFields, 'topics').map(topicName)) this.#noteReader(api, group, topic);
     }
   }
 

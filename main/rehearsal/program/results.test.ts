@@ -27,14 +27,14 @@ test.each([
     topics: [{ name: topic, numPartitions: 1, replicationFactor: 3, assignments: [] }],
     timeoutMs: 5000,
   });
-  await cluster.waitForPartitions(1, topic, ([only]) => (only?.leaderId ?? -1) >= 0);
+  await cluster.waitForPartitions(1, topic, ([partition]) => (partition?.leaderId ?? -1) >= 0);
   const runtime = world.runtimeFor(200);
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'probe' });
   await world.settle(client.refresh([topic]));
   const record = { partition: 0, key: null, value, headers: [], timestamp: 1 };
-  const how = { topic, acks: -1, compression: 'none' } as const;
-  const written = await world.settle(new MessageProducer(client, runtime).produceMany(how, [record], [0]));
+  const produceOptions = { topic, acks: -1, compression: 'none' } as const;
+  const written = await world.settle(new MessageProducer(client, runtime).produceMany(produceOptions, [record], [0]));
   expect(written).toEqual([{ partition: 0, offset: 0 }]);
 
   const results = new ProgramOutputCollector({

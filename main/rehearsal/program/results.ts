@@ -66,7 +66,7 @@ const readOptions = {
 
 /** The ListOffsets timestamp that requests the end of a log. */
 const latest = -1;
-const checkEveryMs = 400;
+const checkIntervalMs = 400;
 const checkMsMax = 15_000;
 
 export class ProgramOutputCollector {
@@ -245,7 +245,7 @@ export class ProgramOutputCollector {
     const [absentUntilMs, startMs] = [this.#checkedMs, clock.wallMs()];
     const words = await this.#runCheck();
     if (this.checkFailure === null) this.#checkedMs = startMs;
-    this.#nextCheckMs = clock.monotonicMs() + checkEveryMs;
+    this.#nextCheckMs = clock.monotonicMs() + checkIntervalMs;
     const counts = new Map<string, number>();
     this.#foreignInCheck = 0;
     for (const word of words) {

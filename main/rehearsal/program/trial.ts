@@ -58,8 +58,8 @@ export async function runFaultTrial(
   feed.startProducing();
   const strike = await injectFaultIntoProgram(program, moment, isAtStart);
   const restartedMs = instances.startedMs;
-  const struckMs = strike?.atMs ?? null;
-  const lastMs = Math.max(struckMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);
+  const injectedMs = strike?.atMs ?? null;
+  const lastMs = Math.max(injectedMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);
   // A program is allowed to stop after a fatal error. Do not report that as a stall, and do not wait the full timeout
   // for a recovery that may never come.
   const mayStop = moment.disturbance === 'fatal';
@@ -73,7 +73,7 @@ export async function runFaultTrial(
     await program.restart();
     isHealthy = await program.recover();
   }
-  const stoodStill = !hasResumed && isHealthy && !mayStop && !wasStarting;
+  const isStalled = !hasResumed && isHealthy && !mayStop && !wasStarting;
   const count = ledger.endTrial(program.settledRecords);
   // Wait for late retries before counting a record as lost. Skip the wait only if the program under test was killed and
   // resumes from committed offsets, because its pending retries died with the old process.
@@ -90,9 +90,9 @@ export async function runFaultTrial(
     (record) => !ledger.wasForwarded(record) && ledger.resultsOf(record).some(isFromNewProcess),
   );
   return {
-    struckMs,
+    struckMs: injectedMs,
     lastMs,
-    stoodStill,
+    stoodStill: isStalled,
     isHealthy,
     doubt: isHealthy ? (strike?.doubt ?? null) : 'the program did not resume, even after a restart',
     note: strike?.note ?? (!hasResumed && mayStop ? 'it stopped until it was restarted' : null),

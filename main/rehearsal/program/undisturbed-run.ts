@@ -66,8 +66,8 @@ export async function measureProgramBaseline(
   const hasCommitted = (): boolean => plan.inputs.every((topic) => positions.hasCommitted(topic));
   ledger.usesCommits = hasGroup && (await program.waitFor(hasCommitted, () => 0, firstCommitMsMax));
 
-  const finish = (some: readonly InputRecord[]): Promise<boolean> =>
-    waitForFinalOutput(program, () => some.filter((record) => !ledger.isFinished(record)));
+  const finish = (subset: readonly InputRecord[]): Promise<boolean> =>
+    waitForFinalOutput(program, () => subset.filter((record) => !ledger.isFinished(record)));
   const evidence = () => records.map((record) => ledger.evidence(record));
   if (!(await finish(records))) return null;
   const chosen = new Set(chooseRecordsToResend(evidence()).map(({ id }) => id));
@@ -87,7 +87,7 @@ export async function measureProgramBaseline(
 function findEarlyCommitsOf(program: ProgramUnderTestContext, records: readonly InputRecord[]): readonly EarlyCommit[] {
   const direct = records.filter((record) => !program.ledger.wasForwarded(record));
   return findCommitsBeforeOutput(
-    direct.map((record) => ({ ...record, absentUntilMs: findAbsenceEnd(program, record) })),
+    direct.map((record) => ({ ...record, absentUntilMs: earliestLastOutputMs(program, record) })),
     program.requestLog.commits,
   );
 }
@@ -95,6 +95,6 @@ function findEarlyCommitsOf(program: ProgramUnderTestContext, records: readonly 
 /**
  * Returns a lower bound for the time at which the program wrote its last output for `record`, or 0 if it wrote none.
  */
-function findAbsenceEnd({ ledger }: ProgramUnderTestContext, record: InputRecord): number {
+function earliestLastOutputMs({ ledger }: ProgramUnderTestContext, record: InputRecord): number {
   return Math.max(0, ...ledger.resultsOf(record).map(({ absentUntilMs }) => absentUntilMs));
 }

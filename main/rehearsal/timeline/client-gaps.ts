@@ -32,12 +32,12 @@ export type ClientActivityHistory = {
 /** A producer counts as blocked once a record has been pending for this long. */
 export const blockedWriteThresholdMs = 250;
 /** A group counts as blocked once it has read nothing for this long despite a backlog. */
-const unreadFromMs = 500;
+const blockedReadThresholdMs = 500;
 /**
  * Write outages shorter than this are always classified as blocked, because there is too little data to tell whether
  * writes were merely slow.
  */
-const slowFromMs = 2000;
+const slowWriteThresholdMs = 2000;
 /**
  * Overlapping partition outages are drawn as one bar. The label shows the longest outage's duration only if that outage
  * covers at least this fraction of the bar. Otherwise the number would not match the bar's width.
@@ -99,8 +99,9 @@ function areWritesSlow(gap: ClientInterruption, clients: readonly string[], samp
   const lengthMs = gap.longestMs ?? toMs - gap.fromMs;
   const during = samples.filter(({ atMs }) => atMs >= gap.fromMs && atMs <= toMs);
   const producers = clients.map((name) => during.flatMap((sample) => sample.producers[name] ?? []));
-  if (lengthMs < slowFromMs || producers.some((each) => each.at(-1)?.failed !== each[0]?.failed)) return false;
-  const longestWaitMs = producers.flat().reduce((most, { unansweredMs = 0 }) => Math.max(most, unansweredMs), 0);
+  if (lengthMs < slowWriteThresholdMs || producers.some((each) => each.at(-1)?.failed !== each[0]?.failed))
+    return false;
+  const longestWaitMs = producers.flat().reduce((maxMs, { unansweredMs = 0 }) => Math.max(maxMs, unansweredMs), 0);
   return longestWaitMs >= blockedWriteThresholdMs && longestWaitMs < lengthMs / 2;
 }
 
@@ -136,7 +137,7 @@ function sampleReadGaps(name: string, samples: readonly DrillSample[]): readonly
   const gaps: ClientInterruption[] = [];
   let sinceMs: number | null = null;
   const close = (toMs: number | null, nowMs: number): void => {
-    if (sinceMs !== null && nowMs - sinceMs >= unreadFromMs) gaps.push(sampledGap(sinceMs, toMs));
+    if (sinceMs !== null && nowMs - sinceMs >= blockedReadThresholdMs) gaps.push(sampledGap(sinceMs, toMs));
     sinceMs = null;
   };
   for (const { atMs, groups } of samples) {
@@ -149,8 +150,8 @@ function sampleReadGaps(name: string, samples: readonly DrillSample[]): readonly
 }
 
 /** Returns the names of the producers, groups or topics that appear in any sample. */
-export function listNamesInSamples(of: 'producers' | 'groups' | 'topics', samples: readonly DrillSample[]): string[] {
-  return [...new Set(samples.flatMap((sample) => Object.keys(sample[of] ?? {})))];
+export function listNamesInSamples(kind: 'producers' | 'groups' | 'topics', samples: readonly DrillSample[]): string[] {
+  return [...new Set(samples.flatMap((sample) => Object.keys(sample[kind] ?? {})))];
 }
 
 /**
@@ -159,6 +160,7 @@ export function listNamesInSamples(of: 'producers' | 'groups' | 'topics', sample
  */
 export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;
-  const isSlow = failed === 0 && unavailableMs >= slowFromMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2;
+  const isSlow =
+    failed === 0 && unavailableMs >= slowWriteThresholdMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2;
   return isSlow ? 'slow' : 'blocked';
 }

@@ -36,8 +36,8 @@ export type Lesson = {
 };
 
 const drill = (id: string): CourseStep => ({ kind: 'drill', id });
-const exercise = (id: string, title: string, place: ScreenRoute, task: string): CourseStep => {
-  return { kind: 'exercise', id, title, task, place };
+const exercise = (id: string, title: string, route: ScreenRoute, task: string): CourseStep => {
+  return { kind: 'exercise', id, title, task, place: route };
 };
 
 export const lessons: readonly Lesson[] = [

@@ -2,9 +2,7 @@ import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { simplifyRebalanceReason, DrillCommentaryGenerator } from './drill-commentary-generator.ts';
 
-function narrated(
-  events: readonly (readonly [atMs: number, entry: JournalEntry, cause?: string])[],
-): (string | null)[] {
+function narrate(events: readonly (readonly [atMs: number, entry: JournalEntry, cause?: string])[]): (string | null)[] {
   const narrator = new DrillCommentaryGenerator(['drill-payments', '_schemas']);
   return events.map(([atMs, entry, cause = null], sequence) => {
     const event: JournalEvent = {
@@ -32,7 +30,7 @@ const elected = (topic: string): JournalEntry => ({
 
 test('describes a leader election together with the fencing and the kill that caused it', () => {
   expect(
-    narrated([
+    narrate([
       [1000, { kind: 'process.killed', brokerId: 1, pid: 7 }],
       [2800, { kind: 'broker.fenced', brokerId: 1, reason: 'session timeout' }],
       [2801, elected('drill-payments'), 'broker-2:1'],
@@ -51,7 +49,7 @@ test("a drill's commentary ignores events about topics and groups that the drill
     protocol: 'range',
   });
   expect(
-    narrated([
+    narrate([
       [1, elected('orders')],
       [2, stable('fulfilment')],
       [3, stable('drill-billing')],
@@ -75,7 +73,7 @@ test('mentions producer fencing only if the transactional id was used earlier in
   const identity = { transactionalId: 'drill-exact', producerId: 4, producerEpoch: 1 };
   const fenced: JournalEntry = { kind: 'transaction.fenced', ...identity, fencedEpoch: 0 };
   expect(
-    narrated([
+    narrate([
       [100, fenced],
       [200, { kind: 'transaction.began', ...identity, partitions: [] }],
       [900, fenced],

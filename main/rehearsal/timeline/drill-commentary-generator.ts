@@ -55,7 +55,7 @@ export class DrillCommentaryGenerator {
     return (
       this.#describePartitionEvent(event) ??
       this.#describeQuorumEvent(event) ??
-      aboutBroker(entry) ??
+      brokerCommentary(entry) ??
       this.#describeGroupEvent(event)
     );
   }
@@ -68,12 +68,12 @@ export class DrillCommentaryGenerator {
         if (entry.leader < 0)
           return this.#narrateWithCause(event, `${name} has no leader: no replica in its ISR is alive`, 3);
         const risk = entry.unclean ? ' It was outside the ISR: acknowledged records may be lost.' : '';
-        const told = this.#narrateWithCause(
+        const commentary = this.#narrateWithCause(
           event,
           `Broker ${entry.leader} leads ${name} now, epoch ${entry.leaderEpoch}`,
           3,
         );
-        return { ...told, sentence: told.sentence + risk };
+        return { ...commentary, sentence: commentary.sentence + risk };
       }
       case 'partition.isrShrunk':
         return this.#narrateWithCause(
@@ -82,12 +82,12 @@ export class DrillCommentaryGenerator {
           2,
         );
       case 'partition.isrExpanded':
-        return told(
+        return toCommentary(
           `Broker ${entry.changed.join(', ')} caught up and rejoined the ISR of ${entry.topic}-${entry.partition}`,
           2,
         );
       case 'replica.truncated':
-        return told(
+        return toCommentary(
           `A replica of ${entry.topic}-${entry.partition} truncated its log from ${entry.from} to ${entry.to}: it had diverged`,
           3,
         );
@@ -122,15 +122,15 @@ export class DrillCommentaryGenerator {
       this.#transactional.add(entry.transactionalId);
     switch (entry.kind) {
       case 'group.rebalancing':
-        return told(`Group ${entry.groupId} is rebalancing: ${simplifyRebalanceReason(entry.reason)}`, 2);
+        return toCommentary(`Group ${entry.groupId} is rebalancing: ${simplifyRebalanceReason(entry.reason)}`, 2);
       case 'group.stable':
-        return told(`Group ${entry.groupId} is stable again with ${plural(entry.members, 'member')}`, 2);
+        return toCommentary(`Group ${entry.groupId} is stable again with ${plural(entry.members, 'member')}`, 2);
       case 'group.empty':
-        return told(`Group ${entry.groupId} has no members left`, 1);
+        return toCommentary(`Group ${entry.groupId} has no members left`, 1);
       case 'group.memberJoined':
-        return told(`${entry.clientId} joined group ${entry.groupId}`, 1);
+        return toCommentary(`${entry.clientId} joined group ${entry.groupId}`, 1);
       case 'group.memberRemoved':
-        return told(
+        return toCommentary(
           `Group ${entry.groupId} lost ${withoutIds(entry.memberId)}: ${simplifyRebalanceReason(entry.reason)}`,
           2,
         );
@@ -138,14 +138,14 @@ export class DrillCommentaryGenerator {
         // Skip the event if this drill run has not used the transactional id yet: the fenced producer belongs to an
         // earlier run.
         if (!this.#transactional.has(entry.transactionalId)) return null;
-        return told(
+        return toCommentary(
           `${entry.transactionalId} has a new process with epoch ${entry.producerEpoch}: the previous one is fenced`,
           3,
         );
       case 'transaction.prepared':
         return entry.by === 'client'
           ? null
-          : told(
+          : toCommentary(
               `The open transaction of ${entry.transactionalId} is aborted: ${entry.by === 'timeout' ? 'it exceeded its timeout' : 'another process has taken over'}`,
               3,
             );
@@ -161,13 +161,14 @@ export class DrillCommentaryGenerator {
     weight: DrillCommentarySentence['weight'],
   ): DrillCommentarySentence {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
-    const why = reason === undefined ? '' : `: ${reasonText(reason)}`;
+    const reasonSuffix = reason === undefined ? '' : `: ${reasonText(reason)}`;
     const sinceMs = this.#fault === null ? Infinity : event.monotonicMs - this.#fault.monotonicMs;
-    if (this.#fault === null || sinceMs < 0 || sinceMs > faultAttributionMsMax) return told(sentence + why, weight);
+    if (this.#fault === null || sinceMs < 0 || sinceMs > faultAttributionMsMax)
+      return toCommentary(sentence + reasonSuffix, weight);
     const clause = describeFaultAsClause(this.#fault.entry);
-    const who = `broker ${reason?.brokerId ?? ''} `;
-    const after = clause.startsWith(who) ? `it ${clause.slice(who.length)}` : clause;
-    return told(`${sentence}${why}, ${formatDuration(sinceMs)} after ${after}`, weight);
+    const brokerPrefix = `broker ${reason?.brokerId ?? ''} `;
+    const after = clause.startsWith(brokerPrefix) ? `it ${clause.slice(brokerPrefix.length)}` : clause;
+    return toCommentary(`${sentence}${reasonSuffix}, ${formatDuration(sinceMs)} after ${after}`, weight);
   }
 }
 
@@ -177,30 +178,33 @@ function reasonText(reason: Reason): string {
     : `broker ${reason.brokerId} is shutting down`;
 }
 
-function aboutBroker(entry: JournalEntry): DrillCommentarySentence | null {
+function brokerCommentary(entry: JournalEntry): DrillCommentarySentence | null {
   switch (entry.kind) {
     case 'process.killed':
-      return told(`Broker ${entry.brokerId} was killed; the controller detects this when its session expires`, 3);
+      return toCommentary(
+        `Broker ${entry.brokerId} was killed; the controller detects this when its session expires`,
+        3,
+      );
     case 'process.paused':
-      return told(`Broker ${entry.brokerId} is frozen: alive but not responding`, 3);
+      return toCommentary(`Broker ${entry.brokerId} is frozen: alive but not responding`, 3);
     case 'process.resumed':
-      return told(`Broker ${entry.brokerId} was resumed and is catching up`, 3);
+      return toCommentary(`Broker ${entry.brokerId} was resumed and is catching up`, 3);
     case 'process.stopping':
-      return told(`Broker ${entry.brokerId} is shutting down: leadership moves to other brokers first`, 3);
+      return toCommentary(`Broker ${entry.brokerId} is shutting down: leadership moves to other brokers first`, 3);
     case 'process.powerLost':
-      return told(`Broker ${entry.brokerId} lost power, and its unsynced data is lost`, 3);
+      return toCommentary(`Broker ${entry.brokerId} lost power, and its unsynced data is lost`, 3);
     case 'process.started':
-      return told(`Broker ${entry.brokerId} was started`, 3);
+      return toCommentary(`Broker ${entry.brokerId} was started`, 3);
     case 'broker.unfenced':
-      return told(`Broker ${entry.brokerId} is unfenced and may lead again`, 2);
+      return toCommentary(`Broker ${entry.brokerId} is unfenced and may lead again`, 2);
     case 'log.directoryFailed':
-      return told(`A log directory failed: ${entry.reason}`, 3);
+      return toCommentary(`A log directory failed: ${entry.reason}`, 3);
     default:
       return null;
   }
 }
 
-const told = (sentence: string, weight: DrillCommentarySentence['weight']): DrillCommentarySentence => ({
+const toCommentary = (sentence: string, weight: DrillCommentarySentence['weight']): DrillCommentarySentence => ({
   sentence: `${sentence.replace(/\.$/, '')}.`,
   weight,
 });

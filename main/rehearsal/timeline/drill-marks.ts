@@ -12,9 +12,9 @@ export function mergeClientTimelineEvents(
   const newer = new Map(added.map((mark) => [keyOf(mark), mark]));
   const joined = known.map((mark) => {
     const key = keyOf(mark);
-    const again = newer.get(key);
+    const updated = newer.get(key);
     newer.delete(key);
-    return again ?? mark;
+    return updated ?? mark;
   });
   return [...joined, ...newer.values()];
 }

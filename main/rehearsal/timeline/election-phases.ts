@@ -14,25 +14,25 @@ export type ElectionPhase = {
 
 type PhaseDescription = Omit<ElectionPhase, 'ms'>;
 
-const earlier: PhaseDescription = {
+const preFaultPhase: PhaseDescription = {
   tone: 'degraded',
   name: 'earlier',
   meaning: 'records were already waiting before the fault that led to the election',
   setting: null,
 };
-const missed: PhaseDescription = {
+const controllerDetectionPhase: PhaseDescription = {
   tone: 'lost',
   name: 'noticed',
   meaning: 'until a voter detected the loss of the active controller',
   setting: 'controller.quorum.fetch.timeout.ms',
 };
-const voted: PhaseDescription = {
+const votePhase: PhaseDescription = {
   tone: 'lost',
   name: 'vote',
   meaning: 'until a new active controller was elected',
   setting: 'controller.quorum.election.timeout.ms',
 };
-const fenced: PhaseDescription = {
+const sessionExpiryPhase: PhaseDescription = {
   tone: 'lost',
   name: 'noticed',
   meaning: 'until the broker’s session expired',
@@ -44,20 +44,20 @@ const metadataPropagation: PhaseDescription = {
   meaning: 'until the new leader applied the controller’s decision',
   setting: null,
 };
-const found: PhaseDescription = {
+const leaderDiscoveryPhase: PhaseDescription = {
   tone: 'degraded',
   name: 'clients',
   meaning: 'until a producer had found the new leader',
   setting: 'retry.backoff.ms',
 };
-const refused: PhaseDescription = {
+const rejectedWritesPhase: PhaseDescription = {
   tone: 'lost',
   name: 'refused',
   meaning: 'the new leader rejected writes: too few replicas were in sync',
   setting: 'min.insync.replicas',
 };
 
-const caughtUp: PhaseDescription = {
+const backlogPhase: PhaseDescription = {
   tone: 'degraded',
   name: 'backlog',
   meaning: 'until the backlog of waiting records was acknowledged',
@@ -71,7 +71,7 @@ export type OutageBreakdown = {
   readonly phases: readonly ElectionPhase[];
 };
 
-type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
+type ElectionsAndGaps = Pick<DrillVerdict, 'elections' | 'gaps'>;
 
 /**
  * A producer's wait is attributed to a fault if the wait and the fault start within this many milliseconds of each
@@ -82,13 +82,13 @@ const faultToleranceMs = 250;
  * If a write outage began at least this long before the fault, that part is shown as a separate phase. A shorter
  * interval is normal request latency.
  */
-const earlierFromMs = 50;
+const preFaultThresholdMs = 50;
 
 /**
  * Splits the longest write outage into phases. If that outage was not ended by an election, splits the slowest election
  * into phases instead. Returns null if there is no election to describe.
  */
-export function findLongestElectionOutage(verdict: Judged): OutageBreakdown | null {
+export function findLongestElectionOutage(verdict: ElectionsAndGaps): OutageBreakdown | null {
   const { elections, gaps } = verdict;
   const waits = gaps.filter(({ kind }) => kind === 'writes');
   const wait = waits.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))[0];
@@ -104,9 +104,9 @@ export function findLongestElectionOutage(verdict: Judged): OutageBreakdown | nu
     const backlogMs = wait.toMs - (ended.faultAtMs ?? 0) - (ended.totalMs ?? 0);
     const earlierMs = (ended.faultAtMs ?? 0) - wait.fromMs;
     const phases = [
-      ...(earlierMs < earlierFromMs ? [] : [{ ...earlier, ms: earlierMs }]),
+      ...(earlierMs < preFaultThresholdMs ? [] : [{ ...preFaultPhase, ms: earlierMs }]),
       ...phasesOf(ended, verdict),
-      ...(backlogMs < 0.5 ? [] : [{ ...caughtUp, ms: backlogMs }]),
+      ...(backlogMs < 0.5 ? [] : [{ ...backlogPhase, ms: backlogMs }]),
     ];
     const outage = outageOf(`The longest wait, for writes to ${ended.of}`, phases);
     // The sum of the phases (`outage.ms`) can be slightly less than the wait that the producer measured. Never report
@@ -134,7 +134,10 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
   const { of, detectionMs, voteMs, metadataMs, discoveryMs, refusedMs = null } = election;
   const phases: (readonly [PhaseDescription, number | null])[] = [];
   if (of === 'quorum')
-    phases.push([{ ...missed, tone: 'degraded' }, detectionMs], [{ ...voted, tone: 'degraded' }, voteMs]);
+    phases.push(
+      [{ ...controllerDetectionPhase, tone: 'degraded' }, detectionMs],
+      [{ ...votePhase, tone: 'degraded' }, voteMs],
+    );
   else {
     // If the active controller also died, a new one must be elected before the broker's session can be expired.
     const before = elections.find(
@@ -142,13 +145,16 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
         each.of === 'quorum' && each.faultAtMs === election.faultAtMs && each.decidedAtMs <= election.decidedAtMs,
     );
     const beforeMs = (before?.detectionMs ?? 0) + (before?.voteMs ?? 0);
-    if (before !== undefined) phases.push([missed, before.detectionMs], [voted, before.voteMs]);
-    phases.push([before === undefined ? fenced : { ...fenced, name: 'session' }, (detectionMs ?? 0) - beforeMs]);
+    if (before !== undefined) phases.push([controllerDetectionPhase, before.detectionMs], [votePhase, before.voteMs]);
+    phases.push([
+      before === undefined ? sessionExpiryPhase : { ...sessionExpiryPhase, name: 'session' },
+      (detectionMs ?? 0) - beforeMs,
+    ]);
   }
   phases.push(
     [of === 'quorum' ? { ...metadataPropagation, tone: 'degraded' } : metadataPropagation, metadataMs],
-    [found, discoveryMs],
-    [refused, refusedMs],
+    [leaderDiscoveryPhase, discoveryMs],
+    [rejectedWritesPhase, refusedMs],
   );
   return phases.flatMap(([words, ms]) => (ms === null || ms < 0.5 ? [] : [{ ...words, ms }]));
 }

@@ -3,11 +3,11 @@
 export const unknownValueText = '—';
 
 /** Created on first use, because loading the locale data slows the start of every command. */
-let grouped: Intl.NumberFormat | undefined;
+let countFormat: Intl.NumberFormat | undefined;
 
 export function formatCount(value: number | null): string {
-  grouped ??= new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
-  return value === null ? unknownValueText : grouped.format(value);
+  countFormat ??= new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
+  return value === null ? unknownValueText : countFormat.format(value);
 }
 
 /**

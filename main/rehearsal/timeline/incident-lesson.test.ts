@@ -2,14 +2,18 @@ import { expect, test } from 'vitest';
 import { type IncidentReport, describeIncidentOutcome } from '../../contract/incident-views.ts';
 import { formatIncidentFeedback } from './incident-lesson.ts';
 
-const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAtMs: number | null): IncidentReport => ({
+const report = (
+  noticedAtMs: number | null,
+  diagnosedAtMs: number | null,
+  recoveredAtMs: number | null,
+): IncidentReport => ({
   cause: 'wrong-clock',
   at: ['3'],
   why: '',
   cure: '',
   brokeAtMs: 10_000,
   feltAtMs: 10_100,
-  wellAtMs,
+  wellAtMs: recoveredAtMs,
   signals: [
     { atMs: null, sees: 'nothing', screen: 'Events', metric: null, command: null },
     { atMs: 10_100, sees: 'records fail', screen: 'Requests', metric: null, command: null },

@@ -21,6 +21,6 @@ export function formatIncidentFeedback(report: IncidentReport): string | null {
     { ms: diagnosedAtMs - noticedAtMs, text: 'finding the cause. The signs listed here point to it.' },
     { ms: (wellAtMs ?? 0) - diagnosedAtMs, text: 'fixing it once the cause was known.' },
   ];
-  const longest = parts.reduce((most, part) => (part.ms > most.ms ? part : most));
+  const longest = parts.reduce((longestSoFar, part) => (part.ms > longestSoFar.ms ? part : longestSoFar));
   return `Most of the time (${formatDuration(longest.ms)}) was spent ${longest.text}`;
 }

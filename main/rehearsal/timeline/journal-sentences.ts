@@ -238,7 +238,7 @@ function otherSentence(entry: JournalEntry): string {
         ? `${entry.clientId} joined group ${entry.groupId} as ${entry.memberId}.`
         : `${entry.clientId} rejoined group ${entry.groupId} as ${entry.memberId}, replacing ${entry.replaces}.`;
     case 'group.memberHolds':
-      return holdsSentence(entry);
+      return assignmentSentence(entry);
     case 'group.memberRemoved':
       return `Group ${entry.groupId} lost member ${entry.memberId}: ${entry.reason}.`;
     case 'transaction.began':
@@ -269,7 +269,7 @@ function processSentence(entry: JournalEntry): string {
     case 'process.killed':
       return `Broker ${entry.brokerId} was killed (SIGKILL). The controller detects this when its session expires.`;
     case 'process.powerLost':
-      return `Broker ${entry.brokerId} lost power${lostText(entry)}.`;
+      return `Broker ${entry.brokerId} lost power${unsyncedLossText(entry)}.`;
     case 'fault.added':
       return `Fault: ${describeFault(entry.fault)}.`;
     case 'fault.cleared':
@@ -301,12 +301,12 @@ function messageSentence({
   held,
   heldMs,
 }: Extract<JournalEntry, { kind: 'message.held' | 'message.released' | 'message.dropped' }>): string {
-  const what = `The ${describeHeldMessage(fault, held)}`;
-  if (kind === 'message.held') return `${what} is held.`;
+  const subject = `The ${describeHeldMessage(fault, held)}`;
+  if (kind === 'message.held') return `${subject} is held.`;
   const after = formatDuration(heldMs);
-  if (kind === 'message.dropped') return `${what} was dropped after ${after}; its connection was closed.`;
+  if (kind === 'message.dropped') return `${subject} was dropped after ${after}; its connection was closed.`;
   const late = held.givenUpAfterMs === null ? '' : `, ${formatDuration(heldMs - held.givenUpAfterMs)} too late`;
-  return `${what} was released after ${after}${late}.`;
+  return `${subject} was released after ${after}${late}.`;
 }
 
 function votersText({ voters, added, removed }: Extract<JournalEntry, { kind: 'quorum.votersChanged' }>): string {
@@ -317,7 +317,7 @@ function votersText({ voters, added, removed }: Extract<JournalEntry, { kind: 'q
   return `${changes.join(' and ')} (voters: ${voters.join(', ')})`;
 }
 
-function lostText(entry: Extract<JournalEntry, { kind: 'process.powerLost' }>): string {
+function unsyncedLossText(entry: Extract<JournalEntry, { kind: 'process.powerLost' }>): string {
   if (entry.lostBytes === null || entry.lostFiles === null) return '';
   return `, losing ${formatBytes(entry.lostBytes)} of unsynced data in ${plural(entry.lostFiles, 'file')}`;
 }
@@ -327,29 +327,29 @@ function leaderSentence(entry: Extract<JournalEntry, { kind: 'partition.leaderEl
   if (entry.leader < 0)
     return `${name} has no leader: no replica in its ISR ${isrText(entry.inSyncReplicas)} is alive.`;
   const before = entry.previousLeader >= 0 ? ` after broker ${entry.previousLeader}` : '';
-  const how = entry.unclean ? ' It was outside the ISR: records may be lost.' : '';
-  return `Broker ${entry.leader} leads ${name}${before}, leader epoch ${entry.leaderEpoch}, ISR ${isrText(entry.inSyncReplicas)}.${how}`;
+  const uncleanWarning = entry.unclean ? ' It was outside the ISR: records may be lost.' : '';
+  return `Broker ${entry.leader} leads ${name}${before}, leader epoch ${entry.leaderEpoch}, ISR ${isrText(entry.inSyncReplicas)}.${uncleanWarning}`;
 }
 
 export function brokerListText(ids: readonly number[]): string {
   return ids.length === 1 ? `Broker ${ids[0] ?? ''}` : `Brokers ${formatList(ids)}`;
 }
 
-function holdsSentence({
+function assignmentSentence({
   clientId,
   groupId,
   told,
   partitions,
 }: Extract<JournalEntry, { kind: 'group.memberHolds' }>): string {
-  const held = formatPartitionsByTopic(partitions);
+  const partitionsText = formatPartitionsByTopic(partitions);
   switch (told) {
     case 'rejoined':
       return partitions.length === 0
         ? `${clientId} gave up all its partitions and rejoined group ${groupId}.`
-        : `${clientId} rejoined group ${groupId} and kept ${held}.`;
+        : `${clientId} rejoined group ${groupId} and kept ${partitionsText}.`;
     case 'assigned':
-      return `${clientId} was assigned ${held} in group ${groupId}.`;
+      return `${clientId} was assigned ${partitionsText} in group ${groupId}.`;
     case 'reconciled':
-      return `${clientId} owns ${held} in group ${groupId}.`;
+      return `${clientId} owns ${partitionsText} in group ${groupId}.`;
   }
 }

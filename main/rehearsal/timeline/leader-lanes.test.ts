@@ -25,7 +25,7 @@ const input = (events: TimelineInput['events']): TimelineInput => ({
   gaps: null,
   events,
 });
-const shown = (events: TimelineInput['events']) =>
+const laneRows = (events: TimelineInput['events']) =>
   buildLeaderLanes(input(events)).map(({ label, spans }) => [
     label,
     ...spans.map((span) => [span.fromMs, span.toMs, span.label]),
@@ -33,9 +33,9 @@ const shown = (events: TimelineInput['events']) =>
 
 test("the controller and partition rows show no leader between a leader's death and the next election", () => {
   const killed = at(1000, 'supervisor', { kind: 'process.killed', brokerId: 1, pid: 7 });
-  const back = at(5000, 'supervisor', { kind: 'process.started', brokerId: 1, pid: 8 });
+  const restarted = at(5000, 'supervisor', { kind: 'process.started', brokerId: 1, pid: 8 });
   const controller = at(1700, 'broker-2', { kind: 'controller.active', epoch: 5 });
-  expect(shown([leads(100, 1, 0), killed, controller, leads(2800, 2, 1), back])).toEqual([
+  expect(laneRows([leads(100, 1, 0), killed, controller, leads(2800, 2, 1), restarted])).toEqual([
     ['Controller', [0, 1000, 'broker 1, epoch 4'], [1700, null, 'broker 2, epoch 5']],
     ['orders-0', [100, 1000, 'broker 1, epoch 0'], [2800, null, 'broker 2, epoch 1']],
   ]);
@@ -44,7 +44,7 @@ test("the controller and partition rows show no leader between a leader's death 
 test("a frozen leader's term continues when it resumes, unless another leader was elected", () => {
   const freeze = (atMs: number) => at(atMs, 'supervisor', { kind: 'process.paused', brokerId: 1, pid: 7 });
   const thaw = (atMs: number) => at(atMs, 'supervisor', { kind: 'process.resumed', brokerId: 1, pid: 7 });
-  const [, partition] = shown([
+  const [, partition] = laneRows([
     leads(100, 1, 0),
     freeze(1000),
     thaw(1200),
@@ -61,6 +61,6 @@ test("a frozen leader's term continues when it resumes, unless another leader wa
 });
 
 test('if there are many partitions, only those whose leader changed get a timeline row', () => {
-  const calm = [0, 1, 2, 3, 4].map((partition) => leads(100, 1, 0, partition));
-  expect(shown([...calm, leads(900, 2, 1, 3)]).map(([label]) => label)).toEqual(['Controller', 'orders-3']);
+  const stableLeaders = [0, 1, 2, 3, 4].map((partition) => leads(100, 1, 0, partition));
+  expect(laneRows([...stableLeaders, leads(900, 2, 1, 3)]).map(([label]) => label)).toEqual(['Controller', 'orders-3']);
 });

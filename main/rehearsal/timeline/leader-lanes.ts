@@ -49,8 +49,8 @@ function partitionLanes({ events, topics }: TimelineInput, absences: Absences): 
   }
   const lanes = [...terms]
     .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
-    .map(([name, own]): TimelineLane => {
-      const spans = spansOf(own, absences, (leader) => `Broker ${leader} leads ${name}`);
+    .map(([name, partitionTerms]): TimelineLane => {
+      const spans = spansOf(partitionTerms, absences, (leader) => `Broker ${leader} leads ${name}`);
       return { id: `partition-${name}`, label: name, kind: 'leader', spans, marks: [] };
     });
   const hasStableLeader = ({ spans }: TimelineLane): boolean => spans.length === 1 && spans[0]?.toMs === null;
@@ -99,7 +99,7 @@ function absencesOf(id: number, events: readonly TimedEvent[]): readonly Absence
   let isDead = false;
   for (const { atMs, entry } of events) {
     if (!('brokerId' in entry) || entry.brokerId !== id) continue;
-    if (deaths.includes(entry.kind)) isDead = true;
+    if (terminationKinds.includes(entry.kind)) isDead = true;
     if (isDead || entry.kind === 'process.paused') sinceMs ??= atMs;
     if ((entry.kind === 'process.started' || entry.kind === 'process.resumed') && sinceMs !== null) {
       absences.push({ fromMs: sinceMs, toMs: atMs, isDead });
@@ -110,7 +110,7 @@ function absencesOf(id: number, events: readonly TimedEvent[]): readonly Absence
   return sinceMs === null ? absences : [...absences, { fromMs: sinceMs, toMs: null, isDead }];
 }
 
-const deaths: readonly JournalEntry['kind'][] = ['process.killed', 'process.powerLost', 'process.exited'];
+const terminationKinds: readonly JournalEntry['kind'][] = ['process.killed', 'process.powerLost', 'process.exited'];
 
 function nodeOf({ source }: TimedEvent): number | null {
   const id = /^broker-(\d+)$/.exec(source)?.[1];

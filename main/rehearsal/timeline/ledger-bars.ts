@@ -16,7 +16,7 @@ export type RecordOutcomeBar = {
 };
 
 export function buildRecordOutcomeBars({ ledgers = [], producers }: DrillVerdict): readonly RecordOutcomeBar[] {
-  const most = Math.max(1, ...ledgers.map(({ sent }) => sent));
+  const maxSent = Math.max(1, ...ledgers.map(({ sent }) => sent));
   return ledgers.map(({ client, once, twice, lost, lostAcknowledged, unknown }) => {
     const acks = producers.find(({ producer }) => producer === client)?.acks;
     // A missing record that was never acknowledged is shown as failed rather than lost. With acks=0 there are no
@@ -33,7 +33,7 @@ export function buildRecordOutcomeBars({ ledgers = [], producers }: DrillVerdict
       label: acks === undefined ? client : `${client}, acks=${acks}`,
       parts: outcomes
         .filter(([count]) => count > 0)
-        .map(([count, words, tone]) => ({ text: `${formatCount(count)} ${words}`, tone, share: count / most })),
+        .map(([count, words, tone]) => ({ text: `${formatCount(count)} ${words}`, tone, share: count / maxSent })),
     };
   });
 }

@@ -64,7 +64,7 @@ const labels: Readonly<Record<string, string>> = {
 };
 
 /** Formatters for the metrics that count processing failures in consuming clients, such as skipped records. */
-const harms: Readonly<Record<string, (count: number) => string>> = {
+const failureFormatters: Readonly<Record<string, (count: number) => string>> = {
   skipped: (count) => `${formatCount(count)} never processed`,
   overtaken: (count) => `${formatCount(count)} read out of order`,
   crashes: (count) => plural(count, 'crash', 'crashes'),
@@ -87,7 +87,7 @@ export function describeConsumerFailures(
   measures: Readonly<Record<string, number | null>>,
   expectedMeasures: readonly string[],
 ): readonly string[] {
-  return Object.entries(harms).flatMap(([harm, text]) =>
+  return Object.entries(failureFormatters).flatMap(([harm, text]) =>
     Object.entries(measures).flatMap(([name, count]) => {
       const [measure, client] = name.split('.', 2);
       const isReported = measure === harm && (!reportedOnlyIfExpected.has(harm) || expectedMeasures.includes(name));
@@ -111,14 +111,14 @@ export type CopierMetrics = {
  */
 export function extractCopierMetrics(measures: Readonly<Record<string, number | null>>): readonly CopierMetrics[] {
   const clients = Object.keys(measures).flatMap((name) => /^copies\.(.+)$/.exec(name)?.[1] ?? []);
-  const of = (measure: string, client: string): number | null => measures[`${measure}.${client}`] ?? null;
+  const measureOf = (measure: string, client: string): number | null => measures[`${measure}.${client}`] ?? null;
   return clients.map((client) => ({
     client,
-    copies: of('copies', client),
-    copiesLost: of('copiesLost', client),
-    copiesDuplicated: of('copiesDuplicated', client),
-    workedAgain: of('workedAgain', client),
-    fenced: of('fenced', client),
+    copies: measureOf('copies', client),
+    copiesLost: measureOf('copiesLost', client),
+    copiesDuplicated: measureOf('copiesDuplicated', client),
+    workedAgain: measureOf('workedAgain', client),
+    fenced: measureOf('fenced', client),
   }));
 }
 

@@ -11,8 +11,8 @@ export function buildMemberDisplayNames(members: readonly Member[]): ReadonlyMap
   for (const { clientId } of members) counts.set(clientId, (counts.get(clientId) ?? 0) + 1);
   return new Map(
     members.map((member) => {
-      const isAlone = member.clientId !== '' && counts.get(member.clientId) === 1;
-      return [member.memberId, isAlone ? member.clientId : nameWithTail(member)];
+      const hasUniqueClientId = member.clientId !== '' && counts.get(member.clientId) === 1;
+      return [member.memberId, hasUniqueClientId ? member.clientId : nameWithTail(member)];
     }),
   );
 }

@@ -3,8 +3,11 @@
 export type TopicPartitions = { readonly topic: string; readonly partitions: readonly number[] };
 
 export function formatPartitionsByTopic(topics: readonly TopicPartitions[]): string {
-  const held = topics.filter(({ partitions }) => partitions.length > 0);
-  return held.map(({ topic, partitions }) => `${topic} ${formatPartitionRanges(partitions)}`).join(' · ') || 'nothing';
+  const nonEmptyTopics = topics.filter(({ partitions }) => partitions.length > 0);
+  return (
+    nonEmptyTopics.map(({ topic, partitions }) => `${topic} ${formatPartitionRanges(partitions)}`).join(' · ') ||
+    'nothing'
+  );
 }
 
 /** Formats partition numbers as ranges, such as `0–3, 7`. */

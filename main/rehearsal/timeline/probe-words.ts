@@ -31,7 +31,7 @@ const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
   LeaveGroup: ['leaves its group', 'left its group'],
 };
 
-function doing(api: string, when: ProbeMoment['when']): string {
+function requestClause(api: string, when: ProbeMoment['when']): string {
   const [present, past] = requestPhrases[api] ?? [`sends ${api}`, `sent ${api}`];
   return `${when} it ${when === 'before' ? present : past}`;
 }
@@ -80,7 +80,7 @@ export function describeInjectedFault({ disturbance, api, when }: ProbeMoment): 
   const request = api === 'OffsetCommit' ? 'commit' : api;
   switch (disturbance) {
     case 'kill':
-      return `killed ${doing(api, when)}`;
+      return `killed ${requestClause(api, when)}`;
     case 'drop':
       return when === 'before' ? `its ${request} request is lost` : `the answer to its ${request} request is lost`;
     case 'late':
@@ -88,13 +88,13 @@ export function describeInjectedFault({ disturbance, api, when }: ProbeMoment): 
     case 'refuse':
       return 'all its writes fail for 12 s';
     case 'broker':
-      return `the broker dies ${doing(api, when)}`;
+      return `the broker dies ${requestClause(api, when)}`;
     case 'freeze':
-      return `frozen past its session ${doing(api, when)}; a second instance takes over`;
+      return `frozen past its session ${requestClause(api, when)}; a second instance takes over`;
     case 'join':
-      return `a second instance joins ${doing(api, when)}`;
+      return `a second instance joins ${requestClause(api, when)}`;
     case 'term':
-      return `stopped with SIGTERM ${doing(api, when)}`;
+      return `stopped with SIGTERM ${requestClause(api, when)}`;
     case 'poison':
       return 'it reads a malformed (poison) record';
     case 'unreplicated':
@@ -158,11 +158,11 @@ export function formatProbeVerdict(report: ProbeReport): string {
   const { moments, notTried, promise, undecided, only } = report;
   const count = (outcome: ProbeMomentResult['outcome']): number =>
     moments.filter((each) => each.outcome === outcome).length;
-  const more = (number: number, state: string): string =>
+  const remainderText = (number: number, state: string): string =>
     number === 0 ? '' : ` ${number} more ${number === 1 ? 'was' : 'were'} ${state}.`;
   const broken = count('broken');
   const tried = broken + count('sound');
-  const left = more(count('undecided'), 'undecided') + more(notTried.length, 'not tried');
+  const left = remainderText(count('undecided'), 'undecided') + remainderText(notTried.length, 'not tried');
   switch (probeOutcome(report)) {
     case 'passed': {
       const scope = only === undefined ? '' : ` The probe was limited to moments that match "${only}".`;
@@ -172,8 +172,8 @@ export function formatProbeVerdict(report: ProbeReport): string {
       if (broken === 0) return `The order of its commits and writes breaks ${promise}.${left}`;
       return `${broken} of ${tried} moments break ${promise}.${left}`;
     case 'undecided': {
-      const held = tried === 0 ? '' : ` No violation was found at ${plural(tried, 'moment')}.`;
-      return `Undecided: ${undecided ?? 'the probe could not finish'}.${held}`;
+      const noViolationText = tried === 0 ? '' : ` No violation was found at ${plural(tried, 'moment')}.`;
+      return `Undecided: ${undecided ?? 'the probe could not finish'}.${noViolationText}`;
     }
   }
 }

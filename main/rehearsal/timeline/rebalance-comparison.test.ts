@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { compareRebalances } from './rebalance-comparison.ts';
 
-const hold = (groupId: string, memberId: string, told: 'rejoined' | 'assigned', partitions: readonly number[]) =>
+const hold = (groupId: string, memberId: string, trigger: 'rejoined' | 'assigned', partitions: readonly number[]) =>
   ({
     kind: 'group.memberHolds',
     groupId,
     memberId,
     clientId: memberId,
     epoch: 1,
-    told,
+    told: trigger,
     partitions: partitions.length === 0 ? [] : [{ topic: 'orders', partitions }],
   }) as unknown as JournalEntry;
 const rebalancing = (groupId: string) =>
@@ -17,7 +17,7 @@ const rebalancing = (groupId: string) =>
 const stable = (groupId: string) =>
   ({ kind: 'group.stable', groupId, generation: 2, members: 2, protocol: 'range' }) as unknown as JournalEntry;
 
-function told(...entries: readonly (readonly [number, JournalEntry])[]): JournalEvent[] {
+function toEvents(...entries: readonly (readonly [number, JournalEntry])[]): JournalEvent[] {
   return entries.map(([wallMs, entry], sequence) => {
     return { id: String(sequence), source: 'broker-1', sequence, wallMs, monotonicMs: wallMs, cause: null, entry };
   });
@@ -25,7 +25,7 @@ function told(...entries: readonly (readonly [number, JournalEntry])[]): Journal
 
 test("a crashed member's partitions count as unassigned from the crash, not from the session timeout", () => {
   const removed = { kind: 'group.memberRemoved', groupId: 'a', memberId: 'one', reason: 'session timeout' } as const;
-  const events = told(
+  const events = toEvents(
     [0, rebalancing('a')],
     [10, hold('a', 'one', 'assigned', [0])],
     [10, hold('a', 'two', 'assigned', [1])],
@@ -35,15 +35,15 @@ test("a crashed member's partitions count as unassigned from the crash, not from
     [11_380, hold('a', 'two', 'assigned', [0, 1])],
     [11_400, stable('a')],
   );
-  const deaths = new Map([['one', 1000]]);
+  const crashTimes = new Map([['one', 1000]]);
   expect(compareRebalances(['a'], events, 1000, 20_000)[0]?.longestMs).toBe(380);
-  const [turn] = compareRebalances(['a'], events, 1000, 20_000, deaths);
-  expect(turn).toMatchObject({ unowned: 1, longestMs: 10_380, totalMs: 10_380 });
-  expect(turn?.picture.unowned).toEqual([{ fromMs: 1000, toMs: 11_380, count: 1 }]);
+  const [comparison] = compareRebalances(['a'], events, 1000, 20_000, crashTimes);
+  expect(comparison).toMatchObject({ unowned: 1, longestMs: 10_380, totalMs: 10_380 });
+  expect(comparison?.picture.unowned).toEqual([{ fromMs: 1000, toMs: 11_380, count: 1 }]);
 });
 
 test('compareRebalances counts a two-round cooperative rebalance as one, and charts all groups over the same time range', () => {
-  const events = told(
+  const events = toEvents(
     [0, rebalancing('a')],
     [10, hold('a', 'one', 'assigned', [0, 1])],
     [20, stable('a')],

@@ -30,7 +30,7 @@ export type GroupRebalance = {
 };
 
 /** A clock tolerance: a rebalance is attributed to an event even if it appears to start up to this long before it. */
-const leadMs = 50;
+const clockToleranceMs = 50;
 
 /**
  * Summarizes each group's rebalances from `sinceMs` to `endMs` (wall-clock times), on a time axis that all groups
@@ -41,12 +41,12 @@ export function compareRebalances(
   events: readonly JournalEvent[],
   sinceMs: number,
   endMs: number,
-  deaths: MemberCrashTimes = new Map(),
+  crashTimes: MemberCrashTimes = new Map(),
 ): readonly GroupRebalance[] {
   const seen = events.filter(({ wallMs }) => wallMs <= endMs);
   const compared = groupIds.flatMap((groupId) => {
-    const { rebalances, lanes } = buildGroupHistory(groupId, 'consumer', seen, deaths);
-    const rounds = rebalances.toReversed().filter(({ wallMs }) => wallMs >= sinceMs - leadMs);
+    const { rebalances, lanes } = buildGroupHistory(groupId, 'consumer', seen, crashTimes);
+    const rounds = rebalances.toReversed().filter(({ wallMs }) => wallMs >= sinceMs - clockToleranceMs);
     const rebalance = mergeRounds(rounds);
     if (rebalance === null) return [];
     const gaps = rebalance.moves.flatMap(({ lostMs, gainedMs }) =>
@@ -80,10 +80,10 @@ export function findRebalancesInRun(run: DrillRunRecord): readonly GroupRebalanc
   const startMs = first.wallMs - first.atMs;
   const groups = run.verdict?.groups.map(({ group, groupId = group }) => groupId) ?? [];
   const endMs = run.steps.at(-1)?.endMs ?? run.elapsedMs;
-  const deaths = new Map(
+  const crashTimes = new Map(
     run.marks.filter(({ kind }) => kind === 'crashed').map(({ client, atMs }) => [client, startMs + atMs]),
   );
-  return compareRebalances(groups, run.events, startMs + step.startMs, startMs + endMs, deaths);
+  return compareRebalances(groups, run.events, startMs + step.startMs, startMs + endMs, crashTimes);
 }
 
 function mergeRounds(rounds: readonly Rebalance[]): Rebalance | null {

@@ -3,9 +3,9 @@
 
 import type { PartitionOwnershipSpan, MemberAssignmentHistory, PartitionMove, Rebalance } from './rebalances.ts';
 
-type Edges = { readonly fromMs: number; readonly toMs: number };
+type TimeRange = { readonly fromMs: number; readonly toMs: number };
 
-export type RebalanceDiagram = Edges & {
+export type RebalanceDiagram = TimeRange & {
   /** The members that joined, left or owned a partition during the diagram's time range. */
   readonly lanes: readonly MemberAssignmentHistory[];
   /** The periods in which partitions were unassigned, each with the number of unassigned partitions. */
@@ -24,12 +24,12 @@ export function layOutRebalanceDiagram(
 ): RebalanceDiagram {
   const lost = rebalance.moves.flatMap(({ lostMs }) => (lostMs === null ? [] : [lostMs]));
   const gained = rebalance.moves.flatMap(({ gainedMs }) => (gainedMs === null ? [] : [gainedMs]));
-  const began = Math.min(rebalance.wallMs, ...lost);
+  const earliestMs = Math.min(rebalance.wallMs, ...lost);
   const isOpen = rebalance.tookMs === null && rebalance.members === null;
   const ended = Math.max(isOpen ? nowMs : rebalance.wallMs + (rebalance.tookMs ?? 0), ...gained);
-  const span = Math.max(spanMsMin, ended - began);
-  const fromMs = began - span * margin;
-  const toMs = Math.max(ended, began + span) + span * margin;
+  const span = Math.max(spanMsMin, ended - earliestMs);
+  const fromMs = earliestMs - span * margin;
+  const toMs = Math.max(ended, earliestMs + span) + span * margin;
   const edges = { fromMs, toMs };
   const shown = lanes.filter(
     ({ joinedMs, removed, holdings }) =>
@@ -67,7 +67,7 @@ export type DiagramAxis = {
 
 const tickSteps = [10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 30_000, 60_000, 300_000];
 
-export function diagramTimeAxis({ fromMs, toMs }: Edges, triggerMs: number): DiagramAxis {
+export function diagramTimeAxis({ fromMs, toMs }: TimeRange, triggerMs: number): DiagramAxis {
   const spanMs = toMs - fromMs;
   const percentOf = (atMs: number): number => (Math.min(Math.max(atMs - fromMs, 0), spanMs) / spanMs) * 100;
   const step = tickSteps.find((each) => spanMs / each <= 10);
@@ -77,10 +77,10 @@ export function diagramTimeAxis({ fromMs, toMs }: Edges, triggerMs: number): Dia
   return { percentOf, ticks: Array.from({ length: count }, (_, index) => (index - before) * step) };
 }
 
-export function isSpanInTimeRange({ fromMs, toMs }: Edges, holding: PartitionOwnershipSpan): boolean {
+export function isSpanInTimeRange({ fromMs, toMs }: TimeRange, holding: PartitionOwnershipSpan): boolean {
   return holding.fromMs <= toMs && (holding.toMs ?? Infinity) >= fromMs;
 }
 
-export function isWithinTimeRange({ fromMs, toMs }: Edges, atMs: number | null | undefined): atMs is number {
+export function isWithinTimeRange({ fromMs, toMs }: TimeRange, atMs: number | null | undefined): atMs is number {
   return atMs !== null && atMs !== undefined && atMs >= fromMs && atMs <= toMs;
 }

@@ -24,7 +24,7 @@ const joined = (memberId: string, replaces: string | null = null): JournalEntry 
 });
 const holds = (
   memberId: string,
-  told: 'rejoined' | 'assigned' | 'reconciled',
+  trigger: 'rejoined' | 'assigned' | 'reconciled',
   epoch: number,
   ...partitions: number[]
 ): JournalEntry => ({
@@ -33,7 +33,7 @@ const holds = (
   memberId,
   clientId: memberId,
   epoch,
-  told,
+  told: trigger,
   partitions: partitions.length === 0 ? [] : [{ topic: 'orders', partitions }],
 });
 const rebalancing = (generation: number, reason = 'a member joined'): JournalEntry => ({

@@ -103,9 +103,9 @@ export function buildGroupHistory(
   groupId: string,
   protocolType: string,
   events: readonly JournalEvent[],
-  deaths: MemberCrashTimes = new Map(),
+  crashTimes: MemberCrashTimes = new Map(),
 ): GroupHistory {
-  const fold = new GroupHistoryBuilder(protocolType, deaths);
+  const fold = new GroupHistoryBuilder(protocolType, crashTimes);
   for (const event of events) {
     if ('groupId' in event.entry && event.entry.groupId === groupId) fold.add(event);
   }
@@ -122,8 +122,8 @@ type OpenLane = Writable<Omit<MemberAssignmentHistory, 'holdings' | 'name'>> & {
   readonly clientId: string;
   readonly holdings: Writable<PartitionOwnershipSpan>[];
 };
-type Holds = Extract<JournalEntry, { kind: 'group.memberHolds' }>;
-type Lost = { readonly from: string; readonly atMs: number; readonly during: OpenRebalance };
+type MemberHoldsEntry = Extract<JournalEntry, { kind: 'group.memberHolds' }>;
+type OwnershipLoss = { readonly from: string; readonly atMs: number; readonly during: OpenRebalance };
 
 const newerTypes: ReadonlySet<string> = new Set(['consumer', 'share', 'streams']);
 
@@ -134,7 +134,7 @@ class GroupHistoryBuilder {
   readonly #lanes = new Map<string, OpenLane>();
   readonly #held = new Map<string, ReadonlySet<string>>();
   readonly #owners = new Map<string, string>();
-  readonly #lost = new Map<string, Lost>();
+  readonly #lost = new Map<string, OwnershipLoss>();
   /**
    * The rebalance in progress, or null. While it is null, member changes are collected in `#next`, which becomes the
    * next rebalance.
@@ -142,9 +142,9 @@ class GroupHistoryBuilder {
   #open: OpenRebalance | null = null;
   #next: OpenRebalance = newRebalance();
 
-  constructor(protocolType: string, deaths: MemberCrashTimes) {
+  constructor(protocolType: string, crashTimes: MemberCrashTimes) {
     this.#protocolType = protocolType;
-    this.#crashTimes = deaths;
+    this.#crashTimes = crashTimes;
   }
 
   add({ id, wallMs, entry }: JournalEvent): void {
@@ -199,19 +199,20 @@ class GroupHistoryBuilder {
     entry: Extract<JournalEntry, { kind: 'group.stable' | 'group.empty' }>,
   ): void {
     // If the start of this rebalance was not seen (`#open` is null), record it at its end time and leave `tookMs` null.
-    const begun = this.#open ?? Object.assign(this.#next, { id, wallMs });
+    const rebalance = this.#open ?? Object.assign(this.#next, { id, wallMs });
     if (this.#open === null) {
-      this.#rebalances.push(begun);
+      this.#rebalances.push(rebalance);
       this.#next = newRebalance();
-    } else begun.tookMs = wallMs - begun.wallMs;
-    begun.generation = entry.generation;
-    begun.members = entry.kind === 'group.empty' ? 0 : entry.members;
+    } else rebalance.tookMs = wallMs - rebalance.wallMs;
+    rebalance.generation = entry.generation;
+    rebalance.members = entry.kind === 'group.empty' ? 0 : entry.members;
     this.#open = null;
     if (entry.kind === 'group.empty') return;
     // In this event, `protocol` is the assignor for a classic group, and the group type for the newer protocols.
-    if (newerTypes.has(entry.protocol)) begun.kind = this.#serverKind();
-    else begun.assignor = entry.protocol;
-    if (begun.kind === null && begun.assignor?.startsWith('cooperative') === true) begun.kind = 'cooperative';
+    if (newerTypes.has(entry.protocol)) rebalance.kind = this.#serverKind();
+    else rebalance.assignor = entry.protocol;
+    if (rebalance.kind === null && rebalance.assignor?.startsWith('cooperative') === true)
+      rebalance.kind = 'cooperative';
   }
 
   #join(wallMs: number, { memberId, clientId, replaces }: Extract<JournalEntry, { kind: 'group.memberJoined' }>): void {
@@ -222,10 +223,10 @@ class GroupHistoryBuilder {
       return;
     }
     // A static member rejoined under a new member id and keeps its partitions.
-    const held = this.#held.get(replaces) ?? new Set<string>();
+    const ownedPartitions = this.#held.get(replaces) ?? new Set<string>();
     this.#held.delete(replaces);
-    this.#held.set(memberId, held);
-    for (const partition of held) this.#owners.set(partition, memberId);
+    this.#held.set(memberId, ownedPartitions);
+    for (const partition of ownedPartitions) this.#owners.set(partition, memberId);
     const before = this.#lanes.get(replaces);
     const last = before?.holdings.at(-1);
     if (before !== undefined) before.removed = { atMs: wallMs, reason: 'rejoined with a new member id' };
@@ -245,7 +246,7 @@ class GroupHistoryBuilder {
     this.#held.delete(memberId);
   }
 
-  #applyAssignment(wallMs: number, entry: Holds): void {
+  #applyAssignment(wallMs: number, entry: MemberHoldsEntry): void {
     const { memberId, clientId, epoch, told, partitions } = entry;
     const lane = this.#lane(memberId, clientId);
     closeLast(lane, wallMs);

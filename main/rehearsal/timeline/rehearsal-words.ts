@@ -13,7 +13,7 @@ const rowLabels: Readonly<Record<OutageImpactKind, string>> = {
   writesRefused: 'Writes refused',
   groupsStopped: 'Groups stopped',
 };
-const lists: readonly OutageImpactKind[] = ['offline', 'writesRefused', 'groupsStopped'];
+const impactKinds: readonly OutageImpactKind[] = ['offline', 'writesRefused', 'groupsStopped'];
 const namesMax = 12;
 
 export type OutageComparisonRow = {
@@ -36,8 +36,8 @@ export function formatTruncatedNameList(names: readonly string[]): string {
 }
 
 /** Turns `['broker:2', 'rack:a']` into `broker 2 and rack a`. */
-export function formatOutageTargets(without: readonly string[]): string {
-  return formatList(without.map((target) => target.replace(':', ' ')));
+export function formatOutageTargets(targets: readonly string[]): string {
+  return formatList(targets.map((target) => target.replace(':', ' ')));
 }
 
 export function buildOutageComparisonRows({
@@ -59,7 +59,7 @@ export function buildOutageComparisonRows({
   const quorumText = ({ quorumLost }: OutageOutcome) =>
     quorumLost === null ? 'unknown' : quorumLost ? 'lost' : 'kept';
   return [
-    ...lists.map((list) => ({
+    ...impactKinds.map((list) => ({
       label: rowLabels[list],
       predicted: formatTruncatedNameList(predicted[list]),
       observed: observed === null ? 'not measured' : formatTruncatedNameList(observed[list]),

@@ -105,7 +105,7 @@ function createChart(
   level: number | null,
 ): DrillChart {
   const format = kind === 'latency' ? formatLatency : kind === 'bandwidth' ? formatPercentage : formatRounded;
-  const peak = lines.flatMap(({ values }) => values).reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
+  const peak = lines.flatMap(({ values }) => values).reduce<number>((max, value) => Math.max(max, value ?? 0), 0);
   const ceiling = Math.max(1, level === null ? peak * 1.1 : level * headroom);
   const note = peak > ceiling ? `peak of ${format(peak)} is off the scale` : null;
   return { kind, title, lines, ceiling, note, bands, format };
@@ -129,8 +129,8 @@ function steadyLevel(lines: readonly DrillChartLine[], isSteady: (index: number)
  */
 function isCatchingUp(samples: readonly DrillSample[], index: number): boolean {
   const recent = samples.slice(Math.max(0, index - catchUpSamples), index + 1);
-  const fell = (read: (sample: DrillSample) => number | null | undefined, by: number): boolean =>
-    recent.some((sample, at) => at > 0 && (read(recent[at - 1] ?? sample) ?? 0) - (read(sample) ?? 0) >= by);
+  const fell = (read: (sample: DrillSample) => number | null | undefined, minDrop: number): boolean =>
+    recent.some((sample, at) => at > 0 && (read(recent[at - 1] ?? sample) ?? 0) - (read(sample) ?? 0) >= minDrop);
   const { producers = {} } = samples[index] ?? {};
   return Object.keys(producers).some((name) =>
     fell((sample) => sample.producers[name]?.unansweredMs, blockedWriteThresholdMs),
@@ -155,14 +155,14 @@ function linkLines(samples: readonly DrillSample[]): readonly DrillChartLine[] {
  */
 function offsetLines(topic: string, samples: readonly DrillSample[]): readonly DrillChartLine[] {
   const firstWritten = samples.findIndex((sample) => (sample.topics?.[topic]?.logEndOffset ?? 0) > 0);
-  const values = (of: 'highWatermark' | 'logEndOffset') =>
+  const values = (field: 'highWatermark' | 'logEndOffset') =>
     samples.map((sample, index) => {
       const offsets = sample.topics?.[topic];
       // Treat a log end offset that drops back to zero as unknown. Earlier Highwater versions saved zero offsets while
       // there was no leader.
       const isUnknown =
         offsets === undefined || (offsets.logEndOffset === 0 && firstWritten >= 0 && index > firstWritten);
-      return isUnknown ? null : offsets[of];
+      return isUnknown ? null : offsets[field];
     });
   return [
     { label: `${topic}, high watermark`, owner: topic, isDashed: false, values: values('highWatermark') },

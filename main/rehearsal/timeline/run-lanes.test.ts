@@ -5,9 +5,13 @@ import { buildTimelineLegend, placeBarLabel } from './lane-legend.ts';
 import type { TimedEvent } from './lane-types.ts';
 import { buildDrillTimelineLanes } from './run-lanes.ts';
 
-const sample = (atMs: number, acknowledged: number, failed: number, unansweredMs = 0): DrillSample => {
+const sample = (atMs: number, acknowledged: number, failed: number, unacknowledgedMs = 0): DrillSample => {
   const rates = { acknowledgedPerSecond: 0, latencyP50Ms: null, latencyP99Ms: null };
-  return { atMs, producers: { checkout: { acknowledged, failed, unansweredMs, ...rates } }, groups: {} };
+  return {
+    atMs,
+    producers: { checkout: { acknowledged, failed, unansweredMs: unacknowledgedMs, ...rates } },
+    groups: {},
+  };
 };
 const lanes = (samples: readonly DrillSample[], marks: readonly ClientTimelineEvent[] = []) =>
   buildDrillTimelineLanes({

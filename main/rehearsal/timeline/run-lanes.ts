@@ -166,11 +166,12 @@ function groupLane(name: string, input: TimelineInput): TimelineLane {
 function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineInput): readonly TimelineSpan[] {
   return findClientInterruptions(kind, [name], input).map((gap) => {
     const { fromMs, toMs, partitions } = gap;
-    const what = kind === 'reads' ? 'read nothing' : toMs === null ? 'can’t write' : 'could not write';
-    const where = partitions.length === 0 ? '' : ` ${kind === 'reads' ? 'of' : 'to'} ${formatList(partitions)}`;
+    const verbPhrase = kind === 'reads' ? 'read nothing' : toMs === null ? 'can’t write' : 'could not write';
+    const partitionSuffix =
+      partitions.length === 0 ? '' : ` ${kind === 'reads' ? 'of' : 'to'} ${formatList(partitions)}`;
     const label = formatInterruptionLabel(kind, gap);
-    if (gap.isSlow) return { fromMs, toMs, tone: 'degraded', text: `${name} wrote slowly${where}`, label };
-    return { fromMs, toMs, tone: 'lost', text: `${name} ${what}${where}`, label };
+    if (gap.isSlow) return { fromMs, toMs, tone: 'degraded', text: `${name} wrote slowly${partitionSuffix}`, label };
+    return { fromMs, toMs, tone: 'lost', text: `${name} ${verbPhrase}${partitionSuffix}`, label };
   });
 }
 

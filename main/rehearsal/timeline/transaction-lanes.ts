@@ -5,8 +5,8 @@ import type { JournalEntry } from '../../contract/views.ts';
 import { isTransactionEntry, describeTransactionEvent, type TransactionJournalEntry } from './transaction-sentences.ts';
 import type { TimelineLane, TimelineInput, TimelineMarker, TimelineSpan } from './lane-types.ts';
 
-type Timed = { readonly atMs: number; readonly wallMs: number; readonly entry: TransactionJournalEntry };
-type Open = { fromMs: number; preparedMs: number | null; text: string };
+type TimedEntry = { readonly atMs: number; readonly wallMs: number; readonly entry: TransactionJournalEntry };
+type OpenSpan = { fromMs: number; preparedMs: number | null; text: string };
 
 type TransactionLaneInput = Pick<TimelineInput, 'events'> & {
   /** The topics whose transactions are shown, or null for all topics. */
@@ -15,7 +15,7 @@ type TransactionLaneInput = Pick<TimelineInput, 'events'> & {
 
 /** Returns the timeline rows of the transactional ids whose transactions include any of the topics, sorted by id. */
 export function buildTransactionLanes({ events, topics }: TransactionLaneInput): readonly TimelineLane[] {
-  const byId = new Map<string, Timed[]>();
+  const byId = new Map<string, TimedEntry[]>();
   const concerned = new Set<string>();
   for (const { atMs, wallMs, entry } of events) {
     if (!isTransactionEntry(entry)) continue;
@@ -25,7 +25,7 @@ export function buildTransactionLanes({ events, topics }: TransactionLaneInput):
   return [...byId]
     .filter(([id]) => concerned.has(id))
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([id, own]) => laneOf(id, own));
+    .map(([id, transactionEvents]) => laneOf(id, transactionEvents));
 }
 
 export type OpenTransaction = { readonly transactionalId: string; readonly fromMs: number };
@@ -61,10 +61,10 @@ function touches(entry: JournalEntry, topics: readonly string[]): boolean {
   return entry.partitions.some((each: { readonly topic: string }) => topics.includes(each.topic));
 }
 
-function laneOf(id: string, events: readonly Timed[]): TimelineLane {
+function laneOf(id: string, events: readonly TimedEntry[]): TimelineLane {
   const spans: TimelineSpan[] = [];
   const marks: TimelineMarker[] = [];
-  let open: Open | null = null;
+  let open: OpenSpan | null = null;
   for (const { atMs, wallMs, entry } of events) {
     const text = describeTransactionEvent(entry);
     switch (entry.kind) {

@@ -21,24 +21,24 @@ export function isTransactionEntry(entry: JournalEntry): entry is TransactionJou
 }
 
 export function describeTransactionEvent(entry: TransactionJournalEntry): string {
-  const who = `${entry.transactionalId} (producer ${entry.producerId}, epoch ${entry.producerEpoch})`;
+  const producerText = `${entry.transactionalId} (producer ${entry.producerId}, epoch ${entry.producerEpoch})`;
   switch (entry.kind) {
     case 'transaction.began':
-      return `A transaction of ${who} began with ${formatPartitionsByTopic(entry.partitions)}.`;
+      return `A transaction of ${producerText} began with ${formatPartitionsByTopic(entry.partitions)}.`;
     case 'transaction.partitionsAdded':
-      return `The transaction of ${who} added ${formatPartitionsByTopic(entry.partitions)}.`;
+      return `The transaction of ${producerText} added ${formatPartitionsByTopic(entry.partitions)}.`;
     case 'transaction.prepared':
-      return `The transaction of ${who} will be ${outcome(entry)}: the decision is in the coordinator’s log.`;
+      return `The transaction of ${producerText} will be ${outcome(entry)}: the decision is in the coordinator’s log.`;
     case 'transaction.completed':
-      return `The transaction of ${who} was ${outcome(entry)}; its markers are written to ${formatPartitionsByTopic(entry.partitions)}.${untoldText(entry.untold)}`;
+      return `The transaction of ${producerText} was ${outcome(entry)}; its markers are written to ${formatPartitionsByTopic(entry.partitions)}.${omittedCommitsText(entry.untold)}`;
     case 'transaction.fenced':
       return `A new producer took over ${entry.transactionalId} with epoch ${entry.producerEpoch}: producers with epoch ${entry.fencedEpoch} or lower are fenced.`;
   }
 }
 
-type Ended = Extract<TransactionJournalEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
+type DecisionEntry = Extract<TransactionJournalEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
 
-function outcome({ decision, by }: Ended): string {
+function outcome({ decision, by }: DecisionEntry): string {
   if (decision === 'commit') return 'committed';
   switch (by) {
     case 'client':
@@ -50,6 +50,6 @@ function outcome({ decision, by }: Ended): string {
   }
 }
 
-function untoldText(untold: number): string {
-  return untold === 0 ? '' : ` ${formatCount(untold)} more were committed since the last one shown here.`;
+function omittedCommitsText(omittedCount: number): string {
+  return omittedCount === 0 ? '' : ` ${formatCount(omittedCount)} more were committed since the last one shown here.`;
 }

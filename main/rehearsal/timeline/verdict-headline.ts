@@ -43,7 +43,7 @@ export function buildDrillResultHeadline(verdict: DrillVerdict): DrillResultHead
       ({ measure, actual, expected }) =>
         `${formatMetricLabel(measure)}: ${formatMetricValue(measure, actual)}, expected ${expected}`,
     );
-  const harms = describeHarms(verdict);
+  const harms = describeFailures(verdict);
   if (incident) {
     return {
       status: describeIncidentOutcome(incident),
@@ -81,7 +81,7 @@ function toSentence(clauses: readonly Clause[]): readonly Clause[] {
  * The metrics that count harm to clients, most severe first. Each `text` returns the rest of a clause that starts with
  * the client's name, as in "billing never processed 3 records".
  */
-const harms: readonly (readonly [measure: string, tone: StatusColor, text: (count: number) => string])[] = [
+const failureMeasures: readonly (readonly [measure: string, tone: StatusColor, text: (count: number) => string])[] = [
   ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
   ['schemasLost', 'lost', (count) => `lost ${plural(count, 'registered schema')}`],
   ['recordsLost', 'lost', (count) => `left ${plural(count, 'record')} without a result`],
@@ -98,10 +98,10 @@ const harms: readonly (readonly [measure: string, tone: StatusColor, text: (coun
   ['workedAgain', 'degraded', (count) => `repeated its work for ${plural(count, 'record')}`],
 ];
 /** The maximum number of client failures in the one-sentence summary of a drill's result. */
-const harmsMax = 3;
+const failuresMax = 3;
 
-function describeHarms({ measures, producers, expectations }: DrillVerdict): readonly Clause[] {
-  const clauses = harms.flatMap(([harm, tone, text]) =>
+function describeFailures({ measures, producers, expectations }: DrillVerdict): readonly Clause[] {
+  const clauses = failureMeasures.flatMap(([harm, tone, text]) =>
     Object.entries(measures).flatMap(([name, count]) => {
       const [measure, client] = name.split('.', 2);
       if (measure !== harm || client === undefined || count === null || count <= 0) return [];
@@ -114,7 +114,7 @@ function describeHarms({ measures, producers, expectations }: DrillVerdict): rea
       return [{ client, subject, predicate: text(count), tone }];
     }),
   );
-  return clauses.slice(0, harmsMax).map(({ client, subject, predicate, tone }, index) => ({
+  return clauses.slice(0, failuresMax).map(({ client, subject, predicate, tone }, index) => ({
     text: `${clauses[index - 1]?.client === client ? 'it' : subject} ${predicate}`,
     tone,
   }));
@@ -171,8 +171,12 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
 function describeIncident(report: IncidentReport): readonly Clause[] {
   const { cause, at, brokeAtMs, feltAtMs, wellAtMs } = report;
   if (brokeAtMs === null) return [{ text: 'the incident was closed before anything broke', tone: 'muted' }];
-  const what: Clause = { text: formatCauseOrRepair(incidentCauses[cause], at), tone: 'muted' };
-  if (!areClientsHealthy(report)) return [what, { text: 'the clients did not recover', tone: 'lost' }];
-  if (feltAtMs === null || wellAtMs === null) return [what, { text: 'the clients were not affected', tone: 'ok' }];
-  return [what, { text: `the clients needed ${formatDuration(wellAtMs - brokeAtMs)} to recover`, tone: 'degraded' }];
+  const causeClause: Clause = { text: formatCauseOrRepair(incidentCauses[cause], at), tone: 'muted' };
+  if (!areClientsHealthy(report)) return [causeClause, { text: 'the clients did not recover', tone: 'lost' }];
+  if (feltAtMs === null || wellAtMs === null)
+    return [causeClause, { text: 'the clients were not affected', tone: 'ok' }];
+  return [
+    causeClause,
+    { text: `the clients needed ${formatDuration(wellAtMs - brokeAtMs)} to recover`, tone: 'degraded' },
+  ];
 }

@@ -72,8 +72,8 @@ it('NOT_ENOUGH_REPLICAS errors get a separate "refused" phase of the outage, wit
     { name: 'writing', fromMs: 9000, toMs: 9100 },
   ]);
   // The leader is unchanged, so no time is spent on finding a new one.
-  const [alone] = reconstructOutages([mark(1500, 'error'), refusal], []);
-  expect(alone === undefined ? [] : splitOutageIntoPhases(alone, 9000)).toEqual([
+  const [withoutElection] = reconstructOutages([mark(1500, 'error'), refusal], []);
+  expect(withoutElection === undefined ? [] : splitOutageIntoPhases(withoutElection, 9000)).toEqual([
     { name: 'unanswered', fromMs: 1500, toMs: 2000 },
     { name: 'refused', fromMs: 2000, toMs: 9000 },
   ]);

@@ -40,7 +40,7 @@ export const outagePhaseLabels: Readonly<Record<OutagePhase['name'], string>> = 
 };
 
 /** How far back from the start of an outage to search for a related election. */
-const electionWithinMs = 60_000;
+const electionLookbackMs = 60_000;
 
 export function reconstructOutages(
   marks: readonly ClientTimelineEvent[],
@@ -53,13 +53,13 @@ export function reconstructOutages(
     const key = `${mark.client} ${mark.partition}`;
     const known = open.get(key);
     if (known === undefined && mark.kind !== 'error' && mark.kind !== 'failed') continue;
-    const own = [...(known ?? []), mark];
+    const outageMarks = [...(known ?? []), mark];
     if (mark.kind === 'recovered') {
       open.delete(key);
-      outages.push(outageOf(own, elections));
-    } else open.set(key, own);
+      outages.push(outageOf(outageMarks, elections));
+    } else open.set(key, outageMarks);
   }
-  for (const own of open.values()) outages.push(outageOf(own, elections));
+  for (const outageMarks of open.values()) outages.push(outageOf(outageMarks, elections));
   return outages.sort((a, b) => a.errorAtMs - b.errorAtMs);
 }
 
@@ -94,7 +94,7 @@ function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly Ele
 /**
  * Finds the election related to an outage that lasted from `errorAtMs` to `recoveredAtMs`: the partition's last
  * election before the recovery. Returns null if there is none, or if it preceded the outage by more than
- * `electionWithinMs`.
+ * `electionLookbackMs`.
  */
 function electionOf(
   partition: string,
@@ -107,9 +107,9 @@ function electionOf(
       ({ of, decidedAtMs, faultAtMs }) =>
         of === partition &&
         decidedAtMs <= (recoveredAtMs ?? Infinity) &&
-        decidedAtMs >= errorAtMs - electionWithinMs &&
+        decidedAtMs >= errorAtMs - electionLookbackMs &&
         // An election that was triggered by a fault long before the outage is unrelated to it.
-        (faultAtMs ?? decidedAtMs) >= errorAtMs - electionWithinMs,
+        (faultAtMs ?? decidedAtMs) >= errorAtMs - electionLookbackMs,
     ) ?? null
   );
 }

@@ -194,9 +194,9 @@ describe('FaultyDisk with delays', () => {
     expect(blockedMs).toBe(7);
     file.syncNow();
     expect(blockedMs).toBe(37);
-    const begunMs = nodeClock().monotonicMs();
+    const startMs = nodeClock().monotonicMs();
     await file.sync();
-    expect(nodeClock().monotonicMs() - begunMs).toBeGreaterThanOrEqual(30);
+    expect(nodeClock().monotonicMs() - startMs).toBeGreaterThanOrEqual(30);
     expect(blockedMs).toBe(37);
   });
 });

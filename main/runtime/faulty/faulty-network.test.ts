@@ -15,11 +15,11 @@ const clock = nodeClock();
 const peerId = 2;
 let listener: Listener;
 /** The connections accepted by the echo server, which plays the peer broker and echoes all text in upper case. */
-let echoes: Connection[];
+let serverConnections: Connection[];
 let network: FaultyNetwork;
 let opened: Connection[];
 
-class Side {
+class TestPeer {
   text = '';
   isClosed = false;
   drains = 0;
@@ -40,10 +40,10 @@ class Side {
 const isFromBroker = (first: Buffer): boolean => first.toString().startsWith('broker');
 
 beforeEach(async () => {
-  echoes = [];
+  serverConnections = [];
   opened = [];
   listener = await nodeNetwork().listen({ host, port: 0 }, (connection) => {
-    echoes.push(connection);
+    serverConnections.push(connection);
     connection.handle({
       onData: (chunk) => void connection.write([Buffer.from(chunk.toString().toUpperCase())]),
       onClose: () => undefined,
@@ -66,7 +66,7 @@ function faultyNetworkOn(linkClock: Clock): FaultyNetwork {
 
 afterEach(async () => {
   network.apply([]);
-  for (const each of [...opened, ...echoes]) each.destroy();
+  for (const each of [...opened, ...serverConnections]) each.destroy();
   await listener.close();
 });
 
@@ -76,10 +76,10 @@ const link = (
 ) => network.apply([{ peer, in: { ...faultFreeLink, ...change.in }, out: { ...faultFreeLink, ...change.out } }]);
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => void clock.at(clock.monotonicMs() + ms, resolve));
 
-async function connect(timeoutMs = 2000): Promise<Side> {
+async function connect(timeoutMs = 2000): Promise<TestPeer> {
   const connection = await network.connect({ host, port: listener.port, timeoutMs });
   opened.push(connection);
-  return new Side(connection);
+  return new TestPeer(connection);
 }
 
 async function until(condition: () => boolean): Promise<void> {
@@ -121,13 +121,13 @@ describe('a cut link', () => {
       onDrain: () => undefined,
     });
     const parts = ['A', 'B', 'C'].map((letter) => Buffer.alloc(100_000, letter));
-    await until(() => echoes.length === 1);
-    echoes[0]?.write(parts.slice(0, 1));
+    await until(() => serverConnections.length === 1);
+    serverConnections[0]?.write(parts.slice(0, 1));
     await until(() => total === 100_000);
     link({ in: { isCut: true } });
-    echoes[0]?.write(parts.slice(1, 2));
+    serverConnections[0]?.write(parts.slice(1, 2));
     await sleep(quietMs);
-    echoes[0]?.write(parts.slice(2));
+    serverConnections[0]?.write(parts.slice(2));
     await sleep(quietMs);
     expect(total).toBe(100_000);
     link({});
@@ -138,11 +138,11 @@ describe('a cut link', () => {
   it('cutting only the incoming direction of a dialed connection lets requests out, but holds responses until the link heals', async () => {
     const side = await connect();
     let receivedText = '';
-    await until(() => echoes.length === 1);
-    echoes[0]?.handle({
+    await until(() => serverConnections.length === 1);
+    serverConnections[0]?.handle({
       onData: (chunk) => {
         receivedText += chunk.toString();
-        echoes[0]?.write([Buffer.from('answer')]);
+        serverConnections[0]?.write([Buffer.from('answer')]);
       },
       onClose: () => undefined,
       onDrain: () => undefined,
@@ -158,9 +158,9 @@ describe('a cut link', () => {
 
   it('delays the peer’s close until the link heals', async () => {
     const side = await connect();
-    await until(() => echoes.length === 1);
+    await until(() => serverConnections.length === 1);
     link({ in: { isCut: true }, out: { isCut: true } });
-    echoes[0]?.destroy();
+    serverConnections[0]?.destroy();
     await sleep(quietMs);
     expect(side.isClosed).toBe(false);
     link({});
@@ -169,9 +169,13 @@ describe('a cut link', () => {
 
   it('the peer does not see a local close until the link heals', async () => {
     const side = await connect();
-    await until(() => echoes.length === 1);
+    await until(() => serverConnections.length === 1);
     let hasPeerSeenClose = false;
-    echoes[0]?.handle({ onData: () => undefined, onClose: () => (hasPeerSeenClose = true), onDrain: () => undefined });
+    serverConnections[0]?.handle({
+      onData: () => undefined,
+      onClose: () => (hasPeerSeenClose = true),
+      onDrain: () => undefined,
+    });
     link({ out: { isCut: true } });
     side.say('never');
     side.connection.destroy();
@@ -276,15 +280,15 @@ describe('a slow link', () => {
 
 describe('a link fault for clients', () => {
   it('applies only to connections that were not opened by a broker', async () => {
-    const served: Side[] = [];
+    const served: TestPeer[] = [];
     const brokerListener = await network.listen({ host, port: 0 }, (connection) => {
       opened.push(connection);
-      served.push(new Side(connection));
+      served.push(new TestPeer(connection));
     });
     const dial = async () => {
       const connection = await nodeNetwork().connect({ host, port: brokerListener.port, timeoutMs: 1000 });
       opened.push(connection);
-      return new Side(connection);
+      return new TestPeer(connection);
     };
     link({ in: { isCut: true }, out: { isCut: true } }, 'clients');
     const [broker, client] = [await dial(), await dial()];

@@ -60,10 +60,10 @@ export class FaultyNetwork implements Network {
     }
   }
 
-  listen(where: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener> {
+  listen(options: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener> {
     const { base, clock, isFromBroker, gate } = this.#options;
     const selectLink = (firstBytes: Buffer): DuplexLink | null => (isFromBroker(firstBytes) ? null : this.#clients);
-    return base.listen(where, (connection) =>
+    return base.listen(options, (connection) =>
       onConnection(new InterceptingConnection(new FaultyConnection(clock, connection, selectLink), gate)),
     );
   }

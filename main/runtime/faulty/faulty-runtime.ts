@@ -33,7 +33,7 @@ export type FaultyRuntime = {
    * Simulates a power loss by discarding unsynced data. With `torn`, a random part of that data survives. The process
    * must exit right after this call.
    */
-  losePower(how: { readonly torn: boolean }): { lostFiles: number; lostBytes: number };
+  losePower(options: { readonly torn: boolean }): { lostFiles: number; lostBytes: number };
 };
 
 export function createFaultyRuntime(base: Runtime, options: FaultyRuntimeOptions): FaultyRuntime {

@@ -10,25 +10,25 @@ import { MessageInterceptor, type InterceptedMessage } from './message-gate.ts';
 
 const host = '127.0.0.1';
 const clock = nodeClock();
-const fetch = 1;
-const metadata = 3;
+const fetchApiKey = 1;
+const metadataApiKey = 3;
 let gate: MessageInterceptor;
-let caught: InterceptedMessage[];
-let givenUp: string[];
+let intercepted: InterceptedMessage[];
+let abandoned: string[];
 let listener: Listener;
 /** The requests that the server received, as `client:correlationId`, and its disconnect events. */
-let heard: string[];
+let received: string[];
 let dialled: Connection[];
 
 beforeEach(async () => {
-  caught = [];
-  givenUp = [];
-  heard = [];
+  intercepted = [];
+  abandoned = [];
+  received = [];
   dialled = [];
   gate = new MessageInterceptor({
     senderOf: (clientId) => (clientId === 'app' ? null : clientId?.startsWith('broker-') ? 2 : 'clients'),
-    onIntercepted: (message) => caught.push({ ...message, frame: Buffer.from(message.frame) }),
-    onSenderClosed: (holdId) => givenUp.push(holdId),
+    onIntercepted: (message) => intercepted.push({ ...message, frame: Buffer.from(message.frame) }),
+    onSenderClosed: (holdId) => abandoned.push(holdId),
   });
   listener = await nodeNetwork().listen({ host, port: 0 }, (connection) =>
     serve(new InterceptingConnection(connection, gate)),
@@ -42,9 +42,9 @@ afterEach(async () => {
 
 /** Responds to each request with its correlation id. */
 function serve(connection: Connection): void {
-  // Keep a reference to the current test's `heard` list, so that a late disconnect is not added to the next test's
+  // Keep a reference to the current test's `received` list, so that a late disconnect is not added to the next test's
   // list.
-  const testEvents = heard;
+  const testEvents = received;
   let unread = Buffer.alloc(0);
   let name = '';
   connection.handle({
@@ -102,7 +102,7 @@ async function dial(name: string): Promise<TestClient> {
 async function until(condition: () => boolean): Promise<void> {
   const giveUpMs = clock.monotonicMs() + 5000;
   while (!condition()) {
-    if (clock.monotonicMs() > giveUpMs) throw new Error(`not within 5 s; heard: ${heard.join(', ')}`);
+    if (clock.monotonicMs() > giveUpMs) throw new Error(`not within 5 s; heard: ${received.join(', ')}`);
     await new Promise<void>((resolve) => void clock.soon(resolve));
   }
 }
@@ -111,7 +111,7 @@ const holdFault = (change: Partial<BrokerMessageHoldFault> = {}): BrokerMessageH
   holdId: 'one',
   peer: 'everyone',
   clientId: null,
-  apiKey: fetch,
+  apiKey: fetchApiKey,
   message: 'request',
   ...change,
 });
@@ -119,16 +119,20 @@ const holdFault = (change: Partial<BrokerMessageHoldFault> = {}): BrokerMessageH
 test('a held request delays later requests on its connection, but not those on other connections', async () => {
   const [shop, billing] = [await dial('shop'), await dial('billing')];
   gate.apply([holdFault()]);
-  shop.ask(metadata, 1);
-  shop.ask(fetch, 2);
-  shop.ask(metadata, 3);
-  await until(() => caught.length === 1 && heard.length === 1);
-  expect(caught[0]).toMatchObject({ holdId: 'one', from: 'clients', request: { clientId: 'shop', correlationId: 2 } });
-  expect(caught[0]?.frame.length).toBe(caught[0]?.frameBytes);
+  shop.ask(metadataApiKey, 1);
+  shop.ask(fetchApiKey, 2);
+  shop.ask(metadataApiKey, 3);
+  await until(() => intercepted.length === 1 && received.length === 1);
+  expect(intercepted[0]).toMatchObject({
+    holdId: 'one',
+    from: 'clients',
+    request: { clientId: 'shop', correlationId: 2 },
+  });
+  expect(intercepted[0]?.frame.length).toBe(intercepted[0]?.frameBytes);
   // Each `hold` fault intercepts only one message, so this request passes.
-  billing.ask(fetch, 4);
+  billing.ask(fetchApiKey, 4);
   await until(() => billing.answers.length === 1);
-  expect(heard).toEqual(['shop:1', 'billing:4']);
+  expect(received).toEqual(['shop:1', 'billing:4']);
   gate.apply([]);
   await until(() => shop.answers.length === 3);
   expect(shop.answers).toEqual([1, 2, 3]);
@@ -137,22 +141,22 @@ test('a held request delays later requests on its connection, but not those on o
 test('intercepts a request even if it arrives one byte at a time', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault()]);
-  shop.ask(metadata, 1, 1);
-  shop.ask(fetch, 2, 1);
-  await until(() => caught.length === 1 && heard.length === 1);
+  shop.ask(metadataApiKey, 1, 1);
+  shop.ask(fetchApiKey, 2, 1);
+  await until(() => intercepted.length === 1 && received.length === 1);
   gate.apply([]);
   await until(() => shop.answers.length === 2);
-  expect(heard).toEqual(['shop:1', 'shop:2']);
+  expect(received).toEqual(['shop:1', 'shop:2']);
 });
 
 test('holds a response after its request was handled, and queues later responses behind it', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault({ message: 'answer' })]);
-  shop.ask(metadata, 1);
-  shop.ask(fetch, 2);
-  shop.ask(metadata, 3);
-  await until(() => heard.length === 3 && shop.answers.length === 1);
-  expect(caught[0]?.frame).toEqual(Buffer.from([0, 0, 0, 2]));
+  shop.ask(metadataApiKey, 1);
+  shop.ask(fetchApiKey, 2);
+  shop.ask(metadataApiKey, 3);
+  await until(() => received.length === 3 && shop.answers.length === 1);
+  expect(intercepted[0]?.frame).toEqual(Buffer.from([0, 0, 0, 2]));
   expect(shop.answers).toEqual([1]);
   gate.apply([]);
   await until(() => shop.answers.length === 3);
@@ -161,40 +165,40 @@ test('holds a response after its request was handled, and queues later responses
 test('dropping a held request discards the request and closes its connection', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault()]);
-  shop.ask(fetch, 1);
-  await until(() => caught.length === 1);
+  shop.ask(fetchApiKey, 1);
+  await until(() => intercepted.length === 1);
   gate.drop('one');
-  await until(() => shop.isClosed && heard.length === 1);
-  expect(heard).toEqual([' left']);
+  await until(() => shop.isClosed && received.length === 1);
+  expect(received).toEqual([' left']);
   // The injected fault intercepts only one message, so the next request passes.
-  const again = await dial('shop');
-  again.ask(fetch, 2);
-  await until(() => again.answers.length === 1);
+  const secondClient = await dial('shop');
+  secondClient.ask(fetchApiKey, 2);
+  await until(() => secondClient.answers.length === 1);
 });
 
 test('a held request is still delivered after its sender has disconnected', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault()]);
-  shop.ask(fetch, 1);
-  await until(() => caught.length === 1);
+  shop.ask(fetchApiKey, 1);
+  await until(() => intercepted.length === 1);
   shop.connection.destroy();
-  await until(() => givenUp.length === 1);
-  expect(heard).toEqual([]);
+  await until(() => abandoned.length === 1);
+  expect(received).toEqual([]);
   gate.apply([]);
-  expect(heard).toEqual(['shop:1', 'shop left']);
+  expect(received).toEqual(['shop:1', 'shop left']);
 });
 
 test("a fault intercepts requests from Highwater's own clients only if it names their client id", async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([holdFault({ holdId: 'broker', peer: 2 }), holdFault({ holdId: 'shop', clientId: 'shop' })]);
-  app.ask(fetch, 1);
+  app.ask(fetchApiKey, 1);
   await until(() => app.answers.length === 1);
-  shop.ask(fetch, 2);
-  await until(() => caught.length === 1);
-  broker.ask(fetch, 3);
-  await until(() => caught.length === 2);
-  expect(caught.map(({ holdId }) => holdId)).toEqual(['shop', 'broker']);
+  shop.ask(fetchApiKey, 2);
+  await until(() => intercepted.length === 1);
+  broker.ask(fetchApiKey, 3);
+  await until(() => intercepted.length === 2);
+  expect(intercepted.map(({ holdId }) => holdId)).toEqual(['shop', 'broker']);
   gate.apply([holdFault({ holdId: 'app', clientId: 'app' })]);
-  app.ask(fetch, 4);
-  await until(() => caught.length === 3);
+  app.ask(fetchApiKey, 4);
+  await until(() => intercepted.length === 3);
 });

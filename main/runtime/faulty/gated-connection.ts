@@ -195,11 +195,11 @@ export class InterceptingConnection implements Connection {
     this.#heldResponse = null;
     const unsent = this.#unsent;
     this.#unsent = [];
-    const isTaken = this.#base.write(unsent);
+    const isAccepted = this.#base.write(unsent);
     if (this.#mustEnd) this.#base.end();
     // Signal drain now if the underlying connection accepted the write without backpressure. Otherwise that connection
     // signals drain itself later.
-    else if (isTaken) this.#receivers?.onDrain();
+    else if (isAccepted) this.#receivers?.onDrain();
   }
 
   /** TCP cannot skip a message, so dropping one breaks the connection. */

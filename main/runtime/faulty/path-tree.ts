@@ -83,9 +83,9 @@ export class PathTree<T extends number | object> {
         branch = next;
         continue;
       }
-      const made: Branch<T> = new Map();
-      branch.set(copyString(each), made);
-      branch = made;
+      const newBranch: Branch<T> = new Map();
+      branch.set(copyString(each), newBranch);
+      branch = newBranch;
     }
     this.#last = { path, branch };
     return branch;
@@ -95,9 +95,9 @@ export class PathTree<T extends number | object> {
     const known = this.#sharedNames.get(name);
     if (known !== undefined) return known;
     if (this.#sharedNames.size >= sharedNamesMax) this.#sharedNames.clear();
-    const own = copyString(name);
-    this.#sharedNames.set(own, own);
-    return own;
+    const copy = copyString(name);
+    this.#sharedNames.set(copy, copy);
+    return copy;
   }
 }
 

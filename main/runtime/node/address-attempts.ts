@@ -4,7 +4,7 @@
 
 /** Returns socket options that give each address a third of the connection timeout, but at least Node's default. */
 export function buildPerAddressTimeoutOptions(timeoutMs: number): { readonly autoSelectFamilyAttemptTimeout: number } {
-  return { autoSelectFamilyAttemptTimeout: Math.max(usualMs, Math.floor(timeoutMs / 3)) };
+  return { autoSelectFamilyAttemptTimeout: Math.max(defaultAttemptTimeoutMs, Math.floor(timeoutMs / 3)) };
 }
 
-const usualMs = 250;
+const defaultAttemptTimeoutMs = 250;

@@ -4,24 +4,27 @@ import { blockProcess } from './block.ts';
 import { nodeClock } from './node-clock.ts';
 import { EventLoopMonitor } from './event-loop-monitor.ts';
 
-test.each(['at', 'soon'] as const)('longestMs includes the time spent in a blocking clock.%s callback', async (how) => {
-  const monitor = new EventLoopMonitor();
-  const clock = monitor.instrumentClock(nodeClock());
-  const before = monitor.longestMs;
-  const work = (done: () => void) => (): void => {
-    blockProcess(60);
-    done();
-  };
-  await new Promise<void>((done) => {
-    if (how === 'soon') clock.soon(work(done));
-    else clock.at(clock.monotonicMs(), work(done));
-  });
-  // Wait for the next event-loop iteration, because the monitor records an iteration's duration only after the
-  // iteration has ended.
-  await new Promise((resolve) => setImmediate(resolve));
-  expect(before).toBe(0);
-  expect(monitor.longestMs).toBeGreaterThanOrEqual(59);
-});
+test.each(['at', 'soon'] as const)(
+  'longestMs includes the time spent in a blocking clock.%s callback',
+  async (method) => {
+    const monitor = new EventLoopMonitor();
+    const clock = monitor.instrumentClock(nodeClock());
+    const before = monitor.longestMs;
+    const work = (done: () => void) => (): void => {
+      blockProcess(60);
+      done();
+    };
+    await new Promise<void>((done) => {
+      if (method === 'soon') clock.soon(work(done));
+      else clock.at(clock.monotonicMs(), work(done));
+    });
+    // Wait for the next event-loop iteration, because the monitor records an iteration's duration only after the
+    // iteration has ended.
+    await new Promise((resolve) => setImmediate(resolve));
+    expect(before).toBe(0);
+    expect(monitor.longestMs).toBeGreaterThanOrEqual(59);
+  },
+);
 
 test('longestMs reports a recent stall once an older, longer one is outside the measurement window', () => {
   let nowMs = 0;

@@ -13,14 +13,14 @@ const zfs = 0x2fc12fc1;
  */
 const overlay = 0x794c7630;
 
-const onDevice = new Set(Object.values(kinds));
-const localTypes = new Set([...onDevice, zfs, overlay]);
+const directStorageTypes = new Set(Object.values(kinds));
+const localTypes = new Set([...directStorageTypes, zfs, overlay]);
 
 /**
  * Whether this file system type stores its data directly on this machine, such as ext4 or XFS. Only for these types is
  * a sync of the whole file system trusted to flush all writes and report failures.
  */
-export const isDeviceBackedFsType = (type: number): boolean => onDevice.has(type);
+export const isDeviceBackedFsType = (type: number): boolean => directStorageTypes.has(type);
 
 /**
  * Whether this type of file system is known to be local, so that unsynced writes are lost only if this machine goes

@@ -2,30 +2,30 @@ import { expect, test } from 'vitest';
 import { retryWhileInUse } from './files-in-use.ts';
 
 /** Returns an action that fails `times` times with the given error code. */
-function heldFor(times: number, code = 'EPERM'): { tries: number; action: () => void } {
-  const held = {
+function failingAction(times: number, code = 'EPERM'): { tries: number; action: () => void } {
+  const attempt = {
     tries: 0,
     action: () => {
-      if (held.tries++ < times) throw Object.assign(new Error('operation not permitted'), { code });
+      if (attempt.tries++ < times) throw Object.assign(new Error('operation not permitted'), { code });
     },
   };
-  return held;
+  return attempt;
 }
 
 test('on Windows, retries until another program has released the file', () => {
-  const held = heldFor(4);
+  const attempt = failingAction(4);
   let waitedMs = 0;
-  retryWhileInUse(held.action, true, (ms) => (waitedMs += ms));
-  expect([held.tries, waitedMs]).toEqual([5, 18]);
+  retryWhileInUse(attempt.action, true, (ms) => (waitedMs += ms));
+  expect([attempt.tries, waitedMs]).toEqual([5, 18]);
 });
 
 test('retryWhileInUse retries only file-in-use errors, only on Windows, and for less than a second', () => {
   const waits: number[] = [];
   const wait = (ms: number): void => void waits.push(ms);
-  expect(() => retryWhileInUse(heldFor(100).action, true, wait)).toThrow('not permitted');
+  expect(() => retryWhileInUse(failingAction(100).action, true, wait)).toThrow('not permitted');
   expect(waits.reduce((sum, ms) => sum + ms, 0)).toBeLessThan(1000);
   waits.length = 0;
-  expect(() => retryWhileInUse(heldFor(1, 'ENOENT').action, true, wait)).toThrow('not permitted');
-  expect(() => retryWhileInUse(heldFor(1).action, false, wait)).toThrow('not permitted');
+  expect(() => retryWhileInUse(failingAction(1, 'ENOENT').action, true, wait)).toThrow('not permitted');
+  expect(() => retryWhileInUse(failingAction(1).action, false, wait)).toThrow('not permitted');
   expect(waits).toEqual([]);
 });

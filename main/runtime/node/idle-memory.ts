@@ -43,23 +43,23 @@ export function releaseMemoryWhenIdle(floorBytes = 0): void {
     if (!isIdle) return;
     if (--checksUntilShrink === 0) {
       void collect?.({ type: 'minor' });
-      keptBytes = heldBytes();
+      keptBytes = allocatedBytes();
     }
-    if (heldBytes() < Math.max(floorBytes, keptBytes + growthBytesMin, keptBytes * growthMin)) return;
+    if (allocatedBytes() < Math.max(floorBytes, keptBytes + growthBytesMin, keptBytes * growthMin)) return;
     collect ??= exposedCollector();
     // Make V8 defragment the heap. Otherwise it keeps partly empty pages, which wasted a quarter of all memory in a
     // test with ten thousand partitions.
     setFlagsFromString('--compact-on-every-full-gc');
     void collect();
     setFlagsFromString('--no-compact-on-every-full-gc');
-    keptBytes = heldBytes();
+    keptBytes = allocatedBytes();
     checksUntilShrink = shrinkAfterChecks;
   };
   setInterval(check, checkIntervalMs).unref();
 }
 
 /** The heap size plus the Buffer memory outside the heap. */
-function heldBytes(): number {
+function allocatedBytes(): number {
   const { total_heap_size: heap, external_memory: buffers } = getHeapStatistics();
   return heap + buffers;
 }

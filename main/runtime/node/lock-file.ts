@@ -71,7 +71,7 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileDependen
     // partly written lock file. Without hard links, it is copied instead.
     writeFileSync(temporaryPath, content, { mode: 0o600 });
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
-      if (linkIfFree(temporaryPath, path, operations)) return heldLock(path, content, guard);
+      if (linkIfFree(temporaryPath, path, operations)) return createLockHandle(path, content, guard);
       removeIfStale(path, operations);
     }
     throw new DiskError('busy', path, `${path}: several processes are competing for this lock; try again`);
@@ -126,20 +126,20 @@ function removeIfStale(path: string, operations: LockFileDependencies): void {
   if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
   // Another process may have replaced the stale lock with its own since the check above. Move the lock file aside
   // instead of deleting it, and put it back if its content has changed.
-  const aside = `${path}.stale.${process.pid}`;
+  const stalePath = `${path}.stale.${process.pid}`;
   try {
-    retryWhileInUse(() => renameSync(path, aside));
+    retryWhileInUse(() => renameSync(path, stalePath));
   } catch (error) {
     if (systemErrorCode(error) === 'ENOENT') return;
     throw error;
   }
-  if (readIfPresent(aside) !== content) linkIfFree(aside, path, operations);
-  remove(aside);
+  if (readIfPresent(stalePath) !== content) linkIfFree(stalePath, path, operations);
+  remove(stalePath);
   const guard = parseGuardFilePath(content, path);
   if (guard !== null) remove(guard);
 }
 
-function heldLock(path: string, content: string, guard: { release(): void } | null): { release(): void } {
+function createLockHandle(path: string, content: string, guard: { release(): void } | null): { release(): void } {
   const release = (): void => {
     process.removeListener('exit', release);
     if (readIfPresent(path) === content) remove(path);

@@ -24,7 +24,7 @@ export type GuardFileOperations = {
  * The `open` flags that lock a file on each platform. Node passes them to the system, but has no constants for most of
  * them.
  */
-const locking = {
+const lockFlagsByPlatform = {
   // UV_FS_O_EXLOCK opens the file without sharing it, so that any other open fails.
   win32: { holdFlags: 0x1000_0000, probeFlags: 0, heldCode: 'EBUSY' },
   // O_EXLOCK and O_SHLOCK, each with O_NONBLOCK. `probeFlags` tests whether the file is locked. It takes a shared lock,
@@ -32,12 +32,13 @@ const locking = {
   darwin: { holdFlags: 0x20 | 0x4, probeFlags: 0x10 | 0x4, heldCode: 'EAGAIN' },
 } as const;
 
-const system = process.platform === 'win32' || process.platform === 'darwin' ? locking[process.platform] : null;
+const platformLockFlags =
+  process.platform === 'win32' || process.platform === 'darwin' ? lockFlagsByPlatform[process.platform] : null;
 
-export const nativeGuardFileOperations: GuardFileOperations = { hold, stateOf };
+export const nativeGuardFileOperations: GuardFileOperations = { hold: acquire, stateOf };
 
-function hold(path: string): { release(): void } | null {
-  if (system === null) return null;
+function acquire(path: string): { release(): void } | null {
+  if (platformLockFlags === null) return null;
   let descriptor: number | null = null;
   const release = (): void => {
     if (descriptor !== null) closeSync(descriptor);
@@ -45,7 +46,7 @@ function hold(path: string): { release(): void } | null {
     retryWhileInUse(() => rmSync(path, { force: true }));
   };
   try {
-    descriptor = openSync(path, constants.O_CREAT | constants.O_RDWR | system.holdFlags, 0o600);
+    descriptor = openSync(path, constants.O_CREAT | constants.O_RDWR | platformLockFlags.holdFlags, 0o600);
   } catch {
     // The file system may not support OS-level locks, so continue without one. Any other problem surfaces when the
     // caller writes its lock file to the same directory.
@@ -58,11 +59,11 @@ function hold(path: string): { release(): void } | null {
 }
 
 function stateOf(path: string): GuardFileState {
-  if (system === null) return 'unknown';
+  if (platformLockFlags === null) return 'unknown';
   try {
-    closeSync(openSync(path, constants.O_RDONLY | system.probeFlags));
+    closeSync(openSync(path, constants.O_RDONLY | platformLockFlags.probeFlags));
     return 'abandoned';
   } catch (error) {
-    return systemErrorCode(error) === system.heldCode ? 'held' : 'unknown';
+    return systemErrorCode(error) === platformLockFlags.heldCode ? 'held' : 'unknown';
   }
 }

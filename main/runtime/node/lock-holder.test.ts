@@ -27,16 +27,16 @@ afterEach(async () => {
 
 /** Simulates Windows without PowerShell: files can be locked, but process start times are unknown. */
 function windows() {
-  const held = new Set<string>();
+  const lockedFiles = new Set<string>();
   const guards: GuardFileOperations = {
     hold: (guard) => {
       writeFileSync(guard, '');
-      held.add(guard);
-      return { release: () => void (held.delete(guard) && rmSync(guard)) };
+      lockedFiles.add(guard);
+      return { release: () => void (lockedFiles.delete(guard) && rmSync(guard)) };
     },
-    stateOf: (guard) => (held.has(guard) ? 'held' : existsSync(guard) ? 'abandoned' : 'unknown'),
+    stateOf: (guard) => (lockedFiles.has(guard) ? 'held' : existsSync(guard) ? 'abandoned' : 'unknown'),
   };
-  return { means: { guards, startedMs: () => null }, killHolder: () => held.clear() };
+  return { means: { guards, startedMs: () => null }, killHolder: () => lockedFiles.clear() };
 }
 
 test("takes over a lock file whose owner has died, even if the owner's pid is in use again", () => {

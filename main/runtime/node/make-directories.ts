@@ -13,8 +13,8 @@ export function makeDirectories(path: string, mode = 0o777): string | null {
     if (systemErrorCode(error) !== 'ENOENT' || dirname(path) === path) throw error;
   }
   const first = makeDirectories(dirname(path), mode);
-  const made = makeOne(path, mode);
-  return first ?? made;
+  const createdPath = makeOne(path, mode);
+  return first ?? createdPath;
 }
 
 function makeOne(path: string, mode: number): string | null {

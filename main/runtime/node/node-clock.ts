@@ -8,7 +8,7 @@ import type { Clock, Timer } from '../runtime.ts';
 
 /** setTimeout's delay is limited to 31 bits, so later deadlines are reached in several steps. */
 const timeoutMsMax = 0x7fffffff;
-const longFromMs = 50;
+const longDelayThresholdMs = 50;
 
 /**
  * How many times `sampleOriginMs` is called. The highest result is used, because a result is too low if the process is
@@ -34,7 +34,7 @@ export function nodeClock(): Clock {
       let timeout: NodeJS.Timeout;
       const arm = (): NodeJS.Timeout => {
         const leftMs = Math.max(Math.ceil(deadlineMs - monotonicMs()), 0);
-        return setTimeout(fire, Math.min(leftMs < longFromMs ? leftMs : leftMs + 1, timeoutMsMax));
+        return setTimeout(fire, Math.min(leftMs < longDelayThresholdMs ? leftMs : leftMs + 1, timeoutMsMax));
       };
       const fire = (): void => {
         if (monotonicMs() < deadlineMs) timeout = arm();

@@ -69,8 +69,8 @@ export class NodeConnection implements Connection {
     const socket = this.#socket;
     if (!socket.writable) return false;
     if (chunks.length === 1) {
-      const [only] = chunks;
-      if (only !== undefined) socket.write(only);
+      const [singleChunk] = chunks;
+      if (singleChunk !== undefined) socket.write(singleChunk);
     } else {
       socket.cork();
       for (const chunk of chunks) socket.write(chunk);

@@ -100,10 +100,10 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
   if (protocol !== 'https:' && protocol !== 'http:') {
     throw new NetworkError('unreachable', `${protocol}// is neither http:// nor https://`);
   }
-  if (isCloudMetadataAddress(hostname)) throw metadataRefused(hostname);
+  if (isCloudMetadataAddress(hostname)) throw metadataAddressError(hostname);
   const proxy = selectProxy(request.url);
   if (proxy !== null) {
-    if (isCloudMetadataAddress(proxy.hostname)) throw metadataRefused(proxy.hostname);
+    if (isCloudMetadataAddress(proxy.hostname)) throw metadataAddressError(proxy.hostname);
     await rejectMetadataAlias(normalizeHostName(request.url));
   }
   for (;;) {
@@ -139,7 +139,7 @@ function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse
           });
     // Reject on timeout directly instead of waiting for the request's error event. Node emits that event only once the
     // request has a socket, which can be much later if a proxy tunnel is still being opened.
-    signal.addEventListener('abort', () => reject(timedOut(url, timeoutMs)));
+    signal.addEventListener('abort', () => reject(timeoutError(url, timeoutMs)));
     outgoing.on('response', (response) => {
       const { statusCode: status = 0, headers: received } = response;
       textOf(response, bytesMax).then((text) => {
@@ -178,7 +178,7 @@ const checkedLookup: LookupFunction = (host, options, callback) => {
     const addresses = typeof found === 'string' ? [found] : (found ?? []).map(({ address }) => address);
     const metadata =
       error === null ? addresses.find((each) => isIP(each) !== 0 && isCloudMetadataAddress(each)) : undefined;
-    callback(metadata === undefined ? error : metadataRefused(host), found, family);
+    callback(metadata === undefined ? error : metadataAddressError(host), found, family);
   });
 };
 
@@ -194,17 +194,17 @@ function rejectMetadataAlias(host: string): Promise<void> {
   });
 }
 
-function timedOut({ host }: URL, timeoutMs: number, cause?: Error): NetworkError {
+function timeoutError({ host }: URL, timeoutMs: number, cause?: Error): NetworkError {
   return new NetworkError('timeout', `${host} did not respond within ${timeoutMs} ms`, cause);
 }
 
-function metadataRefused(host: string): NetworkError {
+function metadataAddressError(host: string): NetworkError {
   return new NetworkError('refused', `${host} is a cloud metadata service, which Highwater never contacts`);
 }
 
 function networkErrorOf(error: Error, url: URL, timeoutMs: number): NetworkError {
   if (error instanceof NetworkError) return error;
-  if (error.name === 'TimeoutError' || error.name === 'AbortError') return timedOut(url, timeoutMs, error);
+  if (error.name === 'TimeoutError' || error.name === 'AbortError') return timeoutError(url, timeoutMs, error);
   const { host } = url;
   const code = systemErrorCode(error);
   if (code === 'ECONNREFUSED') return new NetworkError('refused', `nothing is listening on ${host}`, error);

@@ -6,14 +6,14 @@ import { nodeNetwork } from './node-network.ts';
 
 const host = '127.0.0.1';
 
-type Side = {
+type TestPeer = {
   readonly connection: Connection;
   readonly chunks: Buffer[];
   closed: Promise<Error | null>;
   drained: () => number;
 };
 
-function take(connection: Connection, onBytes: (total: number) => void = () => undefined): Side {
+function attachPeer(connection: Connection, onBytes: (total: number) => void = () => undefined): TestPeer {
   const chunks: Buffer[] = [];
   let total = 0;
   let drains = 0;
@@ -31,27 +31,27 @@ function take(connection: Connection, onBytes: (total: number) => void = () => u
   return { connection, chunks, closed, drained: () => drains };
 }
 
-async function pair(network: Network): Promise<{
+async function connectPair(network: Network): Promise<{
   listener: Listener;
-  near: Side;
-  far: Side;
+  near: TestPeer;
+  far: TestPeer;
   bytesAtFar: (count: number) => Promise<void>;
 }> {
   const waits: { count: number; resolve: () => void }[] = [];
   let total = 0;
-  let accept: (side: Side) => void = () => undefined;
-  const accepted = new Promise<Side>((resolve) => {
+  let accept: (side: TestPeer) => void = () => undefined;
+  const accepted = new Promise<TestPeer>((resolve) => {
     accept = resolve;
   });
   const listener = await network.listen({ host, port: 0 }, (connection) => {
     accept(
-      take(connection, (received) => {
+      attachPeer(connection, (received) => {
         total = received;
         for (const wait of waits) if (total >= wait.count) wait.resolve();
       }),
     );
   });
-  const near = take(await network.connect({ host, port: listener.port, timeoutMs: 5000 }));
+  const near = attachPeer(await network.connect({ host, port: listener.port, timeoutMs: 5000 }));
   const bytesAtFar = (count: number): Promise<void> =>
     new Promise((resolve) => (total >= count ? resolve() : waits.push({ count, resolve })));
   return { listener, near, far: await accepted, bytesAtFar };
@@ -61,7 +61,7 @@ describe.each(['reused-buffer', 'stream'] as const)('nodeNetwork with the %s rec
   const network = nodeNetwork({ receive });
 
   it('carries bytes in order in both directions, and ends without an error on either side', async () => {
-    const { listener, near, far, bytesAtFar } = await pair(network);
+    const { listener, near, far, bytesAtFar } = await connectPair(network);
     const sent = Array.from({ length: 200 }, (_, index) => Buffer.alloc(5000, index));
     near.connection.write(sent);
     await bytesAtFar(1_000_000);
@@ -79,21 +79,21 @@ describe.each(['reused-buffer', 'stream'] as const)('nodeNetwork with the %s rec
     const sent = Buffer.from(Array.from({ length: 3_000_000 }, (_, index) => index % 251));
     const received = Buffer.alloc(sent.length);
     let total = 0;
-    let whenAll: () => void = () => undefined;
-    const all = new Promise<void>((resolve) => (whenAll = resolve));
+    let resolveAllReceived: () => void = () => undefined;
+    const all = new Promise<void>((resolve) => (resolveAllReceived = resolve));
     const listener = await network.listen({ host, port: 0 }, (connection) => {
       connection.handle({
         onData: (chunk) => {
           if (chunk.buffer !== received.buffer) chunk.copy(received, total);
           total += chunk.length;
-          if (total === sent.length) whenAll();
+          if (total === sent.length) resolveAllReceived();
         },
         nextReadBuffer: () => (total === sent.length ? null : received.subarray(total)),
         onClose: () => undefined,
         onDrain: () => undefined,
       });
     });
-    const near = take(await network.connect({ host, port: listener.port, timeoutMs: 5000 }));
+    const near = attachPeer(await network.connect({ host, port: listener.port, timeoutMs: 5000 }));
     near.connection.write([sent]);
     await all;
     expect(received.equals(sent)).toBe(true);
@@ -102,7 +102,7 @@ describe.each(['reused-buffer', 'stream'] as const)('nodeNetwork with the %s rec
   });
 
   it('write returns false while the reader is paused, and drain fires after it resumes', async () => {
-    const { listener, near, far, bytesAtFar } = await pair(network);
+    const { listener, near, far, bytesAtFar } = await connectPair(network);
     far.connection.pause();
     const chunk = Buffer.alloc(1024 * 1024);
     let count = 1;
@@ -119,7 +119,7 @@ describe.each(['reused-buffer', 'stream'] as const)('nodeNetwork with the %s rec
   });
 
   it('reports a destroyed connection as closed to the peer', async () => {
-    const { listener, near, far } = await pair(network);
+    const { listener, near, far } = await connectPair(network);
     far.connection.destroy();
     await Promise.all([near.closed, far.closed]);
     expect(near.connection.write([Buffer.from('x')])).toBe(false);
@@ -127,13 +127,13 @@ describe.each(['reused-buffer', 'stream'] as const)('nodeNetwork with the %s rec
   });
 
   it('a closed listener refuses connections and frees its port', async () => {
-    const { listener, near } = await pair(network);
+    const { listener, near } = await connectPair(network);
     await listener.close();
     const connecting = network.connect({ host, port: listener.port, timeoutMs: 1000 });
     await expect(connecting).rejects.toMatchObject({ name: 'NetworkError', code: 'refused' });
-    const again = await network.listen({ host, port: listener.port }, () => undefined);
-    expect(again.port).toBe(listener.port);
-    await again.close();
+    const reopened = await network.listen({ host, port: listener.port }, () => undefined);
+    expect(reopened.port).toBe(listener.port);
+    await reopened.close();
     near.connection.destroy();
   });
 

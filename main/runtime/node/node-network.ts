@@ -31,22 +31,22 @@ function bufferSource(): BufferSource {
   return () => shared;
 }
 
-type Reading = { readonly buffers: BufferSource; readonly onReceive: () => void };
+type ReadOptions = { readonly buffers: BufferSource; readonly onReceive: () => void };
 
 /**
  * Creates the `onread` option for a new socket. The NodeConnection that receives the data needs the socket first, so
  * create the socket, then the connection, and pass the connection to `deliverTo`.
  */
-function receiving(
+function createOnReadOption(
   buffers: BufferSource,
   onReceive: () => void,
 ): { onread: OnReadOpts; deliverTo(connection: NodeConnection): void } {
   let target: NodeConnection | null = null;
-  const own = buffers();
+  const defaultBuffer = buffers();
   return {
     onread: {
       // Node calls this before the first read and after every read.
-      buffer: () => target?.nextReadBuffer() ?? own,
+      buffer: () => target?.nextReadBuffer() ?? defaultBuffer,
       callback: (count, buffer) => {
         onReceive();
         target?.receive(Buffer.from(buffer.buffer, buffer.byteOffset, count));
@@ -79,25 +79,29 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
   const accept = options.receive === 'stream' ? fromStream : adopt;
   const { privateSockets } = options;
   return {
-    listen: (where, onConnection) => {
-      const { tls } = where;
+    listen: (listenOptions, onConnection) => {
+      const { tls } = listenOptions;
       if (tls === undefined) {
-        const path = prepareListenerSocketPath(privateSockets, where.port);
-        return listen(where, (socket) => onConnection(accept(socket, buffers, onReceive)), path);
+        const path = prepareListenerSocketPath(privateSockets, listenOptions.port);
+        return listen(listenOptions, (socket) => onConnection(accept(socket, buffers, onReceive)), path);
       }
       const acceptor = new TlsAcceptor(requireNodeTlsContext(tls));
-      return listen(where, (socket) => acceptor.accept(socket, onConnection)).then((listener) => ({
+      return listen(listenOptions, (socket) => acceptor.accept(socket, onConnection)).then((listener) => ({
         ...listener,
         changeTls: (changed) => acceptor.use(requireNodeTlsContext(changed)),
       }));
     },
-    connect: (where) => {
-      const { tls } = where;
+    connect: (connectOptions) => {
+      const { tls } = connectOptions;
       if (tls === undefined || tls === null) {
-        return connect(where, { buffers, onReceive }, findUnixSocketPath(privateSockets?.directory, where.port));
+        return connect(
+          connectOptions,
+          { buffers, onReceive },
+          findUnixSocketPath(privateSockets?.directory, connectOptions.port),
+        );
       }
       if (!(tls instanceof NodeClientTlsContext)) throw new TypeError('the TLS context belongs to another network');
-      return connectOverTls(where, tls);
+      return connectOverTls(connectOptions, tls);
     },
     tlsContext: (tls) => new NodeTlsContext(tls),
     clientTlsContext: (tls) => new NodeClientTlsContext(tls),
@@ -118,8 +122,8 @@ async function listen(
   return new Promise((resolve, reject) => {
     const server = createServer({ pauseOnConnect: true, noDelay: true }, onSocket);
     server.once('error', (error) => reject(listenError(error, options)));
-    const where = path === null ? { host: options.host, port: options.port } : { path };
-    server.listen({ ...where, backlog: backlogMax, exclusive: true }, () => {
+    const bindTarget = path === null ? { host: options.host, port: options.port } : { path };
+    server.listen({ ...bindTarget, backlog: backlogMax, exclusive: true }, () => {
       // Once the server is listening, an error (such as running out of file descriptors) affects only one incoming
       // connection. Keep the listener open.
       server.removeAllListeners('error');
@@ -160,7 +164,7 @@ function adopt(accepted: Socket, buffers: BufferSource, onReceive: () => void): 
   if (handle === null || handle === undefined) return fromStream(accepted, buffers, onReceive);
   holder._handle = null;
   accepted.destroy();
-  const { onread, deliverTo } = receiving(buffers, onReceive);
+  const { onread, deliverTo } = createOnReadOption(buffers, onReceive);
   const socket = new Socket({ handle, onread, writableHighWaterMark: writeBufferBytesMax } as ConstructorParameters<
     typeof Socket
   >[0]);
@@ -180,10 +184,10 @@ function fromStream(accepted: Socket, _buffers: BufferSource, onReceive: () => v
   return connection;
 }
 
-function connect(options: SocketConnectOptions, reading: Reading, path: string | null): Promise<Connection> {
+function connect(options: SocketConnectOptions, reading: ReadOptions, path: string | null): Promise<Connection> {
   return new Promise((resolve, reject) => {
-    const { onread, deliverTo } = receiving(reading.buffers, reading.onReceive);
-    const where = `${options.host}:${options.port}`;
+    const { onread, deliverTo } = createOnReadOption(reading.buffers, reading.onReceive);
+    const address = `${options.host}:${options.port}`;
     const socket = new Socket({ onread, writableHighWaterMark: writeBufferBytesMax } as ConstructorParameters<
       typeof Socket
     >[0]);
@@ -193,10 +197,10 @@ function connect(options: SocketConnectOptions, reading: Reading, path: string |
       reject(error);
     };
     const timeout = setTimeout(
-      () => fail(new NetworkError('timeout', `${where} did not respond within ${options.timeoutMs} ms`)),
+      () => fail(new NetworkError('timeout', `${address} did not respond within ${options.timeoutMs} ms`)),
       options.timeoutMs,
     );
-    const onError = (error: Error): void => fail(connectError(error, where));
+    const onError = (error: Error): void => fail(connectError(error, address));
     socket.on('error', onError);
     socket.once('connect', () => {
       clearTimeout(timeout);
@@ -210,11 +214,11 @@ function connect(options: SocketConnectOptions, reading: Reading, path: string |
   });
 }
 
-function connectError(error: Error, where: string): NetworkError {
+function connectError(error: Error, address: string): NetworkError {
   const code = systemErrorCode(error);
   if (code === 'ECONNREFUSED') {
-    return new NetworkError('refused', `${where} refused the connection: nothing is listening there`, error);
+    return new NetworkError('refused', `${address} refused the connection: nothing is listening there`, error);
   }
-  if (code === 'ETIMEDOUT') return new NetworkError('timeout', `${where} did not respond`, error);
-  return new NetworkError('unreachable', `${where} can't be reached: ${error.message}`, error);
+  if (code === 'ETIMEDOUT') return new NetworkError('timeout', `${address} did not respond`, error);
+  return new NetworkError('unreachable', `${address} can't be reached: ${error.message}`, error);
 }

@@ -28,31 +28,31 @@ beforeAll(() => {
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 /** Returns the child's messages so far, and a way to wait for the next one. */
-function listen(child: ChildProcess): { readonly said: unknown[]; next(): Promise<unknown> } {
-  const said: unknown[] = [];
+function collectMessages(child: ChildProcess): { readonly said: unknown[]; next(): Promise<unknown> } {
+  const messages: unknown[] = [];
   let wake: (value: unknown) => void = () => undefined;
   child.onMessage((message) => {
-    said.push(message);
+    messages.push(message);
     wake(message);
   });
-  return { said, next: () => new Promise((resolve) => (wake = resolve)) };
+  return { said: messages, next: () => new Promise((resolve) => (wake = resolve)) };
 }
 
 describe.each([
   ['by signals', true],
   ['cooperatively, as on Windows', false],
-])('suspending a child process %s', (_how, stopsBySignal) => {
+])('suspending a child process %s', (_method, stopsBySignal) => {
   it('replies to messages only after SIGCONT, and can be killed while suspended', async () => {
     const processes = nodeProcesses({ stopsBySignal });
     const child = processes.spawn({ script, args: [], outputFile: join(directory, 'log') });
-    const { said, next } = listen(child);
+    const { said, next } = collectMessages(child);
     await next();
     expect(child.signal('SIGSTOP')).toBe(true);
     child.send('while it stands still');
     // Wait long enough that the child would have replied if it were not suspended. The wait is the startup time of a
     // second process, so that it scales with the machine's speed.
     const other = processes.spawn({ script, args: [], outputFile: null });
-    await listen(other).next();
+    await collectMessages(other).next();
     other.signal('SIGKILL');
     expect(said).toEqual(['ready']);
     const reply = next();

@@ -28,7 +28,7 @@ const valid = { startsMs: Date.now() - 1000, endsMs: Date.now() + 3_600_000 };
 const versions = { oldestVersion: 'TLSv1.2', newestVersion: 'TLSv1.3', ciphers: null } as const;
 
 /** Starts a TLS echo server and resolves to its port. */
-async function echo(changes: Partial<ServerTlsSettings> = {}): Promise<number> {
+async function startEchoServer(changes: Partial<ServerTlsSettings> = {}): Promise<number> {
   const { authority, broker } = await getTestCertificates();
   const tls = network.tlsContext({
     identity: identityOf(broker),
@@ -78,27 +78,31 @@ describe('an outgoing TLS connection', () => {
     });
     const file = join(directory.path, 'ca.pem');
     writeFileSync(file, (await getTestCertificates()).authority.certificate);
-    await expect(open(await echo(), { trusted: null })).rejects.toMatchObject({ code: 'handshake' });
+    await expect(open(await startEchoServer(), { trusted: null })).rejects.toMatchObject({ code: 'handshake' });
 
     const environment = withDeferredExtraCaCertificates({ NODE_EXTRA_CA_CERTS: file });
     expect(environment).not.toHaveProperty('NODE_EXTRA_CA_CERTS');
     vi.stubEnv('NODE_EXTRA_CA_CERTS', undefined);
     for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
-    const port = await echo({ trusted: null, clientAuth: 'required' });
+    const port = await startEchoServer({ trusted: null, clientAuth: 'required' });
     expect(await sendAndReceive(await open(port, { trusted: null }), 'hello')).toBe('hello');
   });
 
   it.each(['none', 'requested', 'required'] as const)(
     'carries data in both directions with clientAuth %s',
     async (clientAuth) => {
-      expect(await sendAndReceive(await open(await echo({ clientAuth })), 'hello')).toBe('hello');
+      expect(await sendAndReceive(await open(await startEchoServer({ clientAuth })), 'hello')).toBe('hello');
     },
   );
 
   it('fails if the server’s certificate is signed by an untrusted authority', async () => {
     const other = await createCertificateAuthority('CN=Other', valid);
-    const stranger = await issueCertificate(other, { subject: 'CN=broker', hosts: ['127.0.0.1'], ...valid });
-    const port = await echo({ identity: identityOf(stranger) });
+    const untrustedCertificate = await issueCertificate(other, {
+      subject: 'CN=broker',
+      hosts: ['127.0.0.1'],
+      ...valid,
+    });
+    const port = await startEchoServer({ identity: identityOf(untrustedCertificate) });
     await expect(open(port)).rejects.toMatchObject({
       code: 'handshake',
       message: expect.stringMatching(/it is not signed by a trusted authority/) as string,
@@ -107,16 +111,18 @@ describe('an outgoing TLS connection', () => {
 
   it('rejects an expired server certificate, and rejects a host name mismatch unless checksHost is false', async () => {
     const { authority, expiredBroker } = await getTestCertificates();
-    await expect(open(await echo({ identity: identityOf(expiredBroker) }))).rejects.toThrow(/it has expired/);
+    await expect(open(await startEchoServer({ identity: identityOf(expiredBroker) }))).rejects.toThrow(
+      /it has expired/,
+    );
     const elsewhere = await issueCertificate(authority, { subject: 'CN=broker', hosts: ['elsewhere'], ...valid });
-    const port = await echo({ identity: identityOf(elsewhere) });
+    const port = await startEchoServer({ identity: identityOf(elsewhere) });
     await expect(open(port)).rejects.toThrow(/it is not for this host/);
     expect(await sendAndReceive(await open(port, { checksHost: false }), 'hello')).toBe('hello');
   });
 
   it('reports a handshake error if the server rejects the client certificate', async () => {
     const { stranger } = await getTestCertificates();
-    const port = await echo({ clientAuth: 'required' });
+    const port = await startEchoServer({ clientAuth: 'required' });
     const refused = open(port, { identity: identityOf(stranger) }).then((connection) =>
       sendAndReceive(connection, 'hello'),
     );

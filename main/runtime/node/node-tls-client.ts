@@ -13,16 +13,16 @@ type Destination = Pick<SocketConnectOptions, 'host' | 'port' | 'timeoutMs'>;
 
 /** Opens a TLS connection and verifies the server's certificate. Throws NetworkError. */
 export async function connectOverTls(
-  where: SocketConnectOptions,
+  destination: SocketConnectOptions,
   { options }: NodeClientTlsContext,
 ): Promise<Connection> {
-  const socket = await performTlsHandshake(where, options);
+  const socket = await performTlsHandshake(destination, options);
   const connection = wrapTlsSocket(socket);
   if (socket.authorized) return connection;
   socket.destroy();
   throw new NetworkError(
     'handshake',
-    `${where.host}:${where.port} presented a certificate that was rejected: ${certificateRejectionReason(socket)}`,
+    `${destination.host}:${destination.port} presented a certificate that was rejected: ${certificateRejectionReason(socket)}`,
   );
 }
 
@@ -35,7 +35,7 @@ export function performTlsHandshake(
   options: ConnectionOptions,
 ): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
-    const where = `${host}:${port}`;
+    const address = `${host}:${port}`;
     let socket: TLSSocket;
     const fail = (code: NetworkError['code'], message: string, cause?: unknown): void => {
       clearTimeout(timer);
@@ -43,7 +43,7 @@ export function performTlsHandshake(
     };
     const timer = setTimeout(() => {
       socket.destroy();
-      fail('timeout', `${where} did not finish the TLS handshake within ${timeoutMs} ms`);
+      fail('timeout', `${address} did not finish the TLS handshake within ${timeoutMs} ms`);
     }, timeoutMs);
     try {
       const name = { ...(isIP(host) === 0 ? { servername: host } : {}), ...buildPerAddressTimeoutOptions(timeoutMs) };
@@ -54,8 +54,8 @@ export function performTlsHandshake(
       fail('handshake', `the configured certificate or key can't be used: ${tlsErrorMessage(error)}`, error);
       return;
     }
-    const onError = (error: Error): void => fail(codeOf(error), `${where}: ${tlsErrorMessage(error)}`, error);
-    const onClose = (): void => fail('handshake', `${where} closed the connection during the TLS handshake`);
+    const onError = (error: Error): void => fail(codeOf(error), `${address}: ${tlsErrorMessage(error)}`, error);
+    const onClose = (): void => fail('handshake', `${address} closed the connection during the TLS handshake`);
     socket.once('error', onError);
     socket.once('close', onClose);
     socket.once('secureConnect', () => {
@@ -127,7 +127,7 @@ function toNetworkError(error: Error): NetworkError {
   return new NetworkError('handshake', `rejected by the server: ${tlsErrorMessage(error)}`, error);
 }
 
-const refusals: Readonly<Record<string, string>> = {
+const certificateErrorReasons: Readonly<Record<string, string>> = {
   CERT_HAS_EXPIRED: 'it has expired',
   CERT_NOT_YET_VALID: 'it is not valid yet',
   ERR_TLS_CERT_ALTNAME_INVALID: 'it is not for this host',
@@ -136,7 +136,7 @@ const refusals: Readonly<Record<string, string>> = {
 
 function certificateRejectionReason({ authorizationError }: TLSSocket): string {
   const code = String((authorizationError as { code?: unknown } | null)?.code ?? authorizationError);
-  return refusals[code] ?? `it is not signed by a trusted authority (${code})`;
+  return certificateErrorReasons[code] ?? `it is not signed by a trusted authority (${code})`;
 }
 
 function codeOf(error: Error): NetworkError['code'] {

@@ -54,10 +54,10 @@ export class NodeTlsContext implements TlsContext {
     };
     secureContext(this.options, tls);
     this.#chain = certificatesOf(tls.identity.certificateChain, 'certificate');
-    const own = assertDefined(this.#chain[0], 'certificate of the listener');
-    this.certificate = own.raw;
-    this.certificateEndsMs = Date.parse(own.validTo);
-    this.certificateHosts = own.subjectAltName?.split(', ') ?? [];
+    const leafCertificate = assertDefined(this.#chain[0], 'certificate of the listener');
+    this.certificate = leafCertificate.raw;
+    this.certificateEndsMs = Date.parse(leafCertificate.validTo);
+    this.certificateHosts = leafCertificate.subjectAltName?.split(', ') ?? [];
     this.#trusted = tls.trusted === null ? null : certificatesOf(tls.trusted, 'trusted');
   }
 
@@ -167,8 +167,8 @@ function checkIdentity({ certificateChain, privateKey, keyPassword }: TlsIdentit
   } catch (error) {
     throw new TlsError('key', tlsErrorMessage(error), error);
   }
-  const [own] = certificatesOf(certificateChain, 'certificate');
-  if (own?.checkPrivateKey(key) !== true) {
+  const [leafCertificate] = certificatesOf(certificateChain, 'certificate');
+  if (leafCertificate?.checkPrivateKey(key) !== true) {
     throw new TlsError('certificate', 'the first certificate of the chain does not belong to the private key');
   }
 }

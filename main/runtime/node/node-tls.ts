@@ -70,7 +70,8 @@ export class TlsAcceptor {
     if (connection === null) return void socket.destroy();
     const presented = this.#clientAuth === 'none' ? undefined : socket.getPeerX509Certificate();
     // Like Java, reject an untrusted certificate even if certificates are optional.
-    if (presented !== undefined && !socket.authorized) return connection.onHandshakeFailed(untrusted(socket));
+    if (presented !== undefined && !socket.authorized)
+      return connection.onHandshakeFailed(untrustedCertificateReason(socket));
     connection.onHandshakeComplete(socket, { certificate: presented?.raw ?? null });
   }
 
@@ -94,10 +95,10 @@ function handshakeFailureReason(error: Error, socket: TLSSocket): string | null 
   const { code } = error as { code?: unknown };
   if (code !== 'ECONNRESET') return tlsErrorMessage(error);
   // `authorizationError` is set if the socket was destroyed because of its certificate.
-  return (socket.authorizationError as unknown) ? untrusted(socket) : null;
+  return (socket.authorizationError as unknown) ? untrustedCertificateReason(socket) : null;
 }
 
-function untrusted({ authorizationError }: TLSSocket): string {
+function untrustedCertificateReason({ authorizationError }: TLSSocket): string {
   return `the client's certificate is not trusted: ${String(authorizationError)}`;
 }
 

@@ -57,10 +57,10 @@ function readProcFile(name: string): string | null {
 
 /** Looks up a process by pid. Returns null if there is no such process or the platform cannot look it up. */
 export function lookUpProcess(pid: number): ProcessEntry | null {
-  return hasProcFileSystem ? entryInFiles(pid) : lookUpProcessWithPs(pid);
+  return hasProcFileSystem ? readProcEntry(pid) : lookUpProcessWithPs(pid);
 }
 
-function entryInFiles(pid: number): ProcessEntry | null {
+function readProcEntry(pid: number): ProcessEntry | null {
   const fields = statFields(pid);
   const commandLine = readProcFile(`${pid}/cmdline`);
   if (fields === null || commandLine === null) return null;
@@ -110,8 +110,8 @@ function startedMsByPowerShell(pid: number): number | null {
       timeout: 10_000,
       stdio: ['ignore', 'pipe', 'ignore'],
     });
-    const beganMs = Date.parse(output.trim());
-    return Number.isNaN(beganMs) ? null : beganMs;
+    const startMs = Date.parse(output.trim());
+    return Number.isNaN(startMs) ? null : startMs;
   } catch {
     return null;
   }

@@ -29,9 +29,9 @@ test.each([
   ['win32', '127.0.0.1', '::'],
 ] as const)(
   'on platform %s, refuses to listen on address %s if the same port is taken on address %s',
-  async (platform, host, taken) => {
+  async (platform, host, boundAddress) => {
     // Simulate macOS or Windows, where binding fails only if another program holds exactly the same address and port.
-    const isBound = (address: string, port: number) => Promise.resolve(address === taken && port === 19_092);
+    const isBound = (address: string, port: number) => Promise.resolve(address === boundAddress && port === 19_092);
     await expect(requireNoPortConflict(host, 19_092, { platform, isBound })).rejects.toThrow(':19092 is in use');
     await expect(requireNoPortConflict(host, 19_093, { platform, isBound })).resolves.toBeUndefined();
   },

@@ -32,8 +32,8 @@ export async function requireNoPortConflict(host: string, port: number, checks =
   // actual listen call checks.
   for (const address of addresses.filter((each) => each !== host)) {
     if (!(await checks.isBound(address, port))) continue;
-    const where = address.includes(':') ? `[${address}]` : address;
-    throw new NetworkError('address-in-use', `${where}:${port} is in use by another program`);
+    const displayHost = address.includes(':') ? `[${address}]` : address;
+    throw new NetworkError('address-in-use', `${displayHost}:${port} is in use by another program`);
   }
 }
 

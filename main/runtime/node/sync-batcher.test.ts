@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { SyncBatcher, sharedFsyncBatcher } from './sync-batcher.ts';
 
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextIteration = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /**
  * Creates a batcher on fake file systems, where a file's device id is its descriptor divided by 1000. Syncs complete
  * only when the test ends them.
  */
 function setUp() {
-  const alone: number[] = [];
+  const individualSyncs: number[] = [];
   const ends: (() => void)[] = [];
   const systems: { readonly device: number; end(isSafe: boolean): void }[] = [];
   const safe: number[] = [];
@@ -22,7 +22,7 @@ function setUp() {
   });
   const sync = (descriptor: number): void => {
     const done = syncs.sync(descriptor, (file, end) => {
-      alone.push(file);
+      individualSyncs.push(file);
       ends.push(() => end(file === 13 ? new Error('bad block') : null));
     });
     done.then(
@@ -33,10 +33,10 @@ function setUp() {
   const endAll = async (): Promise<void> => {
     while (ends.length > 0) {
       for (const end of ends.splice(0)) end();
-      await turn();
+      await nextIteration();
     }
   };
-  return { alone, systems, safe, sync, endAll };
+  return { alone: individualSyncs, systems, safe, sync, endAll };
 }
 
 const numbers = (from: number, count: number): number[] => Array.from({ length: count }, (_, index) => from + index);
@@ -44,7 +44,7 @@ const numbers = (from: number, count: number): number[] => Array.from({ length: 
 test('syncs a small number of files individually', async () => {
   const { alone, systems, safe, sync, endAll } = setUp();
   for (const file of numbers(0, 20)) sync(file);
-  await turn();
+  await nextIteration();
   await endAll();
   expect(systems).toEqual([]);
   expect(alone).toEqual(numbers(0, 20));
@@ -54,33 +54,33 @@ test('syncs a small number of files individually', async () => {
 test('syncs a large batch with one call per file system, and puts later files in the next batch', async () => {
   const { alone, systems, safe, sync, endAll } = setUp();
   for (const file of [...numbers(0, 300), ...numbers(1000, 300)]) sync(file);
-  await turn();
+  await nextIteration();
   await endAll();
   expect(alone).toEqual([0, 1, 2, 3]);
   for (const file of numbers(2000, 250)) sync(file);
-  await turn();
+  await nextIteration();
   expect(systems.map(({ device }) => device)).toEqual([0]);
   systems[0]?.end(true);
-  await turn();
+  await nextIteration();
   systems[1]?.end(true);
-  await turn();
+  await nextIteration();
   expect(safe).toEqual([...numbers(0, 300), ...numbers(1000, 300)]);
   expect(systems.map(({ device }) => device)).toEqual([0, 1, 2]);
   systems[2]?.end(true);
-  await turn();
+  await nextIteration();
   expect(safe).toHaveLength(850);
 });
 
 test('falls back to individual syncs, each with its own result, if a file system sync fails', async () => {
   const { systems, safe, sync, endAll } = setUp();
   for (const file of numbers(0, 300)) sync(file);
-  await turn();
+  await nextIteration();
   systems[0]?.end(false);
-  await turn();
+  await nextIteration();
   await endAll();
   expect(safe.toSorted((a, b) => Math.abs(a) - Math.abs(b))).toEqual([...numbers(0, 13), -13, ...numbers(14, 286)]);
   for (const file of numbers(0, 300)) sync(file);
-  await turn();
+  await nextIteration();
   expect(systems).toHaveLength(1);
 });
 

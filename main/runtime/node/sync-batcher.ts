@@ -45,9 +45,9 @@ export class SyncBatcher {
   }
 
   /** Syncs a file. The descriptor must stay open until the promise settles. */
-  sync(descriptor: number, alone: SyncOneFile): Promise<void> {
+  sync(descriptor: number, syncOneFile: SyncOneFile): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ descriptor, alone, resolve, reject });
+      this.#waiting.push({ descriptor, alone: syncOneFile, resolve, reject });
       if (this.#runningCount < concurrentSyncsMax) this.#startNext();
       // Start the batch later, so that it includes every sync requested in this event-loop iteration.
       else if (this.#waiting.length === fileSystemSyncThreshold) setImmediate(() => this.#startNext());

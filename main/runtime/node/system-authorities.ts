@@ -9,7 +9,7 @@ import { loadTlsModule } from './node-tls-context.ts';
  * Standard CA bundle paths, as used by OpenSSL and Go. They are the fallback for Node versions that cannot read the
  * system certificate store.
  */
-const files = [
+const caBundlePaths = [
   '/etc/ssl/certs/ca-certificates.crt',
   '/etc/pki/tls/certs/ca-bundle.crt',
   '/etc/ssl/ca-bundle.pem',
@@ -26,10 +26,10 @@ export function readTrustedCaCertificates(): string[] {
   // `getCACertificates` exists since Node.js 22.15. It can also read the macOS keychain and the Windows certificate
   // store.
   const { getCACertificates } = tls as { getCACertificates?: (type: 'system') => string[] };
-  return [...tls.rootCertificates, ...(getCACertificates?.('system') ?? fromFile()), ...readExtraCaCertificates()];
+  return [...tls.rootCertificates, ...(getCACertificates?.('system') ?? readCaBundle()), ...readExtraCaCertificates()];
 }
 
-function fromFile(): string[] {
-  const file = [process.env['SSL_CERT_FILE'] ?? '', ...files].find((path) => path !== '' && existsSync(path));
+function readCaBundle(): string[] {
+  const file = [process.env['SSL_CERT_FILE'] ?? '', ...caBundlePaths].find((path) => path !== '' && existsSync(path));
   return file === undefined ? [] : [readFileSync(file, 'utf8')];
 }

@@ -101,9 +101,9 @@ export class NodeIncarnation implements EventSchedulingNode {
   /** Resumes the node. The events that became due during the pause are rescheduled, in order, for the current time. */
   resume(): void {
     this.#isPaused = false;
-    const held = this.#held;
+    const heldEvents = this.#held;
     this.#held = [];
-    for (const event of held) {
+    for (const event of heldEvents) {
       if (event.action !== null) this.#queue.requeue(event, this.#time.nowMs);
     }
   }

@@ -40,8 +40,8 @@ export class SimulatedConnection implements Connection {
   /** TCP segments that wait for a network partition to heal. */
   readonly heldSegments: TcpSegment[] = [];
 
-  constructor(life: NodeIncarnation, localPort: number, remotePort: number, wire: SimulatedTcpNetwork) {
-    this.life = life;
+  constructor(incarnation: NodeIncarnation, localPort: number, remotePort: number, wire: SimulatedTcpNetwork) {
+    this.life = incarnation;
     this.localPort = localPort;
     this.remotePort = remotePort;
     this.#wire = wire;

@@ -21,13 +21,16 @@ function flipBits(image: Buffer, start: number, end: number, random: Random, may
 
 /** Returns the length of the common prefix of two buffers. */
 function commonLength(a: Buffer, b: Buffer): number {
-  const most = Math.min(a.length, b.length);
+  const maxLength = Math.min(a.length, b.length);
   let length = 0;
   // Compare whole pages first for speed, because the buffers are usually almost identical.
-  while (length + pageBytes <= most && a.compare(b, length, length + pageBytes, length, length + pageBytes) === 0) {
+  while (
+    length + pageBytes <= maxLength &&
+    a.compare(b, length, length + pageBytes, length, length + pageBytes) === 0
+  ) {
     length += pageBytes;
   }
-  while (length < most && a[length] === b[length]) length++;
+  while (length < maxLength && a[length] === b[length]) length++;
   return length;
 }
 
@@ -84,9 +87,9 @@ export class SimulatedFile {
   read(target: Uint8Array, targetStart: number, length: number, position: number): number {
     const end = Math.min(this.#size, position + length);
     if (end <= position) return 0;
-    const held = this.#bytes.subarray(position, end);
-    target.set(held, targetStart);
-    target.fill(0, targetStart + held.length, targetStart + end - position);
+    const storedBytes = this.#bytes.subarray(position, end);
+    target.set(storedBytes, targetStart);
+    target.fill(0, targetStart + storedBytes.length, targetStart + end - position);
     return end - position;
   }
 
@@ -120,13 +123,13 @@ export class SimulatedFile {
     return { size: this.#size, changeCount: this.#changeCount };
   }
 
-  finishSync(begun: { readonly size: number; readonly changeCount: number }): void {
-    if (begun.changeCount !== this.#changeCount) {
+  finishSync(syncStart: { readonly size: number; readonly changeCount: number }): void {
+    if (syncStart.changeCount !== this.#changeCount) {
       // The file was overwritten or truncated during the sync, so either the old or the new contents may have reached
       // the device. Assume the new contents.
       this.#syncedSize = this.#size;
     } else {
-      this.#syncedSize = this.#durable === null ? Math.max(this.#syncedSize, begun.size) : begun.size;
+      this.#syncedSize = this.#durable === null ? Math.max(this.#syncedSize, syncStart.size) : syncStart.size;
     }
     this.#durable = null;
   }
@@ -144,12 +147,12 @@ export class SimulatedFile {
   }
 
   #tear(durable: Buffer, random: Random, mayFlip: BitFlipPredicate): Buffer {
-    const least = Math.min(durable.length, this.#size);
-    const most = Math.max(durable.length, this.#size);
+    const minSize = Math.min(durable.length, this.#size);
+    const maxSize = Math.max(durable.length, this.#size);
     // Choose the file's size after the power loss: the synced size, the latest size, or a random size in between. File
     // systems update the stored size only occasionally, so the first two are the most likely.
-    const sizes = [durable.length, this.#size, least + random.below(most - least + 1)];
-    const size = sizes[random.below(sizes.length)] ?? least;
+    const sizes = [durable.length, this.#size, minSize + random.below(maxSize - minSize + 1)];
+    const size = sizes[random.below(sizes.length)] ?? minSize;
     const torn = withZeros(durable, size);
     const present = this.contents();
     const safeBytes = commonLength(durable, present);

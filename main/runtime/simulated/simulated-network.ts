@@ -48,10 +48,10 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
     this.defaultDelay = defaultDelay;
   }
 
-  networkFor(life: NodeIncarnation): Network {
+  networkFor(incarnation: NodeIncarnation): Network {
     return {
-      listen: (options, onConnection) => this.#listen(life, options, onConnection),
-      connect: (options) => this.#connect(life, options),
+      listen: (options, onConnection) => this.#listen(incarnation, options, onConnection),
+      connect: (options) => this.#connect(incarnation, options),
       tlsContext: noTls,
       clientTlsContext: noTls,
     };
@@ -101,12 +101,12 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
    * Closes the listeners and connections of a node that has died. If `silently` is true, as after a power loss, its
    * peers are not notified until the node restarts.
    */
-  closeNode(life: NodeIncarnation, silently: boolean): void {
+  closeNode(incarnation: NodeIncarnation, silently: boolean): void {
     for (const [port, bound] of [...this.#ports]) {
-      if (bound.life === life) this.#ports.delete(port);
+      if (bound.life === incarnation) this.#ports.delete(port);
     }
     for (const connection of [...this.#connections]) {
-      if (connection.life !== life) continue;
+      if (connection.life !== incarnation) continue;
       if (!silently) this.send(connection, { kind: 'reset' });
       connection.abandon();
     }
@@ -161,16 +161,16 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
   }
 
   async #listen(
-    life: NodeIncarnation,
+    incarnation: NodeIncarnation,
     options: { host: string; port: number },
     onConnection: (connection: Connection) => void,
   ): Promise<Listener> {
-    life.requireAliveNetwork();
+    incarnation.requireAliveNetwork();
     const port = options.port === 0 ? this.#freePort() : options.port;
     if (this.#ports.has(port)) {
       throw new NetworkError('address-in-use', `${options.host}:${port} is in use by another listener`);
     }
-    const bound: BoundPort = { life, onConnection };
+    const bound: BoundPort = { life: incarnation, onConnection };
     this.#ports.set(port, bound);
     const close = async (): Promise<void> => {
       if (this.#ports.get(port) === bound) this.#ports.delete(port);
@@ -178,39 +178,40 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
     return { port, close };
   }
 
-  #connect(life: NodeIncarnation, options: SocketConnectOptions): Promise<Connection> {
+  #connect(incarnation: NodeIncarnation, options: SocketConnectOptions): Promise<Connection> {
     return new Promise((resolve, reject) => {
-      life.requireAliveNetwork();
+      incarnation.requireAliveNetwork();
       let isSettled = false;
-      const where = `${options.host}:${options.port}`;
+      const address = `${options.host}:${options.port}`;
       const settle = (action: () => void): void => {
         if (isSettled) return;
         isSettled = true;
         timeout.cancel();
         action();
       };
-      const timeout = life.at(this.#nowMs() + options.timeoutMs, () =>
-        settle(() => reject(new NetworkError('timeout', `${where} did not respond within ${options.timeoutMs} ms`))),
+      const timeout = incarnation.at(this.#nowMs() + options.timeoutMs, () =>
+        settle(() => reject(new NetworkError('timeout', `${address} did not respond within ${options.timeoutMs} ms`))),
       );
       const refuse = (): void =>
         settle(() =>
-          reject(new NetworkError('refused', `${where} refused the connection: nothing is listening there`)),
+          reject(new NetworkError('refused', `${address} refused the connection: nothing is listening there`)),
         );
       const target = this.#ports.get(options.port);
       if (target === undefined) {
-        life.at(this.#nowMs() + this.defaultDelay.minMs, refuse);
+        incarnation.at(this.#nowMs() + this.defaultDelay.minMs, refuse);
         return;
       }
       // A handshake over a cut link is lost, so the client times out.
-      if (this.isCut(life.nodeId, target.life.nodeId) || this.isCut(target.life.nodeId, life.nodeId)) return;
+      if (this.isCut(incarnation.nodeId, target.life.nodeId) || this.isCut(target.life.nodeId, incarnation.nodeId))
+        return;
       const roundTripMs =
-        this.#delayMs(life.nodeId, target.life.nodeId) + this.#delayMs(target.life.nodeId, life.nodeId);
+        this.#delayMs(incarnation.nodeId, target.life.nodeId) + this.#delayMs(target.life.nodeId, incarnation.nodeId);
       // Complete the handshake even if the target node is frozen, as its operating system would. The connection then
       // opens, but gets no responses.
-      life.at(this.#nowMs() + roundTripMs, () => {
+      incarnation.at(this.#nowMs() + roundTripMs, () => {
         if (isSettled) return;
         if (this.#ports.get(options.port) !== target) return refuse();
-        const local = new SimulatedConnection(life, this.#freePort(), options.port, this);
+        const local = new SimulatedConnection(incarnation, this.#freePort(), options.port, this);
         const remote = new SimulatedConnection(target.life, options.port, local.localPort, this);
         SimulatedConnection.join(local, remote);
         this.#connections.add(local).add(remote);

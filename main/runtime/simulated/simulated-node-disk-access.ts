@@ -215,8 +215,8 @@ export class SimulatedNodeDiskAccess implements Disk {
       check('write');
       resize(() => file.write(source, position), Math.max(file.size, position + source.length));
     };
-    const finish = (begun: ReturnType<SimulatedFile['beginSync']>): void => {
-      file.finishSync(begun);
+    const finish = (syncStart: ReturnType<SimulatedFile['beginSync']>): void => {
+      file.finishSync(syncStart);
       disk.syncNamesTo(path);
     };
     return {
@@ -247,11 +247,11 @@ export class SimulatedNodeDiskAccess implements Disk {
       },
       sync: async () => {
         check('sync');
-        const begun = file.beginSync();
+        const syncStart = file.beginSync();
         const { clock } = this.#owner;
         await pause(clock, disk.syncDelayMs);
         this.#check(path, 'sync');
-        finish(begun);
+        finish(syncStart);
       },
       close: () => {
         isOpen = false;

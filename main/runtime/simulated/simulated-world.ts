@@ -79,24 +79,24 @@ export class SimulatedWorld {
   runtimeFor(nodeId: number): Runtime {
     const known = this.#nodes.get(nodeId);
     if (known?.life.isAlive === true) return known.runtime;
-    const lifeCount = (known?.lifeCount ?? 0) + 1;
-    const life = new NodeIncarnation(nodeId, this.#queue, this.#time, this.#clockRates.get(nodeId) ?? 1);
-    life.wallSkewMs = this.#wallSkews.get(nodeId) ?? 0;
+    const incarnationCount = (known?.lifeCount ?? 0) + 1;
+    const incarnation = new NodeIncarnation(nodeId, this.#queue, this.#time, this.#clockRates.get(nodeId) ?? 1);
+    incarnation.wallSkewMs = this.#wallSkews.get(nodeId) ?? 0;
     const disk = this.disk(nodeId);
     disk.locks.clear();
     const runtime: Runtime = {
-      clock: life.clock,
-      random: seededRandom(this.seed, 'node', nodeId, lifeCount),
-      disk: new SimulatedNodeDiskAccess(disk, life),
-      network: this.network.networkFor(life),
+      clock: incarnation.clock,
+      random: seededRandom(this.seed, 'node', nodeId, incarnationCount),
+      disk: new SimulatedNodeDiskAccess(disk, incarnation),
+      network: this.network.networkFor(incarnation),
       fatal: (error) => {
-        this.#fail(life, error);
+        this.#fail(incarnation, error);
         throw new NodeStoppedError(`node ${nodeId} terminated after a fatal error`);
       },
       usage: () => ({ residentBytes: 0, cpuMs: 0, longestTurnMs: 0 }),
       heapBytesMax: Infinity,
     };
-    this.#nodes.set(nodeId, { life, runtime, lifeCount, diedSilently: false });
+    this.#nodes.set(nodeId, { life: incarnation, runtime, lifeCount: incarnationCount, diedSilently: false });
     if (known?.diedSilently === true) this.network.resetOldConnections(nodeId);
     return runtime;
   }
@@ -277,11 +277,11 @@ export class SimulatedWorld {
     if (failure !== undefined && this.#options.onFailure === undefined) throw failure.error;
   }
 
-  #fail(life: NodeIncarnation, error: unknown): void {
-    if (!life.isAlive) return;
-    const failure: NodeFailure = { nodeId: life.nodeId, atMs: this.nowMs, error };
+  #fail(incarnation: NodeIncarnation, error: unknown): void {
+    if (!incarnation.isAlive) return;
+    const failure: NodeFailure = { nodeId: incarnation.nodeId, atMs: this.nowMs, error };
     this.#failures.push(failure);
-    this.kill(life.nodeId);
+    this.kill(incarnation.nodeId);
     this.#options.onFailure?.(failure);
   }
 }

@@ -59,10 +59,13 @@ bearer.auth.identity.pool.id=pool-2`;
     identityPool: 'pool-2',
     certificates: null,
   });
-  const own = registry(`schema.registry.ssl.truststore.location=registry.p12
+  const withRegistryTrustStore = registry(`schema.registry.ssl.truststore.location=registry.p12
 schema.registry.ssl.truststore.password=changeit`);
-  expect(own?.trustStore?.path).toBe('brokers.jks');
-  expect(own?.registry?.certificates?.trustStore).toMatchObject({ path: 'registry.p12', password: 'changeit' });
+  expect(withRegistryTrustStore?.trustStore?.path).toBe('brokers.jks');
+  expect(withRegistryTrustStore?.registry?.certificates?.trustStore).toMatchObject({
+    path: 'registry.p12',
+    password: 'changeit',
+  });
   const inherited = registry('schema.registry.basic.auth.credentials.source=SASL_INHERIT');
   expect(inherited?.registry).toMatchObject({ login: 'basic', user: 'eve', password: 'x' });
   const token = registry('bearer.auth.credentials.source=STATIC_TOKEN\nbearer.auth.token=abc');

@@ -169,7 +169,7 @@ class ConfigReader {
       awsProfile: isAws ? option('awsProfileName') : null,
       region: isAws ? this.#value('aws.region') : null,
       ...readCertificates(value),
-      registry: readRegistryConfig(value, { ...login, ...token }, (what) => this.#unsupported.push(what)),
+      registry: readRegistryConfig(value, { ...login, ...token }, (feature) => this.#unsupported.push(feature)),
     };
     this.#noteIgnoredLogin(connection);
     this.#noteRepeated();
@@ -295,11 +295,11 @@ class ConfigReader {
       const [name = '', value] = each.split('=').map((part) => part.trim());
       return name === '' || value === undefined ? [] : [[name, value] as const];
     });
-    const named = [...(this.#module?.options.keys() ?? [])].flatMap((name) => {
+    const fromModuleOptions = [...(this.#module?.options.keys() ?? [])].flatMap((name) => {
       const value = name.startsWith('extension_') ? this.#option(name) : null;
       return value === null ? [] : [[name.slice('extension_'.length), value] as const];
     });
-    return Object.fromEntries([...listed, ...named]);
+    return Object.fromEntries([...listed, ...fromModuleOptions]);
   }
 
   /**

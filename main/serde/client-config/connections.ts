@@ -59,15 +59,15 @@ export function findConnections(entries: readonly ConfigEntry[]): readonly Impor
  * instead.
  */
 function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
-  const named = (name: string): readonly ResolvedSetting[] =>
+  const settingsNamed = (name: string): readonly ResolvedSetting[] =>
     settings.filter((each) => each.name === name && each.value !== '');
-  const addresses = named('bootstrap.servers');
+  const addresses = settingsNamed('bootstrap.servers');
   if (addresses.length > 0) return addresses;
   const others = settings.filter(({ name }) => !name.startsWith('aws.'));
   const first =
     others.find(({ scope }) => scope.every(isBoilerplateConfigSegment)) ??
     others.find(({ name, scope }) => !name.startsWith('ssl.') || scope.includes('kafka'));
-  return first === undefined ? named('aws.access.key.id') : [first];
+  return first === undefined ? settingsNamed('aws.access.key.id') : [first];
 }
 
 function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[]): readonly ResolvedSetting[] {

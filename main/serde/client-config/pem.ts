@@ -5,7 +5,7 @@ import { encodeBase64, decodeBase64 } from '../../core/bytes.ts';
 import { decodeTextFile } from '../file-text.ts';
 
 const block = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;
-const lineLetters = 64;
+const lineLength = 64;
 
 /** Converts a certificate or key file to PEM text. Returns null if the file contains neither PEM nor DER. */
 export function fileToPem(bytes: Uint8Array): string | null {
@@ -17,7 +17,7 @@ export function fileToPem(bytes: Uint8Array): string | null {
 export function normalizePemText(text: string): string | null {
   const blocks = Array.from(text.replaceAll(/\\r|\\n/g, '\n').matchAll(block), ([, label = '', body = '']) =>
     // Legacy encrypted keys have header lines (`DEK-Info: …`) that must be preserved.
-    body.includes(':') ? framed(label, body.replaceAll(/^[ \t]+/gm, '').trim()) : pemBlock(label, body),
+    body.includes(':') ? wrapInPemMarkers(label, body.replaceAll(/^[ \t]+/gm, '').trim()) : pemBlock(label, body),
   );
   if (blocks.length > 0) return blocks.join('');
   const decoded = bytesOfBase64(text);
@@ -26,10 +26,11 @@ export function normalizePemText(text: string): string | null {
 
 function pemBlock(label: string, base64: string): string {
   const letters = base64.replaceAll(/[^A-Za-z0-9+/=]/g, '');
-  return framed(label, (letters.match(new RegExp(`.{1,${lineLetters}}`, 'g')) ?? []).join('\n'));
+  return wrapInPemMarkers(label, (letters.match(new RegExp(`.{1,${lineLength}}`, 'g')) ?? []).join('\n'));
 }
 
-const framed = (label: string, body: string): string => `-----BEGIN ${label}-----\n${body}\n-----END ${label}-----\n`;
+const wrapInPemMarkers = (label: string, body: string): string =>
+  `-----BEGIN ${label}-----\n${body}\n-----END ${label}-----\n`;
 
 /**
  * Infers the PEM label of a DER file from its first elements. Returns null if they match no known certificate or key

@@ -32,7 +32,7 @@ type BrokerLogin = {
 export function readRegistryConfig(
   value: SettingLookup,
   broker: BrokerLogin,
-  unsupported: (what: string) => void,
+  unsupported: (feature: string) => void,
 ): RegistryConfig | null {
   const given = value('schema.registry.url');
   if (given === null) return null;
@@ -92,13 +92,13 @@ export function splitUrlCredentials(text: string): {
     const found = /^(\s*https?:\/\/)([^:@/]*)(?::([^@/]*))?@(.*)$/i.exec(each);
     if (found === null) return each;
     const [, protocol = '', user = '', password = '', rest = ''] = found;
-    Object.assign(login, { user: plain(user), password: plain(password) });
+    Object.assign(login, { user: percentDecode(user), password: percentDecode(password) });
     return `${protocol}${rest}`;
   });
   return { url: urls.join(','), ...login };
 }
 
-function plain(encoded: string): string {
+function percentDecode(encoded: string): string {
   try {
     return decodeURIComponent(encoded);
   } catch {

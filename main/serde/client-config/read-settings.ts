@@ -54,7 +54,7 @@ export function selectConnectionSettings(text: string, profile?: string): Select
 
 function choicesOf(profile: string, entries: readonly ConfigEntry[]): readonly Choice[] {
   const connections = findConnections(entries);
-  if (connections.length === 1) return connections.map((only) => ({ ...only, name: profile, entries }));
+  if (connections.length === 1) return connections.map((connection) => ({ ...connection, name: profile, entries }));
   const [first] = connections;
   const shared = Math.min(...connections.map(({ scope }) => commonPrefixLength(scope, first?.scope ?? [])));
   const label = (words: readonly string[]): string => [...new Set(words)].join('-') || defaultProfile;

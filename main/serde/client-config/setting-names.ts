@@ -106,8 +106,8 @@ const generalNames: Readonly<Record<string, readonly string[]>> = {
 const compact = (name: string): string => name.replaceAll('.', '');
 const bySpelling = (table: Readonly<Record<string, readonly string[]>>): readonly (readonly [string, string])[] =>
   Object.entries(table).flatMap(([name, others]) => others.map((other) => [compact(other), name] as const));
-const specific = new Map([...kafkaNames.map((name) => [compact(name), name] as const), ...bySpelling(aliases)]);
-const general = new Map(bySpelling(generalNames));
+const namesBySpelling = new Map([...kafkaNames.map((name) => [compact(name), name] as const), ...bySpelling(aliases)]);
+const generalNamesBySpelling = new Map(bySpelling(generalNames));
 
 /**
  * Structural words in a configuration key, such as `spring` and `consumer`. They do not identify a particular service,
@@ -142,13 +142,13 @@ export function recognizeSetting(path: string, value: string): RecognizedSetting
   const words = splitIntoWords(path);
   const splits = words.map((_, index) => ({ scope: words.slice(0, index), spelling: words.slice(index).join('') }));
   for (const { scope, spelling } of splits) {
-    const name = specific.get(spelling);
+    const name = namesBySpelling.get(spelling);
     // Ignore names such as `schema.registry.ssl.cipher.suites`. They end in the name of a broker connection setting,
     // but configure the registry client.
     if (name !== undefined) return scope.at(-1) === 'registry' && /^s(?:sl|asl)\./.test(name) ? null : { name, scope };
   }
   for (const { scope, spelling } of splits) {
-    const name = general.get(spelling);
+    const name = generalNamesBySpelling.get(spelling);
     const isKafkas =
       scope.at(-1) === 'kafka' ||
       (/^(?:brokers|schemaregistry)$/.test(spelling) && (scope.length === 0 || scope.includes('kafka')));

@@ -34,9 +34,12 @@ test('round-trips encoded values and rejects invalid input', () => {
 });
 
 test('a preview that is cut off in the middle of a UTF-8 character still decodes as text', () => {
-  const whole = bytes(`x${'é'.repeat(600)}`);
-  expect(decodeAs(whole.subarray(0, 400), 'auto', true)).toMatchObject({ text: `x${'é'.repeat(199)}`, kind: 'text' });
-  expect(decodeAs(whole.subarray(0, 400), 'text', true).problem).toBeNull();
+  const fullBytes = bytes(`x${'é'.repeat(600)}`);
+  expect(decodeAs(fullBytes.subarray(0, 400), 'auto', true)).toMatchObject({
+    text: `x${'é'.repeat(199)}`,
+    kind: 'text',
+  });
+  expect(decodeAs(fullBytes.subarray(0, 400), 'text', true).problem).toBeNull();
   expect(decodeAs(bytes('{"a":"é').subarray(0, 7), 'json', true).problem).toBeNull();
 });
 

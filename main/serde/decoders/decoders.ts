@@ -70,24 +70,24 @@ export type DecodeResult = {
 export function decodeAs(bytes: Uint8Array, decoder: DecoderName, isCut = false): DecodeResult {
   switch (decoder) {
     case 'auto':
-      return automatic(bytes, isCut);
+      return decodeAuto(bytes, isCut);
     case 'text': {
       const text = decodeUtf8(bytes, isCut);
-      return text === null ? failed(bytes, 'not UTF-8 text') : { text, kind: 'text', problem: null };
+      return text === null ? hexFallback(bytes, 'not UTF-8 text') : { text, kind: 'text', problem: null };
     }
     case 'windows-1252':
     case 'utf-16le':
       return { text: new TextDecoder(decoder).decode(bytes), kind: decoder, problem: null };
     case 'json':
-      return json(bytes, isCut);
+      return decodeAsJson(bytes, isCut);
     case 'int32':
-      return fixed(bytes, 4, 'int32', (view) => String(view.getInt32(0)));
+      return decodeFixedWidth(bytes, 4, 'int32', (view) => String(view.getInt32(0)));
     case 'int64':
-      return fixed(bytes, 8, 'int64', (view) => String(view.getBigInt64(0)));
+      return decodeFixedWidth(bytes, 8, 'int64', (view) => String(view.getBigInt64(0)));
     case 'double':
-      return fixed(bytes, 8, 'double', (view) => String(view.getFloat64(0)));
+      return decodeFixedWidth(bytes, 8, 'double', (view) => String(view.getFloat64(0)));
     case 'uuid':
-      return fixed(bytes, 16, 'uuid', () => formatUuid(bytes));
+      return decodeFixedWidth(bytes, 16, 'uuid', () => formatUuid(bytes));
     case 'hex':
       return { text: encodeHex(bytes), kind: 'hex', problem: null };
     case 'base64':
@@ -96,21 +96,21 @@ export function decodeAs(bytes: Uint8Array, decoder: DecoderName, isCut = false)
 }
 
 /** Tries text and JSON first, then an integer if there are 4 or 8 bytes, and falls back to hex. */
-function automatic(bytes: Uint8Array, isCut: boolean): DecodeResult {
+function decodeAuto(bytes: Uint8Array, isCut: boolean): DecodeResult {
   const text = decodeIfReadableText(bytes, isCut);
   if (text !== null) return { text, kind: /^\s*[[{]/.test(text) && isJson(text) ? 'json' : 'text', problem: null };
-  const framed = framedJson(bytes, isCut);
+  const framed = decodeFramedJson(bytes, isCut);
   if (framed !== null) return framed;
   if (bytes.length === 4) return { ...decodeAs(bytes, 'int32'), guess: 'read as an integer because it has 4 bytes' };
   if (bytes.length === 8) return { ...decodeAs(bytes, 'int64'), guess: 'read as a long because it has 8 bytes' };
   return decodeAs(bytes, 'hex');
 }
 
-function json(bytes: Uint8Array, isCut: boolean): DecodeResult {
-  const framed = framedJson(bytes, isCut);
+function decodeAsJson(bytes: Uint8Array, isCut: boolean): DecodeResult {
+  const framed = decodeFramedJson(bytes, isCut);
   if (framed !== null) return framed;
   const text = decodeUtf8(bytes, isCut);
-  if (text === null) return failed(bytes, 'not UTF-8 text');
+  if (text === null) return hexFallback(bytes, 'not UTF-8 text');
   try {
     JSON.parse(text);
     return { text, kind: 'json', problem: null };
@@ -129,7 +129,7 @@ export function schemaIdOf(bytes: Uint8Array): number | null {
 }
 
 /** Decodes JSON that follows a zero byte and a schema id, as Confluent's JSON Schema serializers write it. */
-function framedJson(bytes: Uint8Array, isCut: boolean): DecodeResult | null {
+function decodeFramedJson(bytes: Uint8Array, isCut: boolean): DecodeResult | null {
   if (bytes[0] !== 0 || bytes.length <= confluentFramingBytes) return null;
   const text = decodeIfReadableText(bytes.subarray(confluentFramingBytes), isCut);
   if (text === null || !/^\s*[[{"]/.test(text)) return null;
@@ -146,12 +146,17 @@ export function prettyPrintIfJson(text: string): string {
   return isJson(text) ? unescapeUnicode(indentJson(text)) : text;
 }
 
-function fixed(bytes: Uint8Array, length: number, kind: DecoderName, read: (view: DataView) => string): DecodeResult {
-  if (bytes.length !== length) return failed(bytes, `needs ${length} bytes, has ${bytes.length}`);
+function decodeFixedWidth(
+  bytes: Uint8Array,
+  length: number,
+  kind: DecoderName,
+  read: (view: DataView) => string,
+): DecodeResult {
+  if (bytes.length !== length) return hexFallback(bytes, `needs ${length} bytes, has ${bytes.length}`);
   return { text: read(new DataView(bytes.buffer, bytes.byteOffset, bytes.length)), kind, problem: null };
 }
 
-function failed(bytes: Uint8Array, problem: string): DecodeResult {
+function hexFallback(bytes: Uint8Array, problem: string): DecodeResult {
   return { text: encodeHex(bytes), kind: 'hex', problem };
 }
 

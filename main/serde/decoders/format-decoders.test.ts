@@ -8,8 +8,8 @@ import { DecimalValue, TimeValue } from '../schemas/typed-values.ts';
 import { decodeWithSchemaLookup, decodeWithSchema } from './registry-decoder.ts';
 import { findDecoder, type SavedSchema } from './schema-decoders.ts';
 
-const decoded = (hex: string, id = 'auto') => findDecoder(id, []).decode(Buffer.from(hex, 'hex'));
-const withSchema = (kind: SavedSchema['kind'], text: string, hex: string) =>
+const decode = (hex: string, id = 'auto') => findDecoder(id, []).decode(Buffer.from(hex, 'hex'));
+const decodeWithSavedSchema = (kind: SavedSchema['kind'], text: string, hex: string) =>
   findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
 const hexOfText = (text: string): string => encodeHex(Buffer.from(text));
 
@@ -33,14 +33,14 @@ test.each([
     '{"big":1180591620717411303424,"raw":"0xff","at":"2024-08-13T10:00:00Z","7":[null,1.5],"price":"19.99","other":{"tag 999":"x"}}',
   ],
 ])('auto-detects %s and reports that the format was inferred (%#)', (format, hex, text) => {
-  expect(decoded(hex)).toMatchObject({ text, format, guess: expect.stringContaining(format) });
+  expect(decode(hex)).toMatchObject({ text, format, guess: expect.stringContaining(format) });
 });
 
 test('explicitly chosen MessagePack and CBOR decoders accept scalars and report invalid bytes', () => {
-  expect(decoded('ccc8', 'msgpack').text).toBe('200');
-  expect(decoded('18c8', 'cbor').text).toBe('200');
-  expect(decoded('82a1', 'msgpack').problem).toContain('not MessagePack');
-  expect(decoded('a261', 'cbor').problem).toContain('not CBOR');
+  expect(decode('ccc8', 'msgpack').text).toBe('200');
+  expect(decode('18c8', 'cbor').text).toBe('200');
+  expect(decode('82a1', 'msgpack').problem).toContain('not MessagePack');
+  expect(decode('a261', 'cbor').problem).toContain('not CBOR');
 });
 
 test.each([
@@ -49,11 +49,11 @@ test.each([
   ['msgpack', '83a16101a16102a5612028322903', '{"a":1,"a (3)":2,"a (2)":3}'],
   ['msgpack', '8181a1610102', '{"{\\"a\\":1}":2}'],
 ])('%s keeps both map entries if their keys print as the same text (%#)', (id, hex, text) => {
-  expect(decoded(hex, id).text).toBe(text);
+  expect(decode(hex, id).text).toBe(text);
 });
 
 test('reports a repeated CBOR key instead of dropping an entry', () => {
-  expect(decoded('a2616101616102', 'cbor').problem).toContain('repeat map key "a"');
+  expect(decode('a2616101616102', 'cbor').problem).toContain('repeat map key "a"');
 });
 
 test('reports the source format, such as Avro, of bytes that are displayed as JSON', () => {
@@ -62,21 +62,21 @@ test('reports the source format, such as Avro, of bytes that are displayed as JS
   const proto = 'syntax = "proto3"; message A { int32 n = 1; }';
   expect(decodeWithSchema(schemaOf('AVRO', '"int"'), framed('02')).format).toBe('Avro');
   expect(decodeWithSchema(schemaOf('PROTOBUF', proto), framed('000801')).format).toBe('Protobuf');
-  expect(decoded('0801', 'protobuf').format).toBe('Protobuf');
-  expect(withSchema('avro', '"string"', 'ff').format).toBeUndefined();
+  expect(decode('0801', 'protobuf').format).toBe('Protobuf');
+  expect(decodeWithSavedSchema('avro', '"string"', 'ff').format).toBeUndefined();
 });
 
 test('rejects excessive nesting, and array lengths that exceed the input', () => {
-  expect(decoded('dcffff'.repeat(100_000), 'msgpack').problem).toContain('not exactly one value');
-  expect(decoded(`${'91'.repeat(100_000)}00`, 'msgpack').problem).toContain('nested too deeply');
-  expect(decoded(`${'81'.repeat(100_000)}00`, 'cbor').problem).toContain('not CBOR');
+  expect(decode('dcffff'.repeat(100_000), 'msgpack').problem).toContain('not exactly one value');
+  expect(decode(`${'91'.repeat(100_000)}00`, 'msgpack').problem).toContain('nested too deeply');
+  expect(decode(`${'81'.repeat(100_000)}00`, 'cbor').problem).toContain('not CBOR');
 });
 
 test.each([4, 5, 6, 7, 8, 16, 32])(
   'rarely mistakes %i random bytes for MessagePack, CBOR or a windowed key',
   (length) => {
     const random = seededRandom('formats', length);
-    const guesses = Array.from({ length: 2000 }, () => decoded(encodeHex(random.bytes(length))));
+    const guesses = Array.from({ length: 2000 }, () => decode(encodeHex(random.bytes(length))));
     expect(guesses.filter(({ value }) => value !== undefined).length).toBeLessThan(10);
   },
 );
@@ -86,19 +86,20 @@ const note = 'AWS Glue schema version b7b4a7f0-9c96-4e4a-a687-fb5de9ef0c63';
 
 test('decodes JSON in Glue’s framing, compressed or not', () => {
   const text = '{"id":7,"city":"Oslo"}';
-  expect(decoded(`0300${uuid}${hexOfText(text)}`)).toMatchObject({ text, note });
-  expect(decoded(`0305${uuid}${encodeHex(deflateSync(text))}`)).toMatchObject({ text, note });
-  expect(decoded(`0305${uuid}${encodeHex(deflateSync(Buffer.alloc(20_000_000)))}`).problem).toContain(
-    'more than 16 MB',
-  );
+  expect(decode(`0300${uuid}${hexOfText(text)}`)).toMatchObject({ text, note });
+  expect(decode(`0305${uuid}${encodeHex(deflateSync(text))}`)).toMatchObject({ text, note });
+  expect(decode(`0305${uuid}${encodeHex(deflateSync(Buffer.alloc(20_000_000)))}`).problem).toContain('more than 16 MB');
 });
 
 test('decodes Glue-framed Avro and Protobuf with a pasted schema, and names the required schema if none was pasted', () => {
   const avro = '{"type":"record","name":"G","fields":[{"name":"id","type":"long"},{"name":"city","type":"string"}]}';
-  expect(decoded(`0300${uuid}0e084f736c6f`).problem).toContain(`it needs ${note}`);
-  expect(withSchema('avro', avro, `0300${uuid}0e084f736c6f`)).toMatchObject({ text: '{"id":7,"city":"Oslo"}', note });
+  expect(decode(`0300${uuid}0e084f736c6f`).problem).toContain(`it needs ${note}`);
+  expect(decodeWithSavedSchema('avro', avro, `0300${uuid}0e084f736c6f`)).toMatchObject({
+    text: '{"id":7,"city":"Oslo"}',
+    note,
+  });
   const proto = 'syntax = "proto3"; message B { int32 b = 1; } message A { map<string, string> tags = 1; }';
-  expect(withSchema('protobuf', proto, `0300${uuid}020807`).text).toBe('{"b":7}');
+  expect(decodeWithSavedSchema('protobuf', proto, `0300${uuid}020807`).text).toBe('{"b":7}');
 });
 
 const [ten, eleven] = ['000001914b2e2100', '000001914b650f80'];
@@ -110,8 +111,8 @@ test.each([
   ['window-store', `${hexOfText('alice')}${ten}00000000`, `{"key":"alice",${windowStart}}`],
   ['session-window', `61${eleven}${ten}`, `{"key":"a",${windowStart},"windowEnd":"2024-08-13T11:00:00.000Z"}`],
 ])('decodes and recognizes a %s key (%#)', (id, hex, text) => {
-  expect(decoded(hex, id).text).toBe(text);
-  expect(decoded(hex)).toMatchObject({ text, guess: expect.stringContaining('windowed key') });
+  expect(decode(hex, id).text).toBe(text);
+  expect(decode(hex)).toMatchObject({ text, guess: expect.stringContaining('windowed key') });
 });
 
 test('decodes a windowed key that has a registry schema', () => {
@@ -149,7 +150,7 @@ test('decodes and encodes Debezium’s decimals and dates in Avro', () => {
   const schema = { kind: 'AVRO', text: JSON.stringify({ type: 'record', name: 'Value', fields }) } as const;
   const raw = '{"price":9.5,"qty":{"scale":1,"value":"0x7d"},"born":19948,"changed":1723542120000000}';
   const hex = encodeHex(encodeJsonText(createMessageWriter(schema).writerFor(null), raw));
-  const { text, value } = withSchema('avro', schema.text, hex);
+  const { text, value } = decodeWithSavedSchema('avro', schema.text, hex);
   expect([text, valuesOf(value)]).toEqual([row, rowTypes]);
   expectWritable(schema, row, hex);
 });
@@ -162,7 +163,7 @@ test('decodes Debezium’s decimals and dates in the JSON converter’s envelope
     { field: 'changed', type: 'int64', name: 'io.debezium.time.MicroTimestamp' },
   ];
   const payload = { price: 'A7Y=', qty: { scale: 1, value: 'fQ==' }, born: 19948, changed: 1723542120000000 };
-  const { text, value } = decoded(hexOfText(JSON.stringify({ schema: { fields }, payload })), 'connect-json');
+  const { text, value } = decode(hexOfText(JSON.stringify({ schema: { fields }, payload })), 'connect-json');
   expect([text, valuesOf(value)]).toEqual([row, rowTypes]);
 });
 
@@ -171,7 +172,7 @@ test('decodes and encodes Confluent’s decimals, dates and times in Protobuf', 
     message Order { google.type.Date on = 1; google.type.TimeOfDay at = 2; confluent.type.Decimal price = 17; }`;
   const hex = '0a0708e80f1008180d1204080b102a8a01080a0207cf10041802';
   const json = '{"on":"2024-08-13","at":"11:42:00.000","price":"19.99"}';
-  expect(withSchema('protobuf', text, hex).text).toBe(json);
+  expect(decodeWithSavedSchema('protobuf', text, hex).text).toBe(json);
   expectWritable({ kind: 'PROTOBUF', text }, json, hex);
-  expect(withSchema('protobuf', text, '0a041008180d').text).toBe('{"on":{"month":8,"day":13}}');
+  expect(decodeWithSavedSchema('protobuf', text, '0a041008180d').text).toBe('{"on":{"month":8,"day":13}}');
 });

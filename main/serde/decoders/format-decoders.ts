@@ -119,17 +119,17 @@ function readWindowedKey(bytes: Uint8Array, kind: WindowKind): unknown {
 
 function windowedValue({ window }: WindowedKey, { value, kind, text }: DecodeResult): unknown {
   const isJson = kind === 'json' || kind === 'int32' || kind === 'int64';
-  const key = value ?? (isJson ? jsonToDecodedValue(parsed(text)) : text);
+  const key = value ?? (isJson ? jsonToDecodedValue(parseJsonOrThrow(text)) : text);
   return new Map<string, unknown>([['key', key], ...window]);
 }
 
 function jsonOf(bytes: Uint8Array): Json {
   const text = decodeUtf8(bytes);
   if (text === null) throw new SchemaDecodeError('not UTF-8 text');
-  return parsed(text);
+  return parseJsonOrThrow(text);
 }
 
-function parsed(text: string): Json {
+function parseJsonOrThrow(text: string): Json {
   try {
     return parseJson(text);
   } catch (error) {

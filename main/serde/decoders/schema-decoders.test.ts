@@ -38,9 +38,9 @@ const order = {
     { name: 'parent', type: ['null', 'Order'] },
   ],
 };
-const one =
+const avroItemHex =
   '0d828080808080801002085a6fc3ab0002040261000000000000f83f040262000000000000d0bf05000202780000003f00010203ff04686901f6a1abfef962e8b30204ff85';
-const avroBytes = `${one}02${one}00`;
+const avroBytes = `${avroItemHex}02${avroItemHex}00`;
 const avroValue = {
   id: -7,
   big: 4503599627370497,
@@ -113,13 +113,15 @@ test('Avro: decodes all types, including recursive and logical types', () => {
 });
 
 test('Avro: detects Confluent’s framing and reports the schema id', () => {
-  expect(read('schema:order', `000000002a${one}00`)).toMatchObject({ problem: null, note: 'schema id 42' });
+  expect(read('schema:order', `000000002a${avroItemHex}00`)).toMatchObject({ problem: null, note: 'schema id 42' });
 });
 
 test('Avro: reports where the bytes do not match the schema', () => {
-  expect(read('schema:order', one.slice(0, 40)).problem).toMatch(/at byte \d+ in items\[0\]\.\w+: .* needs/);
-  expect(read('schema:order', `${one}00ff`).problem).toContain('1 bytes are left over');
-  expect(read('schema:order', `${one}0e`).problem).toContain('in parent: the union has 2 branches, but the index is 7');
+  expect(read('schema:order', avroItemHex.slice(0, 40)).problem).toMatch(/at byte \d+ in items\[0\]\.\w+: .* needs/);
+  expect(read('schema:order', `${avroItemHex}00ff`).problem).toContain('1 bytes are left over');
+  expect(read('schema:order', `${avroItemHex}0e`).problem).toContain(
+    'in parent: the union has 2 branches, but the index is 7',
+  );
   expect(validateSchemaText('avro', '{"type":"record","name":"A","fields":[{"name":"b","type":"B"}]}').problem).toBe(
     'A.b: there is no type "B" in this schema or its references',
   );

@@ -51,7 +51,7 @@ export type Decoder = {
 const schemaPrefix = 'schema:';
 export const savedSchemaKindLabels = { avro: 'Avro', protobuf: 'Protobuf', json: 'JSON Schema' } as const;
 
-const builtIn: readonly Decoder[] = [
+const builtInDecoders: readonly Decoder[] = [
   ...decoderNames.map((name) => ({
     id: name,
     label: decoderLabels[name],
@@ -70,15 +70,15 @@ const builtIn: readonly Decoder[] = [
   },
   ...schemalessFormatDecoders,
 ];
-const automatic = builtIn[0] as Decoder;
+const autoDecoder = builtInDecoders[0] as Decoder;
 
 export function allDecoders(schemas: readonly SavedSchema[]): readonly Decoder[] {
-  return [...builtIn, ...schemas.map(decoderOfSchema)];
+  return [...builtInDecoders, ...schemas.map(decoderOfSchema)];
 }
 
 /** Returns the decoder with this id, or the `auto` decoder if the id is unknown. */
 export function findDecoder(id: string, schemas: readonly SavedSchema[]): Decoder {
-  return allDecoders(schemas).find((decoder) => decoder.id === id) ?? automatic;
+  return allDecoders(schemas).find((decoder) => decoder.id === id) ?? autoDecoder;
 }
 
 /**
@@ -116,17 +116,17 @@ export function validateSchemaText(
   }
 }
 
-const compiled = new WeakMap<SavedSchema, Decoder>();
+const decoderCache = new WeakMap<SavedSchema, Decoder>();
 
 function decoderOfSchema(schema: SavedSchema): Decoder {
-  const known = compiled.get(schema);
+  const known = decoderCache.get(schema);
   if (known) return known;
   const decoder: Decoder = {
     id: `${schemaPrefix}${schema.name}`,
     label: `${schema.name} (${savedSchemaKindLabels[schema.kind]})`,
     decode: readerOf(schema),
   };
-  compiled.set(schema, decoder);
+  decoderCache.set(schema, decoder);
   return decoder;
 }
 
@@ -200,13 +200,13 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     // number 0.
     if (hasGlueFraming(bytes)) return readGlue(bytes);
     const { from, messageIndexes } = parseProtobufFraming(bytes, (indexes) => types.nameAt(indexes));
-    const named = messageIndexes === null ? null : types.nameAt(messageIndexes);
+    const messageName = messageIndexes === null ? null : types.nameAt(messageIndexes);
     // Fail if a registry schema has no message type at these indexes. Tolerate this for a schema that the user pasted,
     // because it may order its messages differently from the producer's schema.
-    if (messageIndexes !== null && named === null && schema.isMainFirst === true) {
+    if (messageIndexes !== null && messageName === null && schema.isMainFirst === true) {
       throw new SchemaDecodeError(`${schema.name} has no message at index ${messageIndexes.join('.')}`);
     }
-    const message = types.find(schema.message ?? named);
+    const message = types.find(schema.message ?? messageName);
     return {
       value: reader.read(bytes, from, message),
       format: 'Protobuf',

@@ -30,10 +30,10 @@ export function findSchemaHeader<Value>(
  * neither has one.
  */
 export function findSchemaIdOrGuid(bytes: Uint8Array, header: Uint8Array | null): SchemaIdOrGuid | null {
-  const named = header && (schemaGuidFromHeader(header) ?? schemaIdOf(header));
+  const fromHeader = header && (schemaGuidFromHeader(header) ?? schemaIdOf(header));
   // Ignore schema id 0, which registries do not assign. A small int64 starts with five zero bytes, and would otherwise
   // look like Confluent's framing with that id.
-  return named ?? (schemaIdOf(bytes) || null);
+  return fromHeader ?? (schemaIdOf(bytes) || null);
 }
 
 /** Returns the schema GUID in a schema header, or null if the header contains none. */

@@ -54,9 +54,9 @@ export class FieldValueGenerator {
 
   text(name: string): string {
     const words = normalizeFieldName(name);
-    const make = texts.find(([pattern]) => pattern.test(words))?.[1];
+    const make = textGenerators.find(([pattern]) => pattern.test(words))?.[1];
     if (make !== undefined) return make(this.#facts(words), this);
-    if (numbers.some(([pattern]) => pattern.test(words))) {
+    if (numberRanges.some(([pattern]) => pattern.test(words))) {
       return this.number(name, { isWhole: false, min: -Infinity, max: Infinity });
     }
     return this.pick(sampleWords);
@@ -105,10 +105,10 @@ export class FieldValueGenerator {
   #rangeOf(words: string): Range {
     if (/\blat(?:itude)?$/.test(words)) return [this.#location.latitude, this.#location.latitude + 0.05, 5];
     if (/\b(?:lon|lng|longitude)$/.test(words)) return [this.#location.longitude, this.#location.longitude + 0.05, 5];
-    return numbers.find(([pattern]) => pattern.test(words))?.[1] ?? [1, 1000, 2];
+    return numberRanges.find(([pattern]) => pattern.test(words))?.[1] ?? [1, 1000, 2];
   }
 
-  #facts(words: string): Facts {
+  #facts(words: string): FieldContext {
     return { words, first: this.#firstName, last: this.#lastName, place: this.#location };
   }
 }
@@ -123,61 +123,75 @@ export function normalizeFieldName(name: string): string {
     .toLowerCase();
 }
 
-type Facts = { readonly words: string; readonly first: string; readonly last: string; readonly place: SampleLocation };
-type MakeText = (facts: Facts, values: FieldValueGenerator) => string;
+type FieldContext = {
+  readonly words: string;
+  readonly first: string;
+  readonly last: string;
+  readonly place: SampleLocation;
+};
+type MakeText = (facts: FieldContext, values: FieldValueGenerator) => string;
 
 const timestampNames =
   /\b(?:at|on|date|timestamp|created|updated)(?: millis| ms| seconds?)?$|^time$|\b(?:event|create|update|start|end|order) time$/;
 const ascii = (text: string): string => text.toLowerCase().replaceAll(/[^a-z]/g, '');
 
 /** Text generators, selected by matching the normalized field name. The first matching pattern wins. */
-const texts: readonly (readonly [names: RegExp, make: MakeText])[] = [
-  [/\b(?:uuid|guid)$|\b(?:trace|correlation|session|request|event|message|transaction) id$|^id$/, (_, it) => it.uuid()],
-  [/\be ?mail\b/, ({ first, last }, it) => `${ascii(first)}.${ascii(last)}@example.${it.pick(['com', 'org', 'net'])}`],
+const textGenerators: readonly (readonly [names: RegExp, make: MakeText])[] = [
+  [
+    /\b(?:uuid|guid)$|\b(?:trace|correlation|session|request|event|message|transaction) id$|^id$/,
+    (_, values) => values.uuid(),
+  ],
+  [
+    /\be ?mail\b/,
+    ({ first, last }, values) => `${ascii(first)}.${ascii(last)}@example.${values.pick(['com', 'org', 'net'])}`,
+  ],
   [/\b(?:first|given|fore) ?name$/, ({ first }) => first],
   [/\b(?:last|family|sur) ?name$/, ({ last }) => last],
   [/\b(?:user ?name|login|handle|nick ?name)$/, ({ first, last }) => `${ascii(first)}.${ascii(last)}`],
-  [/\b(?:phone|mobile|tel|telephone|fax)\b/, (_, it) => `+1 202 555 01${10 + it.random.below(90)}`],
-  [/\bip(?: ?v4)?(?: address)?$/, (_, it) => `192.0.2.${1 + it.random.below(254)}`],
-  [/\b(?:url|uri|link|website|homepage|href)$/, (_, it) => `https://example.com/${it.pick(sampleWords)}`],
-  [/\b(?:host|host ?name|domain|server)$/, (_, it) => `${it.pick(sampleWords)}.example.com`],
+  [/\b(?:phone|mobile|tel|telephone|fax)\b/, (_, values) => `+1 202 555 01${10 + values.random.below(90)}`],
+  [/\bip(?: ?v4)?(?: address)?$/, (_, values) => `192.0.2.${1 + values.random.below(254)}`],
+  [/\b(?:url|uri|link|website|homepage|href)$/, (_, values) => `https://example.com/${values.pick(sampleWords)}`],
+  [/\b(?:host|host ?name|domain|server)$/, (_, values) => `${values.pick(sampleWords)}.example.com`],
   [/\b(?:city|town)\b/, ({ place }) => place.city],
   [/\bcountry code$|\bcountry iso/, ({ place }) => place.countryCode],
   [/\bcountry\b/, ({ place }) => place.country],
   [/\bcurrency\b/, ({ place }) => place.currency],
   [/\b(?:language|locale)\b/, ({ place }) => place.language],
   [/\btime ?zone\b/, ({ place }) => place.timeZone],
-  [/\b(?:zip|postal|postcode|post code)\b/, (_, it) => String(10_000 + it.random.below(89_999))],
-  [/\b(?:street|address)\b/, (_, it) => `${1 + it.random.below(120)} ${it.pick(sampleStreets)}`],
-  [/\b(?:region|zone)$/, (_, it) => it.pick(['eu-west', 'eu-central', 'us-east', 'us-west', 'ap-south'])],
+  [/\b(?:zip|postal|postcode|post code)\b/, (_, values) => String(10_000 + values.random.below(89_999))],
+  [/\b(?:street|address)\b/, (_, values) => `${1 + values.random.below(120)} ${values.pick(sampleStreets)}`],
+  [/\b(?:region|zone)$/, (_, values) => values.pick(['eu-west', 'eu-central', 'us-east', 'us-west', 'ap-south'])],
   [
     /\b(?:company|organi[sz]ation|employer|vendor|supplier|merchant|shop|store)(?: name)?$/,
-    (_, it) => it.pick(sampleCompanies),
+    (_, values) => values.pick(sampleCompanies),
   ],
-  [/\b(?:status|state|stage|phase)$/, (_, it) => it.pick(['new', 'paid', 'packed', 'shipped', 'delivered'])],
-  [/\bcolou?r$/, (_, it) => it.pick(['red', 'green', 'blue', 'black', 'white'])],
-  [/\bgender$/, (_, it) => it.pick(['female', 'male', 'diverse'])],
-  [/\b(?:device|platform|channel|source)$/, (_, it) => it.pick(['web', 'ios', 'android', 'store'])],
+  [/\b(?:status|state|stage|phase)$/, (_, values) => values.pick(['new', 'paid', 'packed', 'shipped', 'delivered'])],
+  [/\bcolou?r$/, (_, values) => values.pick(['red', 'green', 'blue', 'black', 'white'])],
+  [/\bgender$/, (_, values) => values.pick(['female', 'male', 'diverse'])],
+  [/\b(?:device|platform|channel|source)$/, (_, values) => values.pick(['web', 'ios', 'android', 'store'])],
   [
     /\b(?:category|type|kind|segment|group|department)$/,
-    (_, it) => it.pick(['home', 'garden', 'sports', 'books', 'music']),
+    (_, values) => values.pick(['home', 'garden', 'sports', 'books', 'music']),
   ],
-  [/\bsku$|\barticle(?: number)?$/, (_, it) => `SKU-${10_000 + it.random.below(89_999)}`],
-  [/\b(?:product|item|article|title)(?: name)?$/, (_, it) => it.pick(sampleProducts)],
-  [/\b(?:description|comment|notes?|text|message|body|reason|remark|summary)$/, (_, it) => it.pick(sampleSentences)],
-  [/\b(?:date|birthday)$|\bday$/, ({ words }, it) => isoOf(it.timestampMs(words)).slice(0, 10)],
-  [timestampNames, ({ words }, it) => isoOf(it.timestampMs(words))],
+  [/\bsku$|\barticle(?: number)?$/, (_, values) => `SKU-${10_000 + values.random.below(89_999)}`],
+  [/\b(?:product|item|article|title)(?: name)?$/, (_, values) => values.pick(sampleProducts)],
+  [
+    /\b(?:description|comment|notes?|text|message|body|reason|remark|summary)$/,
+    (_, values) => values.pick(sampleSentences),
+  ],
+  [/\b(?:date|birthday)$|\bday$/, ({ words }, values) => isoOf(values.timestampMs(words)).slice(0, 10)],
+  [timestampNames, ({ words }, values) => isoOf(values.timestampMs(words))],
   [
     /\bname$|\b(?:customer|user|person|author|owner|contact|sender|recipient|driver|employee)$/,
     ({ first, last }) => `${first} ${last}`,
   ],
   [
     /.+ (?:id|key|number|no|ref|reference|code)$/,
-    ({ words }, it) => `${words.split(' ')[0]}-${1 + it.random.below(99_999)}`,
+    ({ words }, values) => `${words.split(' ')[0]}-${1 + values.random.below(99_999)}`,
   ],
 ];
 
-const numbers: readonly (readonly [names: RegExp, range: Range])[] = [
+const numberRanges: readonly (readonly [names: RegExp, range: Range])[] = [
   [/\b(?:price|amount|total|sum|cost|fee|tax|balance|revenue|payment|value|paid)\b/, [1, 500, 2]],
   [/\bsalary\b/, [30_000, 120_000, 2]],
   [/\b(?:quantity|qty|count|pieces|items|units)\b/, [1, 10, 0]],

@@ -39,7 +39,7 @@ const catchUpMsMax = 1000;
 /**
  * A run ends once no batch has succeeded for this long. Shorter outages are tolerated, since brokers may be restarting.
  */
-const refusedForMsMax = 60_000;
+const failureTimeoutMs = 60_000;
 export const batchSizeMax = 20_000;
 
 export async function runMessageGenerator(
@@ -69,7 +69,7 @@ export async function runMessageGenerator(
       lastResponseMs = hooks.nowMs();
     } catch (error) {
       hooks.onBatchFailed(batch, error);
-      if (hooks.nowMs() - lastResponseMs > refusedForMsMax) return;
+      if (hooks.nowMs() - lastResponseMs > failureTimeoutMs) return;
       await hooks.pause(batchIntervalMs);
     }
     hooks.onBatchSettled(hooks.nowMs() - startedMs);

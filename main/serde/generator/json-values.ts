@@ -108,9 +108,9 @@ export class JsonValueGenerator {
   #object(schema: JsonObject, depth: number): Json {
     const required = requiredNames(schema);
     const members = entriesOf(schema, 'properties').filter(([, each]) => each !== false);
-    const least = limitOf(schema, 'minProperties') ?? 0;
-    const most = limitOf(schema, 'maxProperties') ?? Infinity;
-    let optional = (this.#budget.isDeep(depth) ? least : most) - required.size;
+    const minProperties = limitOf(schema, 'minProperties') ?? 0;
+    const maxProperties = limitOf(schema, 'maxProperties') ?? Infinity;
+    let optional = (this.#budget.isDeep(depth) ? minProperties : maxProperties) - required.size;
     const generated = new Map<string, Json>();
     for (const [name, each] of members) {
       if (required.has(name) || optional-- > 0) generated.set(name, this.#value(each, name, depth + 1));
@@ -120,7 +120,7 @@ export class JsonValueGenerator {
     }
     const isMap = isObject(schema.get('additionalProperties')) || schema.has('patternProperties');
     const extra = members.length === 0 && isMap && !this.#budget.prefersLeaves(depth) ? 1 : 0;
-    const wanted = Math.min(most, Math.max(least, generated.size + extra));
+    const wanted = Math.min(maxProperties, Math.max(minProperties, generated.size + extra));
     for (let redraws = 0; generated.size < wanted && redraws < redrawsMax;) {
       const name = this.#propertyName(schema, redraws === 0 ? '' : String(generated.size), depth);
       const each = undeclaredSchema(schema, name);
@@ -145,12 +145,12 @@ export class JsonValueGenerator {
     const first = isArray(prefix) ? prefix : isArray(items) ? items : [];
     const rest = isArray(items) ? (schema.get('additionalItems') ?? true) : (items ?? true);
     const contained = contains === undefined ? 0 : (limitOf(schema, 'minContains') ?? 1);
-    const least = Math.max(limitOf(schema, 'minItems') ?? 0, first.length + contained);
+    const minItems = Math.max(limitOf(schema, 'minItems') ?? 0, first.length + contained);
     const isShort = this.#budget.isDeep(depth) || first.length > 0;
     const typicalLength = isShort ? 0 : 1 + this.#values.random.below(3);
     const wanted = Math.min(
       limitOf(schema, 'maxItems') ?? Infinity,
-      Math.max(least, rest === false ? 0 : typicalLength),
+      Math.max(minItems, rest === false ? 0 : typicalLength),
     );
     const containing: Json = new Map([['allOf', [rest, contains ?? true]]]);
     const seen = schema.get('uniqueItems') === true ? new Set<string>() : null;
@@ -222,13 +222,13 @@ function textFor(schema: JsonObject, values: FieldValueGenerator, name: string):
   const pattern = schema.get('pattern');
   const matching = typeof pattern === 'string' ? generateMatchingText(pattern, values.random) : null;
   if (matching !== null) return matching;
-  const text = formatted(String(schema.get('format')), values, name) ?? values.text(name);
+  const text = generateForFormat(String(schema.get('format')), values, name) ?? values.text(name);
   const min = limitOf(schema, 'minLength') ?? 0;
   const max = limitOf(schema, 'maxLength') ?? Infinity;
   return text.padEnd(min, ' and so on').slice(0, max);
 }
 
-function formatted(format: string, values: FieldValueGenerator, name: string): string | null {
+function generateForFormat(format: string, values: FieldValueGenerator, name: string): string | null {
   const isoTimestamp = (): string => formatEpochNanoseconds(BigInt(values.timestampMs(name)) * 1_000_000n) ?? '';
   switch (format) {
     case 'date-time':

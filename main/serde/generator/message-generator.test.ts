@@ -65,7 +65,7 @@ test.each<[KeySkew, number, number]>([
   ['even', 0, 0.05],
   ['some', 0.1, 0.25],
   ['one', 0.75, 0.85],
-])('with skew "%s", the most frequent key gets between %d and %d of the messages', (skew, least, most) => {
+])('with skew "%s", the most frequent key gets between %d and %d of the messages', (skew, min, max) => {
   const value = { kind: 'template', template: 'of {{key}}' } as const;
   const make = createMessageGenerator(
     { ...plan, value, key: { kind: 'template', template: 'k-{{uuid}}' }, skew },
@@ -73,12 +73,12 @@ test.each<[KeySkew, number, number]>([
   );
   const counts = new Map<string, number>();
   for (let index = 0; index < 3000; index++) {
-    const { key, value: made } = make(index);
-    expect(textOf(made)).toBe(`of ${textOf(key)}`);
+    const { key, value: generatedValue } = make(index);
+    expect(textOf(generatedValue)).toBe(`of ${textOf(key)}`);
     counts.set(textOf(key), (counts.get(textOf(key)) ?? 0) + 1);
   }
   const share = Math.max(...counts.values()) / 3000;
-  expect(share).toBeGreaterThan(least);
-  expect(share).toBeLessThan(most);
+  expect(share).toBeGreaterThan(min);
+  expect(share).toBeLessThan(max);
   expect(counts.size).toBeLessThanOrEqual(100);
 });

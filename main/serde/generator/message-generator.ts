@@ -42,9 +42,9 @@ export type GeneratedMessage = { readonly key: Uint8Array | null; readonly value
  * How many values to generate when checking that the key field exists. One is not enough, because the field may be
  * optional.
  */
-const samples = 20;
+const sampleCount = 20;
 
-type MakePart = (
+type PartGenerator = (
   random: RandomSource,
   key: string | null,
 ) => { readonly value: Json; readonly bytes: (value: Json) => Uint8Array };
@@ -61,15 +61,15 @@ export function createMessageGenerator(
   randomOf: (...words: (string | number)[]) => RandomSource,
 ): (index: number) => GeneratedMessage {
   const { key, seed } = plan;
-  const makeText = partMaker(plan.value);
-  const makeValue: MakePart = key.kind === 'field' ? (...given) => withFields(makeText(...given)) : makeText;
+  const makeText = createPartGenerator(plan.value);
+  const makeValue: PartGenerator = key.kind === 'field' ? (...given) => withFields(makeText(...given)) : makeText;
   if (key.kind === 'field') {
     requireField(
       key.field,
-      Array.from({ length: samples }, (_, index) => makeValue(randomOf(seed, 'sample', index), null).value),
+      Array.from({ length: sampleCount }, (_, index) => makeValue(randomOf(seed, 'sample', index), null).value),
     );
   }
-  const makeKey = key.kind === 'schema' || key.kind === 'template' ? partMaker(key, 'key id') : null;
+  const makeKey = key.kind === 'schema' || key.kind === 'template' ? createPartGenerator(key, 'key id') : null;
   return (index) => {
     const random = randomOf(seed, 'message', index);
     const number = keyNumber(plan, random);
@@ -95,7 +95,7 @@ export function createMessageGenerator(
 }
 
 /** Parses generated text as JSON, so that its fields can be accessed. Anything else is returned unchanged. */
-function withFields(generated: ReturnType<MakePart>): ReturnType<MakePart> {
+function withFields(generated: ReturnType<PartGenerator>): ReturnType<PartGenerator> {
   if (typeof generated.value !== 'string') return generated;
   try {
     return { ...generated, value: parseJson(generated.value) };
@@ -116,7 +116,7 @@ function requireField(field: string, values: readonly Json[]): void {
   throw new InvalidSchema(`the values have no field "${field}" for the key; ${availableFields}`);
 }
 
-function partMaker(plan: KeyOrValueGenerationPlan, name = ''): MakePart {
+function createPartGenerator(plan: KeyOrValueGenerationPlan, name = ''): PartGenerator {
   if (plan.kind === 'template') {
     return (random, key) => ({
       value: fillTemplate(plan.template, random, key),
@@ -131,7 +131,7 @@ function partMaker(plan: KeyOrValueGenerationPlan, name = ''): MakePart {
   return (random) => ({ value: generate(random), bytes });
 }
 
-function plainKey(number: number): ReturnType<MakePart> {
+function plainKey(number: number): ReturnType<PartGenerator> {
   return { value: `key-${number + 1}`, bytes: (value) => encodeUtf8(textOf(value)) };
 }
 

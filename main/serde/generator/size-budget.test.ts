@@ -7,7 +7,7 @@ import { buildSchemaWithReferenceChain, readSchemaFixture } from '../../../tests
 import { createValueGenerator } from './value-generator.ts';
 
 /** Generates `count` values for the schema as JSON text, and throws if one of them is invalid. */
-function generated(kind: WriterSchema['kind'], schema: string | object, count = 20): readonly string[] {
+function generateValues(kind: WriterSchema['kind'], schema: string | object, count = 20): readonly string[] {
   const text = typeof schema === 'string' ? schema : JSON.stringify(schema);
   const [generate, { write }] = [
     createValueGenerator({ kind, text }, null),
@@ -43,12 +43,12 @@ test.each([
     },
   ],
 ] as const)('keeps the values of a recursive %s schema small (%#)', (kind, schema) => {
-  for (const value of generated(kind, schema)) expect(value.length).toBeLessThan(12_000);
+  for (const value of generateValues(kind, schema)) expect(value.length).toBeLessThan(12_000);
 });
 
 test('generates all 1,000 fields of a wide schema', () => {
   const properties = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`f${index}`, { type: 'integer' }]));
-  const [value = ''] = generated('JSON', { properties: { payload: { properties } } }, 1);
+  const [value = ''] = generateValues('JSON', { properties: { payload: { properties } } }, 1);
   expect(value.match(/"f\d+"/g)).toHaveLength(1000);
 });
 
@@ -62,7 +62,7 @@ test.each([
   ['JSON', { type: 'string', pattern: '^(a{100000}){100000}$' }, 'no valid value'],
   ['JSON', { $ref: '#' }, 'too long or endless'],
 ] as const)('rejects a %s schema whose smallest valid value is too large or infinite (%#)', (kind, schema, cause) => {
-  expect(() => generated(kind, schema, 1)).toThrow(
+  expect(() => generateValues(kind, schema, 1)).toThrow(
     expect.objectContaining({ name: InvalidSchema.name, message: expect.stringContaining(cause) }),
   );
 });
@@ -79,7 +79,7 @@ test.each([
   { properties: { a: {}, b: {} }, oneOf: [{ required: ['a'] }, { required: ['b'] }] },
   { allOf: [{ properties: { a: { type: 'integer' } } }, { properties: { a: { description: 'a count' } } }] },
 ])('generates valid values for a JSON Schema with hard-to-satisfy keywords (%#)', (schema) => {
-  expect(generated('JSON', schema)).toHaveLength(20);
+  expect(generateValues('JSON', schema)).toHaveLength(20);
 });
 
 test('generates values for a oneOf with 1,000 alternatives', () => {
@@ -87,5 +87,5 @@ test('generates values for a oneOf with 1,000 alternatives', () => {
     required: ['kind'],
     properties: { kind: { const: kind } },
   }));
-  expect(generated('JSON', { oneOf }, 2)).toEqual([expect.stringMatching(/^\{"kind":\d+\}$/), expect.any(String)]);
+  expect(generateValues('JSON', { oneOf }, 2)).toEqual([expect.stringMatching(/^\{"kind":\d+\}$/), expect.any(String)]);
 });

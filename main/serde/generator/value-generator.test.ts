@@ -9,7 +9,7 @@ import { generateMatchingText } from './pattern-text.ts';
 import { createValueGenerator } from './value-generator.ts';
 
 /** Generates a value and throws if it is not valid for the schema. */
-function generated(schema: WriterSchema, seed: number): string {
+function generateValue(schema: WriterSchema, seed: number): string {
   const value = createValueGenerator(schema, null)(seededRandom('values', seed));
   createMessageWriter(schema).writerFor(null).write(value);
   return printJson(value);
@@ -18,9 +18,12 @@ function generated(schema: WriterSchema, seed: number): string {
 test('generates valid values for random Avro and Protobuf schemas', () => {
   for (let seed = 1; seed <= 200; seed++) {
     const avro = randomAvroSchemaAndValue(seededRandom('avro', seed));
-    expect(() => generated({ kind: 'AVRO', text: JSON.stringify(avro.schema) }, seed), `avro ${seed}`).not.toThrow();
+    expect(
+      () => generateValue({ kind: 'AVRO', text: JSON.stringify(avro.schema) }, seed),
+      `avro ${seed}`,
+    ).not.toThrow();
     const proto = randomProtoSchemaAndValue(seededRandom('protobuf', seed));
-    expect(() => generated({ kind: 'PROTOBUF', text: proto.text }, seed), `protobuf ${seed}`).not.toThrow();
+    expect(() => generateValue({ kind: 'PROTOBUF', text: proto.text }, seed), `protobuf ${seed}`).not.toThrow();
   }
 });
 
@@ -42,7 +45,7 @@ const customer: WriterSchema = {
 };
 
 test('generates values that suit the field names and are consistent with each other', () => {
-  const value = JSON.parse(generated(customer, 1)) as Readonly<Record<string, string | number>>;
+  const value = JSON.parse(generateValue(customer, 1)) as Readonly<Record<string, string | number>>;
   const mail = `${value['first_name']}.${value['lastName']}`.toLowerCase().replaceAll(/[^a-z.]/g, '');
   expect(value['email']).toMatch(new RegExp(`^${mail}@example\\.(com|org|net)$`));
   expect(value['customerId']).toMatch(/^customer-\d+$/);
@@ -62,8 +65,8 @@ test('generates every branch of a union of records, even when their fields are i
 });
 
 test('generates the same value for the same seed and a different one for another seed', () => {
-  expect(generated(customer, 7)).toBe(generated(customer, 7));
-  expect(generated(customer, 7)).not.toBe(generated(customer, 8));
+  expect(generateValue(customer, 7)).toBe(generateValue(customer, 7));
+  expect(generateValue(customer, 7)).not.toBe(generateValue(customer, 8));
 });
 
 test('JSON Schema: respects limits, formats, patterns, references and alternatives', () => {
@@ -83,12 +86,12 @@ test('JSON Schema: respects limits, formats, patterns, references and alternativ
     additionalProperties: false,
     definitions: { line: { type: 'object', properties: { sku: { type: 'string' }, count: { enum: [1, 2] } } } },
   };
-  for (let seed = 1; seed <= 50; seed++) generated({ kind: 'JSON', text: JSON.stringify(schema) }, seed);
+  for (let seed = 1; seed <= 50; seed++) generateValue({ kind: 'JSON', text: JSON.stringify(schema) }, seed);
 });
 
 test('reports a JSON Schema that no value satisfies', () => {
   const text = JSON.stringify({ type: 'object', properties: { a: { type: 'string', not: {} } }, required: ['a'] });
-  expect(() => generated({ kind: 'JSON', text }, 1)).toThrow('no valid value could be generated (a: ');
+  expect(() => generateValue({ kind: 'JSON', text }, 1)).toThrow('no valid value could be generated (a: ');
 });
 
 test('fills the placeholders of a template and keeps the other text', () => {

@@ -59,12 +59,13 @@ export function createValueGenerator(schema: WriterSchema, message: string | nul
             ),
           attempt >= minimalFrom,
         );
-      return (random) => withSchemaStackOverflowGuard(() => checked((attempt) => candidate(random, attempt), check));
+      return (random) =>
+        withSchemaStackOverflowGuard(() => generateValid((attempt) => candidate(random, attempt), check));
     }
   }
 }
 
-function checked(make: (attempt: number) => Json, check: (value: Json) => void): Json {
+function generateValid(make: (attempt: number) => Json, check: (value: Json) => void): Json {
   let problem: SchemaValueError | null = null;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const value = make(attempt);

@@ -73,12 +73,12 @@ export function analyzeSample(
   const dateOrder = choices.dateOrder ?? guessDateOrder(rows, mapping.timestamp);
   const plan = { form, layout, mapping, dateOrder };
   const chosen = Object.values(mapping).filter((column) => column !== null);
-  const asksHead = form.kind === 'table' && form.head === null;
+  const isHeaderUnknown = form.kind === 'table' && form.head === null;
   const unclearDate = dateOrder === null ? unclearDateOf(rows, plan) : null;
   return {
     ...plan,
     columns: [...new Set([...listSelectableColumns(rows, form, layout), ...chosen])],
-    questions: [...(asksHead ? (['head'] as const) : []), ...(unclearDate === null ? [] : (['dates'] as const))],
+    questions: [...(isHeaderUnknown ? (['head'] as const) : []), ...(unclearDate === null ? [] : (['dates'] as const))],
     unclearDate,
     hasRows: rows.length > 0,
     firstLine: /\S.*/.exec(sample)?.[0].slice(0, 200) ?? '',

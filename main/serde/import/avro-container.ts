@@ -30,8 +30,8 @@ const blockBytesMax = 64 * 1_048_576;
 const blockRecordsMax = 10_000_000;
 const chunkCharacters = 1_048_576;
 
-const damaged = (reason: string): string => `This Avro file is damaged: ${reason}.`;
-const blockTooLarge = (): UnreadableFile =>
+const damagedMessage = (reason: string): string => `This Avro file is damaged: ${reason}.`;
+const blockTooLargeError = (): UnreadableFile =>
   new UnreadableFile(`This Avro file has a block of more than ${blockBytesMax / 1_048_576} MB, which is the limit.`);
 
 type Codec = (block: Uint8Array) => Uint8Array | Promise<Uint8Array>;
@@ -55,12 +55,12 @@ export async function* convertAvroToJsonLines(input: ByteQueue): AsyncGenerator<
       const [count, size] = [Number(prefix.long('a record count')), Number(prefix.long('a block size'))];
       if (count < 0 || count > blockRecordsMax || size < 0)
         prefix.fail(`it declares ${count} records in ${size} bytes`);
-      if (size > blockBytesMax) throw blockTooLarge();
+      if (size > blockBytesMax) throw blockTooLargeError();
       await input.read(prefix.at);
       const block = await input.read(size);
       const marker = await input.read(syncBytes);
-      if (marker.length < syncBytes) throw new UnreadableFile(damaged(`it ends inside ${location}`));
-      if (encodeHex(marker) !== sync) throw new UnreadableFile(damaged(`${location} has no sync marker`));
+      if (marker.length < syncBytes) throw new UnreadableFile(damagedMessage(`it ends inside ${location}`));
+      if (encodeHex(marker) !== sync) throw new UnreadableFile(damagedMessage(`${location} has no sync marker`));
       const reader = new ByteReader(await decompress(block));
       for (let index = 0; index < count; index++) {
         location = `record ${++record}`;
@@ -74,7 +74,7 @@ export async function* convertAvroToJsonLines(input: ByteQueue): AsyncGenerator<
     yield encodeUtf8(text);
   } catch (cause) {
     if (cause instanceof SchemaDecodeError)
-      throw new UnreadableFile(damaged(`${location}, ${cause.message}`), { cause });
+      throw new UnreadableFile(damagedMessage(`${location}, ${cause.message}`), { cause });
     if (!(cause instanceof InvalidSchema)) throw cause;
     throw new UnreadableFile(`The schema of this Avro file cannot be used: ${cause.message}`, { cause });
   }
@@ -82,7 +82,7 @@ export async function* convertAvroToJsonLines(input: ByteQueue): AsyncGenerator<
 
 async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompress: Codec; sync: string }> {
   const reader = new ByteReader(await input.peek(headerBytesMax), avroMagic.length);
-  const take = (what: string): Uint8Array => reader.take(Number(reader.long('a length')), what);
+  const take = (label: string): Uint8Array => reader.take(Number(reader.long('a length')), label);
   const metadata = new Map<string, Uint8Array>();
   for (let count = Number(reader.long('a count')); count !== 0; count = Number(reader.long('a count'))) {
     // In an Avro map, a negative entry count is followed by the size of the entries in bytes. Skip that size.
@@ -134,9 +134,9 @@ function withBase64(value: unknown, fields: readonly string[]): unknown {
 
 async function inflateBlock(block: Uint8Array): Promise<Uint8Array> {
   const input = new ByteQueue(new Blob([new Uint8Array(block)]).stream());
-  const output = new ByteQueue(inflate(input, 'deflate-raw', damaged('a block is not valid deflate data')));
+  const output = new ByteQueue(inflate(input, 'deflate-raw', damagedMessage('a block is not valid deflate data')));
   const bytes = await output.read(blockBytesMax + 1);
-  if (bytes.length > blockBytesMax) throw blockTooLarge();
+  if (bytes.length > blockBytesMax) throw blockTooLargeError();
   return bytes;
 }
 
@@ -148,11 +148,11 @@ function unsnappyBlock(block: Uint8Array): Uint8Array {
     const { start, declared } = readSnappyBlockHeader(compressed);
     if (declared <= blockBytesMax) bytes = decodeSnappyBlock(compressed, start, new Uint8Array(declared));
   } catch (cause) {
-    throw new UnreadableFile(damaged(`a block is not valid Snappy data (${errorMessage(cause)})`), { cause });
+    throw new UnreadableFile(damagedMessage(`a block is not valid Snappy data (${errorMessage(cause)})`), { cause });
   }
-  if (bytes === null) throw blockTooLarge();
+  if (bytes === null) throw blockTooLargeError();
   const checksum = new DataView(block.buffer, block.byteOffset).getUint32(compressed.length);
-  if (checksum !== crc32(bytes)) throw new UnreadableFile(damaged('the checksum of a block is wrong'));
+  if (checksum !== crc32(bytes)) throw new UnreadableFile(damagedMessage('the checksum of a block is wrong'));
   return bytes;
 }
 

@@ -12,11 +12,11 @@ export class ByteQueue {
   /** Returns the next `length` bytes without consuming them, or fewer at the end of the stream. */
   async peek(length: number): Promise<Uint8Array> {
     const chunks = this.#bytes.length === 0 ? [] : [this.#bytes];
-    for (let held = this.#bytes.length; held < length;) {
+    for (let bufferedBytes = this.#bytes.length; bufferedBytes < length;) {
       const next = await this.#source.next();
       if (next.done === true) break;
       chunks.push(next.value);
-      held += next.value.length;
+      bufferedBytes += next.value.length;
     }
     this.#bytes = concatenate(chunks);
     return this.#bytes.subarray(0, length);

@@ -38,14 +38,14 @@ export async function openFileContents(blob: Blob): Promise<OpenedImportFile> {
   const bytesMax = Math.max(expansionLimit.bytes, blob.size * expansionLimit.factor);
   let bytes = new ByteQueue(slices());
   const isGzip = hasMagicBytes(await bytes.peek(gzipMagic.length), gzipMagic);
-  if (isGzip) bytes = new ByteQueue(limited(inflate(bytes, 'gzip', damagedGzip), bytesMax));
+  if (isGzip) bytes = new ByteQueue(limitBytes(inflate(bytes, 'gzip', damagedGzip), bytesMax));
   const isAvro = hasMagicBytes(await bytes.peek(avroMagic.length), avroMagic);
-  if (isAvro) bytes = new ByteQueue(limited(convertAvroToJsonLines(bytes), bytesMax));
+  if (isAvro) bytes = new ByteQueue(limitBytes(convertAvroToJsonLines(bytes), bytesMax));
   else rejectBinaryFile(await bytes.peek(binaryCheckSampleSize));
   return { packaging: { isGzip, isAvro }, bytes, readBytes: () => readBytes };
 }
 
-async function* limited(chunks: AsyncIterable<Uint8Array>, bytesMax: number): AsyncGenerator<Uint8Array> {
+async function* limitBytes(chunks: AsyncIterable<Uint8Array>, bytesMax: number): AsyncGenerator<Uint8Array> {
   let total = 0;
   for await (const chunk of chunks) {
     total += chunk.length;

@@ -164,10 +164,9 @@ test('asks whether ambiguous dates are day-first or month-first, and reports inv
   const source = fixtureSource('times.csv');
   expect((await scanToEnd(source)).view).toMatchObject({ questions: ['dates'], unclearDate: '02.01.2026' });
   const second = new Date(2026, 0, 2).toISOString();
-  expect((await importedTextRecords(source, { dateOrder: 'day-first' })).map(({ at: when }) => when)).toEqual([
-    at,
-    second,
-  ]);
+  expect((await importedTextRecords(source, { dateOrder: 'day-first' })).map(({ at: timestamp }) => timestamp)).toEqual(
+    [at, second],
+  );
   expect(await collectRowErrors(source, { dateOrder: 'day-first' })).toEqual(['4: "order-5" is not a time']);
   // 13.01.2026 can only be day-first, which settles the date format for the whole column.
   const known = pastedSource('value,time\nv,02.01.2026\nv,13.01.2026\n');

@@ -225,8 +225,10 @@ function separatorOf(beginning: string, isTable = false): string | null {
     // A first line that consists mostly of names such as `key` and `value` is strong evidence of a table.
     const head = valid[0]?.cells ?? [];
     const isHeaded = head.filter((cell) => cell !== null && isRecordFieldName(cell)).length * 2 > head.length;
-    const isSure = isHeaded || isTable;
-    return typicalWidth > 1 && valid.length > (isSure ? 0 : 1) && matchingLines >= valid.length * (isSure ? 0.5 : 0.9)
+    const isLikelyTable = isHeaded || isTable;
+    return typicalWidth > 1 &&
+      valid.length > (isLikelyTable ? 0 : 1) &&
+      matchingLines >= valid.length * (isLikelyTable ? 0.5 : 0.9)
       ? [{ separator, typicalWidth }]
       : [];
   });

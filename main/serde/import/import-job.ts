@@ -45,16 +45,16 @@ export type ImportScanResult = ImportScanStatistics & {
   readonly shown: readonly PreviewRecord[];
 };
 
-const shownFirst = 200;
-const shownProblems = 500;
-const shownCharacters = 300;
+const previewRowsMax = 200;
+const previewProblemsMax = 500;
+const previewCharactersMax = 300;
 
 /** Scans the file and yields the results so far after each chunk. The last result is complete. */
 export async function* scanFile(source: ImportSource, choices: FileImportChoices): AsyncGenerator<ImportScanResult> {
   let view = await inspectFile(source, choices);
   for (;;) {
     try {
-      yield* count(source, view);
+      yield* scanRows(source, view);
       return;
     } catch (error) {
       // The file turned out not to be valid UTF-8. Start over with the most likely encoding.
@@ -64,27 +64,27 @@ export async function* scanFile(source: ImportSource, choices: FileImportChoices
   }
 }
 
-async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator<ImportScanResult> {
+async function* scanRows(source: ImportSource, view: InspectedFile): AsyncGenerator<ImportScanResult> {
   let shown: readonly PreviewRecord[] = [];
   let [records, leftOut, tombstones] = [0, 0, 0];
   let oldestTimestamp: number | null = null;
   const unframed = { key: false, value: false };
   for await (const { rows, readBytes, isLast: isComplete } of readRows(source, view)) {
-    const more: PreviewRecord[] = [];
+    const newPreviewRecords: PreviewRecord[] = [];
     for (const row of rows) {
-      const isFirst = records + leftOut < shownFirst;
+      const isFirst = records + leftOut < previewRowsMax;
       // Pass `unframed` to skip needless encoding. After the preview rows, keys are encoded only to find out whether
       // any key lacks a schema id, so one such key is enough. The same applies to values.
       const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
       if (record.problem !== null) {
         leftOut += 1;
-        if (isFirst || leftOut <= shownProblems) {
-          const text = row.text.slice(0, shownCharacters);
-          more.push({ ...shownRecord(record, records + leftOut - 1), value: text });
+        if (isFirst || leftOut <= previewProblemsMax) {
+          const text = row.text.slice(0, previewCharactersMax);
+          newPreviewRecords.push({ ...toPreviewRecord(record, records + leftOut - 1), value: text });
         }
         continue;
       }
-      if (isFirst) more.push(shownRecord(record, records + leftOut));
+      if (isFirst) newPreviewRecords.push(toPreviewRecord(record, records + leftOut));
       records += 1;
       if (record.value === null) tombstones += 1;
       unframed.key ||= isUnframed(record, 'key');
@@ -92,7 +92,7 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
       const { timestamp } = record;
       if (typeof timestamp === 'number') oldestTimestamp = Math.min(oldestTimestamp ?? timestamp, timestamp);
     }
-    if (more.length > 0) shown = [...shown, ...more];
+    if (newPreviewRecords.length > 0) shown = [...shown, ...newPreviewRecords];
     yield {
       view,
       shown,
@@ -116,7 +116,7 @@ function isFramed(record: ImportRecord, part: RecordPart): boolean {
   return record[part] !== null && !isUnframed(record, part);
 }
 
-function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, index: number): PreviewRecord {
+function toPreviewRecord({ line, key, value, timestamp, problem }: ImportRecord, index: number): PreviewRecord {
   return { index, line, key: previewText(key), value: previewText(value), timestamp, problem };
 }
 
@@ -124,7 +124,7 @@ function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, ind
 export function previewText(bytes: Uint8Array | null): string | null {
   if (bytes === null) return null;
   const text = decodeIfReadableText(bytes);
-  return text === null ? encodeHex(bytes.subarray(0, shownCharacters / 2)) : text.slice(0, shownCharacters);
+  return text === null ? encodeHex(bytes.subarray(0, previewCharactersMax / 2)) : text.slice(0, previewCharactersMax);
 }
 
 /** A batch of records to produce, with each record's row index and line number in the file. */

@@ -53,9 +53,10 @@ export function listSelectableColumns(
   form: ImportFormat,
   layout: FileLayout,
 ): readonly string[] {
-  const named = new Set(layout.table.columns);
-  for (const { cells } of rows) for (const name of cells.keys()) if (named.size < columnsMax) named.add(name);
-  return [...named, ...(form.kind === 'table' && form.head === true ? [rowAsJsonColumn] : []), wholeLineColumn];
+  const columnNames = new Set(layout.table.columns);
+  for (const { cells } of rows)
+    for (const name of cells.keys()) if (columnNames.size < columnsMax) columnNames.add(name);
+  return [...columnNames, ...(form.kind === 'table' && form.head === true ? [rowAsJsonColumn] : []), wholeLineColumn];
 }
 
 /**
@@ -72,29 +73,31 @@ export function guessColumnMapping(rows: readonly ImportRow[], form: ImportForma
   const commonColumns = all.every(isRecordFieldName)
     ? all
     : all.filter((name) => (counts.get(name) ?? 0) * 2 > validRows.length);
-  const named = (columns: readonly string[], ...names: readonly string[]): string | null =>
+  const findColumn = (columns: readonly string[], ...names: readonly string[]): string | null =>
     names.flatMap((name) => columns.find((column) => column.trim().toLowerCase() === name) ?? [])[0] ?? null;
-  const key = named(all, 'key');
+  const key = findColumn(all, 'key');
   const hasPosition = form.kind === 'json' && key !== null && validRows.every(isRecordWithPosition);
-  const value = named(commonColumns, 'value', 'payload') ?? (hasPosition ? 'value' : null);
+  const value = findColumn(commonColumns, 'value', 'payload') ?? (hasPosition ? 'value' : null);
   const isKeyCommon = key !== null && (counts.get(key) ?? 0) * 2 >= validRows.length;
   if (value !== null && (isKeyCommon || commonColumns.every(isRecordFieldName))) {
     // In a JSON file, assume that members named `key` and `headers` hold the record's key and headers even if the
     // sample has none. They may first appear later in the file.
-    const optional = (name: string): string | null => named(all, name) ?? (form.kind === 'json' ? name : null);
-    const timestamp = named(all, 'timestamp', 'ts', 'time');
+    const optional = (name: string): string | null => findColumn(all, name) ?? (form.kind === 'json' ? name : null);
+    const timestamp = findColumn(all, 'timestamp', 'ts', 'time');
     // Never guess the partition: the source partition is not necessarily the intended destination.
     return { key: optional('key'), value, headers: optional('headers'), partition: null, timestamp };
   }
-  const none = { headers: null, partition: null, timestamp: null };
+  const unmappedFields = { headers: null, partition: null, timestamp: null };
   if (form.kind === 'table' && form.head !== true && layout.table.columns.length < 3) {
     const [first = null, second = null] = layout.table.columns;
-    return second === null ? { key: null, value: first, ...none } : { key: first, value: second, ...none };
+    return second === null
+      ? { key: null, value: first, ...unmappedFields }
+      : { key: first, value: second, ...unmappedFields };
   }
   return {
-    key: isKeyCommon ? key : (named(commonColumns, 'id') ?? key),
+    key: isKeyCommon ? key : (findColumn(commonColumns, 'id') ?? key),
     value: form.kind === 'table' && form.head === true ? rowAsJsonColumn : wholeLineColumn,
-    ...none,
+    ...unmappedFields,
   };
 }
 

@@ -16,10 +16,11 @@ const yearLast = new RegExp(
   String.raw`^(?<one>\d{1,2})(?<mark>[-/.])(?<two>\d{1,2})\k<mark>(?<year>\d{4})${clock}$`,
   'i',
 );
-const named = /^(?=.*\b\d{4}\b)(?=.*\b\d{1,2}\b).*\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\b/i;
+const monthNameDatePattern =
+  /^(?=.*\b\d{4}\b)(?=.*\b\d{1,2}\b).*\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\b/i;
 
 /** Numbers below this (1973 in epoch seconds) are more likely counts than times. */
-const leastSeconds = 1e8;
+const epochSecondsMin = 1e8;
 
 export function parseImportedTimestamp(text: string, order: DateOrder | null): ParsedTime {
   const trimmed = text.trim();
@@ -33,7 +34,7 @@ export function parseImportedTimestamp(text: string, order: DateOrder | null): P
     if (known === null && one !== two) return 'unclear';
     return known === 'month-first' ? dateOf(other, one, two) : dateOf(other, two, one);
   }
-  const parsed = named.test(trimmed) ? Date.parse(trimmed) : Number.NaN;
+  const parsed = monthNameDatePattern.test(trimmed) ? Date.parse(trimmed) : Number.NaN;
   return Number.isNaN(parsed) ? null : parsed;
 }
 
@@ -53,7 +54,7 @@ export function impliedDateOrder(text: string): DateOrder | null {
  * Returns null if the number is too small to be a time.
  */
 function millisecondsOf(number: number): number | null {
-  if (number < leastSeconds) return null;
+  if (number < epochSecondsMin) return null;
   if (number < 1e11) return Math.floor(number * 1000);
   if (number < 1e14) return Math.floor(number);
   return Math.floor(number / (number < 1e17 ? 1e3 : 1e6));

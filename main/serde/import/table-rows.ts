@@ -12,7 +12,7 @@ export type TableLine = {
   readonly problem: string | null;
 };
 
-const openQuote = 'a quote that opens on this line is not closed before a separator or the end of the line';
+const unclosedQuoteMessage = 'a quote that opens on this line is not closed before a separator or the end of the line';
 
 export class TableLineReader {
   readonly #separator: string;
@@ -50,7 +50,7 @@ export class TableLineReader {
       const quoted = this.#quotedLine(at, isLast);
       if (quoted === 'open' && !isLast && this.#text.length - at < rowCharactersMax) break;
       if (typeof quoted === 'string') {
-        found.push({ line: this.#line, text: simple, cells: [], problem: openQuote });
+        found.push({ line: this.#line, text: simple, cells: [], problem: unclosedQuoteMessage });
         this.#line += 1;
         at = end + 1;
         continue;
@@ -178,12 +178,12 @@ export class TableRowReader implements RowReader {
     // A row with extra cells is invalid, but missing trailing cells are allowed. A line with a single cell is also
     // rejected, because it is usually a note or the closing fence of a pasted Markdown block.
     const hasWrongCellCount = extra > 0 || (cells.length === 1 && columns.length > 1);
-    const named = columns.slice(0, cells.length).map((name, index) => [name, cells[index] ?? null] as const);
+    const cellEntries = columns.slice(0, cells.length).map((name, index) => [name, cells[index] ?? null] as const);
     const words = count === 1 ? '1 cell' : `${count} cells`;
     return {
       line,
       text,
-      cells: new Map(named),
+      cells: new Map(cellEntries),
       problem: hasWrongCellCount ? `it has ${words}, but the table has ${columns.length} columns` : null,
     };
   }

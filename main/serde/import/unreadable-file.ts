@@ -8,10 +8,10 @@ export class UnreadableFile extends Error {
   override readonly name = 'UnreadableFile';
 }
 
-const saveAsCsv = 'Save it as CSV and import that.';
-const convert = 'Convert it to JSON Lines, CSV or Avro.';
-const unpack = 'Unpack it and import the file inside.';
-const decompress = 'Decompress it first; only gzip is read directly.';
+const saveAsCsvAdvice = 'Save it as CSV and import that.';
+const convertAdvice = 'Convert it to JSON Lines, CSV or Avro.';
+const unpackAdvice = 'Unpack it and import the file inside.';
+const decompressAdvice = 'Decompress it first; only gzip is read directly.';
 
 type BinaryFormat = {
   readonly name: string;
@@ -29,23 +29,28 @@ type BinaryFormat = {
 
 const zip = 'PK\x03\x04';
 const binaryFormats: readonly BinaryFormat[] = [
-  { name: 'an Excel workbook (.xlsx)', advice: saveAsCsv, magic: zip, contains: /xl\/(?:work|_rels|theme|styles)/ },
-  { name: 'an OpenDocument file', advice: saveAsCsv, magic: zip, contains: /vnd\.oasis\.opendocument/ },
-  { name: 'a ZIP archive', advice: unpack, magic: zip },
-  { name: 'a Microsoft Office file, such as .xls', advice: saveAsCsv, magic: '\xd0\xcf\x11\xe0' },
-  { name: 'a Parquet file', advice: convert, magic: 'PAR1' },
-  { name: 'an ORC file', advice: convert, magic: 'ORC' },
-  { name: 'an Arrow file', advice: convert, magic: 'ARROW1' },
-  { name: 'an SQLite database', advice: convert, magic: 'SQLite format 3' },
-  { name: 'a PDF document', advice: convert, magic: '%PDF-' },
-  { name: 'a tar archive', advice: unpack, magic: 'ustar', at: 257 },
-  { name: 'a 7-Zip archive', advice: unpack, magic: '7z\xbc\xaf' },
+  {
+    name: 'an Excel workbook (.xlsx)',
+    advice: saveAsCsvAdvice,
+    magic: zip,
+    contains: /xl\/(?:work|_rels|theme|styles)/,
+  },
+  { name: 'an OpenDocument file', advice: saveAsCsvAdvice, magic: zip, contains: /vnd\.oasis\.opendocument/ },
+  { name: 'a ZIP archive', advice: unpackAdvice, magic: zip },
+  { name: 'a Microsoft Office file, such as .xls', advice: saveAsCsvAdvice, magic: '\xd0\xcf\x11\xe0' },
+  { name: 'a Parquet file', advice: convertAdvice, magic: 'PAR1' },
+  { name: 'an ORC file', advice: convertAdvice, magic: 'ORC' },
+  { name: 'an Arrow file', advice: convertAdvice, magic: 'ARROW1' },
+  { name: 'an SQLite database', advice: convertAdvice, magic: 'SQLite format 3' },
+  { name: 'a PDF document', advice: convertAdvice, magic: '%PDF-' },
+  { name: 'a tar archive', advice: unpackAdvice, magic: 'ustar', at: 257 },
+  { name: 'a 7-Zip archive', advice: unpackAdvice, magic: '7z\xbc\xaf' },
   { name: 'compressed with gzip twice', advice: 'Decompress it once.', magic: '\x1f\x8b' },
-  { name: 'compressed with Zstandard', advice: decompress, magic: '\x28\xb5\x2f\xfd' },
-  { name: 'compressed with bzip2', advice: decompress, magic: '1AY&SY', at: 4 },
-  { name: 'compressed with xz', advice: decompress, magic: '\xfd7zXZ' },
-  { name: 'compressed with LZ4', advice: decompress, magic: '\x04\x22\x4d\x18' },
-  { name: 'compressed with Snappy', advice: decompress, magic: 'sNaPpY', at: 4 },
+  { name: 'compressed with Zstandard', advice: decompressAdvice, magic: '\x28\xb5\x2f\xfd' },
+  { name: 'compressed with bzip2', advice: decompressAdvice, magic: '1AY&SY', at: 4 },
+  { name: 'compressed with xz', advice: decompressAdvice, magic: '\xfd7zXZ' },
+  { name: 'compressed with LZ4', advice: decompressAdvice, magic: '\x04\x22\x4d\x18' },
+  { name: 'compressed with Snappy', advice: decompressAdvice, magic: 'sNaPpY', at: 4 },
 ];
 
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
@@ -75,6 +80,6 @@ export function rejectBinaryFile(beginning: Uint8Array): void {
   }
   if (detectUtf16(beginning) !== null || !beginning.includes(0)) return;
   if (controls > beginning.length * controlShareMax) {
-    throw new UnreadableFile(`This file is binary, and its format is not known. ${convert}`);
+    throw new UnreadableFile(`This file is binary, and its format is not known. ${convertAdvice}`);
   }
 }

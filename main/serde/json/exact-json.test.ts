@@ -5,12 +5,12 @@ import { JsonNumber } from './json-tree.ts';
 test('indentJson stops only after exceeding lengthMax, so callers can detect truncated output by its length', () => {
   const items = Array.from({ length: 40 }, (_, index) => ({ index, inner: { deeper: [index] } }));
   for (const given of [JSON.stringify(items), JSON.stringify(items, null, 8)]) {
-    const whole = indentJson(given);
-    expect(JSON.parse(whole)).toEqual(items);
-    for (let lengthMax = whole.length - 40; lengthMax < whole.length; lengthMax++) {
+    const indented = indentJson(given);
+    expect(JSON.parse(indented)).toEqual(items);
+    for (let lengthMax = indented.length - 40; lengthMax < indented.length; lengthMax++) {
       expect(indentJson(given, lengthMax).length).toBeGreaterThan(lengthMax);
     }
-    expect(indentJson(given, whole.length)).toBe(whole);
+    expect(indentJson(given, indented.length)).toBe(indented);
   }
 });
 

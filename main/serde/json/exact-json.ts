@@ -24,14 +24,14 @@ export function isJson(text: string): boolean {
 export function jsonMembers(text: string): readonly JsonMember[] | null {
   if (!/^\s*\{/.test(text) || !isJson(text)) return null;
   const members: JsonMember[] = [];
-  let at = next(text, text.indexOf('{') + 1);
+  let at = skipWhitespace(text, text.indexOf('{') + 1);
   while (text[at] !== '}') {
     const nameEnd = endOfValue(text, at);
-    const from = next(text, next(text, nameEnd) + 1);
+    const from = skipWhitespace(text, skipWhitespace(text, nameEnd) + 1);
     const to = endOfValue(text, from);
     members.push({ name: JSON.parse(text.slice(at, nameEnd)) as string, text: text.slice(from, to) });
-    at = next(text, to);
-    if (text[at] === ',') at = next(text, at + 1);
+    at = skipWhitespace(text, to);
+    if (text[at] === ',') at = skipWhitespace(text, at + 1);
   }
   return members;
 }
@@ -40,12 +40,12 @@ export function jsonMembers(text: string): readonly JsonMember[] | null {
 export function jsonItems(text: string): readonly string[] | null {
   if (!/^\s*\[/.test(text) || !isJson(text)) return null;
   const items: string[] = [];
-  let at = next(text, text.indexOf('[') + 1);
+  let at = skipWhitespace(text, text.indexOf('[') + 1);
   while (text[at] !== ']') {
     const to = endOfValue(text, at);
     items.push(text.slice(at, to));
-    at = next(text, to);
-    if (text[at] === ',') at = next(text, at + 1);
+    at = skipWhitespace(text, to);
+    if (text[at] === ',') at = skipWhitespace(text, at + 1);
   }
   return items;
 }
@@ -64,10 +64,10 @@ export function indentJson(text: string, lengthMax = Infinity): string {
     length += part.length;
   };
   const newLine = (): void => add(`\n${'  '.repeat(depth)}`);
-  for (let at = next(text, 0); at < text.length && length <= lengthMax; at = next(text, at)) {
+  for (let at = skipWhitespace(text, 0); at < text.length && length <= lengthMax; at = skipWhitespace(text, at)) {
     const symbol = text[at] ?? '';
     if (symbol === '{' || symbol === '[') {
-      const inside = next(text, at + 1);
+      const inside = skipWhitespace(text, at + 1);
       const isEmpty = text[inside] === '}' || text[inside] === ']';
       add(isEmpty ? symbol + (text[inside] ?? '') : symbol);
       at = isEmpty ? inside + 1 : at + 1;
@@ -119,10 +119,10 @@ export function unescapeUnicode(json: string): string {
   if (!json.includes('\\u')) return json;
   return json.replace(
     /\\(?:u(d[89ab][\da-f]{2})\\u(d[c-f][\da-f]{2})|u([\da-f]{4})|.)/gi,
-    (whole, high?: string, low?: string, single?: string) => {
+    (match, high?: string, low?: string, single?: string) => {
       const codes = [high, low, single].flatMap((hex) => (hex === undefined ? [] : [parseInt(hex, 16)]));
       const character = String.fromCharCode(...codes);
-      return codes.length === 0 || /^(?:[\p{C}\p{Z}"\\])$/u.test(character) ? whole : character;
+      return codes.length === 0 || /^(?:[\p{C}\p{Z}"\\])$/u.test(character) ? match : character;
     },
   );
 }
@@ -132,7 +132,7 @@ export function findJsonValueTextRange(
   text: string,
   path: readonly (string | number)[],
 ): { readonly from: number; readonly to: number } {
-  let from = next(text, 0);
+  let from = skipWhitespace(text, 0);
   for (const part of path) {
     const inner = startOfPart(text, from, part);
     if (inner === null) break;
@@ -147,27 +147,27 @@ export function findJsonValueTextRange(
 function startOfPart(text: string, from: number, part: string | number): number | null {
   const isList = text[from] === '[';
   if (!isList && text[from] !== '{') return null;
-  let at = next(text, from + 1);
+  let at = skipWhitespace(text, from + 1);
   for (let index = 0; text[at] !== ']' && text[at] !== '}'; index++) {
     let name: unknown = index;
     if (!isList) {
       const nameEnd = endOfValue(text, at);
       name = JSON.parse(text.slice(at, nameEnd));
-      at = next(text, next(text, nameEnd) + 1);
+      at = skipWhitespace(text, skipWhitespace(text, nameEnd) + 1);
     }
     if (name === part) return at;
-    at = next(text, endOfValue(text, at));
-    if (text[at] === ',') at = next(text, at + 1);
+    at = skipWhitespace(text, endOfValue(text, at));
+    if (text[at] === ',') at = skipWhitespace(text, at + 1);
   }
   return null;
 }
 
-const gap = /[ \t\r\n]*/y;
+const whitespacePattern = /[ \t\r\n]*/y;
 
-function next(text: string, at: number): number {
-  gap.lastIndex = at;
-  gap.test(text);
-  return gap.lastIndex;
+function skipWhitespace(text: string, at: number): number {
+  whitespacePattern.lastIndex = at;
+  whitespacePattern.test(text);
+  return whitespacePattern.lastIndex;
 }
 
 function endOfValue(text: string, from: number): number {

@@ -6,7 +6,7 @@ import type { MaskPath, MaskRules } from './mask-rules.ts';
 /** A masking path whose first `at` segments match the current position in the record. */
 type PartialMatch = { readonly path: MaskPath; readonly at: number };
 
-type Shared = {
+type SharedCursorState = {
   readonly mode: MaskRules['mode'];
   readonly matchedPaths: Set<string>;
   /**
@@ -23,14 +23,14 @@ export class MaskingRuleCursor {
   readonly masks: boolean;
   /** True if this field and everything inside it can be copied unchanged. */
   readonly isUntouched: boolean;
-  readonly #shared: Shared;
+  readonly #shared: SharedCursorState;
   /** Whether a masking path matches this field or an enclosing field. */
   readonly #isSelected: boolean;
   readonly #partial: readonly PartialMatch[];
   readonly #children = new Map<string, MaskingRuleCursor>();
   #maskedFieldPattern: RegExp | null | undefined;
 
-  private constructor(shared: Shared, isSelected: boolean, partial: readonly PartialMatch[]) {
+  private constructor(shared: SharedCursorState, isSelected: boolean, partial: readonly PartialMatch[]) {
     this.#shared = shared;
     this.#isSelected = isSelected;
     this.#partial = partial;

@@ -40,8 +40,8 @@ export function maskJson(
     else skip(unquotedScalar);
     return text.slice(from, at);
   };
-  const replace = (taken: string, replacement: string): void => {
-    result += text.slice(copiedTo, at - taken.length) + replacement;
+  const replace = (original: string, replacement: string): void => {
+    result += text.slice(copiedTo, at - original.length) + replacement;
     copiedTo = at;
   };
   const visitMember = (field: MaskingRuleCursor, constraints: JsonConstraints | undefined, depth: number): void => {

@@ -103,9 +103,10 @@ function childSchemas(schema: Schema, name: string | number): readonly AnySchema
     return [first?.[name] ?? rest ?? schema.unevaluatedItems ?? true];
   }
   const patterns = Object.entries(schema.patternProperties ?? {});
-  const own = patterns.filter(([pattern]) => new RegExp(pattern, 'u').test(name)).map(([, each]) => each);
-  if (schema.properties && Object.hasOwn(schema.properties, name)) own.push(schema.properties[name] ?? true);
-  return own.length > 0 ? own : [schema.additionalProperties ?? true];
+  const matchingSchemas = patterns.filter(([pattern]) => new RegExp(pattern, 'u').test(name)).map(([, each]) => each);
+  if (schema.properties && Object.hasOwn(schema.properties, name))
+    matchingSchemas.push(schema.properties[name] ?? true);
+  return matchingSchemas.length > 0 ? matchingSchemas : [schema.additionalProperties ?? true];
 }
 
 /** Yields other masked values to try, as JSON text, when the schemas reject the default masked value `usual`. */

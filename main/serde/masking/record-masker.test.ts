@@ -99,7 +99,7 @@ const customerJsonSchema = schemaOf('JSON', {
   },
 });
 
-const logical = (type: string, logicalType: string, more = {}) => ({ type, logicalType, ...more });
+const logical = (type: string, logicalType: string, attributes = {}) => ({ type, logicalType, ...attributes });
 const customerAvro = schemaOf('AVRO', {
   type: 'record',
   name: 'Customer',
@@ -150,7 +150,7 @@ describe('masking generated values', () => {
   );
 
   test('values of random Avro and Protobuf schemas stay valid when masked, and are unchanged if no path matches', () => {
-    const [everything, nothing] = [maskerOf(allExcept()), maskerOf(only('**.absent'))];
+    const [everything, maskNothing] = [maskerOf(allExcept()), maskerOf(only('**.absent'))];
     for (let seed = 1; seed <= 150; seed++) {
       const proto = randomProtoSchemaAndValue(seededRandom('protobuf', seed));
       const avro = schemaOf('AVRO', randomAvroSchemaAndValue(seededRandom('avro', seed)).schema);
@@ -164,7 +164,7 @@ describe('masking generated values', () => {
         for (const original of scalarsOf(decodeWithSchema(schema, value).text).values()) {
           if (original.length >= 14) expect(masked, `${schema.kind} ${seed}`).not.toContain(original);
         }
-        expect(mask(nothing, { value }, schema).value, `${schema.kind} ${seed}`).toEqual(value);
+        expect(mask(maskNothing, { value }, schema).value, `${schema.kind} ${seed}`).toEqual(value);
       }
     }
   });

@@ -53,10 +53,10 @@ function maskHex(masks: ScalarMasker, text: string, isKept: (at: number) => bool
 
 /** Masks an ISO 8601 date, time of day or timestamp. Returns null for other text. */
 function maskTime(masks: ScalarMasker, text: string): string | null {
-  const [whole, date, separator = '', time, rest = ''] = timePattern.exec(text) ?? [];
+  const [match, date, separator = '', time, rest = ''] = timePattern.exec(text) ?? [];
   const midnight = date === undefined ? 0n : parseDateTime(date)?.nanoseconds;
   const ofDay = time === undefined ? 0n : parseTimeOfDay(time);
-  if (whole === undefined || midnight === undefined || ofDay === null || date?.startsWith('0000')) return null;
+  if (match === undefined || midnight === undefined || ofDay === null || date?.startsWith('0000')) return null;
   const day = formatEpochNanoseconds(masks.day(midnight / nanosecondsPerDay) * nanosecondsPerDay)?.slice(0, 10);
   const clock = formatEpochNanoseconds(masks.time(ofDay, 'time', 1n))?.slice(11, 19);
   return `${date === undefined ? '' : day}${separator}${time === undefined ? '' : clock}${rest}`;

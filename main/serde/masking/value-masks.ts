@@ -22,7 +22,8 @@ const decadeDays = 3652n;
 const dayLimits = [-719_162n, -106_751n, 106_751n, 2_932_897n];
 const cachedIntegersMax = 50_000;
 
-const floorDivide = (value: bigint, by: bigint): bigint => (value - (((value % by) + by) % by)) / by;
+const floorDivide = (value: bigint, divisor: bigint): bigint =>
+  (value - (((value % divisor) + divisor) % divisor)) / divisor;
 
 export class ScalarMasker {
   readonly permutation: KeyedPermutation;

@@ -54,9 +54,9 @@ export class RecordPacker {
 
   /** Returns the packed records and resets the packer. The bytes are valid only until the next `add`. */
   take(): Uint8Array {
-    const taken = this.#bytes.subarray(0, this.#end);
+    const packed = this.#bytes.subarray(0, this.#end);
     [this.#end, this.#count] = [0, 0];
-    return taken;
+    return packed;
   }
 
   #writeBytes(bytes: Uint8Array | null): void {

@@ -46,11 +46,11 @@ test('round-trips random records through JSON and CSV byte for byte', () => {
   }
 });
 
-const plain = { partition: 0, offset: 1, timestamp: 1_767_225_600_000, timestampType: 'CreateTime', headers: [] };
+const baseRecord = { partition: 0, offset: 1, timestamp: 1_767_225_600_000, timestampType: 'CreateTime', headers: [] };
 const text = (part: string): Uint8Array => encodeUtf8(part);
 
 test('embeds a JSON value unchanged, and writes a binary value as Base64 next to its decoded form', () => {
-  const record = { ...plain, key: text('1669859068457630241'), value: text('{"b":1.10,"a":1669859068457630241}') };
+  const record = { ...baseRecord, key: text('1669859068457630241'), value: text('{"b":1.10,"a":1669859068457630241}') };
   expect(formatRecordAsJson(record)).toBe(
     '{"partition":0,"offset":1,"timestamp":"2026-01-01T00:00:00.000Z","key":"1669859068457630241",' +
       '"value":{"b":1.10,"a":1669859068457630241},"headers":{}}',
@@ -62,15 +62,15 @@ test('embeds a JSON value unchanged, and writes a binary value as Base64 next to
 
 test('escapes CSV cells that a spreadsheet would evaluate or round', () => {
   for (const danger of ['=1+1', '+49 170', '-1+1', '@SUM(1)', '\t=1', '\r=1', '\uff1d1', '1669859068457630241']) {
-    const [, , , , key, value] = cellsOf(formatRecordAsCsv({ ...plain, key: text(danger), value: text(danger) }));
+    const [, , , , key, value] = cellsOf(formatRecordAsCsv({ ...baseRecord, key: text(danger), value: text(danger) }));
     expect([key, value]).toEqual([`'${danger}`, `'${danger}`]);
   }
-  expect(formatRecordAsCsv({ ...plain, key: null, value: text('') })).toBe(
+  expect(formatRecordAsCsv({ ...baseRecord, key: null, value: text('') })).toBe(
     "0,1,2026-01-01T00:00:00.000Z,CreateTime,,',{}\r\n",
   );
 });
 
-const readable = ({ key, value, headers }: Pick<RecordWithoutPosition, 'key' | 'value' | 'headers'>) => ({
+const toReadable = ({ key, value, headers }: Pick<RecordWithoutPosition, 'key' | 'value' | 'headers'>) => ({
   key: key && decodeUtf8(key),
   value: value && decodeUtf8(value),
   headers: headers.map((header) => [header.key, header.value && decodeUtf8(header.value)]),
@@ -80,15 +80,17 @@ test('reads files exported by earlier versions', () => {
   const line = (rest: string): string => `{"partition":0,"offset":7,"timestamp":"2026-01-01T00:00:00.000Z",${rest}}`;
   const record = parseJsonRecord(line('"key":"g","value":"@home","headers":{"h":"w"}'));
   expect(record).toMatchObject({ partition: 0, offset: 7, timestamp: 1_767_225_600_000 });
-  expect(readable(record)).toEqual({ key: 'g', value: '@home', headers: [['h', 'w']] });
-  expect(readable(parseJsonRecord(line('"key":null,"value":{"id":12345678901234567000,"x":1},"headers":{}')))).toEqual({
+  expect(toReadable(record)).toEqual({ key: 'g', value: '@home', headers: [['h', 'w']] });
+  expect(
+    toReadable(parseJsonRecord(line('"key":null,"value":{"id":12345678901234567000,"x":1},"headers":{}'))),
+  ).toEqual({
     key: null,
     value: '{"id":12345678901234567000,"x":1}',
     headers: [],
   });
   const head = ['partition', 'offset', 'timestamp', 'key', 'value', 'headers'];
   const cells = (key: string, value: string) =>
-    readable(parseCsvRecord(head, ['0', '3', '2026-01-01T00:00:00.000Z', key, value, '{"h":"w"}']));
+    toReadable(parseCsvRecord(head, ['0', '3', '2026-01-01T00:00:00.000Z', key, value, '{"h":"w"}']));
   expect(cells('', "'+49 170 1234567")).toEqual({ key: null, value: '+49 170 1234567', headers: [['h', 'w']] });
   expect(cells("'tis", 'base64:AP8=')).toMatchObject({ key: "'tis", value: 'base64:AP8=' });
 });

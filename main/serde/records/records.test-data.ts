@@ -6,7 +6,7 @@ import type { RecordWithPosition } from './record-text.ts';
 type Random = { below(limit: number): number };
 
 /** Strings that a JSON parser, CSV parser or spreadsheet could misinterpret. */
-const traps = [
+const trickyStrings = [
   '',
   ' ',
   'null',
@@ -41,7 +41,7 @@ const traps = [
 ];
 
 function randomBytes(random: Random): Uint8Array | null {
-  const trap = (): string => traps[random.below(traps.length)] ?? '';
+  const trap = (): string => trickyStrings[random.below(trickyStrings.length)] ?? '';
   switch (random.below(5)) {
     case 0:
       return null;

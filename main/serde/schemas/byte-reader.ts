@@ -34,21 +34,21 @@ export class ByteReader {
   }
 
   fail(message: string): never {
-    const where = this.path.length === 0 ? '' : ` in ${this.path.join('.').replaceAll('.[', '[')}`;
-    throw new SchemaDecodeError(`at byte ${this.at}${where}: ${message}`);
+    const pathSuffix = this.path.length === 0 ? '' : ` in ${this.path.join('.').replaceAll('.[', '[')}`;
+    throw new SchemaDecodeError(`at byte ${this.at}${pathSuffix}: ${message}`);
   }
 
-  byte(what: string): number {
-    this.#requireBytes(1, what);
+  byte(label: string): number {
+    this.#requireBytes(1, label);
     return this.#bytes[this.at++] ?? 0;
   }
 
-  take(length: number, what: string): Uint8Array {
-    if (length < 0) this.fail(`${what} has a length of ${length}`);
-    this.#requireBytes(length, what);
-    const taken = this.#bytes.subarray(this.at, this.at + length);
+  take(length: number, label: string): Uint8Array {
+    if (length < 0) this.fail(`${label} has a length of ${length}`);
+    this.#requireBytes(length, label);
+    const slice = this.#bytes.subarray(this.at, this.at + length);
     this.at += length;
-    return taken;
+    return slice;
   }
 
   float(): number {
@@ -68,12 +68,12 @@ export class ByteReader {
   }
 
   /** Reads a 64-bit base-128 varint, least significant group first. */
-  varint(what: string): bigint {
-    return readVarint64(() => this.byte(what)) ?? this.fail(`${what} is longer than 10 bytes`);
+  varint(label: string): bigint {
+    return readVarint64(() => this.byte(label)) ?? this.fail(`${label} is longer than 10 bytes`);
   }
 
-  zigzag(what: string): bigint {
-    const value = this.varint(what);
+  zigzag(label: string): bigint {
+    const value = this.varint(label);
     return (value >> 1n) ^ -(value & 1n);
   }
 
@@ -81,7 +81,7 @@ export class ByteReader {
    * Reads a zigzag varint, and returns a bigint only if the value is not a safe integer. This is faster than `zigzag`,
    * because varints of up to seven bytes are decoded without bigint arithmetic.
    */
-  long(what: string): number | bigint {
+  long(label: string): number | bigint {
     const end = Math.min(this.#end, this.at + 7);
     for (let at = this.at, value = 0, scale = 1; at < end; scale *= 128) {
       const byte = this.#bytes[at++] ?? 0;
@@ -91,14 +91,14 @@ export class ByteReader {
       this.at = at;
       return isNegative ? -(value + 1) / 2 : value / 2;
     }
-    return toNumberIfSafe(this.zigzag(what));
+    return toNumberIfSafe(this.zigzag(label));
   }
 
   /**
    * Reads a UTF-8 string of `length` bytes. Short ASCII strings are decoded directly, which is faster than calling
    * TextDecoder.
    */
-  string(length: number, what: string): string {
+  string(length: number, label: string): string {
     if (length >= 0 && length <= shortTextBytes && length <= this.remaining) {
       const codes = new Array<number>(length);
       let bits = 0;
@@ -108,11 +108,11 @@ export class ByteReader {
         return String.fromCharCode(...codes);
       }
     }
-    return this.text(this.take(length, 'a string or bytes'), what);
+    return this.text(this.take(length, 'a string or bytes'), label);
   }
 
-  text(bytes: Uint8Array, what: string): string {
-    return decodeUtf8(bytes) ?? this.fail(`${what} is not UTF-8 text`);
+  text(bytes: Uint8Array, label: string): string {
+    return decodeUtf8(bytes) ?? this.fail(`${label} is not UTF-8 text`);
   }
 
   within<Result>(name: string, read: () => Result): Result {
@@ -122,14 +122,14 @@ export class ByteReader {
     return result;
   }
 
-  #fixed(count: number, what: string): DataView {
-    this.#requireBytes(count, what);
+  #fixed(count: number, label: string): DataView {
+    this.#requireBytes(count, label);
     for (let index = 0; index < count; index++) scratch.setUint8(index, this.#bytes[this.at++] ?? 0);
     return scratch;
   }
 
-  #requireBytes(count: number, what: string): void {
-    if (this.remaining < count) this.fail(`${what} needs ${count} bytes, ${this.remaining} are left`);
+  #requireBytes(count: number, label: string): void {
+    if (this.remaining < count) this.fail(`${label} needs ${count} bytes, ${this.remaining} are left`);
   }
 }
 

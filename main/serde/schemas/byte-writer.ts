@@ -66,8 +66,8 @@ export class ByteWriter {
   }
 
   zigzag(value: bigint | number): void {
-    const whole = BigInt(value);
-    this.varint((whole << 1n) ^ (whole >> 63n));
+    const integer = BigInt(value);
+    this.varint((integer << 1n) ^ (integer >> 63n));
   }
 
   #reserve(count: number): number {

@@ -19,7 +19,7 @@ const registryTypes: Readonly<Record<string, string>> = { AVRO: 'Avro', PROTOBUF
 export function extractSchemas(text: string, language: 'Avro' | 'Protobuf' | 'JSON Schema'): readonly SchemaText[] {
   const documents = /^\s*["{[]/.test(text) ? documentsOf(text) : [text];
   return documents.map((document) => {
-    const { schema, references, language: declaredLanguage } = unwrapped(document);
+    const { schema, references, language: declaredLanguage } = unwrapSchema(document);
     if (declaredLanguage !== null && declaredLanguage !== language)
       throw new InvalidSchema(`this schema is written in ${declaredLanguage}: choose that language`);
     return { text: schema, references };
@@ -40,10 +40,14 @@ function documentsOf(text: string): readonly string[] {
   }
 }
 
-type Unwrapped = { readonly schema: string; readonly references: readonly string[]; readonly language: string | null };
+type UnwrappedSchema = {
+  readonly schema: string;
+  readonly references: readonly string[];
+  readonly language: string | null;
+};
 
-function unwrapped(document: string): Unwrapped {
-  const plain: Unwrapped = { schema: document, references: [], language: null };
+function unwrapSchema(document: string): UnwrappedSchema {
+  const plain: UnwrappedSchema = { schema: document, references: [], language: null };
   let value: unknown;
   try {
     value = JSON.parse(document);

@@ -46,7 +46,7 @@ export function parseYamlDocuments(source: string, toError: (problems: readonly 
   return documents
     .map((document) => ({
       value: attempt((): unknown => {
-        keepDigits(document);
+        preserveNumberText(document);
         return document.toJS({ maxAliasCount: aliasesMax });
       }),
       lineOf: (path: YamlPath) => lines.linePos(offsetOf(document.contents, path) ?? 0).line,
@@ -76,7 +76,7 @@ function normalizeYamlSource(source: string): string {
  * Replaces some YAML numbers with their source text, so that no digits are lost. This applies to all numeric keys, such
  * as 007, and to integers beyond ±(2^53−1).
  */
-function keepDigits(document: Document): void {
+function preserveNumberText(document: Document): void {
   visit(document, {
     Scalar(role, node) {
       const { value, source } = node;

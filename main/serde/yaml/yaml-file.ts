@@ -17,8 +17,8 @@ export abstract class InvalidFileError extends Error {
   constructor(headline: string, found: readonly string[]) {
     // Remove duplicates, because one typo can produce the same syntax error several times.
     const problems = [...new Set(found)];
-    const more = problems.length - problemsShownMax;
-    const shown = more <= 0 ? problems : [...problems.slice(0, problemsShownMax), `… and ${more} more`];
+    const omittedCount = problems.length - problemsShownMax;
+    const shown = omittedCount <= 0 ? problems : [...problems.slice(0, problemsShownMax), `… and ${omittedCount} more`];
     super(`${headline}:\n${shown.map((problem) => `  ${problem}`).join('\n')}`);
     this.problems = shown;
   }

@@ -60,7 +60,11 @@ export type AdmissionOptions = {
   readonly outcome: AdmissionCallbacks;
 };
 
-type Waiting = { readonly connection: UnadmittedConnection; readonly address: string; notBeforeMs: number | null };
+type WaitingConnection = {
+  readonly connection: UnadmittedConnection;
+  readonly address: string;
+  notBeforeMs: number | null;
+};
 
 export class ConnectionAdmission {
   readonly #clock: Clock;
@@ -70,7 +74,7 @@ export class ConnectionAdmission {
   readonly #callbacks: AdmissionCallbacks;
   readonly #rate: QuotaRateMeter;
   readonly #delayedCloses = new Map<UnadmittedConnection, Timer>();
-  #waiting: Waiting[] = [];
+  #waiting: WaitingConnection[] = [];
   #count = 0;
   #timer: Timer | null = null;
   #isClosed = false;
@@ -104,9 +108,9 @@ export class ConnectionAdmission {
       if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address);
       return;
     }
-    const held: UnadmittedConnection = new UnadmittedConnection(connection, () => this.#onHeldClosed(held));
+    const unadmitted: UnadmittedConnection = new UnadmittedConnection(connection, () => this.#onHeldClosed(unadmitted));
     const notBeforeMs = waitMs === null ? null : this.#clock.monotonicMs() + waitMs;
-    this.#waiting.push({ connection: held, address, notBeforeMs });
+    this.#waiting.push({ connection: unadmitted, address, notBeforeMs });
     this.#callbacks.onWaitingCountChanged(this.#waiting.length);
     this.#arm();
   }
@@ -213,15 +217,15 @@ export class ConnectionAdmission {
    */
   #closeLater(connection: Connection, delayMs: number): void {
     if (this.#delayedCloses.size >= delayedCloseMax) return this.#refuse(connection);
-    const held: UnadmittedConnection =
+    const unadmitted: UnadmittedConnection =
       connection instanceof UnadmittedConnection
         ? connection
-        : new UnadmittedConnection(connection, () => this.#onHeldClosed(held));
+        : new UnadmittedConnection(connection, () => this.#onHeldClosed(unadmitted));
     const timer = this.#clock.at(this.#clock.monotonicMs() + delayMs, () => {
-      this.#delayedCloses.delete(held);
-      held.destroy();
+      this.#delayedCloses.delete(unadmitted);
+      unadmitted.destroy();
     });
-    this.#delayedCloses.set(held, timer);
+    this.#delayedCloses.set(unadmitted, timer);
     this.#callbacks.onRefused();
   }
 

@@ -104,8 +104,8 @@ export class ConnectionQuotas {
 
   hasCapacityFor(address: string): boolean {
     const { connectionsPerAddressMax, connectionsPerAddressOverrides } = this.#limits;
-    const most = connectionsPerAddressOverrides.get(address) ?? connectionsPerAddressMax;
-    return (this.#countOfAddress.get(address) ?? 0) < most;
+    const limit = connectionsPerAddressOverrides.get(address) ?? connectionsPerAddressMax;
+    return (this.#countOfAddress.get(address) ?? 0) < limit;
   }
 
   acquireSlot(address: string): void {

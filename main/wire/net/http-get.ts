@@ -52,7 +52,7 @@ function readUntilClosed(
   const chunks: Buffer[] = [];
   let size = 0;
   let fail: (error: Error) => void = () => undefined;
-  const whole = new Promise<Buffer>((resolve, reject) => {
+  const allBytes = new Promise<Buffer>((resolve, reject) => {
     fail = reject;
     connection.handle({
       onData: (chunk) => {
@@ -64,7 +64,7 @@ function readUntilClosed(
       onDrain: () => undefined,
     });
   });
-  return { whole, fail };
+  return { whole: allBytes, fail };
 }
 
 function bodyOf(response: Buffer, url: URL): string {

@@ -4,15 +4,15 @@ import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../runtime/node/node-network.ts';
 import { HttpServer } from './http-server.ts';
 
-const running: HttpServer[] = [];
+const servers: HttpServer[] = [];
 
 async function start(): Promise<{ readonly server: HttpServer; readonly asked: () => number }> {
-  let asked = 0;
-  const page = () => ({ contentType: 'text/plain', body: `page ${++asked}, ä` });
+  let requestCount = 0;
+  const page = () => ({ contentType: 'text/plain', body: `page ${++requestCount}, ä` });
   const server = new HttpServer({ clock: nodeClock(), network: nodeNetwork(), port: 0, pages: { '/page': page } });
   await server.listen();
-  running.push(server);
-  return { server, asked: () => asked };
+  servers.push(server);
+  return { server, asked: () => requestCount };
 }
 
 async function exchange(port: number, request: string): Promise<string> {
@@ -24,7 +24,7 @@ async function exchange(port: number, request: string): Promise<string> {
 const statusOf = (responseText: string): string => responseText.split(' ')[1] ?? '';
 
 afterEach(async () => {
-  for (const server of running.splice(0)) await server.close();
+  for (const server of servers.splice(0)) await server.close();
 });
 
 describe('HttpServer', () => {

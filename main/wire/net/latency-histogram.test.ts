@@ -7,9 +7,9 @@ describe('LatencyHistogram', () => {
   it('reports quantiles within 6 percent, from microseconds to minutes', () => {
     const histogram = new LatencyHistogram();
     for (let each = 1; each <= 1000; each++) histogram.record(each);
-    const [half = 0, most = 0] = computeLatencyQuantiles([histogram.counts(0)], [0.5, 0.999]);
+    const [half = 0, p999 = 0] = computeLatencyQuantiles([histogram.counts(0)], [0.5, 0.999]);
     expect(Math.abs(half / 500 - 1)).toBeLessThan(0.06);
-    expect(Math.abs(most / 999 - 1)).toBeLessThan(0.06);
+    expect(Math.abs(p999 / 999 - 1)).toBeLessThan(0.06);
     const small = new LatencyHistogram();
     small.record(0.02);
     expect(computeLatencyQuantiles([small.counts(0)], [0.5])[0]).toBeCloseTo(0.02, 2);
@@ -22,8 +22,8 @@ describe('LatencyHistogram', () => {
     expect(computeLatencyQuantiles([one.counts(0), other.counts(0)], [0.5, 0.99])).toEqual([0, 0]);
     for (let each = 0; each < 9; each++) one.record(1);
     other.record(100);
-    const [half = 0, most = 0] = computeLatencyQuantiles([one.counts(0), other.counts(0)], [0.5, 0.99]);
-    expect([Math.round(half), Math.round(most / 10)]).toEqual([1, 10]);
+    const [half = 0, p99 = 0] = computeLatencyQuantiles([one.counts(0), other.counts(0)], [0.5, 0.99]);
+    expect([Math.round(half), Math.round(p99 / 10)]).toEqual([1, 10]);
   });
 
   it('drops samples from expired time windows when the histogram is read', () => {

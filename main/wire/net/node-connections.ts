@@ -195,7 +195,7 @@ export class NodeConnections {
     for (let attempt = 1; ; attempt++) {
       try {
         await gate.admit(address, { failsFast: this.#options.loginAttempts === 1 });
-        if (this.#nodes.get(nodeId) !== state) throw closedLocally(nodeId);
+        if (this.#nodes.get(nodeId) !== state) throw closedLocallyError(nodeId);
         return await this.#open(nodeId, state);
       } catch (error) {
         const failure = error instanceof NetworkError && error.cause instanceof LoginError ? error.cause : null;
@@ -237,7 +237,7 @@ export class NodeConnections {
     });
     if (this.#nodes.get(nodeId) !== state) {
       client.close();
-      throw closedLocally(nodeId);
+      throw closedLocallyError(nodeId);
     }
     state.open = client;
     state.failureCount = 0;
@@ -262,6 +262,6 @@ export class NodeConnections {
   }
 }
 
-function closedLocally(nodeId: number): NetworkError {
+function closedLocallyError(nodeId: number): NetworkError {
   return new NetworkError('closed', `the connection to node ${nodeId} was closed locally`);
 }

@@ -5,14 +5,14 @@ import { ResponseMemoryLimiter, type EvictableConnection } from './response-memo
 
 const mebibyte = 1024 * 1024;
 
-function holderIn(lost: string[], name: string): EvictableConnection {
+function evictableConnection(lost: string[], name: string): EvictableConnection {
   return { evict: () => void lost.push(name) };
 }
 
 test('when unread responses exceed 128 MiB, closes the connection that has been stalled the longest', () => {
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
-  const [a, b, c] = ['a', 'b', 'c'].map((name) => holderIn(lost, name)) as [
+  const [a, b, c] = ['a', 'b', 'c'].map((name) => evictableConnection(lost, name)) as [
     EvictableConnection,
     EvictableConnection,
     EvictableConnection,
@@ -30,11 +30,11 @@ test('when unread responses exceed 128 MiB, closes the connection that has been 
 test('one huge unread response lowers the fetch size limit but does not close the connection', () => {
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
-  const only = holderIn(lost, 'only');
+  const connection = evictableConnection(lost, 'only');
   expect(memory.recordBudgetBytes).toBe(32 * mebibyte);
-  memory.setUnreadBytes(only, 200 * mebibyte);
+  memory.setUnreadBytes(connection, 200 * mebibyte);
   expect(lost).toEqual([]);
   expect(memory.recordBudgetBytes).toBe(64 * 1024);
-  memory.setUnreadBytes(only, 0);
+  memory.setUnreadBytes(connection, 0);
   expect(memory.recordBudgetBytes).toBe(32 * mebibyte);
 });

@@ -12,14 +12,14 @@ import { NodeConnections } from './node-connections.ts';
 import { RpcClient, type RpcClientOptions } from './rpc-client.ts';
 import { startTestServer, type TestServerHandlers, type TestServer } from '../../../tests/support/test-server.ts';
 
-const real: TestServer[] = [];
+const realServers: TestServer[] = [];
 
 afterEach(async () => {
-  for (const { server } of real.splice(0)) await server.close();
+  for (const { server } of realServers.splice(0)) await server.close();
 });
 
 /** Starts a server on node 1 of a simulated world, and returns a function that connects a client from node 2. */
-async function simulated(
+async function startSimulatedServer(
   handlers: TestServerHandlers = {},
   options: Partial<RpcClientOptions> = {},
 ): Promise<{ world: SimulatedWorld; server: TestServer; connect: () => Promise<RpcClient> }> {
@@ -45,7 +45,7 @@ const heartbeatRequest = { groupId: 'g', generationId: 1, memberId: 'm' };
 describe('RpcClient on real sockets', () => {
   it('negotiates versions, then sends requests and decodes their responses', async () => {
     const started = await startTestServer();
-    real.push(started);
+    realServers.push(started);
     const client = await RpcClient.connect({
       clock: nodeClock(),
       network: nodeNetwork(),
@@ -54,12 +54,12 @@ describe('RpcClient on real sockets', () => {
       clientId: 'test',
       negotiate: true,
     });
-    const answers = await Promise.all([
+    const responses = await Promise.all([
       client.send(metadataApi, { topics: null }),
       client.send(heartbeatApi, heartbeatRequest),
     ]);
-    expect(answers[0].controllerId).toBe(7);
-    expect(answers[1].errorCode).toBe(0);
+    expect(responses[0].controllerId).toBe(7);
+    expect(responses[1].errorCode).toBe(0);
     expect(() => client.versionOf(fetchApi as Api)).toThrow('does not support Fetch');
     await expect(client.send(fetchApi, {})).rejects.toMatchObject({ name: 'UnsupportedVersionError' });
     client.close();
@@ -69,7 +69,7 @@ describe('RpcClient on real sockets', () => {
 
 describe('RpcClient on a simulated network', () => {
   it('pipelines requests and matches each response to its request', async () => {
-    const { world, connect } = await simulated({
+    const { world, connect } = await startSimulatedServer({
       heartbeat: (_context, request) => ({ throttleTimeMs: request.generationId }),
     });
     const client = await connect();
@@ -77,14 +77,14 @@ describe('RpcClient on a simulated network', () => {
       client.send(heartbeatApi, { ...heartbeatRequest, generationId }),
     );
     expect(client.inFlightCount).toBe(50);
-    const answers = await world.settle(Promise.all(sent));
-    expect(answers.map((each) => each.throttleTimeMs)).toEqual(Array.from({ length: 50 }, (_, index) => index));
+    const responses = await world.settle(Promise.all(sent));
+    expect(responses.map((each) => each.throttleTimeMs)).toEqual(Array.from({ length: 50 }, (_, index) => index));
   });
 
   it('closes the connection and fails all pending requests when one times out', async () => {
     let respondLate = (): void => undefined;
     const heartbeat = (): Promise<object> => new Promise((resolve) => (respondLate = () => resolve({})));
-    const { world, server, connect } = await simulated({ heartbeat });
+    const { world, server, connect } = await startSimulatedServer({ heartbeat });
     const client = await connect();
     const startMs = world.nowMs;
     const slow = client.send(heartbeatApi, heartbeatRequest, { timeoutMs: 500 });
@@ -103,7 +103,7 @@ describe('RpcClient on a simulated network', () => {
   });
 
   it('times out a request on schedule even if an earlier request has a longer timeout', async () => {
-    const { world, connect } = await simulated({ heartbeat: () => new Promise(() => undefined) });
+    const { world, connect } = await startSimulatedServer({ heartbeat: () => new Promise(() => undefined) });
     const client = await connect();
     client.send(heartbeatApi, heartbeatRequest, { timeoutMs: 10_000 }).catch(() => undefined);
     const startMs = world.nowMs;
@@ -114,7 +114,7 @@ describe('RpcClient on a simulated network', () => {
   });
 
   it('does not time out a request that has completed', async () => {
-    const { world, connect } = await simulated();
+    const { world, connect } = await startSimulatedServer();
     const client = await connect();
     await world.settle(client.send(heartbeatApi, heartbeatRequest, { timeoutMs: 100 }));
     await world.runFor(1000);
@@ -122,7 +122,7 @@ describe('RpcClient on a simulated network', () => {
   });
 
   it('fails pending requests when the server is killed', async () => {
-    const { world, connect } = await simulated({ heartbeat: () => new Promise(() => undefined) });
+    const { world, connect } = await startSimulatedServer({ heartbeat: () => new Promise(() => undefined) });
     const client = await connect();
     const pending = client.send(heartbeatApi, heartbeatRequest);
     await world.runFor(10);
@@ -131,7 +131,7 @@ describe('RpcClient on a simulated network', () => {
   });
 
   it('rejects requests beyond the in-flight limit immediately', async () => {
-    const { connect } = await simulated({}, { inFlightMax: 2 });
+    const { connect } = await startSimulatedServer({}, { inFlightMax: 2 });
     const client = await connect();
     client.send(heartbeatApi, heartbeatRequest).catch(() => undefined);
     client.send(heartbeatApi, heartbeatRequest).catch(() => undefined);
@@ -203,7 +203,7 @@ describe('RpcClient on a simulated network', () => {
 });
 
 describe('NodeConnections', () => {
-  async function pool(): Promise<{
+  async function createPool(): Promise<{
     world: SimulatedWorld;
     connections: NodeConnections;
     start: () => Promise<TestServer>;
@@ -232,13 +232,13 @@ describe('NodeConnections', () => {
   }
 
   it('sends all requests over one connection, in call order', async () => {
-    const { world, connections, start } = await pool();
+    const { world, connections, start } = await createPool();
     const { server } = await start();
     const order: number[] = [];
     const send = (generationId: number): Promise<void> =>
       connections
         .send(1, heartbeatApi, { ...heartbeatRequest, generationId })
-        .then((answer) => void order.push(answer.throttleTimeMs));
+        .then((response) => void order.push(response.throttleTimeMs));
     await world.settle(Promise.all([send(1), send(2), send(3)]));
     await world.settle(Promise.all([send(4), send(5)]));
     expect(order).toEqual([1, 2, 3, 4, 5]);
@@ -247,12 +247,12 @@ describe('NodeConnections', () => {
   });
 
   it('reports a node without a known endpoint as unreachable', async () => {
-    const { connections } = await pool();
+    const { connections } = await createPool();
     await expect(connections.send(9, heartbeatApi, heartbeatRequest)).rejects.toMatchObject({ code: 'unreachable' });
   });
 
   it('backs off after a failure and reconnects when the node returns', async () => {
-    const { world, connections, start, move } = await pool();
+    const { world, connections, start, move } = await createPool();
     move(9999);
     const attempt = (): Promise<unknown> => world.settle(connections.send(1, heartbeatApi, heartbeatRequest));
     await expect(attempt()).rejects.toThrow('nothing is listening there');

@@ -305,9 +305,9 @@ export class RpcClient {
       });
     } catch (error) {
       const pending = this.#pending[0];
-      const what = pending === undefined ? 'unexpected bytes' : `a malformed ${pending.api.name} response`;
-      const why = errorMessage(error);
-      this.#close(new NetworkError('damaged', `${this.#address} sent ${what}: ${why}`, error));
+      const description = pending === undefined ? 'unexpected bytes' : `a malformed ${pending.api.name} response`;
+      const reason = errorMessage(error);
+      this.#close(new NetworkError('damaged', `${this.#address} sent ${description}: ${reason}`, error));
     }
   }
 

@@ -72,14 +72,14 @@ export type ServerConnectionDependencies = {
 };
 
 /** A request that has been passed to its handler and whose response has not been sent yet. */
-type InFlight = {
+type InFlightRequest = {
   readonly opened: DecodedRequest;
   readonly trace: RequestProgressCallbacks | null;
   encoded: EncodedChunks | null;
   isDone: boolean;
 };
 
-type Waiting = { readonly frame: Buffer; readonly receivedMs: number };
+type QueuedFrame = { readonly frame: Buffer; readonly receivedMs: number };
 
 const lengthPrefixBytes = 4;
 /**
@@ -106,9 +106,9 @@ export class ServerConnection implements RequestSource {
   readonly #environment: ServerConnectionDependencies;
   readonly #splitter: FrameSplitter;
   readonly #authenticator: Authenticator | null;
-  readonly #waiting: Waiting[] = [];
+  readonly #waiting: QueuedFrame[] = [];
   #waitingBytes = 0;
-  readonly #inFlight: InFlight[] = [];
+  readonly #inFlight: InFlightRequest[] = [];
   /** Encoded responses that are collected here so that they can be sent in one write. */
   #outgoing: Buffer[] = [];
   #outgoingBytes = 0;
@@ -255,7 +255,7 @@ export class ServerConnection implements RequestSource {
     return this.#environment.router.isPipelined(frame) && this.#inFlight.every((each) => each.opened.route.isPipelined);
   }
 
-  #start({ frame, receivedMs }: Waiting): void {
+  #start({ frame, receivedMs }: QueuedFrame): void {
     const { router, counters, tap } = this.#environment;
     try {
       if (this.#authenticator !== null && !this.#authenticate(this.#authenticator, frame)) return;
@@ -314,7 +314,7 @@ export class ServerConnection implements RequestSource {
     trace: RequestProgressCallbacks | null,
     response: Promise<unknown>,
   ): void {
-    const entry: InFlight = { opened, trace, encoded: null, isDone: false };
+    const entry: InFlightRequest = { opened, trace, encoded: null, isDone: false };
     trace?.onResponseDelayed();
     this.#inFlight.push(entry);
     response.then(
@@ -338,7 +338,7 @@ export class ServerConnection implements RequestSource {
    * Sends the response of a handler that finished immediately. If earlier responses are still pending, it is queued
    * behind them to keep request order.
    */
-  #respond(entry: InFlight): void {
+  #respond(entry: InFlightRequest): void {
     if (this.#inFlight.length > 0) this.#inFlight.push(entry);
     else this.#send(entry);
   }
@@ -350,7 +350,7 @@ export class ServerConnection implements RequestSource {
     }
   }
 
-  #send({ opened, trace, encoded }: InFlight): void {
+  #send({ opened, trace, encoded }: InFlightRequest): void {
     const { clock, counters } = this.#environment;
     const latencyMs = clock.monotonicMs() - opened.context.receivedMs;
     counters.countResponse(opened.context.apiKey, encoded?.size ?? 0, latencyMs);
@@ -408,11 +408,12 @@ export class ServerConnection implements RequestSource {
    * `isPipelined` requests (Produce and Fetch), and the full size of a partly received request.
    */
   #updateRequestMemory(): void {
-    let held = this.#waitingBytes + this.#splitter.announcedBytes;
-    for (const { opened } of this.#inFlight) if (opened.route.isPipelined) held += opened.context.requestFrame.length;
+    let usedBytes = this.#waitingBytes + this.#splitter.announcedBytes;
+    for (const { opened } of this.#inFlight)
+      if (opened.route.isPipelined) usedBytes += opened.context.requestFrame.length;
     const before = this.#heldBytes;
-    this.#heldBytes = held;
-    if (held !== before) this.#environment.memory.updateUsage(before, held);
+    this.#heldBytes = usedBytes;
+    if (usedBytes !== before) this.#environment.memory.updateUsage(before, usedBytes);
   }
 
   /**
@@ -482,8 +483,8 @@ export class ServerConnection implements RequestSource {
     this.#unmute?.cancel();
     const { memory } = this.#environment;
     memory.removeWaiter(this.#resume);
-    const held = this.#heldBytes;
+    const releasedBytes = this.#heldBytes;
     this.#heldBytes = 0;
-    memory.updateUsage(held, 0);
+    memory.updateUsage(releasedBytes, 0);
   }
 }

@@ -17,16 +17,16 @@ import {
 import type { RequestContext } from './handler.ts';
 import type { ServerLimits } from './server.ts';
 
-const running: TestServer[] = [];
+const servers: TestServer[] = [];
 
 async function start(handlers: TestServerHandlers = {}, limits: Partial<ServerLimits> = {}): Promise<TestServer> {
   const started = await startTestServer(handlers, limits);
-  running.push(started);
+  servers.push(started);
   return started;
 }
 
 afterEach(async () => {
-  for (const { server } of running.splice(0)) await server.close();
+  for (const { server } of servers.splice(0)) await server.close();
 });
 
 function correlationIds(frames: readonly Buffer[]): number[] {
@@ -34,7 +34,7 @@ function correlationIds(frames: readonly Buffer[]): number[] {
 }
 
 /** Creates a handler that blocks each request until the test releases it. */
-function gate(): {
+function createBlockingHandler(): {
   handler: (context: RequestContext) => Promise<object>;
   started: number[];
   release: (id: number) => void;
@@ -80,7 +80,7 @@ describe('request ordering', () => {
   });
 
   it('starts a request only after the previous one completes, as Kafka does', async () => {
-    const { handler, started, release } = gate();
+    const { handler, started, release } = createBlockingHandler();
     const { server } = await start({ heartbeat: handler });
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
@@ -93,8 +93,8 @@ describe('request ordering', () => {
   });
 
   it('runs pipelined Produce requests concurrently, and starts a Heartbeat only after they have completed', async () => {
-    const produce = gate();
-    const heartbeat = gate();
+    const produce = createBlockingHandler();
+    const heartbeat = createBlockingHandler();
     const { server } = await start({ produce: produce.handler, heartbeat: heartbeat.handler });
     const client = await connectRawTcpClient(server.port);
     client.send(
@@ -141,7 +141,7 @@ describe('request ordering', () => {
 
 describe('RequestContext', () => {
   it("gives the handler the request header, the client's identity and the client software", async () => {
-    const { handler, contexts } = gate();
+    const { handler, contexts } = createBlockingHandler();
     const { server } = await start({ heartbeat: handler });
     const client = await connectRawTcpClient(server.port);
     const hello = encodeRequest(
@@ -168,7 +168,7 @@ describe('RequestContext', () => {
 });
 
 /** Connects a second client. A round trip on it ensures that the server has processed earlier socket events. */
-async function connectBystander(port: number): Promise<{ answer(): Promise<void> }> {
+async function connectSecondClient(port: number): Promise<{ answer(): Promise<void> }> {
   const client = await connectRawTcpClient(port);
   const hello = encodeRequest(
     apiVersionsApi,
@@ -181,7 +181,7 @@ async function connectBystander(port: number): Promise<{ answer(): Promise<void>
     answer: async () => {
       // Each round trip takes at least one event-loop iteration. Make two, because the server handles a client's
       // disconnect one iteration late.
-      for (let turn = 0; turn < 2; turn++) {
+      for (let roundTrip = 0; roundTrip < 2; roundTrip++) {
         client.send(Buffer.concat(hello.chunks));
         await client.frames(++count);
       }
@@ -191,15 +191,15 @@ async function connectBystander(port: number): Promise<{ answer(): Promise<void>
 
 describe('client disconnects', () => {
   it('serves already received requests in order after the client disconnects, then closes the connection', async () => {
-    const { handler, started, release } = gate();
+    const { handler, started, release } = createBlockingHandler();
     const { server } = await start({ heartbeat: handler });
-    const bystander = await connectBystander(server.port);
+    const secondClient = await connectSecondClient(server.port);
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2), encodeHeartbeatFrame(3)]));
     await until(() => started.length === 1);
     client.socket.destroy();
     await client.untilClosed();
-    await bystander.answer();
+    await secondClient.answer();
     release(1);
     await until(() => started.length === 2);
     expect(server.counters.connectionsOpen).toBe(2);
@@ -213,21 +213,21 @@ describe('client disconnects', () => {
     let fail = (): void => undefined;
     const heartbeat = (): Promise<object> => new Promise((_, reject) => (fail = () => reject(new Error('broken'))));
     const { server } = await start({ heartbeat });
-    const bystander = await connectBystander(server.port);
+    const secondClient = await connectSecondClient(server.port);
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
     await until(() => server.counters.connectionsOpen === 2);
-    await bystander.answer();
+    await secondClient.answer();
     client.socket.destroy();
     await client.untilClosed();
-    await bystander.answer();
+    await secondClient.answer();
     fail();
     await until(() => server.counters.handlersFailed === 1);
     expect(server.counters.connectionsOpen).toBe(1);
   });
 
   it('server.close() does not wait for the pending requests of a disconnected client', async () => {
-    const { handler, started } = gate();
+    const { handler, started } = createBlockingHandler();
     const { server } = await start({ heartbeat: handler });
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
@@ -244,8 +244,8 @@ describe('ApiVersions', () => {
     const { server } = await start();
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeRawRequestFrame(18, 99, 7), encodeHeartbeatFrame(8)]));
-    const [answer, next] = await client.frames(2);
-    expect(answer?.toString('hex')).toBe('00000007002300000001001200000004');
+    const [response, next] = await client.frames(2);
+    expect(response?.toString('hex')).toBe('00000007002300000001001200000004');
     expect(next?.readInt32BE(0)).toBe(8);
   });
 
@@ -348,10 +348,10 @@ describe('invalid requests', () => {
   });
 
   function truncatedRequest(): Buffer {
-    const whole = Buffer.concat(
+    const fullRequest = Buffer.concat(
       encodeRequest(metadataApi, 13, { correlationId: 1, clientId: 'c' }, { topics: [{ name: 'topic' }] }).chunks,
     );
-    const bytes = Buffer.from(whole.subarray(0, whole.length - 6));
+    const bytes = Buffer.from(fullRequest.subarray(0, fullRequest.length - 6));
     bytes.writeInt32BE(bytes.length - 4, 0);
     return bytes;
   }
@@ -402,7 +402,7 @@ describe('limits', () => {
   });
 
   it('pauses reading when a connection has too many pending requests', async () => {
-    const { handler, started, release } = gate();
+    const { handler, started, release } = createBlockingHandler();
     const { server } = await start({ heartbeat: handler }, { connectionInFlightMax: 4 });
     const client = await connectRawTcpClient(server.port);
     client.send(encodeHeartbeatFrame(1));
@@ -411,7 +411,7 @@ describe('limits', () => {
     await until(() => server.counters.bytesIn === 4 * encodeHeartbeatFrame(1).length);
     const bytesBefore = server.counters.bytesIn;
     client.send(encodeHeartbeatFrame(5));
-    for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
+    for (let iteration = 0; iteration < 20; iteration++) await new Promise((resolve) => setImmediate(resolve));
     expect(server.counters.bytesIn).toBe(bytesBefore);
     for (const id of [1, 2, 3, 4, 5]) {
       await until(() => started.includes(id));
@@ -535,7 +535,7 @@ describe('throttling', () => {
     const machine = { clock, network: nodeNetwork() };
     const muted = (): number => (wasThrottleOver.length > 0 && !isOver() ? untilMs : 0);
     const started = await startTestServer({ heartbeat }, {}, machine, muted);
-    running.push(started);
+    servers.push(started);
     const client = await connectRawTcpClient(started.server.port);
     client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
     expect(correlationIds(await client.frames(2))).toEqual([1, 2]);

@@ -118,7 +118,7 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
     writeRest: (writer, values) => {
       rejectUnsupportedFields(values, missing, version);
       if (flexible) writeTagged(writer, values, tagged);
-      else refuseUnknownTags(values, version);
+      else rejectUnknownTags(values, version);
     },
   };
   return { bytesMin, read: compileStructReader(struct), write: compileStructWriter(struct) };
@@ -138,7 +138,7 @@ function rejectUnsupportedFields(values: StructValues, missing: readonly Optiona
   }
 }
 
-function refuseUnknownTags(values: StructValues, version: number): void {
+function rejectUnknownTags(values: StructValues, version: number): void {
   const unknown = values['unknownTaggedFields'] as readonly UnknownTaggedField[] | undefined;
   if (unknown !== undefined && unknown.length > 0) {
     throw new UnsupportedVersionError(`version ${version} has no tagged fields`).prependPath('unknownTaggedFields');
@@ -220,7 +220,7 @@ function compileField(field: Field, version: number, messageFlexible: boolean, i
     return nullable ? nullableStruct(codec, inTag) : requiredStruct(codec);
   }
   const codec = primitiveCodec(field.kind, flexible);
-  return nullable ? codec : refuseNull(codec, field.kind);
+  return nullable ? codec : rejectNull(codec, field.kind);
 }
 
 function requiredStruct(codec: Codec): ValueCodec {
@@ -255,14 +255,14 @@ function nullableStruct(codec: Codec, inTag: boolean): ValueCodec {
   };
 }
 
-const mayBeNull: ReadonlySet<PrimitiveKind> = new Set<PrimitiveKind>(['string', 'bytes', 'records']);
+const nullableKinds: ReadonlySet<PrimitiveKind> = new Set<PrimitiveKind>(['string', 'bytes', 'records']);
 
 /**
  * Wraps a string or bytes codec so that it rejects null. The wire format can encode null in any version, even where the
  * schema does not allow it.
  */
-function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
-  if (!mayBeNull.has(kind)) return nullable;
+function rejectNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
+  if (!nullableKinds.has(kind)) return nullable;
   const codec = toCallableCodec(nullable);
   return {
     bytesMin: codec.bytesMin,
@@ -327,11 +327,11 @@ function compileArray(field: Field, version: number, flexible: boolean, nullable
 function elementCodec(element: Field['element'], version: number, flexible: boolean): ValueCodec {
   if (element === null) throw new TypeError('an array needs an element type');
   if (typeof element !== 'string') return requiredStruct(compileCodec(element, version, flexible));
-  return refuseNull(primitiveCodec(element, flexible), element);
+  return rejectNull(primitiveCodec(element, flexible), element);
 }
 
 function primitiveCodec(kind: PrimitiveKind, flexible: boolean): ValueCodec {
-  const by = (method: keyof WireReader & keyof WireWriter, bytesMin: number) => ({
+  const methodCodec = (method: keyof WireReader & keyof WireWriter, bytesMin: number) => ({
     bytesMin,
     read: method,
     write: method,
@@ -339,25 +339,25 @@ function primitiveCodec(kind: PrimitiveKind, flexible: boolean): ValueCodec {
   switch (kind) {
     case 'bool':
     case 'int8':
-      return by(kind, 1);
+      return methodCodec(kind, 1);
     case 'int16':
     case 'uint16':
-      return by(kind, 2);
+      return methodCodec(kind, 2);
     case 'int32':
     case 'uint32':
-      return by(kind, 4);
+      return methodCodec(kind, 4);
     case 'int64':
     case 'float64':
-      return by(kind, 8);
+      return methodCodec(kind, 8);
     case 'int64Saturating':
     case 'int64Exact':
       return { bytesMin: 8, read: kind, write: 'int64' };
     case 'uuid':
-      return by(kind, 16);
+      return methodCodec(kind, 16);
     case 'string':
-      return flexible ? by('compactString', 1) : by('string', 2);
+      return flexible ? methodCodec('compactString', 1) : methodCodec('string', 2);
     case 'bytes':
     case 'records':
-      return flexible ? by('compactBytes', 1) : by('bytes', 4);
+      return flexible ? methodCodec('compactBytes', 1) : methodCodec('bytes', 4);
   }
 }

@@ -144,7 +144,7 @@ const namesByCode: ReadonlyMap<number, ErrorName> = new Map(
   Object.entries(ErrorCode).map(([name, code]) => [code, name as ErrorName]),
 );
 
-const retriable: ReadonlySet<number> = new Set<number>([
+const retriableCodes: ReadonlySet<number> = new Set<number>([
   ErrorCode.CORRUPT_MESSAGE,
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
   ErrorCode.LEADER_NOT_AVAILABLE,
@@ -179,7 +179,7 @@ const retriable: ReadonlySet<number> = new Set<number>([
   ErrorCode.SHARE_SESSION_LIMIT_REACHED,
 ]);
 
-const invalidatingMetadata: ReadonlySet<number> = new Set<number>([
+const invalidMetadataCodes: ReadonlySet<number> = new Set<number>([
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
   ErrorCode.LEADER_NOT_AVAILABLE,
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
@@ -201,10 +201,10 @@ export function errorName(code: number): string {
 }
 
 export function isRetriable(code: number): boolean {
-  return retriable.has(code);
+  return retriableCodes.has(code);
 }
 
 /** Whether the error means that the client's metadata is stale. */
 export function invalidatesMetadata(code: number): boolean {
-  return invalidatingMetadata.has(code);
+  return invalidMetadataCodes.has(code);
 }

@@ -37,18 +37,18 @@ test('accepts data read directly into the buffer of a large frame', () => {
   const frames: Buffer[] = [];
   const splitter = new FrameSplitter({ frameBytesMax: body.length });
   expect(splitter.directReadBuffer).toBe(null);
-  let roomBytes = 0;
+  let directReadBytes = 0;
   for (let at = 0; at < bytes.length;) {
-    const room = splitter.directReadBuffer;
-    const target = room?.subarray(0, 400_000) ?? Buffer.alloc(50_000);
+    const directBuffer = splitter.directReadBuffer;
+    const target = directBuffer?.subarray(0, 400_000) ?? Buffer.alloc(50_000);
     const count = bytes.copy(target, 0, at);
-    if (room !== null) roomBytes += count;
+    if (directBuffer !== null) directReadBytes += count;
     splitter.push(target.subarray(0, count), (one) => frames.push(one));
     at += count;
   }
   expect(frames.length).toBe(1);
   expect(frames[0]?.equals(body)).toBe(true);
-  expect(roomBytes).toBeGreaterThan(2_500_000);
+  expect(directReadBytes).toBeGreaterThan(2_500_000);
   expect(splitter.directReadBuffer).toBe(null);
 });
 

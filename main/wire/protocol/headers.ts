@@ -56,7 +56,7 @@ export function readResponseHeader(reader: WireReader, api: Api, apiVersion: num
   return { correlationId: header.correlationId };
 }
 
-function finish(writer: WireWriter): EncodedChunks {
+function finishFrame(writer: WireWriter): EncodedChunks {
   const size = writer.size;
   writer.patchFirstInt32(size - 4);
   return { chunks: writer.chunks(), size };
@@ -78,7 +78,7 @@ export function encodeRequest<Q, P>(
     clientId: header.clientId,
   });
   api.request.encode(writer, apiVersion, body);
-  return finish(writer);
+  return finishFrame(writer);
 }
 
 /** Encodes a response frame with its length prefix. Large byte fields are not copied and must not change until sent. */
@@ -92,5 +92,5 @@ export function encodeResponse<Q, P>(
   writer.int32(0);
   responseHeaderMessage.encode(writer, responseHeaderVersion(api, apiVersion), { correlationId });
   api.response.encode(writer, apiVersion, body);
-  return finish(writer);
+  return finishFrame(writer);
 }

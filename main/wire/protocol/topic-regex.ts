@@ -39,7 +39,7 @@ export function compileTopicRegex(source: string): TopicRegex {
   }
 }
 
-const parts =
+const tokenPattern =
   /\\[pP](?:\{[^}]*\}|.)|\\Q[^]*?(?:\\E|$)|\\[^]|\[\^?\]?(?:\\[^]|\[:\^?\w+:\]|[^\]\\])*\]|\{(?<least>\d{1,4})(?:,(?<most>\d{0,4}))?\}|[^]/g;
 
 /**
@@ -53,7 +53,7 @@ function stepsOf(source: string): number {
   const add = (steps: number): void => {
     groups.push((groups.pop() ?? 0) + steps);
   };
-  for (const { 0: part, groups: counts } of source.matchAll(parts)) {
+  for (const { 0: part, groups: counts } of source.matchAll(tokenPattern)) {
     if (part === '(') groups.push(0);
     else if (part === ')' && groups.length > 1) add((last = (groups.pop() ?? 0) + 1));
     else if (counts?.['least'] !== undefined) add(last * Math.max(0, Number(counts['most'] || counts['least']) - 1));

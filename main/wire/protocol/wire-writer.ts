@@ -52,9 +52,9 @@ export class WireWriter {
   /** Returns all bytes in one buffer, copying only if there are several chunks. */
   toBuffer(): Buffer {
     this.#flush();
-    const [only] = this.#chunks;
-    if (only === undefined) return Buffer.alloc(0);
-    return this.#chunks.length === 1 ? only : Buffer.concat(this.#chunks, this.#chunksBytes);
+    const [firstChunk] = this.#chunks;
+    if (firstChunk === undefined) return Buffer.alloc(0);
+    return this.#chunks.length === 1 ? firstChunk : Buffer.concat(this.#chunks, this.#chunksBytes);
   }
 
   /** Overwrites the frame length in the first four bytes, which must have been written as a single int32. */

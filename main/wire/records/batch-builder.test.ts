@@ -31,11 +31,17 @@ test('round-trips timestamps across the safe integer range', () => {
   expect(batch.maxTimestamp).toBe(2 ** 52);
 });
 
-const farApart = [5, '1767225600123456789', -62_198_755_200_001, '-9223372036854775808', '9223372036854775807'];
+const extremeTimestamps = [
+  5,
+  '1767225600123456789',
+  -62_198_755_200_001,
+  '-9223372036854775808',
+  '9223372036854775807',
+];
 
 test.each([
-  ['a small one first', farApart],
-  ['a large one first', farApart.toReversed()],
+  ['a small one first', extremeTimestamps],
+  ['a large one first', extremeTimestamps.toReversed()],
 ])('preserves 64-bit timestamps exactly, including in a rebuilt batch: %s', (_, timestamps) => {
   const records = timestamps.map((timestamp) => ({ key: null, value: null, timestamp }));
   const source = new RecordBatch(buildBatch({}, records));

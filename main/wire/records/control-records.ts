@@ -185,15 +185,15 @@ function readEndMarker(value: Buffer | null): number {
 type BodyCodec<T> = { decodeFrom(buffer: Buffer, version: number): T; readonly versions: { readonly max: number } };
 
 /** Decodes the value of a control record. The value starts with its version, which determines how the rest is read. */
-function readBody<T>(message: BodyCodec<T>, value: Buffer | null, what: string): T {
+function readBody<T>(message: BodyCodec<T>, value: Buffer | null, recordType: string): T {
   const bytes = value?.length ?? 0;
-  if (bytes < 2) throw createInvalidRecordError(`Control record (${what}) has a body of ${bytes} bytes`);
+  if (bytes < 2) throw createInvalidRecordError(`Control record (${recordType}) has a body of ${bytes} bytes`);
   const body = assertDefined(value, 'control record body');
   try {
     return message.decodeFrom(body, Math.min(body.readInt16BE(0), message.versions.max));
   } catch (error) {
     if (error instanceof ProtocolError)
-      throw createInvalidRecordError(`Control record (${what}) is malformed: ${error.message}`, error);
+      throw createInvalidRecordError(`Control record (${recordType}) is malformed: ${error.message}`, error);
     throw error;
   }
 }

@@ -18,8 +18,8 @@ test('crc32c matches crc32cPortable for a range of lengths and alignments', () =
 });
 
 test('crc32c can be computed incrementally over several ranges', () => {
-  const whole = crc32c(bytes);
+  const fullChecksum = crc32c(bytes);
   for (const cut of [0, 1, 100, 400, 1700, 2000]) {
-    expect(crc32c(bytes, cut, bytes.length, crc32c(bytes, 0, cut))).toBe(whole);
+    expect(crc32c(bytes, cut, bytes.length, crc32c(bytes, 0, cut))).toBe(fullChecksum);
   }
 });

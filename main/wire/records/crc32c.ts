@@ -1,10 +1,10 @@
 // CRC-32C (Castagnoli), the checksum of format 2 record batches. Short ranges are computed in JavaScript, because a
-// native call has about 0.45 µs of overhead. Ranges of at least `nativeFromBytes` use a native library once it has been
+// native call has about 0.45 µs of overhead. Ranges of at least `nativeThresholdBytes` use a native library once it has been
 // loaded.
 
 import { createNativeLibraryLoader } from './native-library.ts';
 
-const nativeFromBytes = 320;
+const nativeThresholdBytes = 320;
 /**
  * Loading the native library takes 10 ms, so it is deferred until the calls that could use it total this many bytes.
  * Until then, the JavaScript version costs only 1 to 2 ms in all.
@@ -38,7 +38,7 @@ function createTables(): Int32Array {
 /** The unsigned checksum of `bytes[start, end)`. To continue across ranges, pass the previous result as `previous`. */
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, previous = 0): number {
   const length = end - start;
-  if (length < nativeFromBytes) return crc32cPortable(bytes, start, end, previous);
+  if (length < nativeThresholdBytes) return crc32cPortable(bytes, start, end, previous);
   if (portableBytesTotal < loadAfterBytes) {
     portableBytesTotal += length;
     if (portableBytesTotal < loadAfterBytes) return crc32cPortable(bytes, start, end, previous);

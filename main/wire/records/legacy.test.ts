@@ -17,8 +17,8 @@ test.each([
   ['1', '00000000000000097fffffff', '00000000'],
 ])(
   'a format %s message with a corrupt key can be iterated, but reading its key or value throws, as in Kafka',
-  (magic, rest, more) => {
-    const found = [...readBatchRecords(message(Number(magic), 0, rest + more))];
+  (magic, rest, suffix) => {
+    const found = [...readBatchRecords(message(Number(magic), 0, rest + suffix))];
     expect(found).toHaveLength(1);
     expect(found[0]).toMatchObject({ offset: 7, timestamp: magic === '0' ? -1 : 9 });
     expect(() => found[0]?.key).toThrow(RecordsError);

@@ -9,7 +9,10 @@ const load = createRequire(import.meta.url);
 export type MissingNativeLibrary = { readonly library: string; readonly problem: string };
 
 /** The native libraries that failed to load in this process, and the listener that `onLibraryMissing` registered. */
-const missing: { readonly known: MissingNativeLibrary[]; notify: ((library: MissingNativeLibrary) => void) | null } = {
+const missingLibraries: {
+  readonly known: MissingNativeLibrary[];
+  notify: ((library: MissingNativeLibrary) => void) | null;
+} = {
   known: [],
   notify: null,
 };
@@ -19,8 +22,8 @@ const missing: { readonly known: MissingNativeLibrary[]; notify: ((library: Miss
  * reported to it immediately.
  */
 export function onLibraryMissing(notify: (library: MissingNativeLibrary) => void): void {
-  missing.notify = notify;
-  for (const each of missing.known) notify(each);
+  missingLibraries.notify = notify;
+  for (const each of missingLibraries.known) notify(each);
 }
 
 /**
@@ -29,17 +32,17 @@ export function onLibraryMissing(notify: (library: MissingNativeLibrary) => void
  */
 export function createNativeLibraryLoader<Library>(name: string, portable: () => Library): () => Library {
   let library: Library | null = null;
-  return () => (library ??= loadOr(name, portable));
+  return () => (library ??= loadWithFallback(name, portable));
 }
 
-function loadOr<Library>(name: string, portable: () => Library): Library {
+function loadWithFallback<Library>(name: string, portable: () => Library): Library {
   try {
     return load(name) as Library;
   } catch (error) {
     const problem = error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error);
     const entry = { library: name, problem };
-    missing.known.push(entry);
-    missing.notify?.(entry);
+    missingLibraries.known.push(entry);
+    missingLibraries.notify?.(entry);
     return portable();
   }
 }

@@ -60,26 +60,30 @@ function checkOneBatch(records: Buffer, first: RecordBatch, source: CompressionT
 
 function checkClientBatch(batch: RecordBatch, settings: LeaderAppendSettings): void {
   if (settings.origin !== 'client') return;
-  const where = `in topic partition ${settings.topicPartition}`;
+  const partitionSuffix = `in topic partition ${settings.topicPartition}`;
   const count = batch.recordCount ?? 0;
   const range = `[${batch.baseOffset}, ${batch.lastOffset}]`;
   if (batch.lastOffset < batch.baseOffset)
-    throw createInvalidRecordError(`Batch has an invalid offset range: ${range} ${where}`);
-  if (count <= 0) throw createInvalidRecordError(`Invalid reported count for record batch: ${count} ${where}`);
+    throw createInvalidRecordError(`Batch has an invalid offset range: ${range} ${partitionSuffix}`);
+  if (count <= 0)
+    throw createInvalidRecordError(`Invalid reported count for record batch: ${count} ${partitionSuffix}`);
   if (batch.lastOffset - batch.baseOffset + 1 !== count) {
-    throw createInvalidRecordError(`Inconsistent batch offset range ${range} and count of records ${count} ${where}`);
+    throw createInvalidRecordError(
+      `Inconsistent batch offset range ${range} and count of records ${count} ${partitionSuffix}`,
+    );
   }
-  if (batch.isControl) throw createInvalidRecordError(`Clients are not allowed to write control records ${where}`);
+  if (batch.isControl)
+    throw createInvalidRecordError(`Clients are not allowed to write control records ${partitionSuffix}`);
   if (!batch.hasProducerId) return;
   if (batch.baseSequence < 0) {
     throw createInvalidRecordError(
-      `Invalid sequence number ${batch.baseSequence} in record batch with producerId ${batch.producerId} ${where}`,
+      `Invalid sequence number ${batch.baseSequence} in record batch with producerId ${batch.producerId} ${partitionSuffix}`,
     );
   }
   // Reject producer ids beyond 2^53, which no broker assigns. A JavaScript number would round them, so two producers
   // could appear to have the same id.
   if (!Number.isSafeInteger(batch.producerId)) {
-    throw createInvalidRecordError(`Producer id ${batch.producerId} in record batch is beyond 2^53 ${where}`);
+    throw createInvalidRecordError(`Producer id ${batch.producerId} in record batch is beyond 2^53 ${partitionSuffix}`);
   }
 }
 
@@ -96,19 +100,19 @@ function checkRecords(cursor: RecordCursor, batch: RecordBatch, settings: Leader
     const index = scan.count++;
     const timestamp = cursor.timestamp;
     if (settings.isCompacted && cursor.keyLength < 0) {
-      errors = addRejection(errors, ErrorCode.INVALID_RECORD, index, missingKey(settings));
+      errors = addRejection(errors, ErrorCode.INVALID_RECORD, index, missingKeyMessage(settings));
     } else if (isCreateTime && timestamp !== -1) {
       if (timestamp < earliest || timestamp > latest) {
-        const message = outOfRange(timestamp, cursor.offset, settings);
+        const message = timestampOutOfRangeMessage(timestamp, cursor.offset, settings);
         errors = addRejection(errors, ErrorCode.INVALID_TIMESTAMP, index, message);
       }
     } else if (claimsLogAppendTime) {
-      errors = addRejection(errors, ErrorCode.INVALID_TIMESTAMP, index, wrongTimestampType(cursor));
+      errors = addRejection(errors, ErrorCode.INVALID_TIMESTAMP, index, wrongTimestampTypeMessage(cursor));
     }
     if (timestamp > scan.maxTimestamp) scan.maxTimestamp = timestamp;
     if (cursor.offsetDelta !== index) scan.hasExactOffsetDeltas = false;
   }
-  if (errors !== null) throw rejected(errors);
+  if (errors !== null) throw rejectionError(errors);
   return scan;
 }
 
@@ -169,18 +173,18 @@ function convertLegacy(
     const rejections: Rejection[] = [];
     for (const [index, message] of readLegacyMessages(batch.buffer, batch.position).entries()) {
       if (settings.isCompacted && message.key === null) {
-        addRejection(rejections, ErrorCode.INVALID_RECORD, index, missingKey(settings));
+        addRejection(rejections, ErrorCode.INVALID_RECORD, index, missingKeyMessage(settings));
       } else if (settings.timestampType === 'CreateTime' && message.timestamp !== -1) {
         const age = settings.nowMs - message.timestamp;
         if (age > settings.timestampBeforeMaxMs || -age > settings.timestampAfterMaxMs) {
-          const text = outOfRange(message.timestamp, message.offset, settings);
+          const text = timestampOutOfRangeMessage(message.timestamp, message.offset, settings);
           addRejection(rejections, ErrorCode.INVALID_TIMESTAMP, index, text);
         }
       }
       maxTimestamp = Math.max(maxTimestamp, message.timestamp);
       builder.append({ key: message.key, value: message.value, timestamp: message.timestamp });
     }
-    if (rejections.length > 0) throw rejected(rejections);
+    if (rejections.length > 0) throw rejectionError(rejections);
   });
   return finish(builder, maxTimestamp, settings);
 }
@@ -215,7 +219,7 @@ function addRejection(list: Rejection[] | null, errorCode: number, batchIndex: n
   return rejections;
 }
 
-function rejected(rejections: readonly Rejection[]): RecordsError {
+function rejectionError(rejections: readonly Rejection[]): RecordsError {
   const recordErrors = rejections.map((rejection) => rejection.error);
   if (rejections.some((rejection) => rejection.errorCode === ErrorCode.INVALID_TIMESTAMP)) {
     const message = 'One or more records have been rejected due to invalid timestamp';
@@ -232,11 +236,11 @@ function rejected(rejections: readonly Rejection[]): RecordsError {
   );
 }
 
-function missingKey(settings: LeaderAppendSettings): string {
+function missingKeyMessage(settings: LeaderAppendSettings): string {
   return `Compacted topic cannot accept message without key in topic partition ${settings.topicPartition}`;
 }
 
-function outOfRange(timestamp: number, offset: number, settings: LeaderAppendSettings): string {
+function timestampOutOfRangeMessage(timestamp: number, offset: number, settings: LeaderAppendSettings): string {
   const now = BigInt(settings.nowMs);
   const earliest = BigInt.asIntN(64, now - toLong(settings.timestampBeforeMaxMs));
   const latest = BigInt.asIntN(64, now + toLong(settings.timestampAfterMaxMs));
@@ -250,7 +254,7 @@ function toLong(value: number): bigint {
   return value >= longMax ? 0x7fff_ffff_ffff_ffffn : BigInt(value);
 }
 
-function wrongTimestampType(cursor: RecordCursor): string {
+function wrongTimestampTypeMessage(cursor: RecordCursor): string {
   const record =
     `DefaultRecord(offset=${cursor.offset}, timestamp=${cursor.timestamp}, ` +
     `key=${Math.max(0, cursor.keyLength)} bytes, value=${Math.max(0, cursor.valueLength)} bytes)`;

@@ -42,9 +42,9 @@ export const attributeBits = {
 
 export type TimestampType = 'CreateTime' | 'LogAppendTime' | 'NoTimestampType';
 
-/** Advances a sequence number by `by` records, wrapping from 2^31 − 1 to 0. */
-export function incrementSequence(sequence: number, by: number): number {
-  const sum = sequence + by;
+/** Advances a sequence number by `increment` records, wrapping from 2^31 − 1 to 0. */
+export function incrementSequence(sequence: number, increment: number): number {
+  const sum = sequence + increment;
   return sum > 0x7fff_ffff ? sum - 0x8000_0000 : sum;
 }
 
@@ -218,19 +218,23 @@ export class RecordBatch {
   }
 
   get isValid(): boolean {
-    const least = this.isLegacy ? logOverheadBytes + legacyMessageOverheadBytes(this.magic) : recordBatchOverheadBytes;
-    return this.sizeInBytes >= least && this.computeChecksum() === this.crc;
+    const minBytes = this.isLegacy
+      ? logOverheadBytes + legacyMessageOverheadBytes(this.magic)
+      : recordBatchOverheadBytes;
+    return this.sizeInBytes >= minBytes && this.computeChecksum() === this.crc;
   }
 
   /** Throws RecordsError CORRUPT_MESSAGE if the batch is too small or its checksum does not match. */
   ensureValid(): void {
     const size = this.sizeInBytes;
-    const least = this.isLegacy ? logOverheadBytes + legacyMessageOverheadBytes(this.magic) : recordBatchOverheadBytes;
-    if (size < least) {
+    const minBytes = this.isLegacy
+      ? logOverheadBytes + legacyMessageOverheadBytes(this.magic)
+      : recordBatchOverheadBytes;
+    if (size < minBytes) {
       throw createCorruptRecordError(
         this.isLegacy
           ? `Record is corrupt (crc could not be retrieved as the record is too small, size = ${size - logOverheadBytes})`
-          : `Record batch is corrupt (the size ${size} is smaller than the minimum allowed overhead ${least})`,
+          : `Record batch is corrupt (the size ${size} is smaller than the minimum allowed overhead ${minBytes})`,
       );
     }
     const computed = this.computeChecksum();

@@ -214,7 +214,7 @@ export class RecordCursor {
   }
 
   private readBody(): void {
-    if (this.at >= this.end) throw brokenStructure();
+    if (this.at >= this.end) throw invalidStructureError();
     this.attributes = this.bytes[this.at++] ?? 0;
     this.timestampDelta = this.readVarlong();
     this.timestamp = this.logAppendTime ?? this.baseTimestamp + this.timestampDelta;
@@ -243,7 +243,7 @@ export class RecordCursor {
     for (let index = 0; index < headerCount; index++) {
       const keyLength = this.readVarint();
       if (keyLength < 0) throw createInvalidRecordError(`Invalid negative header key size ${keyLength}`);
-      if (keyLength > this.end - this.at) throw brokenStructure();
+      if (keyLength > this.end - this.at) throw invalidStructureError();
       this.at += keyLength;
       const valueLength = this.readLength();
       if (valueLength > 0) this.at += valueLength;
@@ -256,12 +256,12 @@ export class RecordCursor {
    */
   private readLength(): number {
     const length = this.readVarint();
-    if (length > this.end - this.at) throw brokenStructure();
+    if (length > this.end - this.at) throw invalidStructureError();
     return length;
   }
 
   private readVarint(): number {
-    if (this.at >= this.end) throw brokenStructure();
+    if (this.at >= this.end) throw invalidStructureError();
     const first = this.bytes[this.at] ?? 0;
     if (first < 0x80) {
       this.at++;
@@ -273,12 +273,12 @@ export class RecordCursor {
   private readLongVarint(): number {
     let raw = 0;
     for (let shift = 0; shift < 35; shift += 7) {
-      if (this.at >= this.end) throw brokenStructure();
+      if (this.at >= this.end) throw invalidStructureError();
       const byte = this.bytes[this.at++] ?? 0;
       raw |= (byte & 0x7f) << shift;
       if (byte < 0x80) return (raw >>> 1) ^ -(raw & 1);
     }
-    throw brokenStructure();
+    throw invalidStructureError();
   }
 
   /** Reads the record's length. Running out of bytes here means that the batch declares more records than it holds. */
@@ -294,10 +294,10 @@ export class RecordCursor {
   }
 
   private readVarlong(): number {
-    if (this.at >= this.end) throw brokenStructure();
+    if (this.at >= this.end) throw invalidStructureError();
     let low = 0;
     for (let shift = 0; shift < 28; shift += 7) {
-      if (this.at >= this.end) throw brokenStructure();
+      if (this.at >= this.end) throw invalidStructureError();
       const byte = this.bytes[this.at++] ?? 0;
       low |= (byte & 0x7f) << shift;
       if (byte < 0x80) return (low >>> 1) ^ -(low & 1);
@@ -307,7 +307,7 @@ export class RecordCursor {
     let high = 0;
     let scale = 1;
     for (let index = 4; index < 10; index++) {
-      if (this.at >= this.end) throw brokenStructure();
+      if (this.at >= this.end) throw invalidStructureError();
       const byte = this.bytes[this.at++] ?? 0;
       high += (byte & 0x7f) * scale;
       scale *= 128;
@@ -316,11 +316,11 @@ export class RecordCursor {
         return (low & 1) === 0 ? half : -half - 1;
       }
     }
-    throw brokenStructure();
+    throw invalidStructureError();
   }
 }
 
-function brokenStructure(): RecordsError {
+function invalidStructureError(): RecordsError {
   return createInvalidRecordError('Found invalid record structure');
 }
 

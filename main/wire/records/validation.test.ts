@@ -42,7 +42,7 @@ function batchOf(count: number, options: BatchOptions = {}, change: Partial<NewR
   );
 }
 
-function refusal(result: AppendValidationResult): { errorCode: number; message: string } | null {
+function errorOf(result: AppendValidationResult): { errorCode: number; message: string } | null {
   return result.ok ? null : { errorCode: result.errorCode, message: result.message };
 }
 
@@ -94,7 +94,7 @@ test('recompresses for compression.type, keeping the records, producer and seque
 test('rejects a compressed batch that exceeds max.message.bytes when the topic stores it uncompressed', () => {
   const bytes = batchOf(400, { compression: 'gzip' });
   const result = validateForLeader(bytes, { ...settings, compressionType: 'none', messageBytesMax: 5000 });
-  expect(refusal(result)?.errorCode).toBe(ErrorCode.MESSAGE_TOO_LARGE);
+  expect(errorOf(result)?.errorCode).toBe(ErrorCode.MESSAGE_TOO_LARGE);
 });
 
 test('reports the log append time as the max timestamp for a LogAppendTime topic', () => {
@@ -114,14 +114,14 @@ test('reports every record without a key for a compacted topic', () => {
 
 test('accepts control records from coordinators and the raft leader, but not from clients', () => {
   const options = { isControl: true, partitionLeaderEpoch: 4 };
-  expect(refusal(validateForLeader(batchOf(1, options), settings))?.errorCode).toBe(ErrorCode.INVALID_RECORD);
+  expect(errorOf(validateForLeader(batchOf(1, options), settings))?.errorCode).toBe(ErrorCode.INVALID_RECORD);
   expect(validateForLeader(batchOf(1, options), { ...settings, origin: 'coordinator' }).ok).toBe(true);
   expect(validateForLeader(batchOf(1, options), { ...settings, origin: 'raft' }).ok).toBe(true);
 });
 
 test("rejects a raft batch that does not carry the leader's epoch", () => {
   const result = validateForLeader(batchOf(1, { partitionLeaderEpoch: 3 }), { ...settings, origin: 'raft' });
-  expect(refusal(result)?.message).toBe('Append from Raft leader did not set the batch epoch correctly');
+  expect(errorOf(result)?.message).toBe('Append from Raft leader did not set the batch epoch correctly');
 });
 
 test('exempts raft batches from max.message.bytes', () => {
@@ -133,20 +133,20 @@ test('rejects a producer id beyond 2^53 instead of rounding it', () => {
   const bytes = batchOf(1, { producerId: 5, producerEpoch: 0, baseSequence: 0 });
   bytes.writeBigInt64BE(2n ** 60n, 43);
   new RecordBatch(bytes).updateChecksum();
-  expect(refusal(validateForLeader(bytes, settings))?.errorCode).toBe(ErrorCode.INVALID_RECORD);
+  expect(errorOf(validateForLeader(bytes, settings))?.errorCode).toBe(ErrorCode.INVALID_RECORD);
 });
 
 test('rejects a batch that decompresses to more than the limit', () => {
   const bytes = batchOf(1, { compression: 'gzip' }, { value: Buffer.alloc(1 << 20) });
   const result = validateForLeader(bytes, { ...settings, decompressedBytesMax: 100_000 });
-  expect(refusal(result)?.errorCode).toBe(ErrorCode.MESSAGE_TOO_LARGE);
+  expect(errorOf(result)?.errorCode).toBe(ErrorCode.MESSAGE_TOO_LARGE);
 });
 
 test('rejects an undefined compression id with UNSUPPORTED_COMPRESSION_TYPE', () => {
   const bytes = batchOf(1);
   bytes.writeInt16BE(6, 21);
   new RecordBatch(bytes).updateChecksum();
-  expect(refusal(validateForLeader(bytes, settings))?.errorCode).toBe(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
+  expect(errorOf(validateForLeader(bytes, settings))?.errorCode).toBe(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
 });
 
 test('validateForFollower accepts several batches unchanged and drops a truncated one', () => {
@@ -167,7 +167,7 @@ test('validateForFollower accepts several batches unchanged and drops a truncate
 
 test('validateForFollower rejects decreasing offsets', () => {
   const bytes = Buffer.concat([batchOf(2, { baseOffset: 5 }), batchOf(2, { baseOffset: 4 })]);
-  expect(refusal(validateForFollower(bytes, settings))?.message).toContain('Out of order offsets');
+  expect(errorOf(validateForFollower(bytes, settings))?.message).toContain('Out of order offsets');
 });
 
 test('checkProduceRecords returns Kafka’s error message if the request has no complete batch', () => {

@@ -124,7 +124,7 @@ export function findCodecToLoad(
  * needed.
  */
 export function validateForLeader(records: Buffer, settings: LeaderAppendSettings): AppendValidationResult {
-  return catching(() => {
+  return runValidation(() => {
     const analysis = analyze(records, settings, false);
     if (analysis.validBytes === 0) return nothingToAppend;
     const assigned = assignOffsets(records.subarray(0, analysis.validBytes), analysis.compression, settings);
@@ -151,7 +151,7 @@ export function validateForLeader(records: Buffer, settings: LeaderAppendSetting
  * dropped.
  */
 export function validateForFollower(records: Buffer, settings: FollowerAppendSettings): AppendValidationResult {
-  return catching(() => {
+  return runValidation(() => {
     const { topicPartition, segmentBytesMax } = settings;
     const analysis = analyze(records, { topicPartition, origin: 'coordinator', leaderEpoch: -1 }, true);
     if (analysis.validBytes === 0) return nothingToAppend;
@@ -311,7 +311,7 @@ function lastOffsetsIn(records: Buffer): string {
   return offsets.join(',');
 }
 
-function catching(validate: () => ValidatedAppend): AppendValidationResult {
+function runValidation(validate: () => ValidatedAppend): AppendValidationResult {
   try {
     return validate();
   } catch (error) {

@@ -16,14 +16,14 @@ export function matchesResource(acl: AclView, { type, name }: AclResource): bool
  * For each operation, the operations that imply it. For example, allowing Read also allows Describe. This applies only
  * to allow entries.
  */
-const implied: Readonly<Partial<Record<AclView['operation'], readonly AclView['operation'][]>>> = {
+const impliedBy: Readonly<Partial<Record<AclView['operation'], readonly AclView['operation'][]>>> = {
   Describe: ['Read', 'Write', 'Delete', 'Alter'],
   DescribeConfigs: ['AlterConfigs'],
 };
 
 export function appliesToOperation({ operation, permission }: AclView, wanted: AclView['operation']): boolean {
   if (operation === 'All' || operation === wanted) return true;
-  return permission === 'allow' && (implied[wanted] ?? []).includes(operation);
+  return permission === 'allow' && (impliedBy[wanted] ?? []).includes(operation);
 }
 
 export type AllowedAndDeniedPrincipals = {
@@ -36,7 +36,8 @@ export type AllowedAndDeniedPrincipals = {
  * Evaluates the entries that apply to one operation on one resource. Deny entries take precedence over allow entries.
  */
 export function evaluateAcls(acls: readonly AclView[]): AllowedAndDeniedPrincipals {
-  const named = ({ principal, host }: AclView): string => (host === '*' ? principal : `${principal} from ${host}`);
+  const principalText = ({ principal, host }: AclView): string =>
+    host === '*' ? principal : `${principal} from ${host}`;
   const denials = acls.filter(({ permission }) => permission === 'deny');
   const isDenied = ({ principal, host }: AclView): boolean =>
     denials.some(
@@ -45,7 +46,7 @@ export function evaluateAcls(acls: readonly AclView[]): AllowedAndDeniedPrincipa
         (denial.host === '*' || denial.host === host),
     );
   const allowed = acls.filter((acl) => acl.permission === 'allow' && !isDenied(acl));
-  return { allowed: unique(allowed.map(named)), denied: unique(denials.map(named)) };
+  return { allowed: unique(allowed.map(principalText)), denied: unique(denials.map(principalText)) };
 }
 
 const unique = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();

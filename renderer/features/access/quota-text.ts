@@ -50,10 +50,10 @@ export function quotaEntityText({ user, clientId, ip }: QuotaEntityView): string
 }
 
 /** Keep all decimals, because a fractional rate such as 0.5 partitions per second is a valid quota. */
-const exact = new Intl.NumberFormat('en-US', { maximumFractionDigits: 20 });
+const exactFormat = new Intl.NumberFormat('en-US', { maximumFractionDigits: 20 });
 
 export function formatQuotaValue(key: QuotaKey, value: number | undefined): string {
   if (value === undefined) return '—';
   if (key.endsWith('byte_rate')) return formatByteRate(value);
-  return key === 'request_percentage' ? `${value} %` : `${exact.format(value)}/s`;
+  return key === 'request_percentage' ? `${value} %` : `${exactFormat.format(value)}/s`;
 }

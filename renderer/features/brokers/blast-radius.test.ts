@@ -63,13 +63,13 @@ test('computes the quorum majority over all voters, including voters that are do
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'killed'), broker(5, 'killed')];
   const added = { ...broker(6), isAdded: true };
   const voting = [1, 2, 3].map(node);
-  const of = (...all: BrokerView[]): ClusterModel =>
+  const modelOf = (...all: BrokerView[]): ClusterModel =>
     buildClusterModel(
       buildTestClusterView({ brokers: all, quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: voting } }),
     );
-  expect(predictBrokerLossImpact(of(...brokers), 3)).toMatchObject({ losesMajority: true });
-  expect(predictBrokerLossImpact(of(...brokers, added), 6)).toMatchObject({ losesMajority: false });
-  expect(predictBrokerLossImpact(of(broker(1), broker(2), broker(3), added), 3)).toMatchObject({
+  expect(predictBrokerLossImpact(modelOf(...brokers), 3)).toMatchObject({ losesMajority: true });
+  expect(predictBrokerLossImpact(modelOf(...brokers, added), 6)).toMatchObject({ losesMajority: false });
+  expect(predictBrokerLossImpact(modelOf(broker(1), broker(2), broker(3), added), 3)).toMatchObject({
     losesMajority: false,
   });
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { BrokerLossImpact } from './blast-radius.ts';
 import { describeBrokerLossImpact } from './blast-sentences.ts';
 
-const nothing: BrokerLossImpact = {
+const noImpact: BrokerLossImpact = {
   moved: 0,
   leaderless: 0,
   mayBeLeaderless: 0,
@@ -16,8 +16,8 @@ const nothing: BrokerLossImpact = {
 };
 
 test('describes a broker loss with the most severe effect first, and omits effects with a count of zero', () => {
-  expect(describeBrokerLossImpact(nothing)).toEqual(['No effect on other brokers or clients.']);
-  expect(describeBrokerLossImpact({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
+  expect(describeBrokerLossImpact(noImpact)).toEqual(['No effect on other brokers or clients.']);
+  expect(describeBrokerLossImpact({ ...noImpact, moved: 1200, leaderless: 1, isController: true })).toEqual([
     'This is the active controller, so another one is elected.',
     '1 partition without a leader: no other replica is in sync.',
     '1,200 partitions get a new leader.',
@@ -25,7 +25,7 @@ test('describes a broker loss with the most severe effect first, and omits effec
 });
 
 test('uses the singular for counts of one', () => {
-  expect(describeBrokerLossImpact({ ...nothing, moved: 1, uncommitted: 1, groups: 1 })).toEqual([
+  expect(describeBrokerLossImpact({ ...noImpact, moved: 1, uncommitted: 1, groups: 1 })).toEqual([
     '1 partition gets a new leader.',
     '1 record not replicated yet: those written with acks=1 would be lost.',
     '1 group needs a new coordinator.',
@@ -33,7 +33,7 @@ test('uses the singular for counts of one', () => {
 });
 
 test('does not predict new leaders when the quorum would lose its majority', () => {
-  const impactLines = describeBrokerLossImpact({ ...nothing, leaderless: 3, isController: true, losesMajority: true });
+  const impactLines = describeBrokerLossImpact({ ...noImpact, leaderless: 3, isController: true, losesMajority: true });
   expect(impactLines[0]).toContain('lose its majority');
   expect(impactLines.join(' ')).not.toContain('another');
 });

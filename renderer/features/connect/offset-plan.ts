@@ -6,7 +6,7 @@ import { indentJson, jsonItems, jsonMembers } from '../../../main/serde/json/exa
 import { parseJson, printJson } from '../../../main/serde/json/json-tree.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
-const memberOf = (text: string | null, name: string): string | null =>
+const jsonFieldOf = (text: string | null, name: string): string | null =>
   jsonMembers(text ?? '')?.find((member) => member.name === name)?.text ?? null;
 
 export type SinkOffset = {
@@ -34,8 +34,8 @@ export function listSinkOffsets(
   };
   for (const topic of topics) for (const { partition } of model?.partitions.get(topic) ?? []) add(topic, partition, '');
   for (const { partition, offset } of offsets) {
-    const topic = String(JSON.parse(memberOf(partition, 'kafka_topic') ?? '""'));
-    add(topic, Number(memberOf(partition, 'kafka_partition')), memberOf(offset, 'kafka_offset') ?? '');
+    const topic = String(JSON.parse(jsonFieldOf(partition, 'kafka_topic') ?? '""'));
+    add(topic, Number(jsonFieldOf(partition, 'kafka_partition')), jsonFieldOf(offset, 'kafka_offset') ?? '');
   }
   return [...rows.values()].toSorted((a, b) => a.topic.localeCompare(b.topic, 'en') || a.partition - b.partition);
 }
@@ -74,7 +74,7 @@ export function parseSourceOffsetChanges(
   if (items === null) return { problem: 'The offsets are not a valid JSON array.' };
   const changes: ConnectorOffset[] = [];
   for (const [index, item] of items.entries()) {
-    const [partition, offset] = [memberOf(item, 'partition'), memberOf(item, 'offset')];
+    const [partition, offset] = [jsonFieldOf(item, 'partition'), jsonFieldOf(item, 'offset')];
     if (partition === null || offset === null || (offset !== 'null' && jsonMembers(offset) === null)) {
       return { problem: `Entry ${index + 1} needs a "partition", and an "offset" that is an object or null.` };
     }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { panTimeWindow, parseTimeWindow, zoomTimeWindow } from './time-axis.ts';
 
-const whole = { fromMs: 0, toMs: 10_000 };
+const fullWindow = { fromMs: 0, toMs: 10_000 };
 
 test('parses the time window from the URL, and falls back to the whole run for an invalid window', () => {
   expect(parseTimeWindow('2000', '3000', 10_000)).toEqual({ fromMs: 2000, toMs: 3000 });
@@ -12,20 +12,20 @@ test('parses the time window from the URL, and falls back to the whole run for a
     ['x', '5'],
     ['12000', '13000'],
   ] as const)
-    expect(parseTimeWindow(from, to, 10_000)).toEqual(whole);
+    expect(parseTimeWindow(from, to, 10_000)).toEqual(fullWindow);
 });
 
 test('keeps the anchor point in place when zooming', () => {
-  const closer = zoomTimeWindow(whole, 0.5, 2000, 10_000);
+  const closer = zoomTimeWindow(fullWindow, 0.5, 2000, 10_000);
   expect(closer).toEqual({ fromMs: 1000, toMs: 6000 });
-  expect(zoomTimeWindow(closer, 2, 2000, 10_000)).toEqual(whole);
+  expect(zoomTimeWindow(closer, 2, 2000, 10_000)).toEqual(fullWindow);
 });
 
 test('zooms in to no less than 20 ms, and out to no more than the whole run', () => {
-  const closest = zoomTimeWindow(whole, 0.000_01, 10_000, 10_000);
+  const closest = zoomTimeWindow(fullWindow, 0.000_01, 10_000, 10_000);
   expect(closest.toMs - closest.fromMs).toBe(20);
   expect(closest.toMs).toBe(10_000);
-  expect(zoomTimeWindow(closest, 1_000_000, 5000, 10_000)).toEqual(whole);
+  expect(zoomTimeWindow(closest, 1_000_000, 5000, 10_000)).toEqual(fullWindow);
 });
 
 test('pans the window to reveal a time that is out of view', () => {

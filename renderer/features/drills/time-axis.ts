@@ -33,7 +33,7 @@ export function zoomTimeWindow(
 ): TimeWindow {
   const widthMs = Math.min(lengthMs, Math.max(narrowestMs, (toMs - fromMs) * factor));
   const share = Math.min(1, Math.max(0, (aroundMs - fromMs) / (toMs - fromMs)));
-  return within(aroundMs - share * widthMs, widthMs, lengthMs);
+  return clampWindow(aroundMs - share * widthMs, widthMs, lengthMs);
 }
 
 /** Pans the window to show `atMs` with a small margin. The window stays unchanged if it already contains that time. */
@@ -41,10 +41,10 @@ export function panTimeWindow({ fromMs, toMs }: TimeWindow, atMs: number, length
   const widthMs = toMs - fromMs;
   if (atMs >= fromMs && atMs <= toMs) return { fromMs, toMs };
   const margin = widthMs / 8;
-  return within(atMs < fromMs ? atMs - margin : atMs + margin - widthMs, widthMs, lengthMs);
+  return clampWindow(atMs < fromMs ? atMs - margin : atMs + margin - widthMs, widthMs, lengthMs);
 }
 
-function within(fromMs: number, widthMs: number, lengthMs: number): TimeWindow {
+function clampWindow(fromMs: number, widthMs: number, lengthMs: number): TimeWindow {
   const begin = Math.round(Math.min(Math.max(0, fromMs), lengthMs - widthMs));
   return { fromMs: begin, toMs: Math.round(begin + widthMs) };
 }

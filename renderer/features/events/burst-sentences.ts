@@ -22,11 +22,11 @@ function summarizeBurst(events: EventBurst['events']): string {
     case 'partition.leaderElected':
       return first.leader < 0
         ? `${partitions} have no leader: no replica in their ISR is alive.`
-        : newLeaders(events, partitions);
+        : describeNewLeaders(events, partitions);
     case 'partition.isrShrunk':
-      return `${brokerListText(changed(events))} left the ISR of ${partitions}.`;
+      return `${brokerListText(isrChangeBrokerIds(events))} left the ISR of ${partitions}.`;
     case 'partition.isrExpanded':
-      return `${brokerListText(changed(events))} caught up and rejoined the ISR of ${partitions}.`;
+      return `${brokerListText(isrChangeBrokerIds(events))} caught up and rejoined the ISR of ${partitions}.`;
     case 'replica.truncated':
       return `${partitions} were truncated to where their logs agree with the leader’s.`;
     case 'replica.leading':
@@ -52,9 +52,9 @@ function summarizeOtherBurst(events: EventBurst['events']): string {
     case 'broker.unfenced':
       return `${brokerListText(brokerIds(events))} are unfenced and may lead.`;
     case 'group.rebalancing':
-      return `${groups(events, 'rebalances', 'rebalance')}: ${first.reason}.`;
+      return `${formatGroupSubject(events, 'rebalances', 'rebalance')}: ${first.reason}.`;
     case 'group.stable':
-      return `${groups(events, 'is', 'are')} stable again.`;
+      return `${formatGroupSubject(events, 'is', 'are')} stable again.`;
     case 'group.memberHolds':
       return describeAssignments(events, first.told);
     case 'quorum.voteAsked': {
@@ -75,7 +75,7 @@ function summarizeOtherBurst(events: EventBurst['events']): string {
   }
 }
 
-function newLeaders(events: EventBurst['events'], partitions: string): string {
+function describeNewLeaders(events: EventBurst['events'], partitions: string): string {
   const counts = new Map<number, number>();
   const before = new Set<number>();
   for (const { entry } of events) {
@@ -83,16 +83,16 @@ function newLeaders(events: EventBurst['events'], partitions: string): string {
     counts.set(entry.leader, (counts.get(entry.leader) ?? 0) + 1);
     before.add(entry.previousLeader);
   }
-  const taken = [...counts].sort((a, b) => b[1] - a[1] || a[0] - b[0]);
-  const [only] = taken;
+  const countsByLeader = [...counts].sort((a, b) => b[1] - a[1] || a[0] - b[0]);
+  const [topLeader] = countsByLeader;
   const [previous = -1] = before;
-  if (only && taken.length === 1) {
-    return `Broker ${only[0]} now leads ${partitions} more${before.size === 1 && previous >= 0 ? `, which broker ${previous} led before` : ''}.`;
+  if (topLeader && countsByLeader.length === 1) {
+    return `Broker ${topLeader[0]} now leads ${partitions} more${before.size === 1 && previous >= 0 ? `, which broker ${previous} led before` : ''}.`;
   }
-  return `${partitions} have a new leader: ${formatList(taken.map(([id, count]) => `broker ${id} took ${count}`))}.`;
+  return `${partitions} have a new leader: ${formatList(countsByLeader.map(([id, count]) => `broker ${id} took ${count}`))}.`;
 }
 
-function changed(events: readonly JournalEvent[]): readonly number[] {
+function isrChangeBrokerIds(events: readonly JournalEvent[]): readonly number[] {
   return distinct(
     events.flatMap(({ entry }) =>
       entry.kind === 'partition.isrShrunk' || entry.kind === 'partition.isrExpanded' ? entry.changed : [],
@@ -102,23 +102,23 @@ function changed(events: readonly JournalEvent[]): readonly number[] {
 
 type AssignmentUpdate = Extract<JournalEntry, { kind: 'group.memberHolds' }>['told'];
 
-function describeAssignments(events: readonly JournalEvent[], told: AssignmentUpdate): string {
+function describeAssignments(events: readonly JournalEvent[], update: AssignmentUpdate): string {
   const entries = events.flatMap(({ entry }) => (entry.kind === 'group.memberHolds' ? [entry] : []));
   const memberCount = new Set(entries.map(({ memberId }) => memberId)).size;
   const members = plural(memberCount, 'member');
   const count = entries.reduce(
-    (sum, each) => sum + each.partitions.reduce((of, one) => of + one.partitions.length, 0),
+    (sum, each) => sum + each.partitions.reduce((subtotal, one) => subtotal + one.partitions.length, 0),
     0,
   );
-  const held = plural(count, 'partition');
-  const group = groups(events);
-  switch (told) {
+  const partitionsText = plural(count, 'partition');
+  const group = formatGroupSubject(events);
+  switch (update) {
     case 'rejoined':
-      return `${group}: ${members} joined again and kept ${count === 0 ? 'nothing' : held}.`;
+      return `${group}: ${members} joined again and kept ${count === 0 ? 'nothing' : partitionsText}.`;
     case 'assigned':
-      return `${group}: ${members} ${memberCount === 1 ? 'was' : 'were'} assigned ${held}.`;
+      return `${group}: ${members} ${memberCount === 1 ? 'was' : 'were'} assigned ${partitionsText}.`;
     case 'reconciled':
-      return `${group}: ${members} moved towards the target and now ${memberCount === 1 ? 'holds' : 'hold'} ${held}.`;
+      return `${group}: ${members} moved towards the target and now ${memberCount === 1 ? 'holds' : 'hold'} ${partitionsText}.`;
   }
 }
 
@@ -130,7 +130,7 @@ function brokerIds(events: readonly JournalEvent[]): readonly number[] {
  * Returns the start of a sentence about the events' consumer groups, such as "Group a is" or "Groups a and b are".
  * `one` is the singular verb and `many` is the plural verb.
  */
-function groups(events: readonly JournalEvent[], one = '', many = one): string {
+function formatGroupSubject(events: readonly JournalEvent[], one = '', many = one): string {
   const ids = [...new Set(events.flatMap(({ entry }) => ('groupId' in entry ? [entry.groupId] : [])))];
   return (ids.length === 1 ? `Group ${ids[0] ?? ''} ${one}` : `Groups ${formatList(ids)} ${many}`).trimEnd();
 }

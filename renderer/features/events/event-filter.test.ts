@@ -12,36 +12,43 @@ const event = (sequence: number, entry: JournalEvent['entry'], cause: string | n
   cause,
   entry,
 });
-const shrunk = event(
+const isrShrunkEvent = event(
   2,
   { kind: 'partition.isrShrunk', topic: 'orders', partition: 3, changed: [2], inSyncReplicas: [1, 3], leaderEpoch: 4 },
   'broker-1:1',
 );
-const killed = event(1, { kind: 'process.killed', brokerId: 2, pid: 7 }, 'broker.kill');
-const all = { text: '', families: new Set(eventFamilies), source: '', withInternal: false };
+const killedEvent = event(1, { kind: 'process.killed', brokerId: 2, pid: 7 }, 'broker.kill');
+const matchAllFilter = { text: '', families: new Set(eventFamilies), source: '', withInternal: false };
 
 describe('filterEvents', () => {
   it('matches a partition name and requires every word to match', () => {
-    expect(filterEvents([killed, shrunk], { ...all, text: 'orders-3 isr' })).toEqual([shrunk]);
-    expect(filterEvents([killed, shrunk], { ...all, text: 'orders-3 killed' })).toEqual([]);
+    expect(filterEvents([killedEvent, isrShrunkEvent], { ...matchAllFilter, text: 'orders-3 isr' })).toEqual([
+      isrShrunkEvent,
+    ]);
+    expect(filterEvents([killedEvent, isrShrunkEvent], { ...matchAllFilter, text: 'orders-3 killed' })).toEqual([]);
   });
 
   it('filters by event category and source', () => {
-    expect(filterEvents([killed, shrunk], { ...all, families: new Set(['process'] as const) })).toEqual([killed]);
-    expect(filterEvents([killed, shrunk], { ...all, source: 'broker-2' })).toEqual([]);
+    expect(
+      filterEvents([killedEvent, isrShrunkEvent], { ...matchAllFilter, families: new Set(['process'] as const) }),
+    ).toEqual([killedEvent]);
+    expect(filterEvents([killedEvent, isrShrunkEvent], { ...matchAllFilter, source: 'broker-2' })).toEqual([]);
   });
 
   it('hides events of internal topics unless withInternal is set', () => {
     const internal = event(3, { kind: 'topic.deleted', topic: '__consumer_offsets' });
-    expect(filterEvents([killed, internal], all)).toEqual([killed]);
-    expect(filterEvents([killed, internal], { ...all, withInternal: true })).toEqual([killed, internal]);
+    expect(filterEvents([killedEvent, internal], matchAllFilter)).toEqual([killedEvent]);
+    expect(filterEvents([killedEvent, internal], { ...matchAllFilter, withInternal: true })).toEqual([
+      killedEvent,
+      internal,
+    ]);
   });
 });
 
 it('traceEventCauses follows causes to the first event and stops at a cycle', () => {
-  expect(traceEventCauses(shrunk, [killed, shrunk])).toEqual([shrunk, killed]);
-  const circle = { ...killed, cause: shrunk.id };
-  expect(traceEventCauses(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);
+  expect(traceEventCauses(isrShrunkEvent, [killedEvent, isrShrunkEvent])).toEqual([isrShrunkEvent, killedEvent]);
+  const circle = { ...killedEvent, cause: isrShrunkEvent.id };
+  expect(traceEventCauses(isrShrunkEvent, [circle, isrShrunkEvent])).toEqual([isrShrunkEvent, circle]);
 });
 
 it('formatEventsAsCsv escapes quotes, and neutralizes cells that a spreadsheet would treat as formulas', () => {

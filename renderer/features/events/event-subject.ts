@@ -3,7 +3,7 @@
 import type { JournalEvent } from '../../../main/contract/views.ts';
 
 /** The kinds of events in which a broker reports on itself. */
-const ownEvents = /^(quorum|controller|coordinator|replica|log|node)\./;
+const brokerEventPattern = /^(quorum|controller|coordinator|replica|log|node)\./;
 
 /**
  * Returns the broker that the events are about, such as `broker 3`. Returns an empty string if they are not all about
@@ -16,7 +16,7 @@ export function formatAffectedBroker(events: readonly Pick<JournalEvent, 'source
   const subjects = new Set(
     events.map(({ source, entry }) => {
       if ('brokerId' in entry && entry.brokerId !== null) return `broker ${entry.brokerId}`;
-      return ownEvents.test(entry.kind) && source.startsWith('broker-') ? source.replace('-', ' ') : '';
+      return brokerEventPattern.test(entry.kind) && source.startsWith('broker-') ? source.replace('-', ' ') : '';
     }),
   );
   const [subject = ''] = subjects;

@@ -66,10 +66,14 @@ test('reports a problem while writes are rejected or the workload is blocked', (
 
 test('reports an external cluster as unreachable when no broker responds', () => {
   const external = { environment: 'test', isReadOnly: false, everyMs: 2000, lookedWallMs: 0, gaps: [] } as const;
-  const gone = brokers.map((each) => ({ ...each, process: 'unreachable' as const }));
-  expect(clusterStatus(buildClusterModel(buildTestClusterView({ brokers: gone, external })))).toBe('unreachable');
-  expect(headlineOf({ brokers: gone, external })).toMatchObject({ tone: 'bad' });
+  const unreachableBrokers = brokers.map((each) => ({ ...each, process: 'unreachable' as const }));
+  expect(clusterStatus(buildClusterModel(buildTestClusterView({ brokers: unreachableBrokers, external })))).toBe(
+    'unreachable',
+  );
+  expect(headlineOf({ brokers: unreachableBrokers, external })).toMatchObject({ tone: 'bad' });
   expect(
-    clusterStatus(buildClusterModel(buildTestClusterView({ brokers: [...gone.slice(1), broker(1)], external }))),
+    clusterStatus(
+      buildClusterModel(buildTestClusterView({ brokers: [...unreachableBrokers.slice(1), broker(1)], external })),
+    ),
   ).toBe('degraded');
 });

@@ -25,7 +25,7 @@ export type ClusterStatusSummary = {
 };
 
 /** Report blocked writes only after this many milliseconds. Shorter pauses are normal on a busy machine. */
-const blockedFromMs = 1000;
+const blockedThresholdMs = 1000;
 
 const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
   starting: 'is starting',
@@ -46,31 +46,34 @@ const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
  */
 export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: number): ClusterStatusSummary {
   const { facts, brokers } = model;
-  if (isUnreachable(model)) return bad('No broker is responding. The page shows the last known state.');
+  if (isUnreachable(model)) return errorSummary('No broker is responding. The page shows the last known state.');
   if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
   if (facts.state === 'stopping') return { sentence: 'The cluster is shutting down.', tone: 'plain' };
-  if (facts.state === 'failed') return bad('The cluster is not running.');
+  if (facts.state === 'failed') return errorSummary('The cluster is not running.');
   const { offline, underReplicated, refusing } = countPartitions(model);
   const down = brokers.filter((broker) => !isBrokerUp(broker));
-  const who = down.length === 0 ? '' : ` ${brokersText(down)}`;
-  if (offline > 0) return bad(`${plural(offline, 'partition')} without a leader: no reads, no writes.${who}`);
+  const downBrokersText = down.length === 0 ? '' : ` ${brokersText(down)}`;
+  if (offline > 0)
+    return errorSummary(`${plural(offline, 'partition')} without a leader: no reads, no writes.${downBrokersText}`);
   if (refusing > 0) {
-    const them = `${plural(refusing, 'partition')} ${refusing === 1 ? 'refuses' : 'refuse'} writes with acks=all`;
-    return bad(`${them}: fewer replicas are in sync than min.insync.replicas.${who}`);
+    const rejectedWritesText = `${plural(refusing, 'partition')} ${refusing === 1 ? 'refuses' : 'refuse'} writes with acks=all`;
+    return errorSummary(
+      `${rejectedWritesText}: fewer replicas are in sync than min.insync.replicas.${downBrokersText}`,
+    );
   }
   const { unavailableForMs } = facts.workload;
   const blockedMs = unavailableForMs === null ? 0 : unavailableForMs + extrapolatedMs;
-  if (blockedMs >= blockedFromMs)
+  if (blockedMs >= blockedThresholdMs)
     return {
-      ...bad(`The workload has written nothing for ${formatDuration(blockedMs)}.${who}`),
-      screenReaderText: `The workload can’t write.${who}`,
+      ...errorSummary(`The workload has written nothing for ${formatDuration(blockedMs)}.${downBrokersText}`),
+      screenReaderText: `The workload can’t write.${downBrokersText}`,
     };
   if (lacksController(facts)) {
-    return bad(`No active controller: nothing can be created, changed or elected.${who}`);
+    return errorSummary(`No active controller: nothing can be created, changed or elected.${downBrokersText}`);
   }
   const short = `${plural(underReplicated, 'partition')} ${underReplicated === 1 ? 'has' : 'have'} fewer in-sync replicas than configured.`;
-  if (down.length > 0) return warn(`${brokersText(down)}${underReplicated > 0 ? ` ${short}` : ''}`);
-  if (underReplicated > 0) return warn(short);
+  if (down.length > 0) return warningSummary(`${brokersText(down)}${underReplicated > 0 ? ` ${short}` : ''}`);
+  if (underReplicated > 0) return warningSummary(short);
   const moves = computeReassignmentProgress(
     [...model.partitions.values()].filter((list) => summarizePartitions(list).moving > 0).flat(),
   );
@@ -86,11 +89,11 @@ export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: n
   return { sentence: `${all} up, and every replica is in sync.`, tone: 'good' };
 }
 
-function bad(sentence: string): ClusterStatusSummary {
+function errorSummary(sentence: string): ClusterStatusSummary {
   return { sentence, tone: 'bad' };
 }
 
-function warn(sentence: string): ClusterStatusSummary {
+function warningSummary(sentence: string): ClusterStatusSummary {
   return { sentence, tone: 'warn' };
 }
 

@@ -14,7 +14,7 @@ const draft = (...links: readonly (readonly [NetworkLink['from'], NetworkLink['t
  * Removes the faults in `clear`, adds those in `add`, and returns the resulting state of each network link (cut,
  * delayed and so on).
  */
-function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof planFaults>) {
+function linksAfterPlan(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof planFaults>) {
   const left = [...faults.filter(({ id }) => !clear.includes(id)), ...active(...add)];
   return new Map(allNetworkLinks(ids).map((link) => [linkKey(link), computeLinkCondition(left, link.from, link.to)]));
 }
@@ -38,7 +38,7 @@ test("healing one link of an isolated broker leaves the broker's other links cut
   const wanted = draft([1, 2, faultFreeLink], [2, 1, faultFreeLink]);
   const plan = planFaults(faults, wanted, ids);
   expect(plan.clear).toEqual(['fault-1']);
-  const links = after(faults, plan);
+  const links = linksAfterPlan(faults, plan);
   for (const link of allNetworkLinks(ids))
     expect(links.get(linkKey(link))).toEqual(getLinkConditionAfterEdits(faults, wanted, link));
 });
@@ -53,8 +53,8 @@ test('applies several impairments to the same link', () => {
     flapping: [{ everyMs: 500, sinceMonotonicMs: 0 }],
   };
   const plan = planFaults([], draft([1, 3, bad]), ids);
-  expect(after([], plan).get('1 3')).toEqual(bad);
-  expect(after([], plan).get('3 1')).toEqual(faultFreeLink);
+  expect(linksAfterPlan([], plan).get('1 3')).toEqual(bad);
+  expect(linksAfterPlan([], plan).get('3 1')).toEqual(faultFreeLink);
 });
 
 test('plans no changes for a draft that matches the current faults', () => {

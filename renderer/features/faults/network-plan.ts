@@ -78,7 +78,12 @@ export function planFaults(
   const wanted: { readonly link: NetworkLink; readonly what: LinkFaultParameters }[] = [];
   for (const link of links) {
     if (changed.includes(link)) {
-      wanted.push(...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
+      wanted.push(
+        ...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((parameters) => ({
+          link,
+          what: parameters,
+        })),
+      );
       continue;
     }
     // This link was not edited, but it may share a fault with a link that was. That fault is about to be cleared, so
@@ -102,9 +107,9 @@ function mergeDirections(
   const faults: Fault[] = [];
   for (const [key, { link, what }] of left) {
     left.delete(key);
-    const back = linkKey({ from: link.to, to: link.from });
+    const reverseKey = linkKey({ from: link.to, to: link.from });
     const other = [...left].find(
-      ([, each]) => linkKey(each.link) === back && JSON.stringify(each.what) === JSON.stringify(what),
+      ([, each]) => linkKey(each.link) === reverseKey && JSON.stringify(each.what) === JSON.stringify(what),
     );
     if (other !== undefined) left.delete(other[0]);
     faults.push({ ...what, ...faultEndpointsOf(link, other !== undefined) });

@@ -78,8 +78,10 @@ test('predicts that a controller that can receive but not send loses its majorit
 
 test('predicts unchanged leaders and blocked acks=all writes when the quorum has no majority', () => {
   const cut = { ...faultFreeLink, isCut: true };
-  const apart = new Map([1, 2, 3].flatMap((from) => [1, 2, 3].map((to) => [linkKey({ from, to }), cut] as const)));
-  expect(predictForDraft(apart)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
+  const allLinksCut = new Map(
+    [1, 2, 3].flatMap((from) => [1, 2, 3].map((to) => [linkKey({ from, to }), cut] as const)),
+  );
+  expect(predictForDraft(allLinksCut)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
 });
 
 test('predicts no election when a leader is unreachable only for clients', () => {

@@ -23,36 +23,36 @@ export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset
   if (first === undefined || ids.length < 2) return [];
   const controller = model.facts.quorum.leaderId ?? first;
   const leads = (id: number): number => model.brokers.find((broker) => broker.id === id)?.leaderCount ?? 0;
-  const busiest = ids.reduce((most, id) => (leads(id) > leads(most) ? id : most), first);
-  const without = (...gone: readonly number[]): number[] => ids.filter((id) => !gone.includes(id));
+  const busiest = ids.reduce((busiestId, id) => (leads(id) > leads(busiestId) ? id : busiestId), first);
+  const idsExcept = (...excluded: readonly number[]): number[] => ids.filter((id) => !excluded.includes(id));
   const larger = ids.slice(0, Math.floor(ids.length / 2) + 1);
-  const smaller = without(...larger);
-  const middle = without(controller)[0] ?? controller;
+  const smaller = idsExcept(...larger);
+  const middle = idsExcept(controller)[0] ?? controller;
   return [
     {
       label: `Split ${larger.join(' ')} | ${smaller.join(' ')}`,
       hint: 'no traffic between them',
-      draft: both(larger, smaller, cut),
+      draft: bidirectionalDraft(larger, smaller, cut),
     },
     {
       label: 'Isolate the controller',
       hint: `broker ${controller}; clients still reach it`,
-      draft: both([controller], without(controller), cut),
+      draft: bidirectionalDraft([controller], idsExcept(controller), cut),
     },
     {
       label: 'Isolate the busiest leader',
       hint: `broker ${busiest} leads ${leads(busiest)}`,
-      draft: both([busiest], without(busiest), cut),
+      draft: bidirectionalDraft([busiest], idsExcept(busiest), cut),
     },
     {
       label: 'Controller cannot send',
       hint: `broker ${controller} receives, but can’t send`,
-      draft: draftOf([[[controller], without(controller)]], cut),
+      draft: draftOf([[[controller], idsExcept(controller)]], cut),
     },
     {
       label: 'Controller cannot receive',
       hint: `broker ${controller} sends, but can’t receive`,
-      draft: draftOf([[without(controller), [controller]]], cut),
+      draft: draftOf([[idsExcept(controller), [controller]]], cut),
     },
     ...(ids.length > 2
       ? [
@@ -60,7 +60,7 @@ export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset
             label: 'Bridge',
             hint: `only broker ${middle} reaches all the others`,
             draft: draftOf(
-              without(middle).map((id): Sides => [[id], without(middle, id)]),
+              idsExcept(middle).map((id): Sides => [[id], idsExcept(middle, id)]),
               cut,
             ),
           },
@@ -69,7 +69,7 @@ export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset
     {
       label: 'Controller flaps',
       hint: `its links go down and up every ${flapMs} ms`,
-      draft: both([controller], without(controller), {
+      draft: bidirectionalDraft([controller], idsExcept(controller), {
         ...faultFreeLink,
         flapping: [{ everyMs: flapMs, sinceMonotonicMs: 0 }],
       }),
@@ -78,23 +78,27 @@ export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset
       label: 'Slow between brokers',
       hint: `+ ${slowMs} ms each way`,
       draft: draftOf(
-        ids.map((id): Sides => [[id], without(id)]),
+        ids.map((id): Sides => [[id], idsExcept(id)]),
         { ...faultFreeLink, delayMs: slowMs },
       ),
     },
     {
       label: 'Lossy for clients',
       hint: `${lossShare * 100} % of segments`,
-      draft: both(ids, ['clients'], { ...faultFreeLink, loss: lossShare }),
+      draft: bidirectionalDraft(ids, ['clients'], { ...faultFreeLink, loss: lossShare }),
     },
   ];
 }
 
-function both(some: readonly LinkEnd[], others: readonly LinkEnd[], condition: LinkCondition): NetworkLinkEdits {
+function bidirectionalDraft(
+  ends: readonly LinkEnd[],
+  others: readonly LinkEnd[],
+  condition: LinkCondition,
+): NetworkLinkEdits {
   return draftOf(
     [
-      [some, others],
-      [others, some],
+      [ends, others],
+      [others, ends],
     ],
     condition,
   );

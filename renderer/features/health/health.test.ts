@@ -27,12 +27,14 @@ test('outage targets round-trip through the URL, including rack names with comma
 });
 
 test('the hash of the replication state changes with the ISR or min.insync.replicas, but not with offsets', () => {
-  const of = (changes: Partial<PartitionView>): number =>
+  const fingerprintOf = (changes: Partial<PartitionView>): number =>
     replicationFingerprint(
       buildClusterModel(buildTestClusterView({ partitions: [buildTestPartitionView('t', 0, changes)] })),
     );
-  expect(of({ highWatermark: 7 })).toBe(of({}));
-  expect(new Set([of({}), of({ inSyncReplicas: [1, 2] }), of({ inSyncMin: 3 })]).size).toBe(3);
+  expect(fingerprintOf({ highWatermark: 7 })).toBe(fingerprintOf({}));
+  expect(
+    new Set([fingerprintOf({}), fingerprintOf({ inSyncReplicas: [1, 2] }), fingerprintOf({ inSyncMin: 3 })]).size,
+  ).toBe(3);
 });
 
 test('listResourcesAffectedByOutage lists the affected partitions and groups, and marks the ones that were already failing', () => {

@@ -86,8 +86,8 @@ export function listResourcesAffectedByOutage(prediction: OutagePrediction): Aff
 }
 
 function describeStop({ cause, partitions }: StoppedGroup): string {
-  const more = partitions.length - namesInNoteMax;
-  const names = `${partitions.slice(0, namesInNoteMax).join(', ')}${more > 0 ? ` and ${formatCount(more)} more` : ''}`;
+  const omittedCount = partitions.length - namesInNoteMax;
+  const names = `${partitions.slice(0, namesInNoteMax).join(', ')}${omittedCount > 0 ? ` and ${formatCount(omittedCount)} more` : ''}`;
   if (cause === 'coordinator') return `Cannot commit or join: ${names} accepts no writes`;
   return cause === 'share-state' ? `Cannot store its delivery state in ${names}` : `Cannot read ${names}`;
 }

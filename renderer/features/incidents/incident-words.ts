@@ -8,8 +8,8 @@ import { formatCount, formatDuration } from '../../text/format.ts';
 export const difficultyLabels = { first: 'Easy', basic: 'Medium', advanced: 'Hard' } as const;
 
 /** Formats an incident target. Brokers become `broker 2`; topics and clients are shown by name. */
-export function formatIncidentTarget(kind: IncidentTargetKind, place: string): string {
-  return kind === 'broker' ? `broker ${place}` : place;
+export function formatIncidentTarget(kind: IncidentTargetKind, target: string): string {
+  return kind === 'broker' ? `broker ${target}` : target;
 }
 
 /** Formats elapsed time like a stopwatch, as `4:07`. Whole seconds keep it readable while it runs. */

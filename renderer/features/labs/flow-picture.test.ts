@@ -14,8 +14,8 @@ const setup: KeySkewLabSetup = {
 const load = computeKeyLoadDistribution(setup, listKeysByTraffic(setup.stream));
 
 test('the Sankey diagram stacks record keys vertically, and is scaled so that the busiest partition fills its row', () => {
-  const most = Math.max(...load.partitions.map(({ share }) => share));
-  const { keys, bands, height, rowHeight } = layOutFlowDiagram(load.flows, 4, most);
+  const maxShare = Math.max(...load.partitions.map(({ share }) => share));
+  const { keys, bands, height, rowHeight } = layOutFlowDiagram(load.flows, 4, maxShare);
   expect(keys.map(({ key }) => key)).toEqual(['shoes', null]);
   expect(keys[1]?.top).toBeGreaterThan((keys[0]?.top ?? 0) + (keys[0]?.height ?? 0));
   expect((keys[1]?.top ?? 0) + (keys[1]?.height ?? 0)).toBeCloseTo(height, 5);

@@ -112,14 +112,14 @@ function groupByLeader(
 ): FlowDiagramData {
   const rows = partitions.toSorted((a, b) => (a.leader ?? -1) - (b.leader ?? -1));
   const blocks = [...busyShares].map(([id, busyShare]): ConsumerOrBrokerNode => {
-    const led = rows.filter(({ leader }) => leader === id);
+    const leaderRows = rows.filter(({ leader }) => leader === id);
     return {
       name: `Broker ${id}`,
       busyShare,
-      perSecond: led.reduce((sum, { perSecond }) => sum + perSecond, 0),
-      lag: led.some(({ lag }) => lag !== null) ? led.reduce((sum, { lag }) => sum + (lag ?? 0), 0) : null,
+      perSecond: leaderRows.reduce((sum, { perSecond }) => sum + perSecond, 0),
+      lag: leaderRows.some(({ lag }) => lag !== null) ? leaderRows.reduce((sum, { lag }) => sum + (lag ?? 0), 0) : null,
       row: rows.findIndex(({ leader }) => leader === id),
-      rows: led.length,
+      rows: leaderRows.length,
     };
   });
   return { flows, rows, side: 'Brokers', blocks };
@@ -163,20 +163,23 @@ export const flowDiagramViewBoxWidth = 100;
  * Lays out the Sankey diagram of records flowing from keys to partitions. Each partition has one row, and `rowOf`
  * returns its index.
  *
- * `most` sets the scale: with 0.5, a partition that receives 50% of the records is drawn at full row height.
+ * `maxShare` sets the scale: with 0.5, a partition that receives 50% of the records is drawn at full row height.
  */
 export function layOutFlowDiagram(
   flows: KeyLoadDistribution['flows'],
   rowCount: number,
-  most: number,
-  room = 0,
+  maxShare: number,
+  availableHeight = 0,
   rowOf = (partition: number): number => partition,
 ): FlowDiagramLayout {
-  const rowHeight = Math.max(rowHeightMin, Math.min(rowHeightMax, Math.max(diagramHeightMin, room) / rowCount));
+  const rowHeight = Math.max(
+    rowHeightMin,
+    Math.min(rowHeightMax, Math.max(diagramHeightMin, availableHeight) / rowCount),
+  );
   const height = rowHeight * rowCount;
   const free = Math.max(0, height - flows.length * (keyHeightMin + keyGap) + keyGap);
   const filled = new Map<number, number>();
-  const widthOf = (share: number): number => (most === 0 ? 0 : (share / most) * (rowHeight - 3));
+  const widthOf = (share: number): number => (maxShare === 0 ? 0 : (share / maxShare) * (rowHeight - 3));
   for (const { to } of flows) {
     for (const [partition, share] of to) filled.set(partition, (filled.get(partition) ?? 0) + widthOf(share));
   }

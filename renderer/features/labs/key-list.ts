@@ -49,7 +49,7 @@ export function parseKeyList(text: string): ParsedKeyList {
   // removed.
   const hasTrailingSeparators = all.length > 0 && all.every((line) => /[^,;\t|][,;\t|]\s*$/.test(line));
   const rows = hasTrailingSeparators ? all.map((line) => line.replace(/[,;\t|]\s*$/, '')) : all;
-  const weigh = layoutOf(rows);
+  const weigh = detectLineParser(rows);
   const weights = new Map<string, number>();
   const leftOut = new Set<string>();
   let [lines, uncounted] = [0, 0];
@@ -74,8 +74,8 @@ type ParsedKeyLine = { readonly key: string; readonly weight: number | null };
  * Detects the column format that most lines use, and returns a parser for it. Using one format for every line keeps
  * keys that contain commas or numbers intact.
  */
-function layoutOf(rows: readonly string[]): (row: string) => ParsedKeyLine {
-  const layouts = [parseKeyThenCount, parseCountThenKey, countOfUniq] as const;
+function detectLineParser(rows: readonly string[]): (row: string) => ParsedKeyLine {
+  const layouts = [parseKeyThenCount, parseCountThenKey, parseUniqLine] as const;
   const isMost = (layout: (row: string) => ParsedKeyLine): boolean =>
     rows.filter((row) => layout(row).weight !== null).length * 2 > Math.max(1, rows.length - 1);
   return layouts.find(isMost) ?? ((row) => ({ key: unquoted(row), weight: 1 }));
@@ -83,17 +83,17 @@ function layoutOf(rows: readonly string[]): (row: string) => ParsedKeyLine {
 
 const parseKeyThenCount = (row: string): ParsedKeyLine => {
   const [, key = row, separator = '', count = ''] = /^(.*?)\s*([,;\t|])\s*("[^"]*"|[^,;\t|"]*)\s*$/.exec(row) ?? [];
-  return { key: unquoted(key), weight: countOf(count, separator) };
+  return { key: unquoted(key), weight: parseCount(count, separator) };
 };
 
 const parseCountThenKey = (row: string): ParsedKeyLine => {
   const [, count = '', separator = '', key = row] = /^\s*("[^"]*"|[^,;\t|"]*?)\s*([,;\t|])\s*(.*)$/.exec(row) ?? [];
-  return { key: unquoted(key), weight: countOf(count, separator) };
+  return { key: unquoted(key), weight: parseCount(count, separator) };
 };
 
-const countOfUniq = (row: string): ParsedKeyLine => {
+const parseUniqLine = (row: string): ParsedKeyLine => {
   const [, count = '', key = row] = /^\s*(\d+) (.+)$/.exec(row) ?? [];
-  return { key: unquoted(key), weight: countOf(count, ' ') };
+  return { key: unquoted(key), weight: parseCount(count, ' ') };
 };
 
 function unquoted(cell: string): string {
@@ -102,7 +102,7 @@ function unquoted(cell: string): string {
 }
 
 /** Parses a count. In semicolon-separated files, a comma is the decimal separator and a dot groups thousands. */
-function countOf(cell: string, separator: string): number | null {
+function parseCount(cell: string, separator: string): number | null {
   const text = unquoted(cell).replaceAll(/(?<=\d)[\s\u00a0\u202f](?=\d{3})/g, '');
   const groups = separator === ';' ? /^\d{1,3}(\.\d{3})+$/ : /^\d{1,3}(,\d{3})+$/;
   const digits = groups.test(text) ? text.replaceAll(/[.,]/g, '') : separator === ';' ? text.replace(',', '.') : text;

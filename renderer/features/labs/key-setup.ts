@@ -46,7 +46,7 @@ export const keySkewParameterRanges = {
 export type NumericParameterName = keyof typeof keySkewParameterRanges;
 
 type Query = (name: string) => string;
-const fractions: readonly NumericParameterName[] = ['exponent', 'work'];
+const fractionalParameters: readonly NumericParameterName[] = ['exponent', 'work'];
 
 export const isHotBrokerScenario = (query: Query): boolean => query('case') === 'broker';
 
@@ -65,11 +65,11 @@ export function chooseBrokersForKeySkew({ brokers }: Pick<ClusterModel, 'brokers
 
 /** Reads a numeric URL parameter, clamped to its range. Returns the default if it is missing or not a number. */
 export function readNumericParameter(query: Query, name: NumericParameterName, as: string = name): number {
-  const [least, most, usual] = keySkewParameterRanges[name];
+  const [min, max, usual] = keySkewParameterRanges[name];
   const first = (isHotBrokerScenario(query) ? hotBrokerDefaults[name] : undefined) ?? usual;
   const text = query(as);
-  const value = fractions.includes(name) ? Number(text) : Math.round(Number(text));
-  return text === '' || !Number.isFinite(value) ? first : Math.max(least, Math.min(most, value));
+  const value = fractionalParameters.includes(name) ? Number(text) : Math.round(Number(text));
+  return text === '' || !Number.isFinite(value) ? first : Math.max(min, Math.min(max, value));
 }
 
 export function readKeyDistributionKind(query: Query): KeyDistributionKind {

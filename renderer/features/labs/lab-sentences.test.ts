@@ -23,8 +23,8 @@ test('describeConsumerLoad reports how fast an overloaded consumer falls behind'
   expect(describeConsumerLoad(setup, computeKeyLoadDistribution(setup, keys))).toMatch(
     /^worker-\d needs 200 % of its time and falls behind by 200 records per second; the consumers’ total capacity is too low\.$/,
   );
-  const calm = { ...setup, workMs: 1 };
-  expect(describeConsumerLoad(calm, computeKeyLoadDistribution(calm, keys))).toBe(
+  const lightLoadSetup = { ...setup, workMs: 1 };
+  expect(describeConsumerLoad(lightLoadSetup, computeKeyLoadDistribution(lightLoadSetup, keys))).toBe(
     'No consumer is busy for more than 40 % of its time: lag stays near zero.',
   );
 });

@@ -13,15 +13,18 @@ import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.t
 import { formatCount, formatDuration, formatPercent, formatList, plural } from '../../text/format.ts';
 import { brokerBandwidthUtilization, bandwidthSaturationThreshold, labConsumerName } from './flow-picture.ts';
 
-const namedMax = 3;
+const listedNamesMax = 3;
 
 /** Describes whether the busiest consumer is overloaded, and how fast its lag grows. */
 export function describeConsumerLoad({ perSecond }: KeySkewLabSetup, { members }: KeyLoadDistribution): string {
-  const busiest = members.reduce((most, each) => (each.utilisation > most.utilisation ? each : most), {
-    member: 0,
-    utilisation: 0,
-    share: 0,
-  });
+  const busiest = members.reduce(
+    (busiestSoFar, each) => (each.utilisation > busiestSoFar.utilisation ? each : busiestSoFar),
+    {
+      member: 0,
+      utilisation: 0,
+      share: 0,
+    },
+  );
   const all = members.reduce((sum, { utilisation }) => sum + utilisation, 0);
   if (busiest.utilisation <= 1)
     return `No consumer is busy for more than ${formatPercent(busiest.utilisation)} of its time: lag stays near zero.`;
@@ -74,12 +77,12 @@ export function describeDrawbacksOfSkewFix(
   if (layout.partitions !== before.partitions) sentences.push(moveSentence(keys, before.partitions, layout.partitions));
   if (layout.keying.kind === 'composite') {
     const split = new Set(addSuffixesToHotKeys(setup, keys, layout).flatMap(({ key, of }) => (key === of ? [] : [of])));
-    const names = [...split].slice(0, namedMax);
-    const more = split.size - names.length;
+    const names = [...split].slice(0, listedNamesMax);
+    const omittedCount = split.size - names.length;
     sentences.push(
       split.size === 0
         ? 'No key is hot enough to be split.'
-        : `Records of ${formatList([...names, ...(more > 0 ? [`${more} more`] : [])])} keep their order by composite key only. After the change, new records are read before the backlog. Compaction, joins and totals by key need the plain key.`,
+        : `Records of ${formatList([...names, ...(omittedCount > 0 ? [`${omittedCount} more`] : [])])} keep their order by composite key only. After the change, new records are read before the backlog. Compaction, joins and totals by key need the plain key.`,
     );
   }
   if (layout.members > layout.partitions) {
@@ -99,7 +102,7 @@ export function suggestMoreConsumers({ members, busiest }: ConsumerGroupSizing):
 }
 
 function moveSentence(keys: readonly HashedKey[], before: number, after: number): string {
-  const { count, hottest } = findRepartitionedKeys(keys, before, after, namedMax);
+  const { count, hottest } = findRepartitionedKeys(keys, before, after, listedNamesMax);
   if (count === 0) return 'No key moves.';
   const examples = hottest.map(({ key, from, to }) => `${key} from ${from} to ${to}`).join(', ');
   return `${formatCount(count)} of ${plural(keys.length, 'key')} move (${examples}): their new records may be read before their old ones.`;
@@ -118,8 +121,8 @@ export function describeKeySkewRun(run: KeySkewLabRunView): string {
     return `${saturation ?? 'Watch the lag.'} When you have seen enough, apply the fix.`;
   }
   const reached = `Lag was ${plural(last.lag, 'record')} when the fix was applied`;
-  const most = `The lag reached ${plural(maxLag, 'record')} at most.`;
-  if (last.drainedMs !== null) return `${reached}; drained in ${formatDuration(last.drainedMs)}. ${most}`;
-  if (last.lag <= setup.perSecond) return `There was hardly any lag when the fix was applied. ${most}`;
-  return `${reached}; ${isOver ? 'never drained' : 'not drained yet'}. ${most}`;
+  const maxLagText = `The lag reached ${plural(maxLag, 'record')} at most.`;
+  if (last.drainedMs !== null) return `${reached}; drained in ${formatDuration(last.drainedMs)}. ${maxLagText}`;
+  if (last.lag <= setup.perSecond) return `There was hardly any lag when the fix was applied. ${maxLagText}`;
+  return `${reached}; ${isOver ? 'never drained' : 'not drained yet'}. ${maxLagText}`;
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { countPartitionsAndConsumers, selectableTopics } from './topic-layout.ts';
 
-const owned = (topic: string, ...members: (string | null)[]) => ({
+const groupWithOwners = (topic: string, ...members: (string | null)[]) => ({
   partitions: members.map((memberId, partition) => ({ topic, partition, memberId })),
 });
 const model = {
@@ -11,7 +11,11 @@ const model = {
     { topic: 'clicks', partitionCount: 400, internal: false },
     { topic: '__consumer_offsets', partitionCount: 50, internal: true },
   ],
-  groups: [owned('orders', 'a', 'a', 'b'), owned('orders', null, null), owned('clicks', 'c')],
+  groups: [
+    groupWithOwners('orders', 'a', 'a', 'b'),
+    groupWithOwners('orders', null, null),
+    groupWithOwners('clicks', 'c'),
+  ],
 } as unknown as ClusterModel;
 
 test("returns a topic's partition count and the consumer count of its largest group", () => {

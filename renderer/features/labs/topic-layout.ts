@@ -9,8 +9,10 @@ const topicsMax = 500;
 
 /** Returns up to `topicsMax` non-internal topics that have few enough partitions for the key-skew experiment. */
 export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): readonly TopicView[] {
-  const [, most] = keySkewParameterRanges.partitions;
-  return topics.filter(({ internal, partitionCount }) => !internal && partitionCount <= most).slice(0, topicsMax);
+  const [, partitionsMax] = keySkewParameterRanges.partitions;
+  return topics
+    .filter(({ internal, partitionCount }) => !internal && partitionCount <= partitionsMax)
+    .slice(0, topicsMax);
 }
 
 /**
@@ -26,9 +28,9 @@ export function countPartitionsAndConsumers(
       partitions.flatMap((each) => (each.topic === topic && each.memberId !== null ? [each.memberId] : [])),
     );
   });
-  const most = Math.max(0, ...readers.map(({ size }) => size));
+  const largestGroupSize = Math.max(0, ...readers.map(({ size }) => size));
   return {
     partitions: topics.find((each) => each.topic === topic)?.partitionCount ?? null,
-    members: most === 0 ? null : Math.min(most, keySkewParameterRanges.members[1]),
+    members: largestGroupSize === 0 ? null : Math.min(largestGroupSize, keySkewParameterRanges.members[1]),
   };
 }

@@ -23,9 +23,9 @@ const alternatives = [...termsBySpelling.keys(), ...otherSenses]
 const pattern = new RegExp(String.raw`(?<![\w.-])(${alternatives.join('|')})(?:e?s)?(?![\w-]|\.\w)`, 'gi');
 
 export function findGlossaryTerms(text: string): readonly TermMatch[] {
-  return [...text.matchAll(pattern)].flatMap(({ 0: whole, 1: spelling = '', index }) => {
+  return [...text.matchAll(pattern)].flatMap(({ 0: matchedText, 1: spelling = '', index }) => {
     const term = termsBySpelling.get(spelling.toLowerCase().replaceAll(/\s+/g, ' '));
-    return term === undefined ? [] : [{ term, start: index, end: index + whole.length }];
+    return term === undefined ? [] : [{ term, start: index, end: index + matchedText.length }];
   });
 }
 

@@ -27,13 +27,13 @@ export type GlossaryTerm = {
 };
 
 /** `spellings` is the name, followed by any aliases, separated by `|`. */
-export function defineTerm(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
+export function defineTerm(spellings: string, target: GlossaryLinkTarget, explanation: string): GlossaryTerm {
   const [name = '', ...aliases] = spellings.split('|');
-  return { name, aliases, explanation, place, isEveryday: false };
+  return { name, aliases, explanation, place: target, isEveryday: false };
 }
 
-export function defineEverydayTerm(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
-  return { ...defineTerm(spellings, place, explanation), isEveryday: true };
+export function defineEverydayTerm(spellings: string, target: GlossaryLinkTarget, explanation: string): GlossaryTerm {
+  return { ...defineTerm(spellings, target, explanation), isEveryday: true };
 }
 
 export const drillLink = (name: string): GlossaryLinkTarget => ({

@@ -9,14 +9,14 @@ import { distinctTermsIn, findGlossaryTerms } from './find-terms.ts';
 import type { GlossaryTerm } from './glossary-term.ts';
 
 /** A selector for labels and headings. Very common terms such as "topic" get a tooltip only in these elements. */
-const labels = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
+const labelSelector = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
 /**
  * A selector for elements that are not searched for glossary terms. It covers the user's own data, and also menus,
  * which a tooltip would hide.
  */
-const excluded = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
+const excludedSelector = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
 
-const explain = ({ name, explanation }: GlossaryTerm, box: DOMRect): TermExplanation => {
+const buildExplanation = ({ name, explanation }: GlossaryTerm, box: DOMRect): TermExplanation => {
   return { title: name, text: explanation, hint: 'F1: all terms on this screen, with links', box };
 };
 
@@ -27,13 +27,13 @@ const explain = ({ name, explanation }: GlossaryTerm, box: DOMRect): TermExplana
 const isConfigName = (text: string): boolean => /^[a-z]+(\.[a-z]+)+$/.test(text.trim());
 
 function isSearched(node: Text): boolean {
-  const excludedBy = node.parentElement?.closest(excluded) ?? null;
+  const excludedBy = node.parentElement?.closest(excludedSelector) ?? null;
   return excludedBy === null || (excludedBy.matches('.mono') && isConfigName(node.data));
 }
 
 export const termExplainer: GlossaryLookup = {
   atPoint(element, x, y) {
-    const isLabel = element.closest(labels) !== null;
+    const isLabel = element.closest(labelSelector) !== null;
     const range = document.createRange();
     for (const node of element.childNodes) {
       if (!(node instanceof Text) || !isSearched(node)) continue;
@@ -44,7 +44,7 @@ export const termExplainer: GlossaryLookup = {
         const box = [...range.getClientRects()].find(
           (at) => x >= at.left && x <= at.right && y >= at.top && y <= at.bottom,
         );
-        if (box) return explain(term, box);
+        if (box) return buildExplanation(term, box);
       }
     }
     return null;
@@ -52,13 +52,13 @@ export const termExplainer: GlossaryLookup = {
 
   forControl(control) {
     const isField = control instanceof HTMLInputElement || control instanceof HTMLSelectElement;
-    const label = isField ? control.labels?.[0] : control.closest(labels);
+    const label = isField ? control.labels?.[0] : control.closest(labelSelector);
     if (!label || control.closest('[data-no-terms]')) return null;
     // Search only the label's first text node, because a label can wrap its field and so also contain the field's
     // options.
     const terms = distinctTermsIn(textsIn(label).slice(0, 1));
     const term = terms.find(({ isEveryday }) => !isEveryday) ?? (isField ? undefined : terms[0]);
-    return term ? explain(term, control.getBoundingClientRect()) : null;
+    return term ? buildExplanation(term, control.getBoundingClientRect()) : null;
   },
 };
 

@@ -17,7 +17,7 @@ export function buildNetworkLinkMenu(
 ): readonly MenuItem[] {
   const { brokerId } = link;
   const peer = peerToLinkEnd(link);
-  const own = faults.filter(
+  const linkFaults = faults.filter(
     ({ fault }) => isNetworkFault(fault) && (affectsLink(fault, peer, brokerId) || affectsLink(fault, brokerId, peer)),
   );
   // A fault on a client link applies to all clients of the broker, even if the user picked the link of a single client.
@@ -39,7 +39,7 @@ export function buildNetworkLinkMenu(
       run: () =>
         void actions.addFault({ kind: 'delay', brokerId, peer, direction: 'both', delayMs: 200, jitterMs: 50 }),
     },
-    ...own.map(({ id, fault }): MenuItem => ({
+    ...linkFaults.map(({ id, fault }): MenuItem => ({
       kind: 'action',
       label: 'Heal',
       hint: describeFault(fault),

@@ -44,13 +44,13 @@ export function createExportEncoder(format: ExportFormat, isDecoded: boolean): E
   switch (format) {
     case 'raw':
       return {
-        ...bare,
+        ...noDelimiters,
         encodeChunk: (messages) =>
           messages.flatMap((message) => [new Uint8Array(toRawRecord(message).value ?? []), '\n']),
       };
     case 'csv':
       return {
-        ...bare,
+        ...noDelimiters,
         before: csvHeader(isDecoded),
         encodeChunk: (messages) =>
           messages.map((message) =>
@@ -65,8 +65,8 @@ export function createExportEncoder(format: ExportFormat, isDecoded: boolean): E
         encodeChunk: (messages) => [messages.map(json).join(',\n')],
       };
     case 'ndjson':
-      return { ...bare, encodeChunk: (messages) => messages.map((message) => `${json(message)}\n`) };
+      return { ...noDelimiters, encodeChunk: (messages) => messages.map((message) => `${json(message)}\n`) };
   }
 }
 
-const bare = { before: '', between: '', after: '' };
+const noDelimiters = { before: '', between: '', after: '' };

@@ -23,12 +23,12 @@ test('an export continues past deleted offsets, and reports the gap and any quot
     positions: at(0),
     until: at(600),
   };
-  const how = {
+  const exportOptions = {
     form: createExportEncoder('ndjson', false),
     signal: new AbortController().signal,
     told: () => undefined,
   };
-  const { ended, obstacles } = await exportRange(bridge, range, how);
+  const { ended, obstacles } = await exportRange(bridge, range, exportOptions);
   expect(ended).toBe('whole');
   expect(formatReadWarnings(obstacles)).toMatch(/offsets 0 to 449 of partition 0.*quota.*2 s/);
 });

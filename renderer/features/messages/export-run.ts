@@ -79,16 +79,16 @@ export function exportRange(
   range: TopicRangeToExport,
   options: ExportOptions,
 ): Promise<ExportResult> {
-  const of = range.until.reduce(
+  const total = range.until.reduce(
     (sum, { partition, offset }) => sum + Math.max(0, offset - startOf(range, partition)),
     0,
   );
-  return exportAll(readRangeInBatches(bridge, range), of, options);
+  return exportAll(readRangeInBatches(bridge, range), total, options);
 }
 
 async function exportAll(
   batches: AsyncIterable<ExportBatch>,
-  of: number,
+  total: number,
   options: ExportOptions,
 ): Promise<ExportResult> {
   const { form, signal, told } = options;
@@ -98,7 +98,7 @@ async function exportAll(
   let progress: ExportProgress = {
     messages: 0,
     scanned: 0,
-    of,
+    of: total,
     bytes: 0,
     failed: 0,
     undecoded: [],
@@ -118,14 +118,14 @@ async function exportAll(
       [parts, partBytes] = [[], 0];
     }
     progress = {
-      of,
+      of: total,
       messages: progress.messages + messages.length,
       scanned: progress.scanned + scanned,
       bytes: progress.bytes + bytes,
       failed: progress.failed + failed,
       failedReason: progress.failedReason ?? failedReason,
       undecoded: mergeDecodeFailureCounts(progress.undecoded, undecoded),
-      guessed: progress.guessed + messages.filter(exportsGuess).length,
+      guessed: progress.guessed + messages.filter(hasGuessedDecoding).length,
       obstacles: accumulateTopicReadWarnings(progress.obstacles, { gaps, throttledMs }),
     };
     told(progress);
@@ -163,14 +163,14 @@ async function* readRangeInBatches(bridge: EngineTransport, range: TopicRangeToE
       omitVerbatim: true,
     });
     yield { ...response, messages: mergeMessagesInLogOrder(response.messages) };
-    const isStuck = response.scanned === 0 && !moved(positions, response.positions);
+    const isStuck = response.scanned === 0 && !havePositionsChanged(positions, response.positions);
     if (isStuck && !response.atEnd) throw new Error(response.problems[0]?.message ?? 'reading made no progress');
     positions = response.positions;
     atEnd = response.atEnd;
   }
 }
 
-function exportsGuess({ decoded }: MessageView): boolean {
+function hasGuessedDecoding({ decoded }: MessageView): boolean {
   return [decoded.key, decoded.value].some((part) => part?.kind === 'json' && part.guess !== null);
 }
 
@@ -178,6 +178,6 @@ function startOf({ positions }: TopicRangeToExport, partition: number): number {
   return positions.find((one) => one.partition === partition)?.offset ?? 0;
 }
 
-function moved(before: readonly PartitionOffset[], after: readonly PartitionOffset[]): boolean {
+function havePositionsChanged(before: readonly PartitionOffset[], after: readonly PartitionOffset[]): boolean {
   return after.some((one) => before.find(({ partition }) => partition === one.partition)?.offset !== one.offset);
 }

@@ -20,7 +20,7 @@ const newest: MessageFeedQuery = {
 function topicOf(log: string[], obstacles = {}): { bridge: EngineTransport; refuse: (message: string) => void } {
   let refused: string | null = null;
   const bounds = () => [{ partition: 0, logStartOffset: 0, endOffset: log.length }];
-  const answers: Record<string, () => unknown> = {
+  const handlers: Record<string, () => unknown> = {
     'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }], bounds: bounds(), unanswered: [] }),
     'messages.read': () => ({
       messages: log.map((value, offset) => ({ partition: 0, offset, value })),
@@ -37,10 +37,10 @@ function topicOf(log: string[], obstacles = {}): { bridge: EngineTransport; refu
       ...obstacles,
     }),
   };
-  answers['messages.latest'] = () =>
-    Object.assign({ superseded: [], values: [], isLimited: false, keyless: 0 }, answers['messages.read']?.());
+  handlers['messages.latest'] = () =>
+    Object.assign({ superseded: [], values: [], isLimited: false, keyless: 0 }, handlers['messages.read']?.());
   const request = (endpoint: string): Promise<unknown> =>
-    refused === null ? Promise.resolve(answers[endpoint]?.()) : Promise.reject(new Error(refused));
+    refused === null ? Promise.resolve(handlers[endpoint]?.()) : Promise.reject(new Error(refused));
   return { bridge: { request } as unknown as EngineTransport, refuse: (message) => (refused = message) };
 }
 
@@ -49,14 +49,14 @@ const values = ({ messages }: MessageFeed): (MessageView['value'] | null)[] => m
 test('shows the cached messages until the new response arrives', async () => {
   const log = ['a', 'b'];
   const { bridge } = topicOf(log);
-  const answers = new ResponseCache(bridge);
-  await new MessageFeed(bridge, answers).ask(newest);
+  const cache = new ResponseCache(bridge);
+  await new MessageFeed(bridge, cache).ask(newest);
 
   log.push('c');
-  const feed = new MessageFeed(bridge, answers);
-  const asked = feed.ask(newest);
+  const feed = new MessageFeed(bridge, cache);
+  const pendingRead = feed.ask(newest);
   expect(values(feed)).toEqual(['a', 'b']);
-  await asked;
+  await pendingRead;
   expect(values(feed)).toEqual(['a', 'b', 'c']);
 });
 
@@ -76,16 +76,16 @@ test('clears the listed messages when a search starts, and when a request fails'
 test('starts tailing a partition once its leader responds', async () => {
   let hasLeader = false;
   const read: number[][] = [];
-  const place = (partition: number) => ({ partition, offset: 7 });
+  const position = (partition: number) => ({ partition, offset: 7 });
   const request = (endpoint: string, input: Record<string, unknown>): Promise<unknown> => {
     if (endpoint === 'messages.positions') {
-      const asked = (input['partitions'] as number[] | null) ?? [0, 1];
-      const found = asked.filter((partition) => partition === 0 || hasLeader);
+      const requestedPartitions = (input['partitions'] as number[] | null) ?? [0, 1];
+      const found = requestedPartitions.filter((partition) => partition === 0 || hasLeader);
       const bounds = found.map((partition) => ({ partition, logStartOffset: 0, endOffset: 7 }));
       return Promise.resolve({
-        positions: found.map(place),
+        positions: found.map(position),
         bounds,
-        unanswered: asked.filter((one) => !found.includes(one)),
+        unanswered: requestedPartitions.filter((one) => !found.includes(one)),
       });
     }
     const positions = input['positions'] as { partition: number }[];

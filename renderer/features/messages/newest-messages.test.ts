@@ -6,22 +6,22 @@ import { readNewestMessages, type NewestMessagesState } from './newest-messages.
  * Runs `readNewestMessages` on a fake partition that ends at offset `end` and has records only at the offsets in
  * `left`.
  */
-async function newest(
+async function readNewest(
   end: number,
   left: readonly number[],
   { count = 3, backMax = Infinity } = {},
   known: NewestMessagesState | null = null,
 ) {
-  const asked: number[] = [];
+  const requestedDepths: number[] = [];
   const states: NewestMessagesState[] = [];
-  const place = (offset: number) => [{ partition: 0, offset }];
+  const positionsAt = (offset: number) => [{ partition: 0, offset }];
   const question = {
     count,
     backMax,
-    positions: (back: number) => {
-      asked.push(back);
+    positions: (depth: number) => {
+      requestedDepths.push(depth);
       const bounds = [{ partition: 0, logStartOffset: 0, endOffset: end }];
-      return Promise.resolve({ positions: place(Math.max(0, end - back)), bounds, unanswered: [] });
+      return Promise.resolve({ positions: positionsAt(Math.max(0, end - depth)), bounds, unanswered: [] });
     },
     read: (positions: readonly { offset: number }[], until: readonly { offset: number }[]) => {
       const [from = 0, to = 0] = [positions[0]?.offset, until[0]?.offset];
@@ -29,14 +29,21 @@ async function newest(
         .filter((offset) => offset >= from && offset < to)
         .map((offset) => ({ partition: 0, offset, timestamp: offset }) as MessageView);
       const figures = { bounds: [], scanned: messages.length, scannedBytes: 0, failed: 0, undecoded: [], problems: [] };
-      return Promise.resolve({ ...figures, messages, positions: place(to), atEnd: true, gaps: [], throttledMs: 0 });
+      return Promise.resolve({
+        ...figures,
+        messages,
+        positions: positionsAt(to),
+        atEnd: true,
+        gaps: [],
+        throttledMs: 0,
+      });
     },
   };
   for await (const state of readNewestMessages(question, known)) states.push(state);
   const last = states.at(-1);
   return {
     last,
-    asked,
+    asked: requestedDepths,
     shown: last?.messages.map(({ offset }) => offset),
     older: last?.older,
     from: last?.started[0]?.offset,
@@ -44,25 +51,25 @@ async function newest(
 }
 
 test('reads a compacted topic backwards until it has enough messages, without rereading offsets', async () => {
-  expect(await newest(1000, [10, 20, 30, 999])).toMatchObject({
+  expect(await readNewest(1000, [10, 20, 30, 999])).toMatchObject({
     asked: [3, 24, 192, 1536],
     shown: [20, 30, 999],
     older: 1,
     from: 0,
   });
-  expect(await newest(1000, [10])).toMatchObject({ shown: [10], older: 0, from: 0 });
+  expect(await readNewest(1000, [10])).toMatchObject({ shown: [10], older: 0, from: 0 });
 });
 
 test('stops at the search limit and reports the first offset it read', async () => {
-  expect(await newest(1000, [10], { backMax: 100 })).toMatchObject({ asked: [3, 24, 100], shown: [], from: 900 });
-  expect(await newest(1000, [990, 995, 996, 997, 998, 999])).toMatchObject({ shown: [997, 998, 999], from: 997 });
+  expect(await readNewest(1000, [10], { backMax: 100 })).toMatchObject({ asked: [3, 24, 100], shown: [], from: 900 });
+  expect(await readNewest(1000, [990, 995, 996, 997, 998, 999])).toMatchObject({ shown: [997, 998, 999], from: 997 });
 });
 
 test('extending a search adds to the earlier results without rereading offsets', async () => {
   const left = [10, 300, 950, 960];
-  const first = await newest(1000, left, { count: 10, backMax: 100 });
+  const first = await readNewest(1000, left, { count: 10, backMax: 100 });
   expect(first).toMatchObject({ shown: [950, 960], from: 900 });
-  const further = await newest(1000, left, { count: 10, backMax: 1000 }, first.last);
+  const further = await readNewest(1000, left, { count: 10, backMax: 1000 }, first.last);
   expect(further).toMatchObject({ asked: [800, 1000], shown: [10, 300, 950, 960], from: 0 });
   expect(further.last?.scanned).toBe(4);
 });

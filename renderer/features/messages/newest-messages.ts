@@ -15,14 +15,14 @@ import {
 } from '../../../main/contract/read-obstacles.ts';
 import { mergeDecodeFailureCounts } from '../../../main/contract/undecoded.ts';
 
-type Read = MessageEndpointOutputs['messages.read'];
+type ReadResponse = MessageEndpointOutputs['messages.read'];
 
 export type NewestMessagesQuery = {
   readonly count: number;
   /** The search limit: roughly how many of the newest offsets to scan, summed over all partitions. */
   readonly backMax: number;
   positions(count: number): Promise<MessageEndpointOutputs['messages.positions']>;
-  read(positions: readonly PartitionOffset[], until: readonly PartitionOffset[]): Promise<Read>;
+  read(positions: readonly PartitionOffset[], until: readonly PartitionOffset[]): Promise<ReadResponse>;
 };
 
 export type NewestMessagesState = {
@@ -38,12 +38,12 @@ export type NewestMessagesState = {
    */
   readonly started: readonly PartitionOffset[];
   readonly ends: readonly PartitionOffset[];
-  readonly problems: Read['problems'];
+  readonly problems: ReadResponse['problems'];
   readonly scanned: number;
   readonly scannedBytes: number;
   readonly failed: number;
   readonly failedReason?: string | undefined;
-  readonly undecoded: Read['undecoded'];
+  readonly undecoded: ReadResponse['undecoded'];
   readonly obstacles: TopicReadWarnings;
   readonly isDone: boolean;
   /** The size of the range requested so far, in offsets counted back from the log end. */
@@ -51,7 +51,7 @@ export type NewestMessagesState = {
 };
 
 /** The factor by which the scanned range grows in each round. */
-const growth = 8;
+const depthGrowthFactor = 8;
 
 /**
  * Searches backwards for the newest messages, and yields the results so far after each read response. Pass `known` to
@@ -62,8 +62,8 @@ export async function* readNewestMessages(
   known: NewestMessagesState | null = null,
 ): AsyncGenerator<NewestMessagesState> {
   const { count, backMax } = query;
-  let back = Math.min(known === null ? count : known.back * growth, backMax);
-  let begin = await query.positions(back);
+  let depth = Math.min(known === null ? count : known.back * depthGrowthFactor, backMax);
+  let begin = await query.positions(depth);
   const { bounds, unanswered } = begin;
   const ends = bounds
     .map(({ partition, endOffset }) => ({ partition, offset: endOffset }))
@@ -111,13 +111,13 @@ export async function* readNewestMessages(
       yield isStuck ? { ...state, isDone: true } : state;
       if (isStuck) return;
     }
-    state = { ...state, started: from, back };
+    state = { ...state, started: from, back: depth };
     const isWhole = bounds.every(({ partition, logStartOffset }) => offsetIn(from, partition) <= logStartOffset);
-    const isDone = isWhole || state.messages.length >= count || back >= backMax;
+    const isDone = isWhole || state.messages.length >= count || depth >= backMax;
     yield { ...state, isDone };
     if (isDone) return;
-    back = Math.min(back * growth, backMax);
-    begin = await query.positions(back);
+    depth = Math.min(depth * depthGrowthFactor, backMax);
+    begin = await query.positions(depth);
   }
 }
 

@@ -22,12 +22,12 @@ export type KeyOrValueDraft = {
    * holds the text and format that the form first showed, so that edits can be detected. `given.text` is null if the
    * bytes are too large to edit.
    */
-  readonly given: ({ readonly text: string | null } & GivenBytes & ShownBy) | null;
+  readonly given: ({ readonly text: string | null } & OriginalBytes & DisplayFormat) | null;
 };
 
-type ShownBy = Readonly<Pick<KeyOrValueDraft, 'encoder' | 'schema' | 'message' | 'naming'>>;
+type DisplayFormat = Readonly<Pick<KeyOrValueDraft, 'encoder' | 'schema' | 'message' | 'naming'>>;
 /** `payload` holds the bytes without the schema id prefix. */
-type GivenBytes = EncodedKeyOrValue & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
+type OriginalBytes = EncodedKeyOrValue & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
 
 export type HeaderDraft = {
   key: string;
@@ -78,12 +78,15 @@ export function draftFromRecord({ key, value, headers }: RecordWithoutPosition):
 /** Creates an editable key or value from its bytes. Set `oneLine` for input fields that cannot show line breaks. */
 export function createKeyOrValueDraft(bytes: Uint8Array | null, oneLine: boolean): KeyOrValueDraft {
   if (bytes === null) return emptyKeyOrValueDraft(true);
-  const shown = shownAs(bytes, oneLine);
+  const shown = chooseDisplayFormat(bytes, oneLine);
   const given = { bytes, header: null, payload: bytes };
-  return givenPart(given, { ...shown, schema: null, message: null, naming: 'bytes' });
+  return draftFromOriginalBytes(given, { ...shown, schema: null, message: null, naming: 'bytes' });
 }
 
-function givenPart(given: GivenBytes, shown: { readonly text: string | null } & ShownBy): KeyOrValueDraft {
+function draftFromOriginalBytes(
+  given: OriginalBytes,
+  shown: { readonly text: string | null } & DisplayFormat,
+): KeyOrValueDraft {
   return { isNull: false, ...shown, text: shown.text ?? '', given: { ...given, ...shown } };
 }
 
@@ -98,10 +101,10 @@ export function decodeKeyOrValueWithSchema(
   if (bytes === undefined || read === null) return part;
   const { text, message, payload } = read;
   const naming = header === null ? 'bytes' : 'header';
-  return givenPart({ bytes, header, payload }, { text, message, encoder: 'text', schema, naming });
+  return draftFromOriginalBytes({ bytes, header, payload }, { text, message, encoder: 'text', schema, naming });
 }
 
-function shownAs(bytes: Uint8Array, oneLine: boolean): { text: string | null; encoder: EncoderName } {
+function chooseDisplayFormat(bytes: Uint8Array, oneLine: boolean): { text: string | null; encoder: EncoderName } {
   if (bytes.length > editedBytesMax) return { text: null, encoder: 'text' };
   const text = decodeIfReadableText(bytes);
   if (text !== null && !(oneLine && /[\r\n]/.test(text))) return { text, encoder: 'text' };
@@ -153,11 +156,11 @@ const isFilled = ({ key, value }: HeaderDraft): boolean => key !== '' || value.t
  */
 export function buildRecordHeaders(
   { headers }: RecordDraft,
-  named: Readonly<Record<'key' | 'value', EncodedKeyOrValue>>,
+  encodedParts: Readonly<Record<'key' | 'value', EncodedKeyOrValue>>,
 ): readonly { readonly key: string; readonly value: Uint8Array | null }[] {
   const placed = new Set(headers.map(({ names }) => names));
   const naming = (part: 'key' | 'value') => {
-    const { header } = named[part];
+    const { header } = encodedParts[part];
     return header === null ? [] : [{ key: schemaHeaderNames[part], value: header }];
   };
   return [

@@ -44,7 +44,8 @@ export async function* sendMessages(
   const batches = splitIntoBatches(messages);
   if (otherCluster === null && masking === null) {
     const sendOptions = { topic, target, samePartition, sameTimestamp, origin };
-    for (const places of batches) yield (await source('messages.copy', { ...sendOptions, places })).results;
+    for (const positions of batches)
+      yield (await source('messages.copy', { ...sendOptions, places: positions })).results;
     return;
   }
   await requireMatchingPaths(batches, options);
@@ -55,8 +56,12 @@ export async function* sendMessages(
       target: { request: otherCluster, topic: target },
       registers: options.registersSchemas,
     });
-  for (const places of batches) {
-    yield await writeBatch(await source('copy.readSelected', { topic, places, masking }), translator, options);
+  for (const positions of batches) {
+    yield await writeBatch(
+      await source('copy.readSelected', { topic, places: positions, masking }),
+      translator,
+      options,
+    );
   }
 }
 
@@ -84,9 +89,9 @@ async function requireMatchingPaths(
 ): Promise<void> {
   const unmatched = new Set(masking?.rules.mode === 'only' ? masking.rules.paths : []);
   let decoded = 0;
-  for (const places of batches) {
+  for (const positions of batches) {
     if (unmatched.size === 0) return;
-    const { matchedPaths, offsets } = await source('copy.readSelected', { topic, places, masking });
+    const { matchedPaths, offsets } = await source('copy.readSelected', { topic, places: positions, masking });
     for (const path of matchedPaths) unmatched.delete(path);
     decoded += offsets.length;
   }
@@ -112,20 +117,20 @@ async function writeBatch(
   for (const [index, read] of unpackRecords(decodeBase64(records)).entries()) {
     const record = (await translator?.translate(read)) ?? read;
     if (typeof record === 'string') results.push({ partition: read.partition, code: 'SKIPPED', message: record });
-    else packer.add(outgoing(record, offsets[index] ?? 0, options));
+    else packer.add(toOutgoingRecord(record, offsets[index] ?? 0, options));
   }
-  const firstTold = packer.count;
-  if (firstTold === 0) return results;
+  const recordCount = packer.count;
+  if (recordCount === 0) return results;
   const write = options.otherCluster ?? options.source;
   const { told } = await write('messages.import', {
     topic: options.target,
     records: encodeBase64(packer.take()),
-    firstTold,
+    firstTold: recordCount,
   });
   return [...results, ...told.map(({ result }) => result)];
 }
 
-function outgoing(record: RecordToProduce, offset: number, options: SendOptions): RecordToProduce {
+function toOutgoingRecord(record: RecordToProduce, offset: number, options: SendOptions): RecordToProduce {
   const { partition, timestamp } = record;
   const facts = options.origin ? Object.entries({ topic: options.topic, partition, offset, timestamp }) : [];
   const origin = facts.map(([name, value]) => ({ key: `original-${name}`, value: encodeUtf8(String(value)) }));

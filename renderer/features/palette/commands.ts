@@ -41,13 +41,13 @@ export const topicCommandsMax = 250;
 
 /**
  * Returns the palette's commands, except message searches and help. If `model` is null, commands that need a running
- * cluster are omitted. The `named` argument holds the topics and groups that match the typed text (see
+ * cluster are omitted. The `filteredModel` argument holds the topics and groups that match the typed text (see
  * `filterTopicsAndGroups`).
  */
 export function buildPaletteCommands(
   page: ClusterPageState,
   model: ClusterModel | null,
-  named = model,
+  filteredModel = model,
 ): readonly PaletteCommand[] {
   const everywhere = [
     ...buildCommandsForScreenButtons(),
@@ -55,17 +55,17 @@ export function buildPaletteCommands(
     ...buildWorkspaceCommands(page),
     keysCommand(page),
   ];
-  if (model === null || named === null) return everywhere;
+  if (model === null || filteredModel === null) return everywhere;
   return [
     ...everywhere,
     ...screenSectionCommands(page),
     ...brokerCommands(page, model),
     ...clusterCommands(page, model),
     ...viewCommands(page, model),
-    ...topicCommands(page, named),
-    ...leaderCommands(page, named),
+    ...topicCommands(page, filteredModel),
+    ...leaderCommands(page, filteredModel),
     ...drillCommands(page),
-    ...groupAndBrokerCommands(page, named),
+    ...groupAndBrokerCommands(page, filteredModel),
   ];
 }
 
@@ -171,8 +171,8 @@ function brokerCommands({ actions, screen }: ClusterPageState, model: ClusterMod
 /** Commands such as "Kill leader of orders-0", so that the user need not look up the leader's broker id. */
 function leaderCommands({ actions }: ClusterPageState, model: ClusterModel): PaletteCommand[] {
   if (model.facts.external !== null) return [];
-  const led = [...model.partitions.values()].flat().filter(({ leader }) => leader >= 0);
-  return led.slice(0, topicCommandsMax).map(({ topic, partition, leader }): PaletteCommand => ({
+  const onlinePartitions = [...model.partitions.values()].flat().filter(({ leader }) => leader >= 0);
+  return onlinePartitions.slice(0, topicCommandsMax).map(({ topic, partition, leader }): PaletteCommand => ({
     id: `kill-leader-${topic}-${partition}`,
     group: 'Topics',
     label: `Kill leader of ${topic}-${partition}`,

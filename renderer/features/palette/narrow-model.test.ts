@@ -10,17 +10,17 @@ const model = buildClusterModel(
     partitions: names.map((name) => buildTestPartitionView(name, 0)),
   }),
 );
-const found = (typed: string): readonly string[] =>
+const search = (typed: string): readonly string[] =>
   filterTopicsAndGroups(model, typed, 2).topics.map(({ topic }) => topic);
 
 test('keeps only the topics that match the typed text when there are too many to list', () => {
-  expect(found('open topic ZEB')).toEqual(['zebra', 'zebra-2']);
-  expect(found('kill leader of payments-0')).toEqual(['payments']);
+  expect(search('open topic ZEB')).toEqual(['zebra', 'zebra-2']);
+  expect(search('kill leader of payments-0')).toEqual(['payments']);
   expect([...filterTopicsAndGroups(model, 'zebra', 2).partitions.keys()]).toEqual(['zebra', 'zebra-2']);
 });
 
 test('filters nothing out if the typed text names no topic, or if all topics fit in the palette', () => {
-  expect(found('open topic')).toEqual(names);
+  expect(search('open topic')).toEqual(names);
   expect(filterTopicsAndGroups(model, 'zebra', 10)).toBe(model);
 });
 

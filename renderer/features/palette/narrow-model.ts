@@ -22,13 +22,13 @@ export function filterTopicsAndGroups(model: ClusterModel, typed: string, max: n
   const parts = names.map((word) => word.replace(/-\d+$/, ''));
   const matchesWithoutSuffix = (name: string): boolean => parts.every((word) => name.includes(word));
   const ranked = <Item>(items: readonly Item[], nameOf: (item: Item) => string): readonly Item[] => {
-    const [named, others]: [Item[], Item[]] = [[], []];
+    const [directMatches, others]: [Item[], Item[]] = [[], []];
     for (const item of items) {
       const name = nameOf(item).toLowerCase();
-      if (isNamed(name)) named.push(item);
+      if (isNamed(name)) directMatches.push(item);
       else if (matchesWithoutSuffix(name)) others.push(item);
     }
-    return [...named, ...others];
+    return [...directMatches, ...others];
   };
   const topics = ranked(model.topics, ({ topic }) => topic);
   return {

@@ -52,7 +52,7 @@ test('counts the segments, bytes and records that expire under retention.ms, old
 
 test('deletes whole segments as long as the remaining size is at least retention.bytes', () => {
   const over = (bytes: string) =>
-    forecastRetention(segments, configs({ 'retention.bytes': bytes })).map((fate) => fate.isOverSize);
+    forecastRetention(segments, configs({ 'retention.bytes': bytes })).map((forecast) => forecast.isOverSize);
   expect(over('250')).toEqual([false, false, false]);
   expect(over('200')).toEqual([true, false, false]);
   expect(over('101')).toEqual([true, false, false]);

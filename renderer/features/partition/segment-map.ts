@@ -70,8 +70,8 @@ export function estimateRelativeFilePosition(
       break;
     }
   }
-  const within = (offset - before.offset) / Math.max(1, after.offset - before.offset);
-  const position = before.position + (after.position - before.position) * Math.max(0, Math.min(1, within));
+  const fraction = (offset - before.offset) / Math.max(1, after.offset - before.offset);
+  const position = before.position + (after.position - before.position) * Math.max(0, Math.min(1, fraction));
   return Math.min(1, position / segment.logBytes);
 }
 

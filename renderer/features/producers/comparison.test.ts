@@ -56,9 +56,9 @@ it('warns and picks no winner when throughput varies widely between benchmark ro
       return { recordsPerSecond, latencyP50Ms: null, latencyP95Ms: null, latencyP99Ms: null };
     }),
   });
-  const quiet = [measured('all', 90_000, 95_000, 99_000), measured('one', 120_000, 125_000, 130_000)];
-  expect(rate && findBestPresets(rate, quiet)).toEqual(new Set(['one']));
-  expect(noisyMachineWarning(quiet)).toBeNull();
+  const stableResults = [measured('all', 90_000, 95_000, 99_000), measured('one', 120_000, 125_000, 130_000)];
+  expect(rate && findBestPresets(rate, stableResults)).toEqual(new Set(['one']));
+  expect(noisyMachineWarning(stableResults)).toBeNull();
   const busy = [measured('all', 56_000, 120_000, 190_000), measured('one', 90_000, 125_000, 130_000)];
   expect(rate && findBestPresets(rate, busy)).toEqual(new Set());
   expect(noisyMachineWarning(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);

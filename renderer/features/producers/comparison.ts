@@ -173,9 +173,9 @@ export function noisyMachineWarning(results: readonly ProducerPresetBenchmarkRes
     const range = row === undefined ? null : metricRangeAcrossRounds(row, result);
     return range === null ? 0 : (range.most - range.least) / Math.max(1, result.recordsPerSecond);
   });
-  const most = Math.max(0, ...spreads);
-  if (most <= spreadMax) return null;
-  return `The machine was too busy to compare speeds: rounds of the same preset differ by ${formatPercent(most)}. Close other programs, or measure for longer.`;
+  const widestSpread = Math.max(0, ...spreads);
+  if (widestSpread <= spreadMax) return null;
+  return `The machine was too busy to compare speeds: rounds of the same preset differ by ${formatPercent(widestSpread)}. Close other programs, or measure for longer.`;
 }
 
 /**

@@ -43,7 +43,7 @@ export type Election = {
 };
 
 /** A gap of more than this between consecutive quorum events starts a new election in the list. */
-const quietMs = 3000;
+const electionGapMs = 3000;
 
 /** Returns the elections in `events`, newest first. */
 export function groupEventsIntoElections(events: readonly JournalEvent[]): readonly Election[] {
@@ -65,7 +65,7 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const isCandidacy = step.shape.type === 'state' && step.shape.look === 'stands';
     const isOver =
       current !== undefined && current.winner !== null && (isCandidacy || !belongsToElection(event, current.epoch));
-    if (current === undefined || isOver || atMs - current.lastMs > quietMs) {
+    if (current === undefined || isOver || atMs - current.lastMs > electionGapMs) {
       current = { steps: [], epoch: 0, beganEpoch: null, winner: null, followed: null, wonMs: null, lastMs: atMs };
       elections.push(current);
     }
@@ -113,8 +113,14 @@ function stepOf(event: JournalEvent): ElectionStep | null {
         shape: { type: 'message', from: entry.from, to: entry.to, look: 'ask', preVote: entry.preVote },
       };
     case 'quorum.voteAnswered': {
-      const look = entry.granted ? ('grant' as const) : ('refuse' as const);
-      const shape = { type: 'message' as const, from: entry.voter, to: entry.candidate, look, preVote: entry.preVote };
+      const style = entry.granted ? ('grant' as const) : ('refuse' as const);
+      const shape = {
+        type: 'message' as const,
+        from: entry.voter,
+        to: entry.candidate,
+        look: style,
+        preVote: entry.preVote,
+      };
       return { ...base, shape, reason: entry.granted ? null : entry.reason };
     }
     case 'quorum.prospective':

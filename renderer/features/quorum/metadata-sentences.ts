@@ -12,7 +12,7 @@ export function describeMetadataLogEntry(entry: MetadataLogEntry): string {
   const name = topic ?? shortId(fields['topicId']);
   switch (entry.type) {
     case 'LeaderChangeMessage':
-      return `Node ${text(fields['leaderId'])} became quorum leader in epoch ${entry.epoch}, with the votes of ${votes(fields)}.`;
+      return `Node ${text(fields['leaderId'])} became quorum leader in epoch ${entry.epoch}, with the votes of ${formatGrantingVoters(fields)}.`;
     case 'TopicRecord':
       return `Topic ${text(fields['name'])} was created (${text(fields['topicId'])}).`;
     case 'RemoveTopicRecord':
@@ -20,13 +20,13 @@ export function describeMetadataLogEntry(entry: MetadataLogEntry): string {
     case 'PartitionRecord':
       return `${name}-${text(fields['partitionId'])}: leader ${text(fields['leader'])}, replicas ${isrText(numbers(fields['replicas']))}.`;
     case 'PartitionChangeRecord':
-      return `${name}-${text(fields['partitionId'])}: ${partitionChange(entry)}.`;
+      return `${name}-${text(fields['partitionId'])}: ${describePartitionChange(entry)}.`;
     case 'RegisterBrokerRecord':
       return `Broker ${text(fields['brokerId'])} registered with broker epoch ${text(fields['brokerEpoch'])}${fields['fenced'] === true ? ', fenced' : ''}.`;
     case 'UnregisterBrokerRecord':
       return `Broker ${text(fields['brokerId'])} was unregistered.`;
     case 'BrokerRegistrationChangeRecord':
-      return `Broker ${text(fields['brokerId'])} ${registrationChange(fields)}.`;
+      return `Broker ${text(fields['brokerId'])} ${describeRegistrationChange(fields)}.`;
     case 'FenceBrokerRecord':
       return `Broker ${text(fields['id'])} was fenced.`;
     case 'UnfenceBrokerRecord':
@@ -34,7 +34,7 @@ export function describeMetadataLogEntry(entry: MetadataLogEntry): string {
     case 'RegisterControllerRecord':
       return `Controller ${text(fields['controllerId'])} registered.`;
     case 'ConfigRecord':
-      return configChange(fields);
+      return describeConfigChange(fields);
     case 'FeatureLevelRecord':
       return `Feature ${text(fields['name'])} is at level ${text(fields['featureLevel'])}.`;
     case 'ProducerIdsRecord':
@@ -50,7 +50,7 @@ export function describeMetadataLogEntry(entry: MetadataLogEntry): string {
   }
 }
 
-function partitionChange({ fields, before }: MetadataLogEntry): string {
+function describePartitionChange({ fields, before }: MetadataLogEntry): string {
   const parts: string[] = [];
   const leader = Number(fields['leader'] ?? noLeaderChange);
   if (leader !== noLeaderChange) {
@@ -69,7 +69,7 @@ function partitionChange({ fields, before }: MetadataLogEntry): string {
   return parts.join(', ') || 'changed';
 }
 
-function registrationChange(fields: Fields): string {
+function describeRegistrationChange(fields: Fields): string {
   const parts: string[] = [];
   if (fields['fenced'] === 1) parts.push('was fenced');
   if (fields['fenced'] === -1) parts.push('was unfenced');
@@ -77,16 +77,16 @@ function registrationChange(fields: Fields): string {
   return parts.join(' and ') || 'changed its registration';
 }
 
-function configChange(fields: Fields): string {
+function describeConfigChange(fields: Fields): string {
   const kind = fields['resourceType'] === 2 ? 'Topic' : fields['resourceType'] === 4 ? 'Broker' : 'Resource';
-  const of = text(fields['resourceName']);
-  const where = kind === 'Broker' && of === '' ? 'All brokers' : `${kind} ${of}`;
+  const resourceName = text(fields['resourceName']);
+  const resourceLabel = kind === 'Broker' && resourceName === '' ? 'All brokers' : `${kind} ${resourceName}`;
   return fields['value'] === null
-    ? `${where}: ${text(fields['name'])} was reset to its default.`
-    : `${where}: ${text(fields['name'])} = ${text(fields['value'])}.`;
+    ? `${resourceLabel}: ${text(fields['name'])} was reset to its default.`
+    : `${resourceLabel}: ${text(fields['name'])} = ${text(fields['value'])}.`;
 }
 
-function votes(fields: Fields): string {
+function formatGrantingVoters(fields: Fields): string {
   const granting = fields['grantingVoters'];
   if (!Array.isArray(granting)) return plural(0, 'node');
   return `nodes ${formatList(granting.map((each: { voterId?: unknown }) => text(each.voterId)))}`;

@@ -7,7 +7,7 @@ const request = (id: number, wallMs: number, change: Partial<RequestView> = {}):
   answered(id, { wallMs, handledMs: 10, ...change });
 
 /** The leader dies at 1000 ms. The first attempt gets no response, the second is rejected, and the third succeeds. */
-const throughElection = [
+const requestsDuringElection = [
   request(1, 900),
   request(2, 990, { state: 'lost' }),
   request(3, 1010, { api: 'Metadata', brokerId: 2, subject: '' }),
@@ -22,7 +22,7 @@ const behaviorOf = (requests: readonly RequestView[], { fromMs, toMs }: TimeRang
   analyzeClientRequests(requests, { fromMs, toMs }, findOutage(requests, fromMs, toMs));
 
 test("measures a client's attempts, back-off, stale metadata time and outage during an election", () => {
-  expect(behaviorOf(throughElection, span)).toMatchObject({
+  expect(behaviorOf(requestsDuringElection, span)).toMatchObject({
     requests: 7,
     failed: 2,
     errors: [
@@ -39,7 +39,7 @@ test("measures a client's attempts, back-off, stale metadata time and outage dur
 });
 
 test("lists a client's requests from its first failure to its next success, merging repeats", () => {
-  const { steps } = behaviorOf(throughElection, span);
+  const { steps } = behaviorOf(requestsDuringElection, span);
   expect(steps.map(({ api, brokerId, outcome, count }) => `${api} ${brokerId} ${outcome} ${count}`)).toEqual([
     'Produce 1 no response 1',
     'Metadata 2 ok 1',
@@ -47,8 +47,8 @@ test("lists a client's requests from its first failure to its next success, merg
     'Metadata 2 ok 2',
     'Produce 3 ok 1',
   ]);
-  expect(findOutage(throughElection, 1000, 1500)).toEqual({ fromMs: 990, toMs: 1320 });
-  expect(findOutage(throughElection.slice(0, 6), 1000, 1500)?.toMs).toBeNull();
+  expect(findOutage(requestsDuringElection, 1000, 1500)).toEqual({ fromMs: 990, toMs: 1320 });
+  expect(findOutage(requestsDuringElection.slice(0, 6), 1000, 1500)?.toMs).toBeNull();
 });
 
 test('the timeline draws a failure on top of a success, and draws an in-flight request up to the right edge', () => {
@@ -67,8 +67,8 @@ test('the timeline draws a failure on top of a success, and draws an in-flight r
 
 test('findOutage treats a long silence of a busy client as an outage, even without errors', () => {
   const busy = Array.from({ length: 30 }, (_, index) => request(index, index * 20 + (index < 10 ? 0 : 900)));
-  const asks = request(99, 700, { api: 'Metadata', brokerId: 2, subject: '' });
-  const requests = [...busy.slice(0, 10), asks, ...busy.slice(10)];
+  const metadataRequest = request(99, 700, { api: 'Metadata', brokerId: 2, subject: '' });
+  const requests = [...busy.slice(0, 10), metadataRequest, ...busy.slice(10)];
   expect(findOutage(requests, 100, 1500)).toEqual({ fromMs: 190, toMs: 1110 });
   expect(behaviorOf(requests, { fromMs: 100, toMs: 1500 }).steps.map(({ api }) => api)).toEqual([
     'Metadata',
@@ -77,14 +77,21 @@ test('findOutage treats a long silence of a busy client as an outage, even witho
 });
 
 test('reports no retries or recovery steps when no request failed', () => {
-  const calm = behaviorOf([request(1, 10), request(2, 30)], { fromMs: 0, toMs: 100 });
-  expect(calm).toMatchObject({ failed: 0, retries: 0, pauseMs: null, staleMs: null, steps: [], gap: { ms: 60 } });
+  const healthyBehavior = behaviorOf([request(1, 10), request(2, 30)], { fromMs: 0, toMs: 100 });
+  expect(healthyBehavior).toMatchObject({
+    failed: 0,
+    retries: 0,
+    pauseMs: null,
+    staleMs: null,
+    steps: [],
+    gap: { ms: 60 },
+  });
 });
 
 test('summarizeRequests merges interleaved requests into one line per API, broker and outcome', () => {
-  const turns = [1, 2, 1, 2, 1].map((brokerId, index) => request(index, index * 10, { brokerId }));
-  const asked = summarizeRequests([...turns, request(9, 60, { errors: [notLeaderError] })]);
-  expect(asked.map(({ brokerId, outcome, count }) => `${brokerId} ${outcome} ${count}`)).toEqual([
+  const alternatingRequests = [1, 2, 1, 2, 1].map((brokerId, index) => request(index, index * 10, { brokerId }));
+  const summary = summarizeRequests([...alternatingRequests, request(9, 60, { errors: [notLeaderError] })]);
+  expect(summary.map(({ brokerId, outcome, count }) => `${brokerId} ${outcome} ${count}`)).toEqual([
     '1 ok 3',
     '2 ok 2',
     '1 NOT_LEADER_OR_FOLLOWER 1',

@@ -67,7 +67,7 @@ const silenceMsMin = 250;
 const silencePausesMin = 4;
 
 const endOf = (request: RequestView): number => request.wallMs + requestDurationMs(request);
-const isDone = (request: RequestView): boolean => !isFailed(request) && request.state !== 'under way';
+const isSuccessful = (request: RequestView): boolean => !isFailed(request) && request.state !== 'under way';
 
 /** Analyzes the requests of one client, which must be sorted by time. */
 export function analyzeClientRequests(
@@ -75,21 +75,21 @@ export function analyzeClientRequests(
   span: TimeRange,
   outage: ClientOutage | null,
 ): ClientRequestAnalysis {
-  const within = requests.filter((each) => endOf(each) >= span.fromMs && each.wallMs <= span.toMs);
-  const failed = within.filter(isFailed);
-  const work = mainApiOf(within);
-  const pauses = pausesOf(within);
+  const requestsInSpan = requests.filter((each) => endOf(each) >= span.fromMs && each.wallMs <= span.toMs);
+  const failed = requestsInSpan.filter(isFailed);
+  const work = mainApiOf(requestsInSpan);
+  const pauses = retryDelaysOf(requestsInSpan);
   return {
-    requests: within.length,
+    requests: requestsInSpan.length,
     failed: failed.length,
     errors: countsOf(failed.map(describeRequestOutcome)),
     retries: pauses.length,
-    attemptsMax: attemptsMaxOf(within),
+    attemptsMax: attemptsMaxOf(requestsInSpan),
     pauseMs: pauses.length === 0 ? null : { median: pauses[pauses.length >> 1] ?? 0, max: pauses.at(-1) ?? 0 },
-    staleMs: staleMsOf(within, work, span.toMs),
-    gap: work === null ? null : { api: work, ms: longestGapMs(within, work, span) },
-    steps: outage === null ? [] : stepsOf(within.filter((each) => isDuring(each, outage))),
-    lanes: lanesOf(within, work, span),
+    staleMs: staleMetadataMsOf(requestsInSpan, work, span.toMs),
+    gap: work === null ? null : { api: work, ms: longestGapMs(requestsInSpan, work, span) },
+    steps: outage === null ? [] : stepsOf(requestsInSpan.filter((each) => isDuring(each, outage))),
+    lanes: lanesOf(requestsInSpan, work, span),
   };
 }
 
@@ -100,7 +100,7 @@ export function analyzeClientRequests(
 export function findOutage(requests: readonly RequestView[], fromMs: number, nowMs: number): ClientOutage | null {
   const later = requests.filter((each) => endOf(each) >= fromMs);
   const work = mainApiOf(later);
-  const successes = later.filter((each) => isDone(each) && (work === null || each.api === work));
+  const successes = later.filter((each) => isSuccessful(each) && (work === null || each.api === work));
   const times = [fromMs, ...successes.map(endOf).sort((a, b) => a - b), nowMs];
   const pauses = times.slice(1).map((toMs, index) => ({ fromMs: times[index] ?? toMs, toMs }));
   const lengths = pauses.map((pause) => pause.toMs - pause.fromMs).sort((a, b) => a - b);
@@ -134,7 +134,7 @@ function countsOf(names: readonly string[]): (readonly [string, number])[] {
 }
 
 /** Returns the delay before each retry, in ascending order. */
-function pausesOf(requests: readonly RequestView[]): number[] {
+function retryDelaysOf(requests: readonly RequestView[]): number[] {
   const byId = new Map(requests.map((each) => [each.id, each]));
   return requests
     .flatMap(({ wallMs, retryOf }) => {
@@ -150,15 +150,16 @@ function attemptsMaxOf(requests: readonly RequestView[]): number {
   return Math.max(0, ...attempts.values());
 }
 
-function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: number): number | null {
+function staleMetadataMsOf(requests: readonly RequestView[], work: string | null, toMs: number): number | null {
   let sum: number | null = null;
   let sinceMs: number | null = null;
   for (const request of requests.toSorted((a, b) => endOf(a) - endOf(b))) {
-    const isWrong = request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
-    if (isWrong) sinceMs ??= endOf(request);
+    const invalidatesMetadata =
+      request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
+    if (invalidatesMetadata) sinceMs ??= endOf(request);
     // The client's metadata is current again after a successful Metadata request. A successful produce or fetch also
     // counts, because a client can learn the new leader without a Metadata request (KIP-951).
-    else if (sinceMs !== null && isDone(request) && (request.api === 'Metadata' || request.api === work)) {
+    else if (sinceMs !== null && isSuccessful(request) && (request.api === 'Metadata' || request.api === work)) {
       sum = (sum ?? 0) + endOf(request) - sinceMs;
       sinceMs = null;
     }
@@ -167,7 +168,7 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
 }
 
 function longestGapMs(requests: readonly RequestView[], api: string, { fromMs, toMs }: TimeRange): number {
-  const ends = requests.filter((each) => each.api === api && isDone(each)).map(endOf);
+  const ends = requests.filter((each) => each.api === api && isSuccessful(each)).map(endOf);
   const times = [fromMs, ...ends.filter((end) => end > fromMs && end < toMs).sort((a, b) => a - b), toMs];
   return times.reduce((longest, time, index) => Math.max(longest, time - (times[index - 1] ?? time)), 0);
 }
@@ -201,11 +202,11 @@ export function summarizeRequests(requests: readonly RequestView[]): readonly Re
 }
 
 function lanesOf(requests: readonly RequestView[], work: string | null, span: TimeRange): readonly ClientTimelineRow[] {
-  const own = (name: string): readonly RequestView[] => requests.filter(({ api }) => api === name);
+  const requestsForApi = (name: string): readonly RequestView[] => requests.filter(({ api }) => api === name);
   const others = requests.filter(({ api }) => api !== work && api !== 'Metadata');
   return [
-    ...(work === null ? [] : [{ name: work, marks: marksOf(own(work), span) }]),
-    { name: 'Metadata', marks: marksOf(own('Metadata'), span) },
+    ...(work === null ? [] : [{ name: work, marks: marksOf(requestsForApi(work), span) }]),
+    { name: 'Metadata', marks: marksOf(requestsForApi('Metadata'), span) },
     { name: 'Others', marks: marksOf(others, span) },
   ];
 }

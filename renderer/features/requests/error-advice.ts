@@ -4,19 +4,19 @@ import type { RequestError } from '../../../main/contract/request-views.ts';
 
 export type ErrorAdvice = { readonly means: string; readonly clients: string };
 
-const newLeader = 'The client refreshes its metadata and retries with the new leader.';
-const sameAgain = 'The client waits for its back-off (retry.backoff.ms) and tries again.';
+const retriesWithNewLeader = 'The client refreshes its metadata and retries with the new leader.';
+const retriesAfterBackoff = 'The client waits for its back-off (retry.backoff.ms) and tries again.';
 const findsCoordinator = 'The client looks up the coordinator (FindCoordinator) and retries there.';
 const rejoins = 'The member rejoins the group. Until then it reads nothing.';
-const newSession = 'The client starts a new fetch session with all its partitions. Nothing is lost.';
-const toTheApplication = 'The client returns the error to the application: retrying does not help.';
+const startsNewSession = 'The client starts a new fetch session with all its partitions. Nothing is lost.';
+const returnsToApplication = 'The client returns the error to the application: retrying does not help.';
 const fatalForProducer = 'The application closes the producer and creates a new one.';
-const producerEpochIsOver =
+const staleProducerEpoch =
   'This producer’s epoch is outdated. Its transaction took longer than transaction.timeout.ms, or another producer uses the same transactional.id.';
 const abortsTransaction = 'The application aborts the transaction and begins it again.';
 
 const advice: Readonly<Record<string, readonly [means: string, clients: string]>> = {
-  NOT_LEADER_OR_FOLLOWER: ['This broker is not, or is no longer, the leader of the partition.', newLeader],
+  NOT_LEADER_OR_FOLLOWER: ['This broker is not, or is no longer, the leader of the partition.', retriesWithNewLeader],
   UNKNOWN_TOPIC_OR_PARTITION: [
     'This broker does not know the topic or partition: it was deleted, not created yet, or is too new.',
     'The client refreshes metadata until it finds the topic or times out.',
@@ -25,8 +25,11 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
     'The partition has no leader now: it is being elected, or no in-sync replica is alive.',
     'The client requests metadata again after its back-off.',
   ],
-  FENCED_LEADER_EPOCH: ['The client uses an old leader epoch.', newLeader],
-  UNKNOWN_LEADER_EPOCH: ['The client knows of a newer leader epoch than this broker, which lags behind.', sameAgain],
+  FENCED_LEADER_EPOCH: ['The client uses an old leader epoch.', retriesWithNewLeader],
+  UNKNOWN_LEADER_EPOCH: [
+    'The client knows of a newer leader epoch than this broker, which lags behind.',
+    retriesAfterBackoff,
+  ],
   REQUEST_TIMED_OUT: [
     'The request timed out. It can still succeed.',
     'The client tries again. Without idempotence records can be written twice.',
@@ -41,7 +44,7 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   ],
   NOT_COORDINATOR: ['Another broker coordinates this group or transaction now.', findsCoordinator],
   COORDINATOR_NOT_AVAILABLE: ['There is no coordinator for this group or transaction yet.', findsCoordinator],
-  COORDINATOR_LOAD_IN_PROGRESS: ['The new coordinator is still loading its state.', sameAgain],
+  COORDINATOR_LOAD_IN_PROGRESS: ['The new coordinator is still loading its state.', retriesAfterBackoff],
   UNKNOWN_MEMBER_ID: ['The group does not know this member: its session ended, or it left.', rejoins],
   ILLEGAL_GENERATION: ['The group has rebalanced: this member uses an old generation.', rejoins],
   REBALANCE_IN_PROGRESS: [
@@ -65,24 +68,27 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
     'Another member with this group.instance.id is still in the group.',
     'The consumer stops permanently. Start it again when the other member has left or its session has ended.',
   ],
-  GROUP_MAX_SIZE_REACHED: ['The group has as many members as group.max.size allows.', toTheApplication],
-  GROUP_ID_NOT_FOUND: ['There is no such group.', toTheApplication],
-  NON_EMPTY_GROUP: ['The group has members: only an empty one can be deleted.', toTheApplication],
+  GROUP_MAX_SIZE_REACHED: ['The group has as many members as group.max.size allows.', returnsToApplication],
+  GROUP_ID_NOT_FOUND: ['There is no such group.', returnsToApplication],
+  NON_EMPTY_GROUP: ['The group has members: only an empty one can be deleted.', returnsToApplication],
   INCONSISTENT_GROUP_PROTOCOL: [
     'The member shares no assignment strategy with the rest of its group.',
     'The consumer stops: give all members a common partition.assignment.strategy.',
   ],
-  UNSTABLE_OFFSET_COMMIT: ['Offsets of an open transaction are pending.', sameAgain],
+  UNSTABLE_OFFSET_COMMIT: ['Offsets of an open transaction are pending.', retriesAfterBackoff],
   OFFSET_OUT_OF_RANGE: [
     'The log does not contain this offset: retention deleted it, or it is beyond the end.',
     'The consumer applies auto.offset.reset: it moves to the earliest or latest offset, or reports an error.',
   ],
-  OFFSET_NOT_AVAILABLE: ['A new leader does not know its high watermark yet.', sameAgain],
-  FETCH_SESSION_ID_NOT_FOUND: ['The fetch session was not found: the broker restarted or evicted it.', newSession],
-  INVALID_FETCH_SESSION_EPOCH: ['The fetch session’s requests are out of sequence.', newSession],
-  FETCH_SESSION_TOPIC_ID_ERROR: ['The fetch session mixed topic ids with names.', newSession],
-  UNKNOWN_TOPIC_ID: ['This broker knows no topic with this id: it was deleted, or is too new.', newLeader],
-  INCONSISTENT_TOPIC_ID: ['The topic was deleted and created again, with another id.', newLeader],
+  OFFSET_NOT_AVAILABLE: ['A new leader does not know its high watermark yet.', retriesAfterBackoff],
+  FETCH_SESSION_ID_NOT_FOUND: [
+    'The fetch session was not found: the broker restarted or evicted it.',
+    startsNewSession,
+  ],
+  INVALID_FETCH_SESSION_EPOCH: ['The fetch session’s requests are out of sequence.', startsNewSession],
+  FETCH_SESSION_TOPIC_ID_ERROR: ['The fetch session mixed topic ids with names.', startsNewSession],
+  UNKNOWN_TOPIC_ID: ['This broker knows no topic with this id: it was deleted, or is too new.', retriesWithNewLeader],
+  INCONSISTENT_TOPIC_ID: ['The topic was deleted and created again, with another id.', retriesWithNewLeader],
   OUT_OF_ORDER_SEQUENCE_NUMBER: [
     'An earlier batch is missing in the log, so this one was rejected.',
     'The producer resends from the missing batch on. If it can’t, the send fails.',
@@ -92,41 +98,53 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
     'The producer treats it as written. This is how idempotence works.',
   ],
   UNKNOWN_PRODUCER_ID: ['The broker does not know this producer.', 'The producer restarts its sequence.'],
-  INVALID_PRODUCER_EPOCH: [producerEpochIsOver, fatalForProducer],
-  PRODUCER_FENCED: [producerEpochIsOver, fatalForProducer],
+  INVALID_PRODUCER_EPOCH: [staleProducerEpoch, fatalForProducer],
+  PRODUCER_FENCED: [staleProducerEpoch, fatalForProducer],
   INVALID_TXN_STATE: ['The transaction is not in a state that allows this.', fatalForProducer],
   INVALID_PRODUCER_ID_MAPPING: ['The transactional.id belongs to another producer id.', fatalForProducer],
-  CONCURRENT_TRANSACTIONS: ['The previous transaction is still being completed.', sameAgain],
+  CONCURRENT_TRANSACTIONS: ['The previous transaction is still being completed.', retriesAfterBackoff],
   TRANSACTION_ABORTABLE: ['The transaction can’t be committed any more.', abortsTransaction],
   MESSAGE_TOO_LARGE: [
     'The batch is larger than the topic’s max.message.bytes.',
     'The Java client splits a batch of several records; a single record fails.',
   ],
-  CORRUPT_MESSAGE: ['The batch’s checksum is wrong.', sameAgain],
-  INVALID_RECORD: ['The broker rejected the records; compacted topics need keys.', toTheApplication],
-  INVALID_TIMESTAMP: ['A timestamp differs from the broker’s clock by more than the topic allows.', toTheApplication],
+  CORRUPT_MESSAGE: ['The batch’s checksum is wrong.', retriesAfterBackoff],
+  INVALID_RECORD: ['The broker rejected the records; compacted topics need keys.', returnsToApplication],
+  INVALID_TIMESTAMP: [
+    'A timestamp differs from the broker’s clock by more than the topic allows.',
+    returnsToApplication,
+  ],
   UNSUPPORTED_VERSION: [
     'The broker does not support this version of the request.',
     'The client uses a version listed by ApiVersions, or fails.',
   ],
-  TOPIC_AUTHORIZATION_FAILED: ['The principal is not authorized for this operation on the topic.', toTheApplication],
-  GROUP_AUTHORIZATION_FAILED: ['The principal is not authorized for this operation on the group.', toTheApplication],
+  TOPIC_AUTHORIZATION_FAILED: [
+    'The principal is not authorized for this operation on the topic.',
+    returnsToApplication,
+  ],
+  GROUP_AUTHORIZATION_FAILED: [
+    'The principal is not authorized for this operation on the group.',
+    returnsToApplication,
+  ],
   CLUSTER_AUTHORIZATION_FAILED: [
     'The principal is not authorized for this operation on the cluster.',
-    toTheApplication,
+    returnsToApplication,
   ],
   TRANSACTIONAL_ID_AUTHORIZATION_FAILED: [
     'The principal is not authorized to use this transactional.id.',
-    toTheApplication,
+    returnsToApplication,
   ],
-  TOPIC_ALREADY_EXISTS: ['A topic with this name already exists.', toTheApplication],
-  INVALID_TOPIC_EXCEPTION: ['The topic name is invalid, or the topic is internal.', toTheApplication],
+  TOPIC_ALREADY_EXISTS: ['A topic with this name already exists.', returnsToApplication],
+  INVALID_TOPIC_EXCEPTION: ['The topic name is invalid, or the topic is internal.', returnsToApplication],
   NOT_CONTROLLER: [
     'Another node is the active controller.',
     'The client looks up the active controller and retries there.',
   ],
-  KAFKA_STORAGE_ERROR: ['The broker’s log directory has failed.', newLeader],
-  THROTTLING_QUOTA_EXCEEDED: ['The client exceeded its quota for creating and deleting partitions.', sameAgain],
+  KAFKA_STORAGE_ERROR: ['The broker’s log directory has failed.', retriesWithNewLeader],
+  THROTTLING_QUOTA_EXCEEDED: [
+    'The client exceeded its quota for creating and deleting partitions.',
+    retriesAfterBackoff,
+  ],
   REBOOTSTRAP_REQUIRED: [
     'The client’s metadata is too old to be used.',
     'The client starts again with its bootstrap servers.',
@@ -136,5 +154,8 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
 export function errorAdvice({ name, isRetriable, refreshesMetadata }: RequestError): ErrorAdvice {
   const known = advice[name];
   if (known !== undefined) return { means: known[0], clients: known[1] };
-  return { means: '', clients: refreshesMetadata ? newLeader : isRetriable ? sameAgain : toTheApplication };
+  return {
+    means: '',
+    clients: refreshesMetadata ? retriesWithNewLeader : isRetriable ? retriesAfterBackoff : returnsToApplication,
+  };
 }

@@ -15,7 +15,7 @@ export type EffectOfHoldingMessage = {
 type EffectsByApi = Readonly<Record<string, readonly [says: string, limit?: string]>>;
 
 /** The effect of delaying a request from a metadata quorum node, keyed by API name. */
-const voters: EffectsByApi = {
+const voterEffects: EffectsByApi = {
   Fetch: [
     'It gets neither metadata nor fetch responses from the quorum leader. After the timeout it starts an election.',
     'controller.quorum.fetch.timeout.ms',
@@ -27,7 +27,7 @@ const voters: EffectsByApi = {
   BeginQuorumEpoch: ['The receiving node does not know the new quorum leader until it discovers the leader itself.'],
 };
 
-const brokers: EffectsByApi = {
+const brokerEffects: EffectsByApi = {
   Fetch: [
     'It stops replicating from this leader, and writes with acks=all wait. If it still lacks records after the timeout, it leaves the ISR.',
     'replica.lag.time.max.ms',
@@ -43,7 +43,7 @@ const brokers: EffectsByApi = {
   AddPartitionsToTxn: ['The leader does not know yet whether the transaction is open: the producer’s batch waits.'],
 };
 
-const clients: EffectsByApi = {
+const clientEffects: EffectsByApi = {
   Produce: [
     'The producer waits for request.timeout.ms, then reconnects and resends the batch. With idempotence it is in the log once.',
   ],
@@ -71,17 +71,21 @@ const clients: EffectsByApi = {
 const defaultEffect = ['It waits for its request timeout, then closes the connection and retries.'] as const;
 
 /** The APIs whose messages the user can delay when the sender is a broker, including its metadata quorum requests. */
-export const interceptableBrokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
-export const interceptableClientApis = Object.keys(clients).sort();
+export const interceptableBrokerApis = [
+  ...new Set([...Object.keys(brokerEffects), ...Object.keys(voterEffects)]),
+].sort();
+export const interceptableClientApis = Object.keys(clientEffects).sort();
 
 export function describeEffectOfHoldingMessage(
   { api, message }: MessageHold,
   { from, clientId }: HeldMessage,
 ): EffectOfHoldingMessage {
-  const effects = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
-  const [says, limit = null] = effects[api] ?? defaultEffect;
+  const effects =
+    from === 'clients' ? clientEffects : clientId?.startsWith('raft-client-') === true ? voterEffects : brokerEffects;
+  const [effect, limit = null] = effects[api] ?? defaultEffect;
   return {
-    says: message === 'answer' ? `The broker has handled the request, but the response has not arrived. ${says}` : says,
+    says:
+      message === 'answer' ? `The broker has handled the request, but the response has not arrived. ${effect}` : effect,
     limit,
   };
 }

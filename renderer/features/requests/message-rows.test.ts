@@ -14,7 +14,7 @@ const field = (name: string, ...fields: MessageField[]): MessageField => ({
 test('expands short lists and collapses long ones by default, and toggling reverses the default', () => {
   const many = Array.from({ length: 50 }, (_, index) => field(`${index}`));
   const tree = [field('topics', field('0', field('name'))), field('partitions', ...many)];
-  const paths = (turned: string[]) => buildFieldRows(tree, new Set(turned)).map(({ path }) => path);
+  const paths = (toggled: string[]) => buildFieldRows(tree, new Set(toggled)).map(({ path }) => path);
   expect(paths([])).toEqual(['topics', 'topics/0', 'topics/0/name', 'partitions']);
   expect(paths(['topics'])).toEqual(['topics', 'partitions']);
   expect(paths(['partitions'])).toHaveLength(54);

@@ -14,7 +14,7 @@ export type FieldRow = {
 };
 
 /** Fields with more children than this start collapsed. */
-const openAtFirstMax = 12;
+const autoExpandChildrenMax = 12;
 
 /** Returns the visible rows. `toggled` holds the paths that the user toggled from their default state. */
 export function buildFieldRows(fields: readonly MessageField[], toggled: ReadonlySet<string>): readonly FieldRow[] {
@@ -22,7 +22,8 @@ export function buildFieldRows(fields: readonly MessageField[], toggled: Readonl
   const add = (list: readonly MessageField[], depth: number, before: string): void => {
     for (const field of list) {
       const path = `${before}${field.name}`;
-      const isOpen = field.fields.length === 0 ? null : field.fields.length <= openAtFirstMax !== toggled.has(path);
+      const isOpen =
+        field.fields.length === 0 ? null : field.fields.length <= autoExpandChildrenMax !== toggled.has(path);
       rows.push({ path, depth, field, isOpen });
       if (isOpen === true) add(field.fields, depth + 1, `${path}/`);
     }
@@ -44,14 +45,17 @@ export function rebuildFrameBytes({ size, bytes, gaps }: CapturedFrame, bytesMax
   const frameBytes = new Uint8Array(Math.min(size, bytesMax));
   const missing: { readonly from: number; readonly to: number }[] = [];
   let at = 0;
-  let taken = 0;
+  let readOffset = 0;
   for (let index = 0; index <= gaps.length; index += 2) {
     const gap = gaps[index] ?? size;
-    const piece = kept.subarray(taken, taken + gap - at);
+    const piece = kept.subarray(readOffset, readOffset + gap - at);
     if (at < frameBytes.length) frameBytes.set(piece.subarray(0, frameBytes.length - at), at);
-    taken += gap - at;
+    readOffset += gap - at;
     at = gap + (gaps[index + 1] ?? 0);
     if (at > gap) missing.push({ from: gap, to: at });
   }
-  return { bytes: frameBytes, isMissing: (place) => missing.some(({ from, to }) => place >= from && place < to) };
+  return {
+    bytes: frameBytes,
+    isMissing: (position) => missing.some(({ from, to }) => position >= from && position < to),
+  };
 }

@@ -235,7 +235,7 @@ it('uses the separate registry credentials of an external cluster', () => {
   expect(code('properties', 'bearer')).toContain('bearer.auth.credentials.source=STATIC_TOKEN');
   expect(code('go', 'bearer')).toContain('sr.URLs("https://one.example.com", "https://two.example.com")');
   expect(code('node', 'bearer')).toContain("Authorization: 'Bearer TOKEN'");
-  const asked = {
+  const registryLogin = {
     login: 'oauth',
     user: 'app',
     token: { url: 'https://login.example.com/token', scope: 'schemas' },
@@ -244,7 +244,10 @@ it('uses the separate registry credentials of an external cluster', () => {
   const oauth = (id: 'java' | 'python' | 'node' | 'go') =>
     generateProducerSnippet(id, {
       ...subject,
-      registry: buildRegistrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: asked }, tlsListener),
+      registry: buildRegistrySnippetOptions(
+        { external, schemaRegistryUrl, schemaRegistryLogin: registryLogin },
+        tlsListener,
+      ),
     });
   for (const id of ['java', 'python'] as const) {
     expect(oauth(id)).toMatch(/"bearer.auth.issuer.endpoint.url".*login.example.com/);

@@ -36,8 +36,8 @@ export function buildClusterDiagramState(input: ClusterDiagramInput): ClusterDia
     client: Client,
     kind: DiagramNetworkLink['kind'],
   ): Client => {
-    const own = links.filter((link) => link.kind === kind && link.peer === client.name);
-    const isDead = own.length > 0 && own.every(({ state }) => state === 'blocked' || state === 'cut');
+    const clientLinks = links.filter((link) => link.kind === kind && link.peer === client.name);
+    const isDead = clientLinks.length > 0 && clientLinks.every(({ state }) => state === 'blocked' || state === 'cut');
     return isDead && client.perSecond !== null ? { ...client, perSecond: 0 } : client;
   };
   return {

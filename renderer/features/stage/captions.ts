@@ -22,7 +22,7 @@ import {
  */
 const momentShownMs = 12_000;
 /** The minimum time without an acknowledgement before a producer is reported as blocked. */
-const blockedFromMs = 1000;
+const blockedThresholdMs = 1000;
 
 /**
  * The cluster diagram's state without its caption and links. It includes all partitions of the topic, not only those
@@ -88,10 +88,10 @@ function describeMoment(moment: ClusterDiagramMoment, input: ClusterDiagramInput
   if (moment.kind === 'truncation') return describeTruncation(events, scene);
   if (moment.kind === 'rejoin') {
     const expanded = entriesOf(events, 'partition.isrExpanded');
-    const who = capitalize(brokersText(expanded.flatMap(({ changed }) => changed)));
+    const brokerNames = capitalize(brokersText(expanded.flatMap(({ changed }) => changed)));
     if (entry.kind === 'broker.unfenced' && expanded.length === 0)
       return caption('ok', `Broker ${entry.brokerId} is sending heartbeats again, so the controller unfenced it.`);
-    return caption('ok', `${who} caught up and rejoined the ISR of ${partitionsText(scene.topic, expanded)}.`);
+    return caption('ok', `${brokerNames} caught up and rejoined the ISR of ${partitionsText(scene.topic, expanded)}.`);
   }
   if (entry.kind === 'fault.added') {
     const { fault } = entry;
@@ -140,7 +140,7 @@ function describeCut(fault: ActiveFault['fault']): string | null {
 }
 
 function describeBlocked({ producers }: Scene): string {
-  const blocked = producers.filter(({ stalledMs, perSecond }) => stalledMs >= blockedFromMs && perSecond === 0);
+  const blocked = producers.filter(({ stalledMs, perSecond }) => stalledMs >= blockedThresholdMs && perSecond === 0);
   return blocked.length === 0 ? '' : `Writes from ${formatList(blocked.map(({ name }) => name))} are blocked.`;
 }
 
@@ -162,27 +162,28 @@ function controllerBefore({ monotonicMs }: JournalEvent, input: ClusterDiagramIn
 
 function describeProcess(entry: JournalEntry, formerControllerId: number | null, scene: Scene): DiagramCaption | null {
   if (!('brokerId' in entry)) return null;
-  const who = `Broker ${entry.brokerId}`;
-  if (entry.kind === 'process.started') return caption('plain', `${who} is starting again with the log on its disk.`);
+  const brokerName = `Broker ${entry.brokerId}`;
+  if (entry.kind === 'process.started')
+    return caption('plain', `${brokerName} is starting again with the log on its disk.`);
   if (entry.kind === 'process.stopping')
-    return caption('degraded', `${who} is shutting down. Its partitions get new leaders first.`);
+    return caption('degraded', `${brokerName} is shutting down. Its partitions get new leaders first.`);
   if (entry.kind === 'process.resumed') {
     const wait = describeWait(scene);
-    return caption(wait === '' ? 'plain' : 'lost', `${who} is no longer frozen.`, describeDown(scene), wait);
+    return caption(wait === '' ? 'plain' : 'lost', `${brokerName} is no longer frozen.`, describeDown(scene), wait);
   }
   if (entry.kind === 'process.paused') {
     const frozen = scene.brokers.filter(({ process }) => process === 'paused').map(({ id }) => id);
-    const subject = frozen.length > 1 ? `${capitalize(brokersText(frozen))} are` : `${who} is`;
+    const subject = frozen.length > 1 ? `${capitalize(brokersText(frozen))} are` : `${brokerName} is`;
     const blocksCommits = scene.partitions.some(({ inSyncReplicas }) => inSyncReplicas.includes(entry.brokerId));
     const isLeader = scene.partitions.some(({ leader }) => frozen.includes(leader));
     const effect = 'New records are not copied to every in-sync replica, so they stay uncommitted.';
     return caption('frozen', `${subject} frozen.`, isLeader || !blocksCommits ? describeWait(scene) : effect);
   }
-  const what =
+  const verbPhrase =
     entry.kind === 'process.killed' ? 'was killed' : entry.kind === 'process.exited' ? 'crashed' : 'lost power';
   const fallback = 'The controller notices when its session ends.';
   const role = entry.brokerId === formerControllerId ? ', the active controller,' : '';
-  return caption('lost', `${who}${role} ${what}.`, describeWait(scene) || fallback);
+  return caption('lost', `${brokerName}${role} ${verbPhrase}.`, describeWait(scene) || fallback);
 }
 
 /** Describes what the cluster is waiting for, such as a new leader or controller. Returns '' if it is not waiting. */
@@ -225,18 +226,18 @@ function describeFailover(events: readonly JournalEvent[], { topic, producers }:
     return caption('accent', cause, change);
   }
   if (shrunk.length === 0) return caption('degraded', cause, `The leaders of ${topic} stay the same.`);
-  const who = capitalize(brokersText(shrunk.flatMap(({ changed }) => changed)));
-  return caption('degraded', cause, `${who} left the ISR of ${partitionsText(topic, shrunk)}.`);
+  const brokerNames = capitalize(brokersText(shrunk.flatMap(({ changed }) => changed)));
+  return caption('degraded', cause, `${brokerNames} left the ISR of ${partitionsText(topic, shrunk)}.`);
 }
 
 function describeTruncation(events: readonly JournalEvent[], { producers }: Scene): DiagramCaption {
   const records = entriesOf(events, 'replica.truncated').reduce((sum, { from, to }) => sum + from - to, 0);
-  const who = capitalize(brokersText(events.map(sourceBrokerOf)));
-  const what = `${who} truncated ${plural(records, 'record')} that the new leader does not have.`;
+  const brokerNames = capitalize(brokersText(events.map(sourceBrokerOf)));
+  const sentence = `${brokerNames} truncated ${plural(records, 'record')} that the new leader does not have.`;
   const lost = countLost(producers);
-  if (lost === null) return caption('degraded', what, 'Any that had been acknowledged are lost.');
-  if (lost === 0) return caption('degraded', what, 'None had been acknowledged, so nothing is lost.');
-  return caption('lost', what, `Only acknowledged records count as lost: ${formatCount(lost)} in total.`);
+  if (lost === null) return caption('degraded', sentence, 'Any that had been acknowledged are lost.');
+  if (lost === 0) return caption('degraded', sentence, 'None had been acknowledged, so nothing is lost.');
+  return caption('lost', sentence, `Only acknowledged records count as lost: ${formatCount(lost)} in total.`);
 }
 
 function countLost(producers: Scene['producers']): number | null {
@@ -249,8 +250,8 @@ function describeOutcome({ producers, topic }: Scene): DiagramCaption {
   if (lost === null) return caption('plain', 'The run is over.');
   if (lost === 0) return caption('ok', `The run is over. Every acknowledged record is in ${topic}: none was lost.`);
   const losers = producers.filter((producer) => (producer.lost ?? 0) > 0);
-  const who = formatList(losers.map(({ name, detail }) => `${name} (${detail})`));
-  return caption('lost', `The run is over. Producer ${who} lost ${plural(lost, 'acknowledged record')}.`);
+  const producerNames = formatList(losers.map(({ name, detail }) => `${name} (${detail})`));
+  return caption('lost', `The run is over. Producer ${producerNames} lost ${plural(lost, 'acknowledged record')}.`);
 }
 
 function describeState(scene: Scene): DiagramCaption {
@@ -270,14 +271,14 @@ function describeState(scene: Scene): DiagramCaption {
     return caption('degraded', `Replicas on ${brokersText(behind)} are out of sync. The others keep serving ${topic}.`);
   const followers = first.replicas.length - 1;
   const leaders = [...new Set(partitions.map(({ leader }) => leader))];
-  const who = leaders.length > 3 ? `${formatCount(leaders.length)} brokers` : capitalize(brokersText(leaders));
+  const leadersText = leaders.length > 3 ? `${formatCount(leaders.length)} brokers` : capitalize(brokersText(leaders));
   const copies =
     followers === 0
       ? 'There are no followers, so each record has one copy.'
       : 'A record is committed once every in-sync follower has copied it.';
   return caption(
     'ok',
-    `${who} ${leaders.length === 1 ? 'leads' : 'lead'} ${partitionsText(topic, partitions)}.`,
+    `${leadersText} ${leaders.length === 1 ? 'leads' : 'lead'} ${partitionsText(topic, partitions)}.`,
     copies,
   );
 }

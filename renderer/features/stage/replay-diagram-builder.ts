@@ -52,9 +52,12 @@ export class ReplayDiagramBuilder {
     // field, so assume that their logs were read unless the run failed.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
-      const own = verdict?.producers.find(({ producer }) => producer === name);
-      if (own === undefined) return undefined;
-      return { acks: own.acks, lost: !isCounted ? null : atMs >= (this.#lostAtMs.get(name) ?? 0) ? own.lost : 0 };
+      const producerResult = verdict?.producers.find(({ producer }) => producer === name);
+      if (producerResult === undefined) return undefined;
+      return {
+        acks: producerResult.acks,
+        lost: !isCounted ? null : atMs >= (this.#lostAtMs.get(name) ?? 0) ? producerResult.lost : 0,
+      };
     };
     return buildClusterDiagramState({
       ...findDrillClients({ cluster, topic, samples, marks, atMs, verdictOf }),

@@ -10,7 +10,7 @@ import type { DiagramClientEvent, DiagramConsumerGroup, ClusterDiagramInput, Dia
 type Clients = Pick<ClusterDiagramInput, 'producers' | 'groups'>;
 
 /** A drill's producer is shown as stalled once its oldest unacknowledged record has waited this long. */
-const stalledFromMs = 200;
+const stallThresholdMs = 200;
 /** A drill's rates are averaged over this many samples. */
 const averagedSamples = 4;
 /**
@@ -66,7 +66,7 @@ export function findDrillClients({
     .map(([name, sample]): DiagramProducer => {
       const verdict = verdictOf?.(name);
       const acks = sample.acks ?? verdict?.acks;
-      const wasStalled = sample.unansweredMs >= stalledFromMs;
+      const wasStalled = sample.unansweredMs >= stallThresholdMs;
       // Whether the producer has recovered since the last sample. If so, its stall is over, but its new rate is not
       // known yet.
       const hasResumed = marks.some(
@@ -88,7 +88,7 @@ export function findDrillClients({
     });
   const groups = Object.entries(latest?.groups ?? {}).flatMap(([name, { members, lag }]): DiagramConsumerGroup[] => {
     const view = cluster.groups.find(({ groupId }) => groupId === `drill-${name}`) ?? findGroup(cluster, name);
-    if (view !== undefined && view.partitions.length > 0 && !reads(view, topic)) return [];
+    if (view !== undefined && view.partitions.length > 0 && !consumesTopic(view, topic)) return [];
     const perSecond = average((each) => each.groups[name]?.consumedPerSecond);
     const detail = describeGroup(members, view?.state ?? '');
     return [{ name, groupId: view?.groupId ?? name, detail, perSecond, isEstimated: false, lag }];
@@ -98,7 +98,7 @@ export function findDrillClients({
   return {
     producers: hasOwnProducers ? producers : observed.producers,
     // Also show the topic's consumer groups that the drill did not measure, such as the group of a program under test.
-    groups: [...groups, ...observed.groups.filter(({ groupId }) => !groups.some((own) => own.groupId === groupId))],
+    groups: [...groups, ...observed.groups.filter(({ groupId }) => !groups.some((group) => group.groupId === groupId))],
   };
 }
 
@@ -133,12 +133,12 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
     });
     // Show "Other producers" only if the topic's write rate is more than twice the built-in load generator's. The two
     // rates are sampled separately, so a smaller gap may be noise.
-    const own = Math.max(workload.acknowledgedPerSecond, workload.targetPerSecond);
-    if (total !== null && total > 2 * own) producers.push(unnamed('Other producers', total - own));
+    const workloadRate = Math.max(workload.acknowledgedPerSecond, workload.targetPerSecond);
+    if (total !== null && total > 2 * workloadRate) producers.push(unnamed('Other producers', total - workloadRate));
   } else if (cluster.partitions.has(topic)) producers.push(unnamed('Producers', total));
 
   const groups = cluster.groups
-    .filter((group) => reads(group, topic))
+    .filter((group) => consumesTopic(group, topic))
     .map((group): DiagramConsumerGroup => {
       const isWorkload = hasWorkload && group.members.some(({ clientId }) => clientId === workloadClientId);
       const lags = group.partitions.filter((each) => each.topic === topic).map(({ lag }) => lag);
@@ -157,7 +157,8 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
 const findGroup = ({ groups }: ClusterModel, id: string): GroupView | undefined =>
   groups.find(({ groupId }) => groupId === id);
 
-const reads = ({ partitions }: GroupView, topic: string): boolean => partitions.some((each) => each.topic === topic);
+const consumesTopic = ({ partitions }: GroupView, topic: string): boolean =>
+  partitions.some((each) => each.topic === topic);
 
 function describeGroup(members: number, state: string): string {
   return /rebalanc|reconcil|assigning/i.test(state) ? 'rebalancing' : plural(members, 'member');

@@ -48,14 +48,17 @@ const denseHeightMin = 32;
 const rackLabelWidth = 20;
 const clientHeights = { producers: 112, groups: 94, least: 46 } as const;
 
-const clamp = (value: number, least: number, most: number): number =>
-  Math.round(Math.max(least, Math.min(most, value)));
+const clamp = (value: number, min: number, max: number): number => Math.round(Math.max(min, Math.min(max, value)));
 
 /**
- * Computes the positions of the brokers and clients in the diagram. `room` is the available height. The layout exceeds
+ * Computes the positions of the brokers and clients in the diagram. `availableHeight` is the available height. The layout exceeds
  * it only if the broker cards would otherwise be too small to read.
  */
-export function computeDiagramLayout(stage: ClusterDiagramState, width: number, room: number): DiagramLayout {
+export function computeDiagramLayout(
+  stage: ClusterDiagramState,
+  width: number,
+  availableHeight: number,
+): DiagramLayout {
   const side = clamp(width * 0.145, 116, 172);
   const left = clamp(width * 0.085, 52, 130);
   const right = clamp(width * 0.125, 80, 170);
@@ -75,9 +78,9 @@ export function computeDiagramLayout(stage: ClusterDiagramState, width: number, 
   const rackGap = hasRacks ? 10 : 0;
   const gaps = gap * (count - 1) + rackGap * (rackNames.length - 1);
   const cardWidth = brokerWidth - (hasRacks ? rackLabelWidth : 0);
-  const card = layOutCard(cardWidth, (room - top - margin - gaps) / count, stage.partitions.length);
+  const card = layOutCard(cardWidth, (availableHeight - top - margin - gaps) / count, stage.partitions.length);
   const used = card.height * count + gaps;
-  const height = Math.max(room, top + used + margin);
+  const height = Math.max(availableHeight, top + used + margin);
   const firstY = top + Math.floor((height - top - margin - used) / 2);
   const brokers = new Map(
     stage.brokers.map(({ id, rack }, index): [number, Box] => [
@@ -109,20 +112,20 @@ export function computeDiagramLayout(stage: ClusterDiagramState, width: number, 
     racks,
     brokers,
     strips: card.strips,
-    producers: stack(stage.producers, columns.producers, height, clientHeights.producers),
-    groups: stack(stage.groups, columns.groups, height, clientHeights.groups),
+    producers: layOutClients(stage.producers, columns.producers, height, clientHeights.producers),
+    groups: layOutClients(stage.groups, columns.groups, height, clientHeights.groups),
   };
 }
 
 /**
  * Arranges the replica logs inside a broker's card, in the grid that comes closest to their preferred width and height.
  */
-function layOutCard(width: number, room: number, partitions: number) {
+function layOutCard(width: number, availableHeight: number, partitions: number) {
   const count = Math.max(1, partitions);
   const grids = Array.from({ length: count }, (_, index) => {
     const columns = index + 1;
     const rows = Math.ceil(count / columns);
-    const height = Math.floor(Math.min(stripHeightMax, (room - headingHeight - 4) / rows));
+    const height = Math.floor(Math.min(stripHeightMax, (availableHeight - headingHeight - 4) / rows));
     return { columns, rows, x: 6, y: headingHeight, width: Math.floor((width - 8) / columns), height };
   }).filter(({ height }) => height >= stripHeightMin);
   const score = (grid: Box): number => Math.min(grid.height / stripHeightMax, grid.width / 300);
@@ -133,7 +136,7 @@ function layOutCard(width: number, room: number, partitions: number) {
     x: denseLayoutBrokerHeadingWidth,
     y: 3,
     width: Math.floor((width - denseLayoutBrokerHeadingWidth) / count),
-    height: clamp(Math.floor(room), denseHeightMin, 48) - 4,
+    height: clamp(Math.floor(availableHeight), denseHeightMin, 48) - 4,
   };
   const stripSize: ReplicaLogDisplaySize =
     grid.height >= 54 && grid.width >= 300 ? 'large' : grid.width >= 170 ? 'medium' : 'small';
@@ -150,12 +153,17 @@ function layOutCard(width: number, room: number, partitions: number) {
   };
 }
 
-function stack(clients: readonly { readonly name: string }[], column: Box, height: number, most: number) {
+function layOutClients(
+  clients: readonly { readonly name: string }[],
+  column: Box,
+  height: number,
+  boxHeightMax: number,
+) {
   // Reserve 16 px for the line "and N more", which counts the clients that do not fit.
-  const room = height - top - margin - 16;
-  const shown = clients.slice(0, Math.max(1, Math.floor(room / (clientHeights.least + 8))));
-  const each = clamp(room / shown.length - 8, clientHeights.least, most);
-  const step = Math.min(each + 24, Math.floor(room / shown.length));
+  const availableHeight = height - top - margin - 16;
+  const shown = clients.slice(0, Math.max(1, Math.floor(availableHeight / (clientHeights.least + 8))));
+  const each = clamp(availableHeight / shown.length - 8, clientHeights.least, boxHeightMax);
+  const step = Math.min(each + 24, Math.floor(availableHeight / shown.length));
   const y = top + Math.round((height - top - margin - step * (shown.length - 1) - each) / 2);
   return new Map(
     shown.map(({ name }, index): [string, Box] => [
@@ -182,16 +190,16 @@ export function computeLinkSvgGeometry(
     const distance = middleOf(broker) - middleOf(other);
     const ys = [...layout.brokers.values()].map(({ y }) => y);
     const reach = Math.abs(distance) / Math.max(1, Math.max(...ys) - Math.min(...ys));
-    const bulge = (layout.columns.groups.x - edge) * (0.12 + 0.78 * reach);
+    const curveOffset = (layout.columns.groups.x - edge) * (0.12 + 0.78 * reach);
     // Attach long curves nearer the middle of each broker's box, so that they arc around the short curves instead of
     // crossing them.
     const inset = Math.sign(distance) * broker.height * (0.46 - 0.32 * reach);
     const [from, to] = [middleOf(other) + inset, middleOf(broker) - inset];
     return {
-      path: `M${edge} ${from}C${edge + bulge} ${from} ${edge + bulge} ${to} ${edge} ${to}`,
+      path: `M${edge} ${from}C${edge + curveOffset} ${from} ${edge + curveOffset} ${to} ${edge} ${to}`,
       atBroker: arrow(edge, to, -1),
       atPeer: arrow(edge, from, -1),
-      middle: { x: edge + bulge * 0.75, y: (from + to) / 2 },
+      middle: { x: edge + curveOffset * 0.75, y: (from + to) / 2 },
     };
   }
   const [fromX, toX] = kind === 'produce' ? [other.x + other.width, layout.columns.brokers.x] : [other.x, edge];

@@ -25,8 +25,8 @@ const replicationWindowMs = 600;
  */
 const voteOnBusyLinkMs = 500;
 
-type Ends = Pick<DiagramNetworkLink, 'kind' | 'peer' | 'brokerId'>;
-type Traffic = Ends & { toBroker: number; fromBroker: number; isUsed: boolean; isStalled: boolean };
+type LinkEndpoints = Pick<DiagramNetworkLink, 'kind' | 'peer' | 'brokerId'>;
+type Traffic = LinkEndpoints & { toBroker: number; fromBroker: number; isUsed: boolean; isStalled: boolean };
 
 export function buildDiagramLinks(
   input: ClusterDiagramInput,
@@ -34,7 +34,7 @@ export function buildDiagramLinks(
   partitions: readonly DiagramPartition[],
 ): readonly DiagramNetworkLink[] {
   const links = new Map<string, Traffic>();
-  const linkOf = (kind: Ends['kind'], peer: Ends['peer'], brokerId: number): Traffic => {
+  const linkOf = (kind: LinkEndpoints['kind'], peer: LinkEndpoints['peer'], brokerId: number): Traffic => {
     const key = `${kind} ${peer} ${brokerId}`;
     const link = links.get(key) ?? {
       kind,
@@ -105,7 +105,7 @@ export function buildDiagramLinks(
 function finishLink(key: string, link: Traffic, facts: ClusterStateFromEvents, isVote: boolean): DiagramNetworkLink {
   const { kind, peer, brokerId } = link;
   const fault = faultOn(facts, peerToLinkEnd(link), brokerId);
-  const isAlive = responds(facts, brokerId) && (typeof peer === 'string' || responds(facts, peer));
+  const isAlive = isResponsive(facts, brokerId) && (typeof peer === 'string' || isResponsive(facts, peer));
   const flows = isAlive && fault?.state !== 'cut';
   const isBlocked = !isAlive || (link.isStalled && link.toBroker === 0);
   return {
@@ -120,7 +120,7 @@ function finishLink(key: string, link: Traffic, facts: ClusterStateFromEvents, i
   };
 }
 
-function responds({ processes }: ClusterStateFromEvents, brokerId: number): boolean {
+function isResponsive({ processes }: ClusterStateFromEvents, brokerId: number): boolean {
   return isServing({ process: processes.get(brokerId) ?? 'absent' });
 }
 
@@ -130,10 +130,11 @@ function faultOn(
   other: number,
 ): Pick<DiagramNetworkLink, 'state' | 'label'> | null {
   if (faults.length === 0) return null;
-  const there = computeLinkCondition(faults, one, other);
-  const back = computeLinkCondition(faults, other, one);
-  if (there.isCut || back.isCut) return { state: 'cut', label: there.isCut && back.isCut ? 'cut' : 'cut one way' };
-  const [fault] = [...linkConditionToFaults(there), ...linkConditionToFaults(back)];
+  const forward = computeLinkCondition(faults, one, other);
+  const reverse = computeLinkCondition(faults, other, one);
+  if (forward.isCut || reverse.isCut)
+    return { state: 'cut', label: forward.isCut && reverse.isCut ? 'cut' : 'cut one way' };
+  const [fault] = [...linkConditionToFaults(forward), ...linkConditionToFaults(reverse)];
   return fault === undefined ? null : { state: 'slow', label: formatNetworkFaultLabel(fault) };
 }
 
@@ -144,7 +145,7 @@ function trafficShares(
   partitions: readonly DiagramPartition[],
 ): number[] {
   const views = input.cluster.partitions.get(input.topic) ?? [];
-  const served = partitions.map(({ leader }) => (responds(facts, leader) ? 1 : 0));
+  const served = partitions.map(({ leader }) => (isResponsive(facts, leader) ? 1 : 0));
   const rates = served.map((isServed, index) => isServed * (views[index]?.messagesInPerSecond ?? 0));
   const weights: readonly number[] = rates.some((rate) => rate > 0) ? rates : served;
   const total = weights.reduce((sum, weight) => sum + weight, 0);
@@ -162,15 +163,15 @@ function replicationRates(
   const seconds = (cluster.facts.monotonicMs - before.facts.monotonicMs) / 1000;
   const samples = [cluster, before].map(({ partitions }) => partitions.get(topic));
   return (index, { partition, leaderEpoch }, brokerId) => {
-    const [now = null, then = null] = samples.map(
+    const [now = null, previous = null] = samples.map(
       (partitions) => partitions?.[index]?.replicas.find((replica) => replica.brokerId === brokerId)?.logEndOffset,
     );
-    if (now === null || then === null || seconds <= 0) return 0;
+    if (now === null || previous === null || seconds <= 0) return 0;
     // After a recent election, count only the records written in the new leader's epoch. The follower fetched earlier
     // records from the old leader, so they are not traffic from the new one.
     const history = facts.partitions.get(partition);
     const isNewLeader = (history?.election?.atMs ?? -Infinity) > before.facts.monotonicMs - replicationWindowMs;
-    const from = isNewLeader ? Math.max(then, history?.epochStarts.get(leaderEpoch) ?? now) : then;
+    const from = isNewLeader ? Math.max(previous, history?.epochStarts.get(leaderEpoch) ?? now) : previous;
     return Math.max(0, now - from) / seconds;
   };
 }
@@ -187,8 +188,8 @@ function produceTarget(
 ): number {
   const election = facts.partitions.get(partition)?.election ?? null;
   if (election === null || stalledMs === 0 || election.atMs < nowMs - stalledMs) return leader;
-  const own = marks.filter(({ client }) => client === name);
-  const hasFound = own.some(
+  const clientMarks = marks.filter(({ client }) => client === name);
+  const hasFound = clientMarks.some(
     (mark) =>
       (mark.kind === 'leader' || mark.kind === 'recovered') &&
       mark.partition === `${topic}-${partition}` &&

@@ -71,16 +71,16 @@ export function planReassignments(
     partition: each.partition,
     replicas: replicaBrokerIds(each),
   }));
-  const up = brokers.filter(isBrokerUp).map(({ id, rack }): BrokerWithRack => ({ id, rack }));
+  const liveBrokers = brokers.filter(isBrokerUp).map(({ id, rack }): BrokerWithRack => ({ id, rack }));
   const asPlan = (moves: readonly PartitionPlacement[]): ReassignmentPlan =>
     new Map(moves.map(({ topic, partition, replicas }) => [partitionName(topic, partition), replicas]));
   switch (goal.kind) {
     case 'even':
-      return { plan: asPlan(planBalancedReplicas(placed, up)), stuck: [] };
+      return { plan: asPlan(planBalancedReplicas(placed, liveBrokers)), stuck: [] };
     case 'factor':
-      return { plan: asPlan(planReplicationFactorChange(placed, goal.factor, up)), stuck: [] };
+      return { plan: asPlan(planReplicationFactorChange(placed, goal.factor, liveBrokers)), stuck: [] };
     case 'empty': {
-      const others = up.filter(({ id }) => id !== goal.brokerId);
+      const others = liveBrokers.filter(({ id }) => id !== goal.brokerId);
       const { moves, stuck } = planBrokerRemoval(placed, goal.brokerId, others);
       return { plan: asPlan(moves), stuck: stuck.map(({ topic, partition }) => partitionName(topic, partition)) };
     }

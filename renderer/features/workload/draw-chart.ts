@@ -21,7 +21,7 @@ export type WorkloadChartData = {
 
 const axisHeight = 14;
 /** Samples further apart than this are not connected, because nothing was reported between them. */
-const joinMs = 2_500;
+const sampleGapMsMax = 2_500;
 
 export function drawChart(
   context: CanvasRenderingContext2D,
@@ -31,7 +31,7 @@ export function drawChart(
 ): void {
   const plotHeight = height - axisHeight;
   const x = (atMs: number): number => width - ((chart.nowMs - atMs) / chart.spanMs) * width;
-  const ceiling = roundedAxisMaximum(highest(chart));
+  const ceiling = roundedAxisMaximum(highestValue(chart));
   const y = (value: number): number => plotHeight - (value / ceiling) * (plotHeight - 12);
 
   context.clearRect(0, 0, width, height);
@@ -45,11 +45,11 @@ export function drawChart(
   for (const mark of chart.marks) drawMark(context, x(mark.atMs), plotHeight, mark, chart.look);
 }
 
-function highest({ history }: WorkloadChartData): number {
-  let most = 1;
+function highestValue({ history }: WorkloadChartData): number {
+  let max = 1;
   for (let index = 0; index < history.count; index++)
-    most = Math.max(most, history.acknowledged(index), history.consumed(index));
-  return most;
+    max = Math.max(max, history.acknowledged(index), history.consumed(index));
+  return max;
 }
 
 /** Returns a round axis maximum at least 10 % above `value`: 1, 1.5, 2, 3, 5 or 7.5 times a power of ten. */
@@ -94,7 +94,7 @@ function drawGap(
   from: number,
   until: number,
   plotHeight: number,
-  look: ChartTheme,
+  theme: ChartTheme,
 ): void {
   if (until <= 0) return;
   const width = Math.max(2, until - from);
@@ -102,9 +102,9 @@ function drawGap(
   context.beginPath();
   context.rect(from, 0, width, plotHeight);
   context.clip();
-  context.fillStyle = look.lostSoft;
+  context.fillStyle = theme.lostSoft;
   context.fillRect(from, 0, width, plotHeight);
-  context.strokeStyle = look.lost;
+  context.strokeStyle = theme.lost;
   context.globalAlpha = 0.5;
   context.beginPath();
   for (let offset = from - plotHeight; offset < from + width; offset += 6) {
@@ -113,7 +113,7 @@ function drawGap(
   }
   context.stroke();
   context.restore();
-  context.fillStyle = look.lost;
+  context.fillStyle = theme.lost;
   context.fillRect(from, plotHeight - 2, width, 2);
 }
 
@@ -130,7 +130,7 @@ function drawArea(
   let last: number | null = null;
   for (let index = 0; index < history.count; index++) {
     const at = history.atMs(index);
-    if (last === null || at - last > joinMs) {
+    if (last === null || at - last > sampleGapMsMax) {
       if (last !== null) context.lineTo(x(last), plotHeight);
       context.moveTo(x(at), plotHeight);
     }
@@ -159,7 +159,7 @@ function drawLine(
   let last: number | null = null;
   for (let index = 0; index < history.count; index++) {
     const at = history.atMs(index);
-    if (last === null || at - last > joinMs) context.moveTo(x(at), y(valueAt(index)));
+    if (last === null || at - last > sampleGapMsMax) context.moveTo(x(at), y(valueAt(index)));
     else context.lineTo(x(at), y(valueAt(index)));
     last = at;
   }
@@ -172,10 +172,10 @@ function drawMark(
   x: number,
   plotHeight: number,
   mark: ChartMarker,
-  look: ChartTheme,
+  theme: ChartTheme,
 ): void {
   if (x < 0) return;
-  context.strokeStyle = context.fillStyle = mark.tone === 'bad' ? look.lost : look.ok;
+  context.strokeStyle = context.fillStyle = mark.tone === 'bad' ? theme.lost : theme.ok;
   context.lineWidth = 1;
   context.setLineDash(mark.tone === 'bad' ? [] : [2, 2]);
   context.beginPath();

@@ -40,7 +40,7 @@ export type ConfigImportResult = {
 /** The text of a configuration, and the files that were chosen along with it, keyed by file name. */
 type ConfigSource = { readonly text: string; readonly files: ReadonlyMap<string, Uint8Array> };
 
-const nothingImported: ConfigImportResult = { filled: '', left: [], unused: [], profiles: [], profile: null };
+const emptyImportResult: ConfigImportResult = { filled: '', left: [], unused: [], profiles: [], profile: null };
 
 export class ConnectionDraft {
   readonly before: ExternalSettings | null;
@@ -211,7 +211,7 @@ export class ConnectionDraft {
       if (await this.#import({ text: decodeTextFile(bytes), files: others })) return;
     }
     const left = [`${formatList([...read.keys()])}: not the configuration of a Kafka client.`];
-    this.taken = { ...nothingImported, left };
+    this.taken = { ...emptyImportResult, left };
   }
 
   async #import(source: ConfigSource, profile?: string): Promise<boolean> {
@@ -225,7 +225,7 @@ export class ConnectionDraft {
       this.#configSource = source;
       const { profiles, message } = error;
       const left = profiles.length > 0 ? [] : [`The configuration can’t be used: ${message}.`];
-      this.taken = { ...nothingImported, left, profiles };
+      this.taken = { ...emptyImportResult, left, profiles };
     }
     return true;
   }
@@ -253,12 +253,12 @@ export class ConnectionDraft {
     }
     const skipped = [...files.keys()].filter((name) => /\.(?:ya?ml|properties|json|env|conf)$/.test(name));
     const left = skipped.length === 0 ? [] : [`One configuration is read at a time. Not read: ${formatList(skipped)}.`];
-    const what = [config.bootstrap, config.protocol, config.mechanism].filter((each) => each !== null);
+    const filledValues = [config.bootstrap, config.protocol, config.mechanism].filter((each) => each !== null);
     const { registry } = config;
-    const isRegistryAlone = registry !== null && what.length === 0 && config.user === null;
+    const isRegistryAlone = registry !== null && filledValues.length === 0 && config.user === null;
     if (!isRegistryAlone) await this.#applyClusterConfig(config, files, left);
     if (registry !== null) {
-      what.push(`schema registry ${registry.url}`);
+      filledValues.push(`schema registry ${registry.url}`);
       const draft = this.registry;
       draft.applyConfig(registry);
       const { trustStore = null, keyStore = null } = registry.certificates ?? {};
@@ -272,7 +272,7 @@ export class ConnectionDraft {
     left.push(...config.unsupported.map((each) => `Not supported: ${each}.`));
     const from = profile === null ? 'the configuration' : `profile ${profile}`;
     const defaults = config.defaults.length === 0 ? '' : ` Defaults were used for ${formatList(config.defaults)}.`;
-    const filled = what.length === 0 ? '' : `Filled in from ${from}: ${formatList(what)}.${defaults}`;
+    const filled = filledValues.length === 0 ? '' : `Filled in from ${from}: ${formatList(filledValues)}.${defaults}`;
     this.taken = { filled, left, unused, profiles, profile };
   }
 

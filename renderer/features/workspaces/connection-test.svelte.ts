@@ -22,20 +22,20 @@ export class ConnectionTestRunner {
   }
 
   async run(connection: InputOf<'workspaces.testConnection'>): Promise<void> {
-    const own = ++this.#current;
+    const runId = ++this.#current;
     Object.assign(this, { steps: [], report: null, refusal: null, running: true });
     try {
       const { testId } = await this.#request('workspaces.testConnection', connection);
-      while (own === this.#current && this.report === null) {
+      while (runId === this.#current && this.report === null) {
         const { steps, report } = await this.#request('workspaces.testProgress', { testId, seen: this.steps.length });
-        if (own !== this.#current) return;
+        if (runId !== this.#current) return;
         this.steps = [...this.steps, ...steps];
         this.report = report;
       }
     } catch (error) {
-      if (own === this.#current) this.refusal = toDisplayableError(error);
+      if (runId === this.#current) this.refusal = toDisplayableError(error);
     } finally {
-      if (own === this.#current) this.running = false;
+      if (runId === this.#current) this.running = false;
     }
   }
 

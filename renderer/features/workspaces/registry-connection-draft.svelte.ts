@@ -118,10 +118,10 @@ export class RegistryConnectionDraft {
    * registry settings.
    */
   choose(shared: SharedRegistry | null): void {
-    const isOurs = shared !== null && shared.settings.name === this.#before?.name;
-    this.joined = isOurs ? null : shared;
-    this.name = (isOurs && shared.settings.name) || '';
-    if (isOurs && this.#before !== undefined) this.#fill(this.#before);
+    const isSavedRegistry = shared !== null && shared.settings.name === this.#before?.name;
+    this.joined = isSavedRegistry ? null : shared;
+    this.name = (isSavedRegistry && shared.settings.name) || '';
+    if (isSavedRegistry && this.#before !== undefined) this.#fill(this.#before);
   }
 
   /** Sets the address, moving any credentials embedded in the URL to the user and password fields. */

@@ -58,7 +58,7 @@ export async function startApacheKafka(jars: string, options: ClusterOptions): P
 
   const stop = async (): Promise<void> => {
     // The data is deleted next, so skip the controlled shutdown.
-    await Promise.all(members.map((member) => end(member)));
+    await Promise.all(members.map((member) => killMember(member)));
     process.off('exit', killAll);
     rmSync(directory, { recursive: true, force: true });
   };
@@ -67,9 +67,9 @@ export async function startApacheKafka(jars: string, options: ClusterOptions): P
     await Promise.all(members.map((member) => format(jars, member)));
     const formatMs = performance.now() - formatStartedMs;
     const startedMs = performance.now();
-    for (const member of members) run(jars, heap, member);
+    for (const member of members) startMember(jars, heap, member);
     const bootstrap = members.map((member) => `${member.host}:${member.port}`).join(',');
-    await ready(members);
+    await waitUntilReady(members);
     const startMs = performance.now() - startedMs;
     const member = (id: number): Member => {
       const found = members.find((each) => each.id === id);
@@ -88,9 +88,9 @@ export async function startApacheKafka(jars: string, options: ClusterOptions): P
       formatMs,
       brokerPids,
       pids: () => [...brokerPids().values()],
-      kill: (id) => end(member(id)),
+      kill: (id) => killMember(member(id)),
       start: (id) => {
-        run(jars, heap, member(id));
+        startMember(jars, heap, member(id));
         return Promise.resolve();
       },
       stop,
@@ -141,7 +141,7 @@ function loginSettings(users: Readonly<Record<string, string>>): Record<string, 
   };
 }
 
-function java(jars: string, directory: string, args: readonly string[]): ChildProcess {
+function spawnJava(jars: string, directory: string, args: readonly string[]): ChildProcess {
   const output = openSync(join(directory, 'output.log'), 'a');
   return spawn('java', ['-cp', `${jars}/*`, ...args], { stdio: ['ignore', output, output] });
 }
@@ -149,7 +149,7 @@ function java(jars: string, directory: string, args: readonly string[]): ChildPr
 async function format(jars: string, { directory }: Member): Promise<void> {
   const clusterId = 'highwaterBenchmarks000';
   const properties = join(directory, 'server.properties');
-  const tool = java(jars, directory, ['kafka.tools.StorageTool', 'format', '-t', clusterId, '-c', properties]);
+  const tool = spawnJava(jars, directory, ['kafka.tools.StorageTool', 'format', '-t', clusterId, '-c', properties]);
   const code = await new Promise<number | null>((resolve, reject) => {
     tool.on('exit', resolve);
     tool.on('error', reject);
@@ -157,21 +157,21 @@ async function format(jars: string, { directory }: Member): Promise<void> {
   if (code !== 0) throw new Error(`StorageTool ended with code ${code}`);
 }
 
-function run(jars: string, heap: readonly string[], member: Member): void {
+function startMember(jars: string, heap: readonly string[], member: Member): void {
   const args = [...heap, ...performanceOptions, 'kafka.Kafka', join(member.directory, 'server.properties')];
-  member.process = java(jars, member.directory, args);
+  member.process = spawnJava(jars, member.directory, args);
 }
 
-async function end(member: Member): Promise<void> {
+async function killMember(member: Member): Promise<void> {
   const child = member.process;
   if (child?.pid === undefined || child.exitCode !== null) return;
-  const gone = new Promise((resolve) => child.once('exit', resolve));
+  const exited = new Promise((resolve) => child.once('exit', resolve));
   await killAndWait(child.pid);
-  await gone;
+  await exited;
   member.process = null;
 }
 
-async function ready(members: readonly Member[]): Promise<void> {
+async function waitUntilReady(members: readonly Member[]): Promise<void> {
   for (const member of members) {
     await pollUntil(`node ${member.id} to see all`, 90_000, async () => {
       if (member.process?.exitCode !== null) throw new Error(`node ${member.id} ended`);

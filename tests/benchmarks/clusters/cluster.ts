@@ -87,9 +87,9 @@ export async function findFreePorts(count: number): Promise<number[]> {
 
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Polls until the result is not null. `what` describes the awaited condition in the timeout error. */
+/** Polls until the result is not null. `description` describes the awaited condition in the timeout error. */
 export async function pollUntil<T>(
-  what: string,
+  description: string,
   timeoutMs: number,
   check: () => Promise<T | null>,
   everyMs = 20,
@@ -98,7 +98,7 @@ export async function pollUntil<T>(
   for (;;) {
     const result = await check();
     if (result !== null) return result;
-    if (performance.now() > deadlineMs) throw new Error(`not within ${timeoutMs} ms: ${what}`);
+    if (performance.now() > deadlineMs) throw new Error(`not within ${timeoutMs} ms: ${description}`);
     await pause(everyMs);
   }
 }

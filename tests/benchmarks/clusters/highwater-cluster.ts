@@ -86,23 +86,23 @@ export async function startHighwater(
       pids.delete(id);
     },
     start: async (id) => {
-      const commandOutput = await command(cli, ['broker', 'start', String(id), '--data', ready.dataDir, '--json']);
+      const commandOutput = await runCli(cli, ['broker', 'start', String(id), '--data', ready.dataDir, '--json']);
       const pid = pidIn(commandOutput, id) ?? (await pidFromStatus(cli, ready.dataDir, id));
       pids.set(id, pid);
     },
     stop: async () => {
       process.off('exit', onExit);
       if (supervisor.exitCode !== null) return;
-      const gone = new Promise((resolve) => supervisor.once('exit', resolve));
+      const exited = new Promise((resolve) => supervisor.once('exit', resolve));
       supervisor.kill('SIGTERM');
-      await gone;
+      await exited;
       const left = [...pids.values()].filter(isProcessAlive);
       if (left.length > 0) throw new Error(`processes ${left.join(', ')} outlived highwater up`);
     },
   };
 }
 
-function command(cli: string, args: readonly string[]): Promise<string> {
+function runCli(cli: string, args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     // Remove the output limit, because the status of 10,000 partitions exceeds execFile's default buffer of 1 MB.
     const options = { maxBuffer: Number.POSITIVE_INFINITY };
@@ -120,7 +120,7 @@ function pidIn(commandOutput: string, id: number): number | null {
 
 function pidFromStatus(cli: string, dataDir: string, id: number): Promise<number> {
   return pollUntil(`the process of broker ${id}`, 10_000, async () => {
-    const status = await command(cli, ['status', '--json', '--data', dataDir]);
+    const status = await runCli(cli, ['status', '--json', '--data', dataDir]);
     const { brokers } = JSON.parse(status) as { readonly brokers: readonly (BrokerLine & { alive: boolean })[] };
     return brokers.find((each) => each.id === id && each.alive)?.pid ?? null;
   });

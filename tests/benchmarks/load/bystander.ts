@@ -6,7 +6,7 @@ import { encodeRequest } from '../../../main/wire/protocol/headers.ts';
 import { metadataApi } from '../../../main/wire/protocol/messages/metadata.ts';
 import { pause, type NodeAddress } from '../clusters/cluster.ts';
 
-const everyMs = 5;
+const pollIntervalMs = 5;
 
 /**
  * Returns the longest time that any node took to answer a Metadata request while `work` ran. If a broker dies, the
@@ -18,25 +18,25 @@ export async function measureLongestResponseWaitMs(
 ): Promise<number> {
   let isOver = false;
   const done = work().finally(() => (isOver = true));
-  const waits = await Promise.all(nodes.map((node) => longestAt(node, () => isOver)));
+  const waits = await Promise.all(nodes.map((node) => measureLongestWaitMs(node, () => isOver)));
   await done;
   return Math.max(...waits);
 }
 
-async function longestAt(node: NodeAddress, isOver: () => boolean): Promise<number> {
+async function measureLongestWaitMs(node: NodeAddress, isOver: () => boolean): Promise<number> {
   const socket = await openSocket(node);
   const header = { correlationId: 1, clientId: 'bystander' };
   const request = Buffer.concat(encodeRequest(metadataApi, 12, header, { topics: [] }).chunks);
   let longestMs = 0;
   while (!isOver() && !socket.destroyed) {
     const sentMs = performance.now();
-    const isAnswered = await new Promise<boolean>((resolve) => {
+    const hasResponded = await new Promise<boolean>((resolve) => {
       socket.once('data', () => resolve(true)).once('close', () => resolve(false));
       socket.write(request);
     });
     socket.removeAllListeners('close');
-    if (isAnswered) longestMs = Math.max(longestMs, performance.now() - sentMs);
-    await pause(everyMs);
+    if (hasResponded) longestMs = Math.max(longestMs, performance.now() - sentMs);
+    await pause(pollIntervalMs);
   }
   socket.destroy();
   return longestMs;

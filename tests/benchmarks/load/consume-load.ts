@@ -30,8 +30,13 @@ export async function consumeAllPartitions(
   try {
     const counts = await Promise.all(
       [...connections].map(([node, connection]) => {
-        const led = view.partitions.filter(({ leaderId }) => leaderId === node.id);
-        return readAll(connection, view.topicId, new Map(led.map(({ partitionIndex }) => [partitionIndex, 0])), ends);
+        const ledPartitions = view.partitions.filter(({ leaderId }) => leaderId === node.id);
+        return readAll(
+          connection,
+          view.topicId,
+          new Map(ledPartitions.map(({ partitionIndex }) => [partitionIndex, 0])),
+          ends,
+        );
       }),
     );
     return { records: counts.reduce((sum, each) => sum + each, 0), seconds: (performance.now() - startedMs) / 1000 };

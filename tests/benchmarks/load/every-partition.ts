@@ -32,9 +32,9 @@ export async function writeToEveryPartition(
     if (view === null) return null;
     const left = view.partitions.filter(({ partitionIndex }) => !acknowledged.has(`${name}-${partitionIndex}`));
     const toLeader = async (node: NodeAddress): Promise<void> => {
-      const led = left.filter(({ leaderId }) => leaderId === node.id);
-      if (led.length === 0) return;
-      const partitionData = led.map(({ partitionIndex }) => ({ index: partitionIndex, records }));
+      const ledPartitions = left.filter(({ leaderId }) => leaderId === node.id);
+      if (ledPartitions.length === 0) return;
+      const partitionData = ledPartitions.map(({ partitionIndex }) => ({ index: partitionIndex, records }));
       const topicData = [{ name, topicId: view.topicId, partitionData }];
       // Ignore failures and timeouts. The next poll retries the remaining partitions.
       const client = await clientOf(node).catch(() => null);

@@ -37,9 +37,11 @@ async function runTool(
   options: readonly string[],
 ): Promise<string> {
   const java = ['-Xmx512m', '-Duser.language=en', '-cp', `${target.jars}/*`, `org.apache.kafka.tools.${name}`];
-  const where = ['--bootstrap-server', target.bootstrap, '--topic', target.topic];
+  const targetArgs = ['--bootstrap-server', target.bootstrap, '--topic', target.topic];
   const load = ['--num-records', String(records), '--record-size', String(perfTestRecordSize)];
-  const { stdout } = await promisify(execFile)('java', [...java, ...where, ...load, ...options], { timeout: 600_000 });
+  const { stdout } = await promisify(execFile)('java', [...java, ...targetArgs, ...load, ...options], {
+    timeout: 600_000,
+  });
   return stdout;
 }
 

@@ -58,12 +58,12 @@ export async function runSteadyLoad({
   try {
     await new Promise<void>((resolve, reject) => {
       let next = 0;
-      let answered = 0;
+      let responseCount = 0;
       const metronome = startPreciseTicker(requests, 1000 / perSecond, () => {
         if (next === requests) return;
         sendOne(next++).then(
           () => {
-            if (++answered < requests) return;
+            if (++responseCount < requests) return;
             metronome.stop();
             resolve();
           },

@@ -11,10 +11,10 @@ import { median } from './figures.ts';
 
 const responseBytes = 1024 * 1024;
 const responsesPerRun = 250;
-const turns = 7;
+const runsPerVariant = 7;
 const inFlight = 4;
 
-class Uncounted extends ResponseMemoryLimiter {
+class NoopLimiter extends ResponseMemoryLimiter {
   override get recordBudgetBytes(): number {
     return Infinity;
   }
@@ -29,16 +29,16 @@ export async function measureResponseLimiterOverhead(): Promise<{
 }> {
   const bounded: number[] = [];
   const unbounded: number[] = [];
-  for (let turn = 0; turn < turns * 2; turn++) {
-    const isBounded = turn % 2 === 0;
-    const cost = await costOf(isBounded ? new ResponseMemoryLimiter() : new Uncounted());
+  for (let run = 0; run < runsPerVariant * 2; run++) {
+    const isBounded = run % 2 === 0;
+    const cost = await measureCpuCost(isBounded ? new ResponseMemoryLimiter() : new NoopLimiter());
     // Discard the first run of each variant as warm-up.
-    if (turn >= 2) (isBounded ? bounded : unbounded).push(cost);
+    if (run >= 2) (isBounded ? bounded : unbounded).push(cost);
   }
   return { bounded: median(bounded), unbounded: median(unbounded) };
 }
 
-async function costOf(answers: ResponseMemoryLimiter): Promise<number> {
+async function measureCpuCost(limiter: ResponseMemoryLimiter): Promise<number> {
   const { clock, network } = nodeRuntime();
   const records = Buffer.alloc(responseBytes);
   const body = { responses: [{ partitions: [{ partitionIndex: 0, records }] }] };
@@ -48,16 +48,16 @@ async function costOf(answers: ResponseMemoryLimiter): Promise<number> {
     host: '127.0.0.1',
     port: 0,
     listener: 'client',
-    answers,
+    answers: limiter,
     onProblem: ({ message }) => {
       throw new Error(message);
     },
     routes: [defineRoute(fetchApi, {}, () => body)],
   });
   await server.listen();
-  const where = { host: '127.0.0.1', port: server.port, clientId: 'bounds' };
+  const clientOptions = { host: '127.0.0.1', port: server.port, clientId: 'bounds' };
   const clients = await Promise.all(
-    Array.from({ length: inFlight }, () => RpcClient.connect({ clock, network, ...where })),
+    Array.from({ length: inFlight }, () => RpcClient.connect({ clock, network, ...clientOptions })),
   );
   const before = process.cpuUsage();
   await Promise.all(

@@ -79,7 +79,7 @@ async function runPass(context: BenchmarkContext): Promise<Pass> {
 
 function isWarm(passes: readonly Pass[]): boolean {
   if (passes.length <= steadyPassCount) return false;
-  const bestOf = (some: readonly Pass[]): number => Math.min(...some.map(overallCost));
+  const bestOf = (subset: readonly Pass[]): number => Math.min(...subset.map(overallCost));
   return bestOf(passes.slice(-steadyPassCount)) > (1 - improvementMin) * bestOf(passes.slice(0, -steadyPassCount));
 }
 

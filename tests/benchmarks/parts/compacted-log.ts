@@ -9,7 +9,7 @@ import { pollUntil, type NodeAddress } from '../clusters/cluster.ts';
 import { connectClient } from '../observer.ts';
 import type { BenchmarkContext } from './figures.ts';
 
-const patienceMs = 120_000;
+const timeoutMs = 120_000;
 const keys = 2000;
 const batches = 200;
 const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '8388608', 'min.cleanable.dirty.ratio': '0.01' };
@@ -49,7 +49,7 @@ export class CompactedTopicFixture {
       if (errorCode !== 0) throw new Error(`Produce: ${errorName(errorCode)}`);
     }
     const isShrunk = async (): Promise<true | null> => ((await this.#sizeBytes()) < writtenBytes / 3 ? true : null);
-    await pollUntil('a compacted log', patienceMs, isShrunk, 100);
+    await pollUntil('a compacted log', timeoutMs, isShrunk, 100);
   }
 
   close(): void {

@@ -9,7 +9,7 @@ import { connectClient } from '../observer.ts';
 import { readCpuSeconds } from '../processes.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
-const shrunk: BenchmarkMetric = {
+const compactionTime: BenchmarkMetric = {
   key: 'compaction-time',
   title: '87 MB written and compacted',
   unit: 's',
@@ -28,7 +28,7 @@ export const compactionBenchmark: Benchmark = {
   name: 'compaction',
   report: 'upkeep',
   profile: 'kafka',
-  figures: [shrunk, cpu],
+  figures: [compactionTime, cpu],
   run: async (input) => {
     await lowerCleanerBackoff(input);
     const log = await CompactedTopicFixture.create(input, 'compaction');
@@ -38,7 +38,7 @@ export const compactionBenchmark: Benchmark = {
       const usedBefore = readCpuSeconds(pids);
       const startedMs = performance.now();
       await log.fillAndShrink();
-      input.recordSample(shrunk, (performance.now() - startedMs) / 1000);
+      input.recordSample(compactionTime, (performance.now() - startedMs) / 1000);
       input.recordSample(cpu, readCpuSeconds(pids) - usedBefore);
     } finally {
       log.close();

@@ -15,11 +15,11 @@ const newLeader = figure('leader-killed-leader', 'leader killed: until a new one
 const leaderAck = figure('leader-killed-ack', 'leader killed: until acks=all succeeds');
 const newController = figure('controller-killed-controller', 'controller killed: until a new one is active');
 const otherAck = figure('controller-killed-ack', 'controller killed: until acks=all succeeds elsewhere');
-const back = figure('restart-in-sync', 'restart: until back in every ISR');
+const backInSync = figure('restart-in-sync', 'restart: until back in every ISR');
 
 const topic = 'failover';
 const partitionCount = 12;
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 const pollMs = 10;
 /** Time for the previous round's caches, sessions and elections to settle. */
 const settleMs = 3_000;
@@ -27,24 +27,24 @@ const settleMs = 3_000;
 export const failoverBenchmark: Benchmark = {
   name: 'failover',
   profile: 'laptop',
-  figures: [newLeader, leaderAck, newController, otherAck, back],
+  figures: [newLeader, leaderAck, newController, otherAck, backInSync],
   run: async (input) => {
     await input.observer.createTopic(topic, partitionCount);
     for (let n = 0; n < input.options.failovers; n++) {
-      await round(input, 'leader');
-      await round(input, 'controller');
+      await runRound(input, 'leader');
+      await runRound(input, 'controller');
     }
   },
 };
 
-async function round(
-  { cluster, recordSample: note, log: say }: BenchmarkContext,
+async function runRound(
+  { cluster, recordSample: note, log }: BenchmarkContext,
   victimIs: 'leader' | 'controller',
 ): Promise<void> {
   const before = new ClusterObserver(cluster.nodes);
   const view = await before.untilInSync(topic);
   await pause(settleMs);
-  const controller = await pollUntil('a controller', patienceMs, () => findActiveController(cluster.nodes));
+  const controller = await pollUntil('a controller', timeoutMs, () => findActiveController(cluster.nodes));
   before.close();
   const isController = (id: number): boolean => id === controller.id;
   // Watch a partition whose leader is not the active controller, so that either of them can be killed without the
@@ -59,11 +59,11 @@ async function round(
 
   const killedMs = performance.now();
   const since = (): number => performance.now() - killedMs;
-  const gone = cluster.kill(victim);
+  const killed = cluster.kill(victim);
   if (victimIs === 'leader') {
     const leader = await pollUntil(
       'a new leader',
-      patienceMs,
+      timeoutMs,
       async () => {
         const now = (await observer.topic(topic))?.partitions.find(
           ({ partitionIndex }) => partitionIndex === watched.partitionIndex,
@@ -81,7 +81,7 @@ async function round(
     const acknowledged = writer.untilAcknowledged(watched.leaderId).then(() => note(otherAck, since()));
     await pollUntil(
       'a new controller',
-      patienceMs,
+      timeoutMs,
       async () => {
         const now = await findActiveController(survivors);
         return now !== null && now.epoch > controller.epoch ? now : null;
@@ -91,8 +91,8 @@ async function round(
     note(newController, since());
     await acknowledged;
   }
-  await gone;
-  say(`${victimIs} ${victim} killed and replaced after ${since().toFixed(0)} ms`);
+  await killed;
+  log(`${victimIs} ${victim} killed and replaced after ${since().toFixed(0)} ms`);
   writer.close();
   observer.close();
 
@@ -100,7 +100,7 @@ async function round(
   await cluster.start(victim);
   const after = new ClusterObserver(cluster.nodes);
   await after.untilInSync(topic);
-  note(back, performance.now() - restartedMs);
+  note(backInSync, performance.now() - restartedMs);
   after.close();
 }
 
@@ -123,11 +123,11 @@ class Writer {
     const topicData = [{ name: topic, topicId: this.#topicId, partitionData }];
     await pollUntil(
       'an acknowledgement',
-      patienceMs,
+      timeoutMs,
       async () => {
         try {
           const client = await this.#clientOf(leader);
-          const response = await client.send(produceApi, { acks: -1, timeoutMs: patienceMs, topicData });
+          const response = await client.send(produceApi, { acks: -1, timeoutMs, topicData });
           return response.responses[0]?.partitionResponses[0]?.errorCode === 0 ? true : null;
         } catch {
           this.close();
@@ -148,7 +148,7 @@ class Writer {
     const node = this.#nodes.find((each) => each.id === id);
     if (node === undefined) throw new Error(`broker ${id} is not among the living`);
     this.close();
-    this.#connection = { id, client: await connectClient(node, patienceMs) };
+    this.#connection = { id, client: await connectClient(node, timeoutMs) };
     return this.#connection.client;
   }
 }

@@ -25,7 +25,7 @@ const silentClients = 100;
 const records = 120;
 const recordBytes = 500_000;
 const damagedRequests = 2000;
-const atOnce = 50;
+const concurrency = 50;
 /**
  * The time to wait before measuring memory, so that the broker can finish building responses for the clients that never
  * read.
@@ -40,11 +40,15 @@ const figure = (key: string, title: string, unit: BenchmarkMetric['unit']): Benc
   unit,
   better: 'less',
 });
-const fetching = figure('silent-fetch', `largest broker, ${silentClients} consumers that never read`, 'MB');
-const asking = figure('silent-configs', `the same with ${silentClients} clients that asked for settings`, 'MB');
-const beside = figure('beside-silent', 'another client: longest wait for Metadata', 'ms');
-const refusing = figure('damaged-cpu', `${damagedRequests} damaged requests`, 'CPU s');
-const besideDamaged = figure('beside-damaged', 'another client: longest wait', 'ms');
+const silentFetchMemory = figure('silent-fetch', `largest broker, ${silentClients} consumers that never read`, 'MB');
+const silentConfigsMemory = figure(
+  'silent-configs',
+  `the same with ${silentClients} clients that asked for settings`,
+  'MB',
+);
+const waitBesideSilent = figure('beside-silent', 'another client: longest wait for Metadata', 'ms');
+const damagedCpu = figure('damaged-cpu', `${damagedRequests} damaged requests`, 'CPU s');
+const waitBesideDamaged = figure('beside-damaged', 'another client: longest wait', 'ms');
 
 const bounded = figure('answers-bounded', 'responses with the memory limit', 'CPU s/GB');
 const unbounded = figure('answers-unbounded', 'responses without the memory limit', 'CPU s/GB');
@@ -90,8 +94,8 @@ async function sendCorruptedRequests(node: NodeAddress): Promise<void> {
   // Use ListOffsets rather than Metadata, where a corrupted topic name would create a topic.
   const topicQuery = { name: 'heavy', partitions: [{ partitionIndex: 0, timestamp: -1 }] };
   const validRequest = framesOf(listOffsetsApi, 7, { replicaId: -1, topics: [topicQuery] });
-  for (let count = 0; count < damagedRequests; count += atOnce) {
-    const sockets = await Promise.all(Array.from({ length: atOnce }, () => openSocket(node)));
+  for (let count = 0; count < damagedRequests; count += concurrency) {
+    const sockets = await Promise.all(Array.from({ length: concurrency }, () => openSocket(node)));
     await Promise.all(
       sockets.map(
         (socket) =>
@@ -113,12 +117,20 @@ export const hostileClientsBenchmark: Benchmark = {
   name: 'hostile',
   report: 'hostile-clients',
   profile: 'kafka',
-  figures: [fetching, asking, beside, refusing, besideDamaged, bounded, unbounded],
+  figures: [
+    silentFetchMemory,
+    silentConfigsMemory,
+    waitBesideSilent,
+    damagedCpu,
+    waitBesideDamaged,
+    bounded,
+    unbounded,
+  ],
   run: async (input) => {
-    const { cluster, observer, recordSample: note, log: say } = input;
+    const { cluster, observer, recordSample: note, log } = input;
     const topic = 'heavy';
-    const { topicId, partitions: led } = await observer.createTopic(topic, 1);
-    const node = cluster.nodes.find(({ id }) => id === led[0]?.leaderId);
+    const { topicId, partitions: topicPartitions } = await observer.createTopic(topic, 1);
+    const node = cluster.nodes.find(({ id }) => id === topicPartitions[0]?.leaderId);
     if (node === undefined) throw new Error('the topic has no leader');
     await fill(node, topic, topicId);
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 50 * mebibyte }];
@@ -131,16 +143,16 @@ export const hostileClientsBenchmark: Benchmark = {
     };
     const resources = Array.from({ length: 1000 }, () => ({ resourceType: 2, resourceName: topic }));
     const settings = { includeSynonyms: true, includeDocumentation: true, resources };
-    say('clients that never read');
+    log('clients that never read');
     const waitedMs = await measureLongestResponseWaitMs([node], async () => {
-      note(fetching, await measureNonReadingClients(input, node, framesOf(fetchApi, fetchVersion, all)));
-      note(asking, await measureNonReadingClients(input, node, framesOf(describeConfigsApi, 4, settings)));
+      note(silentFetchMemory, await measureNonReadingClients(input, node, framesOf(fetchApi, fetchVersion, all)));
+      note(silentConfigsMemory, await measureNonReadingClients(input, node, framesOf(describeConfigsApi, 4, settings)));
     });
-    note(beside, waitedMs);
-    say('damaged requests');
+    note(waitBesideSilent, waitedMs);
+    log('damaged requests');
     const before = readCpuSeconds(cluster.brokerPids().values());
-    note(besideDamaged, await measureLongestResponseWaitMs([node], () => sendCorruptedRequests(node)));
-    note(refusing, readCpuSeconds(cluster.brokerPids().values()) - before);
+    note(waitBesideDamaged, await measureLongestResponseWaitMs([node], () => sendCorruptedRequests(node)));
+    note(damagedCpu, readCpuSeconds(cluster.brokerPids().values()) - before);
     await observer.deleteTopic(topic);
     if (cluster.name !== 'highwater') return;
     const cost = await measureResponseLimiterOverhead();

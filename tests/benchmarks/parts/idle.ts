@@ -25,12 +25,12 @@ export const idleClusterBenchmark: Benchmark = {
   profile: 'kafka',
   figures: [memory, cpu],
   needsNewCluster: true,
-  run: async ({ cluster, observer, options, recordSample: note, log: say }) => {
+  run: async ({ cluster, observer, options, recordSample: note, log }) => {
     const topic = 'idle';
     await observer.createTopic(topic, 12);
     observer.close();
     await pause(settleMs);
-    say(`idle for ${options.idleSeconds} s`);
+    log(`idle for ${options.idleSeconds} s`);
     const startedMs = performance.now();
     const before = readCpuSeconds(cluster.pids());
     await pause(options.idleSeconds * 1000);

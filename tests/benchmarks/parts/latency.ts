@@ -24,13 +24,13 @@ const p999 = figure('latency-p999', 'p99.9');
 const partitionCount = 12;
 /** The records of the first second are a warm-up and are not counted. */
 const warmUpSeconds = 1;
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 
 export const latencyBenchmark: Benchmark = {
   name: 'latency',
   profile: 'kafka',
   figures: [p50, p99, p999],
-  run: async ({ cluster, observer, options, recordSample: note, log: say }: BenchmarkContext) => {
+  run: async ({ cluster, observer, options, recordSample: note, log }: BenchmarkContext) => {
     const topic = 'latency';
     const view = await observer.createTopic(topic, partitionCount);
     const count = (warmUpSeconds + options.latencySeconds) * options.ratePerSecond;
@@ -46,7 +46,7 @@ export const latencyBenchmark: Benchmark = {
     failed.catch(() => undefined);
     const producer = await PacedProducer.connect(topic, view, cluster.nodes);
     const pad = createRecordValue(1);
-    say(`${options.ratePerSecond} records/s for ${options.latencySeconds} s`);
+    log(`${options.ratePerSecond} records/s for ${options.latencySeconds} s`);
     const dueMs = await producer.run(count, options.ratePerSecond, (n) => {
       const value = Buffer.from(pad);
       value.writeUInt32BE(n, 0);
@@ -54,7 +54,7 @@ export const latencyBenchmark: Benchmark = {
     });
     await Promise.race([
       failed,
-      pollUntil('every record to arrive', patienceMs, () => Promise.resolve(arrivals.missing === 0 ? true : null)),
+      pollUntil('every record to arrive', timeoutMs, () => Promise.resolve(arrivals.missing === 0 ? true : null)),
     ]);
     arrivals.isOver = true;
     for (const connection of connections) connection.close();
@@ -95,8 +95,8 @@ async function readLeaderOf(
   view: ObservedTopicMetadata,
   arrivals: Arrivals,
 ): Promise<void> {
-  const led = view.partitions.filter(({ leaderId }) => leaderId === node);
-  const positions = new Map(led.map(({ partitionIndex }) => [partitionIndex, 0]));
+  const ledPartitions = view.partitions.filter(({ leaderId }) => leaderId === node);
+  const positions = new Map(ledPartitions.map(({ partitionIndex }) => [partitionIndex, 0]));
   if (positions.size === 0) return;
   while (!arrivals.isOver) {
     const fetched = await fetchPartitions(connection, view.topicId, positions);

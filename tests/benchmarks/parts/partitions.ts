@@ -23,12 +23,12 @@ const afterCpu = figure('many-after-cpu', 'CPU of the next 30 s', 'CPU s');
 const idle = figure('many-idle', 'idle CPU after that', '% of a core');
 const memory = figure('many-memory', 'memory', 'MB');
 const failover = figure('many-failover', 'SIGKILL until every partition has a new leader');
-const back = figure('many-back', 'restart until back in every ISR');
+const backInSync = figure('many-back', 'restart until back in every ISR');
 const failoverCpu = figure('many-failover-cpu', 'CPU of failover and return', 'CPU s');
 const failoverWait = figure('many-failover-wait', 'longest wait at the others meanwhile', 'ms');
 const deleteWait = figure('many-delete-wait', 'longest wait while all are deleted', 'ms');
 
-const patienceMs = 300_000;
+const timeoutMs = 300_000;
 const pollMs = 100;
 /**
  * The time to wait after creating the topics, so that deferred work such as lazy file creation and garbage collection
@@ -51,20 +51,20 @@ export const manyPartitionsBenchmark: Benchmark = {
   profile: 'kafka',
   figures: [
     ...[create, ready, createCpu, createWait, afterCpu, idle, memory],
-    ...[failover, back, failoverCpu, failoverWait, deleteWait],
+    ...[failover, backInSync, failoverCpu, failoverWait, deleteWait],
   ],
-  run: async ({ cluster, observer, options, recordSample: note, log: say }) => {
+  run: async ({ cluster, observer, options, recordSample: note, log }) => {
     const names = Array.from({ length: options.topics }, (_, index) => `many-${index}`);
     /** Polls the metadata until every partition of the benchmark's topics satisfies the predicate. */
     const all = async (
-      what: string,
+      description: string,
       from: ClusterObserver,
       isRight: (partition: Partition) => boolean,
     ): Promise<void> => {
       const left = new Set(names);
       await pollUntil(
-        what,
-        patienceMs,
+        description,
+        timeoutMs,
         async () => {
           for (const name of left) {
             const view = await from.topic(name).catch(() => null);
@@ -89,7 +89,7 @@ export const manyPartitionsBenchmark: Benchmark = {
         slowest = Math.max(slowest, seconds(requestedMs));
       }
       note(create, slowest);
-      await writeToEveryPartition(cluster.nodes, observer, names, patienceMs);
+      await writeToEveryPartition(cluster.nodes, observer, names, timeoutMs);
       note(ready, seconds(startedMs));
     });
     note(createCpu, readCpuSeconds(cluster.pids()) - usedBefore);
@@ -104,7 +104,7 @@ export const manyPartitionsBenchmark: Benchmark = {
     note(idle, (100 * (readCpuSeconds(cluster.pids()) - usedBefore)) / options.idleSeconds);
     note(memory, readPssBytes(cluster.pids()) / 1e6);
 
-    const controller = await pollUntil('a controller', patienceMs, () => findActiveController(cluster.nodes));
+    const controller = await pollUntil('a controller', timeoutMs, () => findActiveController(cluster.nodes));
     const victim = cluster.nodes.find(({ id }) => id !== controller.id)?.id ?? 0;
     const others = cluster.nodes.filter(({ id }) => id !== victim);
     const survivors = new ClusterObserver(others);
@@ -118,11 +118,11 @@ export const manyPartitionsBenchmark: Benchmark = {
       const restartedMs = performance.now();
       await cluster.start(victim);
       await all('every replica in sync again', survivors, isFullyInSync);
-      note(back, seconds(restartedMs));
+      note(backInSync, seconds(restartedMs));
     });
     note(failoverCpu, readCpuSeconds(pids) - usedBefore);
     note(failoverWait, failoverMs);
-    say(`broker ${victim} is back among ${names.length * options.partitions} partitions`);
+    log(`broker ${victim} is back among ${names.length * options.partitions} partitions`);
     const deleteMs = await measureLongestResponseWaitMs(cluster.nodes, async () => {
       for (const name of names) await survivors.deleteTopic(name);
       await pause(afterDeleteMs);

@@ -11,23 +11,23 @@ import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts'
 
 const members = 100;
 const figure = (key: string, title: string): BenchmarkMetric => ({ key, title, unit: 'ms', better: 'less' });
-const compacting = figure('compaction-wait', 'longest wait beside compaction');
-const joining = figure('join-wait', `longest wait while ${members} consumers join`);
-const joined = figure('join-time', 'until all of them have their partitions');
+const compactionWait = figure('compaction-wait', 'longest wait beside compaction');
+const joinWait = figure('join-wait', `longest wait while ${members} consumers join`);
+const joinTime = figure('join-time', 'until all of them have their partitions');
 
-const patienceMs = 120_000;
+const timeoutMs = 120_000;
 
 export const brokerPausesBenchmark: Benchmark = {
   name: 'pauses',
   profile: 'laptop',
-  figures: [compacting, joining, joined],
+  figures: [compactionWait, joinWait, joinTime],
   run: async (input) => {
-    input.recordSample(compacting, await whileCompacting(input));
-    input.recordSample(joining, await whileJoining(input));
+    input.recordSample(compactionWait, await measureCompactionWait(input));
+    input.recordSample(joinWait, await measureJoinWait(input));
   },
 };
 
-async function whileCompacting(input: BenchmarkContext): Promise<number> {
+async function measureCompactionWait(input: BenchmarkContext): Promise<number> {
   const log = await CompactedTopicFixture.create(input, 'compacted');
   try {
     return await measureLongestResponseWaitMs([log.leader], () => log.fillAndShrink());
@@ -36,7 +36,7 @@ async function whileCompacting(input: BenchmarkContext): Promise<number> {
   }
 }
 
-async function whileJoining({ cluster, observer, recordSample: note }: BenchmarkContext): Promise<number> {
+async function measureJoinWait({ cluster, observer, recordSample: note }: BenchmarkContext): Promise<number> {
   const topic = 'joined';
   await observer.createTopic(topic, members);
   const [any] = cluster.nodes;
@@ -51,7 +51,7 @@ async function whileJoining({ cluster, observer, recordSample: note }: Benchmark
       await Promise.all(
         clients.map((client, index) => joinUntilBalanced(client, groupId, `member-${index}`, topic, settled)),
       );
-      note(joined, performance.now() - startedMs);
+      note(joinTime, performance.now() - startedMs);
     });
   } finally {
     for (const client of clients) client.close();
@@ -61,7 +61,7 @@ async function whileJoining({ cluster, observer, recordSample: note }: Benchmark
 async function coordinatorOf(nodes: readonly NodeAddress[], any: NodeAddress, groupId: string): Promise<NodeAddress> {
   const client = await connectClient(any);
   try {
-    return await pollUntil('a coordinator', patienceMs, async () => {
+    return await pollUntil('a coordinator', timeoutMs, async () => {
       const response = await client.send(findCoordinatorApi, { keyType: 0, coordinatorKeys: [groupId] });
       const id = response.coordinators[0]?.errorCode === 0 ? response.coordinators[0].nodeId : -1;
       return nodes.find((node) => node.id === id) ?? null;
@@ -84,7 +84,7 @@ async function joinUntilBalanced(
 ): Promise<void> {
   type Owned = { readonly topicId: string; readonly partitions: readonly number[] }[];
   let [memberEpoch, owned]: [number, Owned] = [0, []];
-  await pollUntil('one partition for each member', patienceMs, async () => {
+  await pollUntil('one partition for each member', timeoutMs, async () => {
     const response = await client.send(consumerGroupHeartbeatApi, {
       groupId,
       memberId,

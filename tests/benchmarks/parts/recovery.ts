@@ -9,7 +9,7 @@ import { readCpuSeconds } from '../processes.ts';
 import { pretouchMemoryPages } from '../warm-memory.ts';
 import type { BenchmarkMetric, Benchmark } from './figures.ts';
 
-const back: BenchmarkMetric = {
+const recoveryTime: BenchmarkMetric = {
   key: 'recovery-back',
   title: 'SIGKILL with 1.3 GB: restart until in sync',
   unit: 's',
@@ -25,32 +25,32 @@ const cpu: BenchmarkMetric = {
 const topic = 'recovery';
 const bytes = 1.3e9;
 const replicas = 3;
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 export const crashRecoveryBenchmark: Benchmark = {
   name: 'recovery',
   report: 'upkeep',
   profile: 'kafka',
-  figures: [back, cpu],
-  run: async ({ cluster, observer, recordSample: note, log: say }) => {
+  figures: [recoveryTime, cpu],
+  run: async ({ cluster, observer, recordSample: note, log }) => {
     const view = await observer.createTopic(topic, 1);
     const { nodes } = cluster;
     await pretouchMemoryPages(bytes * replicas);
     await runProduceLoad({ topic, view, nodes, batches: prepareBatches(24, 'none'), acks: -1, bytes });
     await observer.untilInSync(topic);
-    const controller = await pollUntil('a controller', patienceMs, () => findActiveController(nodes));
+    const controller = await pollUntil('a controller', timeoutMs, () => findActiveController(nodes));
     const victim = nodes.find(({ id }) => id !== controller.id)?.id ?? 0;
     const survivors = new ClusterObserver(nodes.filter(({ id }) => id !== victim));
     await cluster.kill(victim);
-    await pollUntil('its death to be noticed', patienceMs, async () => {
+    await pollUntil('its death to be noticed', timeoutMs, async () => {
       const now = (await survivors.topic(topic))?.partitions[0];
       return now !== undefined && !now.isrNodes.includes(victim) ? true : null;
     });
-    say(`broker ${victim} starts again`);
+    log(`broker ${victim} starts again`);
     const startedMs = performance.now();
     await cluster.start(victim);
     await survivors.untilInSync(topic);
-    note(back, (performance.now() - startedMs) / 1000);
+    note(recoveryTime, (performance.now() - startedMs) / 1000);
     note(cpu, readCpuSeconds([cluster.brokerPids().get(victim) ?? 0]));
     survivors.close();
     await observer.deleteTopic(topic);

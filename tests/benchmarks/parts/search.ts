@@ -39,8 +39,8 @@ const fields = [
   { name: 'amount', type: 'double' },
   { name: 'items', type: 'int' },
 ];
-const schemas = [fields, [...fields, { name: 'vip', type: 'boolean', default: false }]].map((own) =>
-  JSON.stringify({ type: 'record', name: 'Order', fields: own }),
+const schemas = [fields, [...fields, { name: 'vip', type: 'boolean', default: false }]].map((schemaFields) =>
+  JSON.stringify({ type: 'record', name: 'Order', fields: schemaFields }),
 );
 
 export const messageSearchBenchmark: Benchmark = {
@@ -139,13 +139,13 @@ async function searchWithEngine(
 
 async function searchWithKcat(
   bootstrap: string,
-  { options, recordSample: note, log: say }: BenchmarkContext,
+  { options, recordSample: note, log }: BenchmarkContext,
 ): Promise<void> {
   const isInstalled = await run('sh', ['-c', 'command -v kcat && command -v jq']).then(
     () => true,
     () => false,
   );
-  if (!isInstalled) return say('kcat or jq is not installed, so the comparison is skipped');
+  if (!isInstalled) return log('kcat or jq is not installed, so the comparison is skipped');
   // Raise kcat's queue limits and shorten its fetch wait. With the defaults, kcat pauses for a second whenever its
   // queue is full, and waits half a second at the end of the topic.
   const kcat =

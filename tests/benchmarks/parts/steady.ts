@@ -106,8 +106,8 @@ class Reader {
   }
 
   async #follow(id: number, client: RpcClient, view: ObservedTopicMetadata): Promise<void> {
-    const led = view.partitions.filter(({ leaderId }) => leaderId === id);
-    const positions = new Map(led.map(({ partitionIndex }) => [partitionIndex, 0]));
+    const ledPartitions = view.partitions.filter(({ leaderId }) => leaderId === id);
+    const positions = new Map(ledPartitions.map(({ partitionIndex }) => [partitionIndex, 0]));
     if (positions.size === 0) return;
     for (let wasEmpty = false; !this.#isOver || !wasEmpty;) {
       const fetched = await fetchPartitions(client, view.topicId, positions);

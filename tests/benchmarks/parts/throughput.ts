@@ -52,8 +52,8 @@ const caseOf = (acks: 1 | -1, compression: 'none' | 'lz4'): Case => {
   };
 };
 
-const safeUncompressed = caseOf(-1, 'none');
-const cases = [safeUncompressed, caseOf(-1, 'lz4'), caseOf(1, 'none'), caseOf(1, 'lz4')];
+const acksAllUncompressed = caseOf(-1, 'none');
+const cases = [acksAllUncompressed, caseOf(-1, 'lz4'), caseOf(1, 'none'), caseOf(1, 'lz4')];
 
 export const throughputBenchmark: Benchmark = {
   name: 'throughput',
@@ -73,15 +73,12 @@ export const throughputBenchmark: Benchmark = {
 export const basicThroughputBenchmark: Benchmark = {
   name: 'basic-throughput',
   profile: 'kafka',
-  figures: [safeUncompressed.produced, safeUncompressed.produceCpu, safeUncompressed.consumed],
-  run: (input) => measure(input, safeUncompressed, prepareBatches(batchesPrepared, 'none')),
+  figures: [acksAllUncompressed.produced, acksAllUncompressed.produceCpu, acksAllUncompressed.consumed],
+  run: (input) => measure(input, acksAllUncompressed, prepareBatches(batchesPrepared, 'none')),
 };
 
-async function warmUp(
-  { cluster, observer, options, log: say }: BenchmarkContext,
-  batches: PreparedBatch[],
-): Promise<void> {
-  say(`warming up with ${options.warmUpMegabytes} MB`);
+async function warmUp({ cluster, observer, options, log }: BenchmarkContext, batches: PreparedBatch[]): Promise<void> {
+  log(`warming up with ${options.warmUpMegabytes} MB`);
   const topic = 'warm-up';
   const view = await observer.createTopic(topic, partitionCount);
   const bytes = options.warmUpMegabytes * megabyte;
@@ -90,29 +87,29 @@ async function warmUp(
   await observer.deleteTopic(topic);
 }
 
-async function measure(input: BenchmarkContext, what: Case, batches: readonly PreparedBatch[]): Promise<void> {
-  const { cluster, observer, options, recordSample: note, log: say } = input;
+async function measure(input: BenchmarkContext, testCase: Case, batches: readonly PreparedBatch[]): Promise<void> {
+  const { cluster, observer, options, recordSample: note, log } = input;
   const { nodes } = cluster;
-  const topic = `throughput-${what.acks === 1 ? '1' : 'all'}-${what.compression}`;
+  const topic = `throughput-${testCase.acks === 1 ? '1' : 'all'}-${testCase.compression}`;
   const view = await observer.createTopic(topic, partitionCount);
   const cpu = (): number => readCpuSeconds(cluster.pids());
 
   const bytes = options.megabytes * megabyte;
   await pretouchMemoryPages(bytes * pageCacheShare);
   const beforeProduce = cpu();
-  const produced = await runProduceLoad({ topic, view, nodes, batches, acks: what.acks, bytes });
+  const produced = await runProduceLoad({ topic, view, nodes, batches, acks: testCase.acks, bytes });
   const ends = await untilReplicated(observer, topic, produced.bytes / recordValueSizeBytes);
   const produceCpu = cpu() - beforeProduce;
-  note(what.produced, produced.bytes / megabyte / produced.seconds);
-  note(what.produceCpu, produceCpu / (produced.bytes / gigabyte));
+  note(testCase.produced, produced.bytes / megabyte / produced.seconds);
+  note(testCase.produceCpu, produceCpu / (produced.bytes / gigabyte));
 
   const beforeConsume = cpu();
-  const consumed = await consumeAllPartitions(await leadersNow(observer, topic), nodes, ends);
+  const consumed = await consumeAllPartitions(await waitForLeaders(observer, topic), nodes, ends);
   const consumedBytes = consumed.records * recordValueSizeBytes;
-  note(what.consumed, consumedBytes / megabyte / consumed.seconds);
-  note(what.consumeCpu, (cpu() - beforeConsume) / (consumedBytes / gigabyte));
-  say(
-    `${what.name}: ${(produced.bytes / megabyte / produced.seconds).toFixed(0)} MB/s in, ` +
+  note(testCase.consumed, consumedBytes / megabyte / consumed.seconds);
+  note(testCase.consumeCpu, (cpu() - beforeConsume) / (consumedBytes / gigabyte));
+  log(
+    `${testCase.name}: ${(produced.bytes / megabyte / produced.seconds).toFixed(0)} MB/s in, ` +
       `${(consumedBytes / megabyte / consumed.seconds).toFixed(0)} MB/s out`,
   );
   if (consumedBytes !== produced.bytes) {
@@ -135,6 +132,6 @@ async function untilReplicated(
   return ends;
 }
 
-async function leadersNow(observer: ClusterObserver, topic: string): Promise<ObservedTopicMetadata> {
+async function waitForLeaders(observer: ClusterObserver, topic: string): Promise<ObservedTopicMetadata> {
   return pollUntil(`leaders of ${topic}`, 30_000, () => observer.topic(topic));
 }

@@ -23,14 +23,15 @@ export function compareResponses(
   const found = ours.flatMap(({ step, answer }): ResponseDifference[] => {
     const at = `${scenario} / ${step}`;
     if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'request not sent' }];
-    const theirs = known.get(step);
+    const kafkaResponse = known.get(step);
     // A step without a response is recorded as a string, such as "no answer". If only one cluster responded, report a
     // single difference for the whole step.
-    if (typeof answer !== typeof theirs) return [{ at, ours: JSON.stringify(answer), kafkas: JSON.stringify(theirs) }];
-    return compareFields(at, flattenFields(answer), flattenFields(theirs));
+    if (typeof answer !== typeof kafkaResponse)
+      return [{ at, ours: JSON.stringify(answer), kafkas: JSON.stringify(kafkaResponse) }];
+    return compareFields(at, flattenFields(answer), flattenFields(kafkaResponse));
   });
-  const asked = new Set(ours.map(({ step }) => step));
-  const left = kafkas.filter(({ step }) => !asked.has(step));
+  const sentSteps = new Set(ours.map(({ step }) => step));
+  const left = kafkas.filter(({ step }) => !sentSteps.has(step));
   return [
     ...found,
     ...left.map(({ step, answer }) => ({
@@ -49,9 +50,9 @@ function compareFields(at: string, ours: Leaves, kafkas: Leaves): ResponseDiffer
   });
 }
 
-function flattenFields(answer: unknown): Leaves {
+function flattenFields(response: unknown): Leaves {
   const leaves = new Map<string, string>();
-  collect(answer, '', leaves);
+  collect(response, '', leaves);
   return leaves;
 }
 
@@ -99,16 +100,16 @@ export function mergeDifferencesAcrossVersions(
   const rows = new Map<string, { difference: ResponseDifference; versions: string[] }>();
   for (const difference of differences) {
     const { at, ours, kafkas } = difference;
-    const version = versionIn.exec(at)?.[2] ?? '';
-    const key = [at.replace(versionIn, '($1)'), ours, kafkas].join('\n');
+    const version = apiVersionPattern.exec(at)?.[2] ?? '';
+    const key = [at.replace(apiVersionPattern, '($1)'), ours, kafkas].join('\n');
     const row = rows.get(key);
     if (row === undefined) rows.set(key, { difference, versions: [version] });
     else row.versions.push(version);
   }
   return [...rows.values()].map(({ difference, versions }) => ({
     ...difference,
-    at: difference.at.replace(versionIn, `($1 ${versions.join(', ')})`),
+    at: difference.at.replace(apiVersionPattern, `($1 ${versions.join(', ')})`),
   }));
 }
 
-const versionIn = /\((\w+) (\d+)\)/;
+const apiVersionPattern = /\((\w+) (\d+)\)/;

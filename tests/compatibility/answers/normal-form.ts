@@ -60,8 +60,8 @@ export class ResponseNormalizer {
     this.#nodes = nodes;
   }
 
-  normalize(api: Api, version: number, answer: unknown): unknown {
-    return this.struct(api.response.fields, version, answer as Values, api.name);
+  normalize(api: Api, version: number, response: unknown): unknown {
+    return this.struct(api.response.fields, version, response as Values, api.name);
   }
 
   /**

@@ -20,8 +20,8 @@ export function readRecording(file: string): RecordedStepsByScenario {
       notes = [];
       recording.set(line.slice(2), notes);
     } else if (line !== '') {
-      const [step = '', answer = ''] = line.split('\t');
-      notes.push({ step, answer: JSON.parse(answer) as unknown });
+      const [step = '', responseJson = ''] = line.split('\t');
+      notes.push({ step, answer: JSON.parse(responseJson) as unknown });
     }
   }
   return recording;

@@ -50,14 +50,14 @@ async function main(): Promise<number> {
   const kafkas =
     jars === undefined
       ? readRecording(file)
-      : await recordScenarios((place) => startApacheKafka(resolve(jars), buildClusterOptions(place)), chosen);
+      : await recordScenarios((setup) => startApacheKafka(resolve(jars), buildClusterOptions(setup)), chosen);
   if (values.record) {
     // Keep the recorded responses of scenarios that did not run this time.
     const before = existsSync(file) ? [...readRecording(file)] : [];
     writeRecording(file, new Map([...before, ...kafkas]));
     console.log(`${[...kafkas.values()].flat().length} answers are in ${file}`);
   }
-  const ours = await recordScenarios((place) => startHighwater(buildClusterOptions(place)), chosen);
+  const ours = await recordScenarios((setup) => startHighwater(buildClusterOptions(setup)), chosen);
   const differences = [...ours].flatMap(([name, notes]) => compareResponses(name, notes, kafkas.get(name) ?? []));
   return report(differences, [...ours.values()].flat().length, values.all);
 }
@@ -76,13 +76,13 @@ function seedsIn(range: string): number[] {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
-type Start = (place: ClusterSetup) => Promise<BenchmarkCluster>;
+type Start = (setup: ClusterSetup) => Promise<BenchmarkCluster>;
 
 async function recordScenarios(start: Start, chosen: readonly RequestScenario[]): Promise<RecordedStepsByScenario> {
   const recording = new Map<string, readonly RecordedStep[]>();
-  for (const place of clusterSetups) {
-    const those = chosen.filter((scenario) => (scenario.place ?? 'one node') === place);
-    if (those.length > 0) await runScenariosOnCluster(await start(place), those, recording);
+  for (const setup of clusterSetups) {
+    const scenariosForSetup = chosen.filter((scenario) => (scenario.place ?? 'one node') === setup);
+    if (scenariosForSetup.length > 0) await runScenariosOnCluster(await start(setup), scenariosForSetup, recording);
   }
   return recording;
 }

@@ -36,10 +36,10 @@ const shortRetentionConfigs: Readonly<Record<string, string>> = {
   'offsets.retention.check.interval.ms': '500',
 };
 
-export const buildClusterOptions = (place: ClusterSetup): ClusterOptions => ({
-  nodeCount: place === 'three nodes' ? 3 : 1,
-  heapMegabytes: place === 'three nodes' ? 384 : 512,
-  ...(place === 'one node with guests' ? { users: { [guestCredentials.name]: guestCredentials.password } } : {}),
+export const buildClusterOptions = (setup: ClusterSetup): ClusterOptions => ({
+  nodeCount: setup === 'three nodes' ? 3 : 1,
+  heapMegabytes: setup === 'three nodes' ? 384 : 512,
+  ...(setup === 'one node with guests' ? { users: { [guestCredentials.name]: guestCredentials.password } } : {}),
   configs: {
     'num.partitions': '3',
     'default.replication.factor': '1',
@@ -57,8 +57,8 @@ export const buildClusterOptions = (place: ClusterSetup): ClusterOptions => ({
     'group.initial.rebalance.delay.ms': '0',
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',
-    ...(place === 'one node with guests' ? { 'delegation.token.secret.key': 'secret' } : {}),
-    ...(place === 'one node in a hurry' ? shortTimeoutConfigs : {}),
-    ...(place === 'one node that forgets' ? shortRetentionConfigs : {}),
+    ...(setup === 'one node with guests' ? { 'delegation.token.secret.key': 'secret' } : {}),
+    ...(setup === 'one node in a hurry' ? shortTimeoutConfigs : {}),
+    ...(setup === 'one node that forgets' ? shortRetentionConfigs : {}),
   },
 });

@@ -33,7 +33,7 @@ export type RequestScenario = {
   run(side: ScenarioClient): Promise<void>;
 };
 
-type AskOptions = {
+type RequestOptions = {
   /** The name of the connection to use. The broker answers the requests on one connection in order. */
   readonly on?: string;
   /** The node to send the request to. Defaults to the first node. */
@@ -46,8 +46,8 @@ type AskOptions = {
 
 const responseTimeoutMs = 15_000;
 const setupTimeoutMs = 30_000;
-const closes = 'closes the connection';
-const silent = 'no answer';
+const connectionClosed = 'closes the connection';
+const noResponse = 'no answer';
 
 export class ScenarioClient {
   readonly recordedSteps: RecordedStep[] = [];
@@ -56,9 +56,9 @@ export class ScenarioClient {
   readonly #defaultUser: 'guest' | 'super user';
   readonly #connections = new Map<string, RawClient>();
 
-  constructor(nodes: readonly NodeAddress[], asker: 'guest' | 'super user' = 'super user') {
+  constructor(nodes: readonly NodeAddress[], defaultUser: 'guest' | 'super user' = 'super user') {
     this.nodes = nodes;
-    this.#defaultUser = asker;
+    this.#defaultUser = defaultUser;
     this.#normalizer = new ResponseNormalizer(nodes);
   }
 
@@ -81,12 +81,13 @@ export class ScenarioClient {
     api: Api<Q, P>,
     version: number,
     body: Encodable<Q>,
-    options: AskOptions = {},
+    options: RequestOptions = {},
   ): Promise<P | null> {
-    const answer = await this.exchange(api, version, body, { as: this.#defaultUser, ...options });
-    const normalized = typeof answer === 'string' ? answer : this.#normalizer.normalize(api as Api, version, answer);
+    const response = await this.exchange(api, version, body, { as: this.#defaultUser, ...options });
+    const normalized =
+      typeof response === 'string' ? response : this.#normalizer.normalize(api as Api, version, response);
     this.record(`${step} (${api.name} ${version})`, normalized);
-    return typeof answer === 'string' ? null : answer;
+    return typeof response === 'string' ? null : response;
   }
 
   /**
@@ -97,7 +98,7 @@ export class ScenarioClient {
     step: string,
     api: Api<Q, P>,
     body: (version: number) => Encodable<Q>,
-    { from, to, ...options }: AskOptions & { readonly from?: number; readonly to?: number } = {},
+    { from, to, ...options }: RequestOptions & { readonly from?: number; readonly to?: number } = {},
   ): Promise<P | null> {
     let last: P | null = null;
     const newest = to ?? latestStableVersion(api as Api);
@@ -116,14 +117,14 @@ export class ScenarioClient {
     api: Api<Q, P>,
     version: number,
     body: Encodable<Q>,
-    isSettled: (answer: P) => boolean,
+    isSettled: (response: P) => boolean,
   ): Promise<P> {
-    const answer = await this.until(step, async () => {
+    const response = await this.until(step, async () => {
       const found = await this.requestUnrecorded(api, version, body);
       return isSettled(found) ? found : null;
     });
-    this.record(`${step} (${api.name} ${version})`, this.#normalizer.normalize(api as Api, version, answer));
-    return answer;
+    this.record(`${step} (${api.name} ${version})`, this.#normalizer.normalize(api as Api, version, response));
+    return response;
   }
 
   /**
@@ -134,11 +135,11 @@ export class ScenarioClient {
     api: Api<Q, P>,
     version: number,
     body: Encodable<Q>,
-    options: AskOptions = {},
+    options: RequestOptions = {},
   ): Promise<P> {
-    const answer = await this.exchange(api, version, body, options);
-    if (typeof answer === 'string') throw new Error(`${api.name} ${version}: ${answer}`);
-    return answer;
+    const response = await this.exchange(api, version, body, options);
+    if (typeof response === 'string') throw new Error(`${api.name} ${version}: ${response}`);
+    return response;
   }
 
   /** Sends a request that gets no response, such as Produce with acks=0. */
@@ -159,10 +160,10 @@ export class ScenarioClient {
     if (node === undefined) throw new Error('no node');
     const connection = await RawClient.connect(`${node.host}:${node.port}`);
     connection.write(bytes);
-    const frame = await within(connection.readFrame(), 3000);
+    const frame = await withTimeout(connection.readFrame(), 3000);
     connection.close();
-    const answer = frame instanceof Buffer ? `${frame.length} bytes: ${frame.subarray(0, 16).toString('hex')}` : frame;
-    this.record(step, answer ?? closes);
+    const result = frame instanceof Buffer ? `${frame.length} bytes: ${frame.subarray(0, 16).toString('hex')}` : frame;
+    this.record(step, result ?? connectionClosed);
   }
 
   /**
@@ -174,18 +175,18 @@ export class ScenarioClient {
     return text;
   }
 
-  record(step: string, answer: unknown): void {
+  record(step: string, response: unknown): void {
     if (this.recordedSteps.some((each) => each.step === step)) throw new Error(`two steps are called ${step}`);
-    this.recordedSteps.push({ step, answer });
+    this.recordedSteps.push({ step, answer: response });
   }
 
-  /** Polls `ask` until it returns a value other than null. Throws after `setupTimeoutMs`. */
-  async until<T>(what: string, ask: () => Promise<T | null>): Promise<T> {
+  /** Polls `check` until it returns a value other than null. Throws after `setupTimeoutMs`. */
+  async until<T>(description: string, check: () => Promise<T | null>): Promise<T> {
     const deadlineMs = performance.now() + setupTimeoutMs;
     for (;;) {
-      const found = await ask();
+      const found = await check();
       if (found !== null) return found;
-      if (performance.now() > deadlineMs) throw new Error(`not within ${setupTimeoutMs} ms: ${what}`);
+      if (performance.now() > deadlineMs) throw new Error(`not within ${setupTimeoutMs} ms: ${description}`);
       await pause(20);
     }
   }
@@ -199,8 +200,8 @@ export class ScenarioClient {
   ): Promise<string> {
     const settings = Object.entries(configs).map(([key, value]) => ({ name: key, value }));
     const topic = { name, numPartitions: partitions, replicationFactor, configs: settings };
-    const made = await this.requestUnrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: setupTimeoutMs });
-    const result = made.topics[0];
+    const response = await this.requestUnrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: setupTimeoutMs });
+    const result = response.topics[0];
     if (result === undefined || result.errorCode !== 0) throw new Error(`${name}: ${result?.errorMessage ?? '?'}`);
     await this.untilServed(name, partitions);
     return result.topicId;
@@ -216,12 +217,12 @@ export class ScenarioClient {
     }
     const { topics } = await this.requestUnrecorded(metadataApi, 12, { topics: [{ name }] });
     for (const { partitionIndex, leaderId } of topics[0]?.partitions ?? []) {
-      const asked = [{ name, partitions: [{ partitionIndex, timestamp: -1 }] }];
+      const requestTopics = [{ name, partitions: [{ partitionIndex, timestamp: -1 }] }];
       await this.until(`the leader of ${name}-${partitionIndex}`, async () => {
         const ends = await this.requestUnrecorded(
           listOffsetsApi,
           7,
-          { replicaId: -1, topics: asked },
+          { replicaId: -1, topics: requestTopics },
           { node: leaderId },
         );
         return ends.topics[0]?.partitions[0]?.errorCode === 0 ? true : null;
@@ -250,7 +251,7 @@ export class ScenarioClient {
     api: Api<Q, P>,
     version: number,
     body: Encodable<Q>,
-    options: AskOptions,
+    options: RequestOptions,
   ): Promise<P | string> {
     const node = this.nodes.find(({ id }) => id === options.node) ?? this.nodes[0];
     if (node === undefined) throw new Error('no node');
@@ -258,22 +259,22 @@ export class ScenarioClient {
     const name = `${on}@${listener ?? ''}${as === 'guest' ? 'guest' : ''}${node.id}`;
     const port = listener === 'controller' ? node.controllerPort : node.port;
     const connection = await this.connection(name, { ...node, port }, as);
-    const answered = connection.request(api, version, body).catch((error: unknown) => {
-      if (connection.isClosed) return closes;
+    const pending = connection.request(api, version, body).catch((error: unknown) => {
+      if (connection.isClosed) return connectionClosed;
       throw error;
     });
-    const answer = await within(answered, options.timeoutMs ?? responseTimeoutMs);
-    if (answer === closes || answer === silent) {
+    const response = await withTimeout(pending, options.timeoutMs ?? responseTimeoutMs);
+    if (response === connectionClosed || response === noResponse) {
       connection.close();
       this.#connections.delete(name);
     }
-    return answer;
+    return response;
   }
 
   private async connection(
     name: string,
     { host, port, loginPort }: NodeAddress,
-    as?: AskOptions['as'],
+    as?: RequestOptions['as'],
   ): Promise<RawClient> {
     const known = this.#connections.get(name);
     if (known !== undefined && !known.isClosed) return known;
@@ -292,10 +293,10 @@ async function logIn(address: string): Promise<RawClient> {
   return connection;
 }
 
-function within<T>(answer: Promise<T>, timeoutMs: number): Promise<T | typeof silent> {
+function withTimeout<T>(promise: Promise<T>, timeoutMs: number): Promise<T | typeof noResponse> {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<typeof silent>((resolve) => {
-    timer = setTimeout(() => resolve(silent), timeoutMs);
+  const late = new Promise<typeof noResponse>((resolve) => {
+    timer = setTimeout(() => resolve(noResponse), timeoutMs);
   });
-  return Promise.race([answer, late]).finally(() => clearTimeout(timer));
+  return Promise.race([promise, late]).finally(() => clearTimeout(timer));
 }

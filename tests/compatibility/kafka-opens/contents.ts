@@ -51,11 +51,11 @@ export async function writeClusterTestData(wire: RetryingClient): Promise<Idempo
   await deleteBefore(wire, 'plain', 2, logStartOffsetAfterDeletion);
   await setClusterDefault(wire, 'log.retention.ms', '86400000');
   await commit(wire, 'plain', [7, 8, 35]);
-  await transactions(wire);
+  await runTransactions(wire);
   await retry('the deletion of doomed', async () => {
     const topics = [{ name: 'doomed', topicId: 'AAAAAAAAAAAAAAAAAAAAAA' }];
-    const answer = await wire.requestAny(deleteTopicsApi, 6, { topics, topicNames: [], timeoutMs: 10_000 });
-    const code = answer.responses[0]?.errorCode ?? -1;
+    const response = await wire.requestAny(deleteTopicsApi, 6, { topics, topicNames: [], timeoutMs: 10_000 });
+    const code = response.responses[0]?.errorCode ?? -1;
     // UNKNOWN_TOPIC_OR_PARTITION (3) means that an earlier attempt succeeded and its response was lost.
     if (code !== 3) throwOnError('DeleteTopics', code);
   });
@@ -77,15 +77,15 @@ export async function createTopic(
   const settings = Object.entries(configs).map(([key, value]) => ({ name: key, value }));
   const topics = [{ name, numPartitions, replicationFactor: 3, assignments: [], configs: settings }];
   await retry(`topic ${name}`, async () => {
-    const answer = await wire.requestAny(createTopicsApi, 7, { topics, timeoutMs: 10_000, validateOnly: false });
-    const code = answer.topics[0]?.errorCode ?? -1;
+    const response = await wire.requestAny(createTopicsApi, 7, { topics, timeoutMs: 10_000, validateOnly: false });
+    const code = response.topics[0]?.errorCode ?? -1;
     // TOPIC_ALREADY_EXISTS (36) means that an earlier attempt succeeded and its response was lost.
     if (code !== 36) throwOnError('CreateTopics', code);
   });
 }
 
 export async function initIdempotentProducer(wire: RetryingClient): Promise<IdempotentProducerState> {
-  const answer = await retry('a producer id', async () => {
+  const response = await retry('a producer id', async () => {
     const given = await wire.requestAny(initProducerIdApi, 4, {
       transactionalId: null,
       transactionTimeoutMs: 60_000,
@@ -95,7 +95,7 @@ export async function initIdempotentProducer(wire: RetryingClient): Promise<Idem
     throwOnError('InitProducerId', given.errorCode);
     return given;
   });
-  return { id: answer.producerId, epoch: answer.producerEpoch, nextSequence: new Map(), startedMs: Date.now() };
+  return { id: response.producerId, epoch: response.producerEpoch, nextSequence: new Map(), startedMs: Date.now() };
 }
 
 /** Writes one batch with acks=all and returns its base offset. */
@@ -136,8 +136,8 @@ async function send(
     timeoutMs: 8000,
     topicData: [{ name: topic, partitionData: [{ index: partition, records: batch }] }],
   };
-  const first = (answer: { responses: readonly { partitionResponses: readonly PartitionProduceResult[] }[] }) =>
-    answer.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
+  const first = (response: { responses: readonly { partitionResponses: readonly PartitionProduceResult[] }[] }) =>
+    response.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
   const answer = await wire.sendToLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
     // `sendToLeader` retries whenever this callback throws. Do not throw for OUT_OF_ORDER_SEQUENCE_NUMBER, which must
@@ -166,9 +166,9 @@ export async function checkProducerState(
     const dash = key.lastIndexOf('-');
     const [topic, partition] = [key.slice(0, dash), Number(key.slice(dash + 1))];
     const end = endOf(topic, partition);
-    const again = await send(wire, producer, topic, partition, next - recordsPerBatch, 'none');
-    if (again !== end - recordsPerBatch)
-      problems.push(`${key}: a batch sent again is at ${again}, the log ends at ${end}`);
+    const duplicateOffset = await send(wire, producer, topic, partition, next - recordsPerBatch, 'none');
+    if (duplicateOffset !== end - recordsPerBatch)
+      problems.push(`${key}: a batch sent again is at ${duplicateOffset}, the log ends at ${end}`);
     const gap = await send(wire, producer, topic, partition, next + 5, 'none').catch((error: unknown) => error);
     if (!(gap instanceof ResponseError) || gap.errorCode !== outOfOrderSequence)
       problems.push(`${key}: a gap in the sequence was answered with ${String(gap)}`);
@@ -180,16 +180,19 @@ export async function checkProducerState(
 
 async function deleteBefore(wire: RetryingClient, topic: string, partition: number, offset: number): Promise<void> {
   const topics = [{ name: topic, partitions: [{ partitionIndex: partition, offset }] }];
-  await wire.sendToLeader(topic, partition, deleteRecordsApi, 2, { topics, timeoutMs: 8000 }, (answer) =>
-    throwOnError('DeleteRecords', answer.topics[0]?.partitions[0]?.errorCode ?? -1),
+  await wire.sendToLeader(topic, partition, deleteRecordsApi, 2, { topics, timeoutMs: 8000 }, (response) =>
+    throwOnError('DeleteRecords', response.topics[0]?.partitions[0]?.errorCode ?? -1),
   );
 }
 
 async function setClusterDefault(wire: RetryingClient, name: string, value: string): Promise<void> {
   const resource = { resourceType: 4, resourceName: '', configs: [{ name, configOperation: 0, value }] };
   await retry(`the setting ${name}`, async () => {
-    const answer = await wire.requestAny(incrementalAlterConfigsApi, 1, { resources: [resource], validateOnly: false });
-    throwOnError('IncrementalAlterConfigs', answer.responses[0]?.errorCode ?? -1);
+    const response = await wire.requestAny(incrementalAlterConfigsApi, 1, {
+      resources: [resource],
+      validateOnly: false,
+    });
+    throwOnError('IncrementalAlterConfigs', response.responses[0]?.errorCode ?? -1);
   });
 }
 
@@ -201,13 +204,13 @@ async function commit(wire: RetryingClient, topic: string, offsets: readonly num
     committedMetadata: `at ${committedOffset}`,
   }));
   const body = { groupId: consumerGroupId, memberId: '', topics: [{ name: topic, partitions }] };
-  await wire.sendToCoordinator(consumerGroupId, offsetCommitApi, 8, body, (answer) => {
-    for (const each of answer.topics[0]?.partitions ?? []) throwOnError('OffsetCommit', each.errorCode);
+  await wire.sendToCoordinator(consumerGroupId, offsetCommitApi, 8, body, (response) => {
+    for (const each of response.topics[0]?.partitions ?? []) throwOnError('OffsetCommit', each.errorCode);
   });
 }
 
 /** Uses kafkajs to commit one transaction that includes group offsets, and to abort another. */
-async function transactions(wire: RetryingClient): Promise<void> {
+async function runTransactions(wire: RetryingClient): Promise<void> {
   const kafka = createKafkaJsClient(wire.addresses.join(','));
   const producer = kafka.producer({ transactionalId: 'ledger', idempotent: true, maxInFlightRequests: 1 });
   await producer.connect();

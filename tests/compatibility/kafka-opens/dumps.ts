@@ -5,12 +5,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { spawnJava } from './nodes.ts';
 
-const dumped = /\.(log|index|timeindex|txnindex|snapshot)$/;
+const dumpedFilePattern = /\.(log|index|timeindex|txnindex|snapshot)$/;
 /**
  * Matches the tool's messages that indicate a problem, such as an unreadable file or an index that disagrees with its
  * log.
  */
-const complaint = /exception|mismatch|isvalid: false|out of order|not consecutive|not supported|could not|Invalid/i;
+const problemPattern =
+  /exception|mismatch|isvalid: false|out of order|not consecutive|not supported|could not|Invalid/i;
 
 const zeros = ' (zeros kept ahead)';
 
@@ -43,7 +44,7 @@ export async function runDumpLogSegments(
       if (entry.name === '__cluster_metadata-0' && (isLog || name.endsWith('.checkpoint'))) files.metadata.push(path);
       else if (isLog && entry.name.startsWith('__consumer_offsets')) files.offsets.push(path);
       else if (isLog && entry.name.startsWith('__transaction_state')) files.transactions.push(path);
-      else if (dumped.test(name)) files.data.push(path);
+      else if (dumpedFilePattern.test(name)) files.data.push(path);
     }
   }
   files.metadata.push(join(directory, 'bootstrap.checkpoint'));
@@ -53,8 +54,8 @@ export async function runDumpLogSegments(
     ...(await run(jars, outputDirectory, 'offsets', files.offsets, ['--offsets-decoder'])),
     ...(await run(jars, outputDirectory, 'transactions', files.transactions, ['--transaction-log-decoder'])),
   ];
-  const complaints = isKilled ? all.filter((line) => !line.endsWith(zeros)) : all;
-  return { files: Object.values(files).flat().length, complaints };
+  const problems = isKilled ? all.filter((line) => !line.endsWith(zeros)) : all;
+  return { files: Object.values(files).flat().length, complaints: problems };
 }
 
 async function run(
@@ -78,7 +79,7 @@ async function run(
   });
   const lines = readFileSync(output, 'utf8').split('\n');
   const found = lines.flatMap((line, index) => {
-    if (!complaint.test(line)) return [];
+    if (!problemPattern.test(line)) return [];
     return /^ +Index (offset|timestamp): 0,/.test(lines[index + 1] ?? '') ? `${line}${zeros}` : line;
   });
   return code === 0 ? found : [`DumpLogSegments ended with code ${code}`, ...found.slice(0, 10), ...lines.slice(-5)];

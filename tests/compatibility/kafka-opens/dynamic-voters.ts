@@ -24,7 +24,7 @@ import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.
 
 /** The node id that the Kafka node uses. The Highwater node with the same id is stopped first. */
 const kafkaId = 3;
-const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
+const readOptions = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 type Quorum = {
   readonly leader: number;
@@ -32,33 +32,29 @@ type Quorum = {
   readonly directories: ReadonlyMap<number, string>;
 };
 
-export async function runDynamicVotersStage({
-  jars,
-  directory,
-  log: say,
-}: InteroperabilityTestContext): Promise<string[]> {
-  const ours = await HighwaterCluster.up(`${directory}/cluster`, await findFreePortArguments());
-  const { client: wire } = ours;
-  const quorum = new Voters(wire, (id) => controllerOf(ours, id));
+export async function runDynamicVotersStage({ jars, directory, log }: InteroperabilityTestContext): Promise<string[]> {
+  const highwater = await HighwaterCluster.up(`${directory}/cluster`, await findFreePortArguments());
+  const { client: wire } = highwater;
+  const quorum = new Voters(wire, (id) => controllerOf(highwater, id));
   const running: { kafka: KafkaNode | null } = { kafka: null };
-  const begin = (more: BrokerProperties): KafkaNode =>
-    (running.kafka = KafkaNode.start(jars, directory, propertiesOf(ours, more)));
+  const begin = (overrides: BrokerProperties): KafkaNode =>
+    (running.kafka = KafkaNode.start(jars, directory, propertiesOf(highwater, overrides)));
   try {
     const producer = await writeClusterTestData(wire);
     await untilClusterInSync(wire);
     await quorum.upgradeKraftVersion();
-    const before = await readClusterState(wire, read);
-    say('kraft.version is 1, by UpdateFeatures');
+    const before = await readClusterState(wire, readOptions);
+    log('kraft.version is 1, by UpdateFeatures');
 
     await quorum.remove(kafkaId);
-    await ours.broker('stop', kafkaId);
+    await highwater.broker('stop', kafkaId);
     await untilClusterInSync(wire, [begin({})]);
     await quorum.until(
       'Kafka is an observer',
       ({ voters, directories }) => !voters.includes(kafkaId) && directories.has(kafkaId),
     );
     await quorum.add(kafkaId);
-    say('Kafka came as an observer and votes, by AddRaftVoter to ours');
+    log('Kafka came as an observer and votes, by AddRaftVoter to ours');
 
     for (const id of [1, 2]) await quorum.remove(id);
     await quorum.until(
@@ -67,47 +63,47 @@ export async function runDynamicVotersStage({
     );
     await createTopic(wire, 'made-by-kafka', 2, {});
     await produceBatch(wire, producer, 'made-by-kafka', 1, 'snappy');
-    say('Kafka leads as the only voter; ours follow as observers');
+    log('Kafka leads as the only voter; ours follow as observers');
 
     for (const id of [1, 2]) await quorum.add(id);
     await quorum.until('three voters', ({ voters }) => voters.length === nodeIds.length);
-    say('ours vote again, by AddRaftVoter to Kafka');
+    log('ours vote again, by AddRaftVoter to Kafka');
 
     await quorum.remove(kafkaId);
     await quorum.until('ours leads', ({ leader, voters }) => leader !== kafkaId && !voters.includes(kafkaId));
-    say('Kafka was voted out as leader; ours leads');
+    log('Kafka was voted out as leader; ours leads');
 
     await running.kafka?.stop();
     await untilClusterInSync(wire, [begin({ 'controller.quorum.auto.join.enable': 'true' })]);
     await quorum.until('Kafka joined by itself', ({ voters }) => voters.includes(kafkaId));
-    say('Kafka joined by itself');
+    log('Kafka joined by itself');
 
     await quorum.remove(kafkaId);
     await running.kafka?.stop();
     running.kafka = null;
-    await ours.broker('start', kafkaId);
+    await highwater.broker('start', kafkaId);
     await quorum.until('ours is an observer', ({ directories }) => directories.has(kafkaId));
     await quorum.add(kafkaId);
     await untilClusterInSync(wire);
-    const { 'made-by-kafka': made, ...topics } = (await readClusterState(wire, read)).topics;
-    const problems = made === undefined ? ['made-by-kafka, which was created while Kafka led, is gone'] : [];
+    const { 'made-by-kafka': createdByKafka, ...topics } = (await readClusterState(wire, readOptions)).topics;
+    const problems = createdByKafka === undefined ? ['made-by-kafka, which was created while Kafka led, is gone'] : [];
     return [...problems, ...listDifferences(before.topics, topics).map((line) => `at the end: ${line}`)];
   } finally {
     await running.kafka?.kill();
-    await ours.down();
+    await highwater.down();
   }
 }
 
-function controllerOf(ours: HighwaterCluster, id: number): { host: string; port: number } {
-  const address = /CONTROLLER:\/\/([^:,]+):(\d+)/.exec(ours.properties(id)['listeners'] ?? '');
+function controllerOf(highwater: HighwaterCluster, id: number): { host: string; port: number } {
+  const address = /CONTROLLER:\/\/([^:,]+):(\d+)/.exec(highwater.properties(id)['listeners'] ?? '');
   return { host: address?.[1] ?? '', port: Number(address?.[2]) };
 }
 
 /** Returns the properties of a node with dynamic voters: bootstrap servers instead of a static voter list. */
-function propertiesOf(ours: HighwaterCluster, more: BrokerProperties): BrokerProperties {
-  const { 'controller.quorum.voters': _, ...properties } = ours.properties(kafkaId);
-  const servers = nodeIds.map((id) => controllerOf(ours, id)).map(({ host, port }) => `${host}:${port}`);
-  return { ...properties, 'controller.quorum.bootstrap.servers': servers.join(','), ...more };
+function propertiesOf(highwater: HighwaterCluster, overrides: BrokerProperties): BrokerProperties {
+  const { 'controller.quorum.voters': _, ...properties } = highwater.properties(kafkaId);
+  const servers = nodeIds.map((id) => controllerOf(highwater, id)).map(({ host, port }) => `${host}:${port}`);
+  return { ...properties, 'controller.quorum.bootstrap.servers': servers.join(','), ...overrides };
 }
 
 /** Describes and changes the quorum's voters through any broker. */
@@ -134,9 +130,9 @@ class Voters {
 
   async describe(): Promise<Quorum> {
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-    const answer = await this.#client.requestAny(describeQuorumApi, 2, { topics });
-    throwOnError('DescribeQuorum', answer.errorCode);
-    const partition = answer.topics[0]?.partitions[0];
+    const response = await this.#client.requestAny(describeQuorumApi, 2, { topics });
+    throwOnError('DescribeQuorum', response.errorCode);
+    const partition = response.topics[0]?.partitions[0];
     if (partition === undefined) throw new Error('DescribeQuorum says nothing');
     throwOnError('DescribeQuorum', partition.errorCode);
     const { currentVoters, observers, leaderId: leader } = partition;
@@ -146,8 +142,8 @@ class Voters {
     return { leader, voters: currentVoters.map(({ replicaId }) => replicaId), directories };
   }
 
-  until(what: string, holds: (quorum: Quorum) => boolean): Promise<void> {
-    return retry(what, async () => {
+  until(description: string, holds: (quorum: Quorum) => boolean): Promise<void> {
+    return retry(description, async () => {
       const quorum = await this.describe();
       const { leader, voters, directories } = quorum;
       if (!holds(quorum))
@@ -175,7 +171,10 @@ class Voters {
     });
   }
 
-  #requireSuccess(what: string, { errorCode, errorMessage }: { errorCode: number; errorMessage: string | null }): void {
-    if (errorCode !== 0) throw new ResponseError(`${what} (${errorMessage ?? 'without a word'})`, errorCode);
+  #requireSuccess(
+    operation: string,
+    { errorCode, errorMessage }: { errorCode: number; errorMessage: string | null },
+  ): void {
+    if (errorCode !== 0) throw new ResponseError(`${operation} (${errorMessage ?? 'without a word'})`, errorCode);
   }
 }

@@ -52,14 +52,14 @@ export async function readClusterState(
     const found: PartitionState[] = [];
     for (const { partitionIndex, replicaNodes } of partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex))
       found.push(await partitionFacts(wire, name, partitionIndex, replicaNodes, options.cleaned.includes(name)));
-    topics[name] = { id: topicId, settings: await settings(wire, 2, name, topicSource), partitions: found };
+    topics[name] = { id: topicId, settings: await readConfigs(wire, 2, name, topicSource), partitions: found };
   }
   const groups: Record<string, readonly string[]> = {};
   for (const group of options.groups) groups[group] = await groupOffsets(wire, group);
   return {
     clusterId: metadata.clusterId,
     topics,
-    clusterSettings: await settings(wire, 4, '', clusterDefaultSource),
+    clusterSettings: await readConfigs(wire, 4, '', clusterDefaultSource),
     groups,
   };
 }
@@ -105,7 +105,7 @@ async function offsetAt(
   isolationLevel: number,
 ): Promise<number> {
   const topics = [{ name: topic, partitions: [{ partitionIndex: partition, timestamp }] }];
-  const answer = await wire.sendToLeader(
+  const response = await wire.sendToLeader(
     topic,
     partition,
     listOffsetsApi,
@@ -113,15 +113,15 @@ async function offsetAt(
     { replicaId: -1, isolationLevel, topics },
     (given) => throwOnError('ListOffsets', given.topics[0]?.partitions[0]?.errorCode ?? -1),
   );
-  return answer.topics[0]?.partitions[0]?.offset ?? -1;
+  return response.topics[0]?.partitions[0]?.offset ?? -1;
 }
 
 async function producersOf(wire: RetryingClient, topic: string, partition: number): Promise<string[]> {
   const topics = [{ name: topic, partitionIndexes: [partition] }];
-  const answer = await wire.sendToLeader(topic, partition, describeProducersApi, 0, { topics }, (given) =>
+  const response = await wire.sendToLeader(topic, partition, describeProducersApi, 0, { topics }, (given) =>
     throwOnError('DescribeProducers', given.topics[0]?.partitions[0]?.errorCode ?? -1),
   );
-  const active = answer.topics[0]?.partitions[0]?.activeProducers ?? [];
+  const active = response.topics[0]?.partitions[0]?.activeProducers ?? [];
   return active
     .map(
       (each) =>
@@ -130,14 +130,14 @@ async function producersOf(wire: RetryingClient, topic: string, partition: numbe
     .sort();
 }
 
-async function settings(
+async function readConfigs(
   wire: RetryingClient,
   resourceType: number,
   resourceName: string,
   source: number,
 ): Promise<Record<string, string | null>> {
   const resources = [{ resourceType, resourceName, configurationKeys: null }];
-  const answer = await retry(`the settings of ${resourceName}`, async () => {
+  const response = await retry(`the settings of ${resourceName}`, async () => {
     const given = await wire.requestAny(describeConfigsApi, 4, {
       resources,
       includeSynonyms: false,
@@ -146,18 +146,18 @@ async function settings(
     throwOnError('DescribeConfigs', given.results[0]?.errorCode ?? -1);
     return given;
   });
-  const given = (answer.results[0]?.configs ?? []).filter(({ configSource }) => configSource === source);
+  const given = (response.results[0]?.configs ?? []).filter(({ configSource }) => configSource === source);
   return Object.fromEntries(given.map(({ name, value }) => [name, value] as const).sort());
 }
 
 async function groupOffsets(wire: RetryingClient, groupId: string): Promise<string[]> {
   const body = { groups: [{ groupId, topics: null }], requireStable: true };
-  const answer = await wire.sendToCoordinator(groupId, offsetFetchApi, 8, body, (given) => {
+  const response = await wire.sendToCoordinator(groupId, offsetFetchApi, 8, body, (given) => {
     throwOnError('OffsetFetch', given.groups[0]?.errorCode ?? -1);
     for (const { partitions } of given.groups[0]?.topics ?? [])
       for (const each of partitions) throwOnError('OffsetFetch', each.errorCode);
   });
-  return (answer.groups[0]?.topics ?? [])
+  return (response.groups[0]?.topics ?? [])
     .flatMap(({ name, partitions }) =>
       partitions.map((each) => `${name}-${each.partitionIndex} ${each.committedOffset} ${each.metadata ?? ''}`),
     )

@@ -28,8 +28,8 @@ export async function checkWithMetadataShell(
   const problems: string[] = [];
   for (const name of [...snapshots, ...logs].sort()) {
     const found = await listTopicsWithRetries(jars, join(folder, name), join(outputDirectory, `shell-${name}`));
-    const strange = found.filter((topic) => !topics.includes(topic) && topic !== 'doomed');
-    if (strange.length > 0) problems.push(`${name} holds ${strange.join(', ')}`);
+    const unexpectedTopics = found.filter((topic) => !topics.includes(topic) && topic !== 'doomed');
+    if (unexpectedTopics.length > 0) problems.push(`${name} holds ${unexpectedTopics.join(', ')}`);
     const isFirstSegment = name === '00000000000000000000.log';
     const missing = topics.filter((topic) => !found.includes(topic));
     if (isFirstSegment && missing.length > 0) problems.push(`${name} lacks ${missing.join(', ')}`);

@@ -23,10 +23,10 @@ export class MixedHighwaterKafkaCluster {
   readonly #highwater: HighwaterCluster;
   readonly #kafka = new Map<number, KafkaNode>();
 
-  private constructor(jars: string, directory: string, ours: HighwaterCluster) {
+  private constructor(jars: string, directory: string, highwater: HighwaterCluster) {
     this.#jars = jars;
     this.#directory = directory;
-    this.#highwater = ours;
+    this.#highwater = highwater;
   }
 
   get client(): RetryingClient {

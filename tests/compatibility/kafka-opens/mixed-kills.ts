@@ -32,7 +32,7 @@ const batchesPerKill = 5;
 export async function runMixedClusterFailoverStage({
   jars,
   directory,
-  log: say,
+  log,
 }: InteroperabilityTestContext): Promise<string[]> {
   const problems: string[] = [];
   const cluster = await MixedHighwaterKafkaCluster.up(jars, directory);
@@ -45,16 +45,16 @@ export async function runMixedClusterFailoverStage({
     const writers = await Promise.all(
       partitions.map(async (each) => new Writer(wire, await initIdempotentProducer(wire), each)),
     );
-    const kill = async (id: number, why: string): Promise<void> => {
+    const kill = async (id: number, reason: string): Promise<void> => {
       await cluster.killAndRestart(id, async () => {
         await Promise.all(writers.map((writer) => writer.waitForBatches(batchesPerKill)));
       });
       kills += 1;
-      say(`node ${id} (${cluster.implementationOf(id)}) was killed as ${why}, and is in every ISR again`);
+      log(`node ${id} (${cluster.implementationOf(id)}) was killed as ${reason}, and is in every ISR again`);
     };
     for (const next of [3, 2]) {
       await cluster.switchImplementation(next, 'kafka', () => Promise.resolve());
-      say(`${nodeIds.map((id) => `${id}: ${cluster.implementationOf(id)}`).join(', ')}`);
+      log(`${nodeIds.map((id) => `${id}: ${cluster.implementationOf(id)}`).join(', ')}`);
       for (const writer of writers) writer.begin();
       for (const id of nodeIds) await kill(id, `node ${id}`);
       // Kill the active controller and then its successor. This makes it likelier that both a Highwater and a Kafka
@@ -65,7 +65,7 @@ export async function runMixedClusterFailoverStage({
     }
     for (const writer of writers) problems.push(...(await writer.check()));
     const records = writers.reduce((sum, writer) => sum + writer.acknowledged, 0);
-    say(`${records} records acknowledged through ${kills} kills`);
+    log(`${records} records acknowledged through ${kills} kills`);
     await cluster.stop();
   } catch (error) {
     await cluster.down();
@@ -146,10 +146,10 @@ class Writer {
 
 async function controllerOf(wire: RetryingClient): Promise<number> {
   return retry('the active controller', async () => {
-    const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-    const answer = await wire.requestAny(describeQuorumApi, 2, { topics: asked });
-    throwOnError('DescribeQuorum', answer.errorCode);
-    const leader = answer.topics[0]?.partitions[0]?.leaderId ?? -1;
+    const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
+    const response = await wire.requestAny(describeQuorumApi, 2, { topics });
+    throwOnError('DescribeQuorum', response.errorCode);
+    const leader = response.topics[0]?.partitions[0]?.leaderId ?? -1;
     if (leader < 0) throw new Error('the quorum has no leader');
     return leader;
   });

@@ -11,7 +11,7 @@ import type { InteroperabilityTestContext } from './stage.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const partitions = [0, 1, 2];
-const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
+const readOptions = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 export function testRollingSwapWithKafka(setting: InteroperabilityTestContext): Promise<string[]> {
   return runNodeSwaps(setting, nodeIds, []);
@@ -25,7 +25,7 @@ export function testRollingSwapOverTls(setting: InteroperabilityTestContext): Pr
 }
 
 async function runNodeSwaps(
-  { jars, directory, log: say }: InteroperabilityTestContext,
+  { jars, directory, log }: InteroperabilityTestContext,
   ids: readonly number[],
   options: readonly string[],
 ): Promise<string[]> {
@@ -35,26 +35,26 @@ async function runNodeSwaps(
   try {
     const producer = await writeClusterTestData(wire);
     await cluster.untilInSync();
-    const before = withoutPlainTopic(await readClusterState(wire, read));
+    const before = withoutPlainTopic(await readClusterState(wire, readOptions));
     const written = new Map<string, number>();
     for (const isToKafka of [true, false]) {
       for (const id of ids) {
         await cluster.switchImplementation(id, isToKafka ? 'kafka' : 'ours', () => write(wire, producer, written));
-        say(`node ${id} is ${isToKafka ? 'Kafka' : 'ours'}, in every ISR`);
+        log(`node ${id} is ${isToKafka ? 'Kafka' : 'ours'}, in every ISR`);
         await checkLeadsAndVotes(wire, id, isToKafka ? 'Kafka' : 'ours');
         await write(wire, producer, written);
       }
-      const facts = await readClusterState(wire, read);
+      const facts = await readClusterState(wire, readOptions);
       const ends = Object.fromEntries(
         [...written].map(([key, end]) => [key, end] as const).filter(([key]) => key.startsWith('plain')),
       );
       const served = Object.fromEntries(
         (facts.topics['plain']?.partitions ?? []).map(({ endOffset }, index) => [`plain-${index}`, endOffset] as const),
       );
-      const where = isToKafka ? `nodes ${ids.join(', ')} are Kafka` : 'all nodes are ours again';
-      problems.push(...listDifferences(ends, served).map((line) => `${where}: end of ${line}`));
-      problems.push(...listDifferences(before, withoutPlainTopic(facts)).map((line) => `${where}: ${line}`));
-      say(`${where}; ends ${Object.values(served).join(', ')}`);
+      const label = isToKafka ? `nodes ${ids.join(', ')} are Kafka` : 'all nodes are ours again';
+      problems.push(...listDifferences(ends, served).map((line) => `${label}: end of ${line}`));
+      problems.push(...listDifferences(before, withoutPlainTopic(facts)).map((line) => `${label}: ${line}`));
+      log(`${label}; ends ${Object.values(served).join(', ')}`);
     }
   } finally {
     await cluster.down();
@@ -85,12 +85,12 @@ async function write(
  */
 async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: string): Promise<void> {
   await retry('the preferred leaders', async () => {
-    const answer = await wire.requestAny(electLeadersApi, 2, {
+    const response = await wire.requestAny(electLeadersApi, 2, {
       electionType: 0,
       topicPartitions: null,
       timeoutMs: 8000,
     });
-    throwOnError('ElectLeaders', answer.errorCode);
+    throwOnError('ElectLeaders', response.errorCode);
   });
   await retry(`node ${id} (${product}) leads what it is preferred for`, async () => {
     const { topics } = await wire.metadata(null);
@@ -99,10 +99,10 @@ async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: str
         if (leaderId !== replicaNodes[0]) throw new Error(`${name ?? ''}-${partitionIndex} is led by ${leaderId}`);
   });
   await retry(`node ${id} (${product}) as a voter`, async () => {
-    const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-    const answer = await wire.requestAny(describeQuorumApi, 2, { topics: asked });
-    throwOnError('DescribeQuorum', answer.errorCode);
-    const partition = answer.topics[0]?.partitions[0];
+    const quorumTopics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
+    const response = await wire.requestAny(describeQuorumApi, 2, { topics: quorumTopics });
+    throwOnError('DescribeQuorum', response.errorCode);
+    const partition = response.topics[0]?.partitions[0];
     const found = partition?.currentVoters.find((each) => each.replicaId === id);
     if (partition === undefined || found === undefined) throw new Error(`${id} is no voter`);
     if (partition.leaderId !== id && partition.highWatermark - found.logEndOffset > 20)

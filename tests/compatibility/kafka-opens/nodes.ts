@@ -93,7 +93,7 @@ export class HighwaterCluster {
 
   /** Stops the cluster with a controlled shutdown. */
   async down(): Promise<void> {
-    await end(this.#supervisor, 'SIGTERM');
+    await signalAndWait(this.#supervisor, 'SIGTERM');
   }
 
   /** Kills the brokers and then the supervisor with SIGKILL. */
@@ -102,7 +102,7 @@ export class HighwaterCluster {
       brokers: readonly { pid: number }[];
     };
     await Promise.all(brokers.map(({ pid }) => killAndWait(pid)));
-    await end(this.#supervisor, 'SIGKILL');
+    await signalAndWait(this.#supervisor, 'SIGKILL');
   }
 }
 
@@ -128,11 +128,11 @@ export class KafkaNode {
   }
 
   async stop(): Promise<void> {
-    await end(this.#child, 'SIGTERM');
+    await signalAndWait(this.#child, 'SIGTERM');
   }
 
   async kill(): Promise<void> {
-    await end(this.#child, 'SIGKILL');
+    await signalAndWait(this.#child, 'SIGKILL');
   }
 }
 
@@ -188,15 +188,15 @@ function killOnExit(child: ChildProcess): void {
   child.on('exit', () => process.off('exit', kill));
 }
 
-async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
-  const isGone = () => child.exitCode !== null || child.signalCode !== null;
+async function signalAndWait(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+  const hasExited = () => child.exitCode !== null || child.signalCode !== null;
   child.kill(signal);
-  await pollUntil(`the end of process ${child.pid}`, endTimeoutMs, () => Promise.resolve(isGone() ? true : null)).catch(
-    (error: unknown) => {
-      child.kill('SIGKILL');
-      throw error;
-    },
-  );
+  await pollUntil(`the end of process ${child.pid}`, endTimeoutMs, () =>
+    Promise.resolve(hasExited() ? true : null),
+  ).catch((error: unknown) => {
+    child.kill('SIGKILL');
+    throw error;
+  });
 }
 
 /**

@@ -27,7 +27,7 @@ export async function* readBatches(
 }
 
 async function fetch(wire: RetryingClient, topic: string, partition: number, fetchOffset: number): Promise<Buffer> {
-  const asked = { partition, fetchOffset, partitionMaxBytes: chunkBytes };
+  const fetchPartition = { partition, fetchOffset, partitionMaxBytes: chunkBytes };
   const body = {
     replicaId: -1,
     maxWaitMs: 500,
@@ -36,15 +36,15 @@ async function fetch(wire: RetryingClient, topic: string, partition: number, fet
     isolationLevel: 0,
     sessionId: 0,
     sessionEpoch: -1,
-    topics: [{ topic, partitions: [asked] }],
+    topics: [{ topic, partitions: [fetchPartition] }],
     forgottenTopicsData: [],
     rackId: '',
   };
-  const answer = await wire.sendToLeader(topic, partition, fetchApi, 12, body, (given) => {
+  const response = await wire.sendToLeader(topic, partition, fetchApi, 12, body, (given) => {
     throwOnError('Fetch', given.responses[0]?.partitions[0]?.errorCode ?? -1);
     if (bytesOf(given.responses[0]?.partitions[0]?.records).length === 0) throw new Error('nothing to read yet');
   });
-  return bytesOf(answer.responses[0]?.partitions[0]?.records);
+  return bytesOf(response.responses[0]?.partitions[0]?.records);
 }
 
 function bytesOf(records: Uint8Array | readonly Uint8Array[] | null | undefined): Buffer {

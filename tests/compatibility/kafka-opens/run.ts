@@ -34,11 +34,11 @@ async function main(): Promise<number> {
       help: { type: 'boolean' },
     },
   });
-  if (values.help === true) return say(usage, 0);
+  if (values.help === true) return printAndReturn(usage, 0);
   const jars = values['kafka-libs'] === undefined ? null : resolve(values['kafka-libs']);
-  if (jars === null || !existsSync(jars)) return say(`skipped: no directory of Kafka's jars\n${usage}`, 0);
-  if (spawnSync('java', ['-version']).status !== 0) return say('skipped: no Java here', 0);
-  if (!existsSync(resolveCliPath())) return say('dist/cli/main.js is missing: run `npm run build` first', 1);
+  if (jars === null || !existsSync(jars)) return printAndReturn(`skipped: no directory of Kafka's jars\n${usage}`, 0);
+  if (spawnSync('java', ['-version']).status !== 0) return printAndReturn('skipped: no Java here', 0);
+  if (!existsSync(resolveCliPath())) return printAndReturn('dist/cli/main.js is missing: run `npm run build` first', 1);
   const only = values.only?.split(',');
   const chosen = interoperabilityTests.filter(({ name }) => only?.includes(name) ?? true);
   const directory = values.keep ?? mkdtempSync(join(tmpdir(), 'kafka-opens-'));
@@ -46,16 +46,16 @@ async function main(): Promise<number> {
   const outcomes: InteroperabilityStageOutcome[] = [];
   for (const stage of chosen) {
     const startedMs = performance.now();
-    const own = join(directory, stage.name);
-    mkdirSync(own);
+    const stageDirectory = join(directory, stage.name);
+    mkdirSync(stageDirectory);
     const handovers: RecordCountComparison[] = [];
     const setting: InteroperabilityTestContext = {
       jars,
-      directory: own,
+      directory: stageDirectory,
       log: (text) => console.log(`  ${text}`),
       recordHandover: (label, before, after) => void handovers.push(compareRecordCounts(label, before, after)),
     };
-    const problems = await stage.run(setting).catch(reason);
+    const problems = await stage.run(setting).catch(errorMessages);
     outcomes.push({ name: stage.name, problems, handovers });
     const seconds = ((performance.now() - startedMs) / 1000).toFixed(0);
     console.log(`${problems.length === 0 ? 'ok    ' : 'FAILED'} ${stage.name}: ${stage.title} (${seconds} s)`);
@@ -71,16 +71,16 @@ async function main(): Promise<number> {
   if (values['write-docs'] === true) {
     writeFileSync(join(findProjectRoot(), 'docs/reports/kafka-opens.md'), renderReport([...earlier, ...outcomes]));
   }
-  return say(`${outcomes.length - failed} passed, ${failed} failed`, failed === 0 ? 0 : 1);
+  return printAndReturn(`${outcomes.length - failed} passed, ${failed} failed`, failed === 0 ? 0 : 1);
 }
 
-function say(text: string, code: number): number {
+function printAndReturn(text: string, code: number): number {
   console.log(text);
   return code;
 }
 
 /** Returns the messages of an error and its chain of causes. */
-function reason(error: unknown): string[] {
+function errorMessages(error: unknown): string[] {
   const lines: string[] = [];
   for (let each = error; each !== undefined; each = each instanceof Error ? each.cause : undefined) {
     lines.push(each instanceof Error ? each.message : JSON.stringify(each));

@@ -79,7 +79,7 @@ export const interoperabilityTests: readonly InteroperabilityTest[] = [
   },
 ];
 
-const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
+const readOptions = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 /**
  * Renames the directory of partition 0 of the topic `stamped` so that it ends in `-00`. Highwater adds such a leading
@@ -94,47 +94,47 @@ async function runHandoverStage(
   isKilled: boolean,
   prepare: (cluster: string) => void = () => undefined,
 ): Promise<string[]> {
-  const { directory, log: say } = setting;
+  const { directory, log } = setting;
   const problems: string[] = [];
   const original = join(directory, 'ours');
-  const ours = await HighwaterCluster.up(original, await findFreePortArguments());
-  const wire = ours.client;
+  const highwater = await HighwaterCluster.up(original, await findFreePortArguments());
+  const wire = highwater.client;
   const producer = await writeClusterTestData(wire);
   await untilClusterInSync(wire);
-  const before = await readClusterState(wire, read);
+  const before = await readClusterState(wire, readOptions);
   await untilLogStartCheckpointed(original, 'plain', 2, logStartOffsetAfterDeletion);
-  await (isKilled ? ours.kill() : ours.down());
-  say(`ours is ${isKilled ? 'killed' : 'stopped'}: ${count(before)}`);
+  await (isKilled ? highwater.kill() : highwater.down());
+  log(`ours is ${isKilled ? 'killed' : 'stopped'}: ${formatCounts(before)}`);
 
   const copy = join(directory, 'kafka');
   cpSync(original, copy, { recursive: true });
   prepare(copy);
   problems.push(...(await checkWithOfflineTools(setting, copy, isKilled, topicsOf(before))));
 
-  const properties = nodeIds.map((id) => ours.properties(id, join(copy, `node-${id}`)));
+  const properties = nodeIds.map((id) => highwater.properties(id, join(copy, `node-${id}`)));
   const afterKafka = await verifyOnKafka(
     { ...setting, directory: copy },
     { properties, wire, before, producer, isKilled, problems },
   );
 
-  const again = await HighwaterCluster.up(copy, []);
+  const restarted = await HighwaterCluster.up(copy, []);
   try {
     await untilClusterInSync(wire);
-    const served = await readClusterState(wire, read);
+    const served = await readClusterState(wire, readOptions);
     setting.recordHandover(`Kafka ${isKilled ? 'killed' : 'stopped'}, Highwater reopens`, afterKafka, served);
     problems.push(...listDifferences(afterKafka, served).map((line) => `ours after Kafka: ${line}`));
     problems.push(
       ...(await checkProducerContinues(wire, producer, afterKafka)).map((line) => `ours after Kafka: ${line}`),
     );
   } finally {
-    await again.down();
+    await restarted.down();
   }
   return problems;
 }
 
 /** Runs Kafka's offline tools on the nodes' files. They run sequentially, since each starts a JVM. */
 async function checkWithOfflineTools(
-  { jars, directory, log: say }: InteroperabilityTestContext,
+  { jars, directory, log }: InteroperabilityTestContext,
   cluster: string,
   isKilled: boolean,
   topics: readonly string[],
@@ -146,14 +146,14 @@ async function checkWithOfflineTools(
     files += dumped.files;
     problems.push(...dumped.complaints.map((line) => `DumpLogSegments, node ${id}: ${line}`));
   }
-  say(`DumpLogSegments read ${files} files of ${nodeIds.length} nodes`);
+  log(`DumpLogSegments read ${files} files of ${nodeIds.length} nodes`);
   if (!hasMetadataShell(jars)) {
-    say('without the jar of kafka-shell, the metadata shell is left out');
+    log('without the jar of kafka-shell, the metadata shell is left out');
     return problems;
   }
   const shell = await checkWithMetadataShell(jars, join(cluster, 'node-1'), directory, topics);
   problems.push(...shell.problems.map((line) => `metadata shell: ${line}`));
-  say(`the metadata shell read ${shell.files} files`);
+  log(`the metadata shell read ${shell.files} files`);
   return problems;
 }
 
@@ -167,7 +167,7 @@ function topicsOf(facts: ClusterState): string[] {
  * Returns the cluster's final state.
  */
 async function verifyOnKafka(
-  { jars, directory, log: say, recordHandover: handedOver }: InteroperabilityTestContext,
+  { jars, directory, log, recordHandover: handedOver }: InteroperabilityTestContext,
   run: {
     properties: readonly BrokerProperties[];
     wire: RetryingClient;
@@ -181,8 +181,8 @@ async function verifyOnKafka(
   const nodes = startKafka(jars, directory, run.properties);
   try {
     await untilClusterInSync(wire, nodes);
-    say('Kafka runs on the copies');
-    const served = await readClusterState(wire, read);
+    log('Kafka runs on the copies');
+    const served = await readClusterState(wire, readOptions);
     handedOver(`Highwater ${run.isKilled ? 'killed' : 'stopped'}, Kafka opens`, run.before, served);
     problems.push(...listDifferences(run.before, served).map((line) => `Kafka: ${line}`));
     problems.push(...(await checkProducerContinues(wire, producer, served)).map((line) => `Kafka: ${line}`));
@@ -191,7 +191,7 @@ async function verifyOnKafka(
     const other = await initIdempotentProducer(wire);
     if (other.id <= producer.id) problems.push(`Kafka gave producer id ${other.id} after ${producer.id}`);
     await untilClusterInSync(wire, nodes);
-    return await readClusterState(wire, read);
+    return await readClusterState(wire, readOptions);
   } finally {
     await Promise.all(nodes.map((node) => (run.isKilled ? node.kill() : node.stop())));
   }
@@ -212,7 +212,7 @@ function checkProducerContinues(
 async function runKafkaCreatedStage({
   jars,
   directory,
-  log: say,
+  log,
   recordHandover: handedOver,
 }: InteroperabilityTestContext): Promise<string[]> {
   const problems: string[] = [];
@@ -229,30 +229,32 @@ async function runKafkaCreatedStage({
   await untilClusterInSync(wire, nodes);
   const producer = await writeClusterTestData(wire);
   await untilClusterInSync(wire, nodes);
-  let facts = await readClusterState(wire, read);
+  let facts = await readClusterState(wire, readOptions);
   await untilLogStartCheckpointed(directory, 'plain', 2, logStartOffsetAfterDeletion);
   for (const isKilled of [false, true]) {
     await Promise.all(nodes.map((node) => (isKilled ? node.kill() : node.stop())));
-    say(`Kafka is ${isKilled ? 'killed' : 'stopped'}: ${count(facts)}`);
+    log(`Kafka is ${isKilled ? 'killed' : 'stopped'}: ${formatCounts(facts)}`);
     const copy = join(directory, isKilled ? 'killed' : 'stopped');
     mkdirSync(copy);
     for (const id of nodeIds) cpSync(join(directory, `node-${id}`), join(copy, `node-${id}`), { recursive: true });
-    const ours = await HighwaterCluster.up(copy, await findFreePortArguments());
+    const highwater = await HighwaterCluster.up(copy, await findFreePortArguments());
     try {
-      await untilClusterInSync(ours.client);
+      await untilClusterInSync(highwater.client);
       const label = `ours after Kafka ${isKilled ? 'killed' : 'stopped'}`;
-      const served = await readClusterState(ours.client, read);
+      const served = await readClusterState(highwater.client, readOptions);
       handedOver(`Kafka’s own ${isKilled ? 'killed' : 'stopped'}, Highwater opens`, facts, served);
       problems.push(...listDifferences(facts, served).map((line) => `${label}: ${line}`));
       const copied = { ...producer, nextSequence: new Map(producer.nextSequence) };
-      problems.push(...(await checkProducerContinues(ours.client, copied, facts)).map((line) => `${label}: ${line}`));
+      problems.push(
+        ...(await checkProducerContinues(highwater.client, copied, facts)).map((line) => `${label}: ${line}`),
+      );
     } finally {
-      await ours.down();
+      await highwater.down();
     }
     if (isKilled) break;
     nodes = startKafka(jars, directory, properties);
     await untilClusterInSync(wire, nodes);
-    facts = await readClusterState(wire, read);
+    facts = await readClusterState(wire, readOptions);
   }
   return problems;
 }
@@ -286,7 +288,7 @@ async function format(jars: string, directory: string, properties: BrokerPropert
   if (code !== 0) throw new Error(`StorageTool ended with code ${code}; see ${join(directory, 'format.log')}`);
 }
 
-function count({ topics, groups }: ClusterState): string {
+function formatCounts({ topics, groups }: ClusterState): string {
   const partitions = Object.values(topics).flatMap((topic) => topic.partitions);
   const records = partitions.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
   return `${Object.keys(topics).length} topics, ${partitions.length} partitions, ${records} offsets, ${Object.keys(groups).length} groups`;

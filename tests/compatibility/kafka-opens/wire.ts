@@ -15,24 +15,25 @@ const pauseMs = 150;
 /** Thrown when a response contains an error code. */
 export class ResponseError extends Error {
   readonly errorCode: number;
-  constructor(what: string, errorCode: number) {
-    super(`${what}: error ${errorCode}`);
+  constructor(operation: string, errorCode: number) {
+    super(`${operation}: error ${errorCode}`);
     this.errorCode = errorCode;
   }
 }
 
-export function throwOnError(what: string, errorCode: number): void {
-  if (errorCode !== 0) throw new ResponseError(what, errorCode);
+export function throwOnError(operation: string, errorCode: number): void {
+  if (errorCode !== 0) throw new ResponseError(operation, errorCode);
 }
 
 /** Retries `attempt` until it succeeds. On timeout, the last failure is the error's cause. */
-export async function retry<T>(what: string, attempt: () => Promise<T>, timeoutMs = retryTimeoutMs): Promise<T> {
+export async function retry<T>(description: string, attempt: () => Promise<T>, timeoutMs = retryTimeoutMs): Promise<T> {
   const deadlineMs = performance.now() + timeoutMs;
   for (;;) {
     try {
       return await attempt();
     } catch (error) {
-      if (performance.now() > deadlineMs) throw new Error(`not within ${timeoutMs} ms: ${what}`, { cause: error });
+      if (performance.now() > deadlineMs)
+        throw new Error(`not within ${timeoutMs} ms: ${description}`, { cause: error });
       await pause(pauseMs);
     }
   }
@@ -93,16 +94,16 @@ export class RetryingClient {
     api: Api<Q, P>,
     version: number,
     body: Encodable<Q>,
-    check: (answer: P) => void,
+    check: (response: P) => void,
   ): Promise<P> {
     return retry(`${api.name} of ${topic}-${partition}`, async () => {
       const { brokers, topics } = await this.metadata([topic]);
       const leader = topics[0]?.partitions.find((each) => each.partitionIndex === partition)?.leaderId;
       const broker = brokers.find((each) => each.nodeId === leader);
       if (broker === undefined) throw new Error(`${topic}-${partition} has no leader`);
-      const answer = await this.request(`${broker.host}:${broker.port}`, api, version, body);
-      check(answer);
-      return answer;
+      const response = await this.request(`${broker.host}:${broker.port}`, api, version, body);
+      check(response);
+      return response;
     });
   }
 
@@ -112,15 +113,15 @@ export class RetryingClient {
     api: Api<Q, P>,
     version: number,
     body: Encodable<Q>,
-    check: (answer: P) => void,
+    check: (response: P) => void,
   ): Promise<P> {
     return retry(`${api.name} of group ${group}`, async () => {
       const { coordinators } = await this.requestAny(findCoordinatorApi, 4, { keyType: 0, coordinatorKeys: [group] });
       const found = coordinators[0];
       throwOnError('FindCoordinator', found?.errorCode ?? -1);
-      const answer = await this.request(`${found?.host}:${found?.port}`, api, version, body);
-      check(answer);
-      return answer;
+      const response = await this.request(`${found?.host}:${found?.port}`, api, version, body);
+      check(response);
+      return response;
     });
   }
 }

@@ -29,11 +29,11 @@ export type KafkaTestOutcome = {
 };
 
 export function classifyResult({ className, name, id, outcome, reason }: RawTestResult): KafkaTestOutcome {
-  const told = { className, name, id, reason };
-  if (outcome === 'successful') return { ...told, is: 'passed' };
-  if (outcome === 'aborted') return { ...told, is: reason.includes('repeated: ') ? 'repeated' : 'inside' };
+  const base = { className, name, id, reason };
+  if (outcome === 'successful') return { ...base, is: 'passed' };
+  if (outcome === 'aborted') return { ...base, is: reason.includes('repeated: ') ? 'repeated' : 'inside' };
   const known = findKnownFailureReason(className, name);
-  return known === null ? { ...told, is: 'failed' } : { ...told, is: 'differs', reason: known };
+  return known === null ? { ...base, is: 'failed' } : { ...base, is: 'differs', reason: known };
 }
 
 /** Keeps only the last outcome of each test. */

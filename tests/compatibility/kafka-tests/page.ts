@@ -11,10 +11,10 @@ export function renderReport(found: readonly KafkaTestOutcome[]): string {
   const all = countOutcomes(outcomes);
   const sections = testClassGroups.flatMap(({ title, classes }) => {
     const rows = classes.flatMap((name) => {
-      const own = outcomes.filter(({ className }) => className === name);
-      if (own.length === 0) return [];
-      const { passed, failed, differs, inside } = countOutcomes(own);
-      return [`| ${simpleClassName(name)} | ${[passed, failed, differs, inside].map(shown).join(' | ')} |`];
+      const classOutcomes = outcomes.filter(({ className }) => className === name);
+      if (classOutcomes.length === 0) return [];
+      const { passed, failed, differs, inside } = countOutcomes(classOutcomes);
+      return [`| ${simpleClassName(name)} | ${[passed, failed, differs, inside].map(formatCount).join(' | ')} |`];
     });
     if (rows.length === 0) return [];
     return [
@@ -51,4 +51,4 @@ export function renderReport(found: readonly KafkaTestOutcome[]): string {
     .trimEnd()}\n`;
 }
 
-const shown = (count: number): string => (count === 0 ? '' : String(count));
+const formatCount = (count: number): string => (count === 0 ? '' : String(count));

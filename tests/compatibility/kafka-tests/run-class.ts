@@ -7,7 +7,7 @@ import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
 import { classifyResult, type KafkaTestOutcome, type RawTestResult } from './outcomes.ts';
 
 const flags = ['-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:+EnableDynamicAgentLoading'];
-const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=OFF'];
+const noLoggingFlags = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=OFF'];
 
 /** The time limit for one test class, so that a hanging test does not block the remaining classes. */
 const classTimeoutMs = 20 * 60_000;
@@ -16,7 +16,7 @@ const classTimeoutMs = 20 * 60_000;
 export async function runKafkaTestClass(name: string, classPath: string, tests: string): Promise<KafkaTestOutcome[]> {
   const cli = join(findProjectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');
-  const args = [...flags, ...quiet, `-Dhighwater.cli=${cli}`, `-Dhighwater.tests=${tests}`, '-cp', classPath];
+  const args = [...flags, ...noLoggingFlags, `-Dhighwater.cli=${cli}`, `-Dhighwater.tests=${tests}`, '-cp', classPath];
   const child = spawn('java', [...args, 'highwater.RunTests', name], { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   let errors = '';

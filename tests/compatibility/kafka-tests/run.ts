@@ -35,7 +35,7 @@ const artifacts = [
     'kafka-streams-integration-tests',
   ].map((name) => `${name}:test`),
 ];
-const others = [
+const thirdPartyArtifacts = [
   'org.junit.platform:junit-platform-launcher:1.13.1',
   'org.mockito:mockito-core:5.20.0',
   'org.hamcrest:hamcrest:3.0',
@@ -60,7 +60,7 @@ async function main(): Promise<number> {
     return 0;
   }
   const cache = resolve(values.cache ?? join(tmpdir(), 'highwater-clients'));
-  const jars = await testJars(cache);
+  const jars = await fetchTestJars(cache);
   const classes = await compileShim(jars);
   const outcomes: KafkaTestOutcome[] = (values.with?.split(',') ?? []).flatMap(
     (file) => JSON.parse(readFileSync(file, 'utf8')) as KafkaTestOutcome[],
@@ -88,7 +88,7 @@ async function main(): Promise<number> {
   return unexplained.length === 0 ? 0 : 1;
 }
 
-async function testJars(cache: string): Promise<string> {
+async function fetchTestJars(cache: string): Promise<string> {
   const directory = join(cache, `kafka-tests-${pinnedVersions.java}`);
   const jars = join(directory, 'jars');
   if (existsSync(jars)) return jars;
@@ -96,7 +96,7 @@ async function testJars(cache: string): Promise<string> {
     const [name = '', classifier] = artifact.split(':');
     return `org.apache.kafka:${name}:${pinnedVersions.java}${classifier === undefined ? '' : `:${classifier}`}`;
   });
-  await fetchJars(directory, jars, [...versioned, ...others]);
+  await fetchJars(directory, jars, [...versioned, ...thirdPartyArtifacts]);
   return jars;
 }
 

@@ -22,10 +22,10 @@ export function compareResults(
     const other = kafkas.find(({ name }) => name === program.name);
     if (!('cases' in program) || other === undefined || !('cases' in other)) return [];
     return program.cases.flatMap((each): OutputDifference[] => {
-      const theirs = other.cases.find(({ name }) => name === each.name);
-      if (theirs === undefined) return [];
+      const kafkaCase = other.cases.find(({ name }) => name === each.name);
+      if (kafkaCase === undefined) return [];
       const ourText = each.is === 'ok' ? each.answer : `FAILED: ${each.why}`;
-      const theirText = theirs.is === 'ok' ? theirs.answer : `FAILED: ${theirs.why}`;
+      const theirText = kafkaCase.is === 'ok' ? kafkaCase.answer : `FAILED: ${kafkaCase.why}`;
       if (ourText === theirText) return [];
       const [onlyOurs, onlyTheirs] = diffLines(ourText.split('\n'), theirText.split('\n'));
       if (onlyOurs.length === 0 && onlyTheirs.length === 0) {
@@ -41,8 +41,8 @@ export function compareResults(
 export function countComparedCases(ours: readonly ProgramResult[], kafkas: readonly ProgramResult[]): number {
   const names = (results: readonly ProgramResult[]): string[] =>
     results.flatMap((each) => ('cases' in each ? each.cases.map(({ name }) => `${each.name}, ${name}`) : []));
-  const theirs = new Set(names(kafkas));
-  return names(ours).filter((name) => theirs.has(name)).length;
+  const kafkaCaseNames = new Set(names(kafkas));
+  return names(ours).filter((name) => kafkaCaseNames.has(name)).length;
 }
 
 /**
@@ -50,8 +50,8 @@ export function countComparedCases(ours: readonly ProgramResult[], kafkas: reado
  * occurrence.
  */
 function diffLines(a: readonly string[], b: readonly string[]): [string[], string[]] {
-  const minus = (from: readonly string[], what: readonly string[]): string[] => {
-    const left = [...what];
+  const minus = (from: readonly string[], excluded: readonly string[]): string[] => {
+    const left = [...excluded];
     return from.filter((line) => {
       const at = left.indexOf(line);
       if (at >= 0) left.splice(at, 1);

@@ -15,9 +15,9 @@ import {
   type InstallOptions,
 } from '../clients.ts';
 
-const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-Dlog4j2.level=ERROR'];
+const errorsOnlyFlags = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-Dlog4j2.level=ERROR'];
 /** Flags that reduce the JVM's startup time and memory use. */
-const shortLived = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
+const shortLivedFlags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
 /**
  * Returns the directory with Kafka's jars. This is `kafkaLibs` if it is set. Otherwise the jars of the server, the
@@ -88,7 +88,7 @@ export async function createClassDataSharingArchive(jars: string, bootstrap: str
   const classPath = `${jars}/*`;
   const archive = archiveOf(classPath);
   if (existsSync(archive)) return;
-  const flags = [...quiet, ...shortLived, '-Xlog:disable', `-XX:ArchiveClassesAtExit=${archive}`];
+  const flags = [...errorsOnlyFlags, ...shortLivedFlags, '-Xlog:disable', `-XX:ArchiveClassesAtExit=${archive}`];
   const tool = ['org.apache.kafka.tools.TopicCommand', '--describe', '--bootstrap-server', bootstrap];
   await runCommand('java', [...flags, '-cp', classPath, ...tool]);
 }
@@ -122,7 +122,16 @@ export class JvmProcess {
   constructor(classPath: string, main: string, args: readonly string[], options: JavaOptions = {}) {
     const archive = archiveOf(classPath);
     const shared = existsSync(archive) ? ['-Xlog:disable', `-XX:SharedArchiveFile=${archive}`] : [];
-    const all = [...quiet, ...shortLived, ...shared, ...(options.flags ?? []), '-cp', classPath, main, ...args];
+    const all = [
+      ...errorsOnlyFlags,
+      ...shortLivedFlags,
+      ...shared,
+      ...(options.flags ?? []),
+      '-cp',
+      classPath,
+      main,
+      ...args,
+    ];
     const cwd = options.cwd === undefined ? {} : { cwd: options.cwd };
     this.#child = spawn('java', all, { stdio: ['pipe', 'pipe', 'pipe'], ...cwd });
     const onChunk = (chunk: Buffer): void => void (this.#out += chunk.toString());

@@ -8,12 +8,12 @@ import type { ProgramTestContext } from './program.ts';
  * align columns.
  */
 export function normalizeOutput(text: string, { cluster }: ProgramTestContext): string {
-  let answer = text;
+  let normalized = text;
   for (const { id, host, port, controllerPort } of cluster.nodes) {
-    answer = answer.replaceAll(new RegExp(`(${host}:|\\b)${port}\\b`, 'g'), `$1PORT-${id}`);
-    answer = answer.replaceAll(new RegExp(`(${host}:|\\b)${controllerPort}\\b`, 'g'), `$1CONTROLLER-${id}`);
+    normalized = normalized.replaceAll(new RegExp(`(${host}:|\\b)${port}\\b`, 'g'), `$1PORT-${id}`);
+    normalized = normalized.replaceAll(new RegExp(`(${host}:|\\b)${controllerPort}\\b`, 'g'), `$1CONTROLLER-${id}`);
   }
-  return answer
+  return normalized
     .replaceAll(/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, 'UUID')
     .replaceAll(/(?<![\w/-])[\w-]{22}(?![\w-])/g, (word) => (isBase64Uuid(word) ? 'ID' : word))
     .replaceAll(/Local controller \d/g, 'Local controller ID')

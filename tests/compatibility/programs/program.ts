@@ -30,7 +30,7 @@ export type ThirdPartyProgram = {
 
 export type InstalledThirdPartyProgram = {
   readonly version: string;
-  cases(around: ProgramTestContext): readonly ProgramTestCase[];
+  cases(context: ProgramTestContext): readonly ProgramTestCase[];
 };
 
 export type ProgramTestCaseResult = { readonly name: string; readonly ms: number } & (
@@ -53,11 +53,11 @@ export async function runCases(
     const ms = (): number => Math.round(performance.now() - startedMs);
     let result: ProgramTestCaseResult;
     try {
-      const answer = await each.run();
-      result = { name: each.name, is: 'ok', answer, ms: ms() };
+      const output = await each.run();
+      result = { name: each.name, is: 'ok', answer: output, ms: ms() };
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
-      result = { name: each.name, is: 'failed', why, ms: ms() };
+      const reason = error instanceof Error ? error.message : String(error);
+      result = { name: each.name, is: 'failed', why: reason, ms: ms() };
     }
     results.push(result);
     onResult(result);
@@ -65,17 +65,17 @@ export async function runCases(
   return results;
 }
 
-/** Throws an error that contains `what` and `found` if the condition is false. */
-export function expectThat(isSatisfied: boolean, what: string, found: string): void {
-  if (!isSatisfied) throw new Error(`expected ${what}; found: ${found}`);
+/** Throws an error that contains `expectation` and `found` if the condition is false. */
+export function expectThat(isSatisfied: boolean, expectation: string, found: string): void {
+  if (!isSatisfied) throw new Error(`expected ${expectation}; found: ${found}`);
 }
 
 export function expectMatch(text: string, ...patterns: readonly RegExp[]): void {
   for (const pattern of patterns) expectThat(pattern.test(text), String(pattern), text);
 }
 
-export function expectEqual(found: string, expected: string, what: string): void {
-  expectThat(found === expected, `${what}: ${expected}`, found);
+export function expectEqual(found: string, expected: string, label: string): void {
+  expectThat(found === expected, `${label}: ${expected}`, found);
 }
 
 /** Runs `action` with a temporary ClusterObserver, for example to create topics or read end offsets. */

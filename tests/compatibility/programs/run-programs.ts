@@ -63,8 +63,8 @@ export async function runProgram(
   try {
     const prepared = await prepare(setting);
     await createClassDataSharingArchive(await ensureKafkaJars(setting), cluster.bootstrap);
-    const around = { cluster, bootstrap: cluster.bootstrap, directory };
-    const all = prepared.cases(around).filter((each) => options.cases.test(each.name));
+    const context = { cluster, bootstrap: cluster.bootstrap, directory };
+    const all = prepared.cases(context).filter((each) => options.cases.test(each.name));
     const cases: ProgramTestCaseResult[] = [];
     const onResult = (result: ProgramTestCaseResult): void => {
       cases.push(result);
@@ -73,8 +73,8 @@ export async function runProgram(
     };
     return { name, version: prepared.version, cases: await runCases(all, onResult) };
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    const missing = error instanceof MissingPrerequisiteError ? why : `could not be prepared: ${why}`;
+    const reason = error instanceof Error ? error.message : String(error);
+    const missing = error instanceof MissingPrerequisiteError ? reason : `could not be prepared: ${reason}`;
     options.log(`${name} is not available: ${missing}`);
     return { name, version: null, missing };
   } finally {

@@ -77,15 +77,15 @@ function checkNode(
   };
   findAll('', directory.logs);
   directory.close(7);
-  const again = openDirectory(testDisk, nodeId);
-  report(again.previousBrokerEpoch === 7, `datadir/${name} broker epoch of our clean stop`);
+  const reopened = openDirectory(testDisk, nodeId);
+  report(reopened.previousBrokerEpoch === 7, `datadir/${name} broker epoch of our clean stop`);
   for (const [partition, facts] of partitions) {
-    const log = again.logs.get(partition);
+    const log = reopened.logs.get(partition);
     if (log === undefined) continue;
     const problem = compare(describeLog(testDisk.disk, log), facts as JsonObject);
     report(problem === null, `datadir/${name}/${partition} after our clean stop`, problem ?? undefined);
   }
-  again.abandon();
+  reopened.abandon();
   metadata.close();
 }
 

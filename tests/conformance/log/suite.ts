@@ -76,11 +76,12 @@ function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | nul
   const open = line['sizesWhileOpen'] as JsonObject;
   for (const [name, size] of Object.entries(open)) {
     const path = `${root}/t-0/${name}`;
-    const ours = disk.exists(path) ? disk.readFile(path).length : -1;
+    const actualSize = disk.exists(path) ? disk.readFile(path).length : -1;
     // A log without records may have empty index files. Unlike Kafka, Highwater preallocates indexes only at the first
     // append, so that idle partitions use no space.
-    const isUnwritten = log.logEndOffset === startOffset && ours === 0;
-    if (ours !== size && !isUnwritten) return `${name} has ${ours} bytes while open, not ${formatJsonForFailure(size)}`;
+    const isUnwritten = log.logEndOffset === startOffset && actualSize === 0;
+    if (actualSize !== size && !isUnwritten)
+      return `${name} has ${actualSize} bytes while open, not ${formatJsonForFailure(size)}`;
   }
   log.close();
   return compareFiles(readFiles(disk, `${root}/t-0`), line['filesAfterClose'] as JsonObject);
@@ -246,15 +247,15 @@ function checkCompaction(line: JsonObject): string | null {
   // contents are compared below.
   if (isCompressed) expected['bytesRetained'] = result.bytesRetained;
   if (!isSameJson(result, expected)) return `${formatJsonForFailure(result)}, not ${formatJsonForFailure(expected)}`;
-  const ours = Buffer.concat(output);
+  const actualBytes = Buffer.concat(output);
   if (!isCompressed)
-    return ours.toString('hex') === line['hex']
+    return actualBytes.toString('hex') === line['hex']
       ? null
-      : `${ours.toString('hex')}, not ${formatJsonForFailure(line['hex'])}`;
-  const theirs = Buffer.from(line['hex'] as string, 'hex');
-  return describeContents(ours) === describeContents(theirs)
+      : `${actualBytes.toString('hex')}, not ${formatJsonForFailure(line['hex'])}`;
+  const expectedBytes = Buffer.from(line['hex'] as string, 'hex');
+  return describeContents(actualBytes) === describeContents(expectedBytes)
     ? null
-    : `${describeContents(ours)}, not ${describeContents(theirs)}`;
+    : `${describeContents(actualBytes)}, not ${describeContents(expectedBytes)}`;
 }
 
 function describeContents(bytes: Buffer): string {

@@ -16,13 +16,13 @@ import { readMetadata, type DecodedMetadata, type DecodedMetadataSnapshot } from
 export const metadataSuite: ConformanceSuite = {
   name: 'metadata logs of a live cluster',
   run(directory, report) {
-    const place = join(directory, 'datadir');
-    if (!existsSync(place)) return;
-    for (const name of readdirSync(place)
+    const archiveDirectory = join(directory, 'datadir');
+    if (!existsSync(archiveDirectory)) return;
+    for (const name of readdirSync(archiveDirectory)
       .filter((file) => file.endsWith('.tar.gz'))
       .sort()) {
       try {
-        check(`metadata/${name}`, readMetadata(join(place, name)), report);
+        check(`metadata/${name}`, readMetadata(join(archiveDirectory, name)), report);
       } catch (error) {
         report(false, `metadata/${name}`, error instanceof Error ? error.stack : String(error));
       }
@@ -74,9 +74,9 @@ function checkSnapshot(
   report: CaseReporter,
 ): void {
   const replayed = canonicalImage(image);
-  const theirs = snapshot.records.map(({ record }) => canonical(record)).sort();
-  const missing = theirs.find((record) => !replayed.includes(record));
-  report(isDeepStrictEqual(replayed, theirs), `${name} snapshot ${snapshot.offset} from replay`, missing);
+  const snapshotRecords = snapshot.records.map(({ record }) => canonical(record)).sort();
+  const missing = snapshotRecords.find((record) => !replayed.includes(record));
+  report(isDeepStrictEqual(replayed, snapshotRecords), `${name} snapshot ${snapshot.offset} from replay`, missing);
   const families = (names: readonly string[]): string[] => names.filter((each, index) => names[index - 1] !== each);
   const kafkaOrder = families(snapshot.records.map(({ record }) => record.name));
   const ownOrder = families([...imageToRecords(image)].map((record) => record.name));
@@ -87,5 +87,8 @@ function checkSnapshot(
     lastContainedLogTimestampMs: 0,
     batches: () => [snapshot.records.map(({ record }) => record)],
   });
-  report(isDeepStrictEqual(canonicalImage(loader.image), theirs), `${name} snapshot ${snapshot.offset} read back`);
+  report(
+    isDeepStrictEqual(canonicalImage(loader.image), snapshotRecords),
+    `${name} snapshot ${snapshot.offset} read back`,
+  );
 }

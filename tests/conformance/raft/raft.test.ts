@@ -75,9 +75,11 @@ describe.each(['crashed', 'clean'])('Highwaterâ€™s Raft implementation on Kafkaâ
   it('writes leader-change batches with the same bytes as Kafka', () => {
     const log = files.get(1)?.get('00000000000000000000.log') ?? Buffer.alloc(0);
     const batch = first(iterateBatches(log));
-    const place = { baseOffset: 0, epoch: batch.partitionLeaderEpoch, timestampMs: batch.baseTimestamp };
+    const batchOptions = { baseOffset: 0, epoch: batch.partitionLeaderEpoch, timestampMs: batch.baseTimestamp };
     expect(
-      buildLeaderChangeBatch(place, { leader: 3, voters: [1, 2, 3], grantingVoters: [3, 1] }, null).equals(batch.bytes),
+      buildLeaderChangeBatch(batchOptions, { leader: 3, voters: [1, 2, 3], grantingVoters: [3, 1] }, null).equals(
+        batch.bytes,
+      ),
     ).toBe(true);
   });
 
@@ -108,7 +110,7 @@ describe.each(['crashed', 'clean'])('Highwaterâ€™s Raft implementation on Kafkaâ
           dynamicVoters: null,
           batchBytesMax: 8 * 1024 * 1024,
         };
-        const ours = encodeSnapshot(epoch, contents, latin1StringCodec);
+        const encoded = encodeSnapshot(epoch, contents, latin1StringCodec);
         const shape = (each: Buffer): unknown =>
           [...iterateBatches(each)].map((batch) => [
             batch.baseOffset,
@@ -116,7 +118,7 @@ describe.each(['crashed', 'clean'])('Highwaterâ€™s Raft implementation on Kafkaâ
             batch.isControl,
             batch.sizeInBytes,
           ]);
-        expect(shape(ours)).toEqual(shape(bytes));
+        expect(shape(encoded)).toEqual(shape(bytes));
       }
     }
   });

@@ -96,14 +96,14 @@ function checkRewrite(batch: RecordBatch): string | null {
     copier.appendFrom(cursor, cursor.offset, timestamp);
   }
   for (const built of [builder.build(batch.lastOffset), copier.build(batch.lastOffset)]) {
-    const again = new RecordBatch(batch.recordCount === 0 ? buildEmptyBatch(options, batch.lastOffset) : built);
-    if (batch.isLogAppendTime) again.setMaxTimestamp('LogAppendTime', batch.maxTimestamp);
+    const rebuilt = new RecordBatch(batch.recordCount === 0 ? buildEmptyBatch(options, batch.lastOffset) : built);
+    if (batch.isLogAppendTime) rebuilt.setMaxTimestamp('LogAppendTime', batch.maxTimestamp);
     if (!batch.isCompressed) {
-      if (!again.bytes.equals(batch.bytes)) return `built as ${again.bytes.toString('hex')}`;
+      if (!rebuilt.bytes.equals(batch.bytes)) return `built as ${rebuilt.bytes.toString('hex')}`;
       continue;
     }
-    again.ensureValid();
-    const contents = comparable(again);
+    rebuilt.ensureValid();
+    const contents = comparable(rebuilt);
     if (!isSameJson(contents, comparable(batch)))
       return `built with ${batch.compression} it reads ${formatJsonForFailure(contents, 2000)}`;
   }
@@ -208,7 +208,7 @@ type Expected = {
  * The test vector whose batch length overflows Kafka's 32-bit size calculation. Kafka fails with an internal error,
  * whereas Highwater treats the batch as truncated.
  */
-const overflows = 'batch-length-2147483647';
+const overflowCase = 'batch-length-2147483647';
 
 function checkInvalid(line: JsonObject): string | null {
   const buffer = bytesOf(line, 'hex');
@@ -220,7 +220,7 @@ function checkInvalid(line: JsonObject): string | null {
     ['appendAsLeader', () => validateForLeader(Buffer.from(buffer), settings)],
     ['appendAsFollower', () => appendAsFollower(buffer, settings)],
   ];
-  if (line['case'] === overflows) return iterate(buffer, true) === null ? null : 'a cut tail is no error';
+  if (line['case'] === overflowCase) return iterate(buffer, true) === null ? null : 'a cut tail is no error';
   const problems = steps.map(([name, run]) => {
     const problem = compare(line[name] as unknown as Expected, run());
     return problem === null ? null : `${name}: ${problem}`;

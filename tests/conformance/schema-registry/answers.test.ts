@@ -37,12 +37,15 @@ async function sendRequest({
   raw,
 }: RestRequest): Promise<{ status: number; response: unknown }> {
   try {
-    const answer = await dispatchRequest(routes, {
+    const response = await dispatchRequest(routes, {
       method,
       url,
       body: raw ?? (body === undefined ? '' : JSON.stringify(body)),
     });
-    return { status: 200, response: JSON.parse(answer instanceof RawTextResponse ? answer.text : printJson(answer)) };
+    return {
+      status: 200,
+      response: JSON.parse(response instanceof RawTextResponse ? response.text : printJson(response)),
+    };
   } catch (error) {
     if (!(error instanceof RegistryError)) throw error;
     return { status: error.status, response: { error_code: error.code } };
@@ -99,18 +102,18 @@ test('GET /schemas lists only the default context unless subjectPrefix selects o
 });
 
 test('loading the _schemas records written by Confluent’s registry gives the same state as replaying the requests', () => {
-  const takenOver = new RegistryState();
+  const replayedState = new RegistryState();
   for (const [key, value] of recordedRegistryRequests.flatMap(({ writes }) => writes ?? [])) {
     const record = parseRegistryRecord({
       key: JSON.stringify(key),
       value: value === null ? null : JSON.stringify(value),
     });
-    if (record !== null) takenOver.apply(record, 0);
+    if (record !== null) replayedState.apply(record, 0);
   }
   const everything = (each: RegistryState) => ({
     versions: each.subjects('all').map((subject) => each.versions(subject, 'all')),
     settings: each.subjects('all').map((subject) => [each.config(subject), each.mode(subject)]),
     global: [each.config(null), each.mode(null), each.contexts(), each.maxId('.')],
   });
-  expect(everything(takenOver)).toEqual(everything(state));
+  expect(everything(replayedState)).toEqual(everything(state));
 });

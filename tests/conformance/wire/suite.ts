@@ -75,8 +75,8 @@ function checkBody(line: JsonObject, message: MessageSchema<unknown>): string | 
       return `decoded to ${formatJsonForFailure(json)} instead of ${formatJsonForFailure(line['json'])}`;
     const tagProblem = checkUnknownTags(line, values);
     if (tagProblem !== null) return tagProblem;
-    const again = message.encodeToBuffer(version, values).toString('hex');
-    if (again !== line['hex']) return `encoded again to ${again}`;
+    const reencoded = message.encodeToBuffer(version, values).toString('hex');
+    if (reencoded !== line['hex']) return `encoded again to ${reencoded}`;
   }
   if (line['unknownTags'] === undefined) {
     const fresh = message.encodeToBuffer(version, fromJson(message.fields, line['json'] as JsonObject)).toString('hex');
@@ -121,8 +121,8 @@ function checkFrame(line: JsonObject, message: MessageSchema<unknown>): string |
     const key = isKey ? stored : frameOf(type.key.key, type.key.encodeToBuffer(0, {}));
     const record = family.decode(key, isKey ? null : stored, wide);
     if (record === null || record.name !== type.name) return `decoded as ${record?.name}`;
-    const again = (family as { encode(record: unknown): { key: Buffer; value: Buffer | null } }).encode(record);
-    return differs(isKey ? again.key : (again.value ?? Buffer.alloc(0)), expected);
+    const reencoded = (family as { encode(record: unknown): { key: Buffer; value: Buffer | null } }).encode(record);
+    return differs(isKey ? reencoded.key : (reencoded.value ?? Buffer.alloc(0)), expected);
   }
   const body = Buffer.from(line['hex'] as string, 'hex');
   return differs(frameOf(version, body), expected);

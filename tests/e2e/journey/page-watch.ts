@@ -3,7 +3,7 @@
 
 import { expect, type Page } from '@playwright/test';
 
-const stayMs = 2500;
+const observeMs = 2500;
 
 /**
  * Matches the WebSocket frames that start a subscription or a message query. A screen should not send them again unless
@@ -38,7 +38,7 @@ export class PageErrorWatcher {
    */
   async expectNoQueryRestarts(): Promise<void> {
     const known = this.#starts.length;
-    const untilMs = performance.now() + stayMs;
+    const untilMs = performance.now() + observeMs;
     await expect.poll(() => this.#lastUpdateMs, { intervals: [100] }).toBeGreaterThan(untilMs);
     expect(this.#starts.slice(known), 'queries that restarted without a reason').toEqual([]);
   }

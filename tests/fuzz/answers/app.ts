@@ -38,7 +38,7 @@ for (const partition of [0, 0, 1]) {
 }
 const packed = encodeBase64(packer.take());
 
-const read = {
+const readQuery = {
   topic: 'orders',
   positions: [
     { partition: 0, offset: 0 },
@@ -80,7 +80,7 @@ const engineCalls: readonly EngineCall[] = [
     'messages.positions',
     { topic: 'orders', partitions: null, isolation: 'read_committed', from: { kind: 'last', count: 10 } },
   ],
-  ['messages.read', read as never],
+  ['messages.read', readQuery as never],
   ['messages.one', { topic: 'orders', partition: 0, offset: 0 }],
   // Include calls that change the cluster, because the client parses their responses too.
   ['topic.create', { topic: 'new', partitions: 2, replicationFactor: 1, configs: {} }],
@@ -122,7 +122,7 @@ const engineCalls: readonly EngineCall[] = [
   ],
 ];
 
-const words: RealisticFieldValues = {
+const knownValues: RealisticFieldValues = {
   texts: ['orders', 'group', 'consumer', 'range', 'Stable', `node-${serverNode}`],
   uuids: [topicId],
   blobs: [
@@ -165,7 +165,7 @@ class CorruptingCluster {
       ]);
       return Object.fromEntries(entries) as object;
     };
-    return clearErrors(generateRandomStruct(api.response.fields, version, this.#random, words)) as object;
+    return clearErrors(generateRandomStruct(api.response.fields, version, this.#random, knownValues)) as object;
   }
 
   #respond(connection: Connection, frame: Buffer): void {
@@ -216,8 +216,8 @@ function correctResponse(api: Api, version: number): object | null {
     return { apiKeys };
   }
   if (api.key === findCoordinatorApi.key) {
-    const where = { nodeId: serverNode, host: `node-${serverNode}`, port };
-    return version < firstBatchedFindCoordinatorVersion ? where : { coordinators: [{ key: 'group', ...where }] };
+    const address = { nodeId: serverNode, host: `node-${serverNode}`, port };
+    return version < firstBatchedFindCoordinatorVersion ? address : { coordinators: [{ key: 'group', ...address }] };
   }
   if (api.key !== metadataApi.key) return null;
   const replicas = { replicaNodes: [serverNode], isrNodes: [serverNode] };
@@ -245,32 +245,32 @@ async function run(random: Random): Promise<number> {
   // it.
   await loadCompressionCodec();
   const cluster = new CorruptingCluster(random);
-  const troubles: string[] = [];
-  const trouble = (what: string, error: unknown): void => {
-    troubles.push(`${what}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+  const problems: string[] = [];
+  const recordProblem = (label: string, error: unknown): void => {
+    problems.push(`${label}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
   };
   let busyFromMs = readProcessCpuMs();
   const world = new SimulatedWorld({
     seed: random.below(1e9),
-    onFailure: ({ nodeId, error }) => trouble(`node ${nodeId} ended`, error),
+    onFailure: ({ nodeId, error }) => recordProblem(`node ${nodeId} ended`, error),
     afterEvent: () => {
       const nowMs = readProcessCpuMs();
-      if (nowMs - busyFromMs > stallMsMax) trouble('standstill', `${Math.round(nowMs - busyFromMs)} ms`);
+      if (nowMs - busyFromMs > stallMsMax) recordProblem('standstill', `${Math.round(nowMs - busyFromMs)} ms`);
       busyFromMs = nowMs;
     },
   });
   await world
     .runtimeFor(serverNode)
     .network.listen({ host: `node-${serverNode}`, port }, (each) => cluster.serve(each));
-  const ask = async (what: string, question: () => Promise<unknown>): Promise<unknown> => {
+  const runCall = async (label: string, question: () => Promise<unknown>): Promise<unknown> => {
     try {
       return await world.settle(question(), 120_000);
     } catch (error) {
-      if (isProgrammingError(error) || String(error).includes('was not met')) trouble(what, error);
+      if (isProgrammingError(error) || String(error).includes('was not met')) recordProblem(label, error);
       return null;
     } finally {
-      if (troubles.length > 0) {
-        throw new FuzzFinding(`${troubles.slice(0, 2).join('\n')}\nafter ${cluster.lastResponses.join('\n')}`);
+      if (problems.length > 0) {
+        throw new FuzzFinding(`${problems.slice(0, 2).join('\n')}\nafter ${cluster.lastResponses.join('\n')}`);
       }
     }
   };
@@ -287,21 +287,21 @@ async function run(random: Random): Promise<number> {
   } as const;
   const secrets = { password: null, privateKey: null };
   // Connecting is allowed to fail, because the fake cluster answers most APIs with random field values from the start.
-  const made = await ask('opening the cluster', () =>
+  const opened = await runCall('opening the cluster', () =>
     ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
   );
-  if (!(made instanceof ExternalCluster)) return cluster.responseCount;
+  if (!(opened instanceof ExternalCluster)) return cluster.responseCount;
   cluster.isHealthy = false;
-  const { handlers, subscribe } = made.api();
+  const { handlers, subscribe } = opened.api();
   subscribe('cluster.delta', () => undefined);
   for (let count = 0; count < callCount; count++) {
     const [endpoint, input] = pickRandom(random, engineCalls);
     const handler = handlers[endpoint] as (given: unknown) => unknown;
-    await ask(endpoint, async () => handler(input));
+    await runCall(endpoint, async () => handler(input));
     // Wait longer than the client's reconnect backoff.
     await world.runFor(1500);
   }
-  await made.stop();
+  await opened.stop();
   return cluster.responseCount;
 }
 

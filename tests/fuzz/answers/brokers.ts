@@ -25,8 +25,8 @@ const topicCount = 3;
  */
 function keepsHighWatermarkSafe({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;
-  const highWatermarkIn = (answer: Buffer): number => {
-    const reader = new WireReader(Buffer.from(answer));
+  const highWatermarkIn = (response: Buffer): number => {
+    const reader = new WireReader(Buffer.from(response));
     readResponseHeader(reader, api, version);
     return fetchApi.response.decode(reader, version).responses[0]?.partitions[0]?.highWatermark ?? -1;
   };
@@ -71,11 +71,12 @@ async function run(random: Random): Promise<number> {
         await world.runFor(500);
       }
       await world.runFor(quietMs);
-      const made = await cluster.sendWithRetry(1, createTopicsApi, {
+      const created = await cluster.sendWithRetry(1, createTopicsApi, {
         topics: [{ name: 'afterwards', numPartitions: 1, replicationFactor: 3 }],
         timeoutMs: 10_000,
       });
-      if (made.topics[0]?.errorCode !== ErrorCode.NONE) throw new FuzzFinding(`no new topic: ${JSON.stringify(made)}`);
+      if (created.topics[0]?.errorCode !== ErrorCode.NONE)
+        throw new FuzzFinding(`no new topic: ${JSON.stringify(created)}`);
     });
   } catch (error) {
     throw error instanceof FuzzFinding

@@ -38,14 +38,14 @@ async function run(random: Random): Promise<number> {
   await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
 
   const { world } = cluster;
-  const own = world.runtimeFor(clientNode);
+  const baseRuntime = world.runtimeFor(clientNode);
   const runtime = {
-    clock: own.clock,
-    random: own.random,
-    network: createResponseCorruptingNetwork(own.network, corrupter),
+    clock: baseRuntime.clock,
+    random: baseRuntime.random,
+    network: createResponseCorruptingNetwork(baseRuntime.network, corrupter),
   };
   const bootstrap = [{ host: 'node-1', port: clientPortOf(1) }];
-  const common = { runtime, random: own.random, bootstrap, addMark: () => undefined };
+  const common = { runtime, random: baseRuntime.random, bootstrap, addMark: () => undefined };
   const { settings } = findProducerPreset(pickRandom(random, presets)) ?? {};
   if (settings === undefined) throw new Error('there is no such preset');
   const producerPlan: ProducerPlan = {
@@ -86,16 +86,16 @@ async function run(random: Random): Promise<number> {
    * Runs `work` on the simulated client node and waits for it. Ordinary errors are ignored. A programming error or a
    * timeout causes a FuzzFinding.
    */
-  const ask = async (what: string, work: () => Promise<unknown>, timeoutMs = 60_000): Promise<void> => {
+  const runCall = async (label: string, work: () => Promise<unknown>, timeoutMs = 60_000): Promise<void> => {
     let isOver = false;
-    own.clock.soon(() => {
+    baseRuntime.clock.soon(() => {
       void work()
         .catch((error: unknown) => {
-          if (isProgrammingError(error)) watch.recordError(what, error);
+          if (isProgrammingError(error)) watch.recordError(label, error);
         })
         .finally(() => (isOver = true));
     });
-    await world.runUntil(() => isOver, timeoutMs).catch((error: unknown) => watch.recordError(what, error));
+    await world.runUntil(() => isOver, timeoutMs).catch((error: unknown) => watch.recordError(label, error));
     watch.check(corrupter);
   };
 
@@ -115,8 +115,8 @@ async function run(random: Random): Promise<number> {
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'reader', requestTimeoutMs: 1000 });
 
   await watch.monitor(async () => {
-    await ask('the producer starts', () => producer.start());
-    own.clock.soon(() => {
+    await runCall('the producer starts', () => producer.start());
+    baseRuntime.clock.soon(() => {
       for (const group of groups) for (let count = 0; count < 2; count++) group.addMember();
       copier.startProcess();
     });
@@ -125,16 +125,16 @@ async function run(random: Random): Promise<number> {
       corrupter.oneIn = 2 + random.below(4);
       await world.runFor(roundMs);
       watch.check(corrupter);
-      const deadlineMs = own.clock.monotonicMs() + readMs;
-      await ask('reading back', () => readFinalLogs(client, own.clock, ['orders'], deadlineMs));
-      await ask('reading a topic', () => readTopic(client, own.clock, 'copies', () => undefined), 200_000);
+      const deadlineMs = baseRuntime.clock.monotonicMs() + readMs;
+      await runCall('reading back', () => readFinalLogs(client, baseRuntime.clock, ['orders'], deadlineMs));
+      await runCall('reading a topic', () => readTopic(client, baseRuntime.clock, 'copies', () => undefined), 200_000);
       // A corrupted response may have stopped a group member, so add a new one.
-      own.clock.soon(() => void pickRandom(random, groups).addMember());
+      baseRuntime.clock.soon(() => void pickRandom(random, groups).addMember());
       corrupter.oneIn = Infinity;
       await world.runFor(500);
     }
-    await ask('the producer ends', () => producer.close(5000));
-    for (const group of groups) await ask('a group ends', () => group.stop());
+    await runCall('the producer ends', () => producer.close(5000));
+    for (const group of groups) await runCall('a group ends', () => group.stop());
     client.close();
   });
   watch.check(corrupter);

@@ -22,8 +22,8 @@ export class CrashAndStallMonitor {
   #secondFromMs = 0;
   #events = 0;
 
-  recordError(what: string, error: unknown): void {
-    this.#problems.push(`${what}: ${formatErrorWithStack(error)}`);
+  recordError(label: string, error: unknown): void {
+    this.#problems.push(`${label}: ${formatErrorWithStack(error)}`);
   }
 
   /** Call this after each simulated event, with the current virtual time. It detects stalls and retry loops. */

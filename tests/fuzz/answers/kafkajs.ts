@@ -20,7 +20,7 @@ import { CrashAndStallMonitor } from './health-monitor.ts';
 const relayNode = 50;
 const workloads = 20;
 const runMs = 3000;
-const turnMs = 5;
+const pollIntervalMs = 5;
 const restartMs = 20;
 
 /** Accept timestamps far in the future. kafkajs uses the real time, which is ahead of the simulated broker's clock. */
@@ -93,7 +93,7 @@ async function run(random: Random): Promise<number> {
       await cluster.world.runFor(nowMs - lastMs);
       lastMs = nowMs;
       watch.begin();
-      await new Promise((resolve) => setTimeout(resolve, turnMs));
+      await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
       watch.afterEvent(cluster.world.nowMs);
     }
   };

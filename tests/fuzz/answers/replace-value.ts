@@ -14,24 +14,24 @@ const texts = ['', 'x', 'x'.repeat(30_000), '\u0000', '\u001b[2J', '__proto__', 
  * unchanged. The new value may be out of range for its field, in which case encoding the message throws.
  */
 export function mutateRandomField(message: unknown, random: Random): unknown {
-  const places: FieldLocation[] = [];
-  collect(message, places);
-  if (places.length === 0) throw new Error('there is nothing to exchange');
-  const { holder, name } = pickRandom(random, places);
-  holder[name] = other(holder[name], random);
+  const locations: FieldLocation[] = [];
+  collect(message, locations);
+  if (locations.length === 0) throw new Error('there is nothing to exchange');
+  const { holder, name } = pickRandom(random, locations);
+  holder[name] = replacementFor(holder[name], random);
   return message;
 }
 
-function collect(value: unknown, places: FieldLocation[]): void {
+function collect(value: unknown, locations: FieldLocation[]): void {
   if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return;
   const holder = value as Record<string, unknown>;
   for (const name of Object.keys(holder)) {
-    places.push({ holder, name });
-    collect(holder[name], places);
+    locations.push({ holder, name });
+    collect(holder[name], locations);
   }
 }
 
-function other(value: unknown, random: Random): unknown {
+function replacementFor(value: unknown, random: Random): unknown {
   if (typeof value === 'number') return pickRandom(random, [...boundaryValues, value + 1, value - 1, value * 2]);
   if (typeof value === 'bigint') return pickRandom(random, [0n, -1n, value + 1n, 2n ** 63n - 1n]);
   if (typeof value === 'boolean') return !value;

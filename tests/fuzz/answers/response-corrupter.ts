@@ -24,7 +24,7 @@ export class ResponseCorrupter {
    * A hook that can veto a corruption by returning false. Use it for corruptions that the receiver cannot detect and
    * that would do lasting harm.
    */
-  allowsCorruption: (asked: SentRequest, right: Buffer, corrupted: Buffer) => boolean = () => true;
+  allowsCorruption: (request: SentRequest, right: Buffer, corrupted: Buffer) => boolean = () => true;
   /** The most recent corrupted responses, for the failure report. */
   readonly last: string[] = [];
   readonly #random: Random;
@@ -34,13 +34,13 @@ export class ResponseCorrupter {
   }
 
   /** Returns the response as a frame with a length prefix, after possibly corrupting it. */
-  deliver(asked: SentRequest, response: Buffer): Buffer {
+  deliver(request: SentRequest, response: Buffer): Buffer {
     const random = this.#random;
     if (this.oneIn === Infinity || random.below(this.oneIn) > 0) return framed(response, response.length);
-    const corrupted = this.#corrupt(asked, response);
-    if (!this.allowsCorruption(asked, response, corrupted)) return framed(response, response.length);
+    const corrupted = this.#corrupt(request, response);
+    if (!this.allowsCorruption(request, response, corrupted)) return framed(response, response.length);
     this.count++;
-    this.last.push(`${asked.api.name} ${asked.version}: ${corrupted.toString('hex', 0, 300)}`);
+    this.last.push(`${request.api.name} ${request.version}: ${corrupted.toString('hex', 0, 300)}`);
     if (this.last.length > lastCount) this.last.shift();
     const hasOtherLength = random.below(60) === 0;
     return framed(
@@ -49,14 +49,14 @@ export class ResponseCorrupter {
     );
   }
 
-  #corrupt(asked: SentRequest, response: Buffer): Buffer {
+  #corrupt(request: SentRequest, response: Buffer): Buffer {
     const random = this.#random;
     const kind = random.below(20);
     // Corrupt the correlation id only rarely, because the client rejects a response with a wrong id without decoding
     // it.
     if (kind === 0) return mutateBytes(response, random);
     if (kind < 12) {
-      const other = withOtherValue(asked, response, random);
+      const other = withOtherValue(request, response, random);
       if (other !== null) return other;
     }
     return Buffer.concat([
@@ -106,9 +106,9 @@ export class ResponseInterceptor {
   onReceived(chunk: Buffer, forward: (chunk: Buffer) => void): void {
     this.#responses.push(chunk, (frame) => {
       const id = frame.readInt32BE(0);
-      const asked = this.#pendingRequests.get(id);
+      const request = this.#pendingRequests.get(id);
       this.#pendingRequests.delete(id);
-      forward(asked === undefined ? framed(frame, frame.length) : this.#corrupter.deliver(asked, frame));
+      forward(request === undefined ? framed(frame, frame.length) : this.#corrupter.deliver(request, frame));
     });
   }
 }

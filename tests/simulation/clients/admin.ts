@@ -62,27 +62,31 @@ export class TopicAdmin {
    * mismatch.
    */
   async check(broker: number): Promise<string[]> {
-    const wrong: string[] = [];
+    const problems: string[] = [];
     for (const [topic, expected] of this.#expected) {
       const found = await this.#describe(broker, topic);
       const exists = found.errorCode === ErrorCode.NONE;
       if (expected.exists !== null && exists !== expected.exists) {
-        wrong.push(
+        problems.push(
           `broker ${broker}: topic ${topic} ${exists ? 'is back' : `is gone (${errorName(found.errorCode)})`}`,
         );
       }
       if (!exists) continue;
       // The topic exists, so its partition count can be checked even if its creation was not confirmed.
       if (found.partitions.length < expected.partitionsMin) {
-        wrong.push(`broker ${broker}: ${topic} has ${found.partitions.length} of ${expected.partitionsMin} partitions`);
+        problems.push(
+          `broker ${broker}: ${topic} has ${found.partitions.length} of ${expected.partitionsMin} partitions`,
+        );
       }
       if (expected.exists !== true) continue;
       const value = expected.retentionMs === null ? null : await this.#retentionMs(broker, topic);
       if (value !== expected.retentionMs) {
-        wrong.push(`broker ${broker}: retention.ms of ${topic} is ${value ?? '?'}, not ${expected.retentionMs ?? '?'}`);
+        problems.push(
+          `broker ${broker}: retention.ms of ${topic} is ${value ?? '?'}, not ${expected.retentionMs ?? '?'}`,
+        );
       }
     }
-    return wrong;
+    return problems;
   }
 
   /** Describes a topic, retrying until the broker responds. The caller enforces the timeout. */
@@ -96,13 +100,15 @@ export class TopicAdmin {
 
   async #act(): Promise<void> {
     const { random } = this.#client;
-    const own = [...this.#expected].filter(([, expected]) => expected.exists === true).map(([topic]) => topic);
-    const one = own[random.below(own.length)];
+    const existingTopics = [...this.#expected]
+      .filter(([, expected]) => expected.exists === true)
+      .map(([topic]) => topic);
+    const one = existingTopics[random.below(existingTopics.length)];
     switch (random.below(this.#world.directories.length > 1 ? 8 : 6)) {
       case 0:
         return this.#create();
       case 1:
-        return one === undefined || own.length < 2 ? this.#create() : this.#delete(one);
+        return one === undefined || existingTopics.length < 2 ? this.#create() : this.#delete(one);
       case 2:
         return one === undefined ? this.#create() : this.#addPartitions(one);
       case 3:
@@ -219,7 +225,7 @@ export class TopicAdmin {
     }
   }
 
-  #logResult(what: string, code: number | undefined): void {
-    this.#note(`${what}: ${code === undefined ? 'no answer' : errorName(code)}`);
+  #logResult(operation: string, code: number | undefined): void {
+    this.#note(`${operation}: ${code === undefined ? 'no answer' : errorName(code)}`);
   }
 }

@@ -38,7 +38,7 @@ export type TransactionalCopierOptions = {
 };
 
 type Input = { readonly partition: number; readonly record: StoredRecord };
-type Open = {
+type OpenTransaction = {
   readonly startMs: number;
   readonly records: TransactionOutputRecord[];
   readonly offsets: Map<number, number>;
@@ -82,7 +82,7 @@ export class TransactionalCopier {
   #queue: Input[] = [];
   #committed = new Map<number, number>();
   #attemptStartMs = 0;
-  #open: Open | null = null;
+  #open: OpenTransaction | null = null;
   #nextNumber = 0;
   /**
    * Set once nothing more is produced to the input topic. To catch up, this client then uses larger transactions and
@@ -188,14 +188,14 @@ export class TransactionalCopier {
     const { random } = this.#client;
     const inputs = this.#queue.splice(0, 1 + random.below(this.isDraining ? recordsMaxWhileDraining : recordsMax));
     if (inputs.length === 0) return false;
-    const open: Open = { startMs: this.#client.nowMs, records: [], offsets: new Map() };
+    const open: OpenTransaction = { startMs: this.#client.nowMs, records: [], offsets: new Map() };
     this.#open = open;
-    let hasAskedForCommit = false;
+    let hasRequestedCommit = false;
     try {
       await this.#produceAll(open, inputs);
       await this.#commitOffsets(open, inputs);
       const isCommit = random.below(5) > 0;
-      hasAskedForCommit = isCommit;
+      hasRequestedCommit = isCommit;
       await this.#producer.end(isCommit);
       if (this.#options.version === 2) this.#recordEpoch(false);
       this.#recordOutcome(open, isCommit ? 'committed' : 'aborted');
@@ -204,7 +204,7 @@ export class TransactionalCopier {
       } else this.#rewind();
     } catch (error) {
       // If the commit was already requested, the transaction's outcome is unknown. Otherwise it can only have aborted.
-      if (error instanceof FatalStepError) this.#recordOutcome(open, hasAskedForCommit ? 'unknown' : 'aborted');
+      if (error instanceof FatalStepError) this.#recordOutcome(open, hasRequestedCommit ? 'unknown' : 'aborted');
       throw error;
     } finally {
       this.#open = null;
@@ -212,14 +212,14 @@ export class TransactionalCopier {
     return true;
   }
 
-  #recordOutcome(open: Open, outcome: 'committed' | 'aborted' | 'unknown'): void {
+  #recordOutcome(open: OpenTransaction, outcome: 'committed' | 'aborted' | 'unknown'): void {
     const { group, input: topic } = this.#options;
     const offsets = [...open.offsets].map(([partition, offset]) => ({ topic, partition, offset }));
     const { startMs, records } = open;
     this.#history.recordTransaction({ producer: this.#client.name, startMs, group, outcome, records, offsets });
   }
 
-  async #produceAll(open: Open, inputs: readonly Input[]): Promise<void> {
+  async #produceAll(open: OpenTransaction, inputs: readonly Input[]): Promise<void> {
     const { output, input } = this.#options;
     while (this.#client.partitionsOf(output).length === 0) await this.#client.refresh(output);
     const partitions = this.#client.partitionsOf(output);
@@ -262,7 +262,7 @@ export class TransactionalCopier {
     return response;
   }
 
-  async #commitOffsets(open: Open, inputs: readonly Input[]): Promise<void> {
+  async #commitOffsets(open: OpenTransaction, inputs: readonly Input[]): Promise<void> {
     for (const { partition, record } of inputs) open.offsets.set(partition, record.offset + 1);
     const offsets = [...open.offsets].map(([partitionIndex, committedOffset]) => ({
       partitionIndex,
@@ -277,16 +277,16 @@ export class TransactionalCopier {
    * Retries `attempt` until it returns ErrorCode.NONE. A null result means no response and is retried. Throws
    * FatalStepError after a non-retriable error or `attemptsMax` attempts.
    */
-  async #retry(what: string, attempt: () => Promise<number | null>): Promise<void> {
+  async #retry(operation: string, attempt: () => Promise<number | null>): Promise<void> {
     let code: number | null = null;
     for (let count = 0; count < attemptsMax; count++) {
       this.#attemptStartMs = this.#client.nowMs;
       code = await attempt();
       if (code === ErrorCode.NONE) return;
-      if (code !== null && !retriable.has(code)) throw new FatalStepError(`${what}: ${errorName(code)}`);
+      if (code !== null && !retriable.has(code)) throw new FatalStepError(`${operation}: ${errorName(code)}`);
       await this.#client.sleep(retryMs);
     }
-    throw new FatalStepError(`${what}: no end of it, ${code === null ? 'no answer' : errorName(code)}`);
+    throw new FatalStepError(`${operation}: no end of it, ${code === null ? 'no answer' : errorName(code)}`);
   }
 
   async #sendToCoordinator<Q, P>(

@@ -64,7 +64,7 @@ const inFlightMax = 5;
 const queuedMax = 12;
 const retryBackoffMs = 40;
 const recordsPerBatchMax = 4;
-const ownKeyOneIn = 10;
+const uniqueKeyOneIn = 10;
 /** One in this many keyed records is a tombstone. */
 const tombstoneOneIn = 9;
 
@@ -241,8 +241,8 @@ export class SimulatedProducer {
     const [number] = batch.numbers;
     if (code !== ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER || number === undefined) return;
     const { firstSentMs } = batch;
-    const place = { topic: this.#options.topic, partition: lane.partition };
-    this.#history.refusedBatches.push({ producer: this.#client.name, number, ...place, leader, firstSentMs });
+    const topicPartition = { topic: this.#options.topic, partition: lane.partition };
+    this.#history.refusedBatches.push({ producer: this.#client.name, number, ...topicPartition, leader, firstSentMs });
   }
 
   #isRetriable(lane: PartitionQueue, batch: Batch, code: number): boolean {
@@ -296,7 +296,7 @@ export class SimulatedProducer {
     const { keyCount } = this.#options;
     if (keyCount === undefined) return undefined;
     // Give some records a unique key. Compaction must never remove such a record.
-    return number % ownKeyOneIn === 0 ? `own-${number}` : `key-${number % keyCount}`;
+    return number % uniqueKeyOneIn === 0 ? `own-${number}` : `key-${number % keyCount}`;
   }
 
   #encode(batch: Batch): Buffer {

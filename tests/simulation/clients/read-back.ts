@@ -17,11 +17,11 @@ export async function readFinalTopicLogs(
   topic: string,
   isolation: IsolationLevelName,
 ): Promise<FinalLog[]> {
-  const own = new HistoryRecorder(
+  const recorder = new HistoryRecorder(
     () => client.nowMs,
     () => undefined,
   );
-  const fetcher = new TopicFetcher(client, { topic, reader: 'final', group: null, isolation, waitMs: 0 }, own);
+  const fetcher = new TopicFetcher(client, { topic, reader: 'final', group: null, isolation, waitMs: 0 }, recorder);
   await client.refresh(topic);
   const partitions = client.partitionsOf(topic);
   for (const partition of partitions) fetcher.positions.set(partition, 0);
@@ -29,7 +29,7 @@ export async function readFinalTopicLogs(
     (fetcher.positions.get(each) ?? 0) >= (fetcher.highWatermarks.get(each) ?? Infinity);
   while (!partitions.every(isRead)) await fetcher.poll();
   return partitions.map((partition) => {
-    const records = own.events.flatMap((event) =>
+    const records = recorder.events.flatMap((event) =>
       event.type === 'read' && event.partition === partition ? event.records : [],
     );
     const highWatermark = fetcher.highWatermarks.get(partition) ?? 0;

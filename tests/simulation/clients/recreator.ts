@@ -122,8 +122,8 @@ export class TopicRecreator {
     const records = extractDataRecords(iterateBatches(found.records ?? Buffer.alloc(0)), 0);
     const ghost = records.find((record) => record.producer !== writer);
     if (ghost !== undefined) {
-      const what = `${recreatedTopic} of id ${topicId} is ${writer}; broker ${leader} shows ${ghost.producer}#${ghost.number}`;
-      this.#history.staleTopicRecords.push(`${what} at offset ${ghost.offset}`);
+      const message = `${recreatedTopic} of id ${topicId} is ${writer}; broker ${leader} shows ${ghost.producer}#${ghost.number}`;
+      this.#history.staleTopicRecords.push(`${message} at offset ${ghost.offset}`);
     }
     return records.length;
   }

@@ -99,14 +99,14 @@ const acl: ClusterSettingKind = {
   },
 };
 
-function config(name: string, resourceType: number, setting: string, least: number): ClusterSettingKind {
+function config(name: string, resourceType: number, setting: string, minValue: number): ClusterSettingKind {
   // Broker configs are set only as a cluster-wide default here, so there is a single resource to change, not one per
   // broker.
   const isSingle = resourceType === brokerResource;
   return {
     name,
     isSingle,
-    draw: (random) => String(least + random.below(1000)),
+    draw: (random) => String(minValue + random.below(1000)),
     async set(send, resourceName, value) {
       const configs = [{ name: setting, configOperation: value === null ? removeOperation : setOperation, value }];
       const resources = [{ resourceType, resourceName, configs }];

@@ -62,21 +62,21 @@ export class SettingsAdmin {
    * brokers disagree.
    */
   async check(brokers: readonly number[]): Promise<string[]> {
-    const wrong: string[] = [];
+    const problems: string[] = [];
     for (const { kind, key, possible } of this.#settings) {
       const found = new Map<number, string | null>();
       for (const broker of brokers) found.set(broker, await this.#read(broker, kind, key));
       for (const [broker, value] of found) {
         if (possible.includes(value)) continue;
         const promised = possible.map((each) => each ?? 'nothing').join(' or ');
-        wrong.push(`broker ${broker}: ${kind.name} ${key} is ${value ?? 'nothing'}, not ${promised}`);
+        problems.push(`broker ${broker}: ${kind.name} ${key} is ${value ?? 'nothing'}, not ${promised}`);
       }
       if (new Set(found.values()).size > 1) {
         const all = [...found].map(([broker, value]) => `${value ?? 'nothing'} on ${broker}`).join(', ');
-        wrong.push(`${kind.name} ${key} differs: ${all}`);
+        problems.push(`${kind.name} ${key} differs: ${all}`);
       }
     }
-    return wrong;
+    return problems;
   }
 
   /** Reads a setting, retrying until the broker responds. The caller enforces the timeout. */

@@ -20,9 +20,9 @@ export type ShareMemberOptions = {
 };
 
 type Outcome = 'accept' | 'release' | 'reject';
-type Held = { readonly record: ShareGroupRecord; readonly outcome: Outcome };
+type AcquiredRecord = { readonly record: ShareGroupRecord; readonly outcome: Outcome };
 /** The share session with one leader. `held` lists the acquired records that have not been acknowledged yet. */
-type Session = { epoch: number; held: readonly Held[] };
+type Session = { epoch: number; held: readonly AcquiredRecord[] };
 type Rows = ShareFetchResponse['responses'][number]['partitions'];
 
 const typeCodes: Readonly<Record<Outcome, number>> = { accept: 1, release: 2, reject: 3 };
@@ -151,8 +151,13 @@ export class SimulatedShareGroupMember {
    * If the request succeeded, advances the share session's epoch and returns true. Otherwise resets the session and
    * returns false.
    */
-  #advanceSession(session: Session, held: readonly Held[], response: { readonly errorCode: number } | null): boolean {
-    if (response === null) for (const each of held) if (isFinal(each)) this.#ledger.recordUnconfirmedAck(each.record);
+  #advanceSession(
+    session: Session,
+    acquired: readonly AcquiredRecord[],
+    response: { readonly errorCode: number } | null,
+  ): boolean {
+    if (response === null)
+      for (const each of acquired) if (isFinal(each)) this.#ledger.recordUnconfirmedAck(each.record);
     if (response?.errorCode === ErrorCode.NONE) {
       session.epoch++;
       return true;
@@ -161,13 +166,13 @@ export class SimulatedShareGroupMember {
     return false;
   }
 
-  #confirm(held: readonly Held[], codeOf: (partition: number) => number | undefined): void {
-    for (const partition of new Set(held.map(({ record }) => record.partition))) {
-      const own = held.filter(({ record }) => record.partition === partition);
-      const outcomes = own.map(({ record, outcome }) => `${record.offset} ${outcome}`).join(', ');
+  #confirm(acquired: readonly AcquiredRecord[], codeOf: (partition: number) => number | undefined): void {
+    for (const partition of new Set(acquired.map(({ record }) => record.partition))) {
+      const inPartition = acquired.filter(({ record }) => record.partition === partition);
+      const outcomes = inPartition.map(({ record, outcome }) => `${record.offset} ${outcome}`).join(', ');
       this.#options.note(`partition ${partition}: ${outcomes}: ${errorName(codeOf(partition) ?? -1)}`);
     }
-    for (const each of held) {
+    for (const each of acquired) {
       if (!isFinal(each)) continue;
       const code = codeOf(each.record.partition);
       if (code === ErrorCode.NONE) this.#ledger.recordConfirmedAck(each.record, this.#client.nowMs);
@@ -191,7 +196,7 @@ export class SimulatedShareGroupMember {
       );
       const offsets = given.map(({ offset }) => offset).join(' ');
       if (given.length > 0) this.#options.note(`partition ${partition}: ${offsets} from broker ${source.leader}`);
-      return given.map(({ producer, number, offset }): Held => {
+      return given.map(({ producer, number, offset }): AcquiredRecord => {
         const record = { partition, offset, producer, number };
         this.#ledger.recordDelivery(record, source.startMs, source.leader);
         const outcome =
@@ -202,13 +207,13 @@ export class SimulatedShareGroupMember {
   }
 }
 
-function isFinal({ outcome }: Held): boolean {
+function isFinal({ outcome }: AcquiredRecord): boolean {
   return outcome !== 'release';
 }
 
-function rowOf(partitionIndex: number, held: readonly Held[]) {
-  const own = held.filter(({ record }) => record.partition === partitionIndex);
-  const acknowledgementBatches = own
+function rowOf(partitionIndex: number, acquired: readonly AcquiredRecord[]) {
+  const inPartition = acquired.filter(({ record }) => record.partition === partitionIndex);
+  const acknowledgementBatches = inPartition
     .sort((a, b) => a.record.offset - b.record.offset)
     .map(({ record: { offset }, outcome }) => {
       return { firstOffset: offset, lastOffset: offset, acknowledgeTypes: [typeCodes[outcome]] };

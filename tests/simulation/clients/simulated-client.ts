@@ -82,8 +82,8 @@ export class SimulatedClient {
   ) {
     try {
       const options = { timeoutMs, ...(version === undefined ? {} : { version }) };
-      const quietMs = (this.#throttledUntilMs.get(broker) ?? 0) - this.clock.monotonicMs();
-      if (quietMs > 0) await this.sleep(quietMs);
+      const throttleLeftMs = (this.#throttledUntilMs.get(broker) ?? 0) - this.clock.monotonicMs();
+      if (throttleLeftMs > 0) await this.sleep(throttleLeftMs);
       const response = await this.#connections.send(broker, api, request, options);
       const throttleMs = throttleMsOf(response);
       if (throttleMs > 0) this.#throttledUntilMs.set(broker, this.clock.monotonicMs() + throttleMs);

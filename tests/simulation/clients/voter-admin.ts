@@ -112,7 +112,7 @@ export class VoterAdmin {
    * large voter set.
    */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
-    const { random, nowMs: askedMs } = this.#client;
+    const { random, nowMs: requestedAtMs } = this.#client;
     const added = observers[random.below(observers.length)];
     if (added !== undefined && (voters.length < 2 || random.below(3) > 0)) return this.#add(broker, added);
     const one = voters[random.below(voters.length)];
@@ -121,7 +121,7 @@ export class VoterAdmin {
     const removed = random.below(2) === 0 ? voters.filter(({ id }) => id !== leaderId) : one === undefined ? [] : [one];
     if (broker === leaderId && voters.length > 2) this.#world.onLeaving(leaderId);
     await Promise.all(removed.map((each) => this.#remove(broker, each)));
-    this.isPaused ||= this.#world.isPatient && this.#client.nowMs > askedMs + slowRemovalMs;
+    this.isPaused ||= this.#world.isPatient && this.#client.nowMs > requestedAtMs + slowRemovalMs;
   }
 
   async #add(broker: number, { id: voterId, directoryId: voterDirectoryId }: Replica): Promise<void> {
@@ -145,11 +145,11 @@ export class VoterAdmin {
    * response's error code. A failed request may still take effect later, so the status then stays unknown until
    * `resetExpectations` is called.
    */
-  #expect(id: number, votes: boolean): (code: number | undefined, what: string) => void {
+  #expect(id: number, votes: boolean): (code: number | undefined, operation: string) => void {
     const before = this.#expected.get(id);
     this.#expected.set(id, null);
-    return (code, what) => {
-      this.#note(`${what}: ${code === undefined ? 'no answer' : errorName(code)}`);
+    return (code, operation) => {
+      this.#note(`${operation}: ${code === undefined ? 'no answer' : errorName(code)}`);
       if (code !== ErrorCode.NONE) return;
       this.doneCount++;
       if (before !== null) this.#expected.set(id, { votes, epoch: this.#world.epochNow() });
@@ -180,10 +180,10 @@ export class VoterAdmin {
 
   #differences({ voters, leaderEpoch }: Quorum): string[] {
     const votes = (id: number): boolean => voters.some((voter) => voter.id === id);
-    const wrong = [...this.#expected].filter(
+    const mismatches = [...this.#expected].filter(
       ([id, expected]) => expected !== null && leaderEpoch > expected.epoch && expected.votes !== votes(id),
     );
-    return wrong.map(
+    return mismatches.map(
       ([id]) => `node ${id} ${votes(id) ? 'is a voter again' : 'is no longer a voter'} in the metadata quorum`,
     );
   }

@@ -40,7 +40,7 @@ const load = loader._load.bind(Module);
 loader._load = (request, ...others) => (request === 'electron' ? electron : load(request, ...others));
 
 process.on('message', (message: Evaluation) => {
-  void evaluate(message).then((answer) => process.send?.({ id: message.id, ...answer }));
+  void evaluate(message).then((result) => process.send?.({ id: message.id, ...result }));
 });
 // Exit if the test process has died, because nothing else would stop this one.
 process.on('disconnect', () => process.exit(1));

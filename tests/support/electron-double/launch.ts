@@ -78,7 +78,7 @@ async function launchElectron(options: LaunchOptions): Promise<RunningDesktopApp
     output,
     evaluate: (run, argument) => app.evaluate(evaluateDeferred, [run.toString(), argument] as const) as Promise<never>,
     window: () => app.firstWindow(),
-    dispose: () => end(child),
+    dispose: () => terminate(child),
   };
 }
 
@@ -102,7 +102,7 @@ export async function launchOnElectronDouble(options: LaunchOptions): Promise<Ru
   );
   const output = collectOutput(child);
   const exited = exitOf(child);
-  const answers = new Map<number, (answer: { value: unknown } | { error: string }) => void>();
+  const resolvers = new Map<number, (result: { value: unknown } | { error: string }) => void>();
   let lastId = 0;
   let reportPort: (port: number) => void = () => undefined;
   const debuggingPort = new Promise<number>((resolve) => (reportPort = resolve));
@@ -110,8 +110,8 @@ export async function launchOnElectronDouble(options: LaunchOptions): Promise<Ru
     'message',
     (message: { debuggingPort: number } | ({ id: number } & ({ value: unknown } | { error: string }))) => {
       if ('debuggingPort' in message) return reportPort(message.debuggingPort);
-      answers.get(message.id)?.(message);
-      answers.delete(message.id);
+      resolvers.get(message.id)?.(message);
+      resolvers.delete(message.id);
     },
   );
   let browser: Promise<Browser> | null = null;
@@ -121,12 +121,12 @@ export async function launchOnElectronDouble(options: LaunchOptions): Promise<Ru
     output,
     async evaluate(run, argument) {
       const id = (lastId += 1);
-      const answered = new Promise<{ value: unknown } | { error: string }>((resolve) => answers.set(id, resolve));
+      const pending = new Promise<{ value: unknown } | { error: string }>((resolve) => resolvers.set(id, resolve));
       child.send({ id, source: run.toString(), argument });
       const lost = exited.then((code) => ({ error: `the app ended with code ${code}: ${output()}` }));
-      const answer = await Promise.race([answered, lost]);
-      if ('error' in answer) throw new Error(answer.error);
-      return answer.value as never;
+      const result = await Promise.race([pending, lost]);
+      if ('error' in result) throw new Error(result.error);
+      return result.value as never;
     },
     async window() {
       browser ??= debuggingPort.then((port) => chromium.connectOverCDP(`http://127.0.0.1:${port}`));
@@ -141,7 +141,7 @@ export async function launchOnElectronDouble(options: LaunchOptions): Promise<Ru
     },
     async dispose() {
       await browser?.then((each) => each.close()).catch(() => undefined);
-      await end(child);
+      await terminate(child);
     },
   };
 }
@@ -183,12 +183,12 @@ function exitOf(child: ChildProcess): Promise<number | null> {
 }
 
 /** Sends SIGTERM, and then SIGKILL if the process has not exited within 20 seconds. */
-async function end(child: ChildProcess): Promise<void> {
-  const isGone = () => child.exitCode !== null || child.signalCode !== null;
-  if (isGone()) return;
-  const gone = new Promise((resolve) => child.once('exit', resolve));
+async function terminate(child: ChildProcess): Promise<void> {
+  const hasExited = () => child.exitCode !== null || child.signalCode !== null;
+  if (hasExited()) return;
+  const exited = new Promise((resolve) => child.once('exit', resolve));
   child.kill('SIGTERM');
   const timer = setTimeout(() => child.kill('SIGKILL'), 20_000);
-  await gone;
+  await exited;
   clearTimeout(timer);
 }

@@ -6,14 +6,14 @@ import { existsSync } from 'node:fs';
 import { screenBounds } from './browser-window.ts';
 
 type Box = { readonly message?: string; readonly detail?: string; readonly buttons?: readonly string[] };
-type BoxAnswer = { readonly response: number; readonly checkboxChecked: boolean };
+type BoxResult = { readonly response: number; readonly checkboxChecked: boolean };
 
 export function createNativeUiDoubles() {
   const errorBoxes: { title: string; content: string }[] = [];
   const opened: string[] = [];
   const trays: Tray[] = [];
   const notifications: Notification[] = [];
-  const questions: { box: Box; answer: (answer: BoxAnswer) => void }[] = [];
+  const questions: { box: Box; answer: (result: BoxResult) => void }[] = [];
   let clipboardText = '';
 
   class Tray extends EventEmitter {
@@ -64,7 +64,7 @@ export function createNativeUiDoubles() {
       console.error(`[error box] ${title}: ${content}`);
     },
     /** The returned promise stays pending until the test chooses a button. */
-    showMessageBox(...given: [Box] | [unknown, Box]): Promise<BoxAnswer> {
+    showMessageBox(...given: [Box] | [unknown, Box]): Promise<BoxResult> {
       const box = (given[1] ?? given[0]) as Box;
       console.error(`[message box] ${box.message ?? ''}: ${box.detail ?? ''}`);
       return new Promise((resolve) => questions.push({ box, answer: resolve }));

@@ -2,10 +2,10 @@
 // ChromiumHost to call.
 
 type Handler = (request: Request) => Response | Promise<Response>;
-type PermissionAnswer = (granted: boolean) => void;
-type PermissionHandler = (contents: unknown, permission: string, answer: PermissionAnswer, details: object) => void;
+type PermissionCallback = (granted: boolean) => void;
+type PermissionHandler = (contents: unknown, permission: string, callback: PermissionCallback, details: object) => void;
 type PermissionCheck = (contents: unknown, permission: string, origin: string, details: object) => boolean;
-type RequestListener = (details: { url: string }, answer: (response: { cancel?: boolean }) => void) => void;
+type RequestListener = (details: { url: string }, callback: (response: { cancel?: boolean }) => void) => void;
 
 export class ElectronProtocolDouble {
   readonly #handlers = new Map<string, Handler>();
@@ -63,7 +63,7 @@ export class ElectronSessionDouble {
   isGranted(contents: unknown, permission: string): boolean {
     if (this.#permissionCheck?.(contents, permission, '', {}) === false) return false;
     let granted = true;
-    this.#permissionRequest?.(contents, permission, (answer) => (granted = answer), {});
+    this.#permissionRequest?.(contents, permission, (isGranted) => (granted = isGranted), {});
     return granted;
   }
 

@@ -35,8 +35,8 @@ import {
 
 const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 
-type Code = { readonly errorCode: number };
-const codeOnly = (_request: unknown, { errorCode }: Code): Code => ({ errorCode });
+type WithErrorCode = { readonly errorCode: number };
+const codeOnly = (_request: unknown, { errorCode }: WithErrorCode): WithErrorCode => ({ errorCode });
 
 /** ACL checks for the requests that only brokers and controllers send. */
 const nodeGuards: readonly ApiWithAuthorizationGuard[] = [

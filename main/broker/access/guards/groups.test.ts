@@ -32,8 +32,8 @@ describe('group guards', () => {
 
   it('ListGroups omits groups that the client cannot describe, unless the client has DESCRIBE on the cluster', async () => {
     const handler = () => ({ groups: ['a', 'b'].map((groupId) => ({ groupId })) });
-    const some = await sendAsAlice({ acls: ['ALLOW User:alice READ on GROUP a'] }, listGroupsApi, 4, {}, handler);
-    expect(some.answer.groups.map(({ groupId }) => groupId)).toEqual(['a']);
+    const filtered = await sendAsAlice({ acls: ['ALLOW User:alice READ on GROUP a'] }, listGroupsApi, 4, {}, handler);
+    expect(filtered.answer.groups.map(({ groupId }) => groupId)).toEqual(['a']);
     const acls = ['ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'];
     const all = await sendAsAlice({ acls }, listGroupsApi, 4, {}, handler);
     expect(all.answer.groups).toHaveLength(2);

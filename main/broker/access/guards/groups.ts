@@ -29,9 +29,9 @@ import {
 
 const { errorCode } = authorizationErrors.group;
 const CoordinatorType = { GROUP: 0, TRANSACTION: 1, SHARE: 2 } as const;
-const keyTypesFrom = 1;
-const severalKeysFrom = 4;
-const shareKeysFrom = 6;
+const keyTypeVersionMin = 1;
+const batchedKeysVersionMin = 4;
+const shareKeyVersionMin = 6;
 const noCoordinator = { nodeId: -1, host: '', port: -1 } as const;
 
 export function mayReadGroup(access: AccessControl, context: AuthorizationContext, groupId: string): boolean {
@@ -59,7 +59,7 @@ function coordinatorAuthorizationError(
     case CoordinatorType.TRANSACTION:
       return access.transactionalId(context, AclOperation.DESCRIBE, key) ? null : authorizationErrors.transactionalId;
     case CoordinatorType.SHARE:
-      if (context.apiVersion < shareKeysFrom) return null;
+      if (context.apiVersion < shareKeyVersionMin) return null;
       return access.cluster(context, AclOperation.CLUSTER_ACTION) ? null : authorizationErrors.cluster;
     default:
       return null;
@@ -67,8 +67,8 @@ function coordinatorAuthorizationError(
 }
 
 const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, request, serve) => {
-  const keyType = context.apiVersion < keyTypesFrom ? CoordinatorType.GROUP : request.keyType;
-  if (context.apiVersion < severalKeysFrom) {
+  const keyType = context.apiVersion < keyTypeVersionMin ? CoordinatorType.GROUP : request.keyType;
+  if (context.apiVersion < batchedKeysVersionMin) {
     const refusal = coordinatorAuthorizationError(access, context, keyType, request.key);
     return refusal === null ? serve(request) : { ...refusal, ...noCoordinator };
   }
@@ -174,7 +174,7 @@ type DescribedGroup = {
   readonly errorMessage?: string | null | undefined;
 };
 
-type RefusedGroup = { readonly groupId: string; readonly errorCode: number; readonly errorMessage?: string };
+type DeniedGroup = { readonly groupId: string; readonly errorCode: number; readonly errorMessage?: string };
 
 /**
  * Authorizes a describe request for consumer, share or streams groups. Returns the group ids to pass to the handler,
@@ -189,12 +189,12 @@ export function authorizeGroupDescribe<Group extends DescribedGroup>(
   hiddenMessage: string,
 ): {
   readonly allowed: readonly string[];
-  readonly merge: (described: readonly Group[]) => (Group | RefusedGroup)[];
+  readonly merge: (described: readonly Group[]) => (Group | DeniedGroup)[];
 } {
   const { allowed, refused } = splitByAuthorization(request.groupIds, (groupId) =>
     access.group(context, AclOperation.DESCRIBE, groupId),
   );
-  const shown = (group: Group): Group | RefusedGroup =>
+  const shown = (group: Group): Group | DeniedGroup =>
     mayDescribeTopics(access, context, topicsOf(group))
       ? withOperations(access, context, request.includeAuthorizedOperations, group)
       : { groupId: group.groupId ?? '', errorCode: authorizationErrors.topic.errorCode, errorMessage: hiddenMessage };

@@ -27,7 +27,7 @@ export async function sendAsAlice<Q, P>(
   const access = await createTestAccessControl(given);
   let served: Q | null = null;
   const decoded = api.request.decodeFrom(api.request.encodeToBuffer(apiVersion, request), apiVersion);
-  const answer = await authorizeAndServeRequest(
+  const response = await authorizeAndServeRequest(
     access,
     listener,
     api.key,
@@ -38,7 +38,7 @@ export async function sendAsAlice<Q, P>(
       return handler(allowed as Q);
     },
   );
-  const encoded = api.response.encodeToBuffer(apiVersion, answer as Encodable<P>);
+  const encoded = api.response.encodeToBuffer(apiVersion, response as Encodable<P>);
   return { served, answer: api.response.decodeFrom(encoded, apiVersion) };
 }
 

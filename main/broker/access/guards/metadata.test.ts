@@ -66,9 +66,9 @@ describe('Metadata guard', () => {
   it('reports only the operations that the client is authorized for', async () => {
     const request = { topics: null, includeTopicAuthorizedOperations: true, includeClusterAuthorizedOperations: true };
     const handler = () => ({ ...all(['mine']), clusterAuthorizedOperations: operationBitsOf('ALTER') });
-    const without = await sendAsAlice({ acls, topics }, metadataApi, 9, request, handler);
-    expect(without.answer.topics[0]?.topicAuthorizedOperations).toBe(operationBitsOf('READ', 'DESCRIBE'));
-    expect(without.answer.clusterAuthorizedOperations).toBe(0);
+    const withoutPermission = await sendAsAlice({ acls, topics }, metadataApi, 9, request, handler);
+    expect(withoutPermission.answer.topics[0]?.topicAuthorizedOperations).toBe(operationBitsOf('READ', 'DESCRIBE'));
+    expect(withoutPermission.answer.clusterAuthorizedOperations).toBe(0);
     const describes = [...acls, 'ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'];
     const withPermission = await sendAsAlice({ acls: describes, topics }, metadataApi, 9, request, handler);
     expect(withPermission.answer.clusterAuthorizedOperations).toBe(operationBitsOf('DESCRIBE'));
@@ -134,13 +134,13 @@ describe('config guards', () => {
     [16, 'm', clusterDenied, 'CLUSTER kafka-cluster'],
   ])(
     'resource type %i (%s) requires DESCRIBE_CONFIGS to describe and ALTER_CONFIGS to alter',
-    async (resourceType, resourceName, code, on) => {
+    async (resourceType, resourceName, code, aclResource) => {
       const described = { resources: [{ resourceType, resourceName }] };
       const altered = { resources: [{ resourceType, resourceName, configs: [] }] };
       const { answer: response } = await sendAsAlice({}, describeConfigsApi, 4, described);
       expect(response.results).toMatchObject([{ errorCode: code, resourceType, resourceName, configs: [] }]);
-      const alterer = { acls: [`ALLOW User:alice ALTER_CONFIGS on ${on}`] };
-      const describer = { acls: [`ALLOW User:alice DESCRIBE_CONFIGS on ${on}`] };
+      const alterer = { acls: [`ALLOW User:alice ALTER_CONFIGS on ${aclResource}`] };
+      const describer = { acls: [`ALLOW User:alice DESCRIBE_CONFIGS on ${aclResource}`] };
       const alter = async (given: TestAccessControlOptions) =>
         (await sendAsAlice(given, incrementalAlterConfigsApi, 1, altered, undefined, 'controller')).answer.responses;
       expect((await sendAsAlice(alterer, describeConfigsApi, 4, described)).answer.results).toEqual([]);

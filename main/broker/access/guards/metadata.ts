@@ -34,8 +34,8 @@ import {
 } from './guard.ts';
 
 const { errorCode } = authorizationErrors.topic;
-const topicIdsFrom = 12;
-const clusterOperationsIn = (apiVersion: number): boolean => apiVersion >= 8 && apiVersion <= 10;
+const topicIdVersionMin = 12;
+const hasClusterOperationsField = (apiVersion: number): boolean => apiVersion >= 8 && apiVersion <= 10;
 
 type MetadataTopic = NonNullable<Encodable<MetadataResponse>['topics']>[number];
 
@@ -63,7 +63,7 @@ const metadataGuard = defineGuard(metadataApi, (access, context, request, serve)
         ...refused,
       ],
       // Set `clusterAuthorizedOperations` only in the Metadata versions that have this field.
-      ...(request.includeClusterAuthorizedOperations && clusterOperationsIn(context.apiVersion)
+      ...(request.includeClusterAuthorizedOperations && hasClusterOperationsField(context.apiVersion)
         ? { clusterAuthorizedOperations: clusterOperations(access, context) }
         : {}),
     };
@@ -86,7 +86,7 @@ function authorizeTopics(
     const byId = topic.topicId !== zeroUuid || topic.name === null;
     const name = byId ? access.topicName(topic.topicId) : topic.name;
     // Let the handler reject an unknown topic id, or a lookup by id in a request version that does not support it.
-    if (name === null || (byId && context.apiVersion < topicIdsFrom)) allowed.push(topic);
+    if (name === null || (byId && context.apiVersion < topicIdVersionMin)) allowed.push(topic);
     else if (!access.topic(context, AclOperation.DESCRIBE, name)) {
       // Return only the topic name or the topic id, whichever the client sent, so that the response does not reveal
       // which name belongs to which id.

@@ -8,11 +8,11 @@ import { sendAsAlice, groupDenied, transactionalIdDenied, topicDenied } from './
 describe('offset guards', () => {
   const topics = ['mine', 'other'];
   const acls = ['ALLOW User:alice READ on GROUP g', 'ALLOW User:alice READ on TOPIC mine'];
-  const named = (name: string, version: number) => (version >= 10 ? { topicId: topicIdOf(name) } : { name });
+  const topicReference = (name: string, version: number) => (version >= 10 ? { topicId: topicIdOf(name) } : { name });
 
   it.each([7, 10])('OffsetCommit v%i commits only the topics that the client can read', async (version) => {
     const requested = topics.map((name) => ({
-      ...named(name, version),
+      ...topicReference(name, version),
       partitions: [{ partitionIndex: 0, committedOffset: 1 }],
     }));
     const request = { groupId: 'g', topics: requested };
@@ -25,15 +25,15 @@ describe('offset guards', () => {
     }));
     expect(served?.topics).toHaveLength(1);
     expect(answer.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([topicDenied, 0]);
-    const none = await sendAsAlice({ topics }, offsetCommitApi, version, request);
-    expect(none.served).toBeNull();
-    expect(none.answer.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([groupDenied, groupDenied]);
+    const denied = await sendAsAlice({ topics }, offsetCommitApi, version, request);
+    expect(denied.served).toBeNull();
+    expect(denied.answer.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([groupDenied, groupDenied]);
   });
 
   it.each([1, 7, 8, 10])(
     'OffsetFetch v%i returns offsets only for topics that the client can describe',
     async (version) => {
-      const requested = topics.map((name) => ({ ...named(name, version), partitionIndexes: [0] }));
+      const requested = topics.map((name) => ({ ...topicReference(name, version), partitionIndexes: [0] }));
       const request =
         version >= 8
           ? {

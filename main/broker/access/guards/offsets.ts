@@ -22,14 +22,14 @@ import {
   type ApiWithAuthorizationGuard,
 } from './guard.ts';
 
-const topicIdsFrom = 10;
-const severalGroupsFrom = 8;
-const groupErrorFrom = 2;
+const topicIdVersionMin = 10;
+const batchedGroupsVersionMin = 8;
+const groupErrorVersionMin = 2;
 const { errorCode } = authorizationErrors.topic;
 
-type Failed = { readonly partitionIndex: number; readonly errorCode: number };
+type FailedPartition = { readonly partitionIndex: number; readonly errorCode: number };
 
-function failed(partitions: readonly { readonly partitionIndex: number }[], code: number): Failed[] {
+function failedPartitions(partitions: readonly { readonly partitionIndex: number }[], code: number): FailedPartition[] {
   return partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode: code }));
 }
 
@@ -43,7 +43,7 @@ function mayUse(
   operation: AclOperation,
   { name, topicId }: { readonly name: string; readonly topicId: string },
 ): boolean {
-  const topic = context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
+  const topic = context.apiVersion >= topicIdVersionMin ? access.topicName(topicId) : name;
   return topic === null || access.topic(context, operation, topic);
 }
 
@@ -52,14 +52,20 @@ export const offsetGuards: readonly ApiWithAuthorizationGuard[] = [
     if (!mayReadGroup(access, context, request.groupId)) {
       const code = authorizationErrors.group.errorCode;
       return {
-        topics: request.topics.map((topic) => ({ ...nameOf(topic), partitions: failed(topic.partitions, code) })),
+        topics: request.topics.map((topic) => ({
+          ...topicReference(topic),
+          partitions: failedPartitions(topic.partitions, code),
+        })),
       };
     }
     const { allowed, refused } = splitByAuthorization(request.topics, (topic) =>
       mayUse(access, context, AclOperation.READ, topic),
     );
     if (refused.length === 0) return serve(request);
-    const topics = refused.map((topic) => ({ ...nameOf(topic), partitions: failed(topic.partitions, errorCode) }));
+    const topics = refused.map((topic) => ({
+      ...topicReference(topic),
+      partitions: failedPartitions(topic.partitions, errorCode),
+    }));
     if (allowed.length === 0) return { topics };
     return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
@@ -68,13 +74,13 @@ export const offsetGuards: readonly ApiWithAuthorizationGuard[] = [
   }),
   defineGuard(offsetFetchApi, (access, context, request, serve) => {
     const requested: readonly RequestedGroup[] =
-      context.apiVersion < severalGroupsFrom ? [singleGroup(request)] : request.groups;
+      context.apiVersion < batchedGroupsVersionMin ? [singleGroup(request)] : request.groups;
     const filters = requested.map((group) => filterOf(access, context, group));
     const served = filters.flatMap(({ allowed }) => (allowed === null ? [] : [allowed]));
-    if (context.apiVersion < severalGroupsFrom) {
+    if (context.apiVersion < batchedGroupsVersionMin) {
       const [filter] = filters;
       const [group] = served;
-      if (filter === undefined || group === undefined) return refusedGroup(context, request);
+      if (filter === undefined || group === undefined) return groupDeniedResponse(context, request);
       return mapResponse(serve({ ...request, topics: group.topics }), (response) => ({
         ...response,
         topics: filter.merge({ ...response, groupId: request.groupId }).topics ?? [],
@@ -98,7 +104,10 @@ export const offsetGuards: readonly ApiWithAuthorizationGuard[] = [
       access.topic(context, AclOperation.READ, name),
     );
     if (refused.length === 0) return serve(request);
-    const topics = refused.map(({ name, partitions }) => ({ name, partitions: failed(partitions, errorCode) }));
+    const topics = refused.map(({ name, partitions }) => ({
+      name,
+      partitions: failedPartitions(partitions, errorCode),
+    }));
     return mapResponse(serve({ ...request, topics: allowed }), (response) =>
       (response.errorCode ?? ErrorCode.NONE) === ErrorCode.NONE
         ? { ...response, topics: [...topics, ...(response.topics ?? [])] }
@@ -117,7 +126,7 @@ export const offsetGuards: readonly ApiWithAuthorizationGuard[] = [
     );
     if (refused.length === 0 && refusal === null) return serve(request);
     const code = refusal?.errorCode ?? errorCode;
-    const topics = refused.map(({ name, partitions }) => ({ name, partitions: failed(partitions, code) }));
+    const topics = refused.map(({ name, partitions }) => ({ name, partitions: failedPartitions(partitions, code) }));
     if (allowed.length === 0) return { topics };
     return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
@@ -126,7 +135,7 @@ export const offsetGuards: readonly ApiWithAuthorizationGuard[] = [
   }),
 ];
 
-function nameOf({ name, topicId }: { readonly name: string; readonly topicId: string }): {
+function topicReference({ name, topicId }: { readonly name: string; readonly topicId: string }): {
   name: string;
   topicId: string;
 } {
@@ -184,13 +193,16 @@ function filterOf(access: AccessControl, context: AuthorizationContext, group: R
  * the newer `groups` list.
  */
 function singleGroup({ groupId, topics }: OffsetFetchRequest): RequestedGroup {
-  const named = topics?.map((topic) => ({ ...topic, topicId: '' })) ?? null;
-  return { groupId, memberId: null, memberEpoch: -1, topics: named };
+  const requestedTopics = topics?.map((topic) => ({ ...topic, topicId: '' })) ?? null;
+  return { groupId, memberId: null, memberEpoch: -1, topics: requestedTopics };
 }
 
-function refusedGroup(context: AuthorizationContext, { topics }: OffsetFetchRequest): Encodable<OffsetFetchResponse> {
+function groupDeniedResponse(
+  context: AuthorizationContext,
+  { topics }: OffsetFetchRequest,
+): Encodable<OffsetFetchResponse> {
   const code = authorizationErrors.group.errorCode;
-  if (context.apiVersion >= groupErrorFrom) return { errorCode: code, topics: [] };
+  if (context.apiVersion >= groupErrorVersionMin) return { errorCode: code, topics: [] };
   return { topics: (topics ?? []).map((topic) => failedTopic({ ...topic, topicId: '' }, code)) };
 }
 

@@ -26,8 +26,8 @@ import {
   type ApiWithAuthorizationGuard,
 } from './guard.ts';
 
-const topicIdsFrom = 13;
-const magicOfTransactions = 2;
+const topicIdVersionMin = 13;
+const transactionMagic = 2;
 const { errorCode } = authorizationErrors.topic;
 
 export const partitionDataGuards: readonly ApiWithAuthorizationGuard[] = [
@@ -41,7 +41,7 @@ export const partitionDataGuards: readonly ApiWithAuthorizationGuard[] = [
       return respondOrClose(request, failedTopics(topicData, authorizationErrors.transactionalId.errorCode));
     }
     const nameOf = ({ name, topicId }: ProducedTopic): string | null =>
-      context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
+      context.apiVersion >= topicIdVersionMin ? access.topicName(topicId) : name;
     const { allowed, refused } = splitByAuthorization(topicData, (topic) => {
       // Reject an unknown topic id here, because its ACLs cannot be checked. The handler might still accept the write,
       // for example to a deleted topic whose replicas have not been removed yet.
@@ -179,7 +179,7 @@ function hasTransactionalBatches({ topicData }: ProduceRequest): boolean {
     partitionData.some(({ records }) => {
       if (records === null || records.length < recordBatchOverheadBytes) return false;
       const batch = new RecordBatch(records);
-      return batch.magic >= magicOfTransactions && batch.isTransactional;
+      return batch.magic >= transactionMagic && batch.isTransactional;
     }),
   );
 }

@@ -42,7 +42,7 @@ type RequestedState = { readonly topicId: string; readonly partitions: readonly 
  * Builds the authorization error response to a share group state request. These inter-broker APIs require
  * CLUSTER_ACTION.
  */
-function refusedState(request: { readonly topics: readonly RequestedState[] }, refusal: AuthorizationError) {
+function stateDeniedResponse(request: { readonly topics: readonly RequestedState[] }, refusal: AuthorizationError) {
   return {
     results: request.topics.map(({ topicId, partitions }) => ({
       topicId,
@@ -60,11 +60,11 @@ function assignedTopics({ members }: DescribedShareGroup): string[] {
 }
 
 /** Like Kafka, reject an unauthorized request from a share group member with an error code and no error message. */
-const withoutMessage = { errorCode: authorizationErrors.group.errorCode } as const;
+const groupDeniedResponse = { errorCode: authorizationErrors.group.errorCode } as const;
 
 const memberGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(shareGroupHeartbeatApi, (access, context, request, serve) => {
-    if (!mayReadGroup(access, context, request.groupId)) return withoutMessage;
+    if (!mayReadGroup(access, context, request.groupId)) return groupDeniedResponse;
     const isAuthorized = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
     return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
@@ -76,10 +76,10 @@ const memberGuards: readonly ApiWithAuthorizationGuard[] = [
     }));
   }),
   defineGuard(shareFetchApi, (access, context, request, serve) =>
-    request.groupId === null || mayReadGroup(access, context, request.groupId) ? serve(request) : withoutMessage,
+    request.groupId === null || mayReadGroup(access, context, request.groupId) ? serve(request) : groupDeniedResponse,
   ),
   defineGuard(shareAcknowledgeApi, (access, context, request, serve) =>
-    request.groupId === null || mayReadGroup(access, context, request.groupId) ? serve(request) : withoutMessage,
+    request.groupId === null || mayReadGroup(access, context, request.groupId) ? serve(request) : groupDeniedResponse,
   ),
 ];
 
@@ -144,11 +144,11 @@ const offsetGuards: readonly ApiWithAuthorizationGuard[] = [
 ];
 
 const stateGuards: readonly ApiWithAuthorizationGuard[] = [
-  createClusterPermissionGuard(initializeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
-  createClusterPermissionGuard(readShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
-  createClusterPermissionGuard(writeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
-  createClusterPermissionGuard(deleteShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
-  createClusterPermissionGuard(readShareGroupStateSummaryApi, AclOperation.CLUSTER_ACTION, refusedState),
+  createClusterPermissionGuard(initializeShareGroupStateApi, AclOperation.CLUSTER_ACTION, stateDeniedResponse),
+  createClusterPermissionGuard(readShareGroupStateApi, AclOperation.CLUSTER_ACTION, stateDeniedResponse),
+  createClusterPermissionGuard(writeShareGroupStateApi, AclOperation.CLUSTER_ACTION, stateDeniedResponse),
+  createClusterPermissionGuard(deleteShareGroupStateApi, AclOperation.CLUSTER_ACTION, stateDeniedResponse),
+  createClusterPermissionGuard(readShareGroupStateSummaryApi, AclOperation.CLUSTER_ACTION, stateDeniedResponse),
 ];
 
 export const shareGroupGuards: readonly ApiWithAuthorizationGuard[] = [

@@ -16,7 +16,7 @@ import { mapResponse, defineGuard, authorizationErrors, type ApiWithAuthorizatio
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 type DescribedStreamsGroup = NonNullable<Encodable<StreamsGroupDescribeResponse>['groups']>[number];
 
-const usedTopicHidden = 'The described group uses topics that the client is not authorized to describe.';
+const topicsDeniedMessage = 'The described group uses topics that the client is not authorized to describe.';
 
 export const streamsGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(streamsGroupHeartbeatApi, (access, context, request, serve) => {
@@ -27,7 +27,7 @@ export const streamsGuards: readonly ApiWithAuthorizationGuard[] = [
       : { errorCode: authorizationErrors.topic.errorCode };
   }),
   defineGuard(streamsGroupDescribeApi, (access, context, request, serve) => {
-    const groups = authorizeGroupDescribe(access, context, request, describedTopics, usedTopicHidden);
+    const groups = authorizeGroupDescribe(access, context, request, describedTopics, topicsDeniedMessage);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),

@@ -43,9 +43,10 @@ export const delegationTokenGuards: readonly ApiWithAuthorizationGuard[] = [
     mapResponse(serve(request), (response) => ({
       ...response,
       tokens: (response.tokens ?? []).filter((token) => {
-        const owner = nameOf(token);
+        const owner = formatPrincipal(token);
         const isOwnerOrRenewer =
-          owner === context.principal || (token.renewers ?? []).some((each) => nameOf(each) === context.principal);
+          owner === context.principal ||
+          (token.renewers ?? []).some((each) => formatPrincipal(each) === context.principal);
         return (
           isOwnerOrRenewer ||
           access.delegationToken(context, AclOperation.DESCRIBE, token.tokenId ?? '') ||
@@ -56,8 +57,8 @@ export const delegationTokenGuards: readonly ApiWithAuthorizationGuard[] = [
   ),
 ];
 
-type Named = { readonly principalType?: string | undefined; readonly principalName?: string | undefined };
+type PrincipalFields = { readonly principalType?: string | undefined; readonly principalName?: string | undefined };
 
-function nameOf({ principalType = '', principalName = '' }: Named): string {
+function formatPrincipal({ principalType = '', principalName = '' }: PrincipalFields): string {
   return `${principalType}:${principalName}`;
 }

@@ -28,17 +28,17 @@ const { errorCode } = authorizationErrors.topic;
  * Returns a predicate that is true unless a name occurs more than once in `names`. The guards skip the ACL check for a
  * repeated name, which is safe only because the handler rejects it as a duplicate.
  */
-function namedOnce(names: readonly (string | null)[]): (name: string | null) => boolean {
+function createUniqueNameCheck(names: readonly (string | null)[]): (name: string | null) => boolean {
   const seen = new Set<string | null>();
-  const twice = new Set<string | null>();
-  for (const name of names) (seen.has(name) ? twice : seen).add(name);
-  return (name) => !twice.has(name);
+  const duplicates = new Set<string | null>();
+  for (const name of names) (seen.has(name) ? duplicates : seen).add(name);
+  return (name) => !duplicates.has(name);
 }
 
 export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(createTopicsApi, (access, context, request, serve) => {
     const mayCreateAll = access.cluster(context, AclOperation.CREATE);
-    const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
+    const isNamedOnce = createUniqueNameCheck(request.topics.map(({ name }) => name));
     const { allowed, refused } = splitByAuthorization(
       request.topics,
       ({ name }) =>
@@ -69,8 +69,8 @@ export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
     // Count duplicates exactly as the handler does, ignoring invalid entries that have both a name and an id. Otherwise
     // a client could add such an entry to make a topic look like a duplicate and skip its ACL check.
     const valid = request.topics.filter(({ name, topicId }) => name === null || topicId === zeroUuid);
-    const isNamedOnce = namedOnce([...request.topicNames, ...valid.map(({ name }) => name)]);
-    const isIdOnce = namedOnce(valid.map(({ topicId }) => topicId));
+    const isNamedOnce = createUniqueNameCheck([...request.topicNames, ...valid.map(({ name }) => name)]);
+    const isIdOnce = createUniqueNameCheck(valid.map(({ topicId }) => topicId));
     const names = splitByAuthorization(request.topicNames, (name) => !isNamedOnce(name) || !refusedByName(name));
     const topics = splitByAuthorization(request.topics, ({ name, topicId }) => {
       if (name !== null) return topicId !== zeroUuid || !isNamedOnce(name) || !refusedByName(name);
@@ -98,7 +98,7 @@ export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
     );
   }),
   defineGuard(createPartitionsApi, (access, context, request, serve) => {
-    const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
+    const isNamedOnce = createUniqueNameCheck(request.topics.map(({ name }) => name));
     const { allowed, refused } = splitByAuthorization(
       request.topics,
       ({ name }) => !isNamedOnce(name) || access.topic(context, AclOperation.ALTER, name),

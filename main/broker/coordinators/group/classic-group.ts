@@ -329,9 +329,9 @@ export class ClassicGroup {
     member.joinReply = reply;
   }
 
-  #countProtocols(member: ClassicGroupMember, by: 1 | -1): void {
+  #countProtocols(member: ClassicGroupMember, delta: 1 | -1): void {
     for (const { name } of member.protocols) {
-      const count = (this.#supportedProtocols.get(name) ?? 0) + by;
+      const count = (this.#supportedProtocols.get(name) ?? 0) + delta;
       if (count === 0) this.#supportedProtocols.delete(name);
       else this.#supportedProtocols.set(name, count);
     }

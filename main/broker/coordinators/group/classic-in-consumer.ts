@@ -23,9 +23,9 @@ import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import type { MemberReportedPartitions } from './reconciliation.ts';
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
 
-const requiresKnownMemberIdFrom = 4;
+const knownMemberIdVersionMin = 4;
 
-type Parts = {
+type Dependencies = {
   readonly membership: ConsumerMembership;
   readonly migration: GroupMigration;
   readonly heartbeat: ConsumerHeartbeatHandler;
@@ -34,9 +34,9 @@ type Parts = {
 
 export class ClassicMemberAdapter {
   readonly #context: GroupContext;
-  readonly #parts: Parts;
+  readonly #parts: Dependencies;
 
-  constructor(context: GroupContext, parts: Parts) {
+  constructor(context: GroupContext, parts: Dependencies) {
     this.#context = context;
     this.#parts = parts;
   }
@@ -61,7 +61,7 @@ export class ClassicMemberAdapter {
     if (!group.supportsClassicProtocols(request.protocolType, names)) {
       throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
-    if (isNew && instanceId === null && client.apiVersion >= requiresKnownMemberIdFrom) {
+    if (isNew && instanceId === null && client.apiVersion >= knownMemberIdVersionMin) {
       reply({ memberId, errorCode: ErrorCode.MEMBER_ID_REQUIRED });
       return noOpResult;
     }
@@ -110,7 +110,7 @@ export class ClassicMemberAdapter {
         membership.cancelJoinTimeout(groupId, memberId);
         membership.scheduleSessionTimeout(groupId, memberId, request.sessionTimeoutMs);
         membership.scheduleSyncTimeout(groupId, memberId, request.rebalanceTimeoutMs);
-        reply(joined(memberId, member.memberEpoch, protocols));
+        reply(joinResponse(memberId, member.memberEpoch, protocols));
       },
     };
   }
@@ -134,7 +134,7 @@ export class ClassicMemberAdapter {
     return {
       ...decision,
       onSettled: (errorCode) => {
-        if (errorCode === ErrorCode.NONE) reply(joined(member.memberId, member.memberEpoch, protocols));
+        if (errorCode === ErrorCode.NONE) reply(joinResponse(member.memberId, member.memberEpoch, protocols));
       },
     };
   }
@@ -249,7 +249,7 @@ function findLeavingMember(group: ConsumerGroup, memberId: string, instanceId: s
   return member;
 }
 
-function joined(
+function joinResponse(
   memberId: string,
   generationId: number,
   protocols: readonly MemberProtocol[],

@@ -25,8 +25,8 @@ import { newMemberId } from './member-id.ts';
  * during a long rebalance.
  */
 const newMemberJoinTimeoutMs = 5 * 60_000;
-const requiresKnownMemberIdFrom = 4;
-const skipsAssignmentFrom = 9;
+const knownMemberIdVersionMin = 4;
+const skipAssignmentVersionMin = 9;
 
 type Join = {
   readonly client: ClientIdentity;
@@ -85,9 +85,9 @@ export class ClassicJoinHandler {
       reply({ memberId: '', errorCode: ErrorCode.GROUP_MAX_SIZE_REACHED });
       return noOpResult;
     }
-    if (group.state === 'Dead') return refuse(join, ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    if (group.state === 'Dead') return rejectJoin(join, ErrorCode.COORDINATOR_NOT_AVAILABLE);
     if (!group.supportsProtocols(request.protocolType, protocols)) {
-      return refuse(join, ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+      return rejectJoin(join, ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
     return memberId === '' ? this.#joinNew(join, group) : this.#joinWithMemberId(join, group);
   }
@@ -120,7 +120,7 @@ export class ClassicJoinHandler {
         ? this.#addMember(join, group, memberId)
         : this.#replaceStatic(join, group, groupInstanceId, oldMemberId, memberId);
     }
-    if (client.apiVersion < requiresKnownMemberIdFrom) return this.#addMember(join, group, memberId);
+    if (client.apiVersion < knownMemberIdVersionMin) return this.#addMember(join, group, memberId);
     group.addPendingMember(memberId);
     this.#rebalance.schedulePendingMemberTimeout(group, memberId, request.sessionTimeoutMs);
     reply({ memberId, errorCode: ErrorCode.MEMBER_ID_REQUIRED });
@@ -163,7 +163,7 @@ export class ClassicJoinHandler {
     if (group.isPendingMember(memberId)) {
       // This member id was issued with MEMBER_ID_REQUIRED, which only dynamic members receive. A request that also has
       // a group instance id is therefore invalid.
-      if (groupInstanceId !== null) return refuse(join, ErrorCode.UNKNOWN_SERVER_ERROR);
+      if (groupInstanceId !== null) return rejectJoin(join, ErrorCode.UNKNOWN_SERVER_ERROR);
       return this.#addMember(join, group, memberId);
     }
     try {
@@ -208,12 +208,17 @@ export class ClassicJoinHandler {
     }
   }
 
-  #update(join: Join, group: ClassicGroup, member: ClassicGroupMember, what: string): GroupCoordinatorResult<null> {
+  #update(
+    join: Join,
+    group: ClassicGroup,
+    member: ClassicGroupMember,
+    rebalanceReason: string,
+  ): GroupCoordinatorResult<null> {
     const { request, protocols, reply } = join;
     const { rebalanceTimeoutMs, sessionTimeoutMs } = request;
     group.update(member, { protocols, rebalanceTimeoutMs, sessionTimeoutMs }, reply);
     this.#context.ownership.onMemberRejoined(group, member);
-    return this.#rebalance.prepareOrComplete(group, `${what}; client reason: ${reasonOf(request)}`);
+    return this.#rebalance.prepareOrComplete(group, `${rebalanceReason}; client reason: ${reasonOf(request)}`);
   }
 
   // ── a static member rejoining with a new member id ──
@@ -243,8 +248,8 @@ export class ClassicJoinHandler {
     switch (group.state) {
       case 'Stable': {
         if (group.selectProtocol() !== group.protocolName) {
-          const what = `Group's selectedProtocol will change because ${memberLabel} joined with change of protocol`;
-          return this.#rebalance.prepareOrComplete(group, `${what}; client reason: ${reasonOf(request)}`);
+          const rebalanceReason = `Group's selectedProtocol will change because ${memberLabel} joined with change of protocol`;
+          return this.#rebalance.prepareOrComplete(group, `${rebalanceReason}; client reason: ${reasonOf(request)}`);
         }
         const assignments = new Map([...group.members.values()].map((each) => [each.memberId, each.assignment]));
         const undo = (): void => {
@@ -297,7 +302,7 @@ export class ClassicJoinHandler {
       return;
     }
     if (group.state !== 'Stable') return;
-    if (client.apiVersion >= skipsAssignmentFrom) {
+    if (client.apiVersion >= skipAssignmentVersionMin) {
       // If the rejoining static member is the group leader, it gets the member list so that it can monitor the
       // subscribed topics. `skipAssignment` tells it not to compute a new assignment (KIP-814).
       group.respondToJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
@@ -309,7 +314,7 @@ export class ClassicJoinHandler {
   }
 }
 
-function refuse({ request, reply }: Join, errorCode: number): GroupCoordinatorResult<null> {
+function rejectJoin({ request, reply }: Join, errorCode: number): GroupCoordinatorResult<null> {
   reply({ memberId: request.memberId, errorCode });
   return noOpResult;
 }

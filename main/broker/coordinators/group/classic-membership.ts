@@ -120,13 +120,16 @@ export class ClassicMembership {
       groupInstanceId: member.groupInstanceId,
       errorCode: this.#leaveOne(group, member),
     }));
-    const gone = results.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ memberId }) => memberId);
-    const { records, isReplayed } = gone.length === 0 ? noOpResult : this.#afterLeave(group, gone);
+    const removedMemberIds = results
+      .filter(({ errorCode }) => errorCode === ErrorCode.NONE)
+      .map(({ memberId }) => memberId);
+    const { records, isReplayed } =
+      removedMemberIds.length === 0 ? noOpResult : this.#afterLeave(group, removedMemberIds);
     return { records, isReplayed: isReplayed ?? true, response: { errorCode: ErrorCode.NONE, members: results } };
   }
 
-  #afterLeave(group: ClassicGroup, gone: readonly string[]): GroupCoordinatorResult<null> {
-    const reason = `explicit \`LeaveGroup\` request for (${gone.join(', ')}) members.`;
+  #afterLeave(group: ClassicGroup, removedMemberIds: readonly string[]): GroupCoordinatorResult<null> {
+    const reason = `explicit \`LeaveGroup\` request for (${removedMemberIds.join(', ')}) members.`;
     switch (group.state) {
       case 'Stable':
       case 'CompletingRebalance':
@@ -140,12 +143,12 @@ export class ClassicMembership {
   }
 
   #leaveOne(group: ClassicGroup, { memberId, groupInstanceId, reason }: LeaveMembers[number]): number {
-    const why = `left the group: ${reason === null || reason === '' ? 'not provided' : reason}`;
+    const removalReason = `left the group: ${reason === null || reason === '' ? 'not provided' : reason}`;
     if (memberId === '') {
       // An administrator may remove a static member by its instance id alone.
       const current = groupInstanceId === null ? null : group.staticMemberId(groupInstanceId);
       if (current === null) return ErrorCode.UNKNOWN_MEMBER_ID;
-      this.#rebalance.removeMember(group, group.member(current), why);
+      this.#rebalance.removeMember(group, group.member(current), removalReason);
       return ErrorCode.NONE;
     }
     if (group.isPendingMember(memberId)) {
@@ -159,7 +162,7 @@ export class ClassicMembership {
       if (error instanceof CoordinatorError) return error.code;
       throw error;
     }
-    this.#rebalance.removeMember(group, group.member(memberId), why);
+    this.#rebalance.removeMember(group, group.member(memberId), removalReason);
     return ErrorCode.NONE;
   }
 }

@@ -48,11 +48,11 @@ describe('JoinGroup', () => {
   it('selects the protocol with the most votes among those that all members support', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '100' });
     const metadata = encodeSubscription('orders');
-    const named = (...names: string[]) => ({ protocols: names.map((name) => ({ name, metadata })) });
+    const withProtocols = (...names: string[]) => ({ protocols: names.map((name) => ({ name, metadata })) });
     const joins = [
-      await harness.joinAsNew(named('roundrobin', 'range')),
-      await harness.joinAsNew(named('range', 'roundrobin', 'sticky')),
-      await harness.joinAsNew(named('roundrobin', 'sticky', 'range')),
+      await harness.joinAsNew(withProtocols('roundrobin', 'range')),
+      await harness.joinAsNew(withProtocols('range', 'roundrobin', 'sticky')),
+      await harness.joinAsNew(withProtocols('roundrobin', 'sticky', 'range')),
     ];
     const responses = await harness.settle(Promise.all(joins.map(({ joined }) => joined)));
     expect(responses.map(({ protocolName }) => protocolName)).toEqual(['roundrobin', 'roundrobin', 'roundrobin']);
@@ -146,9 +146,9 @@ describe('rebalancing', () => {
     const follower = await harness.settle(harness.join({ memberId: b }));
     expect(follower).toMatchObject({ errorCode: 0, generationId, leader: a });
     expect(await harness.state()).toBe('Stable');
-    const again = harness.join({ memberId: a });
+    const rejoin = harness.join({ memberId: a });
     expect(await harness.state()).toBe('PreparingRebalance');
-    const responses = await harness.settle(Promise.all([again, harness.join({ memberId: b })]));
+    const responses = await harness.settle(Promise.all([rejoin, harness.join({ memberId: b })]));
     expect(responses[0]).toMatchObject({ generationId: generationId + 1 });
   });
 
@@ -212,11 +212,11 @@ describe('static members', () => {
     expect(memberId).toMatch(/^till-1-/);
     const assignments = [{ memberId, assignment: Buffer.from('kept') }];
     await harness.settle(harness.sync({ memberId, ...asStatic, assignments }));
-    const again = await harness.settle(harness.join(asStatic));
-    expect(again).toMatchObject({ errorCode: 0, generationId: 1, skipAssignment: true, leader: again.memberId });
-    expect(again.memberId).not.toBe(memberId);
+    const rejoined = await harness.settle(harness.join(asStatic));
+    expect(rejoined).toMatchObject({ errorCode: 0, generationId: 1, skipAssignment: true, leader: rejoined.memberId });
+    expect(rejoined.memberId).not.toBe(memberId);
     expect(await harness.state()).toBe('Stable');
-    const synced = await harness.settle(harness.sync({ memberId: again.memberId ?? '', ...asStatic }));
+    const synced = await harness.settle(harness.sync({ memberId: rejoined.memberId ?? '', ...asStatic }));
     expect(synced.assignment).toEqual(Buffer.from('kept'));
     expect(await harness.settle(harness.heartbeat(memberId, 1, 'till-1'))).toBe(ErrorCode.FENCED_INSTANCE_ID);
     expect(await harness.commit(5, { memberId, generationIdOrMemberEpoch: 1, ...asStatic })).toBe(
@@ -229,8 +229,8 @@ describe('static members', () => {
     const first = await harness.settle(harness.join(asStatic, 5));
     const memberId = first.memberId ?? '';
     await harness.settle(harness.sync({ memberId, ...asStatic }));
-    const again = await harness.settle(harness.join(asStatic, 5));
-    expect(again).toMatchObject({ leader: memberId, members: [], skipAssignment: false });
+    const rejoined = await harness.settle(harness.join(asStatic, 5));
+    expect(rejoined).toMatchObject({ leader: memberId, members: [], skipAssignment: false });
   });
 
   it('a static member that stops sending heartbeats is removed only when its session expires', async () => {
@@ -284,11 +284,14 @@ describe('group journal events', () => {
   it('list each member’s partitions after SyncGroup and after a rejoin', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup((index) => assignmentOf('orders', index === 0 ? [0, 1] : [2]));
-    void harness.join({ memberId: a, protocols: [{ name: 'range', metadata: owning('orders', [1]) }] });
+    void harness.join({
+      memberId: a,
+      protocols: [{ name: 'range', metadata: encodeSubscriptionWithOwned('orders', [1]) }],
+    });
     void harness.join({ memberId: b, protocols: [{ name: 'range', metadata: encodeSubscription('orders') }] });
     await harness.world.runFor(10);
     const reported = harness.events.flatMap((event) => (event.kind === 'group.memberHolds' ? [event] : []));
-    expect(reported.map(({ memberId, told: how, partitions }) => [memberId, how, partitions])).toEqual([
+    expect(reported.map(({ memberId, told: cause, partitions }) => [memberId, cause, partitions])).toEqual([
       [a, 'assigned', [{ topic: 'orders', partitions: [0, 1] }]],
       [b, 'assigned', [{ topic: 'orders', partitions: [2] }]],
       [a, 'rejoined', [{ topic: 'orders', partitions: [1] }]],
@@ -316,7 +319,7 @@ function assignmentOf(topic: string, partitions: readonly number[]): Buffer {
 }
 
 /** Encodes a version 1 subscription, which includes the member's owned partitions (KIP-429). */
-function owning(topic: string, partitions: readonly number[]): Buffer {
+function encodeSubscriptionWithOwned(topic: string, partitions: readonly number[]): Buffer {
   const ownedPartitions = [{ topic, partitions: [...partitions] }];
   const body = consumerProtocolSubscription.encodeToBuffer(1, { topics: [topic], ownedPartitions });
   return Buffer.concat([Buffer.from([0, 1]), body]);

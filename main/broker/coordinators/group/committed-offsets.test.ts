@@ -153,8 +153,8 @@ describe('committed offsets', () => {
     await harness.stableGroup();
     const refused = await harness.settle(harness.coordinator.deleteOffsets(request));
     expect(refused.topics?.[0]?.partitions?.[0]?.errorCode).toBe(ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC);
-    const none = await harness.settle(harness.coordinator.deleteOffsets({ ...request, groupId: 'none' }));
-    expect(none.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
+    const unknownGroupResult = await harness.settle(harness.coordinator.deleteOffsets({ ...request, groupId: 'none' }));
+    expect(unknownGroupResult.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
   });
 
   it('are removed when their topic is deleted', async () => {

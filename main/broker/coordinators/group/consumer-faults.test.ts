@@ -11,18 +11,18 @@ const topicId = topicIdOf('orders');
 /** A minimal client: `assigned` is its latest assignment, and `held` lists the partitions it reports as owned. */
 type Client = { readonly memberId: string; epoch: number; held: number[]; assigned: number[] };
 
-function owned(partitions: readonly number[]) {
+function ownedTopicPartitions(partitions: readonly number[]) {
   return partitions.length === 0 ? [] : [{ topicId, partitions }];
 }
 
-async function beat(harness: GroupHarness, client: Client): Promise<void> {
+async function sendHeartbeat(harness: GroupHarness, client: Client): Promise<void> {
   const isNew = client.epoch === 0;
   const first = { rebalanceTimeoutMs: 10_000, subscribedTopicNames: ['orders'], topicPartitions: [] };
-  const again = { topicPartitions: owned(client.held) };
+  const ownershipFields = { topicPartitions: ownedTopicPartitions(client.held) };
   const response = await harness.consumerHeartbeat({
     memberId: client.memberId,
     memberEpoch: client.epoch,
-    ...(isNew ? first : again),
+    ...(isNew ? first : ownershipFields),
   });
   switch (response.errorCode ?? ErrorCode.NONE) {
     case ErrorCode.NONE:
@@ -44,8 +44,8 @@ async function beat(harness: GroupHarness, client: Client): Promise<void> {
 }
 
 function checkDisjoint(clients: readonly Client[]): void {
-  const held = clients.flatMap((client) => client.held);
-  expect(new Set(held).size).toBe(held.length);
+  const ownedPartitions = clients.flatMap((client) => client.held);
+  expect(new Set(ownedPartitions).size).toBe(ownedPartitions.length);
 }
 
 it('no partition is ever owned by two members, and every partition is assigned once the faults stop', async () => {
@@ -68,7 +68,7 @@ it('no partition is ever owned by two members, and every partition is assigned o
       } else if (roll < 0.14) {
         harness.log.appendError = harness.log.appendError === null ? ErrorCode.NOT_ENOUGH_REPLICAS : null;
       } else if (client !== undefined) {
-        await beat(harness, client);
+        await sendHeartbeat(harness, client);
         client.held = [...client.assigned];
       }
       await harness.world.runFor(200);
@@ -78,7 +78,7 @@ it('no partition is ever owned by two members, and every partition is assigned o
     // A member whose leave request failed is still in the group. Run long enough for its session to expire.
     for (let round = 0; round < 60; round++) {
       for (const client of clients) {
-        await beat(harness, client);
+        await sendHeartbeat(harness, client);
         client.held = [...client.assigned];
         checkDisjoint(clients);
       }

@@ -23,7 +23,7 @@ export function describeConsumerGroup(
     return { groupId, errorCode: ErrorCode.GROUP_ID_NOT_FOUND, errorMessage };
   }
   const { byId } = image().topics;
-  const named = (partitions: Iterable<readonly [string, Iterable<number>]>) => ({
+  const describeAssignment = (partitions: Iterable<readonly [string, Iterable<number>]>) => ({
     topicPartitions: [...partitions].flatMap(([topicId, indexes]) => {
       const topicName = byId.get(topicId)?.name;
       if (topicName === undefined) return [];
@@ -45,20 +45,20 @@ export function describeConsumerGroup(
       clientHost: member.clientHost,
       subscribedTopicNames: member.subscribedTopicNames,
       subscribedTopicRegex: member.subscribedTopicRegex,
-      assignment: named(heldBy(member)),
-      targetAssignment: named(group.targetFor(member)),
+      assignment: describeAssignment(ownedPartitionsOf(member)),
+      targetAssignment: describeAssignment(group.targetFor(member)),
       memberType: member.classic === null ? memberType.consumer : memberType.classic,
     })),
   };
 }
 
 /** Returns the partitions that the member owns, including those pending revocation. */
-function heldBy({ assigned, pendingRevocation }: ConsumerGroupMember): Map<string, number[]> {
-  const held = new Map<string, number[]>();
+function ownedPartitionsOf({ assigned, pendingRevocation }: ConsumerGroupMember): Map<string, number[]> {
+  const partitionsByTopic = new Map<string, number[]>();
   for (const [topicId, epochs] of [...assigned, ...pendingRevocation]) {
-    held.set(topicId, [...(held.get(topicId) ?? []), ...epochs.keys()]);
+    partitionsByTopic.set(topicId, [...(partitionsByTopic.get(topicId) ?? []), ...epochs.keys()]);
   }
-  return held;
+  return partitionsByTopic;
 }
 
 function byMemberId(a: { readonly memberId: string }, b: { readonly memberId: string }): number {

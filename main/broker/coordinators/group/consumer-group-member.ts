@@ -196,8 +196,8 @@ export function applyCurrentAssignmentRecord(
     memberEpoch: value.memberEpoch,
     previousMemberEpoch: value.previousMemberEpoch,
     state: known ?? 'unknown',
-    assigned: ownedFrom(value.assignedPartitions, value.memberEpoch),
-    pendingRevocation: ownedFrom(value.partitionsPendingRevocation, value.memberEpoch),
+    assigned: fromStoredPartitions(value.assignedPartitions, value.memberEpoch),
+    pendingRevocation: fromStoredPartitions(value.partitionsPendingRevocation, value.memberEpoch),
   };
 }
 
@@ -205,7 +205,7 @@ export function applyCurrentAssignmentRecord(
  * Converts stored partitions to a map of assignment epochs. Records from older Kafka versions have no per-partition
  * epochs, so the member epoch is used instead.
  */
-function ownedFrom(stored: StoredPartitions, memberEpoch: number): PartitionAssignmentEpochs {
+function fromStoredPartitions(stored: StoredPartitions, memberEpoch: number): PartitionAssignmentEpochs {
   return new Map(
     stored.map(({ topicId, partitions, assignmentEpochs }) => [
       topicId,

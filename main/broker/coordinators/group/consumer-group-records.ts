@@ -83,13 +83,13 @@ export function currentAssignmentRecord(groupId: string, member: ConsumerGroupMe
       memberEpoch: member.memberEpoch,
       previousMemberEpoch: member.previousMemberEpoch,
       state: consumerMemberStateCode(member.state),
-      assignedPartitions: stored(member.assigned),
-      partitionsPendingRevocation: stored(member.pendingRevocation),
+      assignedPartitions: toStoredPartitions(member.assigned),
+      partitionsPendingRevocation: toStoredPartitions(member.pendingRevocation),
     },
   };
 }
 
-function stored(owned: PartitionAssignmentEpochs) {
+function toStoredPartitions(owned: PartitionAssignmentEpochs) {
   return [...owned].map(([topicId, epochs]) => {
     const partitions = [...epochs.keys()].sort(ascending);
     return { topicId, partitions, assignmentEpochs: partitions.map((partition) => epochs.get(partition) ?? 0) };

@@ -34,7 +34,7 @@ export type UndoCallback = () => void;
 type CommitTopics = OffsetCommitRequest['topics'];
 
 /** The first OffsetCommit version that consumer-protocol members may use. */
-const consumerCommitsFrom = 9;
+const consumerCommitVersionMin = 9;
 /** As in Kafka, a new group starts at epoch 1, so its first rebalance has epoch 2. */
 const firstEpoch = 1;
 
@@ -185,7 +185,7 @@ export class ConsumerGroup {
     // with manually assigned partitions.
     if (memberEpoch < 0 && this.isEmpty) return;
     const member = this.member(memberId);
-    if (member.classic === null && apiVersion < consumerCommitsFrom) {
+    if (member.classic === null && apiVersion < consumerCommitVersionMin) {
       throw new CoordinatorError(ErrorCode.UNSUPPORTED_VERSION);
     }
     this.validateCommitEpoch(member, memberEpoch, topics);
@@ -202,8 +202,8 @@ export class ConsumerGroup {
     if (memberEpoch > member.memberEpoch) throw staleEpoch(member);
     for (const { topicId, partitions } of topics) {
       for (const { partitionIndex } of partitions) {
-        const held = member.assigned.get(topicId)?.get(partitionIndex);
-        const since = held ?? member.pendingRevocation.get(topicId)?.get(partitionIndex);
+        const assignmentEpoch = member.assigned.get(topicId)?.get(partitionIndex);
+        const since = assignmentEpoch ?? member.pendingRevocation.get(topicId)?.get(partitionIndex);
         if (since === undefined || memberEpoch < since) throw staleEpoch(member);
       }
     }

@@ -100,14 +100,15 @@ export class ConsumerHeartbeatHandler {
   }
 
   /**
-   * Returns the consumer group or throws GROUP_ID_NOT_FOUND. `what` is the first part of the "not found" message, which
+   * Returns the consumer group or throws GROUP_ID_NOT_FOUND. `groupLabel` is the first part of the "not found" message, which
    * Kafka words differently for a leaving member.
    */
-  #requireGroup(groupId: string, what: 'Consumer group' | 'Group' = 'Consumer group'): ConsumerGroup {
+  #requireGroup(groupId: string, groupLabel: 'Consumer group' | 'Group' = 'Consumer group'): ConsumerGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ConsumerGroup) return group;
-    const why = group === null ? `${what} ${groupId} not found.` : `Group ${groupId} is not a consumer group.`;
-    throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, why);
+    const message =
+      group === null ? `${groupLabel} ${groupId} not found.` : `Group ${groupId} is not a consumer group.`;
+    throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, message);
   }
 
   /** Returns the group for a joining member, creating it or upgrading a classic group if necessary. */
@@ -136,7 +137,7 @@ export class ConsumerHeartbeatHandler {
     const memberId = request.memberId === '' ? randomUuid(this.#context.random) : request.memberId;
     const joining = { memberId, memberEpoch, instanceId, reported, isNew, isClassic: false };
     const before = this.#membership.getOrCreateMember(group, joining, records);
-    const after = updated(before, client, request);
+    const after = updatedMember(before, client, request);
     const progress: ConsumerMemberUpdate = { group, before, after, records };
     const namesChanged = this.recordSubscription(progress);
     const regexChange = this.#regexes.update(progress, client.mayDescribe);
@@ -182,10 +183,10 @@ export class ConsumerHeartbeatHandler {
     const hash = this.#hashes.of(subscription.topicNames, this.#context.image());
     const hasNewEpoch = isDue || hash !== group.metadataHash;
     if (hasNewEpoch) {
-      const why = isDue
+      const reason = isDue
         ? `member ${after.memberId} joined or changed its subscription`
         : 'the subscribed topics changed';
-      records.push(this.#membership.bumpEpochRecord(group, hash, why));
+      records.push(this.#membership.bumpEpochRecord(group, hash, reason));
     }
     // Schedule the next check of the subscribed topics. The deadline is not persisted, because losing it only causes an
     // extra check.
@@ -241,7 +242,7 @@ export class ConsumerHeartbeatHandler {
       isOwned: (topicId, partition) => group.isOwned(topicId, partition),
       reported,
     });
-    if (isSameProgress(member, after)) return after;
+    if (isSameAssignmentState(member, after)) return after;
     records.push(currentAssignmentRecord(groupId, member));
     if (member.classic === null) {
       if (member.state === 'unrevoked') this.#membership.scheduleRebalanceTimeout(groupId, member);
@@ -251,7 +252,7 @@ export class ConsumerHeartbeatHandler {
   }
 }
 
-function isSameProgress(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean {
+function isSameAssignmentState(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean {
   return (
     a === b ||
     (a.memberEpoch === b.memberEpoch &&
@@ -262,7 +263,7 @@ function isSameProgress(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean
   );
 }
 
-function updated(
+function updatedMember(
   member: ConsumerGroupMember,
   { clientId, clientHost }: ClientIdentity,
   request: ConsumerGroupHeartbeatRequest,

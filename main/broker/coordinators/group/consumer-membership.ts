@@ -76,14 +76,14 @@ export class ConsumerMembership {
     if (instanceId === null) {
       const known = isNew ? group.members.get(memberId) : group.member(memberId);
       const member = known ?? newConsumerGroupMember(memberId);
-      if (!isClassic) refuseWrongEpoch(member, memberEpoch, reported);
+      if (!isClassic) rejectWrongEpoch(member, memberEpoch, reported);
       return member;
     }
     const holder = group.staticMember(instanceId);
     if (!isNew) {
       const member = requireStaticMember(holder, instanceId);
       throwIfInstanceFenced(member, memberId, instanceId);
-      if (!isClassic) refuseWrongEpoch(member, memberEpoch, reported);
+      if (!isClassic) rejectWrongEpoch(member, memberEpoch, reported);
       return member;
     }
     if (holder === null) return group.members.get(memberId) ?? newConsumerGroupMember(memberId);
@@ -261,23 +261,23 @@ export function throwIfInstanceFenced(member: ConsumerGroupMember, memberId: str
   );
 }
 
-function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, reported: MemberReportedPartitions): void {
+function rejectWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, reported: MemberReportedPartitions): void {
   // Epoch 0 is always accepted: a new member joins with it, and a fenced member rejoins with it.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isAhead = memberEpoch > member.memberEpoch;
   // The member may have missed the response with its new epoch. Accept the previous epoch if all the partitions that
   // the member reports are still assigned to it.
-  if (!isAhead && memberEpoch === member.previousMemberEpoch && holdsOnly(reported, member)) return;
+  if (!isAhead && memberEpoch === member.previousMemberEpoch && isSubsetOfAssignment(reported, member)) return;
   throw new CoordinatorError(
     ErrorCode.FENCED_MEMBER_EPOCH,
     `The consumer group member has a ${isAhead ? 'greater' : 'smaller'} member epoch (${memberEpoch}) than the one known by the group coordinator (${member.memberEpoch}). The member must abandon all its partitions and rejoin.`,
   );
 }
 
-function holdsOnly(reported: MemberReportedPartitions, { assigned }: ConsumerGroupMember): boolean {
+function isSubsetOfAssignment(reported: MemberReportedPartitions, { assigned }: ConsumerGroupMember): boolean {
   if (reported === null) return false;
   return reported.every(({ topicId, partitions }) => {
-    const own = assigned.get(topicId);
-    return own !== undefined && partitions.every((partition) => own.has(partition));
+    const assignedPartitions = assigned.get(topicId);
+    return assignedPartitions !== undefined && partitions.every((partition) => assignedPartitions.has(partition));
   });
 }

@@ -25,7 +25,7 @@ function spec(counts: Record<string, number>, members: AssignorMember[]): Assign
   return { members, isHomogeneous, partitionCount: (topicId) => counts[topicId] ?? 0 };
 }
 
-function shown(targets: Map<string, PartitionsByTopicId>): Record<string, string> {
+function formatTargets(targets: Map<string, PartitionsByTopicId>): Record<string, string> {
   const text = (target: PartitionsByTopicId): string =>
     [...target]
       .map(([topic, partitions]) => topic + [...partitions].sort().join(''))
@@ -37,16 +37,16 @@ function shown(targets: Map<string, PartitionsByTopicId>): Record<string, string
 describe('uniform assignor', () => {
   it('gives members partition counts that differ by at most one, and keeps existing assignments', () => {
     const first = assignUniform(spec({ t: 5 }, [member('a', 't'), member('b', 't')]));
-    expect(shown(first)).toEqual({ a: 't012', b: 't34' });
+    expect(formatTargets(first)).toEqual({ a: 't012', b: 't34' });
     const third = assignUniform(
       spec({ t: 5 }, [member('a', 't', { t: [0, 1, 2] }), member('b', 't', { t: [3, 4] }), member('c', 't')]),
     );
-    expect(shown(third)).toEqual({ a: 't01', b: 't34', c: 't2' });
+    expect(formatTargets(third)).toEqual({ a: 't01', b: 't34', c: 't2' });
   });
 
   it('balances members with different subscriptions', () => {
     const members = [member('a', 't', { t: [0, 1, 2, 3] }), member('b', 'tu', { u: [0, 1] }), member('c', 'u')];
-    expect(shown(assignUniform(spec({ t: 4, u: 2 }, members)))).toEqual({ a: 't012', b: 't3 u0', c: 'u1' });
+    expect(formatTargets(assignUniform(spec({ t: 4, u: 2 }, members)))).toEqual({ a: 't012', b: 't3 u0', c: 'u1' });
   });
 
   it('assigns every partition exactly once as members join and leave', () => {
@@ -74,9 +74,9 @@ describe('uniform assignor', () => {
 describe('range assignor', () => {
   it('co-partitions topics of equal size and orders static members by instance id', () => {
     const members = [member('b', 'tu'), member('a', 'tu')];
-    expect(shown(assignRange(spec({ t: 3, u: 3 }, members)))).toEqual({ a: 't01 u01', b: 't2 u2' });
+    expect(formatTargets(assignRange(spec({ t: 3, u: 3 }, members)))).toEqual({ a: 't01 u01', b: 't2 u2' });
     const [b, a] = members.map((each, index) => ({ ...each, instanceId: index === 0 ? '1' : '2' }));
-    expect(b === undefined || a === undefined ? {} : shown(assignRange(spec({ t: 3 }, [a, b])))).toEqual({
+    expect(b === undefined || a === undefined ? {} : formatTargets(assignRange(spec({ t: 3 }, [a, b])))).toEqual({
       b: 't01',
       a: 't2',
     });

@@ -9,20 +9,23 @@ import { type HeartbeatResult, GroupHarness, encodeSubscription, topicIdOf } fro
 
 const orders = topicIdOf('orders');
 /** Disables the assignment interval, so that tests do not have to wait for it. */
-const atOnce = { 'group.consumer.assignment.interval.ms': '0' };
+const noAssignmentDelay = { 'group.consumer.assignment.interval.ms': '0' };
 
-async function withTopic(count: number, properties: Readonly<Record<string, string>> = {}): Promise<GroupHarness> {
-  const harness = await GroupHarness.create({ ...atOnce, ...properties });
+async function harnessWithTopic(
+  count: number,
+  properties: Readonly<Record<string, string>> = {},
+): Promise<GroupHarness> {
+  const harness = await GroupHarness.create({ ...noAssignmentDelay, ...properties });
   harness.createTopics({ orders: count });
   return harness;
 }
 
-function assigned({ assignment }: HeartbeatResult, topicId = orders): readonly number[] | null {
+function assignedPartitionsOf({ assignment }: HeartbeatResult, topicId = orders): readonly number[] | null {
   if (assignment === null || assignment === undefined) return null;
   return assignment.topicPartitions?.find((topic) => topic.topicId === topicId)?.partitions ?? [];
 }
 
-function owned(partitions: readonly number[], topicId = orders) {
+function ownedTopicPartitions(partitions: readonly number[], topicId = orders) {
   return partitions.length === 0 ? [] : [{ topicId, partitions: [...partitions] }];
 }
 
@@ -31,15 +34,15 @@ async function stateOf(harness: GroupHarness): Promise<string | undefined> {
 }
 
 /** Creates a group in which `a` owns all four partitions and `b` has just joined. */
-async function twoMembers(): Promise<GroupHarness> {
-  const harness = await withTopic(4);
+async function createTwoMemberGroup(): Promise<GroupHarness> {
+  const harness = await harnessWithTopic(4);
   await harness.joinConsumerGroup('a');
   await harness.joinConsumerGroup('b');
   return harness;
 }
 
 it('a member gets newly added partitions on its next heartbeat after a failed log append', async () => {
-  const harness = await withTopic(2);
+  const harness = await harnessWithTopic(2);
   await harness.joinConsumerGroup('a');
   harness.createTopics({ orders: 5 });
   harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
@@ -47,15 +50,17 @@ it('a member gets newly added partitions on its next heartbeat after a failed lo
     ErrorCode.COORDINATOR_NOT_AVAILABLE,
   );
   harness.log.appendError = null;
-  expect(assigned(await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 }))).toEqual([0, 1, 2, 3, 4]);
+  expect(assignedPartitionsOf(await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 }))).toEqual([
+    0, 1, 2, 3, 4,
+  ]);
 });
 
 describe('a joining member', () => {
   it('moves a new group to epoch 2 and immediately gets all partitions', async () => {
-    const harness = await withTopic(4);
+    const harness = await harnessWithTopic(4);
     const first = await harness.joinConsumerGroup('a');
     expect(first).toMatchObject({ memberId: 'a', memberEpoch: 2, heartbeatIntervalMs: 5000 });
-    expect(assigned(first)).toEqual([0, 1, 2, 3]);
+    expect(assignedPartitionsOf(first)).toEqual([0, 1, 2, 3]);
     expect(harness.log.records().map(({ name }) => name)).toEqual([
       'ConsumerGroupMemberMetadata',
       'ConsumerGroupMetadata',
@@ -64,18 +69,18 @@ describe('a joining member', () => {
       'ConsumerGroupCurrentMemberAssignment',
     ]);
     expect(await stateOf(harness)).toBe('Stable');
-    expect(assigned(await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 }))).toBeNull();
+    expect(assignedPartitionsOf(await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 }))).toBeNull();
     expect(harness.log.records()).toHaveLength(5);
   });
 
   it('gets its partitions only after the previous owner has revoked them', async () => {
-    const harness = await twoMembers();
+    const harness = await createTwoMemberGroup();
     const waiting = await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 });
     expect(waiting.memberEpoch).toBe(3);
-    expect(assigned(waiting)).toBeNull();
+    expect(assignedPartitionsOf(waiting)).toBeNull();
     const observed = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     expect(observed.memberEpoch).toBe(2);
-    expect(assigned(observed)).toEqual([0, 1]);
+    expect(assignedPartitionsOf(observed)).toEqual([0, 1]);
     expect(await stateOf(harness)).toBe('Reconciling');
     // ConsumerGroupDescribe still lists the partitions that are pending revocation.
     const { members } = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
@@ -83,18 +88,26 @@ describe('a joining member', () => {
       [0, 1, 2, 3],
       undefined,
     ]);
-    expect(assigned(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toBeNull();
-    const released = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
+    expect(assignedPartitionsOf(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toBeNull();
+    const released = await harness.consumerHeartbeat({
+      memberId: 'a',
+      memberEpoch: 2,
+      topicPartitions: ownedTopicPartitions([0, 1]),
+    });
     expect(released.memberEpoch).toBe(3);
-    expect(assigned(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
+    expect(assignedPartitionsOf(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
     expect(await stateOf(harness)).toBe('Stable');
     expect(harness.eventKinds().filter((kind) => kind === 'group.stable')).toHaveLength(2);
   });
 
   it('appears in the journal as a partition’s owner only after the previous owner has revoked the partition', async () => {
-    const harness = await twoMembers();
-    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
-    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
+    const harness = await createTwoMemberGroup();
+    await harness.consumerHeartbeat({
+      memberId: 'a',
+      memberEpoch: 2,
+      topicPartitions: ownedTopicPartitions([0, 1, 2, 3]),
+    });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: ownedTopicPartitions([0, 1]) });
     await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3, topicPartitions: [] });
     const observed = harness.events.flatMap((event) => {
       if (event.kind === 'group.memberJoined') return [`${event.memberId} joined`];
@@ -115,7 +128,7 @@ describe('a joining member', () => {
   });
 
   it('gets no assignment until the assignment interval has passed', async () => {
-    const harness = await withTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
+    const harness = await harnessWithTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
     await harness.joinConsumerGroup('a');
     expect((await harness.joinConsumerGroup('b')).memberEpoch).toBe(2);
     await harness.world.runFor(1100);
@@ -135,22 +148,24 @@ describe('heartbeat validation', () => {
       ErrorCode.UNSUPPORTED_ASSIGNOR,
     ],
   ])('rejects a member %s', async (_what, request, errorCode) => {
-    const harness = await withTopic(2);
+    const harness = await harnessWithTopic(2);
     await harness.joinConsumerGroup('a');
     expect((await harness.consumerHeartbeat(request)).errorCode).toBe(errorCode);
   });
 
   it('accepts the previous epoch if the member reports only partitions from its own assignment', async () => {
-    const harness = await withTopic(2);
+    const harness = await harnessWithTopic(2);
     await harness.joinConsumerGroup('a');
     await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
     const late = { memberId: 'a', memberEpoch: 2 };
-    expect((await harness.consumerHeartbeat({ ...late, topicPartitions: owned([0, 1]) })).memberEpoch).toBe(3);
+    expect(
+      (await harness.consumerHeartbeat({ ...late, topicPartitions: ownedTopicPartitions([0, 1]) })).memberEpoch,
+    ).toBe(3);
     expect((await harness.consumerHeartbeat(late)).errorCode).toBe(ErrorCode.FENCED_MEMBER_EPOCH);
   });
 
   it('rejects a new member when the group is full', async () => {
-    const harness = await withTopic(2, { 'group.consumer.max.size': '1' });
+    const harness = await harnessWithTopic(2, { 'group.consumer.max.size': '1' });
     await harness.joinConsumerGroup('a');
     expect((await harness.joinConsumerGroup('b')).errorCode).toBe(ErrorCode.GROUP_MAX_SIZE_REACHED);
   });
@@ -158,14 +173,16 @@ describe('heartbeat validation', () => {
 
 describe('a departing member', () => {
   it('releases its partitions to the other members', async () => {
-    const harness = await twoMembers();
+    const harness = await createTwoMemberGroup();
     const left = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: -1 });
     expect(left).toMatchObject({ memberId: 'a', memberEpoch: -1 });
-    expect(assigned(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([0, 1, 2, 3]);
+    expect(assignedPartitionsOf(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([
+      0, 1, 2, 3,
+    ]);
   });
 
   it('is fenced after the session timeout configured for its group', async () => {
-    const harness = await withTopic(2, { 'group.consumer.min.session.timeout.ms': '1000' });
+    const harness = await harnessWithTopic(2, { 'group.consumer.min.session.timeout.ms': '1000' });
     const resource = { type: ConfigResourceType.GROUP, name: 'group' };
     const values = new Map([['consumer.session.timeout.ms', '2000']]);
     const configs = new Map([[configResourceKey(resource.type, resource.name), { resource, values }]]);
@@ -181,7 +198,7 @@ describe('a departing member', () => {
   });
 
   it('is fenced if it does not revoke its partitions within the rebalance timeout', async () => {
-    const harness = await twoMembers();
+    const harness = await createTwoMemberGroup();
     await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, rebalanceTimeoutMs: 3000 });
     for (let second = 0; second < 4; second++) {
       await harness.world.runFor(1000);
@@ -193,7 +210,7 @@ describe('a departing member', () => {
   });
 
   it('is removed once the log is writable again, if its session expired while appends were failing', async () => {
-    const harness = await withTopic(2);
+    const harness = await harnessWithTopic(2);
     await harness.joinConsumerGroup('a');
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
     await harness.world.runFor(46_000);
@@ -206,21 +223,21 @@ describe('a departing member', () => {
 
 describe('a static member', () => {
   it('keeps its assignment during a temporary leave and reclaims it with a new member id', async () => {
-    const harness = await withTopic(2);
+    const harness = await harnessWithTopic(2);
     await harness.joinConsumerGroup('a', { instanceId: 'one' });
     expect((await harness.joinConsumerGroup('b', { instanceId: 'one' })).errorCode).toBe(
       ErrorCode.UNRELEASED_INSTANCE_ID,
     );
     await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
-    const back = await harness.joinConsumerGroup('b', { instanceId: 'one' });
-    expect(back.memberEpoch).toBe(2);
-    expect(assigned(back)).toEqual([0, 1]);
+    const rejoined = await harness.joinConsumerGroup('b', { instanceId: 'one' });
+    expect(rejoined.memberEpoch).toBe(2);
+    expect(assignedPartitionsOf(rejoined)).toEqual([0, 1]);
     const late = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, instanceId: 'one' });
     expect(late.errorCode).toBe(ErrorCode.FENCED_INSTANCE_ID);
   });
 
   it('is removed if its session expires during a temporary leave', async () => {
-    const harness = await withTopic(2);
+    const harness = await harnessWithTopic(2);
     await harness.joinConsumerGroup('a', { instanceId: 'one' });
     await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
     await harness.world.runFor(46_000);
@@ -230,13 +247,13 @@ describe('a static member', () => {
 
 describe('subscribed topics', () => {
   it('added partitions and deleted topics are detected at the next heartbeat', async () => {
-    const harness = await withTopic(2);
+    const harness = await harnessWithTopic(2);
     await harness.joinConsumerGroup('a');
     await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     harness.createTopics({ orders: 3 });
     const next = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     expect(next.memberEpoch).toBe(3);
-    expect(assigned(next)).toEqual([0, 1, 2]);
+    expect(assignedPartitionsOf(next)).toEqual([0, 1, 2]);
     harness.deleteTopic('orders');
     expect(await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 3 })).toMatchObject({
       assignment: { topicPartitions: [] },
@@ -244,7 +261,7 @@ describe('subscribed topics', () => {
   });
 
   it('a regex matches existing topics and topics created later', async () => {
-    const harness = await GroupHarness.create(atOnce);
+    const harness = await GroupHarness.create(noAssignmentDelay);
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1, orders: 1 });
     const first = await harness.joinConsumerGroup('a', { subscribedTopicRegex: 'logs-(eu|us|asia)' });
     expect(first.memberEpoch).toBe(1);
@@ -261,15 +278,15 @@ describe('subscribed topics', () => {
     expect(
       (await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })).assignment?.topicPartitions,
     ).toHaveLength(3);
-    const wrong = await harness.joinConsumerGroup('b', { subscribedTopicRegex: 'logs-(' });
-    expect(wrong.errorCode).toBe(ErrorCode.INVALID_REGULAR_EXPRESSION);
-    expect(wrong.errorMessage).toBe(
+    const invalidRegexResult = await harness.joinConsumerGroup('b', { subscribedTopicRegex: 'logs-(' });
+    expect(invalidRegexResult.errorCode).toBe(ErrorCode.INVALID_REGULAR_EXPRESSION);
+    expect(invalidRegexResult.errorMessage).toBe(
       'SubscribedTopicRegex `logs-(` is not a valid regular expression: missing closing ).',
     );
   });
 
   it('a topic created during regex resolution is matched by the next resolution', async () => {
-    const harness = await GroupHarness.create(atOnce);
+    const harness = await GroupHarness.create(noAssignmentDelay);
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1, 'logs-asia': 1 });
     // Make each clock reading advance by 15 ms, so that regex matching uses up its time slice and continues in later
     // event-loop iterations.
@@ -294,7 +311,7 @@ describe('subscribed topics', () => {
   });
 
   it('a regex does not match topics that the member may not describe', async () => {
-    const harness = await GroupHarness.create(atOnce);
+    const harness = await GroupHarness.create(noAssignmentDelay);
     harness.mayDescribe = (topic) => topic !== 'logs-us';
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1 });
     await harness.joinConsumerGroup('a', { subscribedTopicRegex: 'logs-.*' });
@@ -306,7 +323,7 @@ describe('subscribed topics', () => {
 
 describe('offset commits', () => {
   it('succeed with an older member epoch if the member already owned the partition in that epoch', async () => {
-    const harness = await withTopic(1);
+    const harness = await harnessWithTopic(1);
     await harness.joinConsumerGroup('a');
     await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
     const commit = (generationIdOrMemberEpoch: number, apiVersion = 9): Promise<number> =>
@@ -323,18 +340,22 @@ describe('offset commits', () => {
 
 describe('persistence', () => {
   it('a new coordinator restores members, epochs and partition ownership', async () => {
-    const harness = await twoMembers();
+    const harness = await createTwoMemberGroup();
     await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     const before = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
     await harness.failOver();
     expect(await harness.settle(harness.coordinator.describeConsumerGroup('group'))).toEqual(before);
-    const released = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
+    const released = await harness.consumerHeartbeat({
+      memberId: 'a',
+      memberEpoch: 2,
+      topicPartitions: ownedTopicPartitions([0, 1]),
+    });
     expect(released.memberEpoch).toBe(3);
-    expect(assigned(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
+    expect(assignedPartitionsOf(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
   });
 
   it('changes that could not be written are rolled back', async () => {
-    const harness = await twoMembers();
+    const harness = await createTwoMemberGroup();
     const before = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
     expect((await harness.joinConsumerGroup('c')).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
@@ -354,15 +375,15 @@ describe('protocol migration', () => {
   };
   const protocols = [{ name: 'range', metadata: encodeSubscription('orders') }];
 
-  async function classicGroup(): Promise<{ harness: GroupHarness; a: string; b: string }> {
-    const harness = await withTopic(4);
+  async function createClassicGroup(): Promise<{ harness: GroupHarness; a: string; b: string }> {
+    const harness = await harnessWithTopic(4);
     const { a, b, generationId } = await harness.stableGroup((index) => assignment([2 * index, 2 * index + 1]));
     expect(generationId).toBe(2);
     return { harness, a, b };
   }
 
   it('upgrades a classic group when a consumer-protocol member joins', async () => {
-    const { harness, a } = await classicGroup();
+    const { harness, a } = await createClassicGroup();
     const joined = await harness.joinConsumerGroup('new');
     expect(joined.errorCode ?? 0).toBe(0);
     expect(harness.coordinator.listGroups({ statesFilter: [], typesFilter: ['consumer'] }).groups).toHaveLength(1);
@@ -376,7 +397,7 @@ describe('protocol migration', () => {
   });
 
   it('upgrades a classic group whose members are still waiting for their first generation', async () => {
-    const harness = await withTopic(2, { 'group.initial.rebalance.delay.ms': '3000' });
+    const harness = await harnessWithTopic(2, { 'group.initial.rebalance.delay.ms': '3000' });
     const { memberId, joined } = await harness.joinAsNew({ protocols });
     expect((await harness.joinConsumerGroup('new')).errorCode ?? 0).toBe(ErrorCode.NONE);
     expect((await harness.settle(joined)).errorCode).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -386,7 +407,7 @@ describe('protocol migration', () => {
   });
 
   it('downgrades and rebalances the group when the last consumer-protocol member leaves', async () => {
-    const { harness, a, b } = await classicGroup();
+    const { harness, a, b } = await createClassicGroup();
     await harness.joinConsumerGroup('new');
     await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: -1 });
     expect(await harness.state()).toBe('PreparingRebalance');
@@ -398,7 +419,7 @@ describe('protocol migration', () => {
   });
 
   it('a classic member gets REBALANCE_IN_PROGRESS only after the next target assignment is computed', async () => {
-    const harness = await withTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
+    const harness = await harnessWithTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
     await harness.joinConsumerGroup('new');
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
     const { generationId = -1 } = await harness.settle(harness.join({ memberId, protocols }));
@@ -410,7 +431,7 @@ describe('protocol migration', () => {
   });
 
   it('with the migration policy `upgrade`, a classic member takes over the partitions of a leaving consumer-protocol member', async () => {
-    const harness = await withTopic(2, { 'group.consumer.migration.policy': 'upgrade' });
+    const harness = await harnessWithTopic(2, { 'group.consumer.migration.policy': 'upgrade' });
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
     const rejoin = async () => {
       const { generationId = -1 } = await harness.settle(harness.join({ memberId, protocols }));
@@ -421,26 +442,26 @@ describe('protocol migration', () => {
     await rejoin();
     // The consumer-protocol member revokes one partition and keeps the other.
     await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: 2 });
-    await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: 2, topicPartitions: owned([0]) });
+    await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: 2, topicPartitions: ownedTopicPartitions([0]) });
     const shared = await rejoin();
     expect(shared.assigned).toEqual(assignment([1]));
     expect(await shared.beat()).toBe(ErrorCode.NONE);
     await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: -1 });
     expect(await shared.beat()).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
-    const alone = await rejoin();
-    expect(alone.assigned).toEqual(assignment([0, 1]));
-    expect(await alone.beat()).toBe(ErrorCode.NONE);
+    const soleMember = await rejoin();
+    expect(soleMember.assigned).toEqual(assignment([0, 1]));
+    expect(await soleMember.beat()).toBe(ErrorCode.NONE);
   });
 
   it('LeaveGroup, as sent by admin tools, can remove consumer-protocol members', async () => {
-    const harness = await withTopic(2);
+    const harness = await harnessWithTopic(2);
     await harness.joinConsumerGroup('new');
     expect(await harness.leave('new')).toBe(ErrorCode.NONE);
     expect(await harness.leave('new')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
   it('with the migration policy `disabled`, a member cannot join a group that uses the other protocol', async () => {
-    const harness = await withTopic(2, { 'group.consumer.migration.policy': 'disabled' });
+    const harness = await harnessWithTopic(2, { 'group.consumer.migration.policy': 'disabled' });
     await harness.stableGroup();
     const refused = await harness.joinConsumerGroup('new');
     expect(refused.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
@@ -451,7 +472,7 @@ describe('protocol migration', () => {
   });
 
   it('an upgrade that cannot be written leaves the classic group unchanged', async () => {
-    const { harness, a } = await classicGroup();
+    const { harness, a } = await createClassicGroup();
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
     expect((await harness.joinConsumerGroup('new')).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     harness.log.appendError = null;

@@ -195,8 +195,8 @@ describe('when an append fails', () => {
     const { memberId = '' } = await harness.settle(harness.join({ groupInstanceId: 'till-1' }));
     await harness.settle(harness.sync({ memberId, groupInstanceId: 'till-1' }));
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
-    const again = await harness.settle(harness.join({ groupInstanceId: 'till-1' }));
-    expect(again.errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    const rejoined = await harness.settle(harness.join({ groupInstanceId: 'till-1' }));
+    expect(rejoined.errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     expect(await harness.settle(harness.heartbeat(memberId, 1, 'till-1'))).toBe(ErrorCode.NONE);
   });
 });

@@ -95,10 +95,10 @@ export function resolveConsumerGroupSettings(
   image: MetadataImage,
   groupId: string,
 ): ConsumerGroupSettings {
-  const within = createGroupSettingReader(image, groupId, 'consumer');
+  const readSetting = createGroupSettingReader(image, groupId, 'consumer');
   return {
-    sessionTimeoutMs: within('session.timeout.ms', config.groupConsumerSessionTimeoutMs),
-    heartbeatIntervalMs: within('heartbeat.interval.ms', config.groupConsumerHeartbeatIntervalMs),
-    assignmentIntervalMs: within('assignment.interval.ms', config.groupConsumerAssignmentIntervalMs),
+    sessionTimeoutMs: readSetting('session.timeout.ms', config.groupConsumerSessionTimeoutMs),
+    heartbeatIntervalMs: readSetting('heartbeat.interval.ms', config.groupConsumerHeartbeatIntervalMs),
+    assignmentIntervalMs: readSetting('assignment.interval.ms', config.groupConsumerAssignmentIntervalMs),
   };
 }

@@ -19,9 +19,9 @@ export function createGroupSettingReader(
   groupId: string,
   prefix: string,
 ): (name: string, limited: BoundedSetting) => number {
-  const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
+  const groupConfigs = configValues(image.configs, ConfigResourceType.GROUP, groupId);
   return (name, { value, min, max }) => {
-    const wanted = own.get(`${prefix}.${name}`);
+    const wanted = groupConfigs.get(`${prefix}.${name}`);
     return wanted === undefined ? value : Math.min(Math.max(Number(wanted), min), max);
   };
 }

@@ -61,7 +61,7 @@ const groupRecords: ReadonlySet<string> = new Set([
 
 const expiryKey = 'expiry';
 /** The first DescribeGroups version that returns GROUP_ID_NOT_FOUND. Older versions report a missing group as Dead. */
-const notFoundErrorFrom = 6;
+const notFoundErrorVersionMin = 6;
 
 export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   readonly groups = new GroupRegistry();
@@ -395,7 +395,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     const group = this.groups.get(groupId);
     if (!(group instanceof ClassicGroup)) {
       const dead = { groupId, groupState: 'Dead', errorCode: ErrorCode.NONE };
-      if (apiVersion < notFoundErrorFrom) return dead;
+      if (apiVersion < notFoundErrorVersionMin) return dead;
       const errorMessage = group === null ? `Group ${groupId} not found.` : `Group ${groupId} is not a classic group.`;
       return { ...dead, errorCode: ErrorCode.GROUP_ID_NOT_FOUND, errorMessage };
     }

@@ -35,8 +35,8 @@ import { computeGroupSubscription } from './group-subscription.ts';
 /** Size of the version prefix of a serialized subscription or assignment. */
 const versionBytes = 2;
 const assignmentVersionMax = 3;
-const rackIdFrom = 3;
-const ownedPartitionsFrom = 1;
+const rackIdVersionMin = 3;
+const ownedPartitionsVersionMin = 1;
 
 export type ClassicSubscription = {
   readonly topics: readonly string[];
@@ -64,10 +64,10 @@ export class GroupMigration {
   upgrade(classic: ClassicGroup): { readonly group: ConsumerGroup; readonly records: GroupCoordinatorRecord[] } {
     const { groupId } = classic;
     const { groupConsumerMigrationPolicy, groupConsumerMaxSize } = this.#context.config;
-    const refuse = (why: string): CoordinatorError =>
+    const refuse = (reason: string): CoordinatorError =>
       new CoordinatorError(
         ErrorCode.GROUP_ID_NOT_FOUND,
-        `Cannot upgrade classic group ${groupId} to consumer group because ${why}.`,
+        `Cannot upgrade classic group ${groupId} to consumer group because ${reason}.`,
       );
     if (!groupConsumerMigrationPolicy.upgrades) throw refuse('online upgrade is disabled');
     if (!classic.hasConsumers) throw refuse('the group does not use the consumer embedded protocol');
@@ -100,7 +100,7 @@ export class GroupMigration {
   #upgradedMember(
     classic: ClassicGroup,
     member: ClassicGroupMember,
-    refuse: (why: string) => CoordinatorError,
+    refuse: (reason: string) => CoordinatorError,
   ): ConsumerGroupMember {
     // Fall back to the member's first protocol if it has no metadata for the group's protocol. For example, no protocol
     // is selected before the first generation.
@@ -177,8 +177,8 @@ export class GroupMigration {
   /** Converts the group to a classic group that excludes the `leaving` members, and starts a classic rebalance. */
   downgrade(group: ConsumerGroup, leaving: readonly ConsumerGroupMember[]): GroupCoordinatorResult<null> {
     const { groupId } = group;
-    const gone = new Set(leaving.map(({ memberId }) => memberId));
-    const members = [...group.members.values()].filter(({ memberId }) => !gone.has(memberId));
+    const leavingIds = new Set(leaving.map(({ memberId }) => memberId));
+    const members = [...group.members.values()].filter(({ memberId }) => !leavingIds.has(memberId));
     const classic = this.#classicGroup(group, members);
     const reason = `Downgrade group ${groupId} from consumer to classic for member leaving.`;
     const decision = this.#replace(group, classic, group.tombstones());
@@ -291,8 +291,8 @@ export function parseClassicSubscription(metadata: Buffer): ClassicSubscription 
     const read = consumerProtocolSubscription.decodeFrom(metadata.subarray(versionBytes), version);
     return {
       topics: read.topics,
-      rackId: version >= rackIdFrom && read.rackId !== '' ? read.rackId : null,
-      ownedPartitions: version >= ownedPartitionsFrom ? read.ownedPartitions : [],
+      rackId: version >= rackIdVersionMin && read.rackId !== '' ? read.rackId : null,
+      ownedPartitions: version >= ownedPartitionsVersionMin ? read.ownedPartitions : [],
     };
   } catch (error) {
     if (error instanceof ProtocolError) return null;

@@ -48,7 +48,7 @@ export type OffsetFetchTopicResult = {
 export type OffsetCommitTopics = OffsetCommitRequest['topics'];
 
 /** The first OffsetCommit version that returns GROUP_ID_NOT_FOUND for a missing group. */
-const groupNotFoundFrom = 9;
+const groupNotFoundVersionMin = 9;
 const noRetentionTime = -1;
 
 export class GroupOffsetsHandler {
@@ -80,7 +80,7 @@ export class GroupOffsetsHandler {
       // create the group when they are replayed.
       if (request.generationIdOrMemberEpoch >= 0) {
         throw new CoordinatorError(
-          apiVersion >= groupNotFoundFrom ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
+          apiVersion >= groupNotFoundVersionMin ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
         );
       }
     } else if (group instanceof ClassicGroup) {

@@ -60,7 +60,13 @@ export class PartitionOwnershipTracker {
    */
   onMemberRejoined(group: ClassicGroup, member: ClassicGroupMember): void {
     if (!group.hasConsumers) return;
-    this.#journalOwnership(group, member, group.generationId, 'rejoined', ownedBy(member.protocols[0]?.metadata));
+    this.#journalOwnership(
+      group,
+      member,
+      group.generationId,
+      'rejoined',
+      parseOwnedPartitions(member.protocols[0]?.metadata),
+    );
   }
 
   onMemberAssigned(group: ClassicGroup, member: ClassicGroupMember): void {
@@ -112,16 +118,16 @@ export class PartitionOwnershipTracker {
     member: Member,
     epoch: number,
     cause: OwnershipChangeCause,
-    held: readonly Partition[],
+    ownedPartitions: readonly Partition[],
   ): void {
     const { memberId, clientId } = member;
-    const partitions = byTopic(held);
+    const partitions = groupByTopic(ownedPartitions);
     const text = JSON.stringify(partitions);
     const known = this.#journaledMembersOf(group.groupId);
     const before = known.get(memberId);
     // Skip the event if the member's partitions are unchanged. An empty `before` means that no partitions have been
     // recorded for the member yet.
-    if (before === text || (before === '' && held.length === 0)) return;
+    if (before === text || (before === '' && ownedPartitions.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;
     const entry = { kind: 'group.memberHolds', groupId, memberId, clientId, epoch, told: cause, partitions } as const;
@@ -135,9 +141,9 @@ export class PartitionOwnershipTracker {
   }
 }
 
-function byTopic(held: readonly Partition[]): { topic: string; partitions: number[] }[] {
+function groupByTopic(ownedPartitions: readonly Partition[]): { topic: string; partitions: number[] }[] {
   const topics = new Map<string, number[]>();
-  for (const { topic, partition } of held) {
+  for (const { topic, partition } of ownedPartitions) {
     const numbers = topics.get(topic) ?? [];
     topics.set(topic, numbers);
     numbers.push(partition);
@@ -149,7 +155,7 @@ function byTopic(held: readonly Partition[]): { topic: string; partitions: numbe
 }
 
 /** Parses the owned partitions from a version-prefixed subscription. Version 0 does not have that field. */
-function ownedBy(metadata: Buffer | undefined): Partition[] {
+function parseOwnedPartitions(metadata: Buffer | undefined): Partition[] {
   if (metadata === undefined || metadata.length < 2) return [];
   const version = Math.min(Math.max(metadata.readInt16BE(0), 0), consumerProtocolSubscription.versions.max);
   try {

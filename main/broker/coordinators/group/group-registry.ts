@@ -71,7 +71,7 @@ export class GroupRegistry {
    * replaced.
    */
   revertFrom(offset: number): Group[] {
-    const gone = new Map<string, Group>();
+    const removedGroups = new Map<string, Group>();
     for (let undo = this.#undos.at(-1); undo !== undefined && undo.offset >= offset; undo = this.#undos.at(-1)) {
       this.#undos.pop();
       if ('undo' in undo) {
@@ -81,9 +81,9 @@ export class GroupRegistry {
       const now = this.get(undo.groupId);
       if (undo.before === null) this.#groups.delete(undo.groupId);
       else this.#groups.set(undo.groupId, undo.before);
-      if (now !== null && now !== undo.before) gone.set(undo.groupId, now);
+      if (now !== null && now !== undo.before) removedGroups.set(undo.groupId, now);
     }
-    return [...gone.values()];
+    return [...removedGroups.values()];
   }
 
   #pushUndo(undo: Undo): void {

@@ -84,14 +84,14 @@ export function resolveTopicIds(names: Iterable<string>, image: MetadataImage): 
 const topicHashesMax = 10_000;
 const hashFormat = 0;
 
-type KnownHash = { readonly topic: TopicImage; readonly cluster: MetadataImage['cluster']; readonly hash: bigint };
+type CachedHash = { readonly topic: TopicImage; readonly cluster: MetadataImage['cluster']; readonly hash: bigint };
 
 /**
  * Computes topic metadata hashes exactly as Kafka does, so that a hash stored by Kafka is valid in Highwater and vice
  * versa.
  */
 export class TopicMetadataHasher {
-  readonly #known = new Map<string, KnownHash>();
+  readonly #known = new Map<string, CachedHash>();
 
   /**
    * Returns the combined hash of the named topics that exist, or 0 if none exists. The hash is a signed value, as
@@ -121,7 +121,12 @@ export class TopicMetadataHasher {
 
 function topicHash({ id, name, partitions }: TopicImage, image: MetadataImage): bigint {
   // The topic id is hashed as two little-endian 64-bit numbers.
-  const chunks = [Buffer.from([hashFormat]), Buffer.from(id, 'base64url').swap64(), text(name), int32(partitions.size)];
+  const chunks = [
+    Buffer.from([hashFormat]),
+    Buffer.from(id, 'base64url').swap64(),
+    encodeString(name),
+    int32(partitions.size),
+  ];
   for (let partition = 0; partition < partitions.size; partition++) {
     chunks.push(int32(partition));
     const racks: string[] = [];
@@ -129,7 +134,7 @@ function topicHash({ id, name, partitions }: TopicImage, image: MetadataImage): 
       const rack = image.cluster.brokers.get(replica)?.rack;
       if (rack !== null && rack !== undefined) racks.push(rack);
     }
-    for (const rack of racks.sort()) chunks.push(int32(rack.length), text(rack));
+    for (const rack of racks.sort()) chunks.push(int32(rack.length), encodeString(rack));
   }
   return xxh3(Buffer.concat(chunks));
 }
@@ -141,6 +146,6 @@ function int32(value: number): Buffer {
 }
 
 /** Encodes a string as UTF-16LE followed by its length. */
-function text(value: string): Buffer {
+function encodeString(value: string): Buffer {
   return Buffer.concat([Buffer.from(value, 'utf16le'), int32(value.length)]);
 }

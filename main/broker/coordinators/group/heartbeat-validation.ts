@@ -10,7 +10,7 @@ import { leaveGroupMemberEpoch, leaveGroupStaticMemberEpoch } from './consumer-g
 
 const space = 0x20;
 /** The first ConsumerGroupHeartbeat version in which members generate their own member ids. */
-const ownMemberIdFrom = 1;
+const clientMemberIdVersionMin = 1;
 
 /** Returns an error response, or null if the request is valid. */
 export function validateConsumerHeartbeat(
@@ -30,7 +30,8 @@ export function validateConsumerHeartbeat(
 
 function firstError(request: ConsumerGroupHeartbeatRequest, apiVersion: number): string | null {
   const { groupId, memberId, memberEpoch, instanceId, rackId } = request;
-  const needsMemberId = apiVersion >= ownMemberIdFrom || memberEpoch > 0 || memberEpoch === leaveGroupMemberEpoch;
+  const needsMemberId =
+    apiVersion >= clientMemberIdVersionMin || memberEpoch > 0 || memberEpoch === leaveGroupMemberEpoch;
   if (needsMemberId && isBlank(memberId)) return "MemberId can't be empty.";
   if (isBlank(groupId)) return "GroupId can't be empty.";
   if (instanceId !== null && isBlank(instanceId)) return "InstanceId can't be empty.";

@@ -39,12 +39,12 @@ function offsetsOf({ topics }: GroupOffsetFetchResult): string[] {
     .sort();
 }
 
-const all = { statesFilter: [], typesFilter: [] };
+const noFilters = { statesFilter: [], typesFilter: [] };
 
 describe('loading a log written by Kafka', () => {
   it('restores a classic group with its latest offsets', async () => {
     const harness = await load('billing');
-    expect(harness.coordinator.listGroups(all).groups).toEqual([
+    expect(harness.coordinator.listGroups(noFilters).groups).toEqual([
       { groupId: 'billing', protocolType: 'consumer', groupState: 'Empty', groupType: 'classic' },
     ]);
     expect(offsetsOf(await fetchAll(harness, 'billing'))).toEqual([
@@ -63,7 +63,7 @@ describe('loading a log written by Kafka', () => {
 
   it('restores an empty consumer group, which becomes a classic group when a classic member joins', async () => {
     const harness = await load('analytics');
-    expect(harness.coordinator.listGroups(all).groups).toEqual([
+    expect(harness.coordinator.listGroups(noFilters).groups).toEqual([
       { groupId: 'analytics', protocolType: 'consumer', groupState: 'Empty', groupType: 'consumer' },
     ]);
     const described = await harness.settle(harness.coordinator.describeGroup('analytics', 6));
@@ -83,13 +83,15 @@ describe('loading a log written by Kafka', () => {
       'GroupMetadata',
     ]);
     await harness.failOver();
-    expect(harness.coordinator.listGroups(all).groups).toMatchObject([{ groupId: 'analytics', groupType: 'classic' }]);
+    expect(harness.coordinator.listGroups(noFilters).groups).toMatchObject([
+      { groupId: 'analytics', groupType: 'classic' },
+    ]);
     expect(offsetsOf(await fetchAll(harness, 'analytics'))).toHaveLength(3);
   });
 
   it('restores a share group, which rejects classic members', async () => {
     const harness = await load('workers');
-    expect(harness.coordinator.listGroups(all).groups).toEqual([
+    expect(harness.coordinator.listGroups(noFilters).groups).toEqual([
       { groupId: 'workers', protocolType: 'share', groupState: 'Empty', groupType: 'share' },
     ]);
     const refused = await harness.settle(harness.join({ groupId: 'workers' }));
@@ -98,7 +100,7 @@ describe('loading a log written by Kafka', () => {
     const deleted = await harness.settle(harness.coordinator.deleteGroups(['workers']));
     expect(deleted.results?.[0]?.errorCode).toBe(ErrorCode.NONE);
     await harness.failOver();
-    expect(harness.coordinator.listGroups(all).groups).toEqual([]);
+    expect(harness.coordinator.listGroups(noFilters).groups).toEqual([]);
   });
 
   it('restores the topic id of each offset, and returns no offset to a fetch with another topic id', async () => {
@@ -127,11 +129,15 @@ describe('members of a consumer group written by Kafka', () => {
     fresh.log.restore(Buffer.concat(log.batches.slice(0, 1)));
     fresh.elect();
     await fresh.world.runFor(1);
-    expect(fresh.coordinator.listGroups(all).groups).toMatchObject([{ groupState: 'Stable', groupType: 'consumer' }]);
+    expect(fresh.coordinator.listGroups(noFilters).groups).toMatchObject([
+      { groupState: 'Stable', groupType: 'consumer' },
+    ]);
     // A classic member may join the restored consumer group, through online migration.
     expect((await fresh.settle(fresh.join({ groupId: 'analytics' }))).errorCode).toBe(ErrorCode.MEMBER_ID_REQUIRED);
     await fresh.world.runFor(46_000);
-    expect(fresh.coordinator.listGroups(all).groups).toMatchObject([{ groupState: 'Empty', groupType: 'consumer' }]);
+    expect(fresh.coordinator.listGroups(noFilters).groups).toMatchObject([
+      { groupState: 'Empty', groupType: 'consumer' },
+    ]);
     expect(fresh.log.records().at(-1)).toMatchObject({ name: 'ConsumerGroupMetadata', value: { epoch: 3 } });
   });
 });

@@ -144,9 +144,9 @@ export class OffsetStore {
   // ── transactions ──
 
   setPending(producerId: number, groupId: string, topic: string, partition: number, pending: PendingOffset): void {
-    const groups = child(this.#pending, producerId);
-    const topics = child(groups, groupId);
-    child(topics, topic).set(partition, pending);
+    const groups = getOrCreateMap(this.#pending, producerId);
+    const topics = getOrCreateMap(groups, groupId);
+    getOrCreateMap(topics, topic).set(partition, pending);
   }
 
   hasPending(groupId: string, topic: string, partition: number): boolean {
@@ -203,7 +203,7 @@ export class OffsetStore {
   }
 
   #entry(groupId: string, topic: string, partition: number): Entry {
-    const partitions = child(child(this.#groups, groupId), topic);
+    const partitions = getOrCreateMap(getOrCreateMap(this.#groups, groupId), topic);
     let entry = partitions.get(partition);
     if (entry === undefined) {
       entry = { newest: null, newestOffset: -1, committed: null, changeCount: 0 };
@@ -225,7 +225,7 @@ export class OffsetStore {
 }
 
 /** Returns the nested map under `key`, creating it if necessary. */
-function child<K, V extends Map<unknown, unknown>>(map: Map<K, V>, key: K): V {
+function getOrCreateMap<K, V extends Map<unknown, unknown>>(map: Map<K, V>, key: K): V {
   let value = map.get(key);
   if (value === undefined) {
     value = new Map() as V;

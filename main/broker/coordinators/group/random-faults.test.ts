@@ -10,12 +10,12 @@ import { GroupHarness, type JoinResult } from '../coordinators.test-kit.ts';
 const groupIds = ['a', 'b', 'c'];
 const stepsPerSeed = 250;
 
-type GroupFacts = { attempted: number; acknowledged: number; shown: number };
+type GroupProgress = { attempted: number; acknowledged: number; shown: number };
 
 class Script {
   readonly harness: GroupHarness;
   readonly #random: Random;
-  readonly #facts = new Map<string, GroupFacts>(
+  readonly #facts = new Map<string, GroupProgress>(
     groupIds.map((id) => [id, { attempted: 0, acknowledged: -1, shown: -1 }]),
   );
   /** The maximum high watermark seen so far. Every new leader has the log up to this offset. */
@@ -60,8 +60,8 @@ class Script {
         return;
       case 11: {
         if (log.leaderEpoch === null) return this.harness.elect();
-        const least = this.#committedEnd;
-        this.harness.resign(least + this.#random.below(log.logEndOffset - least + 1));
+        const minEndOffset = this.#committedEnd;
+        this.harness.resign(minEndOffset + this.#random.below(log.logEndOffset - minEndOffset + 1));
         // The next leader starts with a high watermark that may lag behind.
         log.highWatermark = this.#random.below(this.#committedEnd + 1);
         return;
@@ -75,7 +75,7 @@ class Script {
     }
   }
 
-  #factsOf(groupId: string): GroupFacts {
+  #factsOf(groupId: string): GroupProgress {
     const facts = this.#facts.get(groupId);
     if (facts === undefined) throw new Error(groupId);
     return facts;
@@ -85,11 +85,11 @@ class Script {
     return groupIds[this.#random.below(groupIds.length)] ?? 'a';
   }
 
-  #expect<T>(reply: Promise<T>, then: (value: T) => void): void {
+  #expect<T>(reply: Promise<T>, onResponse: (value: T) => void): void {
     this.#open++;
     void reply.then((value) => {
       this.#open--;
-      then(value);
+      onResponse(value);
     });
   }
 
@@ -105,11 +105,11 @@ class Script {
   #fetch(): void {
     const groupId = this.#groupId();
     const facts = this.#factsOf(groupId);
-    const least = Math.max(facts.acknowledged, facts.shown);
+    const minOffset = Math.max(facts.acknowledged, facts.shown);
     this.#expect(this.harness.fetch(this.#random.below(2) === 0, groupId), ({ errorCode, topics }) => {
       if (errorCode !== ErrorCode.NONE) return;
       const shown = topics[0]?.partitions[0]?.committedOffset ?? -1;
-      if (shown < least) this.problems.push(`${groupId}: ${shown} shown after ${least}`);
+      if (shown < minOffset) this.problems.push(`${groupId}: ${shown} shown after ${minOffset}`);
       if (shown > facts.attempted) this.problems.push(`${groupId}: ${shown} was never committed`);
       facts.shown = Math.max(facts.shown, shown);
     });
@@ -166,7 +166,7 @@ class Script {
   }
 }
 
-async function play(seed: number): Promise<void> {
+async function runSeed(seed: number): Promise<void> {
   const harness = await GroupHarness.create({}, seed);
   const script = new Script(harness);
   for (let step = 0; step < stepsPerSeed; step++) {
@@ -186,5 +186,5 @@ async function play(seed: number): Promise<void> {
 }
 
 it('OffsetFetch never returns less than an acknowledged or previously fetched offset, and every request gets a response', async () => {
-  for (let seed = 1; seed <= 60; seed++) await play(seed);
+  for (let seed = 1; seed <= 60; seed++) await runSeed(seed);
 });

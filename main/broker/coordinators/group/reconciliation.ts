@@ -37,13 +37,14 @@ export function reconcileMemberAssignment(input: MemberReconciliationInput): Con
   const { member, targetEpoch, hasSubscriptionChanged, reported } = input;
   switch (member.state) {
     case 'stable':
-      if (member.memberEpoch !== targetEpoch) return advance(input, member.memberEpoch);
+      if (member.memberEpoch !== targetEpoch) return computeNextAssignment(input, member.memberEpoch);
       return hasSubscriptionChanged ? dropUnsubscribed(input) : member;
     case 'unrevoked':
-      if (!stillHolds(reported, member.pendingRevocation)) return advance(input, member.memberEpoch);
+      if (!ownsRevokedPartitions(reported, member.pendingRevocation))
+        return computeNextAssignment(input, member.memberEpoch);
       return hasSubscriptionChanged ? dropUnsubscribed(input) : member;
     case 'unreleased':
-      return advance(input, member.memberEpoch);
+      return computeNextAssignment(input, member.memberEpoch);
     case 'unknown':
       // A newer Kafka version wrote a member state that is unknown here. Fence the member unless it reports owning no
       // partitions.
@@ -53,7 +54,7 @@ export function reconcileMemberAssignment(input: MemberReconciliationInput): Con
           'The consumer group member is in a unknown state. The member must abandon all its partitions and rejoin.',
         );
       }
-      return advance(input, targetEpoch);
+      return computeNextAssignment(input, targetEpoch);
   }
 }
 
@@ -61,7 +62,7 @@ export function reconcileMemberAssignment(input: MemberReconciliationInput): Con
  * Whether the member may still own any of the `revoked` partitions. Assumes that it does if the heartbeat has no
  * partition list.
  */
-function stillHolds(reported: MemberReportedPartitions, revoked: PartitionAssignmentEpochs): boolean {
+function ownsRevokedPartitions(reported: MemberReportedPartitions, revoked: PartitionAssignmentEpochs): boolean {
   if (reported === null) return true;
   return reported.some(({ topicId, partitions }) => {
     const pending = revoked.get(topicId);
@@ -73,20 +74,20 @@ function stillHolds(reported: MemberReportedPartitions, revoked: PartitionAssign
  * Revokes the partitions of topics that the member has unsubscribed from. Assigns nothing and keeps the member epoch.
  */
 function dropUnsubscribed({ member, subscribedTopicIds, reported }: MemberReconciliationInput): ConsumerGroupMember {
-  const gone = [...member.assigned].filter(([topicId]) => !subscribedTopicIds.has(topicId));
-  if (gone.length === 0) return member;
+  const unsubscribedTopics = [...member.assigned].filter(([topicId]) => !subscribedTopicIds.has(topicId));
+  if (unsubscribedTopics.length === 0) return member;
   const assigned = new Map([...member.assigned].filter(([topicId]) => subscribedTopicIds.has(topicId)));
   const pendingRevocation = new Map(member.pendingRevocation);
-  for (const [topicId, partitions] of gone) {
+  for (const [topicId, partitions] of unsubscribedTopics) {
     pendingRevocation.set(topicId, new Map([...(pendingRevocation.get(topicId) ?? []), ...partitions]));
   }
   const moved = advanceMemberEpoch(member, member.memberEpoch);
-  return stillHolds(reported, pendingRevocation)
+  return ownsRevokedPartitions(reported, pendingRevocation)
     ? { ...moved, state: 'unrevoked', assigned, pendingRevocation }
     : { ...moved, assigned };
 }
 
-function advance(input: MemberReconciliationInput, memberEpoch: number): ConsumerGroupMember {
+function computeNextAssignment(input: MemberReconciliationInput, memberEpoch: number): ConsumerGroupMember {
   const { member, target, targetEpoch, subscribedTopicIds, isOwned, reported } = input;
   const kept = new Map<string, Map<number, number>>();
   const toRevoke = new Map<string, Map<number, number>>();
@@ -94,21 +95,21 @@ function advance(input: MemberReconciliationInput, memberEpoch: number): Consume
   let isWaiting = false;
   for (const topicId of new Set([...target.keys(), ...member.assigned.keys()])) {
     const wanted = subscribedTopicIds.has(topicId) ? target.get(topicId) : undefined;
-    const held = member.assigned.get(topicId);
-    for (const [partition, epoch] of held ?? []) {
+    const assignedEpochs = member.assigned.get(topicId);
+    for (const [partition, epoch] of assignedEpochs ?? []) {
       const part = wanted?.has(partition) === true ? kept : toRevoke;
       let epochs = part.get(topicId);
       if (epochs === undefined) part.set(topicId, (epochs = new Map()));
       epochs.set(partition, epoch);
     }
-    const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
+    const missing = [...(wanted ?? [])].filter((partition) => assignedEpochs?.has(partition) !== true);
     // A partition is free if no member owns it, or if this member owns it and was in the process of revoking it.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;
     if (free.length > 0) toAssign.push([topicId, free]);
   }
-  if (toRevoke.size > 0 && stillHolds(reported, toRevoke)) {
+  if (toRevoke.size > 0 && ownsRevokedPartitions(reported, toRevoke)) {
     return {
       ...advanceMemberEpoch(member, memberEpoch),
       state: 'unrevoked',

@@ -29,7 +29,7 @@ const refreshMinIntervalMs = 10_000;
 const timeSliceMs = 20;
 
 /** The progress of matching all of a group's regexes against all topic names. */
-type Matching = {
+type MatchProgress = {
   readonly groupId: string;
   readonly mayDescribe: ClientIdentity['mayDescribe'];
   readonly expressions: readonly {
@@ -68,18 +68,18 @@ export class RegexSubscriptions {
   update(progress: ConsumerMemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexSubscriptionChange {
     const { group, before, after, records } = progress;
     const oldRegex = before.subscribedTopicRegex;
-    const is = after.subscribedTopicRegex;
-    const subscribers = (regex: string): number => countOf(group, regex);
+    const newRegex = after.subscribedTopicRegex;
+    const subscribers = (regex: string): number => countSubscribers(group, regex);
     let change: RegexSubscriptionChange = 'none';
     let isUnknown = false;
-    if (oldRegex !== is) {
+    if (oldRegex !== newRegex) {
       change = 'changed';
       if (oldRegex !== '' && subscribers(oldRegex) === 1) records.push(resolvedRegexTombstone(group.groupId, oldRegex));
-      if (is === '') change = 'resolved';
-      else if (subscribers(is) === 0) {
-        compile(is);
+      if (newRegex === '') change = 'resolved';
+      else if (subscribers(newRegex) === 0) {
+        compile(newRegex);
         isUnknown = true;
-      } else if (group.regexes.has(is)) change = 'resolved';
+      } else if (group.regexes.has(newRegex)) change = 'resolved';
     }
     this.#refreshIfDue(progress, isUnknown, mayDescribe);
     return change;
@@ -122,7 +122,7 @@ export class RegexSubscriptions {
    * Continues matching the regexes against the topic names. The work is split into time slices, so that many topics and
    * regexes do not block other requests.
    */
-  #continueMatching(matching: Matching): void {
+  #continueMatching(matching: MatchProgress): void {
     const { clock, timers } = this.#context;
     const { groupId, mayDescribe, expressions, names } = matching;
     const endMs = clock.monotonicMs() + timeSliceMs;
@@ -145,7 +145,7 @@ export class RegexSubscriptions {
    * Builds the records that store each regex's matching topics, and bumps the group epoch if those topics changed. As
    * in Kafka, topic permissions are checked only for the member whose request triggered the resolution.
    */
-  #resolveAll({ groupId, mayDescribe, expressions, version }: Matching): GroupCoordinatorResult<null> {
+  #resolveAll({ groupId, mayDescribe, expressions, version }: MatchProgress): GroupCoordinatorResult<null> {
     const group = this.#context.groups.consumer(groupId);
     if (group === null) return noOpResult;
     const image = this.#context.image();
@@ -155,7 +155,7 @@ export class RegexSubscriptions {
     let hasChanged = false;
     for (const { regex, topics: matched } of expressions) {
       // Skip a regex whose last subscriber left while the matching was in progress.
-      if (countOf(group, regex) === 0) continue;
+      if (countSubscribers(group, regex) === 0) continue;
       const topics = matched
         .filter((name) => image.topics.byName.has(name) && (mayDescribe === null || mayDescribe(name)))
         .sort();
@@ -179,7 +179,7 @@ function subscribedRegexes(group: ConsumerGroup): string[] {
   return [...wanted];
 }
 
-function countOf(group: ConsumerGroup, regex: string): number {
+function countSubscribers(group: ConsumerGroup, regex: string): number {
   let count = 0;
   for (const { subscribedTopicRegex } of group.members.values()) if (subscribedTopicRegex === regex) count++;
   return count;

@@ -32,11 +32,11 @@ export class TxnOffsetCommitHandler {
   commit(request: TxnOffsetCommitRequest): GroupCoordinatorResult<Encodable<TxnOffsetCommitResponse>> {
     const group = this.#context.groups.get(request.groupId);
     const idOf = (name: string): string => this.#context.image().topics.byName.get(name)?.id ?? zeroUuid;
-    const named = request.topics.map((topic) => ({ ...topic, topicId: idOf(topic.name) }));
-    validate(group, request, named);
+    const topicsWithIds = request.topics.map((topic) => ({ ...topic, topicId: idOf(topic.name) }));
+    validate(group, request, topicsWithIds);
     const commitTimestampMs = this.#context.clock.wallMs();
     const records: GroupCoordinatorRecord[] = [];
-    const topics = named.map(({ name, topicId, partitions }) => ({
+    const topics = topicsWithIds.map(({ name, topicId, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, committedOffset, committedLeaderEpoch, committedMetadata }) => {
         const metadata = committedMetadata ?? '';

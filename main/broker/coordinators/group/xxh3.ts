@@ -27,22 +27,22 @@ const stripesPerBlock = 16;
  * Byte offsets into XXH3's 192-byte constant `secret`, as defined by the algorithm: one for the last 64 bytes of a long
  * input, and one for the final merge of the accumulators.
  */
-const lastStripeSecret = 192 - 64 - 7;
-const mergeSecret = 11;
+const lastStripeSecretOffset = 192 - 64 - 7;
+const mergeSecretOffset = 11;
 
 export function xxh3(input: Buffer): bigint {
   const { length } = input;
-  if (length <= 16) return upTo16(input);
-  if (length <= 128) return upTo128(input);
-  if (length <= 240) return upTo240(input);
-  return long(input);
+  if (length <= 16) return hashUpTo16(input);
+  if (length <= 128) return hashUpTo128(input);
+  if (length <= 240) return hashUpTo240(input);
+  return hashLong(input);
 }
 
 function u64(buffer: Buffer, at: number): bigint {
   return buffer.readBigUInt64LE(at);
 }
 
-function times(a: bigint, b: bigint): bigint {
+function multiply64(a: bigint, b: bigint): bigint {
   return (a * b) & mask;
 }
 
@@ -53,27 +53,27 @@ function fold(a: bigint, b: bigint): bigint {
 }
 
 function avalanche(hash: bigint): bigint {
-  const mixed = times(hash ^ (hash >> 37n), mixPrime);
+  const mixed = multiply64(hash ^ (hash >> 37n), mixPrime);
   return mixed ^ (mixed >> 32n);
 }
 
 function avalanche64(hash: bigint): bigint {
-  let mixed = times(hash ^ (hash >> 33n), prime64[1]);
-  mixed = times(mixed ^ (mixed >> 29n), prime64[2]);
+  let mixed = multiply64(hash ^ (hash >> 33n), prime64[1]);
+  mixed = multiply64(mixed ^ (mixed >> 29n), prime64[2]);
   return mixed ^ (mixed >> 32n);
 }
 
-function rotate(value: bigint, by: bigint): bigint {
-  return ((value << by) | (value >> (64n - by))) & mask;
+function rotate(value: bigint, bits: bigint): bigint {
+  return ((value << bits) | (value >> (64n - bits))) & mask;
 }
 
-function swapped(value: bigint): bigint {
+function swapBytes(value: bigint): bigint {
   const bytes = Buffer.alloc(8);
   bytes.writeBigUInt64LE(value);
   return bytes.readBigUInt64BE();
 }
 
-function upTo16(input: Buffer): bigint {
+function hashUpTo16(input: Buffer): bigint {
   const { length } = input;
   if (length === 0) return avalanche64(u64(secret, 56) ^ u64(secret, 64));
   if (length < 4) {
@@ -88,32 +88,32 @@ function upTo16(input: Buffer): bigint {
     const high = BigInt(input.readUInt32LE(length - 4));
     let hash = (high + (low << 32n)) ^ (u64(secret, 8) ^ u64(secret, 16));
     hash ^= rotate(hash, 49n) ^ rotate(hash, 24n);
-    hash = times(hash, longMixPrime);
+    hash = multiply64(hash, longMixPrime);
     hash ^= (hash >> 35n) + BigInt(length);
-    hash = times(hash, longMixPrime);
+    hash = multiply64(hash, longMixPrime);
     return hash ^ (hash >> 28n);
   }
   const low = u64(input, 0) ^ (u64(secret, 24) ^ u64(secret, 32));
   const high = u64(input, length - 8) ^ (u64(secret, 40) ^ u64(secret, 48));
-  return avalanche((BigInt(length) + swapped(low) + high + fold(low, high)) & mask);
+  return avalanche((BigInt(length) + swapBytes(low) + high + fold(low, high)) & mask);
 }
 
 function mix16(input: Buffer, at: number, secretAt: number): bigint {
   return fold(u64(input, at) ^ u64(secret, secretAt), u64(input, at + 8) ^ u64(secret, secretAt + 8));
 }
 
-function upTo128(input: Buffer): bigint {
+function hashUpTo128(input: Buffer): bigint {
   const { length } = input;
-  let sum = times(BigInt(length), prime64[0]);
+  let sum = multiply64(BigInt(length), prime64[0]);
   for (let pair = (length - 1) >> 5; pair >= 0; pair--) {
     sum += mix16(input, pair * 16, pair * 32) + mix16(input, length - 16 * (pair + 1), pair * 32 + 16);
   }
   return avalanche(sum & mask);
 }
 
-function upTo240(input: Buffer): bigint {
+function hashUpTo240(input: Buffer): bigint {
   const { length } = input;
-  let sum = times(BigInt(length), prime64[0]);
+  let sum = multiply64(BigInt(length), prime64[0]);
   const rounds = length >> 4;
   for (let round = 0; round < 8; round++) sum += mix16(input, 16 * round, 16 * round);
   sum = avalanche(sum & mask);
@@ -121,7 +121,7 @@ function upTo240(input: Buffer): bigint {
   return avalanche((sum + mix16(input, length - 16, 136 - 17)) & mask);
 }
 
-function long(input: Buffer): bigint {
+function hashLong(input: Buffer): bigint {
   const sums = [prime32[2], prime64[0], prime64[1], prime64[2], prime64[3], prime32[1], prime64[4], prime32[0]];
   const { length } = input;
   const stripeCount = Math.floor((length - 1) / stripeBytes);
@@ -131,10 +131,10 @@ function long(input: Buffer): bigint {
     const isBlockFull = inBlock === stripesPerBlock - 1;
     if (isBlockFull) scramble(sums);
   }
-  accumulate(sums, input, length - stripeBytes, lastStripeSecret);
-  let hash = times(BigInt(length), prime64[0]);
+  accumulate(sums, input, length - stripeBytes, lastStripeSecretOffset);
+  let hash = multiply64(BigInt(length), prime64[0]);
   for (let pair = 0; pair < 4; pair++) {
-    const at = mergeSecret + 16 * pair;
+    const at = mergeSecretOffset + 16 * pair;
     hash += fold((sums[2 * pair] ?? 0n) ^ u64(secret, at), (sums[2 * pair + 1] ?? 0n) ^ u64(secret, at + 8));
   }
   return avalanche(hash & mask);
@@ -152,6 +152,6 @@ function accumulate(sums: bigint[], input: Buffer, at: number, secretAt: number)
 function scramble(sums: bigint[]): void {
   for (let lane = 0; lane < 8; lane++) {
     const sum = sums[lane] ?? 0n;
-    sums[lane] = times(sum ^ (sum >> 47n) ^ u64(secret, 128 + 8 * lane), prime32[0]);
+    sums[lane] = multiply64(sum ^ (sum >> 47n) ^ u64(secret, 128 + 8 * lane), prime32[0]);
   }
 }

@@ -382,8 +382,8 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     let bytes = 0;
     for (const record of encoded) bytes += BatchBuilder.sizeOfRecordMax(record);
     const { batchBytesMax } = this.#options;
-    const room = batchBytesMax - (this.#batch?.builder.sizeInBytes ?? new BatchBuilder().sizeInBytes);
-    if (bytes > room && this.#batch !== null) {
+    const remainingBytes = batchBytesMax - (this.#batch?.builder.sizeInBytes ?? new BatchBuilder().sizeInBytes);
+    if (bytes > remainingBytes && this.#batch !== null) {
       // The current batch has no room for this operation's records, so append the batch now. If the append fails, fail
       // this operation too, because its result may depend on the lost records.
       const { waits } = this.#batch;
@@ -395,10 +395,10 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
       this.#stage(machine, decision, done);
       return;
     }
-    if (bytes > room && decision.isAtomic === false && encoded.length > 1) {
+    if (bytes > remainingBytes && decision.isAtomic === false && encoded.length > 1) {
       return this.#stageInHalves(machine, decision, done);
     }
-    if (bytes > room) {
+    if (bytes > remainingBytes) {
       machine.revertFrom(this.#nextOffset);
       return done(ErrorCode.RECORD_LIST_TOO_LARGE);
     }

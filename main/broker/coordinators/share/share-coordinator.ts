@@ -207,7 +207,7 @@ export class ShareCoordinator {
   async #perPartition<Partition extends { readonly partition: number }, Result, Row = object>(
     groupId: string,
     topics: RequestedTopics<Partition>,
-    what: keyof typeof failures,
+    operationName: keyof typeof failureMessages,
     operation: (
       machine: ShareStateMachine,
       key: SharePartitionKey,
@@ -224,7 +224,9 @@ export class ShareCoordinator {
           partitions.map(async (each) => {
             const { partition } = each;
             const key = { groupId, topicId, partition };
-            const outcome = await this.#run(this.partitionFor(key), what, (machine) => operation(machine, key, each));
+            const outcome = await this.#run(this.partitionFor(key), operationName, (machine) =>
+              operation(machine, key, each),
+            );
             if (isShareStateError(outcome)) return { partition, ...outcome };
             return { partition, errorCode: ErrorCode.NONE as number, ...rowOf(outcome) };
           }),
@@ -235,7 +237,7 @@ export class ShareCoordinator {
 
   #run<Result>(
     partition: number,
-    what: keyof typeof failures,
+    operationName: keyof typeof failureMessages,
     operation: (machine: ShareStateMachine) => CoordinatorResult<ShareCoordinatorRecord, Outcome<Result>>,
   ): Promise<Outcome<Result>> {
     if (!this.#isActive) {
@@ -248,7 +250,7 @@ export class ShareCoordinator {
       this.#runtime.write(partition, operation, (code, outcome) => {
         if (outcome !== null) return resolve(outcome);
         const errorCode = toCoordinatorErrorCode(code);
-        resolve({ errorCode, errorMessage: `${failures[what]}: ${errorName(errorCode)}` });
+        resolve({ errorCode, errorMessage: `${failureMessages[operationName]}: ${errorName(errorCode)}` });
       }),
     );
   }
@@ -298,7 +300,7 @@ export class ShareCoordinator {
   }
 }
 
-const failures = {
+const failureMessages = {
   initialize: 'Unable to initialize share group state',
   write: 'Unable to write share group state',
   read: 'Unable to read share group state',

@@ -40,7 +40,7 @@ export type ShareStateWriteRequest = {
   readonly stateBatches: readonly StateBatch[];
 };
 
-const done = { errorCode: ErrorCode.NONE } as const;
+const success = { errorCode: ErrorCode.NONE } as const;
 
 const messages = {
   negativePartition: 'The partition id cannot be a negative number.',
@@ -126,7 +126,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
       createTimestampMs: nowMs,
       writeTimestampMs: nowMs,
     });
-    return { records: [record], response: done };
+    return { records: [record], response: success };
   }
 
   write(key: SharePartitionKey, write: ShareStateWriteRequest): ShareDecision<object> {
@@ -142,7 +142,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
     return {
       records: [this.#recordForWrite(known, clampStartOffset(known, write), known.leaderEpoch)],
-      response: done,
+      response: success,
     };
   }
 
@@ -165,7 +165,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
       return errorResult(ErrorCode.FENCED_LEADER_EPOCH, messages.fencedLeaderEpoch);
     }
     if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
-    const response = { ...done, state };
+    const response = { ...success, state };
     const isKnown = leaderEpoch === -1 || state.leaderEpochMax === leaderEpoch;
     if (isKnown && !mustVerifyLeadership) return { records: [], response };
     const { stateEpoch, startOffset, deliveryCompleteCount } = state;
@@ -179,21 +179,21 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   summary(key: SharePartitionKey): ShareDecision<{ readonly state: ShareState | null }> {
     if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
     if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
-    return { records: [], response: { ...done, state: this.#states.get(idOf(key)) ?? null } };
+    return { records: [], response: { ...success, state: this.#states.get(idOf(key)) ?? null } };
   }
 
   delete(key: SharePartitionKey): ShareDecision<object> {
     if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
     if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
-    return { records: this.#states.has(idOf(key)) ? [shareStateTombstone(key)] : [], response: done };
+    return { records: this.#states.has(idOf(key)) ? [shareStateTombstone(key)] : [], response: success };
   }
 
   // ── housekeeping ──
 
   /** Returns tombstones for all share state of the given deleted topics. */
   tombstonesOf(topicIds: ReadonlySet<string>): ShareCoordinatorRecord[] {
-    const gone = [...this.#states.values()].filter(({ key }) => topicIds.has(key.topicId));
-    return gone.map(({ key }) => shareStateTombstone(key));
+    const deletedStates = [...this.#states.values()].filter(({ key }) => topicIds.has(key.topicId));
+    return deletedStates.map(({ key }) => shareStateTombstone(key));
   }
 
   /**
@@ -222,9 +222,10 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
    * The offset before which all records are superseded by later snapshots or tombstones. 0 if nothing can be pruned.
    */
   get redundantBefore(): number {
-    let least = Number.POSITIVE_INFINITY;
-    for (const { snapshotOffset } of this.#states.values()) least = Math.min(least, snapshotOffset);
-    return least === Number.POSITIVE_INFINITY ? this.#tombstoneOffset : least;
+    let minSnapshotOffset = Number.POSITIVE_INFINITY;
+    for (const { snapshotOffset } of this.#states.values())
+      minSnapshotOffset = Math.min(minSnapshotOffset, snapshotOffset);
+    return minSnapshotOffset === Number.POSITIVE_INFINITY ? this.#tombstoneOffset : minSnapshotOffset;
   }
 
   #exists({ topicId, partition }: SharePartitionKey): boolean {

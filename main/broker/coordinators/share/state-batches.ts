@@ -21,12 +21,14 @@ export function combineStateBatches(
 ): readonly StateBatch[] {
   let batches: readonly StateBatch[] = existing;
   for (const batch of added) batches = overlay(batches, batch);
-  return mergeAdjacent(startOffset === -1 ? batches : batches.flatMap((batch) => from(batch, startOffset)));
+  return mergeAdjacent(
+    startOffset === -1 ? batches : batches.flatMap((batch) => trimToStartOffset(batch, startOffset)),
+  );
 }
 
-function from(batch: StateBatch, startOffset: number): StateBatch[] {
+function trimToStartOffset(batch: StateBatch, startOffset: number): StateBatch[] {
   if (batch.lastOffset < startOffset) return [];
-  return [batch.firstOffset >= startOffset ? batch : part(batch, startOffset, batch.lastOffset)];
+  return [batch.firstOffset >= startOffset ? batch : sliceBatch(batch, startOffset, batch.lastOffset)];
 }
 
 function overlay(batches: readonly StateBatch[], added: StateBatch): readonly StateBatch[] {
@@ -44,11 +46,11 @@ function overlay(batches: readonly StateBatch[], added: StateBatch): readonly St
     }
     const first = Math.max(batch.firstOffset, rest.firstOffset);
     const last = Math.min(batch.lastOffset, rest.lastOffset);
-    if (batch.firstOffset < first) result.push(part(batch, batch.firstOffset, first - 1));
-    if (rest.firstOffset < first) result.push(part(rest, rest.firstOffset, first - 1));
-    result.push(part(takesPrecedence(batch, rest) ? batch : rest, first, last));
-    if (batch.lastOffset > last) result.push(part(batch, last + 1, batch.lastOffset));
-    rest = rest.lastOffset > last ? part(rest, last + 1, rest.lastOffset) : null;
+    if (batch.firstOffset < first) result.push(sliceBatch(batch, batch.firstOffset, first - 1));
+    if (rest.firstOffset < first) result.push(sliceBatch(rest, rest.firstOffset, first - 1));
+    result.push(sliceBatch(takesPrecedence(batch, rest) ? batch : rest, first, last));
+    if (batch.lastOffset > last) result.push(sliceBatch(batch, last + 1, batch.lastOffset));
+    rest = rest.lastOffset > last ? sliceBatch(rest, last + 1, rest.lastOffset) : null;
   }
   if (rest !== null) result.push(rest);
   return result;
@@ -70,12 +72,12 @@ function mergeAdjacent(batches: readonly StateBatch[]): readonly StateBatch[] {
       before.deliveryState === batch.deliveryState &&
       before.deliveryCount === batch.deliveryCount
     ) {
-      result[result.length - 1] = part(before, before.firstOffset, batch.lastOffset);
+      result[result.length - 1] = sliceBatch(before, before.firstOffset, batch.lastOffset);
     } else result.push(batch);
   }
   return result;
 }
 
-function part({ deliveryState, deliveryCount }: StateBatch, firstOffset: number, lastOffset: number): StateBatch {
+function sliceBatch({ deliveryState, deliveryCount }: StateBatch, firstOffset: number, lastOffset: number): StateBatch {
   return { firstOffset, lastOffset, deliveryState, deliveryCount };
 }

@@ -27,7 +27,7 @@ const logs = readTarGz(readFileSync('tests/conformance/vectors/datadir/clean-nod
  * Repeats a state change from Kafka's log with this coordinator's code. `before` and `next` are the states that Kafka
  * stored before and after the change. Returns the state that this coordinator computes.
  */
-function step(before: TransactionMetadata | null, next: TransactionMetadata): TransactionMetadata {
+function replayTransition(before: TransactionMetadata | null, next: TransactionMetadata): TransactionMetadata {
   const { transactionalId, producerId, timeoutMs, lastUpdateMs: nowMs, clientVersion, nextProducerId } = next;
   const known = before ?? newTransactionMetadata(transactionalId, producerId, timeoutMs, nowMs);
   if (next.state === 'Empty') return bumpProducerEpoch(known, timeoutMs, null, nowMs);
@@ -44,15 +44,15 @@ it('replays Kafka’s transaction state changes and encodes the same records byt
     for (const batch of iterateBatches(bytes)) {
       for (const { key, value } of readBatchRecords(batch)) {
         const record = key === null ? null : transactionCoordinatorRecords.decode(key, value);
-        const theirs = record === null ? null : transactionMetadataFromRecord(record);
-        if (theirs === null) throw new Error('Kafka’s log contains a record without transaction metadata');
-        const ours = step(latest.get(theirs.transactionalId) ?? null, theirs);
-        const encoded = transactionCoordinatorRecords.encode(transactionRecord(ours, 2));
+        const kafkaMetadata = record === null ? null : transactionMetadataFromRecord(record);
+        if (kafkaMetadata === null) throw new Error('Kafka’s log contains a record without transaction metadata');
+        const replayedMetadata = replayTransition(latest.get(kafkaMetadata.transactionalId) ?? null, kafkaMetadata);
+        const encoded = transactionCoordinatorRecords.encode(transactionRecord(replayedMetadata, 2));
         expect(encoded.key.toString('hex')).toBe(key?.toString('hex'));
-        expect(encoded.value?.toString('hex'), `${theirs.transactionalId} ${theirs.state}`).toBe(
+        expect(encoded.value?.toString('hex'), `${kafkaMetadata.transactionalId} ${kafkaMetadata.state}`).toBe(
           value?.toString('hex'),
         );
-        latest.set(theirs.transactionalId, theirs);
+        latest.set(kafkaMetadata.transactionalId, kafkaMetadata);
         count++;
       }
     }

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { TransactionHarness, type Producer } from './transactions.test-kit.ts';
 
-const soon = 200;
+const shortWaitMs = 200;
 const fenced = { errorCode: ErrorCode.PRODUCER_FENCED };
 const invalidState = { errorCode: ErrorCode.INVALID_TXN_STATE };
 const concurrent = { errorCode: ErrorCode.CONCURRENT_TRANSACTIONS };
@@ -48,7 +48,7 @@ describe('InitProducerId', () => {
   it('aborts an open transaction first and fences the old producer', async () => {
     const { harness, producer } = await withOpenTransaction();
     expect(await harness.init()).toMatchObject(concurrent);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
     expect(await harness.init()).toMatchObject({ ...noError, producerEpoch: 2 });
     expect(await harness.add(producer)).toBe(ErrorCode.PRODUCER_FENCED);
@@ -64,7 +64,7 @@ describe('InitProducerId', () => {
     expect(await harness.add(last)).toBe(ErrorCode.NONE);
     const next = { producerId: 1001, producerEpoch: 0 };
     expect(await harness.end(last, true)).toMatchObject({ ...noError, ...next });
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers.at(-1)).toBe('COMMIT orders-0 by 1000/32767 v2');
     expect(harness.states().at(-1)).toMatchObject({ ...next, previousProducerId: 1000 });
     // Retry the same EndTxn, as if its response had been lost.
@@ -78,7 +78,7 @@ describe('EndTxn with transaction version 2', () => {
   it('writes the markers with a bumped epoch and returns the same response to a retry', async () => {
     const { harness, producer } = await withOpenTransaction();
     expect(await harness.end(producer, true)).toEqual({ ...noError, producerId: 1000, producerEpoch: 1 });
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers).toEqual(['COMMIT orders-0 by 1000/1 v2']);
     expect(await harness.state()).toBe('CompleteCommit');
     expect(await harness.end(producer, true)).toEqual({ ...noError, producerId: 1000, producerEpoch: 1 });
@@ -86,7 +86,7 @@ describe('EndTxn with transaction version 2', () => {
     const next = { producerId: 1000, producerEpoch: 1 };
     expect(await harness.end(next, true)).toMatchObject(invalidState);
     expect(await harness.end(next, false)).toMatchObject({ ...noError, producerEpoch: 2 });
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(await harness.state()).toBe('CompleteAbort');
     expect(harness.markers).toHaveLength(1);
   });
@@ -107,7 +107,7 @@ describe('EndTxn with transaction version 2', () => {
     expect(await harness.add({ ...producer, producerEpoch: 1 })).toBe(ErrorCode.CONCURRENT_TRANSACTIONS);
     expect(await harness.init()).toMatchObject(concurrent);
     harness.leader = 2;
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(await harness.end({ ...producer, producerEpoch: 1 }, false)).toMatchObject(noError);
   });
 
@@ -124,13 +124,13 @@ describe('EndTxn before transaction version 2', () => {
   it('keeps the producer epoch, and accepts a retry only if it repeats the same commit or abort', async () => {
     const { harness, producer } = await withOpenTransaction(0);
     expect(await harness.end(producer, true, 0)).toMatchObject(noError);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers).toEqual(['COMMIT orders-0 by 1000/0 v0']);
     expect(await harness.end(producer, true, 0)).toMatchObject(noError);
     expect(await harness.end(producer, false, 0)).toMatchObject(invalidState);
     expect(await harness.add(producer, 'orders', 1, 0)).toBe(ErrorCode.NONE);
     expect(await harness.end(producer, false, 0)).toMatchObject(noError);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers.at(-1)).toBe('ABORT orders-1 by 1000/0 v0');
   });
 
@@ -148,10 +148,10 @@ describe('transaction markers', () => {
       const { harness, producer } = await withOpenTransaction();
       harness.markerCode = code;
       expect(await harness.end(producer, true)).toMatchObject(noError);
-      await harness.world.runFor(soon);
+      await harness.world.runFor(shortWaitMs);
       expect(await harness.state()).toBe('PrepareCommit');
       harness.markerCode = ErrorCode.NONE;
-      await harness.world.runFor(soon);
+      await harness.world.runFor(shortWaitMs);
       expect(await harness.state()).toBe('CompleteCommit');
     },
   );
@@ -160,7 +160,7 @@ describe('transaction markers', () => {
     const { harness, producer } = await withOpenTransaction();
     harness.leader = 'gone';
     await harness.end(producer, true);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(await harness.state()).toBe('CompleteCommit');
     expect(harness.markers).toEqual([]);
   });
@@ -169,7 +169,7 @@ describe('transaction markers', () => {
     const { harness, producer } = await withOpenTransaction();
     harness.markerCode = ErrorCode.TRANSACTION_COORDINATOR_FENCED;
     await harness.end(producer, true);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     const count = harness.markers.length;
     harness.markerCode = ErrorCode.NONE;
     await harness.world.runFor(1000);
@@ -182,7 +182,7 @@ describe('transaction markers', () => {
     await harness.end(producer, true);
     harness.markerCode = ErrorCode.NONE;
     await harness.failOver();
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers).toEqual(['COMMIT orders-0 by 1000/1 v2']);
     expect(await harness.state()).toBe('CompleteCommit');
   });
@@ -193,15 +193,15 @@ describe('transaction markers', () => {
     const committed = harness.log.highWatermark;
     const request = { transactionalId: 'id', ...producer, committed: true };
     void harness.coordinator.endTransaction(request, 2);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.log.logEndOffset).toBe(committed + 1);
     expect(harness.markers).toEqual([]);
     await harness.failOver();
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers).toEqual([]);
     harness.log.commitsAtOnce = true;
     harness.log.commit();
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers).toEqual(['COMMIT orders-0 by 1000/1 v2']);
   });
 
@@ -210,13 +210,13 @@ describe('transaction markers', () => {
     harness.log.commitsAtOnce = false;
     const kept = harness.log.logEndOffset;
     void harness.coordinator.endTransaction({ transactionalId: 'id', ...producer, committed: true }, 2);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     harness.log.commitsAtOnce = true;
     await harness.failOver(kept);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers).toEqual([]);
     expect(await harness.end(producer, false)).toMatchObject(noError);
-    await harness.world.runFor(soon);
+    await harness.world.runFor(shortWaitMs);
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
   });
 });

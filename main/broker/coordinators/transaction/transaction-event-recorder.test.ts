@@ -3,10 +3,10 @@
 import { expect, it } from 'vitest';
 import { TransactionHarness } from './transactions.test-kit.ts';
 
-const soon = 200;
+const shortWaitMs = 200;
 
 async function journaledEvents(harness: TransactionHarness) {
-  await harness.world.runFor(soon);
+  await harness.world.runFor(shortWaitMs);
   return harness.events.flatMap((entry) => (entry.kind.startsWith('transaction.') ? [entry] : []));
 }
 
@@ -29,7 +29,7 @@ it('emits abort and fencing events when a new producer instance takes over', asy
   const zombie = await harness.init();
   await harness.add(zombie, 'orders', 0);
   await harness.init();
-  await harness.world.runFor(soon);
+  await harness.world.runFor(shortWaitMs);
   await harness.init();
   expect((await journaledEvents(harness)).slice(1)).toMatchObject([
     { kind: 'transaction.prepared', decision: 'abort', by: 'successor' },

@@ -15,10 +15,10 @@ const sampledPerSecond = 4;
  * The end of a transaction that was open at least this long always appears in Highwater's event log, because such a
  * transaction noticeably delays read_committed consumers.
  */
-const longMs = 1000;
+const longTransactionMs = 1000;
 
-type Ended = Extract<JournalEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
-type EndedBy = Ended['by'];
+type EndEntry = Extract<JournalEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
+type EndedBy = EndEntry['by'];
 type SamplingState = { isSampled: boolean; untold: number; by: EndedBy };
 
 export class TransactionEventRecorder {
@@ -41,8 +41,8 @@ export class TransactionEventRecorder {
    * Sets the cause to report in the transaction's abort events: a timeout or a new producer instance. The default cause
    * is the client.
    */
-  setAbortCause(transactionalId: string, by: EndedBy): void {
-    this.#samplingStateOf(transactionalId).by = by;
+  setAbortCause(transactionalId: string, cause: EndedBy): void {
+    this.#samplingStateOf(transactionalId).by = cause;
   }
 
   /** Called when a state change has been committed to the log. */
@@ -70,12 +70,12 @@ export class TransactionEventRecorder {
   }
 
   #recordOngoing(before: TransactionMetadata | null, after: TransactionMetadata): void {
-    const isBegun = before?.state !== 'Ongoing';
+    const isNewTransaction = before?.state !== 'Ongoing';
     const sampling = this.#samplingStateOf(after.transactionalId);
-    if (isBegun) Object.assign(sampling, { isSampled: this.#shouldSample(), by: 'client' });
+    if (isNewTransaction) Object.assign(sampling, { isSampled: this.#shouldSample(), by: 'client' });
     if (!sampling.isSampled) return;
-    const kind = isBegun ? 'transaction.began' : 'transaction.partitionsAdded';
-    const partitions = toJournalPartitions(after.partitions, isBegun ? null : (before?.partitions ?? null));
+    const kind = isNewTransaction ? 'transaction.began' : 'transaction.partitionsAdded';
+    const partitions = toJournalPartitions(after.partitions, isNewTransaction ? null : (before?.partitions ?? null));
     this.#journal.record({ kind, ...identityOf(after), partitions });
   }
 
@@ -85,7 +85,7 @@ export class TransactionEventRecorder {
     { state, lastUpdateMs }: TransactionMetadata,
   ): void {
     const sampling = this.#samplingStateOf(decided.transactionalId);
-    sampling.isSampled ||= lastUpdateMs - decided.startMs >= longMs;
+    sampling.isSampled ||= lastUpdateMs - decided.startMs >= longTransactionMs;
     const decision = state === 'PrepareCommit' || state === 'CompleteCommit' ? 'commit' : 'abort';
     if (decision === 'commit' && !sampling.isSampled) {
       if (kind === 'transaction.completed') sampling.untold += 1;

@@ -76,7 +76,7 @@ type Entry = {
 
 const noProducer = { producerId: -1, producerEpoch: noProducerEpoch };
 /** The maximum number of transactional ids that one operation expires. All their tombstones must fit into one batch. */
-const expiredMax = 1000;
+const expirationsPerOperationMax = 1000;
 
 export class TransactionStateMachine implements StateMachine<TransactionCoordinatorRecord> {
   readonly #options: TransactionStateMachineOptions;
@@ -321,7 +321,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   // ── expiry of transactional ids ──
 
   /**
-   * Removes up to `expiredMax` idle transactional ids. The operation's `response` is true if more ids are due to
+   * Removes up to `expirationsPerOperationMax` idle transactional ids. The operation's `response` is true if more ids are due to
    * expire.
    */
   expire(): TransactionCoordinatorResult<boolean> {
@@ -330,7 +330,8 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     for (const { transactionalId, state, lastUpdateMs } of this.#all()) {
       const isExpirable = state === 'Empty' || state === 'CompleteCommit' || state === 'CompleteAbort';
       if (!isExpirable || lastUpdateMs > before || this.#isPending(transactionalId)) continue;
-      if (expired.length === expiredMax) return { records: expired.map(transactionTombstone), response: true };
+      if (expired.length === expirationsPerOperationMax)
+        return { records: expired.map(transactionTombstone), response: true };
       expired.push(transactionalId);
     }
     return { records: expired.map(transactionTombstone), response: false };

@@ -107,7 +107,7 @@ export class TransactionMarkerSender {
         const leader = this.#options.leaderOf(topic, id);
         // A deleted partition needs no marker.
         if (leader === 'gone') removeFromRemaining(job, topic, id);
-        else put(byBroker, leader, topic, id);
+        else addPartition(byBroker, leader, topic, id);
       }
     }
     for (const [broker, found] of byBroker) {
@@ -230,9 +230,14 @@ function removeFromRemaining({ remaining }: Job, topic: string, id: number): voi
   if (ids?.size === 0) remaining.delete(topic);
 }
 
-function put(into: Map<number | null, Map<string, number[]>>, broker: number | null, topic: string, id: number): void {
-  const topics = into.get(broker) ?? new Map<string, number[]>();
-  into.set(broker, topics);
+function addPartition(
+  partitionsByBroker: Map<number | null, Map<string, number[]>>,
+  broker: number | null,
+  topic: string,
+  id: number,
+): void {
+  const topics = partitionsByBroker.get(broker) ?? new Map<string, number[]>();
+  partitionsByBroker.set(broker, topics);
   topics.set(topic, [...(topics.get(topic) ?? []), id]);
 }
 

@@ -12,7 +12,7 @@ export class InvalidSettingsError extends Error {
   override readonly name = 'InvalidSettingsError';
 }
 
-const nothing: ReadonlyMap<string, string> = new Map();
+const noSettings: ReadonlyMap<string, string> = new Map();
 
 /** The broker-level settings that a log needs in addition to its topic's settings. */
 const logBrokerSettings = ['producer.id.expiration.ms', 'transaction.partition.verification.enable'] as const;
@@ -52,7 +52,7 @@ export class BrokerSettings {
    * `image` is given.
    */
   layers(image?: MetadataImage): BrokerConfigLayers {
-    if (image === undefined) return { perBroker: nothing, clusterWide: nothing, fixed: this.#fixed };
+    if (image === undefined) return { perBroker: noSettings, clusterWide: noSettings, fixed: this.#fixed };
     return {
       perBroker: configValues(image.configs, ConfigResourceType.BROKER, String(this.nodeId)),
       clusterWide: configValues(image.configs, ConfigResourceType.BROKER, ''),

@@ -42,8 +42,8 @@ export function findConfigValueError(definition: ConfigDefinition, value: string
   return typeError(definition, value.trim()) ?? rangeError(definition, value.trim());
 }
 
-function invalid(definition: ConfigDefinition, value: string, why: string): string {
-  return `Invalid value ${value} for configuration ${definition.name}: ${why}`;
+function invalidValueMessage(definition: ConfigDefinition, value: string, reason: string): string {
+  return `Invalid value ${value} for configuration ${definition.name}: ${reason}`;
 }
 
 function typeError(definition: ConfigDefinition, value: string): string | null {
@@ -51,21 +51,19 @@ function typeError(definition: ConfigDefinition, value: string): string | null {
     case 'BOOLEAN':
       return /^(true|false)$/i.test(value)
         ? null
-        : invalid(definition, value, 'Expected value to be either true or false');
+        : invalidValueMessage(definition, value, 'Expected value to be either true or false');
     case 'SHORT':
     case 'INT':
     case 'LONG': {
-      const [least, most] = integerLimits[definition.type];
+      const [min, max] = integerLimits[definition.type];
       const isInteger =
-        /^[+-]?\d{1,20}$/.test(value) &&
-        BigInt(value.replace('+', '')) >= least &&
-        BigInt(value.replace('+', '')) <= most;
-      return isInteger ? null : invalid(definition, value, `Not a number of type ${definition.type}`);
+        /^[+-]?\d{1,20}$/.test(value) && BigInt(value.replace('+', '')) >= min && BigInt(value.replace('+', '')) <= max;
+      return isInteger ? null : invalidValueMessage(definition, value, `Not a number of type ${definition.type}`);
     }
     case 'DOUBLE':
       return value !== '' && Number.isFinite(Number(value))
         ? null
-        : invalid(definition, value, 'Not a number of type DOUBLE');
+        : invalidValueMessage(definition, value, 'Not a number of type DOUBLE');
     case 'LIST':
       return parseListSetting(value).some((element) => element === '')
         ? `Configuration '${definition.name}' values must not be empty.`
@@ -75,7 +73,7 @@ function typeError(definition: ConfigDefinition, value: string): string | null {
   }
 }
 
-const throttledReplicas = '[partitionId]:[brokerId],[partitionId]:[brokerId],...';
+const throttledReplicasFormat = '[partitionId]:[brokerId],[partitionId]:[brokerId],...';
 
 function rangeError(definition: ConfigDefinition, value: string): string | null {
   const rule = definition.validValues;
@@ -84,21 +82,21 @@ function rangeError(definition: ConfigDefinition, value: string): string | null 
   if (definition.type === 'STRING') return stringError(definition, value, rule);
   const except = /^\[(-?\d+),\.\.\.,(-?\d+)\] or (-?\d+)$/.exec(rule);
   if (except !== null) {
-    const [, least, most, other] = except;
+    const [, min, max, other] = except;
     const number = Number(value);
-    const isValid = number === Number(other) || (number >= Number(least) && number <= Number(most));
+    const isValid = number === Number(other) || (number >= Number(min) && number <= Number(max));
     return isValid
       ? null
-      : invalid(definition, value, `Value must be between ${least} and ${most} or equal to ${other}`);
+      : invalidValueMessage(definition, value, `Value must be between ${min} and ${max} or equal to ${other}`);
   }
   const range = /^\[(-?\d+),\.\.\.(?:,(-?\d+))?\]$/.exec(rule);
   if (range === null) return null;
   const [, least, most] = range;
   const shown =
     definition.type === 'DOUBLE' && Number.isInteger(Number(value)) ? `${Number(value)}.0` : String(Number(value));
-  if (Number(value) < Number(least)) return invalid(definition, shown, `Value must be at least ${least}`);
+  if (Number(value) < Number(least)) return invalidValueMessage(definition, shown, `Value must be at least ${least}`);
   if (most !== undefined && Number(value) > Number(most))
-    return invalid(definition, shown, `Value must be no more than ${most}`);
+    return invalidValueMessage(definition, shown, `Value must be no more than ${most}`);
   return null;
 }
 
@@ -115,14 +113,16 @@ function stringError(definition: ConfigDefinition, value: string, rule: string):
     const isKnown = allowed.some((choice) => choice.toUpperCase() === value.toUpperCase());
     return isKnown
       ? null
-      : invalid(definition, value, `String must be one of (case insensitive): ${allowed.join(', ')}`);
+      : invalidValueMessage(definition, value, `String must be one of (case insensitive): ${allowed.join(', ')}`);
   }
-  return allowed.includes(value) ? null : invalid(definition, value, `String must be one of: ${allowed.join(', ')}`);
+  return allowed.includes(value)
+    ? null
+    : invalidValueMessage(definition, value, `String must be one of: ${allowed.join(', ')}`);
 }
 
 function offsetResetError(definition: ConfigDefinition, value: string): string | null {
   if (/^(latest|earliest|by_duration:P(?=.)(\d+D)?(T(?=.)(\d+H)?(\d+M)?(\d+(\.\d+)?S)?)?)$/i.test(value)) return null;
-  return invalid(
+  return invalidValueMessage(
     definition,
     value,
     'Invalid value `' +
@@ -135,20 +135,20 @@ function offsetResetError(definition: ConfigDefinition, value: string): string |
 
 function listError(definition: ConfigDefinition, value: string, rule: string): string | null {
   const elements = parseListSetting(value);
-  if (rule === throttledReplicas) {
+  if (rule === throttledReplicasFormat) {
     const isValid =
       elements.length === 0 ||
       (elements.length === 1 && elements[0] === '*') ||
       elements.every((element) => /^\d+:\d+$/.test(element));
-    const what = `${definition.name} must be the literal '*' or a list of replicas in the following format: ${throttledReplicas}`;
-    return isValid ? null : invalid(definition, `[${elements.join(', ')}]`, what);
+    const reason = `${definition.name} must be the literal '*' or a list of replicas in the following format: ${throttledReplicasFormat}`;
+    return isValid ? null : invalidValueMessage(definition, `[${elements.join(', ')}]`, reason);
   }
   if (rule === 'non-empty list') return null;
   const allowed = choices(rule);
   const unknown = allowed === null ? undefined : elements.find((element) => !allowed.includes(element));
   return unknown === undefined || allowed === null
     ? null
-    : invalid(definition, unknown, `String must be one of: ${allowed.join(', ')}`);
+    : invalidValueMessage(definition, unknown, `String must be one of: ${allowed.join(', ')}`);
 }
 
 /**

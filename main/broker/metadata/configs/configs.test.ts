@@ -115,8 +115,8 @@ describe('a topic without overrides', () => {
     expect(topicLogConfig(emptyMetadataImage, settings, 'any').segmentBytes).toBe(2_000_000);
     const clusterWide = [4, '', 'log.segment.bytes', '3000000'] as const;
     expect(topicLogConfig(imageWith(clusterWide), settings, 'any').segmentBytes).toBe(3_000_000);
-    const own = [4, '1', 'log.segment.bytes', '4000000'] as const;
-    expect(topicLogConfig(imageWith(clusterWide, own), settings, 'any').segmentBytes).toBe(4_000_000);
+    const perBroker = [4, '1', 'log.segment.bytes', '4000000'] as const;
+    expect(topicLogConfig(imageWith(clusterWide, perBroker), settings, 'any').segmentBytes).toBe(4_000_000);
   });
 });
 

@@ -60,7 +60,7 @@ export function normalizeDescribedConfig(described: DescribedConfig): DescribedC
   return { ...described, value: normalized, synonyms: [{ ...first, value: normalized }, ...others] };
 }
 
-function hidden(synonyms: readonly ConfigSynonym[]): DescribedConfig['synonyms'] {
+function redactSynonyms(synonyms: readonly ConfigSynonym[]): DescribedConfig['synonyms'] {
   return synonyms.map((synonym) => ({ ...synonym, value: null }));
 }
 
@@ -77,17 +77,17 @@ function describeInherited(
   const described: DescribedConfig[] = [];
   for (const definition of definitions.values()) {
     const { name } = definition;
-    const own = set.get(name);
-    if (definition.isInternal && own === undefined) continue;
+    const explicitValue = set.get(name);
+    if (definition.isInternal && explicitValue === undefined) continue;
     const brokerName = findInheritedBrokerConfigName(definition);
     const inherited =
       brokerName === null
-        ? ownDefault(definition, source)
+        ? defaultSynonyms(definition, source)
         : brokerConfigSynonyms(brokerName, layers).filter(startingAt(brokerName));
-    const synonyms = own === undefined ? inherited : [{ name, value: own, source }, ...inherited];
+    const synonyms = explicitValue === undefined ? inherited : [{ name, value: explicitValue, source }, ...inherited];
     described.push({
       name,
-      value: own ?? resolveInheritedConfigValue(definition, layers),
+      value: explicitValue ?? resolveInheritedConfigValue(definition, layers),
       source: synonyms[0]?.source ?? ConfigSource.DEFAULT_CONFIG,
       isReadOnly: false,
       isSensitive: isSensitive(definition),
@@ -102,7 +102,7 @@ function describeInherited(
  * Returns the synonyms of a setting that has no broker-level counterpart. As in Kafka, a group setting lists its own
  * default value, and other settings list nothing.
  */
-function ownDefault(definition: ConfigDefinition, source: number): ConfigSynonym[] {
+function defaultSynonyms(definition: ConfigDefinition, source: number): ConfigSynonym[] {
   const value = definition.default ?? null;
   if (value === null || source !== ConfigSource.GROUP_CONFIG) return [];
   return [{ name: definition.name, value, source: ConfigSource.DEFAULT_CONFIG }];
@@ -160,7 +160,7 @@ export function describeClusterWideConfigs(layers: BrokerConfigLayers): Describe
  * The throttle rate settings, which kafka-reassign-partitions.sh usually sets. They are not in `brokerConfigs`, because
  * DescribeConfigs lists them only while they are set.
  */
-const throttles: ReadonlySet<string> = new Set([
+const throttleConfigNames: ReadonlySet<string> = new Set([
   'leader.replication.throttled.rate',
   'follower.replication.throttled.rate',
   'replica.alter.log.dirs.io.max.bytes.per.second',
@@ -171,7 +171,7 @@ const throttles: ReadonlySet<string> = new Set([
  * password, because its value may be a secret.
  */
 function fallbackDefinition(name: string): ConfigDefinition {
-  if (throttles.has(name)) return { name, type: 'LONG' };
+  if (throttleConfigNames.has(name)) return { name, type: 'LONG' };
   return { name, type: findBrokerConfig(name)?.type ?? 'PASSWORD' };
 }
 
@@ -189,7 +189,7 @@ function describeBrokerConfig(
     source: synonyms[0]?.source ?? ConfigSource.DEFAULT_CONFIG,
     isReadOnly: definition.dynamic === undefined,
     isSensitive: sensitive,
-    synonyms: sensitive ? hidden(synonyms) : synonyms,
+    synonyms: sensitive ? redactSynonyms(synonyms) : synonyms,
     type: findBrokerConfig(name) === undefined ? unknownType : typeNumbers[definition.type],
   };
 }

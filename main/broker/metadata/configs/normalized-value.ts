@@ -3,8 +3,8 @@
 import type { ConfigType } from './config-definition.ts';
 
 /** Java prints a double without an exponent if its magnitude is in [plainFrom, plainBelow). */
-const plainBelow = 1e7;
-const plainFrom = 1e-3;
+const plainNotationLimit = 1e7;
+const plainNotationMin = 1e-3;
 
 export function normalizeConfigValue(type: ConfigType, text: string): string {
   switch (type) {
@@ -35,7 +35,7 @@ function doubleText(text: string): string {
   const value = Number(text);
   if (text === '' || !Number.isFinite(value)) return text;
   const size = Math.abs(value);
-  if (size === 0 || (size >= plainFrom && size < plainBelow)) return withFraction(String(value));
+  if (size === 0 || (size >= plainNotationMin && size < plainNotationLimit)) return withFraction(String(value));
   const [digits = '', exponent = ''] = value.toExponential().split('e');
   return `${withFraction(digits)}E${Number(exponent)}`;
 }

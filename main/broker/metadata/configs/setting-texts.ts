@@ -29,8 +29,8 @@ function textOf(texts: SettingDescriptions, resourceType: number, name: string):
 }
 
 function brokerText(texts: SettingDescriptions, name: string): string | null {
-  const own = texts.broker[name];
-  if (own !== undefined) return own;
+  const description = texts.broker[name];
+  if (description !== undefined) return description;
   const [, family = '', bound, rest = ''] = /^group\.(consumer|share|streams)\.(min|max)\.(.+)$/.exec(name) ?? [];
   const bounded = `${family}.${rest}`;
   if (bound !== undefined && groupConfigs.has(bounded)) {

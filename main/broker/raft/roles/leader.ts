@@ -171,9 +171,9 @@ export class Leader {
       this.#observers.delete(observerKey(key));
       before.delete(id);
     }
-    for (const gone of before.values()) {
-      this.#fetchedSinceCheck.delete(gone.id);
-      if (gone.endOffset >= 0) this.#observers.set(observerKey(gone), gone);
+    for (const removedVoter of before.values()) {
+      this.#fetchedSinceCheck.delete(removedVoter.id);
+      if (removedVoter.endOffset >= 0) this.#observers.set(observerKey(removedVoter), removedVoter);
     }
     if (this.checkQuorumDeadlineMs === Infinity || this.#otherVoters.size === 0) {
       this.checkQuorumDeadlineMs = this.#nextCheckMs(nowMs);

@@ -57,25 +57,25 @@ export function resolveSaslCredentials(
 
 function loginOf(settings: ExternalSettings, secrets: ConnectionSecrets, sources: CredentialSources): Login {
   const { protocol, mechanism, loginFrom, token } = settings;
-  const { user, password } = givenLogin(settings, secrets, sources);
+  const { user, password } = readConfiguredLogin(settings, secrets, sources);
   const isFixedToken = mechanism === 'OAUTHBEARER' && (token?.url ?? '') === '';
   if (password !== '' && (user !== '' || isFixedToken)) return { user, password };
-  const [what, remedy] = isFixedToken
+  const [requirement, remedy] = isFixedToken
     ? ['a token or a token endpoint', 'enter one of them']
     : ['a user and a password', 'fill in both, or choose PLAINTEXT or SSL'];
-  const where =
+  const sourceNote =
     loginFrom === undefined || loginFrom.from === 'form' ? '' : `; ${describeLoginSource(loginFrom)} has none`;
-  throw new ClusterError('NO_LOGIN', `${protocol} needs ${what}${where}`, remedy);
+  throw new ClusterError('NO_LOGIN', `${protocol} needs ${requirement}${sourceNote}`, remedy);
 }
 
-function givenLogin(
+function readConfiguredLogin(
   { user, loginFrom }: ExternalSettings,
   secrets: ConnectionSecrets,
   sources: CredentialSources,
 ): Login {
   if (loginFrom?.from === 'environment') return { user, password: sources.variable(loginFrom.variable) ?? '' };
   if (loginFrom?.from !== 'file') return { user, password: secrets.password ?? '' };
-  const text = textFrom(loginFrom.path, sources);
+  const text = readTextFile(loginFrom.path, sources);
   const config = readLoginFile(text, loginFrom.path, loginFrom.profile);
   // If the file is not a client configuration, treat its whole content as the password, as in a Docker or Kubernetes
   // secret.
@@ -133,14 +133,14 @@ function awsCredentials(
           sessionToken: sources.variable('AWS_SESSION_TOKEN') ?? null,
         }
       : loginFrom?.from === 'file'
-        ? readAwsProfile(textFrom(loginFrom.path, sources), loginFrom.profile || 'default', loginFrom.path)
+        ? readAwsProfile(readTextFile(loginFrom.path, sources), loginFrom.profile || 'default', loginFrom.path)
         : { accessKeyId: user, secretAccessKey: password ?? '', sessionToken: sessionToken || null };
   if (found.accessKeyId !== '' && found.secretAccessKey !== '') return found;
-  const where = loginFrom?.from === 'environment' ? 'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY' : 'both';
-  throw new ClusterError('NO_LOGIN', 'AWS needs an access key id and its secret', `set ${where}`);
+  const requiredFields = loginFrom?.from === 'environment' ? 'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY' : 'both';
+  throw new ClusterError('NO_LOGIN', 'AWS needs an access key id and its secret', `set ${requiredFields}`);
 }
 
-function textFrom(path: string, sources: CredentialSources): string {
+function readTextFile(path: string, sources: CredentialSources): string {
   try {
     return decodeTextFile(sources.readFile(path));
   } catch (error) {

@@ -23,9 +23,9 @@ import { ClusterClient } from '../../client/cluster-client.ts';
 import { resolveConnectionSettings } from '../connection-settings.ts';
 import { testConnection } from '../connection-test.ts';
 
-const closing: (() => Promise<unknown>)[] = [];
+const cleanups: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
-  for (const close of closing.splice(0)) await close();
+  for (const close of cleanups.splice(0)) await close();
 });
 
 /** Starts a fake broker that validates OAUTHBEARER tokens with the `judge` callback. */
@@ -66,7 +66,7 @@ async function startBroker(judge: (token: string) => string): Promise<string> {
       })),
     ],
   });
-  closing.push(() => server.close());
+  cleanups.push(() => server.close());
   await server.listen();
   return `127.0.0.1:${server.port}`;
 }
@@ -75,17 +75,19 @@ const noFeatures = { supported: [], finalized: [], finalizedEpoch: -1 };
 
 type TokenRequest = { readonly authorization: string | undefined; readonly form: URLSearchParams };
 
-async function startTokens(answer: (asked: TokenRequest) => { status: number; body: unknown }): Promise<string> {
+async function startTokenEndpoint(
+  respond: (tokenRequest: TokenRequest) => { status: number; body: unknown },
+): Promise<string> {
   const server: Server = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
     request.on('end', () => {
       const form = new URLSearchParams(Buffer.concat(chunks).toString());
-      const { status, body } = answer({ authorization: request.headers.authorization, form });
+      const { status, body } = respond({ authorization: request.headers.authorization, form });
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
     });
   });
-  closing.push(() => new Promise((resolve) => server.close(resolve)));
+  cleanups.push(() => new Promise((resolve) => server.close(resolve)));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/token`;
 }
@@ -104,8 +106,8 @@ const settingsFor = (bootstrap: string, changes: Partial<ExternalSettings>): Ext
 
 type FakeSources = { readonly variables?: Record<string, string>; readonly files?: Record<string, string> };
 
-function connection(settings: ExternalSettings, secrets: Partial<ConnectionSecrets>, place: FakeSources = {}) {
-  const { variables = {}, files = {} } = place;
+function connection(settings: ExternalSettings, secrets: Partial<ConnectionSecrets>, fakeSources: FakeSources = {}) {
+  const { variables = {}, files = {} } = fakeSources;
   return resolveConnectionSettings(
     settings,
     { password: null, privateKey: null, ...secrets },
@@ -121,7 +123,7 @@ function connection(settings: ExternalSettings, secrets: Partial<ConnectionSecre
   );
 }
 
-async function loginOf(...given: Parameters<typeof connection>): Promise<string> {
+async function attemptLogin(...given: Parameters<typeof connection>): Promise<string> {
   const { steps, ok } = await testConnection({ runtime: nodeRuntime(), settings: connection(...given) });
   const login = steps.find(({ stage }) => stage === 'sasl');
   expect(ok).toBe(login?.outcome === 'ok');
@@ -130,7 +132,7 @@ async function loginOf(...given: Parameters<typeof connection>): Promise<string>
 
 test('client credentials are exchanged for a token, which is reused across connections', async () => {
   const issued = new Set<string>();
-  const url = await startTokens(({ authorization, form }) => {
+  const url = await startTokenEndpoint(({ authorization, form }) => {
     const login = Buffer.from(authorization?.replace('Basic ', '') ?? '', 'base64').toString();
     if (login !== 'app:s3cret:+/') return { status: 401, body: { error: 'invalid_client' } };
     expect(Object.fromEntries(form)).toEqual({ grant_type: 'client_credentials', scope: 'kafka' });
@@ -143,17 +145,19 @@ test('client credentials are exchanged for a token, which is reused across conne
     return 'app';
   });
   const settings = settingsFor(bootstrap, { user: 'app', token: { url, scope: 'kafka', extensions: { pool: 'p-1' } } });
-  expect(await loginOf(settings, { password: 's3cret:+/' })).toContain('logged in as app with OAUTHBEARER');
+  expect(await attemptLogin(settings, { password: 's3cret:+/' })).toContain('logged in as app with OAUTHBEARER');
   issued.clear();
-  const { credentials, bootstrap: places } = connection(settings, { password: 's3cret:+/' });
+  const { credentials, bootstrap: endpoints } = connection(settings, { password: 's3cret:+/' });
   for (const clientId of ['a', 'b']) {
-    const client = new ClusterClient({ runtime: nodeRuntime(), bootstrap: places, clientId, credentials });
+    const client = new ClusterClient({ runtime: nodeRuntime(), bootstrap: endpoints, clientId, credentials });
     await client.refresh([]);
     expect(client.clusterId).toBe('shop');
     client.close();
   }
   expect(issued.size).toBe(1);
-  expect(await loginOf(settings, { password: 'wrong' })).toMatch(/no token: .* responded with 401, invalid_client/);
+  expect(await attemptLogin(settings, { password: 'wrong' })).toMatch(
+    /no token: .* responded with 401, invalid_client/,
+  );
 });
 
 test('a static token is sent unchanged, and the reason for a rejection is reported', async () => {
@@ -162,8 +166,8 @@ test('a static token is sent unchanged, and the reason for a rejection is report
     return 'me';
   });
   const settings = settingsFor(bootstrap, {});
-  expect(await loginOf(settings, { password: 'my-token' })).toContain('logged in');
-  expect(await loginOf(settings, { password: 'another' })).toContain('invalid_token');
+  expect(await attemptLogin(settings, { password: 'my-token' })).toContain('logged in');
+  expect(await attemptLogin(settings, { password: 'another' })).toContain('invalid_token');
 });
 
 test('an MSK IAM login is signed with AWS keys from the form, the environment or a named profile', async () => {
@@ -174,18 +178,18 @@ test('an MSK IAM login is signed with AWS keys from the form, the environment or
   ]);
   const bootstrap = await startBroker((token) => verifySignature(token, known));
   const settings = settingsFor(bootstrap, { mechanism: 'AWS_MSK_IAM', awsRegion: 'eu-west-1', user: 'AKIDFORM' });
-  expect(await loginOf(settings, { password: 'form/secret' })).toContain('logged in as AKIDFORM');
-  expect(await loginOf(settings, { password: 'form/secret', sessionToken: 'a+b/c==' })).toContain('logged in');
-  expect(await loginOf(settings, { password: 'guessed' })).toContain('the token was rejected');
+  expect(await attemptLogin(settings, { password: 'form/secret' })).toContain('logged in as AKIDFORM');
+  expect(await attemptLogin(settings, { password: 'form/secret', sessionToken: 'a+b/c==' })).toContain('logged in');
+  expect(await attemptLogin(settings, { password: 'guessed' })).toContain('the token was rejected');
   const variables = { AWS_ACCESS_KEY_ID: 'AKIDENV', AWS_SECRET_ACCESS_KEY: 'env+secret', AWS_SESSION_TOKEN: 'now' };
   const fromEnvironment = { ...settings, loginFrom: { from: 'environment', variable: '' } } as const;
-  expect(await loginOf(fromEnvironment, {}, { variables })).toContain('logged in as AKIDENV');
+  expect(await attemptLogin(fromEnvironment, {}, { variables })).toContain('logged in as AKIDENV');
   const credentials = `[default]\naws_access_key_id = X\naws_secret_access_key = Y\n
 [team]\naws_access_key_id = AKIDTEAM\naws_secret_access_key = team=secret\n[cloud]\nrole_arn = arn:aws:iam::1:role/x`;
   const files = { '/home/me/keys': credentials };
   const fromProfile = (profile: string) =>
     ({ ...settings, loginFrom: { from: 'file', path: '/home/me/keys', profile } }) as const;
-  expect(await loginOf(fromProfile('team'), {}, { files })).toContain('logged in as AKIDTEAM');
+  expect(await attemptLogin(fromProfile('team'), {}, { files })).toContain('logged in as AKIDTEAM');
   expect(() => connection(fromProfile('cloud'), {}, { files })).toThrow('it obtains them through role_arn');
   expect(() => connection(fromProfile('nobody'), {}, { files })).toThrow('no profile nobody');
   expect(() => connection({ ...settings, awsRegion: '' }, { password: 'x' })).toThrow('does not contain an AWS region');
@@ -202,9 +206,9 @@ test('a password can come from the environment, a secret file or a client config
       'sasl.jaas.config=x.PlainLoginModule required username="eve" password="from outside";\nsasl.mechanism=PLAIN',
   };
   const environment = { from: 'environment', variable: 'KAFKA_PASSWORD' } as const;
-  expect(await loginOf(from(environment), {}, { variables })).toContain('logged in as eve');
+  expect(await attemptLogin(from(environment), {}, { variables })).toContain('logged in as eve');
   for (const path of Object.keys(files)) {
-    expect(await loginOf(from({ from: 'file', path, profile: '' }), {}, { files })).toContain('logged in as eve');
+    expect(await attemptLogin(from({ from: 'file', path, profile: '' }), {}, { files })).toContain('logged in as eve');
   }
   expect(() => connection(from(environment), {})).toThrow('$KAFKA_PASSWORD has none');
   expect(() => connection(from({ from: 'file', path: '/nowhere', profile: '' }), {})).toThrow('/nowhere can');
@@ -234,12 +238,12 @@ function verifySignature(token: string, secrets: ReadonlyMap<string, string>): s
 }
 
 test('the client secret is redacted from a token endpoint’s error message', async () => {
-  const url = await startTokens(({ authorization }) => ({
+  const url = await startTokenEndpoint(({ authorization }) => ({
     status: 401,
     body: { error: 'invalid_client', error_description: `a+b/c= a%2Bb%2Fc%3D ${authorization}` },
   }));
   const settings = settingsFor(await startBroker(String), { user: 'app', token: { url, scope: '', extensions: {} } });
-  expect(await loginOf(settings, { password: 'a+b/c=' })).toMatch(
+  expect(await attemptLogin(settings, { password: 'a+b/c=' })).toMatch(
     /invalid_client: \[hidden\] \[hidden\] Basic \[hidden\]$/,
   );
 });

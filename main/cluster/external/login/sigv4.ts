@@ -46,7 +46,7 @@ export function presignAwsUrl({
     ...(credentials.sessionToken === null ? [] : [['X-Amz-Security-Token', credentials.sessionToken]]),
     ['X-Amz-SignedHeaders', 'host'],
   ]
-    .map(([name = '', value = '']) => `${encoded(name)}=${encoded(value)}`)
+    .map(([name = '', value = '']) => `${percentEncode(name)}=${percentEncode(value)}`)
     .sort()
     .join('&');
   const request = ['GET', url.pathname, query, `host:${url.host}`, '', 'host', payloadHash ?? sha256('')].join('\n');
@@ -59,7 +59,7 @@ export function presignAwsUrl({
 }
 
 /** Percent-encodes everything except letters, digits and `-._~` (RFC 3986). */
-const encoded = (text: string): string =>
+const percentEncode = (text: string): string =>
   encodeURIComponent(text).replaceAll(/[!'()*]/g, (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`);
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');

@@ -111,7 +111,12 @@ export class OAuthTokenProvider {
       const advice = isUntrusted ? ' (add its CA to NODE_EXTRA_CA_CERTS)' : '';
       throw this.#fail('transient', error.message + advice, transientBackoffMs);
     });
-    const { access_token: value, expires_in: seconds, error, error_description: description } = objectOf(response.body);
+    const {
+      access_token: value,
+      expires_in: seconds,
+      error,
+      error_description: description,
+    } = parseJsonObject(response.body);
     if (response.status === 200 && typeof value === 'string' && value !== '') {
       const lifetimeMs = (Number(seconds) > 0 ? Number(seconds) : defaultLifetimeSeconds) * 1000;
       this.#cached = { value, lifetimeMs, issuedWallMs, issuedMonotonicMs };
@@ -171,7 +176,8 @@ export class OAuthTokenProvider {
       bytesMax: responseBytesMax,
       headers: { authorization, 'content-type': 'application/x-www-form-urlencoded', accept: 'application/json' },
     });
-    if (response.status === 200 && 'access_token' in objectOf(response.body)) this.#acceptedHeader = authorization;
+    if (response.status === 200 && 'access_token' in parseJsonObject(response.body))
+      this.#acceptedHeader = authorization;
     return response;
   }
 }
@@ -179,14 +185,14 @@ export class OAuthTokenProvider {
 /** Whether the endpoint rejected the request itself (RFC 6749, 5.2), as opposed to being down or overloaded. */
 function isRefusal({ status, body }: HttpResponse): boolean {
   const isClientError = status >= 400 && status < 500 && status !== 408 && status !== 429;
-  return isClientError && objectOf(body)['error'] !== 'temporarily_unavailable';
+  return isClientError && parseJsonObject(body)['error'] !== 'temporarily_unavailable';
 }
 
 const formEncode = (text: string): string => new URLSearchParams([['', text]]).toString().slice(1);
 const basicHeader = (id: string, secret: string): string =>
   `Basic ${Buffer.from(`${id}:${secret}`).toString('base64')}`;
 
-function objectOf(text: string): Readonly<Record<string, unknown>> {
+function parseJsonObject(text: string): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};

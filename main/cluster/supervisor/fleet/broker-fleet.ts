@@ -31,7 +31,7 @@ const timeoutMs = 10_000;
  * How long to wait for a stopped broker to be fenced. A killed broker is fenced when its session expires, which takes 9
  * s with Kafka's defaults.
  */
-const fencedWithinMs = 20_000;
+const fencingTimeoutMs = 20_000;
 
 /** The replica movement for a joining or leaving broker. Only one broker is added or removed at a time. */
 type Move = { readonly brokerId: number; readonly isLeaving: boolean; isCancelled: boolean };
@@ -188,15 +188,15 @@ export class BrokerFleet {
   async #stopAndUnregister(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
     if (wasAlive) await this.#supervisor.stop(brokerId);
-    let isGone = false;
+    let isUnregistered = false;
     try {
       await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: false });
       if (await this.#replicaMover.hasReplicas(brokerId)) return false;
       await this.#unregister(brokerId);
-      isGone = true;
+      isUnregistered = true;
       return true;
     } finally {
-      if (!isGone && wasAlive) {
+      if (!isUnregistered && wasAlive) {
         const serving = this.#supervisor.start(brokerId);
         this.#options.onProcessChange();
         await serving;
@@ -216,17 +216,17 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits up to `fencedWithinMs` for the broker to be fenced, or to be unregistered if `includeFencedBrokers` is true.
+   * Waits up to `fencingTimeoutMs` for the broker to be fenced, or to be unregistered if `includeFencedBrokers` is true.
    *
    * Metadata records are applied in order, so the broker that answers DescribeCluster has by then also seen all earlier
    * replica assignments.
    */
   #waitUntilUnlisted(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
-    const isGone = async (): Promise<boolean> => {
+    const isUnlisted = async (): Promise<boolean> => {
       const { brokers } = await this.#client.sendToAny(describeClusterApi, { endpointType: 1, ...which });
       return !brokers.some((each) => each.brokerId === brokerId);
     };
-    return pollUntil(this.#options.runtime.clock, isGone, fencedWithinMs);
+    return pollUntil(this.#options.runtime.clock, isUnlisted, fencingTimeoutMs);
   }
 
   #requireRemovable(brokerId: number): void {

@@ -13,7 +13,7 @@ const brokers = (...ids: number[]) => ids.map((id) => ({ id, rack: null }));
  * Starts five brokers and stops broker 5, so that any reassignment to broker 5 stays in progress until that broker
  * restarts.
  */
-async function started(...placed: number[][]) {
+async function startCluster(...placed: number[][]) {
   const cluster = new SimulatedCluster(1, 5);
   await cluster.startAll();
   const assignments = placed.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
@@ -45,21 +45,21 @@ async function started(...placed: number[][]) {
 }
 
 test('emptying the destination broker of an ongoing reassignment keeps the original replication factor', async () => {
-  const { handover, watch, settle, move, replicas } = await started([1, 2]);
+  const { handover, watch, settle, move, replicas } = await startCluster([1, 2]);
   await move([1, 5]);
   await settle(handover.drain(5, brokers(1, 2, 3, 4), watch));
   expect(await replicas()).toEqual([[1, 2]]);
 });
 
 test('emptying a broker redirects its incoming replica to another broker', async () => {
-  const { handover, watch, settle, move, replicas } = await started([1, 2]);
+  const { handover, watch, settle, move, replicas } = await startCluster([1, 2]);
   await move([1, 2, 5]);
   await settle(handover.drain(5, brokers(1, 2, 3, 4), watch));
   expect(await replicas()).toEqual([[1, 2, 3]]);
 });
 
 test('emptying a broker waits for a user’s reassignment that already moves a replica off it', async () => {
-  const { cluster, handover, watch, settle, move, replicas } = await started([1, 4]);
+  const { cluster, handover, watch, settle, move, replicas } = await startCluster([1, 4]);
   await move([1, 5]);
   const emptied = handover.drain(4, brokers(1, 2, 3, 5), watch);
   expect(await replicas()).toEqual([[1, 4, 5]]);
@@ -69,7 +69,7 @@ test('emptying a broker waits for a user’s reassignment that already moves a r
 });
 
 test('cancelling a broker removal reverts the removal’s reassignments, but not those started by the user', async () => {
-  const { handover, watch, user, settle, move, replicas } = await started([1, 4], [1, 4]);
+  const { handover, watch, user, settle, move, replicas } = await startCluster([1, 4], [1, 4]);
   await move([1, 5]);
   const emptied = handover.drain(4, brokers(1, 5), watch);
   expect(await replicas()).toEqual([
@@ -85,7 +85,7 @@ test('cancelling a broker removal reverts the removal’s reassignments, but not
 });
 
 test('emptying a broker waits until the metadata reflects a finished reassignment', async () => {
-  const { cluster, client, handover, watch, settle, replicas } = await started([1, 4]);
+  const { cluster, client, handover, watch, settle, replicas } = await startCluster([1, 4]);
   const emptied = handover.drain(4, brokers(1, 5), watch);
   await cluster.world.runFor(1000);
   const old = await settle(client.metadata(5000));
@@ -96,7 +96,7 @@ test('emptying a broker waits until the metadata reflects a finished reassignmen
 });
 
 test('a plan based on stale metadata does not change the replication factor', async () => {
-  const { client, handover, watch, settle, move, replicas } = await started([1, 2, 4]);
+  const { client, handover, watch, settle, move, replicas } = await startCluster([1, 2, 4]);
   const old = await settle(client.metadata(5000));
   await move([1, 4]);
   vi.spyOn(client, 'metadata').mockResolvedValueOnce(old);
@@ -105,7 +105,7 @@ test('a plan based on stale metadata does not change the replication factor', as
 });
 
 test('a joining broker receives no replicas of partitions that are being reassigned', async () => {
-  const { cluster, handover, watch, settle, move, replicas } = await started([1, 2], [1, 2], [1, 2], [1, 2]);
+  const { cluster, handover, watch, settle, move, replicas } = await startCluster([1, 2], [1, 2], [1, 2], [1, 2]);
   for (const partition of [0, 1, 2, 3]) await move([1, 5], partition);
   const filled = handover.rebalanceOnto({ id: 4, rack: null }, brokers(1, 2, 5), watch);
   await cluster.start(5);

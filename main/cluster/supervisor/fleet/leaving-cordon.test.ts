@@ -13,7 +13,7 @@ const id = 2;
  * Starts a simulated cluster. Each call of the returned `begin` imitates an app restart: it creates a new
  * `BrokerCordonManager` with the same saved state.
  */
-async function started() {
+async function startCluster() {
   const cluster = new SimulatedCluster(1, 3, { 'log.dirs': '/data,/data-b' });
   await cluster.startAll();
   const runtime = cluster.world.runtimeFor(200);
@@ -41,7 +41,7 @@ async function started() {
 }
 
 test('lifting a cordon restores the user’s cordoned.log.dirs value, even after an app crash', async () => {
-  const { begin, settle, give, given } = await started();
+  const { begin, settle, give, given } = await startCluster();
   await give('/data-b');
   await settle(begin().cordon(id));
   expect(await given()).toBe('*');
@@ -59,7 +59,7 @@ test('lifting a cordon restores the user’s cordoned.log.dirs value, even after
 });
 
 test('lifting a cordon does not overwrite a cordoned.log.dirs value that the user set in the meantime', async () => {
-  const { begin, settle, give, given } = await started();
+  const { begin, settle, give, given } = await startCluster();
   const cordon = begin();
   await settle(cordon.cordon(id));
   await give('/data');

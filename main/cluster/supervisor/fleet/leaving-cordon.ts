@@ -20,7 +20,7 @@ export type SavedCordonSettingsStore = {
 };
 
 const setting = 'cordoned.log.dirs';
-const all = '*';
+const allDirectories = '*';
 
 export class BrokerCordonManager {
   readonly #client: ClusterClient;
@@ -45,8 +45,11 @@ export class BrokerCordonManager {
       const before = (await this.#fetchDynamicBrokerConfigs(brokerId)).get(setting) ?? null;
       this.#store.write({ ...record, [brokerId]: before });
     }
-    await alterBrokerConfig(this.#client, brokerId, { name: setting, value: all });
-    await pollUntil(this.#clock, async () => (await this.#fetchDynamicBrokerConfigs(brokerId)).get(setting) === all);
+    await alterBrokerConfig(this.#client, brokerId, { name: setting, value: allDirectories });
+    await pollUntil(
+      this.#clock,
+      async () => (await this.#fetchDynamicBrokerConfigs(brokerId)).get(setting) === allDirectories,
+    );
   }
 
   /**
@@ -56,8 +59,9 @@ export class BrokerCordonManager {
   async uncordon(brokerId: number): Promise<void> {
     const before = this.#store.read()[brokerId];
     if (before === undefined) return;
-    const isOurs = (await this.#fetchDynamicBrokerConfigs(brokerId)).get(setting) === all;
-    if (isOurs && before !== all) await alterBrokerConfig(this.#client, brokerId, { name: setting, value: before });
+    const isStillCordoned = (await this.#fetchDynamicBrokerConfigs(brokerId)).get(setting) === allDirectories;
+    if (isStillCordoned && before !== allDirectories)
+      await alterBrokerConfig(this.#client, brokerId, { name: setting, value: before });
     this.discardSavedSetting(brokerId);
   }
 
@@ -86,9 +90,9 @@ export class BrokerCordonManager {
       { resourceType: configResourceType.broker, resourceName: String(brokerId), configurationKeys: null },
     ];
     const response = await this.#client.send(brokerId, describeConfigsApi, { resources, includeSynonyms: true });
-    const own = requireOkResult(response.results)
+    const brokerConfigs = requireOkResult(response.results)
       .configs.map(toConfigView)
       .filter(({ source }) => source === 'broker');
-    return new Map(own.map(({ name, value }) => [name, value]));
+    return new Map(brokerConfigs.map(({ name, value }) => [name, value]));
   }
 }

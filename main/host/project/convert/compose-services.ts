@@ -51,7 +51,7 @@ export function readComposeServices(
   const prefix = 'services' in root ? ['services'] : [];
   const services = 'services' in root ? asMapping(root['services']) : root;
   return Object.keys(services).map((name) => {
-    const fields = withExtended(services, name, new Set());
+    const fields = resolveExtends(services, name, new Set());
     const skipAt = (...path: YamlPath) => skipAtLine(document.lineOf([...prefix, name, ...path]));
     const image = substitute(scalarToText(fields['image']) ?? '')
       .replaceAll(/\$\{[^}]*\}/g, '')
@@ -74,11 +74,11 @@ export function isComposeFile(value: unknown): boolean {
 }
 
 /** Returns a service's definition, merged with the base service named in `extends` if that is in the same file. */
-function withExtended(services: YamlMapping, name: string, seen: ReadonlySet<string>): YamlMapping {
+function resolveExtends(services: YamlMapping, name: string, seen: ReadonlySet<string>): YamlMapping {
   const { extends: extended, ...own } = asMapping(services[name]);
   const base = scalarToText(extended) ?? scalarToText(asMapping(extended)['service']);
   if (base === undefined || seen.has(base) || 'file' in asMapping(extended)) return asMapping(services[name]);
-  const inherited = withExtended(services, base, new Set([...seen, name]));
+  const inherited = resolveExtends(services, base, new Set([...seen, name]));
   const entries = [inherited, own].flatMap(({ environment }) => environmentEntries(environment));
   return { ...inherited, ...own, environment: Object.fromEntries(entries.map(({ name: key, raw }) => [key, raw])) };
 }

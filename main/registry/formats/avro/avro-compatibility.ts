@@ -52,16 +52,16 @@ class Comparison {
     if (writer.kind === 'union') return this.#compareWriterUnion(reader, writer.branches, path);
     if (reader.kind === 'union') {
       const fits = reader.branches.some((branch) => this.compare(branch, writer, path).length === 0);
-      return fits ? [] : [missingBranch(writer, path)];
+      return fits ? [] : [missingBranchIncompatibility(writer, path)];
     }
     if (reader.kind === 'record' && writer.kind === 'record') {
-      return [...differentName(reader, writer, path), ...this.#compareFields(reader, writer, path)];
+      return [...checkName(reader, writer, path), ...this.#compareFields(reader, writer, path)];
     }
     if (reader.kind === 'enum' && writer.kind === 'enum') {
-      return [...differentName(reader, writer, path), ...missingSymbols(reader, writer, path)];
+      return [...checkName(reader, writer, path), ...checkSymbols(reader, writer, path)];
     }
     if (reader.kind === 'fixed' && writer.kind === 'fixed') {
-      return [...differentName(reader, writer, path), ...differentSize(reader, writer, path)];
+      return [...checkName(reader, writer, path), ...checkSize(reader, writer, path)];
     }
     if (reader.kind === 'array' && writer.kind === 'array') {
       return this.compare(reader.items, writer.items, [...path, 'items']);
@@ -80,14 +80,14 @@ class Comparison {
       const found = this.compare(reader, branch, [...path, index]);
       return found.length === 0 || reader.kind !== 'union'
         ? found
-        : [missingBranch(resolveType(branch), [...path, index])];
+        : [missingBranchIncompatibility(resolveType(branch), [...path, index])];
     });
   }
 
   #compareFields(reader: AvroRecordType, writer: AvroRecordType, path: Path): readonly Incompatibility[] {
     return reader.fields.flatMap((field, index) => {
       const [written, another] = matchingWriterFields(writer, field);
-      if (another !== undefined) return [severalFields(field, [...path, 'fields', index])];
+      if (another !== undefined) return [ambiguousFieldIncompatibility(field, [...path, 'fields', index])];
       if (written !== undefined) return this.compare(field.type, written.type, [...path, 'fields', index, 'type']);
       if (field.default !== undefined) return [];
       const message = `field "${field.name}" has no default, and older data does not have it`;
@@ -104,7 +104,7 @@ function matchingWriterFields(writer: AvroRecordType, field: AvroField): readonl
   return [field.name, ...field.aliases].flatMap((name) => writer.fields.find((each) => each.name === name) ?? []);
 }
 
-function severalFields({ name, aliases }: AvroField, path: Path): Incompatibility {
+function ambiguousFieldIncompatibility({ name, aliases }: AvroField, path: Path): Incompatibility {
   const message = `field "${name}" matches several written fields by name or alias: ${aliases.join(', ')}`;
   return { type: 'NAME_MISMATCH', path: pathText(path), message };
 }
@@ -113,27 +113,27 @@ function severalFields({ name, aliases }: AvroField, path: Path): Incompatibilit
  * Reports a mismatch unless the writer type's name matches the reader type's name or one of its aliases. The name
  * comparison ignores namespaces, but an alias must match the full name.
  */
-function differentName(reader: NamedAvroType, writer: NamedAvroType, path: Path): readonly Incompatibility[] {
+function checkName(reader: NamedAvroType, writer: NamedAvroType, path: Path): readonly Incompatibility[] {
   if (reader.name.name === writer.name.name) return [];
   if (reader.aliases.some((alias) => fullName(alias) === fullName(writer.name))) return [];
   const message = `${fullName(writer.name)} was written, and ${fullName(reader.name)} does not have that name as an alias`;
   return [{ type: 'NAME_MISMATCH', path: pathText([...path, 'name']), message }];
 }
 
-function missingSymbols(reader: AvroEnumType, writer: AvroEnumType, path: Path): readonly Incompatibility[] {
+function checkSymbols(reader: AvroEnumType, writer: AvroEnumType, path: Path): readonly Incompatibility[] {
   const missing = writer.symbols.filter((symbol) => !reader.symbols.includes(symbol));
   if (missing.length === 0 || reader.default !== null) return [];
   const message = `enum ${fullName(reader.name)} has no default and lacks ${missing.join(', ')}`;
   return [{ type: 'MISSING_ENUM_SYMBOLS', path: pathText([...path, 'symbols']), message }];
 }
 
-function differentSize(reader: AvroFixedType, writer: AvroFixedType, path: Path): readonly Incompatibility[] {
+function checkSize(reader: AvroFixedType, writer: AvroFixedType, path: Path): readonly Incompatibility[] {
   if (reader.size === writer.size) return [];
   const message = `${fullName(reader.name)} has ${reader.size} bytes instead of ${writer.size}`;
   return [{ type: 'FIXED_SIZE_MISMATCH', path: pathText([...path, 'size']), message }];
 }
 
-function missingBranch(writer: Type, path: Path): Incompatibility {
+function missingBranchIncompatibility(writer: Type, path: Path): Incompatibility {
   return {
     type: 'MISSING_UNION_BRANCH',
     path: pathText(path),

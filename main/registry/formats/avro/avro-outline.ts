@@ -12,9 +12,9 @@ import {
 } from '../../../serde/schemas/avro/avro-types.ts';
 
 export function buildAvroOutline(root: AvroType): readonly FlattenedSchemaEntry[] {
-  const own = resolveType(root);
-  const parts = mergeFlattenedSchemaEntries(fieldsOf(own, '', new TypeExpansionLimiter()));
-  return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];
+  const resolved = resolveType(root);
+  const parts = mergeFlattenedSchemaEntries(fieldsOf(resolved, '', new TypeExpansionLimiter()));
+  return resolved.kind === 'record' ? parts : [outlineEntry('the schema', resolved, null), ...parts];
 }
 
 function fieldsOf(
@@ -22,18 +22,18 @@ function fieldsOf(
   path: string,
   walk: TypeExpansionLimiter<NamedAvroType>,
 ): readonly FlattenedSchemaEntry[] {
-  const own = resolveType(type);
+  const resolved = resolveType(type);
   const below = (name: string): string => (path === '' ? name : `${path}.${name}`);
-  switch (own.kind) {
+  switch (resolved.kind) {
     case 'array':
     case 'map':
-      return fieldsOf(own.items, path, walk);
+      return fieldsOf(resolved.items, path, walk);
     case 'union':
-      return own.branches.flatMap((branch) => fieldsOf(branch, path, walk));
+      return resolved.branches.flatMap((branch) => fieldsOf(branch, path, walk));
     case 'record':
-      return walk.expand(own, () =>
-        own.fields.flatMap((field) => [
-          part(below(field.name), field.type, field),
+      return walk.expand(resolved, () =>
+        resolved.fields.flatMap((field) => [
+          outlineEntry(below(field.name), field.type, field),
           ...fieldsOf(field.type, below(field.name), walk),
         ]),
       );
@@ -42,28 +42,28 @@ function fieldsOf(
   }
 }
 
-function part(name: string, type: AvroType, field: AvroField | null): FlattenedSchemaEntry {
+function outlineEntry(name: string, type: AvroType, field: AvroField | null): FlattenedSchemaEntry {
   const fallback = field?.default === undefined ? '' : `, default ${printJson(field.default)}`;
   return { key: name, name, text: `${typeText(type)}${fallback}`, unit: unitOf(type) };
 }
 
 function typeText(type: AvroType): string {
-  const own = resolveType(type);
-  switch (own.kind) {
+  const resolved = resolveType(type);
+  switch (resolved.kind) {
     case 'union':
-      return own.branches.map(typeText).join(' or ');
+      return resolved.branches.map(typeText).join(' or ');
     case 'array':
-      return `list of ${typeText(own.items)}`;
+      return `list of ${typeText(resolved.items)}`;
     case 'map':
-      return `map of ${typeText(own.items)}`;
+      return `map of ${typeText(resolved.items)}`;
     case 'record':
-      return `record ${fullName(own.name)}`;
+      return `record ${fullName(resolved.name)}`;
     case 'enum':
-      return `enum ${fullName(own.name)} (${own.symbols.join(', ')})`;
+      return `enum ${fullName(resolved.name)} (${resolved.symbols.join(', ')})`;
     case 'fixed':
-      return logicalText(own.properties) ?? `${own.size} bytes`;
+      return logicalText(resolved.properties) ?? `${resolved.size} bytes`;
     default:
-      return logicalText(own.properties) ?? own.kind;
+      return logicalText(resolved.properties) ?? resolved.kind;
   }
 }
 
@@ -74,11 +74,11 @@ function logicalText(properties: AvroProperties): string | null {
 }
 
 function unitOf(type: AvroType): string | null {
-  const own = resolveType(type);
-  if (own.kind === 'union') return own.branches.map(unitOf).find((unit) => unit !== null) ?? null;
-  if (!('properties' in own)) return null;
-  const logical = own.properties.get('logicalType');
-  if (logical === 'decimal') return `scale ${numberOf(own.properties, 'scale')}`;
+  const resolved = resolveType(type);
+  if (resolved.kind === 'union') return resolved.branches.map(unitOf).find((unit) => unit !== null) ?? null;
+  if (!('properties' in resolved)) return null;
+  const logical = resolved.properties.get('logicalType');
+  if (logical === 'decimal') return `scale ${numberOf(resolved.properties, 'scale')}`;
   return typeof logical === 'string' ? (/(?:millis|micros|nanos)$/.exec(logical)?.[0] ?? null) : null;
 }
 

@@ -105,7 +105,7 @@ class Printer {
     if (field.default !== undefined) {
       entries.push([
         'default',
-        javaNumbers(this.#isNormalized ? typedDefault(field.type, field.default) : field.default),
+        normalizeJavaNumbers(this.#isNormalized ? typedDefault(field.type, field.default) : field.default),
       ]);
     }
     if (field.order !== 'ascending') entries.push(['order', field.order]);
@@ -116,7 +116,7 @@ class Printer {
   }
 
   #properties(properties: AvroProperties): Entries {
-    const entries = [...properties].map(([key, value]): Entries[number] => [key, javaNumbers(value)]);
+    const entries = [...properties].map(([key, value]): Entries[number] => [key, normalizeJavaNumbers(value)]);
     if (!this.#isNormalized) return entries;
     const rank = (key: string): number => {
       const position = ['logicalType', 'precision', 'scale'].indexOf(key);
@@ -137,14 +137,14 @@ function shortName(name: AvroName, space: string): string {
 
 /** When Java normalizes a schema, it prints the default of a float or double field as a floating-point number. */
 function typedDefault(type: AvroType, value: Json): Json {
-  const own = type.kind === 'union' ? type.branches[0] : type;
-  const isFloating = own?.kind === 'double' || own?.kind === 'float';
+  const defaultType = type.kind === 'union' ? type.branches[0] : type;
+  const isFloating = defaultType?.kind === 'double' || defaultType?.kind === 'float';
   return isFloating && value instanceof JsonNumber ? new JsonNumber(formatJavaDouble(Number(value.text))) : value;
 }
 
-function javaNumbers(value: Json): Json {
+function normalizeJavaNumbers(value: Json): Json {
   if (value instanceof JsonNumber) return normalizeAsJavaDouble(value);
   if (value instanceof Map)
-    return new Map([...(value as ReadonlyMap<string, Json>)].map(([k, v]) => [k, javaNumbers(v)]));
-  return Array.isArray(value) ? (value as readonly Json[]).map(javaNumbers) : value;
+    return new Map([...(value as ReadonlyMap<string, Json>)].map(([k, v]) => [k, normalizeJavaNumbers(v)]));
+  return Array.isArray(value) ? (value as readonly Json[]).map(normalizeJavaNumbers) : value;
 }

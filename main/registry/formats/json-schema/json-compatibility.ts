@@ -62,9 +62,9 @@ class CompatibilityMemo {
   /** The (old, new) subschema pairs for which no incompatibility has been found so far. */
   #assumedCompatible: (readonly [was: Subschema, is: Subschema])[] = [];
 
-  isCompatible(was: Subschema, is: Subschema): boolean {
-    const [old, next] = [was.node(), is.node()];
-    if (addPair(this.#known, old, next)) this.#assumedCompatible.push([was, is]);
+  isCompatible(oldSchema: Subschema, newSchema: Subschema): boolean {
+    const [old, next] = [oldSchema.node(), newSchema.node()];
+    if (addPair(this.#known, old, next)) this.#assumedCompatible.push([oldSchema, newSchema]);
     return this.#incompatiblePairs.get(old)?.has(next) !== true;
   }
 
@@ -74,16 +74,16 @@ class CompatibilityMemo {
    */
   settle(): boolean {
     let hasChanged = false;
-    for (let wasRefused = true; wasRefused; hasChanged ||= wasRefused) {
-      wasRefused = false;
+    for (let needsRecheck = true; needsRecheck; hasChanged ||= needsRecheck) {
+      needsRecheck = false;
       const open = this.#assumedCompatible;
       this.#assumedCompatible = [];
-      for (const [was, is] of open) {
-        const isFitting = new Comparison(this, 'decide').compare(was, is, []).length === 0;
-        if (isFitting) this.#assumedCompatible.push([was, is]);
-        else wasRefused = addPair(this.#incompatiblePairs, was.node(), is.node());
+      for (const [oldSchema, newSchema] of open) {
+        const isFitting = new Comparison(this, 'decide').compare(oldSchema, newSchema, []).length === 0;
+        if (isFitting) this.#assumedCompatible.push([oldSchema, newSchema]);
+        else needsRecheck = addPair(this.#incompatiblePairs, oldSchema.node(), newSchema.node());
       }
-      wasRefused ||= this.#assumedCompatible.length > open.length;
+      needsRecheck ||= this.#assumedCompatible.length > open.length;
     }
     return hasChanged;
   }
@@ -111,20 +111,20 @@ class Comparison {
     this.#task = task;
   }
 
-  /** Returns the incompatibilities between the writer's schema (`was`) and the reader's schema (`is`). */
-  compare(was: Subschema, is: Subschema, path: SchemaPath): Incompatibilities {
+  /** Returns the incompatibilities between the writer's schema (`oldSchema`) and the reader's schema (`newSchema`). */
+  compare(oldSchema: Subschema, newSchema: Subschema, path: SchemaPath): Incompatibilities {
     if (this.#task === 'decide' && this.#compared.size > 0) {
-      return this.#isCompatible(was, is)
+      return this.#isCompatible(oldSchema, newSchema)
         ? []
         : [createIncompatibility('DOES_NOT_FIT', path, 'a subschema is incompatible')];
     }
-    const [old, next] = [was.node(), is.node()];
+    const [old, next] = [oldSchema.node(), newSchema.node()];
     if (!addPair(this.#compared, old, next)) return [];
-    return this.#compareNodes(old, next, path, was.isConnectBytes && is.isConnectBytes);
+    return this.#compareNodes(old, next, path, oldSchema.isConnectBytes && newSchema.isConnectBytes);
   }
 
-  #isCompatible(was: Subschema, is: Subschema): boolean {
-    return this.#memo.isCompatible(was, is);
+  #isCompatible(oldSchema: Subschema, newSchema: Subschema): boolean {
+    return this.#memo.isCompatible(oldSchema, newSchema);
   }
 
   #compareNodes(old: SchemaNode, next: SchemaNode, path: SchemaPath, areBytes: boolean): Incompatibilities {
@@ -163,7 +163,7 @@ class Comparison {
    */
   #matchesPartOfNew(old: SchemaNode, next: SchemaCombinatorNode): boolean {
     const isChoice = next.criterion !== 'allOf' || next.parts.length === 1;
-    return isChoice && next.parts.some((part) => this.#isCompatible(wrapped(old), part));
+    return isChoice && next.parts.some((part) => this.#isCompatible(toSubschema(old), part));
   }
 
   /**
@@ -172,23 +172,23 @@ class Comparison {
    */
   #matchesPartOfOld(old: SchemaCombinatorNode, next: SchemaNode): boolean {
     const wasConjunction = old.criterion === 'allOf' || old.parts.length === 1;
-    return wasConjunction && old.parts.some((part) => this.#isCompatible(part, wrapped(next)));
+    return wasConjunction && old.parts.some((part) => this.#isCompatible(part, toSubschema(next)));
   }
 
   #compareCombinators(old: SchemaCombinatorNode, next: SchemaCombinatorNode, path: SchemaPath): Incompatibilities {
-    const [was, is] = [distinct(old.parts), distinct(next.parts)];
+    const [oldParts, newParts] = [distinct(old.parts), distinct(next.parts)];
     if (!isLooserCriterion(old, next)) {
       return [createIncompatibility('COMBINED_TYPE_CHANGED', path, `${old.criterion} became ${next.criterion}`)];
     }
-    const matched = maximumBipartiteMatchingSize(was, is, (one, other) => this.#isCompatible(one, other));
+    const matched = maximumBipartiteMatchingSize(oldParts, newParts, (one, other) => this.#isCompatible(one, other));
     return [
-      ...(was.length < is.length && next.criterion === 'allOf'
+      ...(oldParts.length < newParts.length && next.criterion === 'allOf'
         ? [createIncompatibility('PRODUCT_TYPE_EXTENDED', path, 'allOf requires more than before')]
         : []),
-      ...(was.length > is.length && old.criterion !== 'allOf'
+      ...(oldParts.length > newParts.length && old.criterion !== 'allOf'
         ? [createIncompatibility('SUM_TYPE_NARROWED', path, `${old.criterion} has fewer choices than before`)]
         : []),
-      ...(matched < Math.min(was.length, is.length)
+      ...(matched < Math.min(oldParts.length, newParts.length)
         ? [
             createIncompatibility(
               'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
@@ -203,7 +203,7 @@ class Comparison {
   #compareObjects(old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const names = new Set([...old.properties.keys(), ...next.properties.keys()]);
     return [
-      ...[...names].flatMap((name) => newlyRequired(name, old, next, path)),
+      ...[...names].flatMap((name) => checkNewlyRequired(name, old, next, path)),
       ...[...names].flatMap((name) => this.#compareProperty(name, old, next, [...path, 'properties', name])),
       ...this.#compareDependencies(old, next, [...path, 'dependencies']),
       ...this.#compareAdditional(old.rest, next.rest, [...path, 'additionalProperties'], 'ADDITIONAL_PROPERTIES'),
@@ -212,25 +212,27 @@ class Comparison {
   }
 
   #compareProperty(name: string, old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
-    const [was, is] = [old.properties.get(name), next.properties.get(name)];
-    if (was !== undefined && is !== undefined) return this.compare(was, is, path);
-    if (was !== undefined) return this.#checkRemovedProperty(name, was, next, path);
-    return is === undefined ? [] : this.#checkAddedProperty(name, old, is, next.required.has(name), path);
+    const [oldProperty, newProperty] = [old.properties.get(name), next.properties.get(name)];
+    if (oldProperty !== undefined && newProperty !== undefined) return this.compare(oldProperty, newProperty, path);
+    if (oldProperty !== undefined) return this.#checkRemovedProperty(name, oldProperty, next, path);
+    return newProperty === undefined
+      ? []
+      : this.#checkAddedProperty(name, old, newProperty, next.required.has(name), path);
   }
 
   /**
    * Checks a property that the new schema removed. Old data may still contain it, so the new schema must accept it as
    * an additional property.
    */
-  #checkRemovedProperty(name: string, was: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
+  #checkRemovedProperty(name: string, oldProperty: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const others = undeclaredPropertyConstraint(next, name);
     if (others === 'anything') return [];
     if (others === 'nothing') {
-      if (was.node().kind === 'never') return [];
+      if (oldProperty.node().kind === 'never') return [];
       const message = `property "${name}" was removed, and additional properties are not allowed`;
       return [createIncompatibility('PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL', path, message)];
     }
-    const found = this.compare(was, others, path);
+    const found = this.compare(oldProperty, others, path);
     if (found.length === 0) return [];
     const message = `property "${name}" was removed and does not match the schema for additional properties`;
     return [
@@ -245,14 +247,14 @@ class Comparison {
   #checkAddedProperty(
     name: string,
     old: ObjectNode,
-    is: Subschema,
+    newProperty: Subschema,
     isRequired: boolean,
     path: SchemaPath,
   ): Incompatibilities {
     const others = undeclaredPropertyConstraint(old, name);
-    const missing = isRequired && !is.hasDefault;
+    const missing = isRequired && !newProperty.hasDefault;
     if (others === 'anything') {
-      if (is.node().kind === 'any') return [];
+      if (newProperty.node().kind === 'any') return [];
       const kind = missing ? 'REQUIRED_PROPERTY' : isRequired ? 'REQUIRED_PROPERTY_WITH_DEFAULT' : 'OPTIONAL_PROPERTY';
       const hint = 'older data may hold it with any value, since other properties were allowed';
       const advice = 'Begin with "additionalProperties": false, or set the compatibility policy to LENIENT';
@@ -264,7 +266,7 @@ class Comparison {
         ),
       ];
     }
-    const found = others === 'nothing' ? [] : this.compare(others, is, path);
+    const found = others === 'nothing' ? [] : this.compare(others, newProperty, path);
     const message = `property "${name}" was added and is stricter than the previous schema for additional properties`;
     return [
       ...found,
@@ -284,13 +286,13 @@ class Comparison {
   }
 
   #compareDependencies(old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
-    return [...next.dependencies].flatMap(([name, is]) => {
-      const [was, at] = [old.dependencies.get(name), [...path, name]];
+    return [...next.dependencies].flatMap(([name, newDependency]) => {
+      const [oldDependency, at] = [old.dependencies.get(name), [...path, name]];
       const added = (kind: string) => [createIncompatibility(kind, at, `a dependency for "${name}" was added`)];
-      if (!('node' in is)) {
-        if (was === undefined || 'node' in was) return added('DEPENDENCY_ARRAY_ADDED');
-        if (is.every((each) => was.includes(each))) return [];
-        const isMore = was.every((each) => is.includes(each));
+      if (!('node' in newDependency)) {
+        if (oldDependency === undefined || 'node' in oldDependency) return added('DEPENDENCY_ARRAY_ADDED');
+        if (newDependency.every((each) => oldDependency.includes(each))) return [];
+        const isMore = oldDependency.every((each) => newDependency.includes(each));
         return [
           createIncompatibility(
             isMore ? 'DEPENDENCY_ARRAY_EXTENDED' : 'DEPENDENCY_ARRAY_CHANGED',
@@ -299,24 +301,26 @@ class Comparison {
           ),
         ];
       }
-      return was === undefined || !('node' in was) ? added('DEPENDENCY_SCHEMA_ADDED') : this.compare(was, is, at);
+      return oldDependency === undefined || !('node' in oldDependency)
+        ? added('DEPENDENCY_SCHEMA_ADDED')
+        : this.compare(oldDependency, newDependency, at);
     });
   }
 
   #compareAdditional(
-    was: AdditionalPropertyOrItemRule,
-    is: AdditionalPropertyOrItemRule,
+    oldRule: AdditionalPropertyOrItemRule,
+    newRule: AdditionalPropertyOrItemRule,
     path: SchemaPath,
     kind: string,
   ): Incompatibilities {
-    if (is === 'anything' || was === 'nothing') return [];
-    if (is === 'nothing')
+    if (newRule === 'anything' || oldRule === 'nothing') return [];
+    if (newRule === 'nothing')
       return [createIncompatibility(`${kind}_REMOVED`, path, 'additional properties or items are no longer allowed')];
-    if (was === 'anything')
+    if (oldRule === 'anything')
       return [
         createIncompatibility(`${kind}_NARROWED`, path, 'additional properties or items can no longer have any value'),
       ];
-    return this.compare(was, is, path);
+    return this.compare(oldRule, newRule, path);
   }
 
   #compareArrays(old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
@@ -336,19 +340,19 @@ class Comparison {
     ];
   }
 
-  #compareItems(was: Subschema | null, is: Subschema | null, path: SchemaPath): Incompatibilities {
-    if (is === null) return [];
-    return was === null
+  #compareItems(oldItems: Subschema | null, newItems: Subschema | null, path: SchemaPath): Incompatibilities {
+    if (newItems === null) return [];
+    return oldItems === null
       ? [createIncompatibility('SCHEMA_ADDED', path, 'items were unconstrained and are now restricted')]
-      : this.compare(was, is, path);
+      : this.compare(oldItems, newItems, path);
   }
 
   /** Returns the incompatibilities between the old and the new schema for the tuple item at `index`. */
   #compareTupleItem(index: number, old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
-    const [was, is] = [old.tuple[index], next.tuple[index]];
-    if (was !== undefined && is !== undefined) return this.compare(was, is, path);
-    if (was !== undefined) {
-      if (next.rest === 'anything' || was.node().kind === 'never') return [];
+    const [oldItem, newItem] = [old.tuple[index], next.tuple[index]];
+    if (oldItem !== undefined && newItem !== undefined) return this.compare(oldItem, newItem, path);
+    if (oldItem !== undefined) {
+      if (next.rest === 'anything' || oldItem.node().kind === 'never') return [];
       if (next.rest === 'nothing') {
         return [
           createIncompatibility(
@@ -358,18 +362,20 @@ class Comparison {
           ),
         ];
       }
-      const found = this.compare(was, next.rest, path);
+      const found = this.compare(oldItem, next.rest, path);
       const message = `item ${index} does not match the schema for additional items`;
       return found.length === 0
         ? []
         : [...found, createIncompatibility('ITEM_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
     }
-    if (is === undefined || old.rest === 'nothing') return [];
+    if (newItem === undefined || old.rest === 'nothing') return [];
     if (old.rest === 'anything') {
       const message = `item ${index} was unconstrained and is now restricted`;
-      return is.node().kind === 'any' ? [] : [createIncompatibility('ITEM_ADDED_TO_OPEN_CONTENT_MODEL', path, message)];
+      return newItem.node().kind === 'any'
+        ? []
+        : [createIncompatibility('ITEM_ADDED_TO_OPEN_CONTENT_MODEL', path, message)];
     }
-    const found = this.compare(old.rest, is, path);
+    const found = this.compare(old.rest, newItem, path);
     const message = `item ${index} is stricter than the previous schema for additional items`;
     return found.length === 0
       ? []
@@ -395,9 +401,9 @@ function matches(pattern: string, name: string): boolean {
   }
 }
 
-function newlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
-  const is = next.properties.get(name);
-  if (is === undefined || !old.properties.has(name) || is.hasDefault) return [];
+function checkNewlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
+  const newProperty = next.properties.get(name);
+  if (newProperty === undefined || !old.properties.has(name) || newProperty.hasDefault) return [];
   if (!next.required.has(name) || old.required.has(name)) return [];
   return [
     createIncompatibility(
@@ -409,11 +415,11 @@ function newlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: Sc
 }
 
 function isLooserCriterion(old: SchemaCombinatorNode, next: SchemaCombinatorNode): boolean {
-  const [wasOne, isOne] = [old.parts.length === 1, next.parts.length === 1];
+  const [hadOnePart, isOne] = [old.parts.length === 1, next.parts.length === 1];
   return (
     old.criterion === next.criterion ||
     next.criterion === 'anyOf' ||
-    (wasOne && (isOne || next.criterion === 'oneOf')) ||
+    (hadOnePart && (isOne || next.criterion === 'oneOf')) ||
     (isOne && old.criterion === 'allOf')
   );
 }
@@ -422,6 +428,6 @@ function distinct(parts: readonly Subschema[]): readonly Subschema[] {
   return [...new Map(parts.map((part) => [part.text, part])).values()];
 }
 
-function wrapped(node: SchemaNode): Subschema {
+function toSubschema(node: SchemaNode): Subschema {
   return { node: () => node, text: '', hasDefault: false, isConnectBytes: false };
 }

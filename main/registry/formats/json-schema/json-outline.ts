@@ -74,8 +74,10 @@ function shortText(node: SchemaNode): string {
   return node.kind === 'combined' ? node.criterion : node.kind === 'array' ? 'lists' : nodeText(node);
 }
 
-function withLimits(type: string, limits: ReadonlyMap<string, number>, more: string | null): string {
-  return [type, ...[...limits].map(([keyword, value]) => `${keyword} ${value}`), ...(more === null ? [] : [more])].join(
-    ', ',
-  );
+function withLimits(type: string, limits: ReadonlyMap<string, number>, suffix: string | null): string {
+  return [
+    type,
+    ...[...limits].map(([keyword, value]) => `${keyword} ${value}`),
+    ...(suffix === null ? [] : [suffix]),
+  ].join(', ');
 }

@@ -9,7 +9,7 @@ const parse = (schema: unknown, references: Record<string, unknown> = {}) =>
     references: Object.entries(references).map(([name, each]) => ({ name, schema: JSON.stringify(each) })),
     isNew: true,
   });
-const breaks = (next: ReturnType<typeof parse>, old: ReturnType<typeof parse>, isLenient = false) =>
+const incompatibilitiesOf = (next: ReturnType<typeof parse>, old: ReturnType<typeof parse>, isLenient = false) =>
   next.incompatibilities(old, isLenient).map(({ type, path }) => `${type} ${path}`);
 
 test('the canonical form keeps numbers and key order as written, while the normalized form sorts the keys', () => {
@@ -29,22 +29,22 @@ test.each([
     { $ref: '#/$defs/own' },
     { definitions: { own: { type: 'integer' } } },
   ],
-])('resolves $ref %s', (_name, property, around) => {
+])('resolves $ref %s', (_name, property, rootKeywords) => {
   const amount = { $anchor: 'amount', type: 'integer' };
   const references = {
     'money.json': { type: 'integer', definitions: { amount } },
     'https://example.org/money.json': amount,
   };
-  const order = parse({ ...around, type: 'object', properties: { price: property } }, references);
+  const order = parse({ ...rootKeywords, type: 'object', properties: { price: property } }, references);
   const plain = parse({ type: 'object', properties: { price: { type: 'string' } } });
-  expect(breaks(order, plain)).toEqual(['TYPE_CHANGED #/properties/price']);
+  expect(incompatibilitiesOf(order, plain)).toEqual(['TYPE_CHANGED #/properties/price']);
 });
 
 test('reports an incompatibility in a recursive schema only once', () => {
   const tree = (type: string) =>
     parse({ type: 'object', properties: { value: { type }, left: { $ref: '#' }, right: { $ref: '#' } } });
-  expect(breaks(tree('number'), tree('integer'))).toEqual([]);
-  expect(breaks(tree('integer'), tree('number'))).toEqual(['TYPE_NARROWED #/properties/value']);
+  expect(incompatibilitiesOf(tree('number'), tree('integer'))).toEqual([]);
+  expect(incompatibilitiesOf(tree('integer'), tree('number'))).toEqual(['TYPE_NARROWED #/properties/value']);
 });
 
 test('compares 20 definitions that reference each other through anyOf without timing out, and detects a changed type', () => {
@@ -58,31 +58,31 @@ test('compares 20 definitions that reference each other through anyOf without ti
     );
     return parse({ definitions, ...node(0) });
   };
-  expect(breaks(graph('string'), graph('string'))).toEqual([]);
-  expect(breaks(graph('string'), graph('integer'))).not.toEqual([]);
+  expect(incompatibilitiesOf(graph('string'), graph('string'))).toEqual([]);
+  expect(incompatibilitiesOf(graph('string'), graph('integer'))).not.toEqual([]);
 });
 
 test('inside anyOf, changing a property’s schema from true to false is incompatible, but the reverse is compatible', () => {
   const choice = (part: boolean) =>
     parse({ anyOf: [{ type: 'object', properties: { a: part }, additionalProperties: false }, { type: 'string' }] });
-  expect(breaks(choice(true), choice(true))).toEqual([]);
-  expect(breaks(choice(true), choice(false))).toEqual([]);
-  expect(breaks(choice(false), choice(true))).not.toEqual([]);
+  expect(incompatibilitiesOf(choice(true), choice(true))).toEqual([]);
+  expect(incompatibilitiesOf(choice(true), choice(false))).toEqual([]);
+  expect(incompatibilitiesOf(choice(false), choice(true))).not.toEqual([]);
 });
 
 test('the siblings of $ref apply in draft 2020-12 and are ignored in draft 7', () => {
   const withLimit = (minimum: number, $schema: string) =>
     parse({ $schema, $defs: { n: { type: 'integer' } }, $ref: '#/$defs/n', minimum });
   const [modern, old] = ['https://json-schema.org/draft/2020-12/schema', 'http://json-schema.org/draft-07/schema#'];
-  expect(breaks(withLimit(5, modern), withLimit(1, modern))).not.toEqual([]);
-  expect(breaks(withLimit(5, old), withLimit(1, old))).toEqual([]);
+  expect(incompatibilitiesOf(withLimit(5, modern), withLimit(1, modern))).not.toEqual([]);
+  expect(incompatibilitiesOf(withLimit(5, old), withLimit(1, old))).toEqual([]);
 });
 
 test('ignores 2019-09 keywords unless the schema declares that draft or a later one', () => {
-  const closed = (properties: object, around: object) =>
-    parse({ ...around, type: 'object', properties, unevaluatedProperties: false });
-  const added = (around: object) =>
-    breaks(closed({ a: {}, b: { type: 'string' } }, around), closed({ a: {} }, around)).length;
+  const closed = (properties: object, rootKeywords: object) =>
+    parse({ ...rootKeywords, type: 'object', properties, unevaluatedProperties: false });
+  const added = (rootKeywords: object) =>
+    incompatibilitiesOf(closed({ a: {}, b: { type: 'string' } }, rootKeywords), closed({ a: {} }, rootKeywords)).length;
   expect(added({ $schema: 'https://json-schema.org/draft/2020-12/schema' })).toBe(0);
   expect(added({})).toBe(1);
   expect(added({ $schema: 'http://json-schema.org/draft-07/schema#' })).toBe(1);
@@ -93,8 +93,8 @@ test('the lenient policy allows adding a property to an open object', () => {
     parse({ type: 'object', properties: { a: { type: 'integer' } } }),
     parse({ type: 'object', properties: { a: { type: 'integer' }, b: { type: 'string' } } }),
   ];
-  expect(breaks(next, old)).toEqual(['OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL #/properties/b']);
-  expect(breaks(next, old, true)).toEqual([]);
+  expect(incompatibilitiesOf(next, old)).toEqual(['OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL #/properties/b']);
+  expect(incompatibilitiesOf(next, old, true)).toEqual([]);
 });
 
 const since2019 = { $schema: 'https://json-schema.org/draft/2019-09/schema' };
@@ -106,11 +106,11 @@ test('accepts Java-only regex syntax, and tolerates a non-string title if the sc
 });
 
 test('keywords that have no effect in draft 2020-12 do not affect compatibility', () => {
-  const of = (rest: object) => parse({ $schema: 'https://json-schema.org/draft/2020-12/schema', ...rest });
-  expect(breaks(of({ properties: {} }), of({}))).toEqual([]);
+  const parse2020 = (rest: object) => parse({ $schema: 'https://json-schema.org/draft/2020-12/schema', ...rest });
+  expect(incompatibilitiesOf(parse2020({ properties: {} }), parse2020({}))).toEqual([]);
   const numbers = { type: 'array', contains: { type: 'number' } };
-  expect(breaks(of({ ...numbers, minContains: 1 }), of(numbers))).toEqual([]);
-  expect(breaks(of({ ...numbers, minContains: 2 }), of(numbers))).not.toEqual([]);
+  expect(incompatibilitiesOf(parse2020({ ...numbers, minContains: 1 }), parse2020(numbers))).toEqual([]);
+  expect(incompatibilitiesOf(parse2020({ ...numbers, minContains: 2 }), parse2020(numbers))).not.toEqual([]);
 });
 
 test.each([
@@ -140,9 +140,9 @@ test.each([
 test.each([
   ['without an address', {}],
   ['with an address of its own', { $id: 'https://example.org/types/amount' }],
-])('standalone() inlines a referenced schema %s, so that values are validated against it', (_name, around) => {
+])('standalone() inlines a referenced schema %s, so that values are validated against it', (_name, rootKeywords) => {
   const order = { $id: 'https://example.org/shop/order.json', properties: { price: { $ref: 'money.json' } } };
-  const money = { ...around, type: 'object', properties: { cents: { $ref: '#/definitions/cents' } } };
+  const money = { ...rootKeywords, type: 'object', properties: { cents: { $ref: '#/definitions/cents' } } };
   const schema = parse(order, { 'money.json': { ...money, definitions: { cents: { type: 'integer' } } } });
   const check = createJsonSchemaValidator(schema.standalone());
   expect(() => check(parseJson('{"price":{"cents":5}}'))).not.toThrow();

@@ -31,7 +31,7 @@ const patterns: KeywordRule = [
 ];
 const nameLists: KeywordRule = ['an object that has a list of names for each name', isMapOf(names[1])];
 
-const always: Readonly<Record<string, KeywordRule>> = {
+const commonRules: Readonly<Record<string, KeywordRule>> = {
   $ref: text,
   title: text,
   description: text,
@@ -44,7 +44,7 @@ const always: Readonly<Record<string, KeywordRule>> = {
   minimum: number,
 };
 const counts = ['maxLength', 'minLength', 'maxItems', 'minItems', 'maxProperties', 'minProperties'] as const;
-const countsAs = (form: KeywordRule) => Object.fromEntries(counts.map((keyword) => [keyword, form]));
+const countKeywordRules = (form: KeywordRule) => Object.fromEntries(counts.map((keyword) => [keyword, form]));
 const since7 = {
   exclusiveMaximum: number,
   exclusiveMinimum: number,
@@ -55,12 +55,27 @@ const since7 = {
   if: schema,
 };
 
-const forms: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, KeywordRule>>>> = {
-  4: { ...always, ...countsAs(integer), multipleOf: notZero, id: text, exclusiveMaximum: flag, exclusiveMinimum: flag },
-  7: { ...always, ...countsAs(integer), multipleOf: notZero, ...since7, $id: text, then: schema, else: schema },
+const rulesByDraft: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, KeywordRule>>>> = {
+  4: {
+    ...commonRules,
+    ...countKeywordRules(integer),
+    multipleOf: notZero,
+    id: text,
+    exclusiveMaximum: flag,
+    exclusiveMinimum: flag,
+  },
+  7: {
+    ...commonRules,
+    ...countKeywordRules(integer),
+    multipleOf: notZero,
+    ...since7,
+    $id: text,
+    then: schema,
+    else: schema,
+  },
   2020: {
-    ...always,
-    ...countsAs(number),
+    ...commonRules,
+    ...countKeywordRules(number),
     ...since7,
     deprecated: flag,
     items: schema,
@@ -85,10 +100,10 @@ const validatedOnlyKeywords: Readonly<Record<JsonSchemaDraft, readonly string[]>
 };
 
 export function detectJsonSchemaDraft(schema: Json): JsonSchemaDraft {
-  const named = isObject(schema) ? schema.get('$schema') : undefined;
-  if (typeof named !== 'string') return 7;
-  if (/draft\/20\d\d-\d\d\//.test(named)) return 2020;
-  return /draft-04\//.test(named) ? 4 : 7;
+  const draftUri = isObject(schema) ? schema.get('$schema') : undefined;
+  if (typeof draftUri !== 'string') return 7;
+  if (/draft\/20\d\d-\d\d\//.test(draftUri)) return 2020;
+  return /draft-04\//.test(draftUri) ? 4 : 7;
 }
 
 /**
@@ -97,7 +112,7 @@ export function detectJsonSchemaDraft(schema: Json): JsonSchemaDraft {
  */
 export function validateKeywords(json: JsonObject, draft: JsonSchemaDraft): readonly Json[] {
   for (const [keyword, value] of json) {
-    const form = Object.hasOwn(forms[draft], keyword) ? forms[draft][keyword] : undefined;
+    const form = Object.hasOwn(rulesByDraft[draft], keyword) ? rulesByDraft[draft][keyword] : undefined;
     if (form !== undefined && !form[1](value)) throw new InvalidSchema(`"${keyword}" must be ${form[0]}`);
   }
   const definitions = draft === 2020 ? json.get('$defs') : undefined;

@@ -7,20 +7,20 @@
  * ones are compared with all candidates.
  */
 export function maximumBipartiteMatchingSize<Item extends { readonly text: string }>(
-  was: readonly Item[],
-  is: readonly Item[],
+  oldItems: readonly Item[],
+  newItems: readonly Item[],
   fits: (a: Item, b: Item) => boolean,
 ): number {
   const holders = new Map<Item, Item>();
-  const byText = new Map(is.map((other) => [other.text, other]));
+  const byText = new Map(newItems.map((other) => [other.text, other]));
   const pair = (one: Item, other: Item | undefined): boolean => {
     if (other === undefined || holders.has(other) || !fits(one, other)) return false;
     holders.set(other, one);
     return true;
   };
-  const changed = [...was.entries()].filter(([, one]) => !pair(one, byText.get(one.text)));
-  const unpaired = changed.filter(([index, one]) => !pair(one, is[index]));
-  for (const [, one] of unpaired) if (holders.size < is.length) augment(one, is, holders, fits);
+  const changed = [...oldItems.entries()].filter(([, one]) => !pair(one, byText.get(one.text)));
+  const unpaired = changed.filter(([index, one]) => !pair(one, newItems[index]));
+  for (const [, one] of unpaired) if (holders.size < newItems.length) augment(one, newItems, holders, fits);
   return holders.size;
 }
 
@@ -33,7 +33,7 @@ type Step<Item> = { readonly one: Item; readonly current: Item | null; readonly 
 /** Searches breadth-first for an augmenting path from `start`, and applies it to the matching. */
 function augment<Item>(
   start: Item,
-  is: readonly Item[],
+  newItems: readonly Item[],
   holders: Map<Item, Item>,
   fits: (a: Item, b: Item) => boolean,
 ): void {
@@ -42,7 +42,7 @@ function augment<Item>(
   for (const step of steps) {
     // Do not stop at the first match. `fits` optimistically returns true for a pair it has not seen, and queues the
     // pair for a real check. Queuing all candidates at once avoids repeating the whole schema comparison for each one.
-    const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
+    const partners = newItems.filter((other) => !reached.has(other) && fits(step.one, other));
     for (const other of partners) {
       const holder = holders.get(other);
       if (holder === undefined) return reassign(step, other, holders);

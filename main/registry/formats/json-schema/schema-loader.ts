@@ -56,8 +56,8 @@ const criteria: readonly CombinatorKeyword[] = ['allOf', 'anyOf', 'oneOf'];
  * The nodes for the schemas `true` and `false`. They must be shared constants, because a comparison detects recursion
  * by node identity.
  */
-const anything: SchemaNode = { kind: 'any' };
-const nothing: SchemaNode = { kind: 'never' };
+const anyNode: SchemaNode = { kind: 'any' };
+const neverNode: SchemaNode = { kind: 'never' };
 
 export class JsonSchemaLoader {
   readonly #documents: JsonSchemaRefResolver;
@@ -104,12 +104,12 @@ export class JsonSchemaLoader {
     if (typeof json !== 'boolean' && !isObject(json)) {
       throw new InvalidSchema(`a schema is an object in braces, true or false, not ${printJson(json).slice(0, 80)}`);
     }
-    const own = isObject(json) ? json : null;
+    const jsonObject = isObject(json) ? json : null;
     return {
       node: () => this.#node(location),
       text: printJson(json),
-      hasDefault: own?.has('default') === true,
-      isConnectBytes: own?.get('connect.type') === 'bytes',
+      hasDefault: jsonObject?.has('default') === true,
+      isConnectBytes: jsonObject?.get('connect.type') === 'bytes',
     };
   }
 
@@ -127,8 +127,8 @@ export class JsonSchemaLoader {
 
   #buildNode(location: JsonSchemaLocation): SchemaNode {
     const { json } = location;
-    if (json === true) return anything;
-    if (json === false) return nothing;
+    if (json === true) return anyNode;
+    if (json === false) return neverNode;
     if (!isObject(json)) throw new InvalidSchema(`${printJson(json).slice(0, 80)} is not a schema`);
     // Apply the stricter keyword rules only to new schemas, so that stored ones remain readable.
     const validatedOnly = this.#isNew ? validateKeywords(json, this.#draft) : [];
@@ -144,9 +144,9 @@ export class JsonSchemaLoader {
       return { kind: 'combined', criterion: 'allOf', parts: [this.#subschema(target), ...parts.map(asSubschema)] };
     }
     const parts = this.#parts({ ...location, json });
-    const [only] = parts;
-    if (only === undefined) return { kind: 'any' };
-    return parts.length === 1 ? only : { kind: 'combined', criterion: 'allOf', parts: parts.map(asSubschema) };
+    const [firstPart] = parts;
+    if (firstPart === undefined) return { kind: 'any' };
+    return parts.length === 1 ? firstPart : { kind: 'combined', criterion: 'allOf', parts: parts.map(asSubschema) };
   }
 
   /** Builds the nodes for a schema's constraints: for example, one for `type` and one for `enum`. */
@@ -184,8 +184,8 @@ export class JsonSchemaLoader {
     }
     if (!isArray(type)) return [this.#buildNodeOfType(type, location)];
     const nodes = type.map((each) => this.#buildNodeOfType(each, location));
-    const [only] = nodes;
-    if (nodes.length === 1 && only !== undefined) return [only];
+    const [firstNode] = nodes;
+    if (nodes.length === 1 && firstNode !== undefined) return [firstNode];
     return [{ kind: 'combined', criterion: 'anyOf', parts: nodes.map(asSubschema) }];
   }
 
@@ -228,12 +228,12 @@ export class JsonSchemaLoader {
         dependencies.set(key, isArray(value) ? textsOf(value, keyword) : this.#subschema({ ...location, json: value }));
       }
     }
-    const named = (keyword: string) =>
+    const subschemaEntries = (keyword: string) =>
       entriesOf(json, keyword).map(([key, value]) => [key, this.#subschema({ ...location, json: value })] as const);
     return {
       kind: 'object',
-      properties: new Map(named('properties')),
-      patterns: named('patternProperties'),
+      properties: new Map(subschemaEntries('properties')),
+      patterns: subschemaEntries('patternProperties'),
       required: new Set(requiredOf(json)),
       rest: this.#rest(location, 'additionalProperties', 'unevaluatedProperties'),
       dependencies,

@@ -159,14 +159,14 @@ type Scalars = { readonly text: string; readonly number: number; readonly flag: 
 
 /** A decoded descriptor. Lists are always present, even if empty. */
 export type Descriptor<Name extends DescriptorMessageName> = {
-  readonly [Field in keyof Shapes[Name]]: Read<KindOf<Shapes[Name][Field]>>;
+  readonly [Field in keyof Shapes[Name]]: Decoded<KindOf<Shapes[Name][Field]>>;
 };
-type Read<Kind> = Kind extends `${infer Each}[]`
-  ? readonly ReadOne<Each>[]
+type Decoded<Kind> = Kind extends `${infer Each}[]`
+  ? readonly DecodedValue<Each>[]
   : Kind extends `${infer One}?`
-    ? ReadOne<One> | undefined
-    : ReadOne<Kind>;
-type ReadOne<Kind> = Kind extends keyof Scalars
+    ? DecodedValue<One> | undefined
+    : DecodedValue<Kind>;
+type DecodedValue<Kind> = Kind extends keyof Scalars
   ? Scalars[Kind]
   : Kind extends DescriptorMessageName
     ? Descriptor<Kind>
@@ -174,14 +174,14 @@ type ReadOne<Kind> = Kind extends keyof Scalars
 
 /** A descriptor to encode. Omitted fields are not written. */
 export type DescriptorToEncode<Name extends DescriptorMessageName> = {
-  readonly [Field in keyof Shapes[Name]]?: Written<KindOf<Shapes[Name][Field]>> | undefined;
+  readonly [Field in keyof Shapes[Name]]?: Encodable<KindOf<Shapes[Name][Field]>> | undefined;
 };
-type Written<Kind> = Kind extends `${infer Each}[]`
-  ? readonly WrittenOne<Each>[]
+type Encodable<Kind> = Kind extends `${infer Each}[]`
+  ? readonly EncodableValue<Each>[]
   : Kind extends `${infer One}?`
-    ? WrittenOne<One>
-    : WrittenOne<Kind>;
-type WrittenOne<Kind> = Kind extends keyof Scalars
+    ? EncodableValue<One>
+    : EncodableValue<Kind>;
+type EncodableValue<Kind> = Kind extends keyof Scalars
   ? Scalars[Kind]
   : Kind extends DescriptorMessageName
     ? DescriptorToEncode<Kind>
@@ -196,10 +196,10 @@ type Field = {
 };
 const fallbacks: Readonly<Record<string, unknown>> = { text: '', number: 0, flag: false };
 
-const prepared = new Map<DescriptorMessageName, readonly Field[]>();
+const fieldCache = new Map<DescriptorMessageName, readonly Field[]>();
 
 function fieldsOf(shape: DescriptorMessageName): readonly Field[] {
-  const known = prepared.get(shape);
+  const known = fieldCache.get(shape);
   if (known !== undefined) return known;
   const fields = Object.entries(shapes[shape]).map(
     ([name, [number, kind]]: [string, readonly [number, string]]): Field => {
@@ -207,7 +207,7 @@ function fieldsOf(shape: DescriptorMessageName): readonly Field[] {
       return { name, number, type, many: kind.endsWith('[]'), fallback: fallbacks[kind] };
     },
   );
-  prepared.set(shape, fields);
+  fieldCache.set(shape, fields);
   return fields;
 }
 
@@ -259,13 +259,13 @@ function decodeFieldValues({ type, many }: Field, value: bigint | Uint8Array, de
   if (type === 'flag') return typeof value === 'bigint' ? [value !== 0n] : [];
   if (type === 'number') {
     if (typeof value === 'bigint') return [Number(BigInt.asIntN(32, value))];
-    return many ? unpacked(value) : [];
+    return many ? readPacked(value) : [];
   }
   if (typeof value === 'bigint') return [];
   return [type === 'text' ? new ByteReader(value).text(value, 'a text') : read(type, value, depth + 1)];
 }
 
-function unpacked(bytes: Uint8Array): readonly number[] {
+function readPacked(bytes: Uint8Array): readonly number[] {
   const reader = new ByteReader(bytes);
   const numbers: number[] = [];
   while (reader.remaining > 0) numbers.push(Number(BigInt.asIntN(32, reader.varint('a number'))));

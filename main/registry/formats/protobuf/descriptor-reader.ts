@@ -59,8 +59,10 @@ function messageOf(message: Descriptor<'message'>, isProto3: boolean): MessageDe
       oneof === null ? [fieldOf(field, labelOf(field, isProto3), isProto3)] : [],
     ),
     oneofs: message.oneofs.flatMap(({ name }, index) => {
-      const own = fields.filter(({ oneof }) => oneof === index).map(({ field }) => fieldOf(field, null, isProto3));
-      return own.length === 0 ? [] : [{ name, options: [], fields: own, groups: [] }];
+      const oneofFields = fields
+        .filter(({ oneof }) => oneof === index)
+        .map(({ field }) => fieldOf(field, null, isProto3));
+      return oneofFields.length === 0 ? [] : [{ name, options: [], fields: oneofFields, groups: [] }];
     }),
     groups: [],
     extensionRanges: message.extensionRanges.map(({ start, end }) => ({

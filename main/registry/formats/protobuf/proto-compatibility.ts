@@ -34,12 +34,19 @@ export function findProtoIncompatibilities(
   reader: ProtoFileWithNames,
   writer: ProtoFileWithNames,
 ): readonly Incompatibility[] {
-  const [was, is] = [writer.names.packageName, reader.names.packageName];
-  const moved = was === is ? [] : [problem('PACKAGE_CHANGED', null, `the package changed from "${was}" to "${is}"`)];
+  const [writerPackage, readerPackage] = [writer.names.packageName, reader.names.packageName];
+  const moved =
+    writerPackage === readerPackage
+      ? []
+      : [problem('PACKAGE_CHANGED', null, `the package changed from "${writerPackage}" to "${readerPackage}"`)];
   const comparison = new Comparison(reader.names, writer.names);
   return [
     ...moved,
-    ...comparison.compareTypes(reader.file.types, writer.file.types, { path: '#', reader: is, writer: was }),
+    ...comparison.compareTypes(reader.file.types, writer.file.types, {
+      path: '#',
+      reader: readerPackage,
+      writer: writerPackage,
+    }),
   ];
 }
 
@@ -59,12 +66,12 @@ class Comparison {
     writer: readonly ProtoType[],
     outerLocation: SchemaLocation,
   ): readonly Incompatibility[] {
-    return writer.flatMap((was) => {
-      if (was.kind === 'enum' || isMapEntry(was)) return [];
-      const location = within(outerLocation, was.name);
-      const is = reader.find((type) => type.kind === 'message' && type.name === was.name);
-      if (is?.kind === 'message') return this.#compareMessage(is, was, location);
-      return [problem('MESSAGE_REMOVED', location.path, `message ${was.name} was removed`)];
+    return writer.flatMap((writerType) => {
+      if (writerType.kind === 'enum' || isMapEntry(writerType)) return [];
+      const location = childLocation(outerLocation, writerType.name);
+      const readerType = reader.find((type) => type.kind === 'message' && type.name === writerType.name);
+      if (readerType?.kind === 'message') return this.#compareMessage(readerType, writerType, location);
+      return [problem('MESSAGE_REMOVED', location.path, `message ${writerType.name} was removed`)];
     });
   }
 
@@ -73,11 +80,11 @@ class Comparison {
     writer: MessageDeclaration,
     location: SchemaLocation,
   ): readonly Incompatibility[] {
-    const [is, was] = [fieldsByNumber(reader), fieldsByNumber(writer)];
-    const numbers = [...new Set([...was.keys(), ...is.keys()])].sort((a, b) => a - b);
+    const [readerFields, writerFields] = [fieldsByNumber(reader), fieldsByNumber(writer)];
+    const numbers = [...new Set([...writerFields.keys(), ...readerFields.keys()])].sort((a, b) => a - b);
     return [
-      ...newlyExclusive(reader, was, location),
-      ...numbers.flatMap((number) => this.#compareField(number, is, was, location)),
+      ...findNewlyExclusiveFields(reader, writerFields, location),
+      ...numbers.flatMap((number) => this.#compareField(number, readerFields, writerFields, location)),
       ...this.compareTypes(reader.types, writer.types, location),
     ];
   }
@@ -88,24 +95,45 @@ class Comparison {
     writer: FieldsByNumber,
     location: SchemaLocation,
   ): readonly Incompatibility[] {
-    const [is, was] = [reader.get(number), writer.get(number)];
+    const [readerField, writerField] = [reader.get(number), writer.get(number)];
     const at = (field: FieldWithOneof) => `${location.path}/${field.oneof === null ? '' : `${field.oneof}/`}${number}`;
-    if (is !== undefined && was !== undefined)
-      return this.#compareFieldTypes(is.field, was.field, { ...location, path: at(is) });
-    if (is !== undefined) {
-      if (is.field.label !== 'required') return [];
-      return [problem('REQUIRED_FIELD_ADDED', at(is), `older data lacks the required field "${is.field.name}"`)];
+    if (readerField !== undefined && writerField !== undefined)
+      return this.#compareFieldTypes(readerField.field, writerField.field, { ...location, path: at(readerField) });
+    if (readerField !== undefined) {
+      if (readerField.field.label !== 'required') return [];
+      return [
+        problem(
+          'REQUIRED_FIELD_ADDED',
+          at(readerField),
+          `older data lacks the required field "${readerField.field.name}"`,
+        ),
+      ];
     }
-    if (was === undefined) return [];
-    if (was.field.label === 'required') {
-      return [problem('REQUIRED_FIELD_REMOVED', at(was), `the required field "${was.field.name}" was removed`)];
+    if (writerField === undefined) return [];
+    if (writerField.field.label === 'required') {
+      return [
+        problem(
+          'REQUIRED_FIELD_REMOVED',
+          at(writerField),
+          `the required field "${writerField.field.name}" was removed`,
+        ),
+      ];
     }
     // A removed field is incompatible if it belonged to a oneof that still exists. Removing the whole oneof is
     // compatible.
-    const isPartOf = [...writer.values()].some((each) => each.oneof === was.oneof && reader.has(each.field.number));
-    const remains = was.oneof !== null && (isPartOf || [...reader.values()].some(({ oneof }) => oneof === was.oneof));
+    const isPartOf = [...writer.values()].some(
+      (each) => each.oneof === writerField.oneof && reader.has(each.field.number),
+    );
+    const remains =
+      writerField.oneof !== null && (isPartOf || [...reader.values()].some(({ oneof }) => oneof === writerField.oneof));
     if (!remains) return [];
-    return [problem('ONEOF_FIELD_REMOVED', at(was), `"${was.field.name}" was removed from the oneof "${was.oneof}"`)];
+    return [
+      problem(
+        'ONEOF_FIELD_REMOVED',
+        at(writerField),
+        `"${writerField.field.name}" was removed from the oneof "${writerField.oneof}"`,
+      ),
+    ];
   }
 
   #compareFieldTypes(
@@ -113,17 +141,17 @@ class Comparison {
     writer: FieldDeclaration,
     location: SchemaLocation,
   ): readonly Incompatibility[] {
-    const [isMap, wasMap] = [
+    const [isMap, writerMap] = [
       this.#reader.mapType(reader.type, location.reader),
       this.#writer.mapType(writer.type, location.writer),
     ];
-    if (isMap !== null && wasMap !== null) {
+    if (isMap !== null && writerMap !== null) {
       return [
-        ...this.#compareValueTypes(isMap.key, wasMap.key, reader.name, location),
-        ...this.#compareValueTypes(isMap.value, wasMap.value, reader.name, location),
+        ...this.#compareValueTypes(isMap.key, writerMap.key, reader.name, location),
+        ...this.#compareValueTypes(isMap.value, writerMap.value, reader.name, location),
       ];
     }
-    if (isMap !== null || wasMap !== null) return [kindChanged(reader.name, location)];
+    if (isMap !== null || writerMap !== null) return [kindChanged(reader.name, location)];
     const found = this.#compareValueTypes(reader.type, writer.type, reader.name, location);
     if (found.length > 0 || reader.label === null || writer.label === null || reader.label === writer.label)
       return found;
@@ -139,12 +167,12 @@ class Comparison {
     field: string,
     location: SchemaLocation,
   ): readonly Incompatibility[] {
-    const is = scalarTypes.has(reader) ? null : this.#reader.find(reader, location.reader);
-    const was = scalarTypes.has(writer) ? null : this.#writer.find(writer, location.writer);
-    const [isGroup, wasGroup] = [groupOf(reader, is), groupOf(writer, was)];
-    if ((isGroup === null) !== (wasGroup === null)) return [kindChanged(field, location)];
-    if (isGroup !== null || is === null || was === null) {
-      if (isGroup === wasGroup) return [];
+    const readerType = scalarTypes.has(reader) ? null : this.#reader.find(reader, location.reader);
+    const writerType = scalarTypes.has(writer) ? null : this.#writer.find(writer, location.writer);
+    const [isGroup, writerGroup] = [groupOf(reader, readerType), groupOf(writer, writerType)];
+    if ((isGroup === null) !== (writerGroup === null)) return [kindChanged(field, location)];
+    if (isGroup !== null || readerType === null || writerType === null) {
+      if (isGroup === writerGroup) return [];
       const message = `field "${field}" changed from ${writer} to ${reader}, which is not wire-compatible`;
       return [problem('FIELD_SCALAR_KIND_CHANGED', location.path, message)];
     }
@@ -153,8 +181,8 @@ class Comparison {
       location.path,
       `field "${field}" changed from ${writer} to ${reader}`,
     );
-    if (is.localName !== was.localName) return [changed];
-    const inside = this.#compareImported(is, was);
+    if (readerType.localName !== writerType.localName) return [changed];
+    const inside = this.#compareImported(readerType, writerType);
     return inside.length === 0 ? [] : [...inside, changed];
   }
 
@@ -178,13 +206,13 @@ type FieldsByNumber = ReadonlyMap<number, FieldWithOneof>;
 function fieldsByNumber({ fields, oneofs }: MessageDeclaration): FieldsByNumber {
   const placed: FieldWithOneof[] = [
     ...fields.map((field) => ({ field, oneof: null })),
-    ...oneofs.flatMap(({ name, fields: own }) => own.map((field) => ({ field, oneof: name }))),
+    ...oneofs.flatMap(({ name, fields: oneofFields }) => oneofFields.map((field) => ({ field, oneof: name }))),
   ];
   return new Map(placed.map((each) => [each.field.number, each]));
 }
 
 /** Reports fields that the reader's schema puts in one oneof, although the writer could set them together. */
-function newlyExclusive(
+function findNewlyExclusiveFields(
   reader: MessageDeclaration,
   writer: FieldsByNumber,
   { path }: SchemaLocation,
@@ -205,8 +233,8 @@ function newlyExclusive(
 /**
  * Returns the list of types that are wire-compatible with `type`, or null if `type` is neither a scalar nor an enum.
  */
-function groupOf(type: string, named: ResolvedProtoType | null): readonly string[] | null {
-  const name = named?.kind === 'enum' ? 'enum' : type;
+function groupOf(type: string, resolved: ResolvedProtoType | null): readonly string[] | null {
+  const name = resolved?.kind === 'enum' ? 'enum' : type;
   return wireGroups.find((group) => group.includes(name)) ?? null;
 }
 
@@ -214,7 +242,7 @@ function kindChanged(field: string, { path }: SchemaLocation): Incompatibility {
   return problem('FIELD_KIND_CHANGED', path, `field "${field}" changed between scalar, map and message`);
 }
 
-function within({ path, reader, writer }: SchemaLocation, name: string): SchemaLocation {
+function childLocation({ path, reader, writer }: SchemaLocation, name: string): SchemaLocation {
   return { path: `${path}/${name}`, reader: qualifyName(reader, name), writer: qualifyName(writer, name) };
 }
 

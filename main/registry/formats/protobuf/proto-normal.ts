@@ -127,8 +127,8 @@ function normalValue(value: OptionValue): OptionValue {
     .filter(([, each]) => each.kind !== 'list' || each.items.length > 0)
     .map(([key, each]) => {
       const normal = normalValue(each);
-      const [only] = normal.kind === 'list' && normal.items.length === 1 ? normal.items : [];
-      return [key, only ?? normal] as const;
+      const [singleItem] = normal.kind === 'list' && normal.items.length === 1 ? normal.items : [];
+      return [key, singleItem ?? normal] as const;
     });
   return { kind: 'fields', fields: fields.sort(([a], [b]) => (a < b ? -1 : 1)) };
 }

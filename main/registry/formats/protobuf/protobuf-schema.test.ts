@@ -6,7 +6,7 @@ const money = 'syntax = "proto3"; package shop; message Money { sint64 units = 1
 const parse = (schema: string) =>
   parseSchema('PROTOBUF', schema, { references: [{ name: 'money.proto', schema: money }], isNew: true });
 
-const written = `
+const sourceText = `
 /* orders */ syntax = "proto3";
 package shop;
 import public "money.proto"; import 'google/protobuf/timestamp.proto';
@@ -79,12 +79,12 @@ service Shop {
 `;
 
 test('the canonical text drops comments and arranges the declarations in a standard order', () => {
-  expect(parse(written).canonical).toBe(canonical);
+  expect(parse(sourceText).canonical).toBe(canonical);
   expect(parse(canonical).canonical).toBe(canonical);
 });
 
 test('the normalized text sorts fields by number and qualifies type names', () => {
-  expect(parse(written).normalized()).toContain(`message Order {
+  expect(parse(sourceText).normalized()).toContain(`message Order {
   reserved 7;
   reserved 9 to 11;
   reserved "a";
@@ -96,11 +96,11 @@ test('the normalized text sorts fields by number and qualifies type names', () =
 });
 
 test('round-trips through a compiled descriptor, with maps as entry messages', () => {
-  const compiled = parse(parse(written).formatted('serialized'));
+  const compiled = parse(parse(sourceText).formatted('serialized'));
   expect(compiled.canonical).toContain('  repeated PartsEntry parts = 2;\n');
   expect(compiled.canonical).toContain('    option map_entry = true;\n');
-  expect(compiled.incompatibilities(parse(written), false)).toEqual([]);
-  expect(parse(written).incompatibilities(compiled, false)).toEqual([]);
+  expect(compiled.incompatibilities(parse(sourceText), false)).toEqual([]);
+  expect(parse(sourceText).incompatibilities(compiled, false)).toEqual([]);
 });
 
 test('reports an incompatible field type change inside an imported .proto file', () => {

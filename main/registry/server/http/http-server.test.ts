@@ -27,14 +27,14 @@ function sendRequest(headers: Record<string, string>, body = '', method = 'POST'
   });
 }
 
-const ours = 'application/vnd.schemaregistry.v1+json';
+const registryMediaType = 'application/vnd.schemaregistry.v1+json';
 
 test.each([
-  [{}, ours],
-  [{ accept: '*/*' }, ours],
+  [{}, registryMediaType],
+  [{ accept: '*/*' }, registryMediaType],
   [{ accept: 'application/json' }, 'application/json'],
   [{ accept: 'text/html, application/vnd.schemaregistry+json;q=0.5' }, 'application/vnd.schemaregistry+json'],
-  [{ accept: 'application/json;q=0.5, application/vnd.schemaregistry.v1+json' }, ours],
+  [{ accept: 'application/json;q=0.5, application/vnd.schemaregistry.v1+json' }, registryMediaType],
 ])('responds to the request headers %j with the content type %s', async (headers, type) => {
   expect(await sendRequest(headers)).toMatchObject({ status: 200, type });
 });
@@ -45,7 +45,11 @@ test.each([
   ['a script of a web page', { origin: 'https://example.org' }, 403],
   ['a foreign Host header (DNS rebinding)', { host: 'evil.example.org:8081' }, 403],
 ])('returns a 4xx error for %s', async (_name, headers, status) => {
-  expect(await sendRequest(headers, '{}')).toMatchObject({ status, type: ours, body: { error_code: status } });
+  expect(await sendRequest(headers, '{}')).toMatchObject({
+    status,
+    type: registryMediaType,
+    body: { error_code: status },
+  });
 });
 
 test.each(['localhost', '127.0.0.1:8081', '[::1]:8081', 'host.docker.internal:8081', 'registry:8081'])(

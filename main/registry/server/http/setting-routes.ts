@@ -65,11 +65,11 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
         method: 'GET',
         handle: (call) => {
           const subject = settingScopeOf(call);
-          const own = state.mode(subject);
-          if (own === null && subject !== null && !call.isSet('defaultToGlobal')) {
+          const explicitMode = state.mode(subject);
+          if (explicitMode === null && subject !== null && !call.isSet('defaultToGlobal')) {
             throw new RegistryError('modeNotFound', `subject "${subject}" has no mode of its own`);
           }
-          return { mode: own ?? resolveEffectiveMode(state, subject) };
+          return { mode: explicitMode ?? resolveEffectiveMode(state, subject) };
         },
       },
       {

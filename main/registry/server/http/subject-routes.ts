@@ -12,7 +12,7 @@ import { schemaResponseFields, toSchemaVersionResponse } from './views.ts';
 
 export function createSubjectRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
   const { state, registration } = registry;
-  const subjectOf = (call: ParsedHttpRequest) => aliased(registry, canonicalSubject(call.parameter('subject')));
+  const subjectOf = (call: ParsedHttpRequest) => resolveAlias(registry, canonicalSubject(call.parameter('subject')));
   const chosen = (call: ParsedHttpRequest) => registry.versionOf(subjectOf(call), call.version, call.isSet('deleted'));
   const view = (call: ParsedHttpRequest, version: SchemaVersion) =>
     toSchemaVersionResponse(version, { schema: registry.textOf(version, call.text('format')) });
@@ -105,7 +105,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
   ];
 }
 
-function aliased({ state }: Registry, subject: string): string {
+function resolveAlias({ state }: Registry, subject: string): string {
   const alias = state.config(subject)?.alias ?? '';
   return alias === '' ? subject : resolveReferencedSubject(subject, alias);
 }

@@ -6,9 +6,9 @@ import type { RegisteredSchema } from '../operations/registration.ts';
 import { sortConfigFields, type StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 
-type Parts = Pick<RegisteredSchema, 'guid' | 'schemaType' | 'references' | 'metadata' | 'schema'>;
+type SchemaFields = Pick<RegisteredSchema, 'guid' | 'schemaType' | 'references' | 'metadata' | 'schema'>;
 
-export function schemaResponseFields({ guid, schemaType, references, metadata, schema }: Parts) {
+export function schemaResponseFields({ guid, schemaType, references, metadata, schema }: SchemaFields) {
   return {
     guid,
     schemaType,
@@ -18,13 +18,16 @@ export function schemaResponseFields({ guid, schemaType, references, metadata, s
   };
 }
 
-type Changes = { readonly [key: string]: JsonSerializable };
+type FieldOverrides = { readonly [key: string]: JsonSerializable };
 
 /**
  * Builds the full response for a stored schema version. `changes` overrides fields, and an undefined value omits the
  * field.
  */
-export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...changes }: Changes = {}): JsonSerializable {
+export function toSchemaVersionResponse(
+  version: SchemaVersion,
+  { maxId, ...changes }: FieldOverrides = {},
+): JsonSerializable {
   const { subject, version: number, id, ruleSet, writtenMs, deleted } = version;
   const { schema, ...parts } = schemaResponseFields(version);
   return {

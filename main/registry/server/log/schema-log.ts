@@ -44,14 +44,14 @@ const fetchBytesMax = 4 * 1024 * 1024;
  * Errors indicating that the broker no longer recognizes this producer's id or sequence. The batch is retried with a
  * new producer id.
  */
-const producerLost: readonly number[] = [
+const producerLostCodes: readonly number[] = [
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
   ErrorCode.UNKNOWN_PRODUCER_ID,
   ErrorCode.INVALID_PRODUCER_EPOCH,
   ErrorCode.INVALID_PRODUCER_ID_MAPPING,
 ];
-const topicLost: readonly number[] = [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_ID];
-const tooLarge: readonly number[] = [ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.RECORD_LIST_TOO_LARGE];
+const topicLostCodes: readonly number[] = [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_ID];
+const tooLargeCodes: readonly number[] = [ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.RECORD_LIST_TOO_LARGE];
 
 type Producer = { readonly producerId: number; readonly producerEpoch: number; sequence: number };
 
@@ -113,11 +113,11 @@ export class SchemaLog {
         if (this.#producer !== null) this.#producer.sequence += records.length;
         return baseOffset;
       }
-      if (tooLarge.includes(errorCode)) {
+      if (tooLargeCodes.includes(errorCode)) {
         throw new RegistryError('tooLarge', `the schema exceeds the size limit of topic ${schemasTopic}: ${message}`);
       }
-      if (producerLost.includes(errorCode)) this.#producer = null;
-      else if (topicLost.includes(errorCode))
+      if (producerLostCodes.includes(errorCode)) this.#producer = null;
+      else if (topicLostCodes.includes(errorCode))
         await ensureSchemasTopic(this.#client, this.#clock).catch(() => undefined);
       else if (!isRetriable(errorCode)) throw new RegistryError('storeFailed', `topic ${schemasTopic}: ${message}`);
       await pause(this.#clock, retryMs);

@@ -48,8 +48,8 @@ export function findCompatibilityConflict(
  */
 export function formatConflictMessages({ with: old, level, reasons }: CompatibilityConflict): readonly string[] {
   const texts = reasons.map(({ type, path, message }) => {
-    const where = path === null ? '' : ` at path '${path}'`;
-    return `{errorType:'${type}', description:'${message}${where}'}`;
+    const pathSuffix = path === null ? '' : ` at path '${path}'`;
+    return `{errorType:'${type}', description:'${message}${pathSuffix}'}`;
   });
   return [
     ...texts,

@@ -102,6 +102,6 @@ function requireUnreferenced(
     .referringTo(subject, version, isPermanent ? 'all' : 'live')
     .find((each) => each.subject !== except);
   if (referring === undefined) return;
-  const where = `version ${referring.version} of "${referring.subject}"`;
-  throw new RegistryError('isReferenced', `version ${version} of "${subject}" is referred to by ${where}`);
+  const referrerText = `version ${referring.version} of "${referring.subject}"`;
+  throw new RegistryError('isReferenced', `version ${version} of "${subject}" is referred to by ${referrerText}`);
 }

@@ -38,7 +38,7 @@ export type SubmittedSchema = {
 
 export type RegisteredSchema = Omit<StoredSchema, 'deleted' | 'ruleSet'> & { readonly guid: string };
 
-type Prepared = {
+type PreparedSchema = {
   readonly parsed: ParsedSchema;
   readonly stored: Pick<StoredSchema, 'schemaType' | 'references' | 'metadata' | 'schema'>;
 };
@@ -134,7 +134,13 @@ export class SchemaRegistrationService {
     return findCompatibilityConflict({ parsed, metadata: stored.metadata }, previous, config, this.#reader);
   }
 
-  #prepare(subject: string, sent: SubmittedSchema, config: StoredConfig, normalize: boolean, isNew: boolean): Prepared {
+  #prepare(
+    subject: string,
+    sent: SubmittedSchema,
+    config: StoredConfig,
+    normalize: boolean,
+    isNew: boolean,
+  ): PreparedSchema {
     const isNormalized = normalize || config.normalize === true;
     const numbered = this.#reader.resolveLatestVersions(subject, sent.references);
     const references = isNormalized ? sortedReferences(numbered) : numbered;
@@ -143,20 +149,20 @@ export class SchemaRegistrationService {
     return { parsed, stored: { schemaType: sent.schemaType, references, metadata: sent.metadata, schema } };
   }
 
-  #findPrepared(subject: string, { parsed, stored }: Prepared, deleted: boolean): SchemaVersion | null {
+  #findPrepared(subject: string, { parsed, stored }: PreparedSchema, deleted: boolean): SchemaVersion | null {
     const candidates = this.#state.versions(subject, deleted ? 'all' : 'live').toReversed();
     const guid = computeSchemaGuid(stored);
     const same = candidates.find((version) => version.guid === guid);
     if (same !== undefined) return same;
     // Look for an equivalent schema that is written differently or has its references inlined.
     const references = printJson(stored.references);
-    const metadata = withoutVersion(stored.metadata);
+    const metadata = printWithoutVersion(stored.metadata);
     return (
       candidates.find(
         (version) =>
           version.schemaType === stored.schemaType &&
           (stored.references.length === 0 || references === printJson(version.references)) &&
-          metadata === withoutVersion(version.metadata) &&
+          metadata === printWithoutVersion(version.metadata) &&
           parsed.comparisonKey() === this.#reader.parseVersion(version).comparisonKey(),
       ) ?? null
     );
@@ -175,7 +181,12 @@ export class SchemaRegistrationService {
     }
   }
 
-  #requireCompatible(subject: string, prepared: Prepared, live: readonly SchemaVersion[], config: StoredConfig): void {
+  #requireCompatible(
+    subject: string,
+    prepared: PreparedSchema,
+    live: readonly SchemaVersion[],
+    config: StoredConfig,
+  ): void {
     const { parsed, stored } = prepared;
     const conflict = findCompatibilityConflict({ parsed, metadata: stored.metadata }, live, config, this.#reader);
     if (conflict === null) return;
@@ -186,7 +197,7 @@ export class SchemaRegistrationService {
 
   #addVersion(
     subject: string,
-    { stored }: Prepared,
+    { stored }: PreparedSchema,
     given: { id: number | null; version: number },
   ): PlannedRegistryWrite<RegisteredSchema> {
     const context = subjectContext(subject);
@@ -238,18 +249,20 @@ function withInheritedFields(
     schema,
     schemaType,
     references,
-    metadata: isNumbered ? joined(metadata, { properties: new Map([[versionProperty, String(next)]]) }) : metadata,
+    metadata: isNumbered
+      ? mergeTwoMetadata(metadata, { properties: new Map([[versionProperty, String(next)]]) })
+      : metadata,
   };
 }
 
 function mergedMetadata(
   { defaultMetadata, overrideMetadata }: StoredConfig,
-  own: SchemaMetadata | null,
+  submitted: SchemaMetadata | null,
 ): SchemaMetadata | null {
-  return joined(joined(defaultMetadata ?? null, own), overrideMetadata ?? null);
+  return mergeTwoMetadata(mergeTwoMetadata(defaultMetadata ?? null, submitted), overrideMetadata ?? null);
 }
 
-function joined(first: SchemaMetadata | null, second: SchemaMetadata | null): SchemaMetadata | null {
+function mergeTwoMetadata(first: SchemaMetadata | null, second: SchemaMetadata | null): SchemaMetadata | null {
   return normalizeMetadata({
     tags: new Map([...(first?.tags ?? []), ...(second?.tags ?? [])]),
     properties: new Map([...(first?.properties ?? []), ...(second?.properties ?? [])]),
@@ -257,7 +270,7 @@ function joined(first: SchemaMetadata | null, second: SchemaMetadata | null): Sc
   });
 }
 
-function withoutVersion(metadata: SchemaMetadata | null): string {
+function printWithoutVersion(metadata: SchemaMetadata | null): string {
   const properties = new Map(metadata?.properties);
   properties.delete(versionProperty);
   return printJson(normalizeMetadata({ tags: new Map(), sensitive: [], ...metadata, properties }));

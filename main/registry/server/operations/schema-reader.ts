@@ -94,10 +94,10 @@ export class SchemaReader {
     const full = resolveReferencedSubject(parent, subject);
     const found = version === -1 ? this.#state.latest(full) : this.#state.version(full, version);
     if (found !== null) return found;
-    const what = version === -1 ? 'a version' : `version ${version}`;
+    const versionText = version === -1 ? 'a version' : `version ${version}`;
     throw new RegistryError(
       'invalidSchema',
-      `the reference "${name}" points to ${what} of "${subject}", which does not exist`,
+      `the reference "${name}" points to ${versionText} of "${subject}", which does not exist`,
     );
   }
 }

@@ -55,8 +55,8 @@ export function resolveEffectiveConfig(
   state: RegistryState,
   subject: string | null,
 ): StoredConfig & { compatibilityLevel: string } {
-  const own = subject === null ? null : state.config(subject);
-  if (own !== null) {
+  const subjectConfig = subject === null ? null : state.config(subject);
+  if (subjectConfig !== null) {
     const { normalize, validateFields, validateNewSchemas, validateRules, ...global } = state.config(null) ?? {};
     const { compatibilityPolicy, compatibilityGroup } = global;
     const inherited = {
@@ -68,7 +68,7 @@ export function resolveEffectiveConfig(
       compatibilityGroup,
     };
     const given = Object.fromEntries(Object.entries(inherited).filter(([, value]) => value !== undefined));
-    return { compatibilityLevel: defaultCompatibilityLevel, ...given, ...own };
+    return { compatibilityLevel: defaultCompatibilityLevel, ...given, ...subjectConfig };
   }
   const config = scopesOf(subject)
     .map((scope) => state.config(scope))
@@ -191,9 +191,9 @@ export function deleteModeSetting(
   }
   const isContext = subject === null || splitSubject(subject).subject === '';
   const below = recursive && isContext ? state.subjectsWithMode(subjectContext(subject ?? '')) : [];
-  const own: readonly (string | null)[] = mode === null ? [] : [subject];
+  const subjectScope: readonly (string | null)[] = mode === null ? [] : [subject];
   return {
-    records: [...below, ...own].map((each) => ({ type: 'mode', subject: each, value: null })),
+    records: [...below, ...subjectScope].map((each) => ({ type: 'mode', subject: each, value: null })),
     result: mode ?? defaultMode,
   };
 }

@@ -5,14 +5,14 @@ import { createHash, type Hash } from 'node:crypto';
 import { isArray, isObject, type Json } from '../../../serde/json/json-tree.ts';
 import type { StoredSchema } from './records.ts';
 
-type Hashed = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { readonly ruleSet?: Json };
+type HashInput = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { readonly ruleSet?: Json };
 
 const partsOfRule = ['name', 'doc', 'kind', 'mode', 'type', 'tags', 'params', 'expr', 'onSuccess', 'onFailure'];
 const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
 /** Added to the hash when an optional part, such as metadata or a rule set, is present. */
 const presenceMarker = Buffer.of(1);
 
-export function computeSchemaGuid({ schema, references, metadata, ruleSet = null }: Hashed): string {
+export function computeSchemaGuid({ schema, references, metadata, ruleSet = null }: HashInput): string {
   const hash = createHash('md5').update(schema);
   for (const { name, subject, version } of references) {
     const bytes = Buffer.alloc(4);

@@ -78,45 +78,48 @@ export function serializeRegistryRecord(record: RegistryRecord): SerializedRegis
   switch (record.type) {
     case 'schema': {
       const { subject, version, value } = record;
-      return written({ keytype: 'SCHEMA', subject, version, magic: 1 }, value && schemaValue(value));
+      return toSerializedRecord({ keytype: 'SCHEMA', subject, version, magic: 1 }, value && schemaValue(value));
     }
     case 'config': {
       const subject = record.subject ?? undefined;
       const value = record.value && { subject, ...sortConfigFields(record.value) };
-      return written({ keytype: 'CONFIG', subject, magic: 0 }, value);
+      return toSerializedRecord({ keytype: 'CONFIG', subject, magic: 0 }, value);
     }
     case 'mode': {
       const subject = record.subject ?? undefined;
-      return written(
+      return toSerializedRecord(
         { keytype: 'MODE', subject, magic: 0 },
         record.value === null ? null : { subject, mode: record.value },
       );
     }
     case 'delete-subject': {
       const { subject, value } = record;
-      return written(
+      return toSerializedRecord(
         { keytype: 'DELETE_SUBJECT', subject, magic: 0 },
         value === null ? null : { subject, version: value },
       );
     }
     case 'clear-subject': {
       const subject = record.subject ?? undefined;
-      return written({ keytype: 'CLEAR_SUBJECT', subject, magic: 0 }, { subject });
+      return toSerializedRecord({ keytype: 'CLEAR_SUBJECT', subject, magic: 0 }, { subject });
     }
     case 'context': {
       const { context, isDeleted } = record;
-      return written({ keytype: 'CONTEXT', tenant, context, magic: 0 }, isDeleted ? null : { tenant, context });
+      return toSerializedRecord(
+        { keytype: 'CONTEXT', tenant, context, magic: 0 },
+        isDeleted ? null : { tenant, context },
+      );
     }
   }
 }
 
-type Printed = Parameters<typeof printJson>[0];
+type PrintableJson = Parameters<typeof printJson>[0];
 
-function written(key: Printed, value: Printed): SerializedRegistryRecord {
+function toSerializedRecord(key: PrintableJson, value: PrintableJson): SerializedRegistryRecord {
   return { key: printJson(key), value: value === null ? null : printJson(value) };
 }
 
-function schemaValue(value: StoredSchema): Printed {
+function schemaValue(value: StoredSchema): PrintableJson {
   const { subject, version, id, md5, schemaType, references, metadata, ruleSet, schema, deleted } = value;
   return {
     subject,
@@ -133,7 +136,7 @@ function schemaValue(value: StoredSchema): Printed {
 }
 
 /** Orders the fields as Confluent's registry does. */
-export function sortConfigFields(config: StoredConfig): { readonly [key: string]: Printed } {
+export function sortConfigFields(config: StoredConfig): { readonly [key: string]: PrintableJson } {
   return {
     alias: config.alias,
     normalize: config.normalize,
@@ -242,15 +245,15 @@ export function readConfig(value: JsonObject): StoredConfig {
     readMetadata(value.get('overrideMetadata')),
   ];
   return {
-    ...texts(value, ['alias']),
-    ...switches(value, ['normalize', 'validateFields', 'validateNewSchemas', 'validateRules']),
-    ...texts(value, ['compatibilityLevel', 'compatibilityPolicy', 'compatibilityGroup']),
+    ...pickStrings(value, ['alias']),
+    ...pickBooleans(value, ['normalize', 'validateFields', 'validateNewSchemas', 'validateRules']),
+    ...pickStrings(value, ['compatibilityLevel', 'compatibilityPolicy', 'compatibilityGroup']),
     ...(defaultMetadata === null ? {} : { defaultMetadata }),
     ...(overrideMetadata === null ? {} : { overrideMetadata }),
   };
 }
 
-function texts<Key extends string>(value: JsonObject, keys: readonly Key[]): Partial<Record<Key, string>> {
+function pickStrings<Key extends string>(value: JsonObject, keys: readonly Key[]): Partial<Record<Key, string>> {
   const result: Partial<Record<Key, string>> = {};
   for (const key of keys) {
     const text = value.get(key);
@@ -259,11 +262,11 @@ function texts<Key extends string>(value: JsonObject, keys: readonly Key[]): Par
   return result;
 }
 
-function switches<Key extends string>(value: JsonObject, keys: readonly Key[]): Partial<Record<Key, boolean>> {
+function pickBooleans<Key extends string>(value: JsonObject, keys: readonly Key[]): Partial<Record<Key, boolean>> {
   const result: Partial<Record<Key, boolean>> = {};
   for (const key of keys) {
-    const is = value.get(key);
-    if (typeof is === 'boolean') result[key] = is;
+    const flag = value.get(key);
+    if (typeof flag === 'boolean') result[key] = flag;
   }
   return result;
 }

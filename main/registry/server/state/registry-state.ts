@@ -33,9 +33,9 @@ export class RegistryState {
       case 'schema':
         return this.#put(record.subject, record.version, record.value, writtenMs);
       case 'config':
-        return change(this.#configs, record.subject ?? defaultContextKey, record.value);
+        return setOrDelete(this.#configs, record.subject ?? defaultContextKey, record.value);
       case 'mode':
-        return change(this.#modes, record.subject ?? defaultContextKey, record.value);
+        return setOrDelete(this.#modes, record.subject ?? defaultContextKey, record.value);
       case 'delete-subject':
         for (const version of this.versions(record.subject, 'live')) {
           if (version.version > (record.value ?? 0)) continue;
@@ -162,7 +162,7 @@ export class RegistryState {
   }
 }
 
-function change<Value>(map: Map<string, Value>, key: string, value: Value | null): void {
+function setOrDelete<Value>(map: Map<string, Value>, key: string, value: Value | null): void {
   if (value === null) map.delete(key);
   else map.set(key, value);
 }

@@ -8,12 +8,12 @@ export type PartitionsByMember = ReadonlyMap<string, readonly number[]>;
 
 export function assignRange(members: readonly AssignorMember[], partitionCount: number): PartitionsByMember {
   const ids = members.map((member) => member.memberId).sort();
-  const least = Math.floor(partitionCount / ids.length);
+  const minPerMember = Math.floor(partitionCount / ids.length);
   const extra = partitionCount % ids.length;
   const result = new Map<string, number[]>();
   let next = 0;
   ids.forEach((id, index) => {
-    const count = least + (index < extra ? 1 : 0);
+    const count = minPerMember + (index < extra ? 1 : 0);
     result.set(
       id,
       Array.from({ length: count }, () => next++),
@@ -23,7 +23,7 @@ export function assignRange(members: readonly AssignorMember[], partitionCount: 
 }
 
 export function assignCooperatively(members: readonly AssignorMember[], partitionCount: number): PartitionsByMember {
-  const target = balanced(members, partitionCount);
+  const target = computeBalancedAssignment(members, partitionCount);
   const owner = new Map<number, string>();
   for (const { memberId, owned } of members) for (const partition of owned) owner.set(partition, memberId);
   // A partition that changes owner stays unassigned in this rebalance. The current owner revokes it and rejoins, which
@@ -34,29 +34,31 @@ export function assignCooperatively(members: readonly AssignorMember[], partitio
 }
 
 /** Computes the most even assignment that moves the fewest partitions. */
-function balanced(members: readonly AssignorMember[], partitionCount: number): Map<string, number[]> {
+function computeBalancedAssignment(members: readonly AssignorMember[], partitionCount: number): Map<string, number[]> {
   const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
-  const least = Math.floor(partitionCount / sorted.length);
+  const minPerMember = Math.floor(partitionCount / sorted.length);
   let extra = partitionCount % sorted.length;
-  const taken = new Set<number>();
+  const assignedPartitions = new Set<number>();
   const result = new Map<string, number[]>();
   // If the partitions do not divide evenly, the members that own the most keep the extra ones.
   for (const { memberId, owned } of [...sorted].sort((a, b) => b.owned.length - a.owned.length)) {
-    const mine = owned.filter((partition) => partition < partitionCount && !taken.has(partition));
-    const quota = least + (extra > 0 && mine.length > least ? 1 : 0);
+    const mine = owned.filter((partition) => partition < partitionCount && !assignedPartitions.has(partition));
+    const quota = minPerMember + (extra > 0 && mine.length > minPerMember ? 1 : 0);
     const kept = mine.slice(0, quota);
-    if (kept.length > least) extra -= 1;
-    for (const partition of kept) taken.add(partition);
+    if (kept.length > minPerMember) extra -= 1;
+    for (const partition of kept) assignedPartitions.add(partition);
     result.set(memberId, kept);
   }
-  const free = Array.from({ length: partitionCount }, (_, index) => index).filter((each) => !taken.has(each));
+  const free = Array.from({ length: partitionCount }, (_, index) => index).filter(
+    (each) => !assignedPartitions.has(each),
+  );
   for (const { memberId } of sorted) {
     const kept = result.get(memberId) ?? [];
-    while (kept.length < least && free.length > 0) kept.push(...free.splice(0, 1));
+    while (kept.length < minPerMember && free.length > 0) kept.push(...free.splice(0, 1));
   }
   for (const { memberId } of sorted) {
     const kept = result.get(memberId) ?? [];
-    if (kept.length === least && extra > 0 && free.length > 0) {
+    if (kept.length === minPerMember && extra > 0 && free.length > 0) {
       kept.push(...free.splice(0, 1));
       extra -= 1;
     }

@@ -12,7 +12,7 @@ import { formatAssignedPartitions } from './member-marks.ts';
 import { refreshTopicMetadata, type GroupMembership, type GroupMembershipOptions } from './membership.ts';
 
 const protocolType = 'consumer';
-const heartbeatShare = 6;
+const heartbeatsPerSession = 6;
 const heartbeatMsMax = 500;
 
 export class ClassicMembership implements GroupMembership {
@@ -107,7 +107,7 @@ export class ClassicMembership implements GroupMembership {
   }
 
   get #heartbeatMs(): number {
-    return Math.min(heartbeatMsMax, this.#options.plan.sessionTimeoutMs / heartbeatShare);
+    return Math.min(heartbeatMsMax, this.#options.plan.sessionTimeoutMs / heartbeatsPerSession);
   }
 
   async #sendHeartbeat(): Promise<void> {

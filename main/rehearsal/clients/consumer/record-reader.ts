@@ -21,7 +21,7 @@ export type ConsumerPollLoopOptions = Omit<GroupMemberOptions, 'addMark'> & {
   readonly onPoll: () => void;
 };
 
-type Fetched = {
+type FetchResult = {
   readonly leader: number;
   readonly requested: readonly { readonly partition: number; readonly fetchOffset: number }[];
   readonly response: FetchResponse;
@@ -103,7 +103,7 @@ export class ConsumerPollLoop {
   }
 
   /** Sends one fetch request to a leader. Returns null if there was no response. */
-  async #fetch(leader: number, partitions: readonly number[]): Promise<Fetched | null> {
+  async #fetch(leader: number, partitions: readonly number[]): Promise<FetchResult | null> {
     const { topic, client, assignment, plan, addMark } = this.#options;
     const topicId = client.topic(topic)?.topicId ?? '';
     const requested = partitions.map((partition) => {
@@ -125,7 +125,7 @@ export class ConsumerPollLoop {
   }
 
   /** Processes a fetch response. Returns false if an error means that the metadata must be refreshed. */
-  async #process(fetched: Fetched | null): Promise<boolean> {
+  async #process(fetched: FetchResult | null): Promise<boolean> {
     if (fetched === null) return false;
     const { topic, assignment, addMark } = this.#options;
     const { leader, requested, response } = fetched;

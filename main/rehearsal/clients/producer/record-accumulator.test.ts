@@ -43,10 +43,10 @@ test('a wait for buffer.memory ends when a completed batch frees space', async (
   const accumulator = accumulatorWith({ bufferMemory: 100 });
   accumulator.append(topicPartition, record, 120, null, 1000);
   expect(accumulator.hasRoom).toBe(false);
-  const room = accumulator.waitForBufferSpace();
+  const spaceAvailable = accumulator.waitForBufferSpace();
   const { queue, batch } = firstOf(accumulator);
   accumulator.remove(queue, batch);
   accumulator.wake();
-  await room;
+  await spaceAvailable;
   expect(accumulator.hasRoom).toBe(true);
 });

@@ -140,11 +140,11 @@ export class Sender {
     this.#expire(nowMs);
     this.#metadata.run(nowMs);
     if (!this.#metadata.isReady) return;
-    let sentSome = true;
-    while (sentSome) {
-      sentSome = false;
+    let hasSentBatch = true;
+    while (hasSentBatch) {
+      hasSentBatch = false;
       for (const [node, entries] of this.#collectReadyBatches(nowMs)) {
-        sentSome = true;
+        hasSentBatch = true;
         this.#send(node, entries);
       }
     }

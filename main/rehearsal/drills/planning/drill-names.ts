@@ -102,9 +102,9 @@ export class DrillReferenceValidator {
     );
   }
 
-  #reportMissing(what: string, name: string, known: readonly string[], path: DrillFileValuePath): void {
-    const hint = known.length === 0 ? `this drill has no ${what}s` : `known: ${known.join(', ')}`;
-    this.#problem(path, `there is no ${what} "${name}" (${hint})`);
+  #reportMissing(noun: string, name: string, known: readonly string[], path: DrillFileValuePath): void {
+    const hint = known.length === 0 ? `this drill has no ${noun}s` : `known: ${known.join(', ')}`;
+    this.#problem(path, `there is no ${noun} "${name}" (${hint})`);
   }
 
   get #clientNames(): readonly string[] {

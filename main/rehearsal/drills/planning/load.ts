@@ -24,21 +24,21 @@ export function planTopics({ file, names, problem }: DrillPlanningContext): Topi
   return Object.entries(file.topics).map(([name, topic]) => {
     const { partitions, replicationFactor, rotateLeaders, configs } = topic;
     const path = ['topics', name];
-    const room = topic.without === undefined ? brokers : brokers - 1;
-    if (replicationFactor > room) {
+    const availableBrokers = topic.without === undefined ? brokers : brokers - 1;
+    if (replicationFactor > availableBrokers) {
       problem(
         [...path, 'replicationFactor'],
-        `replication factor ${replicationFactor} exceeds the number of brokers available to this topic (${room})`,
+        `replication factor ${replicationFactor} exceeds the number of brokers available to this topic (${availableBrokers})`,
       );
     }
     const leadBy = topic.leadBy === undefined ? null : names.parseRole(topic.leadBy, [...path, 'leadBy']);
-    const without = topic.without === undefined ? null : names.parseRole(topic.without, [...path, 'without']);
+    const excludedBroker = topic.without === undefined ? null : names.parseRole(topic.without, [...path, 'without']);
     return {
       name,
       partitions,
       replicationFactor,
       leadBy,
-      without,
+      without: excludedBroker,
       rotateLeaders,
       configs: stringifyConfigValues(configs),
     };

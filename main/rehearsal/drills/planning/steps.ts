@@ -44,9 +44,9 @@ function planStep(step: DrillFileStep, path: DrillFileValuePath, planning: Drill
 
 function planAction(step: DrillFileStep, path: DrillFileValuePath, planning: DrillPlanningContext): DrillAction | null {
   for (const verb of brokerVerbs) {
-    const who = step[verb];
-    if (who === undefined) continue;
-    const role = planning.names.parseRole(who, path);
+    const roleText = step[verb];
+    if (roleText === undefined) continue;
+    const role = planning.names.parseRole(roleText, path);
     return role === null ? null : { kind: 'broker', verb, who: role };
   }
   return (
@@ -72,12 +72,12 @@ function faultAction(
   const producer = on === 'message' ? peers.find((each) => each in file.producers) : undefined;
   const from =
     producer === undefined ? peers.map((each) => planPeer(each, [...path, 'from'], planning)) : ['clients' as const];
-  const of = names.parseRole(broker, [...path, on === 'message' ? 'to' : 'of']);
-  if (of === null || from.some((each) => each === null)) return null;
+  const targetRole = names.parseRole(broker, [...path, on === 'message' ? 'to' : 'of']);
+  if (targetRole === null || from.some((each) => each === null)) return null;
   const action = {
     kind: 'fault',
     fault,
-    of,
+    of: targetRole,
     from: from.filter((each) => each !== null),
     direction,
     amounts: producer === undefined ? amounts : { ...amounts, clientId: producer },
@@ -113,8 +113,8 @@ function waitOrClusterAction(
   }
   if ('heal' in step) {
     if (step.heal === null || step.heal === undefined) return { kind: 'heal', who: null };
-    const who = planning.names.parseRole(step.heal, path);
-    return who === null ? null : { kind: 'heal', who };
+    const role = planning.names.parseRole(step.heal, path);
+    return role === null ? null : { kind: 'heal', who: role };
   }
   return null;
 }

@@ -88,8 +88,8 @@ function stateWait(
     if (value !== undefined) return { kind, of: names.parsePartition(value, path) };
   }
   if (wait.leader !== undefined) {
-    const is = names.parseRole(wait.leader.is, path);
-    return is === null ? null : { kind: 'leader', of: names.parsePartition(wait.leader.of, path), is };
+    const role = names.parseRole(wait.leader.is, path);
+    return role === null ? null : { kind: 'leader', of: names.parsePartition(wait.leader.of, path), is: role };
   }
   if (wait.newController !== undefined) return { kind: 'newController' };
   if (wait.inSync !== undefined) {
@@ -101,8 +101,8 @@ function stateWait(
   for (const kind of ['fenced', 'unfenced', 'ended'] as const) {
     const value = wait[kind];
     if (value === undefined) continue;
-    const who = names.parseRole(value, path);
-    return who === null ? null : { kind, who };
+    const role = names.parseRole(value, path);
+    return role === null ? null : { kind, who: role };
   }
   return wait.event === undefined ? null : { kind: 'event', fields: wait.event };
 }

@@ -28,9 +28,9 @@ export function renderTimelineSvg(run: DrillRunRecord, lanes: readonly TimelineL
   const x = scale(run);
   const bottom = lanes.length * laneHeight;
   const faults = run.steps.filter(({ kind }) => kind === 'fault' || kind === 'repair');
-  const lines = faults.map(({ startMs, kind, text: what }) => {
+  const lines = faults.map(({ startMs, kind, text: label }) => {
     const colour = kind === 'fault' ? colours.lost : colours.ok;
-    return `<line x1="${x(startMs)}" x2="${x(startMs)}" y1="0" y2="${bottom}" stroke="${colour}" stroke-dasharray="3 3"><title>${text(what)}</title></line>`;
+    return `<line x1="${x(startMs)}" x2="${x(startMs)}" y1="0" y2="${bottom}" stroke="${colour}" stroke-dasharray="3 3"><title>${text(label)}</title></line>`;
   });
   const rows = lanes.map((lane, index) => laneGroup(lane, index * laneHeight, x, run.elapsedMs));
   const height = bottom + 20;
@@ -54,13 +54,13 @@ const colours: Readonly<Record<TimelineColor, string>> = {
 
 function laneGroup(lane: TimelineLane, top: number, x: (atMs: number) => number, endMs: number): string {
   const middle = top + laneHeight / 2;
-  const spans = lane.spans.map(({ fromMs, toMs, tone, text: what }) => {
+  const spans = lane.spans.map(({ fromMs, toMs, tone, text: label }) => {
     const length = Math.max(2, x(toMs ?? endMs) - x(fromMs));
-    return `<rect x="${x(fromMs)}" y="${middle - 8}" width="${length}" height="16" rx="2" fill="${colours[tone]}" fill-opacity=".25" stroke="${colours[tone]}"><title>${text(what)}</title></rect>`;
+    return `<rect x="${x(fromMs)}" y="${middle - 8}" width="${length}" height="16" rx="2" fill="${colours[tone]}" fill-opacity=".25" stroke="${colours[tone]}"><title>${text(label)}</title></rect>`;
   });
   const marks = lane.marks.map(
-    ({ atMs, shape, tone, text: what }) =>
-      `<path transform="translate(${x(atMs)} ${middle})" d="${timelineSymbolSvgPaths[shape]}" fill="${colours[tone]}"><title>${text(what)}</title></path>`,
+    ({ atMs, shape, tone, text: label }) =>
+      `<path transform="translate(${x(atMs)} ${middle})" d="${timelineSymbolSvgPaths[shape]}" fill="${colours[tone]}"><title>${text(label)}</title></path>`,
   );
   const markPositions = lane.marks.map(({ atMs }) => x(atMs));
   const labels = lane.spans.map(({ fromMs, toMs, label, tone }) => {

@@ -134,7 +134,8 @@ it('escapes markup in every field of an untrusted run file, including numeric fi
       groups: [{ group, groupId: group } as unknown as DrillVerdict['groups'][number]],
     },
   });
-  for (const told of ['generation 8', 'election of broker 2', 'kill']) expect(renderHtmlReport(run)).toContain(told);
+  for (const expectedText of ['generation 8', 'election of broker 2', 'kill'])
+    expect(renderHtmlReport(run)).toContain(expectedText);
   let written = 0;
   for (const tampered of withMarkupSomewhere(run) as Generator<DrillRunRecord>) {
     for (const report of [renderHtmlReport, (each: DrillRunRecord) => renderJunitReport([each])]) {
@@ -209,13 +210,13 @@ it('omits the outage and rebalance tables when there are none', () => {
 it('shows a rebalance with its members and unassigned partitions, and escapes its reason', () => {
   // The group id has the `drill-` prefix, as it does when a drill runs on the user's cluster.
   const groupId = 'drill-billing';
-  const holds = (memberId: string, told: 'rejoined' | 'assigned', ...numbers: number[]): JournalEntry => ({
+  const holds = (memberId: string, trigger: 'rejoined' | 'assigned', ...numbers: number[]): JournalEntry => ({
     kind: 'group.memberHolds',
     groupId,
     memberId,
     clientId: memberId,
     epoch: 1,
-    told,
+    told: trigger,
     partitions: numbers.length === 0 ? [] : [{ topic: 'payments', partitions: numbers }],
   });
   const report = renderHtmlReport(

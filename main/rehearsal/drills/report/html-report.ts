@@ -34,7 +34,7 @@ svg text{font:11px system-ui,sans-serif;fill:var(--soft)}svg .bar-label{fill:var
 ${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${outageRehearsalCss}`;
 
 /** A column header: a string for a right-aligned numeric column, or `{ words }` for a left-aligned text column. */
-type Head = string | { readonly words: string };
+type ColumnHeader = string | { readonly words: string };
 
 /** The maximum number of events listed under "Main events". */
 const keyEventsMax = 24;
@@ -94,8 +94,9 @@ function keyEventsHtml(run: DrillRunRecord): string {
   const items = lines
     .slice(0, keyEventsMax)
     .map(({ atMs, sentence }) => `<li><time>${(atMs / 1000).toFixed(2)} s</time><span>${text(sentence)}</span></li>`);
-  const more = lines.length > keyEventsMax ? `<p class="soft">And ${lines.length - keyEventsMax} more, below.</p>` : '';
-  return `<h2>Main events</h2><ol class="course">${items.join('')}</ol>${more}`;
+  const overflowNote =
+    lines.length > keyEventsMax ? `<p class="soft">And ${lines.length - keyEventsMax} more, below.</p>` : '';
+  return `<h2>Main events</h2><ol class="course">${items.join('')}</ol>${overflowNote}`;
 }
 
 function verdictHtml(verdict: DrillVerdict): string {
@@ -130,9 +131,9 @@ function verdictHtml(verdict: DrillVerdict): string {
     ({ ask, actual, because, predicted }) =>
       `<tr><td>${text(ask)}</td><td class="text">${text(predicted ?? '–')}</td><td class="text">${text(actual)}</td><td class="text soft">${text(because)}</td></tr>`,
   );
-  const headCell = (head: Head) =>
+  const headCell = (head: ColumnHeader) =>
     typeof head === 'string' ? `<th>${head}</th>` : `<th class="text">${head.words}</th>`;
-  const table = (head: readonly Head[], rows: readonly string[]) =>
+  const table = (head: readonly ColumnHeader[], rows: readonly string[]) =>
     rows.length === 0
       ? ''
       : `<div class="wide"><table><tr>${head.map(headCell).join('')}</tr>${rows.join('')}</table></div>`;
@@ -158,9 +159,9 @@ function replicasHtml({ measures }: DrillVerdict): string {
 }
 
 function stepsTable(run: DrillRunRecord): string {
-  const rows = run.steps.map(({ index, text: what, startMs, endMs, outcome, detail }) => {
+  const rows = run.steps.map(({ index, text: stepText, startMs, endMs, outcome, detail }) => {
     const took = endMs === null ? '–' : `${Math.round(endMs - startMs)}`;
-    return `<tr><td>${text(index + 1)}. ${text(what)}</td><td class="text soft">${text(detail)}</td><td>${(startMs / 1000).toFixed(2)}</td><td>${took}</td><td class="${outcome === 'failed' ? 'bad' : ''}">${text(outcome)}</td></tr>`;
+    return `<tr><td>${text(index + 1)}. ${text(stepText)}</td><td class="text soft">${text(detail)}</td><td>${(startMs / 1000).toFixed(2)}</td><td>${took}</td><td class="${outcome === 'failed' ? 'bad' : ''}">${text(outcome)}</td></tr>`;
   });
   return `<div class="wide"><table><tr><th>step</th><th class="text">result</th><th>at, s</th><th>duration, ms</th><th>outcome</th></tr>${rows.join('')}</table></div>`;
 }

@@ -20,7 +20,7 @@ export function incidentHtml(report: IncidentReport): string {
   return `<h2>The incident</h2>${renderSummaryStatisticsHtml(buildIncidentSummaryStatistics(report))}
 ${lesson === null ? '' : `<p class="story"><b>${text(lesson)}</b></p>`}
 <p class="story"><b>Cause</b> ${text(report.why)}</p><p class="story"><b>Fix</b> ${text(report.cure)}</p>
-${actionsHtml(report)}${signsHtml(report)}`;
+${actionsHtml(report)}${signalsHtml(report)}`;
 }
 
 function actionsHtml(report: IncidentReport): string {
@@ -51,7 +51,7 @@ function actionsHtml(report: IncidentReport): string {
   return `<h2>Your diagnoses and repair requests</h2>${list}`;
 }
 
-function signsHtml(report: IncidentReport): string {
+function signalsHtml(report: IncidentReport): string {
   const code = (value: string | null): string => (value === null ? '–' : `<code>${text(value)}</code>`);
   const rows = report.signals.map(({ atMs, sees, screen, command, metric }) => [
     text(timeSinceFailureText(report, atMs) ?? 'not observed'),

@@ -81,14 +81,14 @@ function rebalanceHtml(
     ...(longest === null ? [] : [`unassigned for up to ${formatDuration(longest)}`]),
     tookMs === null ? 'not finished when the run ended' : `stable after ${formatDuration(tookMs)}`,
   ];
-  const how = kind === null ? '' : ` ${rebalanceProtocolDescriptions[kind].sentence}`;
+  const protocolText = kind === null ? '' : ` ${rebalanceProtocolDescriptions[kind].sentence}`;
   const ticks = axis.ticks.map((tick) => {
     const at = axis.percentOf(wallMs + tick).toFixed(2);
     return `<span class="tick" style="left:${at}%">${tick < 0 ? '−' : ''}${text(formatDuration(Math.abs(tick)))}</span>`;
   });
   const spans = span(axis, wallMs, tookMs === null ? picture.toMs : wallMs + tookMs, 'open', '', '');
   const members = picture.lanes.slice(0, lanesMax).map((lane) => {
-    const held = lane.holdings
+    const holdingSpans = lane.holdings
       .filter((each) => isSpanInTimeRange(picture, each))
       .map(({ fromMs, toMs, count, epoch, partitions }) => {
         const tip = `${lane.name} held ${plural(count, 'partition')}, epoch ${epoch}: ${formatPartitionsByTopic(partitions)}`;
@@ -102,7 +102,7 @@ function rebalanceHtml(
         ? [mark(axis, lane.removed.atMs, 'out', 'out', `${lane.name} was removed: ${lane.removed.reason}`)]
         : []),
     ];
-    return row(lane.name, `${spans}${held.join('')}${marks.join('')}`, lane.memberId);
+    return row(lane.name, `${spans}${holdingSpans.join('')}${marks.join('')}`, lane.memberId);
   });
   const unowned = picture.unowned.map(({ fromMs, toMs, count }) => {
     const words = plural(count, 'partition');
@@ -114,7 +114,7 @@ function rebalanceHtml(
       : '';
   const at = ((wallMs - startMs) / 1000).toFixed(2);
   return `generation ${text(generation)}, at ${at} s${kind === null ? '' : `, ${text(kind)}`}</h3>
-<p class="soft">${text(`${facts.join('; ')}.${how}${reason === '' ? '' : ` Reason: ${simplifyRebalanceReason(reason).replace(/\.$/, '')}.`}`)}</p>
+<p class="soft">${text(`${facts.join('; ')}.${protocolText}${reason === '' ? '' : ` Reason: ${simplifyRebalanceReason(reason).replace(/\.$/, '')}.`}`)}</p>
 <div class="rebalance"><div class="row axis"><span></span><span class="lane">${ticks.join('')}</span></div>${members.join('')}${row('unassigned', `${spans}${unowned.join('')}`, 'Revoked from one member and not yet assigned to another')}</div>${cut}`;
 }
 

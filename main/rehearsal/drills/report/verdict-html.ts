@@ -72,9 +72,9 @@ function phasesHtml(verdict: DrillVerdict): string {
 export function renderNextDrillHtml(run: DrillRunRecord): string {
   if (isProbeTrialId(run.runId)) return '';
   const next = suggestNextDrill(run);
-  const [what, command] =
+  const [description, command] =
     next.kind === 'drill'
       ? [`The drill ${next.name}, on “${next.lesson}”`, `run ${next.name}`]
       : [next.text, 'incident'];
-  return `<div class="next"><h2>Next</h2><p>${text(what)}: <code>highwater drill ${text(command)}</code></p></div>`;
+  return `<div class="next"><h2>Next</h2><p>${text(description)}: <code>highwater drill ${text(command)}</code></p></div>`;
 }

@@ -14,12 +14,12 @@ export function verdictText(verdict: DrillVerdict): string {
   if (verdict.incident) lines.push(formatIncidentReport(verdict.incident), '');
   const isRead = verdict.measures['lost'] !== null;
   for (const each of verdict.producers) {
-    const fate = isRead
+    const deliveryText = isRead
       ? `${each.lost} lost, ${each.duplicated} duplicated, ${each.reordered} reordered`
       : 'losses are unknown: the logs were not read';
     lines.push(
       `producer ${each.producer} (${each.preset}, acks=${each.acks}): ${each.sent} sent, ${each.acknowledged} acknowledged, ` +
-        `${each.failed} failed, ${fate}; ` +
+        `${each.failed} failed, ${deliveryText}; ` +
         `writes ${classifyWriteOutage(each)} for ${ms(each.unavailableMs)}; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`,
     );
   }
@@ -52,7 +52,7 @@ export function verdictText(verdict: DrillVerdict): string {
 }
 
 function electionText(each: ElectionRecord): string {
-  const who = each.leader < 0 ? 'no leader' : `${each.of === 'quorum' ? 'node' : 'broker'} ${each.leader}`;
+  const leaderText = each.leader < 0 ? 'no leader' : `${each.of === 'quorum' ? 'node' : 'broker'} ${each.leader}`;
   const parts = [
     `noticed ${ms(each.detectionMs)}`,
     ...(each.voteMs === null ? [] : [`vote ${ms(each.voteMs)}`]),
@@ -62,8 +62,8 @@ function electionText(each: ElectionRecord): string {
       ? []
       : [`refused for lack of in-sync replicas ${ms(each.refusedMs ?? null)}`]),
   ];
-  const what = each.of === 'quorum' ? 'controller election' : `election of ${each.of}`;
-  return `${what}: ${who}, epoch ${each.epoch}${each.isUnclean ? ', UNCLEAN' : ''}; ${ms(each.totalMs)} after the fault (${parts.join(', ')})`;
+  const title = each.of === 'quorum' ? 'controller election' : `election of ${each.of}`;
+  return `${title}: ${leaderText}, epoch ${each.epoch}${each.isUnclean ? ', UNCLEAN' : ''}; ${ms(each.totalMs)} after the fault (${parts.join(', ')})`;
 }
 
 /** Lists a run's steps, cluster events and client events in chronological order, followed by the verdict. */

@@ -43,9 +43,9 @@ export function computeProducerVerdict(
     sent: producer.sentRecords.length,
     ...counts,
     reordered: reorderedOf(name, logs),
-    latencyP50Ms: tenth(at(0.5)),
-    latencyP99Ms: tenth(at(0.99)),
-    latencyMaxMs: tenth(latencies.at(-1) ?? null),
+    latencyP50Ms: roundToTenth(at(0.5)),
+    latencyP99Ms: roundToTenth(at(0.99)),
+    latencyMaxMs: roundToTenth(latencies.at(-1) ?? null),
     unavailableMs: longestOutageMs(read.gaps.filter((gap) => gap.kind === 'writes' && gap.client === name)),
   };
 }
@@ -103,6 +103,6 @@ export function computeGroupVerdicts(
   });
 }
 
-function tenth(value: number | null): number | null {
+function roundToTenth(value: number | null): number | null {
   return value === null ? null : Math.round(value * 10) / 10;
 }

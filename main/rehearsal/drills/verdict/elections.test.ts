@@ -6,20 +6,20 @@ test("splits an election's duration into phases using recorded cluster events an
   const at = (monotonicMs: number, source: JournalEvent['source'], entry: JournalEntry): JournalEvent => {
     return { id: `${source}:${monotonicMs}`, source, sequence: 1, wallMs: 0, monotonicMs, cause: null, entry };
   };
-  const place = { topic: 'payments', partition: 0, leaderEpoch: 4 };
+  const partitionEpoch = { topic: 'payments', partition: 0, leaderEpoch: 4 };
   const events = [
     at(1000, 'supervisor', { kind: 'process.killed', brokerId: 1, pid: 1 }),
     at(1900, 'broker-3', { kind: 'broker.fenced', brokerId: 1, reason: 'session timeout' }),
     at(1905, 'broker-3', {
       kind: 'partition.leaderElected',
-      ...place,
+      ...partitionEpoch,
       leader: 2,
       previousLeader: 1,
       inSyncReplicas: [2, 3],
       unclean: false,
     }),
-    at(1925, 'broker-2', { kind: 'replica.leading', ...place, logEndOffset: 10 }),
-    at(4000, 'broker-3', { kind: 'partition.isrExpanded', ...place, changed: [1], inSyncReplicas: [1, 2, 3] }),
+    at(1925, 'broker-2', { kind: 'replica.leading', ...partitionEpoch, logEndOffset: 10 }),
+    at(4000, 'broker-3', { kind: 'partition.isrExpanded', ...partitionEpoch, changed: [1], inSyncReplicas: [1, 2, 3] }),
   ];
   const client = 'checkout';
   const input = {

@@ -11,10 +11,10 @@ type Acknowledgement = { readonly client: string; readonly partition: string; re
 /** A client received NOT_LEADER_OR_FOLLOWER from a former leader. */
 type NotLeaderError = { readonly client: string; readonly partition: string; readonly untilMs: number };
 /** A period in which a leader rejected writes with NOT_ENOUGH_REPLICAS. */
-type Refusal = { readonly partition: string; readonly fromMs: number; readonly toMs: number };
+type RejectionPeriod = { readonly partition: string; readonly fromMs: number; readonly toMs: number };
 
 type Entry<Kind extends JournalEntry['kind']> = Extract<JournalEntry, { kind: Kind }>;
-type Timed<Kind extends JournalEntry['kind']> = { readonly atMs: number; readonly entry: Entry<Kind> };
+type TimedEntry<Kind extends JournalEntry['kind']> = { readonly atMs: number; readonly entry: Entry<Kind> };
 
 export type ElectionTimingInput = {
   /** The monotonic time at which the run started. The times of acknowledgements and errors are relative to it. */
@@ -24,7 +24,7 @@ export type ElectionTimingInput = {
   readonly topics: ReadonlySet<string>;
   /** The acknowledgements that the clients received, oldest first. */
   readonly acknowledgements: readonly Acknowledgement[];
-  readonly refusals: readonly Refusal[];
+  readonly refusals: readonly RejectionPeriod[];
   readonly notLeaderErrors: readonly NotLeaderError[];
 };
 
@@ -79,10 +79,10 @@ export function findElections(input: ElectionTimingInput): ElectionRecord[] {
   return [...quorum, ...partitions].sort((a, b) => a.decidedAtMs - b.decidedAtMs);
 }
 
-function timed<Kind extends JournalEntry['kind']>(
+function entriesOfKind<Kind extends JournalEntry['kind']>(
   { events, originMs }: ElectionTimingInput,
   kind: Kind,
-): Timed<Kind>[] {
+): TimedEntry<Kind>[] {
   return events
     .filter((event) => event.entry.kind === kind)
     .map((event) => ({ atMs: event.monotonicMs - originMs, entry: event.entry as Entry<Kind> }))
@@ -96,12 +96,14 @@ function lastBefore(times: readonly number[], atMs: number): number | null {
 }
 
 function quorumElections(input: ElectionTimingInput, faults: readonly number[]): ElectionRecord[] {
-  const won = new Map<number, Timed<'quorum.leaderElected'>>();
-  for (const each of timed(input, 'quorum.leaderElected')) {
+  const won = new Map<number, TimedEntry<'quorum.leaderElected'>>();
+  for (const each of entriesOfKind(input, 'quorum.leaderElected')) {
     if (each.atMs >= 0 && !won.has(each.entry.epoch)) won.set(each.entry.epoch, each);
   }
-  const notices = [...timed(input, 'quorum.prospective'), ...timed(input, 'quorum.candidate')].map(({ atMs }) => atMs);
-  const active = timed(input, 'controller.active');
+  const notices = [...entriesOfKind(input, 'quorum.prospective'), ...entriesOfKind(input, 'quorum.candidate')].map(
+    ({ atMs }) => atMs,
+  );
+  const active = entriesOfKind(input, 'controller.active');
   return [...won.values()].map(({ atMs, entry }) => {
     const faultAtMs = lastBefore(faults, atMs);
     const noticedAtMs = notices.filter((time) => time >= (faultAtMs ?? 0) && time <= atMs).sort((a, b) => a - b)[0];
@@ -128,41 +130,46 @@ const isSame = (one: TopicPartition, other: TopicPartition): boolean =>
   one.topic === other.topic && one.partition === other.partition;
 
 function partitionElections(input: ElectionTimingInput, faults: readonly number[]): ElectionRecord[] {
-  const leading = timed(input, 'replica.leading');
+  const leading = entriesOfKind(input, 'replica.leading');
   const noticed = [
-    ...timed(input, 'broker.fenced'),
-    ...timed(input, 'broker.controlledShutdown'),
-    ...timed(input, 'log.directoryFailed'),
+    ...entriesOfKind(input, 'broker.fenced'),
+    ...entriesOfKind(input, 'broker.controlledShutdown'),
+    ...entriesOfKind(input, 'log.directoryFailed'),
   ];
-  const led = timed(input, 'partition.leaderElected');
-  return led
+  const leaderElections = entriesOfKind(input, 'partition.leaderElected');
+  return leaderElections
     .filter(({ atMs, entry }) => atMs >= 0 && input.topics.has(entry.topic) && entry.leader >= 0)
     .map(({ atMs, entry }) => {
-      const of = `${entry.topic}-${entry.partition}`;
+      const partitionName = `${entry.topic}-${entry.partition}`;
       const faultAtMs = lastBefore(faults, atMs);
       const since = faultAtMs ?? atMs;
       const notice = noticed.find((each) => each.atMs >= since && each.atMs <= atMs + 50);
       const acts = leading.find((each) => isSame(each.entry, entry) && each.entry.leaderEpoch === entry.leaderEpoch);
       const actsAtMs = Math.max(acts?.atMs ?? atMs, atMs);
-      const nextAtMs = led.find((each) => isSame(each.entry, entry) && each.atMs > atMs)?.atMs ?? Infinity;
+      const nextAtMs = leaderElections.find((each) => isSame(each.entry, entry) && each.atMs > atMs)?.atMs ?? Infinity;
       // The old leader can still acknowledge writes after the election. If the client gets NOT_LEADER_OR_FOLLOWER
       // afterwards, it had not switched leaders yet. Errors after the next election are ignored.
-      const isOfOldLeader = ({ client, atMs: answeredMs }: Acknowledgement): boolean =>
+      const isOfOldLeader = ({ client, atMs: acknowledgedMs }: Acknowledgement): boolean =>
         input.notLeaderErrors.some(
           (each) =>
-            each.client === client && each.partition === of && each.untilMs >= answeredMs && each.untilMs < nextAtMs,
+            each.client === client &&
+            each.partition === partitionName &&
+            each.untilMs >= acknowledgedMs &&
+            each.untilMs < nextAtMs,
         );
       const acknowledgement = input.acknowledgements.find(
-        (each) => each.partition === of && each.atMs >= actsAtMs && !isOfOldLeader(each),
+        (each) => each.partition === partitionName && each.atMs >= actsAtMs && !isOfOldLeader(each),
       );
       const refusal = input.refusals.find(
         ({ partition, fromMs, toMs }) =>
-          partition === of && toMs >= actsAtMs && (acknowledgement === undefined || fromMs < acknowledgement.atMs),
+          partition === partitionName &&
+          toMs >= actsAtMs &&
+          (acknowledgement === undefined || fromMs < acknowledgement.atMs),
       );
       const refusedAtMs = refusal === undefined ? null : Math.max(refusal.fromMs, actsAtMs);
       const foundAtMs = refusedAtMs ?? acknowledgement?.atMs ?? null;
       return {
-        of,
+        of: partitionName,
         epoch: entry.leaderEpoch,
         leader: entry.leader,
         previousLeader: entry.previousLeader,

@@ -5,11 +5,11 @@ import type { SentRecord } from '../../clients/paced-producer.ts';
 import { OffsetSet } from '../../clients/offset-set.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 
-type Read = Extract<HistoryEvent, { type: 'read' }>;
-type Sent = ReadonlyMap<string, { readonly sentRecords: readonly Pick<SentRecord, 'key'>[] }>;
+type ReadEvent = Extract<HistoryEvent, { type: 'read' }>;
+type ProducersByName = ReadonlyMap<string, { readonly sentRecords: readonly Pick<SentRecord, 'key'>[] }>;
 
 /** Counts the records delivered after a newer record with the same key. Redeliveries are ignored. */
-export function countKeyOrderViolations(reads: readonly Read[], producers: Sent): number {
+export function countKeyOrderViolations(reads: readonly ReadEvent[], producers: ProducersByName): number {
   const newest = new Map<string, number>();
   const seen = new Map<string, OffsetSet>();
   let count = 0;

@@ -11,7 +11,7 @@ test.each(deliveryFaults)('generates a valid delivery semantics drill for the fa
   expect(planDrill(generateDeliverySemanticsDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
 });
 
-const sending = (number: number, changes: Partial<SentRecord> = {}): SentRecord => ({
+const sentRecord = (number: number, changes: Partial<SentRecord> = {}): SentRecord => ({
   key: null,
   number,
   partition: 0,
@@ -62,11 +62,11 @@ function ledgerOf(client: string, sentRecords: SentRecord[]) {
 
 test('classifies each record as written once, duplicated, lost or unknown', () => {
   const ledger = ledgerOf('retries', [
-    sending(0),
-    sending(1, { attempts: 2 }),
-    sending(2),
-    sending(3, { ...failed, isRefused: true }),
-    sending(4, failed),
+    sentRecord(0),
+    sentRecord(1, { attempts: 2 }),
+    sentRecord(2),
+    sentRecord(3, { ...failed, isRefused: true }),
+    sentRecord(4, failed),
   ]);
   expect(ledger).toMatchObject({ sent: 5, once: 1, twice: 1, lost: 2, lostAcknowledged: 1, unknown: 1 });
   expect(ledger?.records[1]).toEqual({
@@ -83,7 +83,7 @@ test('classifies each record as written once, duplicated, lost or unknown', () =
 });
 
 test('does not count records lost with acks=0 as acknowledged', () => {
-  expect(ledgerOf('acks-0', [sending(0)])).toMatchObject({ sent: 1, lost: 1, lostAcknowledged: 0 });
+  expect(ledgerOf('acks-0', [sentRecord(0)])).toMatchObject({ sent: 1, lost: 1, lostAcknowledged: 0 });
 });
 
 test('counts the lost and duplicated records of a read-process-write client from its output', () => {

@@ -148,8 +148,8 @@ class LedgerBuilder {
   add(bucket: LedgerOutcome, isAcknowledged: boolean, describeRecord: (bucket: LedgerOutcome) => LedgerRecord): void {
     this.#counts[bucket] += 1;
     if (bucket === 'lost' && isAcknowledged) this.#lostAcknowledged += 1;
-    const most = bucket === 'once' ? onceExamplesMax : examplesMax;
-    if (this.#counts[bucket] <= most) this.#records.push(describeRecord(bucket));
+    const limit = bucket === 'once' ? onceExamplesMax : examplesMax;
+    if (this.#counts[bucket] <= limit) this.#records.push(describeRecord(bucket));
   }
 
   ledger(): Ledger {

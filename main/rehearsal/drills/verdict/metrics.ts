@@ -26,15 +26,24 @@ const maxAggregatedMeasures: ReadonlySet<string> = new Set([
   'unownedMs',
 ]);
 
-const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered', 'failedButWritten', 'violations']);
+const logDerivedMeasures: ReadonlySet<string> = new Set([
+  'lost',
+  'duplicated',
+  'reordered',
+  'failedButWritten',
+  'violations',
+]);
 
 /**
- * Returns a copy in which every metric listed in `fromLogs` is null (unknown). Use it when the partitions could not be
+ * Returns a copy in which every metric listed in `logDerivedMeasures` is null (unknown). Use it when the partitions could not be
  * read back after the run.
  */
 export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(
-    Object.entries(figures).map(([name, value]) => [name, fromLogs.has(name.split('.', 1)[0] ?? '') ? null : value]),
+    Object.entries(figures).map(([name, value]) => [
+      name,
+      logDerivedMeasures.has(name.split('.', 1)[0] ?? '') ? null : value,
+    ]),
   );
 }
 
@@ -53,8 +62,8 @@ export function computeClientMetrics(
   const { clients, originMs } = evidence;
   const figures: Record<string, number | null> = {};
   const unknownSums = new Set<string>();
-  const add = (client: string, own: DrillMetrics): void => {
-    for (const [name, value] of Object.entries(own)) {
+  const add = (client: string, clientMetrics: DrillMetrics): void => {
+    for (const [name, value] of Object.entries(clientMetrics)) {
       figures[`${name}.${client}`] = value;
       if (value === null && !maxAggregatedMeasures.has(name)) unknownSums.add(name);
       if (value === null) continue;
@@ -62,18 +71,25 @@ export function computeClientMetrics(
       figures[name] = maxAggregatedMeasures.has(name) ? Math.max(before, value) : before + value;
     }
   };
-  for (const each of producers) add(each.producer, ofProducer(each, clients.producers.get(each.producer)));
-  for (const each of groups) add(each.group, ofGroup(each, clients.groups.get(each.group), evidence));
+  for (const each of producers) add(each.producer, producerMetrics(each, clients.producers.get(each.producer)));
+  for (const each of groups) add(each.group, groupMetrics(each, clients.groups.get(each.group), evidence));
   for (const [name, program] of clients.programs) {
     const { records, lost, twice, waiting } = program.counts();
     const { standstills } = program;
     // If the program received no records or has not processed all of them, finding no lost or duplicated records proves
     // nothing. Report those counts as unknown.
     const isUnknown = records === 0 || waiting > 0;
-    const of = (fates: readonly unknown[]): number | null => (isUnknown && fates.length === 0 ? null : fates.length);
+    const countOrUnknown = (fates: readonly unknown[]): number | null =>
+      isUnknown && fates.length === 0 ? null : fates.length;
     const earlyCommits = program.baseline?.earlyCommits.length ?? null;
     const handled = records - lost.length - waiting;
-    add(name, { handled, recordsLost: of(lost), recordsTwice: of(twice), standstills, earlyCommits });
+    add(name, {
+      handled,
+      recordsLost: countOrUnknown(lost),
+      recordsTwice: countOrUnknown(twice),
+      standstills,
+      earlyCommits,
+    });
   }
   for (const [name, registrar] of clients.registrars) {
     add(name, {
@@ -89,7 +105,7 @@ export function computeClientMetrics(
   return Object.fromEntries(Object.entries(figures).filter(([name, sum]) => !unknownSums.has(name) || sum !== 0));
 }
 
-function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefined): DrillMetrics {
+function producerMetrics(verdict: ProducerVerdict, producer: PacedProducer | undefined): DrillMetrics {
   const { sent, acknowledged, failed, failedButWritten, lost, duplicated, reordered } = verdict;
   let refusedAttempts = 0;
   for (const count of producer?.sendErrorCounts.values() ?? []) refusedAttempts += count;
@@ -115,7 +131,7 @@ function hottestShare(sentRecords: readonly SentRecord[]): number | null {
   return sentRecords.length === 0 ? null : Math.max(...counts.values()) / sentRecords.length;
 }
 
-function ofGroup(
+function groupMetrics(
   verdict: GroupVerdict,
   group: ConsumerGroupWorkload | undefined,
   { clients, logs, prefix }: DrillVerdictInput,
@@ -124,12 +140,12 @@ function ofGroup(
   const seen = { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs };
   const readsUnavailableMs = verdict.unavailableMs;
   if (group === undefined) return { ...seen, readsUnavailableMs };
-  const own = logs.filter(({ topic }) => topic === prefix + group.plan.topic);
+  const topicLogs = logs.filter(({ topic }) => topic === prefix + group.plan.topic);
   const reads = clients.history.filter((event) => event.type === 'read' && event.group === verdict.groupId);
   return {
     ...seen,
     readsUnavailableMs,
-    skipped: logs.length === 0 ? null : own.reduce((sum, log) => sum + group.skippedIn(log), 0),
+    skipped: logs.length === 0 ? null : topicLogs.reduce((sum, log) => sum + group.skippedIn(log), 0),
     overtaken: countKeyOrderViolations(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
     crashes: group.crashes,
     unownedTotalMs: Math.round(group.unownedTotalMs),
@@ -145,7 +161,7 @@ export function computeClusterMetrics(
   const fullSize = new Map(plan.topics.map((topic) => [prefix + topic.name, topic.replicationFactor]));
   const isr = computeIsrMetrics(input, fullSize, samples.at(-1)?.atMs ?? 0);
   return {
-    ...electionFigures(elections),
+    ...electionMetrics(elections),
     ...summarizeLinkLoads(samples),
     isrShrinks: isr.shrinks,
     isrRecoveryMs: isr.recoveryMs,
@@ -154,10 +170,10 @@ export function computeClusterMetrics(
   };
 }
 
-function electionFigures(elections: readonly ElectionRecord[]): DrillMetrics {
+function electionMetrics(elections: readonly ElectionRecord[]): DrillMetrics {
   const partitions = elections.filter((each) => each.of !== 'quorum');
   const quorum = elections.filter((each) => each.of === 'quorum');
-  const most = (list: readonly ElectionRecord[], value: (each: ElectionRecord) => number | null) => {
+  const maxOf = (list: readonly ElectionRecord[], value: (each: ElectionRecord) => number | null) => {
     const known = list.map(value).filter((each) => each !== null);
     return known.length === 0 ? null : Math.max(...known);
   };
@@ -166,11 +182,11 @@ function electionFigures(elections: readonly ElectionRecord[]): DrillMetrics {
     elections: partitions.length,
     uncleanElections: partitions.filter((each) => each.isUnclean).length,
     controllerElections: quorum.length,
-    electionMs: most(timed, (each) => each.totalMs),
-    detectionMs: most(timed, (each) => each.detectionMs),
-    voteMs: most(quorum, (each) => each.voteMs),
-    metadataMs: most(timed, (each) => each.metadataMs),
-    discoveryMs: most(partitions, (each) => each.discoveryMs),
+    electionMs: maxOf(timed, (each) => each.totalMs),
+    detectionMs: maxOf(timed, (each) => each.detectionMs),
+    voteMs: maxOf(quorum, (each) => each.voteMs),
+    metadataMs: maxOf(timed, (each) => each.metadataMs),
+    discoveryMs: maxOf(partitions, (each) => each.discoveryMs),
   };
 }
 

@@ -7,7 +7,7 @@ import type { DrillAction } from '../drill-plan.ts';
 import { planDrill } from '../plan-drill.ts';
 import { firstFaultAtMs, findWriteOutages } from './outages.ts';
 
-const sending = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] = 'acknowledged'): SentRecord => {
+const sentRecord = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] = 'acknowledged'): SentRecord => {
   return {
     key: null,
     number: 0,
@@ -28,11 +28,11 @@ const step = (index: number, kind: DrillStepRecord['kind'], startMs: number): Dr
 
 test('merges overlapping slow writes into one outage, and treats even a fast failed write as an outage', () => {
   const sentRecords = [
-    sending(1000, 1010),
-    sending(1100, 1900),
-    sending(1200, 1950),
-    sending(2000, 2010),
-    sending(3000, 3005, 'failed'),
+    sentRecord(1000, 1010),
+    sentRecord(1100, 1900),
+    sentRecord(1200, 1950),
+    sentRecord(2000, 2010),
+    sentRecord(3000, 3005, 'failed'),
   ];
   const gaps = findWriteOutages('checkout', 'payments', sentRecords, 1000);
   expect(gaps.map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual([
@@ -42,8 +42,15 @@ test('merges overlapping slow writes into one outage, and treats even a fast fai
 });
 
 test('consecutive failed writes form a single outage, even if each fails immediately', () => {
-  const refused = Array.from({ length: 80 }, (_, index) => sending(1000 + index * 1000, 1002 + index * 1000, 'failed'));
-  const sentRecords = [sending(900, 905), ...refused, sending(81_000, 81_005), sending(82_000, 82_004, 'failed')];
+  const refused = Array.from({ length: 80 }, (_, index) =>
+    sentRecord(1000 + index * 1000, 1002 + index * 1000, 'failed'),
+  );
+  const sentRecords = [
+    sentRecord(900, 905),
+    ...refused,
+    sentRecord(81_000, 81_005),
+    sentRecord(82_000, 82_004, 'failed'),
+  ];
   const gaps = findWriteOutages('checkout', 'payments', sentRecords, 0);
   expect(gaps.map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual([
     [1000, 80_002],

@@ -6,7 +6,7 @@ import type { DrillPlan } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
 /** An acknowledgement that takes at least this long is reported as a write outage. */
-const unavailableFromMs = 250;
+const unavailableThresholdMs = 250;
 
 /**
  * Returns the client outages in chronological order. Anything before `brokenMs`, the time of the first fault, is cut
@@ -75,7 +75,7 @@ export function findWriteOutages(
     byPartition.set(partition, spans);
     const last = spans.at(-1);
     const isFailing = outcome === 'failed';
-    if (!isFailing && endMs - sentMs < unavailableFromMs) {
+    if (!isFailing && endMs - sentMs < unavailableThresholdMs) {
       if (last !== undefined) last.isFailing = false;
       continue;
     }
@@ -97,5 +97,5 @@ export function findWriteOutages(
 }
 
 export function longestOutageMs(gaps: readonly ClientOutage[]): number {
-  return gaps.reduce((most, gap) => Math.max(most, gap.toMs - gap.fromMs), 0);
+  return gaps.reduce((maxMs, gap) => Math.max(maxMs, gap.toMs - gap.fromMs), 0);
 }

@@ -18,9 +18,9 @@ export function computeBrokerLoads(
 ): readonly BrokerLoad[] {
   if (brokers === undefined) return [];
   return brokers.ids.map((id, index) => {
-    const led = partitions.filter(({ partition }) => partition % brokers.ids.length === index);
-    const share = led.reduce((sum, each) => sum + each.share, 0);
+    const ledPartitions = partitions.filter(({ partition }) => partition % brokers.ids.length === index);
+    const share = ledPartitions.reduce((sum, each) => sum + each.share, 0);
     const utilisation = (share * perSecond * recordBytes) / brokers.bytesPerSecond;
-    return { id, partitions: led.map(({ partition }) => partition), share, utilisation };
+    return { id, partitions: ledPartitions.map(({ partition }) => partition), share, utilisation };
   });
 }

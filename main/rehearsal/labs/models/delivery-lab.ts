@@ -60,7 +60,7 @@ const drillPrefix = 'delivery-';
 /** Returns the name of the drill for a fault. Saved runs are looked up by this name. */
 export const deliveryDrillName = (fault: DeliveryLabFault['name']): string => drillPrefix + fault;
 
-const copied = (more: number): string => `  - wait: { copied: { by: exactly-once, more: ${more} }, within: 60s }`;
+const copied = (count: number): string => `  - wait: { copied: { by: exactly-once, more: ${count} }, within: 60s }`;
 
 const faultSteps: Readonly<Record<DeliveryLabFault['name'], string>> = {
   none: copied(300),

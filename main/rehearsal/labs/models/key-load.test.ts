@@ -67,15 +67,15 @@ test('computeKeyLoadDistribution assigns each key to the partition that a produc
 test('a composite key spreads a hot key over several partitions, but adding partitions does not', () => {
   const composite: KeySkewLabTuning = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
   const before = computeKeyLoadDistribution(setup, keys);
-  const cured = computeKeyLoadDistribution(setup, keys, composite);
-  expect(cured.skew.gini).toBeLessThan(before.skew.gini / 2);
+  const withCompositeKeys = computeKeyLoadDistribution(setup, keys, composite);
+  expect(withCompositeKeys.skew.gini).toBeLessThan(before.skew.gini / 2);
   const suffixed = addSuffixesToHotKeys(setup, keys, composite).filter(({ of }) => of === 'shoes');
   expect(suffixed.map(({ key }) => key)).toContain('shoes|11');
-  const places = new Set(suffixed.map(({ key }) => partitionOfKey(Buffer.from(key), 12)));
-  expect(new Set(cured.flows[0]?.to.keys())).toEqual(places);
-  const more = computeKeyLoadDistribution(setup, keys, { ...layout, partitions: 24 });
-  expect(Math.max(...more.partitions.map(({ share }) => share))).toBeGreaterThan(0.2);
-  expect(more.flows[0]?.to.size).toBe(1);
+  const targetPartitions = new Set(suffixed.map(({ key }) => partitionOfKey(Buffer.from(key), 12)));
+  expect(new Set(withCompositeKeys.flows[0]?.to.keys())).toEqual(targetPartitions);
+  const withMorePartitions = computeKeyLoadDistribution(setup, keys, { ...layout, partitions: 24 });
+  expect(Math.max(...withMorePartitions.partitions.map(({ share }) => share))).toBeGreaterThan(0.2);
+  expect(withMorePartitions.flows[0]?.to.size).toBe(1);
 });
 
 test('spreads records that have no key evenly over the partitions', () => {

@@ -69,11 +69,11 @@ export function addSuffixesToHotKeys(
   { keying }: KeySkewLabTuning,
 ): readonly HashedKeyWithBaseKey[] {
   return keys.flatMap((key): HashedKeyWithBaseKey | HashedKeyWithBaseKey[] => {
-    const { key: of, share } = key;
-    if (keying.kind !== 'composite' || !isHotKey(key, setup)) return { ...key, of };
+    const { key: baseKey, share } = key;
+    if (keying.kind !== 'composite' || !isHotKey(key, setup)) return { ...key, of: baseKey };
     return Array.from({ length: keying.suffixes }, (_, suffix) => {
-      const composite = `${of}|${suffix}`;
-      return { key: composite, of, share: share / keying.suffixes, hash: hashKey(composite) };
+      const composite = `${baseKey}|${suffix}`;
+      return { key: composite, of: baseKey, share: share / keying.suffixes, hash: hashKey(composite) };
     });
   });
 }
@@ -123,10 +123,10 @@ export function computeRangeAssignment({
   partitions,
   members,
 }: Pick<KeySkewLabTuning, 'partitions' | 'members'>): readonly number[] {
-  const least = Math.floor(partitions / members);
+  const minPerMember = Math.floor(partitions / members);
   const extra = partitions % members;
   return Array.from({ length: members }, (_, member) =>
-    Array.from({ length: least + (member < extra ? 1 : 0) }, () => member),
+    Array.from({ length: minPerMember + (member < extra ? 1 : 0) }, () => member),
   ).flat();
 }
 
@@ -147,13 +147,13 @@ function membersOf(
 export function computeSkew(loads: readonly number[]): SkewMetrics {
   const sorted = [...loads].sort((a, b) => a - b);
   const total = sorted.reduce((sum, load) => sum + load, 0);
-  const most = sorted.at(-1) ?? 0;
+  const maxLoad = sorted.at(-1) ?? 0;
   const median = ((sorted[(sorted.length - 1) >> 1] ?? 0) + (sorted[sorted.length >> 1] ?? 0)) / 2;
   const p99 = sorted[Math.ceil(sorted.length * 0.99) - 1] ?? 0;
   const ranked = sorted.reduce((sum, load, index) => sum + load * (2 * (index + 1) - sorted.length - 1), 0);
   return {
-    hottestPartition: loads.indexOf(most),
-    hottestOverEven: total === 0 ? 1 : (most * sorted.length) / total,
+    hottestPartition: loads.indexOf(maxLoad),
+    hottestOverEven: total === 0 ? 1 : (maxLoad * sorted.length) / total,
     p99OverMedian: median === 0 ? null : p99 / median,
     gini: total === 0 ? 0 : ranked / (sorted.length * total),
   };
@@ -182,8 +182,8 @@ export function findRequiredConsumerCount(
   for (let members = 1; members <= Math.min(partitions, membersMax); members++) {
     const owners = computeRangeAssignment({ partitions, members });
     const shared = loads.map((load) => ({ ...load, member: owners[load.partition] ?? 0 }));
-    const own = membersOf(setup, { partitions, members, keying: { kind: 'plain' } }, shared);
-    const busiest = Math.max(...own.map(({ utilisation }) => utilisation));
+    const memberLoads = membersOf(setup, { partitions, members, keying: { kind: 'plain' } }, shared);
+    const busiest = Math.max(...memberLoads.map(({ utilisation }) => utilisation));
     if (busiest <= utilisationMax) return { members, busiest };
   }
   return null;

@@ -43,9 +43,9 @@ function weightsOf(stream: KeyDistribution): readonly { readonly key: string; re
     case 'zipf':
       return customers(stream.keys, (index) => (index + 1) ** -stream.exponent);
     case 'hot': {
-      const taken = stream.hot.reduce((sum, { share }) => sum + share, 0);
+      const hotShare = stream.hot.reduce((sum, { share }) => sum + share, 0);
       const hot = stream.hot.map(({ key, share }) => ({ key, weight: share }));
-      return [...hot, ...customers(stream.keys, () => Math.max(0, 1 - taken) / stream.keys)];
+      return [...hot, ...customers(stream.keys, () => Math.max(0, 1 - hotShare) / stream.keys)];
     }
     case 'list':
       return stream.list;

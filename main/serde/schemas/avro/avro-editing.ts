@@ -15,14 +15,14 @@ import { createAvroWriter } from './avro-writer.ts';
  * JSON gives the same Avro value again.
  */
 export function createAvroToEditableJsonConverter(type: AvroType): (bytes: Uint8Array) => string | null {
-  const [plain, named, write] = [
+  const [plain, readWithBranchNames, write] = [
     createAvroReader(type),
     createAvroReader(type, { namesBranches: true }),
     createAvroWriter(type),
   ];
   const isWrittenAs = (json: string, value: string): boolean => {
     try {
-      return printDecodedValue(named(write(parseJson(json)), 0)) === value;
+      return printDecodedValue(readWithBranchNames(write(parseJson(json)), 0)) === value;
     } catch (error) {
       if (error instanceof SchemaValueError) return false;
       throw error;
@@ -30,7 +30,10 @@ export function createAvroToEditableJsonConverter(type: AvroType): (bytes: Uint8
   };
   return (bytes) => {
     try {
-      const [withoutNames, withNames] = [printDecodedValue(plain(bytes, 0)), printDecodedValue(named(bytes, 0))];
+      const [withoutNames, withNames] = [
+        printDecodedValue(plain(bytes, 0)),
+        printDecodedValue(readWithBranchNames(bytes, 0)),
+      ];
       return withoutNames === withNames || isWrittenAs(withoutNames, withNames) ? withoutNames : withNames;
     } catch (error) {
       if (error instanceof SchemaDecodeError) return null;

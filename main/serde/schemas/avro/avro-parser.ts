@@ -98,9 +98,9 @@ export class AvroParser {
   #resolve(): void {
     for (const { reference, given, space, fieldPath } of this.#pending) {
       const found = this.#types.get(fullName(parseAvroName(given, space))) ?? this.#types.get(given);
-      const where = fieldPath === '' ? '' : `${fieldPath}: `;
+      const pathPrefix = fieldPath === '' ? '' : `${fieldPath}: `;
       if (found === undefined) {
-        throw new InvalidSchema(`${where}there is no type "${given}" in this schema or its references`);
+        throw new InvalidSchema(`${pathPrefix}there is no type "${given}" in this schema or its references`);
       }
       reference.target = found;
     }
@@ -110,12 +110,12 @@ export class AvroParser {
   #type(schema: Json, space: string): AvroType {
     if (typeof schema === 'string') return this.#byName(schema, space);
     if (isArray(schema)) return this.#union(schema, space);
-    if (!isObject(schema)) throw new InvalidSchema(`${shortened(schema)} is not an Avro type`);
+    if (!isObject(schema)) throw new InvalidSchema(`${preview(schema)} is not an Avro type`);
     const type = schema.get('type');
     if (type === undefined && schema.has('protocol')) {
       throw new InvalidSchema('this is an Avro protocol: use the list in its "types" as the schema');
     }
-    if (type === undefined) throw new InvalidSchema(`"type" is missing in ${shortened(schema)}`);
+    if (type === undefined) throw new InvalidSchema(`"type" is missing in ${preview(schema)}`);
     // Unwrap a nested type: {"type": {"type": "long"}} means the same as {"type": "long"}.
     if (typeof type !== 'string') return this.#type(type, space);
     if (isPrimitiveName(type)) return { kind: type, properties: propertiesOf(schema, typeAttributes) };
@@ -130,7 +130,7 @@ export class AvroParser {
       case 'array':
       case 'map': {
         const items = schema.get(type === 'array' ? 'items' : 'values');
-        if (items === undefined) throw new InvalidSchema(`a type is missing in ${shortened(schema)}`);
+        if (items === undefined) throw new InvalidSchema(`a type is missing in ${preview(schema)}`);
         return { kind: type, items: this.#type(items, space), properties: propertiesOf(schema, typeAttributes) };
       }
       default:
@@ -163,7 +163,7 @@ export class AvroParser {
     if (!isArray(fields)) throw new InvalidSchema(`record ${fullName(name)} has no list of fields`);
     const names = new Set<string>();
     const parsed = fields.map((field) => {
-      if (!isObject(field)) throw new InvalidSchema(`a field of ${fullName(name)} is ${shortened(field)}`);
+      if (!isObject(field)) throw new InvalidSchema(`a field of ${fullName(name)} is ${preview(field)}`);
       const one = this.#field(field, name);
       if (names.has(one.name)) throw new InvalidSchema(`record ${fullName(name)} has two fields "${one.name}"`);
       names.add(one.name);
@@ -178,7 +178,7 @@ export class AvroParser {
     if (type === undefined) throw new InvalidSchema(`field "${name}" of ${fullName(record)} has no type`);
     const order = field.get('order') ?? 'ascending';
     if (typeof order !== 'string' || !orders.includes(order.toLowerCase())) {
-      throw new InvalidSchema(`field "${name}" of ${fullName(record)} has the order ${shortened(order)}`);
+      throw new InvalidSchema(`field "${name}" of ${fullName(record)} has the order ${preview(order)}`);
     }
     const enclosing = this.#fieldPath;
     this.#fieldPath = `${fullName(record)}.${name}`;
@@ -201,8 +201,8 @@ export class AvroParser {
     if (!isArray(symbols)) throw new InvalidSchema(`enum ${fullName(name)} has no symbols`);
     const checked = symbols.map((symbol) => this.#validateName(symbol, `a symbol of enum ${fullName(name)}`));
     const seen = new Set<string>();
-    const twice = checked.find((symbol) => seen.size === seen.add(symbol).size);
-    if (twice !== undefined) throw new InvalidSchema(`enum ${fullName(name)} has the symbol ${twice} twice`);
+    const duplicate = checked.find((symbol) => seen.size === seen.add(symbol).size);
+    if (duplicate !== undefined) throw new InvalidSchema(`enum ${fullName(name)} has the symbol ${duplicate} twice`);
     const chosen = textOf(schema, 'default');
     if (chosen !== null && !checked.includes(chosen)) {
       throw new InvalidSchema(`the default "${chosen}" is not a symbol of enum ${fullName(name)}`);
@@ -234,7 +234,7 @@ export class AvroParser {
 
   #nameOf(schema: JsonObject, enclosing: string): AvroName {
     const given = schema.get('name');
-    if (typeof given !== 'string') throw new InvalidSchema(`"name" is missing in ${shortened(schema)}`);
+    if (typeof given !== 'string') throw new InvalidSchema(`"name" is missing in ${preview(schema)}`);
     const name = parseAvroName(given, textOf(schema, 'namespace') ?? enclosing);
     this.#validateName(name.name, 'a type');
     if (this.#rules.isNew && name.space !== '') {
@@ -243,12 +243,12 @@ export class AvroParser {
     return name;
   }
 
-  #validateName(name: Json | undefined, what: string): string {
+  #validateName(name: Json | undefined, label: string): string {
     const { isNew, isLenient } = this.#rules;
     if (typeof name === 'string' && (isLenient === true || (isNew ? newName : olderName).test(name))) return name;
-    const given = name === undefined ? 'no name' : `the name ${shortened(name)}`;
+    const given = name === undefined ? 'no name' : `the name ${preview(name)}`;
     throw new InvalidSchema(
-      `${what} has ${given}; names may contain only A to Z, a to z, digits and _, and must not start with a digit`,
+      `${label} has ${given}; names may contain only A to Z, a to z, digits and _, and must not start with a digit`,
     );
   }
 }
@@ -271,7 +271,7 @@ function aliasesOf(schema: JsonObject): readonly string[] {
   const aliases = schema.get('aliases');
   if (aliases === undefined) return [];
   if (isArray(aliases) && aliases.every((alias) => typeof alias === 'string')) return [...new Set(aliases)];
-  throw new InvalidSchema(`"aliases" is not a list of names: ${shortened(aliases)}`);
+  throw new InvalidSchema(`"aliases" is not a list of names: ${preview(aliases)}`);
 }
 
 function propertiesOf(schema: JsonObject, known: ReadonlySet<string>): AvroProperties {
@@ -315,11 +315,11 @@ function checkDefaults(type: AvroType, seen: Set<AvroType>): void {
     checkDefaults(field.type, seen);
     if (field.default !== undefined && !isValidAvroDefault(field.type, field.default)) {
       const name = `${fullName(resolved.name)}.${field.name}`;
-      throw new InvalidSchema(`the default ${shortened(field.default)} of ${name} does not fit its type`);
+      throw new InvalidSchema(`the default ${preview(field.default)} of ${name} does not fit its type`);
     }
   }
 }
 
-function shortened(value: Json): string {
+function preview(value: Json): string {
   return formatValuePreview(value, 80);
 }

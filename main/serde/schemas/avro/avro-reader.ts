@@ -16,7 +16,7 @@ import {
 import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { branchName, isAmbiguousBranch } from './union-branches.ts';
 
-type Read = (reader: ByteReader) => unknown;
+type ValueReader = (reader: ByteReader) => unknown;
 
 const blocksItemsMax = 1_000_000;
 const depthMax = 200;
@@ -27,13 +27,13 @@ const depthMax = 200;
  */
 type NamedBranches = 'none' | 'alike' | 'all';
 
-type ReadBytes = (bytes: Uint8Array, from: number) => unknown;
+type BytesDecoder = (bytes: Uint8Array, from: number) => unknown;
 
 /**
  * Compiles a schema into a function that decodes Avro bytes. That function throws SchemaDecodeError if the bytes do not
  * match the schema.
  */
-export function createAvroReader(type: AvroType, { namesBranches = false } = {}): ReadBytes {
+export function createAvroReader(type: AvroType, { namesBranches = false } = {}): BytesDecoder {
   return readEntireValue(new Compiler(namesBranches ? 'all' : 'none').compile(type));
 }
 
@@ -41,7 +41,7 @@ export function createAvroReader(type: AvroType, { namesBranches = false } = {})
  * Like `createAvroReader`, but names the union branch, as in {"string": "text"}, where two branches look the same in
  * JSON. Returns null if the schema has no such union, in which case `createAvroReader` is enough.
  */
-export function createAvroReaderForAmbiguousUnions(type: AvroType): ReadBytes | null {
+export function createAvroReaderForAmbiguousUnions(type: AvroType): BytesDecoder | null {
   const compiler = new Compiler('alike');
   const read = compiler.compile(type);
   return compiler.hasNamed ? readEntireValue(read) : null;
@@ -51,11 +51,11 @@ export function createAvroReaderForAmbiguousUnions(type: AvroType): ReadBytes | 
  * Returns a function that decodes the next Avro value from a ByteReader. Use it for consecutive values, as in an Avro
  * container file.
  */
-export function createAvroNextValueReader(type: AvroType): Read {
+export function createAvroNextValueReader(type: AvroType): ValueReader {
   return new Compiler('none').compile(type);
 }
 
-function readEntireValue(read: Read): ReadBytes {
+function readEntireValue(read: ValueReader): BytesDecoder {
   return (bytes, from) => {
     const reader = new ByteReader(bytes, from);
     const value = read(reader);
@@ -65,7 +65,7 @@ function readEntireValue(read: Read): ReadBytes {
   };
 }
 
-const primitives: Readonly<Record<AvroPrimitiveType['kind'], Read>> = {
+const primitives: Readonly<Record<AvroPrimitiveType['kind'], ValueReader>> = {
   null: () => null,
   boolean: (reader) => {
     const value = reader.byte('a boolean');
@@ -80,11 +80,11 @@ const primitives: Readonly<Record<AvroPrimitiveType['kind'], Read>> = {
   long: (reader) => reader.long('a long'),
   float: (reader) => reader.float(),
   double: (reader) => reader.double(),
-  bytes: (reader) => formatPrefixedHex(bytesOf(reader)),
+  bytes: (reader) => formatPrefixedHex(readLengthPrefixed(reader)),
   string: (reader) => reader.string(Number(reader.long('a length')), 'a string'),
 };
 
-function bytesOf(reader: ByteReader): Uint8Array {
+function readLengthPrefixed(reader: ByteReader): Uint8Array {
   return reader.take(Number(reader.long('a length')), 'a string or bytes');
 }
 
@@ -95,13 +95,13 @@ class Compiler {
    * The decode function of each record type, so that a recursive type is compiled only once. `read` is null while the
    * type is being compiled.
    */
-  readonly #records = new Map<AvroType, { read: Read | null }>();
+  readonly #records = new Map<AvroType, { read: ValueReader | null }>();
 
-  constructor(named: NamedBranches) {
-    this.#named = named;
+  constructor(namedBranches: NamedBranches) {
+    this.#named = namedBranches;
   }
 
-  compile(type: AvroType): Read {
+  compile(type: AvroType): ValueReader {
     switch (type.kind) {
       case 'reference':
         return type.target === null ? primitives.null : this.compile(type.target);
@@ -109,7 +109,7 @@ class Compiler {
         if (isVariableScaleDecimal(type)) return readVariableDecimal;
         const known = this.#records.get(type);
         if (known !== undefined) return (reader) => (known.read ?? primitives.null)(reader);
-        const entry: { read: Read | null } = { read: null };
+        const entry: { read: ValueReader | null } = { read: null };
         this.#records.set(type, entry);
         const fields = type.fields.map((field) => ({ name: field.name, read: this.compile(field.type) }));
         return (entry.read = (reader) => {
@@ -138,7 +138,7 @@ class Compiler {
     }
   }
 
-  #branch(branch: AvroType, all: readonly AvroType[]): Read {
+  #branch(branch: AvroType, all: readonly AvroType[]): ValueReader {
     const read = this.compile(branch);
     if (this.#named === 'none' || branch.kind === 'null') return read;
     if (this.#named === 'alike' && !isAmbiguousBranch(branch, all)) return read;
@@ -151,27 +151,28 @@ class Compiler {
 function readVariableDecimal(reader: ByteReader): unknown {
   const scale = Number(reader.long('a scale'));
   return (
-    DecimalValue.of(decodeTwosComplement(bytesOf(reader)), scale) ?? reader.fail(`a decimal has a scale of ${scale}`)
+    DecimalValue.of(decodeTwosComplement(readLengthPrefixed(reader)), scale) ??
+    reader.fail(`a decimal has a scale of ${scale}`)
   );
 }
 
-function enumReader({ name, symbols }: AvroEnumType): Read {
+function enumReader({ name, symbols }: AvroEnumType): ValueReader {
   return (reader) => {
     const index = Number(reader.long('an enum'));
     return symbols[index] ?? reader.fail(`${name.name} has ${symbols.length} symbols, but the index is ${index}`);
   };
 }
 
-function fixedReader(type: AvroFixedType): Read {
+function fixedReader(type: AvroFixedType): ValueReader {
   const { size } = type;
   const name = fullName(type.name);
   const logical = logicalTypeOf(type);
-  if (logical?.kind === 'decimal') return (reader) => decimal(reader.take(size, name), logical.scale);
+  if (logical?.kind === 'decimal') return (reader) => decodeDecimal(reader.take(size, name), logical.scale);
   if (logical?.kind === 'uuid') return (reader) => formatUuid(reader.take(size, name));
   return (reader) => formatPrefixedHex(reader.take(size, name));
 }
 
-function arrayReader(read: Read): Read {
+function arrayReader(read: ValueReader): ValueReader {
   return (reader) => {
     const items: unknown[] = [];
     forEachBlockItem(reader, () => items.push(reader.within(`[${items.length}]`, () => read(reader))));
@@ -179,18 +180,18 @@ function arrayReader(read: Read): Read {
   };
 }
 
-function mapReader(read: Read): Read {
+function mapReader(read: ValueReader): ValueReader {
   return (reader) => {
     const entries: [string, unknown][] = [];
     forEachBlockItem(reader, () => {
-      const key = reader.text(bytesOf(reader), 'a key');
+      const key = reader.text(readLengthPrefixed(reader), 'a key');
       entries.push([key, reader.within(key, () => read(reader))]);
     });
     return new Map(entries);
   };
 }
 
-function unionReader(reads: readonly Read[]): Read {
+function unionReader(reads: readonly ValueReader[]): ValueReader {
   return (reader) => {
     const index = Number(reader.long('a union'));
     const read = reads[index];
@@ -198,11 +199,11 @@ function unionReader(reads: readonly Read[]): Read {
   };
 }
 
-function primitiveReader(type: AvroPrimitiveType): Read {
+function primitiveReader(type: AvroPrimitiveType): ValueReader {
   const read = primitives[type.kind];
   const logical = logicalTypeOf(type);
   if (logical === null || logical.kind === 'uuid') return read;
-  if (logical.kind === 'decimal') return (reader) => decimal(bytesOf(reader), logical.scale);
+  if (logical.kind === 'decimal') return (reader) => decodeDecimal(readLengthPrefixed(reader), logical.scale);
   return (reader) => decodeAvroDateOrTime(BigInt(read(reader) as number | bigint), logical);
 }
 
@@ -242,6 +243,6 @@ function forEachBlockItem(reader: ByteReader, take: () => void): void {
   }
 }
 
-function decimal(bytes: Uint8Array, scale: number): DecimalValue {
+function decodeDecimal(bytes: Uint8Array, scale: number): DecimalValue {
   return new DecimalValue(formatDecimal({ unscaled: decodeTwosComplement(bytes), scale }));
 }

@@ -157,12 +157,12 @@ class AvroWriter {
     }
     const bytes = written.get(best[0] ?? -1);
     if (bytes !== undefined) return this.out.bytes(bytes);
-    const named = unwrapNamedBranch(branches, value);
-    if (named !== null) {
-      return this.#tracker.within(named.name, () => this.#branch(branches, named.index, named.value));
+    const namedBranch = unwrapNamedBranch(branches, value);
+    if (namedBranch !== null) {
+      return this.#tracker.within(namedBranch.name, () => this.#branch(branches, namedBranch.index, namedBranch.value));
     }
-    const [only] = problems;
-    if (only !== undefined && problems.length === 1) throw only;
+    const [firstProblem] = problems;
+    if (firstProblem !== undefined && problems.length === 1) throw firstProblem;
     this.#fail(`a value of ${branches.map(branchName).join(' or ')}`, value);
   }
 

@@ -11,11 +11,11 @@ const texts = ['', 'a', 'é🌊', '0x12', '{"a":1}', '5', '2026-01-01', 'line\ne
 const fieldNames = ['id', 'b2', 'total', '_x', 'at', 'who'];
 
 export function randomAvroSchemaAndValue(random: Random): { readonly schema: unknown; readonly json: string } {
-  const { schema, value } = new Maker(random).type(0);
+  const { schema, value } = new RandomSchemaGenerator(random).type(0);
   return { schema, json: value() };
 }
 
-class Maker {
+class RandomSchemaGenerator {
   readonly #random: Random;
   #names = 0;
 

@@ -19,7 +19,7 @@ const optionsMax = 2000;
  * Counters that limit the recursion of `formOf`: `steps` is the nesting depth of alternatives such as `oneOf`, and
  * `options.count` is the number of subschemas visited so far.
  */
-type WorkDone = { readonly steps: number; readonly options: { count: number } };
+type TraversalCounts = { readonly steps: number; readonly options: { count: number } };
 
 export function buildJsonSchemaForm(root: Json): InputFormDescription {
   return formOf(root, root);
@@ -28,17 +28,17 @@ export function buildJsonSchemaForm(root: Json): InputFormDescription {
 function formOf(
   schema: Json,
   root: Json,
-  workDone: WorkDone = { steps: 0, options: { count: 0 } },
+  workDone: TraversalCounts = { steps: 0, options: { count: 0 } },
 ): InputFormDescription {
   if (workDone.steps > stepsMax || workDone.options.count++ > optionsMax) return { kind: 'any', words: 'any JSON' };
-  const merged = resolved(schema, root);
+  const merged = resolveSchema(schema, root);
   const symbols = merged.has('const') ? [merged.get('const') ?? null] : merged.get('enum');
   if (isArray(symbols)) return { kind: 'enum', words: 'one of these', symbols };
   const alternatives = merged.get('oneOf') ?? merged.get('anyOf');
   if (isArray(alternatives) && alternatives.length > 0) {
     const common = new Map([...merged].filter(([keyword]) => keyword !== 'oneOf' && keyword !== 'anyOf'));
     return choiceOf(
-      alternatives.map((each) => mergeSchemas(common, resolved(each, root))),
+      alternatives.map((each) => mergeSchemas(common, resolveSchema(each, root))),
       root,
       workDone,
     );
@@ -58,7 +58,7 @@ function formOf(
       return { kind: 'list', words: 'list', items: () => formOf(itemsOf(merged), root) };
     case 'integer':
     case 'number':
-      return { kind: 'number', words: `${type}${limits(merged, 'minimum', 'maximum')}` };
+      return { kind: 'number', words: `${type}${describeRange(merged, 'minimum', 'maximum')}` };
     case 'boolean':
       return { kind: 'truth', words: 'boolean' };
     case 'null':
@@ -66,7 +66,7 @@ function formOf(
     case 'string': {
       const format = merged.get('format');
       const hasFormat = typeof format === 'string';
-      const words = `${hasFormat ? format : 'string'}${limits(merged, 'minLength', 'maxLength')}`;
+      const words = `${hasFormat ? format : 'string'}${describeRange(merged, 'minLength', 'maxLength')}`;
       const minLength = merged.get('minLength');
       const needsText = minLength instanceof JsonNumber && Number(minLength.text) > 0;
       return { kind: 'text', words, isFree: !hasFormat && !merged.has('pattern') && !needsText };
@@ -77,7 +77,7 @@ function formOf(
 }
 
 /** Merges the schema with its `$ref` and `allOf` parts. */
-function resolved(schema: Json, root: Json, steps = 0, seen = new Set<Json>()): JsonObject {
+function resolveSchema(schema: Json, root: Json, steps = 0, seen = new Set<Json>()): JsonObject {
   if (!isObject(schema) || steps > stepsMax || seen.has(schema)) return new Map();
   seen.add(schema);
   const [reference, all] = [schema.get('$ref'), schema.get('allOf')];
@@ -86,7 +86,7 @@ function resolved(schema: Json, root: Json, steps = 0, seen = new Set<Json>()): 
     ...(isArray(all) ? all : []),
   ];
   // Merge the schema's own keywords last, so that they take precedence over those from `$ref` and `allOf`.
-  const resolvedParts = parts.map((part) => resolved(part, root, steps + 1, seen));
+  const resolvedParts = parts.map((part) => resolveSchema(part, root, steps + 1, seen));
   const ownKeywords = [...schema].filter(([keyword]) => keyword !== '$ref' && keyword !== 'allOf');
   return [...resolvedParts, new Map(ownKeywords)].reduce<JsonObject>(mergeSchemas, new Map());
 }
@@ -97,14 +97,14 @@ function typeByKeywords(schema: JsonObject): Json | undefined {
   return schema.has('items') || schema.has('prefixItems') ? 'array' : undefined;
 }
 
-function choiceOf(options: readonly JsonObject[], root: Json, workDone: WorkDone): InputFormDescription {
+function choiceOf(options: readonly JsonObject[], root: Json, workDone: TraversalCounts): InputFormDescription {
   const forms = options.map((option): InputFormDescription => {
     const form = formOf(option, root, { ...workDone, steps: workDone.steps + 1 });
     const title = option.get('title');
     return typeof title === 'string' ? { ...form, words: title } : form;
   });
-  const [only] = forms;
-  if (only !== undefined && forms.length === 1) return only;
+  const [firstForm] = forms;
+  if (firstForm !== undefined && forms.length === 1) return firstForm;
   return {
     kind: 'choice',
     words: forms.map(({ words }) => words).join(' or '),
@@ -125,7 +125,7 @@ function objectForm(schema: JsonObject, root: Json): InputFormDescription {
   }
   const required = schema.get('required');
   const fieldOf = ([name, each]: readonly [string, Json]): FormField => {
-    const merged = resolved(each, root);
+    const merged = resolveSchema(each, root);
     const [doc, given] = [merged.get('description'), merged.get('default')];
     const isRequired = isArray(required) && required.includes(name);
     // JSON Schema defaults are annotations and are never filled in, so the form only displays them.
@@ -146,7 +146,7 @@ function itemsOf(schema: JsonObject): Json {
   return isArray(items) || schema.has('prefixItems') ? true : items;
 }
 
-function limits(schema: JsonObject, lowest: string, highest: string): string {
+function describeRange(schema: JsonObject, lowest: string, highest: string): string {
   const [min, max] = [schema.get(lowest), schema.get(highest)];
   if (min === undefined && max === undefined) return '';
   const words = [min === undefined ? '' : `from ${printJson(min)}`, max === undefined ? '' : `to ${printJson(max)}`];

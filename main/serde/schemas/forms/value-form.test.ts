@@ -135,11 +135,11 @@ test('builds form fields from a JSON Schema with $ref, oneOf and additionalPrope
     ['more', 'map', 'properties with any name', 'left out'],
     ['self', 'record', 'object', 'left out'],
   ]);
-  const by = choice(form, 'by');
-  const cash = by.options()[1];
+  const byChoice = choice(form, 'by');
+  const cash = byChoice.options()[1];
   const blank = cash && initialFormValue(cash);
   expect(printJson(blank)).toBe('{"kind":"cash"}');
-  expect(by.chosen(blank ?? null)).toMatchObject({ index: 1 });
+  expect(byChoice.chosen(blank ?? null)).toMatchObject({ index: 1 });
 });
 
 test('builds a form for a self-referencing schema without endless recursion', () => {

@@ -82,6 +82,6 @@ const messageRewrites: readonly (readonly [libraryMessage: RegExp, ours: string]
 
 function describeError(error: OutputUnit | undefined): string {
   const libraryMessage = error?.error ?? 'the value does not fit the schema';
-  const [pattern, ours] = messageRewrites.find(([each]) => each.test(libraryMessage)) ?? [/\.$/, ''];
-  return libraryMessage.replace(pattern, ours);
+  const [pattern, replacement] = messageRewrites.find(([each]) => each.test(libraryMessage)) ?? [/\.$/, ''];
+  return libraryMessage.replace(pattern, replacement);
 }

@@ -27,17 +27,17 @@ export class JsonSchemaRefResolver {
     this.root = this.#add(document, defaultBaseUri);
     for (const { name, schema } of references) {
       const json = parseJson(schema);
-      const address = resolved(name, this.root.base);
+      const address = resolveUri(name, this.root.base);
       const location = this.#add(json, address);
       this.#locations.set(address, location);
-      this.#locations.set(resolved(name, defaultBaseUri), location);
+      this.#locations.set(resolveUri(name, defaultBaseUri), location);
       this.#named.set(name.split('#')[0] ?? name, location);
     }
   }
 
   /** Returns the location that a `$ref` points to. Throws InvalidSchema if the reference cannot be resolved. */
   find(reference: string, from: JsonSchemaLocation): JsonSchemaLocation {
-    const [address = '', fragment = ''] = resolved(reference, from.base).split('#', 2);
+    const [address = '', fragment = ''] = resolveUri(reference, from.base).split('#', 2);
     if (metaSchema.test(address)) return { json: true, document: true, base: address };
     const document = reference.startsWith('#')
       ? { ...from, json: from.document }
@@ -65,7 +65,7 @@ export class JsonSchemaRefResolver {
       }
       if (!isObject(json)) return parentBase;
       const id = json.get('$id') ?? json.get('id');
-      const ownBase = typeof id === 'string' ? resolved(id, parentBase) : parentBase;
+      const ownBase = typeof id === 'string' ? resolveUri(id, parentBase) : parentBase;
       if (ownBase !== parentBase)
         this.#locations.set(ownBase.replace(/#$/, ''), {
           json,
@@ -90,10 +90,10 @@ export class JsonSchemaRefResolver {
 export function locateSubschema(outer: JsonSchemaLocation, json: Json): JsonSchemaLocation {
   const id = isObject(json) && json !== outer.document ? (json.get('$id') ?? json.get('id')) : null;
   if (typeof id !== 'string' || /^#|#./.test(id)) return { ...outer, json };
-  return { json, document: json, base: resolved(id, outer.base) };
+  return { json, document: json, base: resolveUri(id, outer.base) };
 }
 
-function resolved(reference: string, base: string): string {
+function resolveUri(reference: string, base: string): string {
   return URL.canParse(reference, base) ? new URL(reference, base).href : reference;
 }
 
@@ -102,7 +102,7 @@ function follow(from: JsonSchemaLocation, pointer: string): JsonSchemaLocation |
   for (const [index, part] of pointer.slice(1).split('/').entries()) {
     const key = part.replaceAll('~1', '/').replaceAll('~0', '~');
     let next: Json | undefined;
-    if (isObject(json)) next = json.get(key) ?? (index === 0 ? json.get(otherName[key] ?? '') : undefined);
+    if (isObject(json)) next = json.get(key) ?? (index === 0 ? json.get(definitionsAliases[key] ?? '') : undefined);
     else if (isArray(json)) next = json[Number(key)];
     if (next === undefined) return null;
     json = next;
@@ -114,7 +114,7 @@ function follow(from: JsonSchemaLocation, pointer: string): JsonSchemaLocation |
  * `definitions` and `$defs` are interchangeable at the start of a JSON pointer. If the schema lacks one, the other is
  * tried.
  */
-const otherName: Readonly<Record<string, string>> = { definitions: '$defs', $defs: 'definitions' };
+const definitionsAliases: Readonly<Record<string, string>> = { definitions: '$defs', $defs: 'definitions' };
 
 function decoded(fragment: string): string {
   try {

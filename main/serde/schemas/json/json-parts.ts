@@ -21,8 +21,8 @@ export function mergeSchemas(first: JsonObject, second: JsonObject): JsonObject 
   const merged = new Map([...first, ...second]);
   const [a, b] = [first.get('properties'), second.get('properties')];
   if (isObject(a) && isObject(b)) merged.set('properties', mergedProperties(a, b));
-  const [needed, more] = [first.get('required'), second.get('required')];
-  if (isArray(needed) && isArray(more)) merged.set('required', [...needed, ...more]);
+  const [needed, secondRequired] = [first.get('required'), second.get('required')];
+  if (isArray(needed) && isArray(secondRequired)) merged.set('required', [...needed, ...secondRequired]);
   return merged;
 }
 

@@ -82,13 +82,13 @@ export class ProtoMessageTypes {
     this.#files = parseProtoFiles(texts.map((each) => each.text).join('\n'));
     const [first, ...others] = this.#files;
     if (first === undefined) throw new InvalidSchema('there is no message in this file');
-    const wellKnown = parseProtoFiles(wellKnownProtoSource);
-    this.#names = new ProtoNameResolver(first, [...wellKnown, ...others]);
+    const wellKnownFiles = parseProtoFiles(wellKnownProtoSource);
+    this.#names = new ProtoNameResolver(first, [...wellKnownFiles, ...others]);
     const fileEntriesOf = (file: ProtoFile) =>
       rootsOf(file)
         .flatMap(withGroups)
         .map(({ fullName }) => [fullName, file] as const);
-    this.#fileOf = new Map([...wellKnown, ...this.#files].flatMap(fileEntriesOf));
+    this.#fileOf = new Map([...wellKnownFiles, ...this.#files].flatMap(fileEntriesOf));
     this.names = declaredNames(this.#files.flatMap(messagesOf));
     if (this.names.length === 0) throw new InvalidSchema('there is no message in this file');
     for (const file of this.#files) this.#addExtensions(file);
@@ -202,9 +202,12 @@ export class ProtoMessageTypes {
     const file = this.#fileOf.get(scope);
     if (type?.kind !== 'message' || file === undefined) return [];
     const features = resolveFileFeatures(file);
-    const declaredIn = (own: Pick<MessageDeclaration, 'fields' | 'groups'>, oneof: string | null): DeclaredField[] => [
-      ...own.fields.map((field) => ({ field, scope, features, oneof, isGroup: false })),
-      ...own.groups.map((group) => ({ field: proto2GroupToField(group), scope, features, oneof, isGroup: true })),
+    const declaredIn = (
+      container: Pick<MessageDeclaration, 'fields' | 'groups'>,
+      oneof: string | null,
+    ): DeclaredField[] => [
+      ...container.fields.map((field) => ({ field, scope, features, oneof, isGroup: false })),
+      ...container.groups.map((group) => ({ field: proto2GroupToField(group), scope, features, oneof, isGroup: true })),
     ];
     const declared = [...declaredIn(type, null), ...type.oneofs.flatMap((oneof) => declaredIn(oneof, oneof.name))];
     const fields = declared.map((each) => this.#field(each));

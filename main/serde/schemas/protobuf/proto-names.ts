@@ -25,12 +25,12 @@ export type ResolvedProtoType = {
   readonly isForeign: boolean;
 };
 
-const wellKnown = new Map<string, ResolvedProtoType>([
-  ...wellKnownMessages.map((name) => known(name, 'message')),
-  ...wellKnownEnums.map((name) => known(name, 'enum')),
+const wellKnownTypes = new Map<string, ResolvedProtoType>([
+  ...wellKnownMessages.map((name) => wellKnownEntry(name, 'message')),
+  ...wellKnownEnums.map((name) => wellKnownEntry(name, 'enum')),
 ]);
 
-function known(fullName: string, kind: ResolvedProtoType['kind']): [string, ResolvedProtoType] {
+function wellKnownEntry(fullName: string, kind: ResolvedProtoType['kind']): [string, ResolvedProtoType] {
   const localName = fullName.replace(/^[a-z.]+\./, '');
   return [fullName, { fullName, localName, kind, type: null, isForeign: true }];
 }
@@ -82,7 +82,7 @@ export class ProtoNameResolver {
   }
 
   #get(fullName: string): ResolvedProtoType | null {
-    return this.#types.get(fullName) ?? wellKnown.get(fullName) ?? null;
+    return this.#types.get(fullName) ?? wellKnownTypes.get(fullName) ?? null;
   }
 
   #add(types: readonly ProtoType[], packageName: string, enclosingScope: string, isForeign: boolean): void {

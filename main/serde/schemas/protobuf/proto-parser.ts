@@ -90,9 +90,9 @@ class ProtoParser {
           break;
         case 'import': {
           const isWeak = tokens.tryConsume('weak') || tokens.tryConsume('option');
-          const into = tokens.tryConsume('public') ? publicImports : imports;
+          const targetList = tokens.tryConsume('public') ? publicImports : imports;
           const path = tokens.text();
-          if (!isWeak) into.push(path);
+          if (!isWeak) targetList.push(path);
           tokens.expect(';');
           break;
         }

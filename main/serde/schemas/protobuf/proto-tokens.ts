@@ -39,8 +39,8 @@ export class ProtoTokens {
   }
 
   /** Reads an identifier, which may be qualified with dots. */
-  name(what: string): string {
-    if (!/^(?:\.|\.?[A-Za-z_][\w.]*)$/.test(this.peek())) this.fail(`${what} is expected instead of "${this.peek()}"`);
+  name(label: string): string {
+    if (!/^(?:\.|\.?[A-Za-z_][\w.]*)$/.test(this.peek())) this.fail(`${label} is expected instead of "${this.peek()}"`);
     return this.restOfName(this.next());
   }
 
@@ -56,9 +56,9 @@ export class ProtoTokens {
     return name;
   }
 
-  integer(what: string): number {
+  integer(label: string): number {
     const text = this.peek();
-    if (!/^[-+]?(0x[\da-f]+|\d+)$/i.test(text)) this.fail(`${what} is expected instead of "${text}"`);
+    if (!/^[-+]?(0x[\da-f]+|\d+)$/i.test(text)) this.fail(`${label} is expected instead of "${text}"`);
     this.#position++;
     const size = text.replace(/^[-+]/, '');
     const value = /^0\d/.test(size) ? parseInt(size, 8) : Number(size);
@@ -97,7 +97,7 @@ export function isQuoted(token: string): boolean {
   return token.startsWith('"') || token.startsWith("'");
 }
 
-const escaped: Readonly<Record<string, string>> = {
+const escapes: Readonly<Record<string, string>> = {
   a: '\u0007',
   b: '\b',
   f: '\f',
@@ -111,6 +111,6 @@ function unquoted(token: string): string {
   return token.slice(1, -1).replace(/\\(?:x([\da-fA-F]{1,2})|([0-7]{1,3})|([\s\S]))/g, (_all, hex, octal, other) => {
     if (typeof hex === 'string') return String.fromCharCode(parseInt(hex, 16));
     if (typeof octal === 'string') return String.fromCharCode(parseInt(octal, 8));
-    return escaped[String(other)] ?? String(other);
+    return escapes[String(other)] ?? String(other);
   });
 }

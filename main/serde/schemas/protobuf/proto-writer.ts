@@ -56,8 +56,8 @@ class ProtoWriter {
   }
 
   message(type: MessageType, value: Json): Uint8Array<ArrayBuffer> {
-    const wellKnown = this.#wellKnown(type, value);
-    const fields = wellKnown ?? value;
+    const wellKnownFields = this.#wellKnown(type, value);
+    const fields = wellKnownFields ?? value;
     if (!isObject(fields)) return this.#fail(`an object with the fields of ${type.fullName}`, value);
     const out = new ByteWriter();
     const given = this.#matchFields(type, fields);
@@ -69,7 +69,7 @@ class ProtoWriter {
       };
       // Leave the field name out of the error path if the value was given in a short form. The user wrote a single
       // value such as "1.5s", and never saw the fields `seconds` and `nanos`.
-      if (wellKnown === null) this.#tracker.within(one?.name ?? field.name, write);
+      if (wellKnownFields === null) this.#tracker.within(one?.name ?? field.name, write);
       else write();
     }
     return out.toBytes();
@@ -211,8 +211,8 @@ class ProtoWriter {
 
   #enumNumber({ fullName, numbers }: EnumType, value: Json): bigint {
     if (value === null && fullName === 'google.protobuf.NullValue') return 0n;
-    const named = typeof value === 'string' ? numbers.get(value) : undefined;
-    if (named !== undefined) return BigInt(named);
+    const numberForName = typeof value === 'string' ? numbers.get(value) : undefined;
+    if (numberForName !== undefined) return BigInt(numberForName);
     if (value instanceof JsonNumber) return this.#integer('int32', value);
     return this.#fail(`one of ${[...numbers.keys()].join(', ')}`, value);
   }

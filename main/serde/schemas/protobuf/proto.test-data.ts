@@ -8,13 +8,13 @@ type Random = { below(limit: number): number; bytes(count: number): Uint8Array }
 type RandomType = { readonly type: string; readonly value: () => string };
 
 export function randomProtoSchemaAndValue(random: Random): { readonly text: string; readonly json: string } {
-  const maker = new Maker(random);
+  const maker = new RandomSchemaGenerator(random);
   const { value } = maker.message(0);
   const json = value();
   return { text: `syntax = "proto3";\npackage t;\n${maker.definitions.toReversed().join('\n')}`, json };
 }
 
-class Maker {
+class RandomSchemaGenerator {
   readonly definitions: string[] = [];
   readonly #random: Random;
   #names = 0;

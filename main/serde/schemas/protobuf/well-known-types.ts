@@ -1,11 +1,11 @@
 // The names of the well-known Protobuf types, which a schema can import without a registry reference. The module does
 // no I/O.
 
-const named = (packageName: string, names: string): readonly string[] =>
+const qualifyNames = (packageName: string, names: string): readonly string[] =>
   names.split(/\s+/).map((name) => `${packageName}.${name}`);
 
 export const wellKnownMessages: readonly string[] = [
-  ...named(
+  ...qualifyNames(
     'google.protobuf',
     `Any Api Method Mixin FileDescriptorSet FileDescriptorProto DescriptorProto DescriptorProto.ExtensionRange
     DescriptorProto.ReservedRange ExtensionRangeOptions ExtensionRangeOptions.Declaration FieldDescriptorProto
@@ -18,7 +18,7 @@ export const wellKnownMessages: readonly string[] = [
     Value ListValue Timestamp Type Field Enum EnumValue Option DoubleValue FloatValue Int64Value UInt64Value Int32Value
     UInt32Value BoolValue StringValue BytesValue`,
   ),
-  ...named(
+  ...qualifyNames(
     'google.type',
     `Color Date DateTime TimeZone Decimal Expr Fraction Interval LatLng LocalizedText Money PhoneNumber
     PhoneNumber.ShortCode PostalAddress Quaternion TimeOfDay`,
@@ -28,7 +28,7 @@ export const wellKnownMessages: readonly string[] = [
 ];
 
 export const wellKnownEnums: readonly string[] = [
-  ...named(
+  ...qualifyNames(
     'google.protobuf',
     `ExtensionRangeOptions.VerificationState FieldDescriptorProto.Type FieldDescriptorProto.Label
     FileOptions.OptimizeMode FieldOptions.CType FieldOptions.JSType FieldOptions.OptionRetention

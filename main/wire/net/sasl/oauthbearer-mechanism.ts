@@ -75,15 +75,15 @@ class BearerExchange implements SaslExchange {
 
 function parse(text: string): { readonly token: string; readonly authorizationId: string } {
   const parts = firstMessage.exec(text)?.groups;
-  if (parts === undefined) throw invalid('');
+  if (parts === undefined) throw invalidMessageError('');
   const values = (parts['pairs'] ?? '').split(separator);
   const given = values.find((each) => each.startsWith('auth='))?.slice('auth='.length);
-  if (given === undefined) throw invalid(": 'auth' not specified");
+  if (given === undefined) throw invalidMessageError(": 'auth' not specified");
   const { scheme = '', token } = authorization.exec(given)?.groups ?? {};
-  if (token === undefined || scheme.toLowerCase() !== 'bearer') throw invalid(": invalid 'auth' format");
+  if (token === undefined || scheme.toLowerCase() !== 'bearer') throw invalidMessageError(": invalid 'auth' format");
   return { token, authorizationId: parts['authorizationId'] ?? '' };
 }
 
-function invalid(detail: string): SaslError {
+function invalidMessageError(detail: string): SaslError {
   return new SaslError(`Invalid OAUTHBEARER client first message${detail}`, { isForClient: false });
 }

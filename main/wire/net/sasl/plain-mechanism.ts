@@ -28,20 +28,21 @@ export function createPlainSaslMechanism({ users, sessionMsMax }: PlainMechanism
 function userOf(token: Buffer, users: ReadonlyMap<string, string>): string {
   const parts = token.toString('utf8').split('\0').slice(0, partsMax);
   const [authorizationId = '', user = '', password = ''] = parts;
-  if (parts.length !== 3) throw refusal(`Invalid SASL/PLAIN response: expected 3 tokens, got ${parts.length}`);
-  if (user === '') throw refusal('Authentication failed: username not specified');
-  if (password === '') throw refusal('Authentication failed: password not specified');
+  if (parts.length !== 3)
+    throw authenticationError(`Invalid SASL/PLAIN response: expected 3 tokens, got ${parts.length}`);
+  if (user === '') throw authenticationError('Authentication failed: username not specified');
+  if (password === '') throw authenticationError('Authentication failed: password not specified');
   const expected = users.get(user);
   if (expected === undefined || !equalsInConstantTime(Buffer.from(password), Buffer.from(expected))) {
-    throw refusal('Authentication failed: Invalid username or password');
+    throw authenticationError('Authentication failed: Invalid username or password');
   }
-  if (authorizationId !== '' && authorizationId !== user) throw refusal(authorizationIdMismatchMessage);
+  if (authorizationId !== '' && authorizationId !== user) throw authenticationError(authorizationIdMismatchMessage);
   return user;
 }
 
 export const authorizationIdMismatchMessage =
   'Authentication failed: Client requested an authorization id that is different from username';
 
-function refusal(message: string): SaslError {
+function authenticationError(message: string): SaslError {
   return new SaslError(message, { isForClient: true });
 }

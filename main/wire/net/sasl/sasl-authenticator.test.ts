@@ -72,9 +72,9 @@ class Client {
   send<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): { step: AuthenticatorDecision; response: P | null } {
     const frame = encodeRequest(api, version, { correlationId: 7, clientId: 'c' }, body).chunks;
     const step = this.authenticator.handleFrame(Buffer.concat(frame).subarray(4), this.source);
-    const answer = step.kind === 'serve' ? null : step.answer;
-    if (answer === null) return { step, response: null };
-    const reader = new WireReader(Buffer.concat(answer.chunks).subarray(4));
+    const encodedResponse = step.kind === 'serve' ? null : step.answer;
+    if (encodedResponse === null) return { step, response: null };
+    const reader = new WireReader(Buffer.concat(encodedResponse.chunks).subarray(4));
     expect(readResponseHeader(reader, api as Api, version).correlationId).toBe(7);
     return { step, response: api.response.decode(reader, version) };
   }
@@ -245,7 +245,7 @@ describe('SCRAM', () => {
 });
 
 describe('re-authentication (KIP-368)', () => {
-  async function loggedIn(): Promise<Client> {
+  async function loggedInClient(): Promise<Client> {
     const client = new Client({ sessionMsMax: 5000 });
     client.handshake('PLAIN');
     expect(client.token('\0alice\0secret').response?.sessionLifetimeMs).toBe(5000);
@@ -254,7 +254,7 @@ describe('re-authentication (KIP-368)', () => {
   }
 
   it('keeps serving a client that re-authenticates before its session expires', async () => {
-    const client = await loggedIn();
+    const client = await loggedInClient();
     expect(client.handshake('PLAIN').step.kind).toBe('answer');
     expect(client.token('\0alice\0secret').response).toMatchObject({ errorCode: 0, sessionLifetimeMs: 5000 });
     await client.world.runFor(4000);
@@ -262,14 +262,14 @@ describe('re-authentication (KIP-368)', () => {
   });
 
   it('closes the connection at the first request after the session expires', async () => {
-    const client = await loggedIn();
+    const client = await loggedInClient();
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
     await client.world.runFor(1000);
     expect(client.heartbeat().step).toEqual(refused(false));
   });
 
   it('rejects a change of principal', async () => {
-    const client = await loggedIn();
+    const client = await loggedInClient();
     client.handshake('PLAIN');
     const { step, response } = client.token('\0bob\0secret');
     expect(step).toEqual(refused(true));
@@ -278,7 +278,7 @@ describe('re-authentication (KIP-368)', () => {
   });
 
   it('re-authentication with a different mechanism passes SaslHandshake but fails at SaslAuthenticate, as in Kafka', async () => {
-    const client = await loggedIn();
+    const client = await loggedInClient();
     expect(client.handshake('SCRAM-SHA-256').response?.errorCode).toBe(ErrorCode.NONE);
     expect(client.token(rfc.clientFirst).step).toMatchObject({
       kind: 'refuse',
@@ -289,7 +289,7 @@ describe('re-authentication (KIP-368)', () => {
   });
 
   it('does not start another re-authentication within one second of the previous one', async () => {
-    const client = await loggedIn();
+    const client = await loggedInClient();
     client.handshake('PLAIN');
     client.token('\0alice\0secret');
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });

@@ -91,7 +91,7 @@ export class SaslAuthenticator implements Authenticator {
   }
 
   #begin(frame: Buffer, allowsApiVersions: boolean): AuthenticatorDecision {
-    const { header, reader } = open(frame);
+    const { header, reader } = readHeader(frame);
     if (header.api.key === ApiKey.ApiVersions && allowsApiVersions) {
       // Allow only one ApiVersions request. A request of an unsupported version does not count, so that the client can
       // retry with an older version.
@@ -131,11 +131,11 @@ export class SaslAuthenticator implements Authenticator {
     source: RequestSource,
     state: State & { kind: 'exchanging' },
   ): AuthenticatorDecision {
-    const { header, reader } = open(frame);
+    const { header, reader } = readHeader(frame);
     if (header.api.key !== ApiKey.SaslAuthenticate) {
       return refuse(`Unexpected Kafka request of type ${header.api.name} during SASL authentication.`, {
         isDelayed: true,
-        answer: illegalState(header),
+        answer: illegalStateResponse(header),
       });
     }
     const { authBytes } = saslAuthenticateApi.request.decode(reader, header.apiVersion);
@@ -213,7 +213,7 @@ export class SaslAuthenticator implements Authenticator {
     const isHandshake = frame.length >= 2 && frame.readInt16BE(0) === ApiKey.SaslHandshake;
     if (isHandshake && (this.#lastReauthMs === null || nowMs - this.#lastReauthMs >= reauthIntervalMsMin)) {
       this.#lastReauthMs = nowMs;
-      const { header, reader } = open(frame);
+      const { header, reader } = readHeader(frame);
       return this.#handshake(header, reader, login);
     }
     if (nowMs >= expiresMs) return refuse(`the session of User:${login.user} has expired`, { isDelayed: false });
@@ -221,7 +221,7 @@ export class SaslAuthenticator implements Authenticator {
   }
 }
 
-function open(frame: Buffer): { header: RequestHeader; reader: WireReader } {
+function readHeader(frame: Buffer): { header: RequestHeader; reader: WireReader } {
   const reader = new WireReader(frame);
   return { header: readRequestHeader(reader), reader };
 }
@@ -230,7 +230,7 @@ function open(frame: Buffer): { header: RequestHeader; reader: WireReader } {
  * Encodes an ILLEGAL_SASL_STATE response to a request. Returns null if the API's response has no top-level error code
  * in the requested version.
  */
-function illegalState({ api, apiVersion, correlationId }: RequestHeader): EncodedChunks | null {
+function illegalStateResponse({ api, apiVersion, correlationId }: RequestHeader): EncodedChunks | null {
   const errorField = api.response.fields['errorCode'];
   const hasErrorField =
     errorField !== undefined &&

@@ -157,9 +157,9 @@ export class ScramLogin {
     const iterations = Number(parts?.['iterations'] ?? 0);
     // The server's nonce must start with the client's nonce and be longer. Otherwise the challenge belongs to a
     // different login.
-    if (!nonce.startsWith(this.#nonce) || nonce === this.#nonce) throw notProved('its challenge does not match');
+    if (!nonce.startsWith(this.#nonce) || nonce === this.#nonce) throw serverProofError('its challenge does not match');
     if (iterations < this.#mechanism.iterationsMin || iterations > iterationsMax) {
-      throw notProved(`it requested ${iterations} iterations`);
+      throw serverProofError(`it requested ${iterations} iterations`);
     }
     const salted = deriveSaltedPassword(
       this.#mechanism,
@@ -179,10 +179,10 @@ export class ScramLogin {
       this.#expected !== null &&
       signature !== undefined &&
       equalsInConstantTime(Buffer.from(signature, 'base64'), this.#expected);
-    if (!isProved) throw notProved('its signature does not match');
+    if (!isProved) throw serverProofError('its signature does not match');
   }
 }
 
-function notProved(why: string): LoginError {
-  return new LoginError('server', `the server did not prove that it knows the password: ${why}`);
+function serverProofError(reason: string): LoginError {
+  return new LoginError('server', `the server did not prove that it knows the password: ${reason}`);
 }

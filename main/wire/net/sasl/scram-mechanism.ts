@@ -90,19 +90,19 @@ class ScramExchange implements SaslExchange {
   #challenge(message: string): ChallengeState {
     const { mechanism, credentialOf, tokenOf, nonce } = this.#options;
     const first = clientFirst.exec(message)?.groups;
-    if (first === undefined) throw failure('Invalid SCRAM client first message format');
+    if (first === undefined) throw scramError('Invalid SCRAM client first message format');
     const user = decodedName(first['user'] ?? '');
     const isToken = /,tokenauth=true(?:,|$)/i.test(first['extensions'] ?? '');
     const login = isToken ? tokenOf(user) : null;
-    if (isToken && login === null) throw failure(`Token Authentication failed: Invalid tokenId : ${user}`);
+    if (isToken && login === null) throw scramError(`Token Authentication failed: Invalid tokenId : ${user}`);
     const credential = login?.credential ?? credentialOf(user);
-    if (credential === null) throw failure('Authentication failed: Invalid user credentials');
+    if (credential === null) throw scramError('Authentication failed: Invalid user credentials');
     const authorizationId = first['authorizationId'] ?? '';
     if (authorizationId !== '' && authorizationId !== user) {
       throw new SaslError(authorizationIdMismatchMessage, { isForClient: true });
     }
     if (credential.iterations < mechanism.iterationsMin) {
-      throw failure(
+      throw scramError(
         `Iterations ${credential.iterations} is less than the minimum ${mechanism.iterationsMin} for ${mechanism.name}`,
       );
     }
@@ -123,13 +123,13 @@ class ScramExchange implements SaslExchange {
     const { user, tokenEndsMs, credential, nonce, clientFirstBare, serverFirst } = challenged;
     const { mechanism } = this.#options;
     const final = clientFinal.exec(message)?.groups;
-    if (final === undefined) throw failure('Invalid SCRAM client final message format');
-    if (final['nonce'] !== nonce) throw failure('Invalid client nonce in the final client message.');
+    if (final === undefined) throw scramError('Invalid SCRAM client final message format');
+    if (final['nonce'] !== nonce) throw scramError('Invalid client nonce in the final client message.');
     const authMessage = `${clientFirstBare},${serverFirst},${final['unproved'] ?? ''}`;
     const proof = Buffer.from(final['proof'] ?? '', 'base64');
     const storedKey = recoverStoredKeyFromProof(mechanism, hmac(mechanism, credential.storedKey, authMessage), proof);
     if (storedKey === null || !equalsInConstantTime(storedKey, credential.storedKey)) {
-      throw failure('Invalid client credentials');
+      throw scramError('Invalid client credentials');
     }
     const signature = hmac(mechanism, credential.serverKey, authMessage).toString('base64');
     return {
@@ -146,6 +146,6 @@ function decodedName(name: string): string {
 }
 
 /** Creates an error whose message is hidden from the client, because it could reveal which users exist. */
-function failure(message: string): SaslError {
+function scramError(message: string): SaslError {
   return new SaslError(message, { isForClient: false });
 }

@@ -54,7 +54,11 @@ describe('readSignedToken', () => {
   const rsa = generateKeyPairSync('rsa', { modulusLength: 2048 });
   const curve = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const edwards = generateKeyPairSync('ed25519');
-  const jwk = (key: KeyObject, kid: string, more: object = {}) => ({ ...key.export({ format: 'jwk' }), kid, ...more });
+  const jwk = (key: KeyObject, kid: string, overrides: object = {}) => ({
+    ...key.export({ format: 'jwk' }),
+    kid,
+    ...overrides,
+  });
   const keys = parseJwks(
     JSON.stringify({
       keys: [

@@ -83,12 +83,12 @@ export function readSignedToken(
   if (nowMs - clockSkewMs >= endsMs) throw new TokenRefused('it has expired');
   if (notBeforeMs !== null && nowMs + clockSkewMs < notBeforeMs) throw new TokenRefused('it is not valid yet (nbf)');
   if (issuer !== null && claims['iss'] !== issuer) throw new TokenRefused(`it is not issued by ${issuer} (iss)`);
-  const named = textsOf(claims['aud']);
+  const tokenAudiences = textsOf(claims['aud']);
   // The token must name one of the expected audiences. If none is configured, the token must not name an audience, as
   // in Kafka.
-  if (named.length + audiences.length > 0 && !named.some((each) => audiences.includes(each))) {
+  if (tokenAudiences.length + audiences.length > 0 && !tokenAudiences.some((each) => audiences.includes(each))) {
     throw new TokenRefused(
-      `its audience is ${named.join(', ') || 'missing'} (aud), see sasl.oauthbearer.expected.audience`,
+      `its audience is ${tokenAudiences.join(', ') || 'missing'} (aud), see sasl.oauthbearer.expected.audience`,
     );
   }
   const user = claims[subjectClaim];

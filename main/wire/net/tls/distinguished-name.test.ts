@@ -39,8 +39,8 @@ it.each(javaNames)('readCertificateSubject formats %s as Java does', (name, cert
 });
 
 it('readCertificateSubject throws DerError for a certificate truncated at any length', () => {
-  const whole = Buffer.from(javaNames[0]?.[1] ?? '', 'base64');
-  for (let length = 0; length < whole.length; length++) {
-    expect(() => readCertificateSubject(whole.subarray(0, length))).toThrow(DerError);
+  const certificate = Buffer.from(javaNames[0]?.[1] ?? '', 'base64');
+  for (let length = 0; length < certificate.length; length++) {
+    expect(() => readCertificateSubject(certificate.subarray(0, length))).toThrow(DerError);
   }
 });

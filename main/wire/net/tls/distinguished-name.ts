@@ -30,18 +30,18 @@ const explicitVersionTag = 0xa0;
 
 /** Returns the subject of a DER-encoded X.509 certificate. Throws DerError. */
 export function readCertificateSubject(certificate: Uint8Array): string {
-  const [whole] = parseDerElements(Buffer.from(certificate));
-  const [toBeSigned] = parseDerElements(whole?.content);
+  const [root] = parseDerElements(Buffer.from(certificate));
+  const [toBeSigned] = parseDerElements(root?.content);
   const fields = parseDerElements(toBeSigned?.content);
   // The fields are: version (optional), serialNumber, signature, issuer, validity, subject.
   const subject = fields[fields[0]?.tag === explicitVersionTag ? 5 : 4];
   return parseDerElements(subject?.content)
-    .map((set) => parseDerElements(set.content).map(attribute).join('+'))
+    .map((set) => parseDerElements(set.content).map(formatAttribute).join('+'))
     .reverse()
     .join(',');
 }
 
-function attribute(sequence: DerElement): string {
+function formatAttribute(sequence: DerElement): string {
   const [type, value] = parseDerElements(sequence.content);
   if (type === undefined || value === undefined) throw new DerError('a name without its value');
   const oid = decodeObjectIdentifier(type.content);

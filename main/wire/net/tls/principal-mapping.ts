@@ -54,18 +54,18 @@ function parseRule(rule: string): Rule {
     throw new MappingRuleError(`Invalid rule: \`${rule}\`, unmatched substring: \`${rest}\``);
   }
   const [, pattern = '', replacement = '', letters = ''] = match;
-  const { whole, anywhere } = expressions(pattern, rule);
+  const { whole, anywhere } = compileRulePatterns(pattern, rule);
   return (name) => {
     const groups = whole.exec(name);
     if (groups === null) return null;
     const mapped = name.replaceAll(anywhere, (...found: unknown[]) =>
-      substituted(replacement, found.slice(0, groups.length) as (string | undefined)[]),
+      expandReplacement(replacement, found.slice(0, groups.length) as (string | undefined)[]),
     );
     return letters === 'L' ? mapped.toLowerCase() : letters === 'U' ? mapped.toUpperCase() : mapped;
   };
 }
 
-function expressions(given: string, rule: string): { whole: RegExp; anywhere: RegExp } {
+function compileRulePatterns(given: string, rule: string): { whole: RegExp; anywhere: RegExp } {
   const pattern = withoutNeedlessEscapes(given.replace(ignoresCase, ''));
   const flags = ignoresCase.test(given) ? 'iu' : 'u';
   try {
@@ -91,7 +91,7 @@ function withoutNeedlessEscapes(pattern: string): string {
  * Expands the group references in a replacement string. `$12` means group 12 if it exists, and otherwise group 1
  * followed by "2". A reference to a missing group stays literal. A backslash escapes the next character.
  */
-function substituted(replacement: string, groups: readonly (string | undefined)[]): string {
+function expandReplacement(replacement: string, groups: readonly (string | undefined)[]): string {
   return replacement.replaceAll(/\\(.)|\$(\d+)/gs, (all, quoted: string | undefined, digits: string | undefined) => {
     if (digits === undefined) return quoted ?? '';
     for (let length = digits.length; length > 0; length--) {

@@ -26,13 +26,18 @@ afterEach(async () => {
   for (const server of servers.splice(0)) await server.close();
 });
 
-type Started = { server: RpcServer; principals: string[]; problems: ConnectionProblem[]; problem(): Promise<string> };
+type StartedServer = {
+  server: RpcServer;
+  principals: string[];
+  problems: ConnectionProblem[];
+  problem(): Promise<string>;
+};
 
 async function start(
   changes: Partial<ServerTlsSettings> = {},
   rules = 'DEFAULT',
   limits: Partial<ServerLimits> = {},
-): Promise<Started> {
+): Promise<StartedServer> {
   const { authority, broker } = await getTestCertificates();
   const network = nodeNetwork();
   const problems: ConnectionProblem[] = [];

@@ -44,8 +44,8 @@ export function lz4Decompress(source: Buffer, outputBytesMax: number, ignoreHead
     if (total > outputBytesMax) throw new OutputTooLargeError(outputBytesMax);
     blocks.push(block);
   }
-  const only = blocks[0];
-  return blocks.length === 1 && only !== undefined ? only : Buffer.concat(blocks, total);
+  const firstBlock = blocks[0];
+  return blocks.length === 1 && firstBlock !== undefined ? firstBlock : Buffer.concat(blocks, total);
 }
 
 function readHeader(source: Buffer, ignoreChecksum: boolean): FrameHeader {

@@ -30,8 +30,8 @@ export function snappyDecompress(source: Buffer, outputBytesMax: number): Buffer
     blocks.push(block);
     at += length;
   }
-  const only = blocks[0];
-  return blocks.length === 1 && only !== undefined ? only : Buffer.concat(blocks, total);
+  const firstBlock = blocks[0];
+  return blocks.length === 1 && firstBlock !== undefined ? firstBlock : Buffer.concat(blocks, total);
 }
 
 function decompressBlock(block: Buffer, outputBytesMax: number): Buffer {

@@ -40,6 +40,6 @@ function round(accumulator: number, input: number): number {
   return Math.imul(rotate((accumulator + Math.imul(input, prime2)) | 0, 13), prime1);
 }
 
-function rotate(value: number, by: number): number {
-  return (value << by) | (value >>> (32 - by));
+function rotate(value: number, bits: number): number {
+  return (value << bits) | (value >>> (32 - bits));
 }

@@ -14,13 +14,13 @@ const blockBytesMax = 128 * 1024;
 /** Kafka's default for compression.zstd.level. */
 const defaultLevel = 3;
 
-type Loading = { codec: ZstdCodec | null; promise: Promise<void> | null };
+type CodecState = { codec: ZstdCodec | null; promise: Promise<void> | null };
 
 /** Process-wide state: the zstd codec (null until it is loaded) and the promise of the WebAssembly load. */
-const loaded: Loading = { codec: nativeCodec(), promise: null };
+const codecState: CodecState = { codec: nativeCodec(), promise: null };
 
 export function isZstdReady(): boolean {
-  return loaded.codec !== null;
+  return codecState.codec !== null;
 }
 
 /**
@@ -28,12 +28,12 @@ export function isZstdReady(): boolean {
  * replace the WebAssembly memory that the first instance is using.
  */
 export async function prepareZstd(): Promise<void> {
-  if (loaded.codec !== null) return;
-  loaded.promise ??= loadWasm();
+  if (codecState.codec !== null) return;
+  codecState.promise ??= loadWasm();
   try {
-    await loaded.promise;
+    await codecState.promise;
   } catch (error) {
-    loaded.promise = null;
+    codecState.promise = null;
     throw error;
   }
 }
@@ -41,15 +41,15 @@ export async function prepareZstd(): Promise<void> {
 async function loadWasm(): Promise<void> {
   const wasm = await import('@bokuweb/zstd-wasm');
   await wasm.init();
-  loaded.codec = {
+  codecState.codec = {
     decompress: (frame, outputBytesMax) => toBuffer(wasm.decompress(frame, { defaultHeapSize: outputBytesMax })),
     compress: (source, level) => toBuffer(wasm.compress(source, level)),
   };
 }
 
 function codec(): ZstdCodec {
-  if (loaded.codec === null) throw new Error('zstd is not loaded');
-  return loaded.codec;
+  if (codecState.codec === null) throw new Error('zstd is not loaded');
+  return codecState.codec;
 }
 
 export function zstdDecompress(source: Buffer, outputBytesMax: number): Buffer {
@@ -58,17 +58,22 @@ export function zstdDecompress(source: Buffer, outputBytesMax: number): Buffer {
   for (let at = 0; at < source.length;) {
     const frame = measureFrame(source, at);
     if (frame.outputBytesMax > 0) {
-      const room = outputBytesMax - total;
-      if (frame.declaredBytes !== null && frame.declaredBytes > room) throw new OutputTooLargeError(outputBytesMax);
+      const remainingBytes = outputBytesMax - total;
+      if (frame.declaredBytes !== null && frame.declaredBytes > remainingBytes)
+        throw new OutputTooLargeError(outputBytesMax);
       const bytes = source.subarray(at, frame.endPosition);
-      const output = decompressFrame(bytes, Math.min(frame.outputBytesMax, room), frame.outputBytesMax > room);
+      const output = decompressFrame(
+        bytes,
+        Math.min(frame.outputBytesMax, remainingBytes),
+        frame.outputBytesMax > remainingBytes,
+      );
       total += output.length;
       outputs.push(output);
     }
     at = frame.endPosition;
   }
-  const only = outputs[0];
-  return outputs.length === 1 && only !== undefined ? only : Buffer.concat(outputs, total);
+  const firstOutput = outputs[0];
+  return outputs.length === 1 && firstOutput !== undefined ? firstOutput : Buffer.concat(outputs, total);
 }
 
 function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean): Buffer {

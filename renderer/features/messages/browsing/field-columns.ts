@@ -33,7 +33,7 @@ export function parseFieldPath(text: string): FieldPath | null {
   const part = (['key', 'value', 'headers'] as const).find((name) => text.startsWith(name));
   if (part === undefined) return null;
   const matches = [...text.slice(part.length).matchAll(stepPattern)];
-  if (matches.length === 0 || part + matches.map(([whole]) => whole).join('') !== text) return null;
+  if (matches.length === 0 || part + matches.map(([matchedText]) => matchedText).join('') !== text) return null;
   if (matches.some(({ 3: quoted }) => quoted !== undefined && !isJson(quoted))) return null;
   const steps = matches.map(([, name, index, quoted = '""']) => name ?? index ?? String(JSON.parse(quoted)));
   return part === 'headers' && steps.length > 1 ? null : { part, steps };

@@ -48,33 +48,33 @@ const progressIntervalMs = 150;
 
 const post = (message: ImportWorkerResponse): void => postMessage(message);
 
-let current = 0;
+let currentJob = 0;
 let batches: AsyncGenerator<ImportBatch> | null = null;
 
 addEventListener('message', ({ data }: MessageEvent<ImportWorkerRequest>) => {
-  void take(data);
+  void handleRequest(data);
 });
 
-async function take(message: ImportWorkerRequest): Promise<void> {
+async function handleRequest(message: ImportWorkerRequest): Promise<void> {
   if (message.kind === 'end') {
-    current = 0;
+    currentJob = 0;
     return;
   }
   const { job } = message;
   try {
     switch (message.kind) {
       case 'examine':
-        current = job;
+        currentJob = job;
         return await runScan(message);
       case 'write':
-        current = job;
+        currentJob = job;
         batches = readBatches(message.source, message.view, message.plan);
-        return await next(job);
+        return await postNextBatch(job);
       case 'next':
-        return await next(job);
+        return await postNextBatch(job);
     }
   } catch (error) {
-    if (current === job) post({ kind: 'failed', job, message: messageOf(error) });
+    if (currentJob === job) post({ kind: 'failed', job, message: messageOf(error) });
   }
 }
 
@@ -82,7 +82,7 @@ async function runScan({ job, source, choices }: Extract<ImportWorkerRequest, { 
   let last: ImportScanResult | null = null;
   let lastReportedMs = -Infinity;
   for await (const found of scanFile(source, choices)) {
-    if (current !== job) return;
+    if (currentJob !== job) return;
     if (found.view !== last?.view || found.shown !== last.shown) post({ kind: 'found', job, found });
     else if (found.isComplete || performance.now() - lastReportedMs >= progressIntervalMs) {
       const { view: _view, shown: _shown, ...counts } = found;
@@ -93,9 +93,9 @@ async function runScan({ job, source, choices }: Extract<ImportWorkerRequest, { 
   }
 }
 
-async function next(job: number): Promise<void> {
+async function postNextBatch(job: number): Promise<void> {
   const result = await batches?.next();
-  if (current === job) post({ kind: 'portion', job, portion: result?.done === false ? result.value : null });
+  if (currentJob === job) post({ kind: 'portion', job, portion: result?.done === false ? result.value : null });
 }
 
 function messageOf(error: unknown): string {

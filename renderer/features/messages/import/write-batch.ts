@@ -38,10 +38,10 @@ export async function writeBatch(
   bridge: EngineTransport,
   topic: string,
   { records, lines }: ImportBatch,
-  firstTold: number,
+  detailedResultCount: number,
 ): Promise<BatchOutcome> {
   try {
-    return await bridge.request('messages.import', { topic, records, firstTold });
+    return await bridge.request('messages.import', { topic, records, firstTold: detailedResultCount });
   } catch (error) {
     const { code, message, advice } = toDisplayableError(error);
     // Include the error's hint (`advice`). After a timeout or a lost connection, it warns that the write may have

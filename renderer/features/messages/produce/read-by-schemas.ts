@@ -24,15 +24,15 @@ type FindSchema = (part: 'key' | 'value', reference: SchemaIdOrGuid) => Promise<
  * Decodes a record's key and value to JSON that can be edited in the produce form.
  *
  * If a record header identifies the schema, only that schema is tried. Otherwise the saved schema that the user chose
- * as the decoder (`own`) is tried first, then the registry schema whose id is in the payload.
+ * as the decoder (`savedSchemas`) is tried first, then the registry schema whose id is in the payload.
  */
 export async function decodeRecordToDraft(
   draft: RecordDraft,
   findSchema: FindSchema,
-  own: Readonly<Record<'key' | 'value', SavedSchema | null>> = { key: null, value: null },
+  savedSchemas: Readonly<Record<'key' | 'value', SavedSchema | null>> = { key: null, value: null },
 ): Promise<RecordDraft> {
-  const key = await readPart('key', draft, findSchema, own.key);
-  const value = await readPart('value', draft, findSchema, own.value);
+  const key = await readPart('key', draft, findSchema, savedSchemas.key);
+  const value = await readPart('value', draft, findSchema, savedSchemas.value);
   const names = new Map<HeaderDraft | null, 'key' | 'value'>([
     [value.header, 'value'],
     [key.header, 'key'],
@@ -49,7 +49,7 @@ async function readPart(
   name: 'key' | 'value',
   draft: RecordDraft,
   findSchema: FindSchema,
-  own: SavedSchema | null,
+  savedSchema: SavedSchema | null,
 ): Promise<{ readonly part: KeyOrValueDraft; readonly header: HeaderDraft | null }> {
   const part = draft[name];
   const unread = { part, header: null };
@@ -66,7 +66,9 @@ async function readPart(
   const id = schemaIdOf(part.given.bytes);
   // Try the user's saved schema before the registry's. If decoding fails with the schema id prefix stripped, retry with
   // the whole payload, because its first bytes may only look like a prefix.
-  for (const load of own === null ? [] : [id, null].map((one) => () => SchemaCodec.loadSaved(own, one))) {
+  for (const load of savedSchema === null
+    ? []
+    : [id, null].map((one) => () => SchemaCodec.loadSaved(savedSchema, one))) {
     const writer = await loadWriterOrNull(load);
     const read = writer === null ? part : decodeKeyOrValueWithSchema(part, writer);
     if (read !== part) return { part: read, header: null };

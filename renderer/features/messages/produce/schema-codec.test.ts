@@ -12,14 +12,14 @@ import {
 import { decodeRecordToDraft } from './read-by-schemas.ts';
 import { SchemaCodec, type SchemaForCodec } from './schema-codec.ts';
 
-const place = { subject: 'orders-value', version: 2, id: 258 };
+const registration = { subject: 'orders-value', version: 2, id: 258 };
 const avro: SchemaForCodec = {
-  ...place,
+  ...registration,
   kind: 'AVRO',
   text: '{"type":"record","name":"R","fields":[{"name":"a","type":"long"},{"name":"b","type":["null","string"]}]}',
 };
 const proto: SchemaForCodec = {
-  ...place,
+  ...registration,
   kind: 'PROTOBUF',
   text: 'syntax = "proto3"; package s; message A { int32 n = 1; }\nmessage B { string s = 1; }',
   fields: [
@@ -44,7 +44,7 @@ test('shows Avro bytes as JSON, and encodes them again only after an edit', asyn
 test('keeps the union branch of an edited record when another branch has the same fields', async () => {
   const record = (name: string) => ({ type: 'record', name, fields: [{ name: 'id', type: ['null', 'long'] }] });
   const text = JSON.stringify([record('Placed'), record('Cancelled')]);
-  const schema = await SchemaCodec.load({ ...place, kind: 'AVRO', text });
+  const schema = await SchemaCodec.load({ ...registration, kind: 'AVRO', text });
   const edited = (hex: string) => decodeKeyOrValueWithSchema(createKeyOrValueDraft(bytesOf(hex), false), schema);
   expect(JSON.parse(edited('000000010200020a').text)).toEqual({ Placed: { id: { long: 5 } } });
   const cancelled = edited('000000010202020a');
@@ -70,17 +70,17 @@ test('decodeRecordToDraft decodes a Protobuf value using the schema id in the pa
 });
 
 const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
-const named = `01${guid.replaceAll('-', '')}`;
+const guidHeaderHex = `01${guid.replaceAll('-', '')}`;
 const bytesOf = (hex: string) => Uint8Array.from(Buffer.from(hex, 'hex'));
 
 /** Builds a draft from a record whose schema is identified by a header. */
-function besideHeader(value: string, header: string): Promise<RecordDraft> {
+function draftWithSchemaHeader(value: string, header: string): Promise<RecordDraft> {
   const trace = { key: 'trace', value: bytesOf('31') };
   const headers = [{ key: '__value_schema_id', value: bytesOf(header) }, trace];
   const draft = draftFromRecord({ key: null, value: bytesOf(value), headers });
   return decodeRecordToDraft(draft, (_, one) => Promise.resolve(one === guid ? proto : null));
 }
-const sent = (draft: RecordDraft): readonly string[] => {
+const encodeDraft = (draft: RecordDraft): readonly string[] => {
   const [key, value] = [encodeKeyOrValue(draft.key), encodeKeyOrValue(draft.value)];
   return [
     hexOf(value.bytes),
@@ -90,26 +90,26 @@ const sent = (draft: RecordDraft): readonly string[] => {
 
 test('preserves the bytes of an unedited value whose schema id is in a header', async () => {
   // The value includes a field that is not in the schema. That field must be preserved too.
-  const shown = await besideHeader('0a01787a0179', `${named}0202`);
+  const shown = await draftWithSchemaHeader('0a01787a0179', `${guidHeaderHex}0202`);
   expect(shown.value).toMatchObject({ message: 's.B', naming: 'header' });
   expect(JSON.parse(shown.value.text)).toMatchObject({ s: 'x' });
-  expect(sent(shown)).toEqual(['0a01787a0179', `__value_schema_id ${named}0202`, 'trace 31']);
+  expect(encodeDraft(shown)).toEqual(['0a01787a0179', `__value_schema_id ${guidHeaderHex}0202`, 'trace 31']);
 
   shown.value.naming = 'bytes';
-  expect(sent(shown)).toEqual(['000000010202020a01787a0179', 'trace 31']);
+  expect(encodeDraft(shown)).toEqual(['000000010202020a01787a0179', 'trace 31']);
   shown.value.naming = 'header';
   shown.value.text = '{"n":5}';
   shown.value.message = 's.A';
-  expect(sent(shown)).toEqual(['0805', `__value_schema_id ${named}00`, 'trace 31']);
+  expect(encodeDraft(shown)).toEqual(['0805', `__value_schema_id ${guidHeaderHex}00`, 'trace 31']);
   shown.value.isNull = true;
-  expect(sent(shown)).toEqual(['', 'trace 31']);
+  expect(encodeDraft(shown)).toEqual(['', 'trace 31']);
 });
 
 test('a value is sent unchanged, with its schema header, if the registry does not know that schema', async () => {
   const unknown = `01${'ab'.repeat(16)}`;
-  const shown = await besideHeader('0a0178', unknown);
+  const shown = await draftWithSchemaHeader('0a0178', unknown);
   expect(shown.value.schema).toBeNull();
-  expect(sent(shown)).toEqual(['0a0178', `__value_schema_id ${unknown}`, 'trace 31']);
+  expect(encodeDraft(shown)).toEqual(['0a0178', `__value_schema_id ${unknown}`, 'trace 31']);
 });
 
 test('decodes a Protobuf payload without message indexes (written by kafkajs) as the first message type', async () => {
@@ -129,19 +129,19 @@ test('a record resent with a saved schema gets a schema id only if it already ha
   };
   expect(hexOf(encodeKeyOrValueBytes(typed))).toBe('0a0178');
 
-  const again = async (value: string): Promise<RecordDraft> => {
+  const decodeWithSavedSchema = async (value: string): Promise<RecordDraft> => {
     const draft = draftFromRecord({ key: null, value: bytesOf(value), headers: [] });
     return decodeRecordToDraft(draft, () => Promise.resolve(null), { key: null, value: saved });
   };
-  const bare = await again('0a0178');
+  const bare = await decodeWithSavedSchema('0a0178');
   expect(bare.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });
   bare.value.text = '{"s":"y"}';
-  expect(sent(bare)).toEqual(['0a0179']);
+  expect(encodeDraft(bare)).toEqual(['0a0179']);
   // A message that had a schema id keeps it.
-  const framed = await again('000000010202020a0178');
+  const framed = await decodeWithSavedSchema('000000010202020a0178');
   framed.value.text = '{"s":"y"}';
-  expect(sent(framed)).toEqual(['000000010202020a0179']);
-  expect((await again('ff')).value.schema).toBeNull();
+  expect(encodeDraft(framed)).toEqual(['000000010202020a0179']);
+  expect((await decodeWithSavedSchema('ff')).value.schema).toBeNull();
 });
 
 test('reports the character range of a validation error in the JSON input', async () => {

@@ -84,10 +84,10 @@ export class SchemaCodec {
     if (kind !== 'PROTOBUF') return fields;
     const chosen = message ?? this.messages[0] ?? '';
     // Find the message type by suffix, because the names in `fields` omit the Protobuf package.
-    const [own = ''] = fields
+    const [messageTypeName = ''] = fields
       .flatMap(({ name, text }) => (text === 'message' && `.${chosen}`.endsWith(`.${name}`) ? [name] : []))
       .toSorted((a, b) => b.length - a.length);
-    const prefix = `${own}.`;
+    const prefix = `${messageTypeName}.`;
     return fields.flatMap(({ name, text }) =>
       name.startsWith(prefix) ? [{ name: name.slice(prefix.length), text }] : [],
     );
@@ -141,11 +141,11 @@ export class SchemaCodec {
     const { schema } = this;
     const { id } = schema;
     if (id === null) return this.#readBare(bytes);
-    const named = addFramingFromSchemaHeader(bytes, header);
-    if (schemaIdOf(named) === null) return null;
-    const { text, kind } = decodeWithSchema({ ...schema, id }, named);
+    const framedBytes = addFramingFromSchemaHeader(bytes, header);
+    if (schemaIdOf(framedBytes) === null) return null;
+    const { text, kind } = decodeWithSchema({ ...schema, id }, framedBytes);
     if (kind !== 'json') return null;
-    const { message, from } = this.#startOf(named);
+    const { message, from } = this.#startOf(framedBytes);
     const payload = header === null ? bytes.subarray(from) : bytes;
     return { text: prettyPrintIfJson(this.#writer.decodeForEditing(payload) ?? text), message, payload };
   }
@@ -161,10 +161,10 @@ export class SchemaCodec {
   }
 
   /** Returns the Protobuf message type and the offset at which the payload starts. */
-  #startOf(named: Uint8Array): { readonly message: string | null; readonly from: number } {
+  #startOf(framedBytes: Uint8Array): { readonly message: string | null; readonly from: number } {
     const first = { message: null, from: confluentFramingBytes };
     if (this.schema.kind !== 'PROTOBUF') return first;
-    const { from, messageIndexes } = parseProtobufFraming(named, (indexes) => this.#writer.messageAt(indexes));
+    const { from, messageIndexes } = parseProtobufFraming(framedBytes, (indexes) => this.#writer.messageAt(indexes));
     const message = messageIndexes && this.#writer.messageAt(messageIndexes);
     return message === null ? first : { message, from };
   }

@@ -23,8 +23,8 @@ const acls: RequestScenario = {
       operation: 3,
       permissionType: 3,
     };
-    const create = (what: string, body: object) =>
-      side.request(what, createAclsApi, 3, { creations: [{ ...entry, ...body }] });
+    const create = (step: string, body: object) =>
+      side.request(step, createAclsApi, 3, { creations: [{ ...entry, ...body }] });
     await create('made', {});
     await create('made again', {});
     await create('no name', { resourceName: '' });
@@ -48,7 +48,7 @@ const acls: RequestScenario = {
       operation: 1,
       permissionType: 1,
     };
-    const described = (what: string, body: object) => side.request(what, describeAclsApi, 3, { ...filter, ...body });
+    const described = (step: string, body: object) => side.request(step, describeAclsApi, 3, { ...filter, ...body });
     await side.requestEachVersion('described', describeAclsApi, () => filter);
     await described('none like it', { resourceNameFilter: 'nowhere' });
     await described('all that match', { patternTypeFilter: 2 });
@@ -58,8 +58,8 @@ const acls: RequestScenario = {
       await described(`a filter of operation ${value}`, { operation: value });
       await described(`a filter of permission ${value}`, { permissionType: value });
     }
-    const remove = (what: string, body: object) =>
-      side.request(what, deleteAclsApi, 3, { filters: [{ ...filter, ...body }] });
+    const remove = (step: string, body: object) =>
+      side.request(step, deleteAclsApi, 3, { filters: [{ ...filter, ...body }] });
     await remove('deleted by a filter of type 0', { resourceTypeFilter: 0 });
     await remove('deleted', {});
     await remove('deleted again', {});
@@ -70,10 +70,10 @@ const quotas: RequestScenario = {
   name: 'Quotas',
   async run(side) {
     type Entity = readonly (readonly [string, string | null])[];
-    const named = (entity: Entity) => entity.map(([entityType, entityName]) => ({ entityType, entityName }));
-    const alter = (what: string, entity: Entity, key: string, value: number, remove = false) =>
-      side.request(what, alterClientQuotasApi, 1, {
-        entries: [{ entity: named(entity), ops: [{ key, value, remove }] }],
+    const toComponents = (entity: Entity) => entity.map(([entityType, entityName]) => ({ entityType, entityName }));
+    const alter = (step: string, entity: Entity, key: string, value: number, remove = false) =>
+      side.request(step, alterClientQuotasApi, 1, {
+        entries: [{ entity: toComponents(entity), ops: [{ key, value, remove }] }],
       });
     const ann: Entity = [['user', 'ann']];
     await alter('a rate', ann, 'producer_byte_rate', 1_000_000);
@@ -94,32 +94,32 @@ const quotas: RequestScenario = {
     await alter('an address and a user', [['ip', '127.0.0.9'], ...ann], 'connection_creation_rate', 100);
     await alter('no address', [['ip', 'not an address']], 'connection_creation_rate', 100);
     await alter('a half connection', [['ip', '127.0.0.9']], 'connection_creation_rate', 0.5);
-    const askDescribe = (
-      what: string,
+    const describeQuotas = (
+      step: string,
       components: readonly (readonly [string, number, string | null])[],
       strict = false,
     ) =>
-      side.request(what, describeClientQuotasApi, 1, {
+      side.request(step, describeClientQuotasApi, 1, {
         components: components.map(([entityType, matchType, match]) => ({ entityType, matchType, match })),
         strict,
       });
     await side.requestEachVersion('all', describeClientQuotasApi, () => ({ components: [] }));
-    await askDescribe('all, strictly', [], true);
-    await askDescribe('of ann', [['user', 0, 'ann']]);
-    await askDescribe('of ann only', [['user', 0, 'ann']], true);
-    await askDescribe('of the default', [['user', 1, null]]);
-    await askDescribe('of any', [['user', 2, null]]);
-    await askDescribe('of nobody', [['user', 0, 'nobody']]);
-    await askDescribe('a match without a name', [['user', 0, null]]);
-    await askDescribe('the default with a name', [['user', 1, 'ann']]);
-    await askDescribe('an odd match', [['user', 9, null]]);
-    await askDescribe('an odd entity', [['planet', 0, 'mars']]);
-    await askDescribe('an empty entity', [['', 0, 'mars']]);
-    await askDescribe('one twice', [
+    await describeQuotas('all, strictly', [], true);
+    await describeQuotas('of ann', [['user', 0, 'ann']]);
+    await describeQuotas('of ann only', [['user', 0, 'ann']], true);
+    await describeQuotas('of the default', [['user', 1, null]]);
+    await describeQuotas('of any', [['user', 2, null]]);
+    await describeQuotas('of nobody', [['user', 0, 'nobody']]);
+    await describeQuotas('a match without a name', [['user', 0, null]]);
+    await describeQuotas('the default with a name', [['user', 1, 'ann']]);
+    await describeQuotas('an odd match', [['user', 9, null]]);
+    await describeQuotas('an odd entity', [['planet', 0, 'mars']]);
+    await describeQuotas('an empty entity', [['', 0, 'mars']]);
+    await describeQuotas('one twice', [
       ['user', 0, 'ann'],
       ['user', 0, 'ann'],
     ]);
-    await askDescribe('an address and a user', [
+    await describeQuotas('an address and a user', [
       ['ip', 0, '127.0.0.9'],
       ['user', 0, 'ann'],
     ]);
@@ -127,7 +127,7 @@ const quotas: RequestScenario = {
       await side.requestUnrecorded(alterClientQuotasApi, 1, {
         entries: [
           {
-            entity: named(entity),
+            entity: toComponents(entity),
             ops: ['producer_byte_rate', 'request_percentage'].map((key) => ({ key, remove: true })),
           },
         ],
@@ -146,10 +146,10 @@ const credentials: RequestScenario = {
       salt: Buffer.alloc(8, 1),
       saltedPassword: Buffer.alloc(32, 1),
     };
-    const upsert = (what: string, body: object) =>
-      side.request(what, alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [{ ...good, ...body }] });
-    const remove = (what: string, name: string, mechanism: number) =>
-      side.request(what, alterUserScramCredentialsApi, 0, { deletions: [{ name, mechanism }], upsertions: [] });
+    const upsert = (step: string, body: object) =>
+      side.request(step, alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [{ ...good, ...body }] });
+    const remove = (step: string, name: string, mechanism: number) =>
+      side.request(step, alterUserScramCredentialsApi, 0, { deletions: [{ name, mechanism }], upsertions: [] });
     await remove('deleted though not there', 'ann', 1);
     await upsert('made', {});
     await upsert('no name', { name: '' });
@@ -164,13 +164,13 @@ const credentials: RequestScenario = {
     });
     await side.request('made twice', alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [good, good] });
     await side.request('nothing', alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [] });
-    const askDescribe = (what: string, names: readonly string[] | null) =>
-      side.request(what, describeUserScramCredentialsApi, 0, { users: names?.map((name) => ({ name })) ?? null });
-    await askDescribe('all', null);
-    await askDescribe('none named', []);
-    await askDescribe('ann', ['ann']);
-    await askDescribe('ann twice', ['ann', 'ann']);
-    await askDescribe('nobody', ['nobody', '']);
+    const describeCredentials = (step: string, names: readonly string[] | null) =>
+      side.request(step, describeUserScramCredentialsApi, 0, { users: names?.map((name) => ({ name })) ?? null });
+    await describeCredentials('all', null);
+    await describeCredentials('none named', []);
+    await describeCredentials('ann', ['ann']);
+    await describeCredentials('ann twice', ['ann', 'ann']);
+    await describeCredentials('nobody', ['nobody', '']);
     await remove('an empty name deleted', '', 1);
     await remove('mechanism 0 deleted', 'ann', 0);
     await remove('the other mechanism deleted', 'ann', 2);

@@ -14,14 +14,26 @@ import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const protocols = [{ name: 'range', metadata: Buffer.from('m') }];
 
-function join(groupId: string, memberId: string, more: Encodable<JoinGroupRequest> = {}): Encodable<JoinGroupRequest> {
+function join(
+  groupId: string,
+  memberId: string,
+  overrides: Encodable<JoinGroupRequest> = {},
+): Encodable<JoinGroupRequest> {
   const timeouts = { sessionTimeoutMs: 300_000, rebalanceTimeoutMs: 30_000 };
-  return { groupId, memberId, ...timeouts, protocolType: 'consumer', protocols, ...more };
+  return { groupId, memberId, ...timeouts, protocolType: 'consumer', protocols, ...overrides };
 }
 
-function sync(groupId: string, memberId: string, generationId: number, more: Encodable<SyncGroupRequest> = {}) {
+function sync(groupId: string, memberId: string, generationId: number, overrides: Encodable<SyncGroupRequest> = {}) {
   const assignments = [{ memberId, assignment: Buffer.from('a') }];
-  return { groupId, memberId, generationId, assignments, protocolType: 'consumer', protocolName: 'range', ...more };
+  return {
+    groupId,
+    memberId,
+    generationId,
+    assignments,
+    protocolType: 'consumer',
+    protocolName: 'range',
+    ...overrides,
+  };
 }
 
 /** Creates a stable classic group with one member, and returns the member id. */
@@ -32,8 +44,8 @@ export async function createStableGroup(
 ): Promise<string> {
   await side.coordinator(groupId);
   const first = await side.until(`a coordinator that serves ${groupId}`, async () => {
-    const answer = await side.requestUnrecorded(joinGroupApi, 5, join(groupId, '', { groupInstanceId }));
-    return answer.errorCode === 79 || answer.errorCode === 0 ? answer : null;
+    const response = await side.requestUnrecorded(joinGroupApi, 5, join(groupId, '', { groupInstanceId }));
+    return response.errorCode === 79 || response.errorCode === 0 ? response : null;
   });
   const joined =
     first.errorCode === 0 ? first : await side.requestUnrecorded(joinGroupApi, 5, join(groupId, first.memberId));
@@ -66,45 +78,45 @@ const joining: RequestScenario = {
     const other = [{ name: 'sticky', metadata: Buffer.alloc(0) }];
     await side.request('another protocol', joinGroupApi, 9, join('warm', '', { protocols: other }));
     for (const [index, groupInstanceId] of ['', 'a b', 'x'.repeat(300), '.', 'größe'].entries()) {
-      const what = groupInstanceId.length > 40 ? '300 letters' : `"${groupInstanceId}"`;
+      const label = groupInstanceId.length > 40 ? '300 letters' : `"${groupInstanceId}"`;
       await side.request(
-        `an instance called ${what}`,
+        `an instance called ${label}`,
         joinGroupApi,
         5,
         join(`odd-6-${index}`, '', { groupInstanceId }),
       );
     }
-    const twice = join('odd-5', '', { protocols: [...protocols, ...protocols] });
-    await side.request('one protocol twice', joinGroupApi, 3, twice, { timeoutMs: 2000 });
+    const duplicateProtocols = join('odd-5', '', { protocols: [...protocols, ...protocols] });
+    await side.request('one protocol twice', joinGroupApi, 3, duplicateProtocols, { timeoutMs: 2000 });
   },
 };
 
-const living: RequestScenario = {
+const membership: RequestScenario = {
   name: 'Classic groups: a member',
   async run(side) {
     const groupId = 'lived-in';
     const memberId = await createStableGroup(side, groupId);
-    const beat = (what: string, generationId: number, member = memberId, group = groupId) =>
-      side.requestEachVersion(what, heartbeatApi, () => ({ groupId: group, generationId, memberId: member }));
-    await beat('a beat', 1);
-    await beat('of the former generation', 0);
-    await beat('of the next generation', 2);
-    await beat('of nobody', 1, 'nobody');
-    await beat('without a member', 1, '');
-    await beat('to nobody', 1, memberId, 'nowhere');
-    await beat('to no group id', 1, memberId, '');
-    const again = (what: string, body: ReturnType<typeof sync>) =>
-      side.requestEachVersion(what, syncGroupApi, () => body);
-    await again('its assignment again', sync(groupId, memberId, 1));
-    await again('its assignment, of another generation', sync(groupId, memberId, 5));
-    await again('its assignment, of nobody', sync(groupId, 'nobody', 1));
-    await again('its assignment, nowhere', sync('nowhere', memberId, 1));
-    await again('its assignment, no group id', sync('', memberId, 1));
-    const of = (protocolType: string | null, protocolName: string | null) =>
+    const heartbeat = (step: string, generationId: number, member = memberId, group = groupId) =>
+      side.requestEachVersion(step, heartbeatApi, () => ({ groupId: group, generationId, memberId: member }));
+    await heartbeat('a beat', 1);
+    await heartbeat('of the former generation', 0);
+    await heartbeat('of the next generation', 2);
+    await heartbeat('of nobody', 1, 'nobody');
+    await heartbeat('without a member', 1, '');
+    await heartbeat('to nobody', 1, memberId, 'nowhere');
+    await heartbeat('to no group id', 1, memberId, '');
+    const resync = (step: string, body: ReturnType<typeof sync>) =>
+      side.requestEachVersion(step, syncGroupApi, () => body);
+    await resync('its assignment again', sync(groupId, memberId, 1));
+    await resync('its assignment, of another generation', sync(groupId, memberId, 5));
+    await resync('its assignment, of nobody', sync(groupId, 'nobody', 1));
+    await resync('its assignment, nowhere', sync('nowhere', memberId, 1));
+    await resync('its assignment, no group id', sync('', memberId, 1));
+    const syncWithProtocol = (protocolType: string | null, protocolName: string | null) =>
       sync(groupId, memberId, 1, { protocolType, protocolName });
-    await side.request('its assignment, another type', syncGroupApi, 5, of('connect', 'range'));
-    await side.request('its assignment, another protocol', syncGroupApi, 5, of('consumer', 'sticky'));
-    await side.request('its assignment, no protocol', syncGroupApi, 5, of(null, null));
+    await side.request('its assignment, another type', syncGroupApi, 5, syncWithProtocol('connect', 'range'));
+    await side.request('its assignment, another protocol', syncGroupApi, 5, syncWithProtocol('consumer', 'sticky'));
+    await side.request('its assignment, no protocol', syncGroupApi, 5, syncWithProtocol(null, null));
     const described = (groups: readonly string[]) => (version: number) => ({
       groups,
       includeAuthorizedOperations: version >= 3,
@@ -114,8 +126,8 @@ const living: RequestScenario = {
     await side.request('what it is, twice', describeGroupsApi, 5, described([groupId, groupId])(5));
     await side.requestEachVersion('deleted', deleteGroupsApi, () => ({ groupsNames: [groupId, 'nowhere', ''] }));
     await side.requestEachVersion('as leader again', joinGroupApi, () => join(groupId, memberId));
-    const leave = (what: string, member: string, group = groupId) =>
-      side.requestEachVersion(what, leaveGroupApi, (version) => ({
+    const leave = (step: string, member: string, group = groupId) =>
+      side.requestEachVersion(step, leaveGroupApi, (version) => ({
         groupId: group,
         ...(version < 3 ? { memberId: member } : { members: [{ memberId: member }] }),
       }));
@@ -135,15 +147,15 @@ const lists: RequestScenario = {
   async run(side) {
     await createStableGroup(side, 'listed-group');
     await side.coordinator('any', 1);
-    const one = (answer: unknown, step: string): void => {
-      const groups = (answer as { groups: { groupId: string }[] } | null)?.groups ?? [];
+    const one = (response: unknown, step: string): void => {
+      const groups = (response as { groups: { groupId: string }[] } | null)?.groups ?? [];
       side.record(
         step,
         groups.filter(({ groupId }) => groupId === 'listed-group'),
       );
     };
-    const listed = async (what: string, statesFilter: readonly string[], typesFilter: readonly string[] = []) => {
-      one(await side.requestUnrecorded(listGroupsApi, 5, { statesFilter, typesFilter }), what);
+    const listed = async (step: string, statesFilter: readonly string[], typesFilter: readonly string[] = []) => {
+      one(await side.requestUnrecorded(listGroupsApi, 5, { statesFilter, typesFilter }), step);
     };
     for (let version = 0; version <= 5; version++)
       one(await side.requestUnrecorded(listGroupsApi, version, {}), `version ${version}`);
@@ -159,10 +171,10 @@ const lists: RequestScenario = {
     for (const keyType of types) {
       for (const key of ['listed-group', '', 'AAAAAAAAAAAAAAAAAAAAAQ:AAAAAAAAAAAAAAAAAAAAAQ:0']) {
         if (keyType === 2 && key.length === 0) continue;
-        const what = `who coordinates "${key}" of type ${keyType}`;
+        const step = `who coordinates "${key}" of type ${keyType}`;
         for (const version of [3, 4, 6]) {
           const body = version < 4 ? { key, keyType } : { coordinatorKeys: [key], keyType };
-          await side.request(what, findCoordinatorApi, version, body);
+          await side.request(step, findCoordinatorApi, version, body);
         }
       }
     }
@@ -171,28 +183,28 @@ const lists: RequestScenario = {
   },
 };
 
-const instances: RequestScenario = {
+const staticMembers: RequestScenario = {
   name: 'Classic groups: static members',
   async run(side) {
     const groupId = 'static';
     const memberId = await createStableGroup(side, groupId, 'one');
     const groupInstanceId = 'one';
-    const beat = (what: string, body: object) =>
-      side.request(what, heartbeatApi, 4, { groupId, generationId: 1, memberId, groupInstanceId, ...body });
-    await beat('a beat', {});
-    await beat('without its name', { groupInstanceId: null });
-    await beat('with another name', { groupInstanceId: 'two' });
-    await beat('of another member', { memberId: 'nobody' });
+    const heartbeat = (step: string, body: object) =>
+      side.request(step, heartbeatApi, 4, { groupId, generationId: 1, memberId, groupInstanceId, ...body });
+    await heartbeat('a beat', {});
+    await heartbeat('without its name', { groupInstanceId: null });
+    await heartbeat('with another name', { groupInstanceId: 'two' });
+    await heartbeat('of another member', { memberId: 'nobody' });
     await side.request('its assignment', syncGroupApi, 5, { ...sync(groupId, 'nobody', 1), groupInstanceId });
-    const again = await side.request('it comes back', joinGroupApi, 9, join(groupId, '', { groupInstanceId }));
-    await beat('what it was', {});
+    const rejoined = await side.request('it comes back', joinGroupApi, 9, join(groupId, '', { groupInstanceId }));
+    await heartbeat('what it was', {});
     await side.request('what it was joins', joinGroupApi, 9, join(groupId, memberId, { groupInstanceId }));
     await side.request('what it was leaves', leaveGroupApi, 5, { groupId, members: [{ memberId, groupInstanceId }] });
     await side.request('what it is', describeGroupsApi, 6, { groups: [groupId] });
-    const leave = (what: string, member: string, instance: string | null) =>
-      side.request(what, leaveGroupApi, 5, { groupId, members: [{ memberId: member, groupInstanceId: instance }] });
+    const leave = (step: string, member: string, instance: string | null) =>
+      side.request(step, leaveGroupApi, 5, { groupId, members: [{ memberId: member, groupInstanceId: instance }] });
     await leave('another name leaves', '', 'two');
-    await leave('its member leaves under another name', again?.memberId ?? '', 'two');
+    await leave('its member leaves under another name', rejoined?.memberId ?? '', 'two');
     await leave('its name leaves', '', groupInstanceId);
     await leave('its name leaves again', '', groupInstanceId);
   },
@@ -208,8 +220,8 @@ const rebalance: RequestScenario = {
     side.registerId(id.memberId);
     const second = side.requestUnrecorded(joinGroupApi, 5, join(groupId, id.memberId), { on: 'second' });
     await side.until('the first to hear of it', async () => {
-      const beat = await side.requestUnrecorded(heartbeatApi, 4, { groupId, generationId: 1, memberId: first });
-      return beat.errorCode === 27 ? true : null;
+      const heartbeat = await side.requestUnrecorded(heartbeatApi, 4, { groupId, generationId: 1, memberId: first });
+      return heartbeat.errorCode === 27 ? true : null;
     });
     await side.request('its assignment while others join', syncGroupApi, 5, sync(groupId, first, 1));
     await side.request('what it is meanwhile', describeGroupsApi, 5, { groups: [groupId] });
@@ -233,4 +245,4 @@ const rebalance: RequestScenario = {
   },
 };
 
-export const classicGroupScenarios: readonly RequestScenario[] = [joining, living, lists, instances, rebalance];
+export const classicGroupScenarios: readonly RequestScenario[] = [joining, membership, lists, staticMembers, rebalance];

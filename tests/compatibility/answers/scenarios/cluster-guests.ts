@@ -42,22 +42,22 @@ import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const directoryId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 
-const outside: RequestScenario = {
+const guestScenario: RequestScenario = {
   name: 'Guests: the cluster',
   place: 'one node with guests',
   asker: 'guest',
   async run(side) {
     const topicId = await side.createTopic('of-the-cluster');
-    await asNode(side, topicId);
-    await administration(side);
-    await descriptions(side);
-    await settings(side);
-    await topics(side);
-    await tokens(side);
+    await probeInterBrokerApis(side, topicId);
+    await probeAdminApis(side);
+    await probeDescribeApis(side);
+    await probeConfigs(side);
+    await probeTopicCreation(side);
+    await probeTokens(side);
   },
 };
 
-async function asNode(side: ScenarioClient, topicId: string): Promise<void> {
+async function probeInterBrokerApis(side: ScenarioClient, topicId: string): Promise<void> {
   const marked = [{ name: 'of-the-cluster', partitionIndexes: [0] }];
   await side.requestEachVersion('markers', writeTxnMarkersApi, () => ({
     markers: [{ producerId: 5, topics: marked }],
@@ -77,7 +77,7 @@ async function asNode(side: ScenarioClient, topicId: string): Promise<void> {
   await side.request('epochs for a replica', offsetForLeaderEpochApi, 4, { replicaId: 1, topics: epochs });
 }
 
-async function administration(side: ScenarioClient): Promise<void> {
+async function probeAdminApis(side: ScenarioClient): Promise<void> {
   const filter = { resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: null, hostFilter: null };
   const all = { ...filter, patternTypeFilter: 1, operation: 1, permissionType: 1 };
   await side.requestEachVersion('entries', describeAclsApi, () => ({ ...all, patternTypeFilter: 3 }));
@@ -118,7 +118,7 @@ async function administration(side: ScenarioClient): Promise<void> {
   await side.request('a voter removed', removeRaftVoterApi, 0, voter);
 }
 
-async function descriptions(side: ScenarioClient): Promise<void> {
+async function probeDescribeApis(side: ScenarioClient): Promise<void> {
   await side.requestEachVersion('the cluster', describeClusterApi, () => ({
     includeClusterAuthorizedOperations: true,
   }));
@@ -134,7 +134,7 @@ async function descriptions(side: ScenarioClient): Promise<void> {
   }));
 }
 
-async function settings(side: ScenarioClient): Promise<void> {
+async function probeConfigs(side: ScenarioClient): Promise<void> {
   for (const [type, name] of [
     [4, '1'],
     [4, ''],
@@ -142,17 +142,17 @@ async function settings(side: ScenarioClient): Promise<void> {
     [16, 'm'],
     [32, 'g'],
   ] as const) {
-    const about = { resourceType: type, resourceName: name };
-    const resources = [{ ...about, configurationKeys: ['log.retention.ms', 'interval.ms', 'root'] }];
+    const resource = { resourceType: type, resourceName: name };
+    const resources = [{ ...resource, configurationKeys: ['log.retention.ms', 'interval.ms', 'root'] }];
     await side.request(`settings of ${type} "${name}"`, describeConfigsApi, 4, { resources });
     const configs = [{ name: 'log.retention.ms', value: '700000000' }];
-    const changed = { resources: [{ ...about, configs }], validateOnly: true };
+    const changed = { resources: [{ ...resource, configs }], validateOnly: true };
     await side.request(`settings of ${type} "${name}" changed`, incrementalAlterConfigsApi, 1, changed);
   }
   await side.requestEachVersion('what has settings', listConfigResourcesApi, () => ({}));
 }
 
-async function topics(side: ScenarioClient): Promise<void> {
+async function probeTopicCreation(side: ScenarioClient): Promise<void> {
   const plain = { numPartitions: 1, replicationFactor: 1 };
   const planned = ['others-missing', 'anybodys'].map((name) => ({ name, ...plain }));
   await side.requestEachVersion('topics made', createTopicsApi, () => ({
@@ -160,15 +160,16 @@ async function topics(side: ScenarioClient): Promise<void> {
     timeoutMs: 3000,
     validateOnly: true,
   }));
-  const asked = { topics: [{ name: 'others-missing' }], allowAutoTopicCreation: true };
-  await side.requestEachVersion('a topic made by being asked for', metadataApi, () => asked, { from: 4 });
+  const request = { topics: [{ name: 'others-missing' }], allowAutoTopicCreation: true };
+  await side.requestEachVersion('a topic made by being asked for', metadataApi, () => request, { from: 4 });
 }
 
-async function tokens(side: ScenarioClient): Promise<void> {
+async function probeTokens(side: ScenarioClient): Promise<void> {
   const owners = [{ principalType: 'User', principalName: 'guest' }];
-  const made = { ownerPrincipalType: null, ownerPrincipalName: null, renewers: [], maxLifetimeMs: 3_600_000 };
-  const token = await side.request('a token', createDelegationTokenApi, 3, made);
-  const create = (what: string, body: object) => side.request(what, createDelegationTokenApi, 3, { ...made, ...body });
+  const tokenRequest = { ownerPrincipalType: null, ownerPrincipalName: null, renewers: [], maxLifetimeMs: 3_600_000 };
+  const token = await side.request('a token', createDelegationTokenApi, 3, tokenRequest);
+  const create = (step: string, body: object) =>
+    side.request(step, createDelegationTokenApi, 3, { ...tokenRequest, ...body });
   await create('a token for another', { ownerPrincipalType: 'User', ownerPrincipalName: 'ann' });
   await create('renewed by an odd type', { renewers: [{ principalType: 'Planet', principalName: 'mars' }] });
   await side.until('the token to be known', async () => {
@@ -191,4 +192,4 @@ async function tokens(side: ScenarioClient): Promise<void> {
   await side.request('none such expired', expireDelegationTokenApi, 2, { hmac: unknown, expiryTimePeriodMs: -1 });
 }
 
-export const clusterAuthorizationScenarios: readonly RequestScenario[] = [outside];
+export const clusterAuthorizationScenarios: readonly RequestScenario[] = [guestScenario];

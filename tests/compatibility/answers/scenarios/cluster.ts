@@ -54,14 +54,14 @@ const nodes: RequestScenario = {
   },
 };
 
-const moves: RequestScenario = {
+const reassignments: RequestScenario = {
   name: 'Elections and reassignments',
   async run(side) {
     await side.createTopic('moved', 2);
     const parts = (topic: string, partitions: readonly number[]) => [{ topic, partitions }];
     for (const electionType of [0, 1, 2]) {
-      const elect = (what: string, topicPartitions: ReturnType<typeof parts> | null) =>
-        side.request(`${what}, type ${electionType}`, electLeadersApi, 2, {
+      const elect = (step: string, topicPartitions: ReturnType<typeof parts> | null) =>
+        side.request(`${step}, type ${electionType}`, electLeadersApi, 2, {
           electionType,
           topicPartitions,
           timeoutMs: 3000,
@@ -77,8 +77,8 @@ const moves: RequestScenario = {
       topicPartitions: parts('moved', [0, 0]),
       timeoutMs: 3000,
     });
-    const move = (what: string, replicas: readonly number[] | null, name = 'moved', partitionIndex = 0) =>
-      side.request(what, alterPartitionReassignmentsApi, 1, {
+    const move = (step: string, replicas: readonly number[] | null, name = 'moved', partitionIndex = 0) =>
+      side.request(step, alterPartitionReassignmentsApi, 1, {
         timeoutMs: 3000,
         topics: [{ name, partitions: [{ partitionIndex, replicas }] }],
       });
@@ -106,8 +106,8 @@ const moves: RequestScenario = {
 const features: RequestScenario = {
   name: 'Features',
   async run(side) {
-    const update = (what: string, feature: string, maxVersionLevel: number, upgradeType = 1, version = 2) =>
-      side.request(what, updateFeaturesApi, version, {
+    const update = (step: string, feature: string, maxVersionLevel: number, upgradeType = 1, version = 2) =>
+      side.request(step, updateFeaturesApi, version, {
         timeoutMs: 3000,
         validateOnly: true,
         featureUpdates: [{ feature, maxVersionLevel, upgradeType }],
@@ -128,17 +128,17 @@ const features: RequestScenario = {
     await update('the metadata version, lower', 'metadata.version', 20, 2);
     await update('the metadata version, far too low', 'metadata.version', 1, 3);
     await update('the metadata version, too high', 'metadata.version', 99);
-    await both(side);
+    await probeFeatureLists(side);
   },
 };
 
-async function both(side: ScenarioClient): Promise<void> {
+async function probeFeatureLists(side: ScenarioClient): Promise<void> {
   const one = { feature: 'group.version', maxVersionLevel: 1, upgradeType: 1 };
-  const ask = (what: string, featureUpdates: readonly object[]) =>
-    side.request(what, updateFeaturesApi, 2, { timeoutMs: 3000, validateOnly: true, featureUpdates });
-  await ask('one twice', [one, one]);
-  await ask('one good, one not', [one, { ...one, feature: 'shoes' }]);
-  await ask('none', []);
+  const update = (step: string, featureUpdates: readonly object[]) =>
+    side.request(step, updateFeaturesApi, 2, { timeoutMs: 3000, validateOnly: true, featureUpdates });
+  await update('one twice', [one, one]);
+  await update('one good, one not', [one, { ...one, feature: 'shoes' }]);
+  await update('none', []);
 }
 
-export const clusterScenarios: readonly RequestScenario[] = [nodes, moves, features];
+export const clusterScenarios: readonly RequestScenario[] = [nodes, reassignments, features];

@@ -12,7 +12,11 @@ import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const types = { topic: 2, broker: 4, clientMetrics: 16, group: 32 } as const;
 
-function about(resourceType: number, resourceName: string, configurationKeys: readonly string[] | null = null) {
+function describeRequest(
+  resourceType: number,
+  resourceName: string,
+  configurationKeys: readonly string[] | null = null,
+) {
   return { resources: [{ resourceType, resourceName, configurationKeys }], includeSynonyms: true };
 }
 
@@ -20,28 +24,28 @@ const descriptions: RequestScenario = {
   name: 'DescribeConfigs',
   async run(side) {
     await side.createTopic('described', 1, { 'retention.ms': '5000', 'cleanup.policy': 'compact' });
-    const ask = (what: string, body: ReturnType<typeof about>, version = 4) =>
-      side.request(what, describeConfigsApi, version, body);
-    await ask('a topic', about(types.topic, 'described'));
+    const describe = (step: string, body: ReturnType<typeof describeRequest>, version = 4) =>
+      side.request(step, describeConfigsApi, version, body);
+    await describe('a topic', describeRequest(types.topic, 'described'));
     await side.requestEachVersion('a topic without synonyms', describeConfigsApi, () => ({
-      ...about(types.topic, 'described', ['retention.ms', 'segment.bytes']),
+      ...describeRequest(types.topic, 'described', ['retention.ms', 'segment.bytes']),
       includeSynonyms: false,
     }));
-    await ask('a broker', about(types.broker, '1'));
-    await ask('all brokers', about(types.broker, ''));
-    await ask('a group', about(types.group, 'nobody'));
-    await ask('client metrics', about(types.clientMetrics, 'nothing'));
-    await ask('some keys', about(types.topic, 'described', ['retention.ms', 'nothing.like.this']));
-    await ask('no keys', about(types.topic, 'described', []));
-    await ask('a broker that is not there', about(types.broker, '9'));
-    await ask('a broker with a name', about(types.broker, 'one'));
-    await ask('a topic that is not there', about(types.topic, 'nowhere'));
-    for (const name of ['', 'a/b']) await ask(`a topic named "${name}"`, about(types.topic, name));
-    await ask('a group without a name', about(types.group, ''));
-    await ask('client metrics without a name', about(types.clientMetrics, ''));
-    for (const type of [0, 1, 3, 99, -1]) await ask(`resource type ${type}`, about(type, 'x'));
-    const twice = about(types.topic, 'described', ['retention.ms']).resources;
-    await side.request('a topic twice', describeConfigsApi, 4, { resources: [...twice, ...twice] });
+    await describe('a broker', describeRequest(types.broker, '1'));
+    await describe('all brokers', describeRequest(types.broker, ''));
+    await describe('a group', describeRequest(types.group, 'nobody'));
+    await describe('client metrics', describeRequest(types.clientMetrics, 'nothing'));
+    await describe('some keys', describeRequest(types.topic, 'described', ['retention.ms', 'nothing.like.this']));
+    await describe('no keys', describeRequest(types.topic, 'described', []));
+    await describe('a broker that is not there', describeRequest(types.broker, '9'));
+    await describe('a broker with a name', describeRequest(types.broker, 'one'));
+    await describe('a topic that is not there', describeRequest(types.topic, 'nowhere'));
+    for (const name of ['', 'a/b']) await describe(`a topic named "${name}"`, describeRequest(types.topic, name));
+    await describe('a group without a name', describeRequest(types.group, ''));
+    await describe('client metrics without a name', describeRequest(types.clientMetrics, ''));
+    for (const type of [0, 1, 3, 99, -1]) await describe(`resource type ${type}`, describeRequest(type, 'x'));
+    const topicResources = describeRequest(types.topic, 'described', ['retention.ms']).resources;
+    await side.request('a topic twice', describeConfigsApi, 4, { resources: [...topicResources, ...topicResources] });
   },
 };
 
@@ -52,13 +56,13 @@ const changes: RequestScenario = {
   name: 'IncrementalAlterConfigs',
   async run(side) {
     await side.createTopic('changed');
-    const ask = (what: string, resourceType: number, resourceName: string, configs: Changes, validateOnly = false) =>
-      side.request(what, incrementalAlterConfigsApi, 1, {
+    const alter = (step: string, resourceType: number, resourceName: string, configs: Changes, validateOnly = false) =>
+      side.request(step, incrementalAlterConfigsApi, 1, {
         resources: [{ resourceType, resourceName, configs }],
         validateOnly,
       });
     const set = (name: string, value: string | null, configOperation = 0) => [{ name, value, configOperation }];
-    const topic = (what: string, configs: Changes) => ask(what, types.topic, 'changed', configs);
+    const topic = (step: string, configs: Changes) => alter(step, types.topic, 'changed', configs);
     await topic('set', set('retention.ms', '5'));
     await topic('set to nothing', set('retention.ms', null));
     await topic('two set to nothing', [...set('segment.ms', null), ...set('retention.ms', null)]);
@@ -78,66 +82,66 @@ const changes: RequestScenario = {
     await topic('an operation nobody knows', set('retention.ms', '5', 9));
     await topic('one setting twice', [...set('retention.ms', '5'), ...set('retention.ms', '6')]);
     await topic('no settings', []);
-    await ask('only tried', types.topic, 'changed', set('retention.ms', '99'), true);
-    await ask('only tried, and odd', types.topic, 'changed', set('retention.ms', 'soon'), true);
-    await ask('no such topic', types.topic, 'nowhere', set('retention.ms', '5'));
-    await ask('a topic without a name', types.topic, '', set('retention.ms', '5'));
+    await alter('only tried', types.topic, 'changed', set('retention.ms', '99'), true);
+    await alter('only tried, and odd', types.topic, 'changed', set('retention.ms', 'soon'), true);
+    await alter('no such topic', types.topic, 'nowhere', set('retention.ms', '5'));
+    await alter('a topic without a name', types.topic, '', set('retention.ms', '5'));
     await side.request(
       'what became of it',
       describeConfigsApi,
       4,
-      about(types.topic, 'changed', ['retention.ms', 'cleanup.policy']),
+      describeRequest(types.topic, 'changed', ['retention.ms', 'cleanup.policy']),
     );
-    await ofBrokers(
+    await probeBrokerConfigs(
       side,
-      (what, name, configs, validateOnly) => ask(what, types.broker, name, configs, validateOnly),
+      (step, name, configs, validateOnly) => alter(step, types.broker, name, configs, validateOnly),
       set,
     );
-    await ofOthers(ask, set);
-    await atOnce(side);
+    await probeOtherResources(alter, set);
+    await probeBulkChanges(side);
   },
 };
 
 type Setter = (name: string, value: string | null, operation?: number) => Changes;
 
-async function ofBrokers(
+async function probeBrokerConfigs(
   side: ScenarioClient,
-  ask: (what: string, name: string, configs: Changes, validateOnly?: boolean) => Promise<unknown>,
+  alter: (step: string, name: string, configs: Changes, validateOnly?: boolean) => Promise<unknown>,
   set: Setter,
 ): Promise<void> {
-  await ask('a broker, too many cleaners at once', '1', set('log.cleaner.threads', '50'), true);
-  await ask('a broker, too many threads at once', '1', set('num.io.threads', '17'), true);
-  await ask('a broker, too few threads at once', '1', set('num.io.threads', '3'), true);
-  await ask('a broker', '1', set('log.cleaner.threads', '2'));
-  await ask('a broker, back', '1', set('log.cleaner.threads', null, operations.remove));
-  await ask('a broker, none', '1', set('num.io.threads', '0'), true);
-  await ask('all brokers', '', set('log.retention.ms', '700000000'));
-  await ask('all brokers, back', '', set('log.retention.ms', null, operations.remove));
-  await ask('what can’t be changed', '1', set('log.dirs', '/x'), true);
-  await ask('what can’t be changed of one', '1', set('broker.id', '7'), true);
-  await ask('what can’t be changed of all', '', set('listeners', 'PLAINTEXT://:1'), true);
-  await ask('a broker, a setting that is not there', '1', set('nothing.like.this', '7'), true);
-  await ask('a broker that is not there', '9', set('log.retention.ms', '700000000'), true);
-  await ask('a broker with a name', 'one', set('log.retention.ms', '700000000'), true);
-  await ask('an odd value', '1', set('log.retention.ms', 'soon'), true);
-  await ask('an odd value for all', '', set('log.cleaner.threads', 'many'), true);
-  await ask('a synonym', '', set('log.retention.hours', '7'), true);
-  await ask('the threads of all', '', set('num.network.threads', '1000'), true);
-  await ask('a listener’s own', '1', set('listener.name.plaintext.max.connections', 'x'), true);
-  await ask('fewer in sync', '', set('min.insync.replicas', '1'), true);
+  await alter('a broker, too many cleaners at once', '1', set('log.cleaner.threads', '50'), true);
+  await alter('a broker, too many threads at once', '1', set('num.io.threads', '17'), true);
+  await alter('a broker, too few threads at once', '1', set('num.io.threads', '3'), true);
+  await alter('a broker', '1', set('log.cleaner.threads', '2'));
+  await alter('a broker, back', '1', set('log.cleaner.threads', null, operations.remove));
+  await alter('a broker, none', '1', set('num.io.threads', '0'), true);
+  await alter('all brokers', '', set('log.retention.ms', '700000000'));
+  await alter('all brokers, back', '', set('log.retention.ms', null, operations.remove));
+  await alter('what can’t be changed', '1', set('log.dirs', '/x'), true);
+  await alter('what can’t be changed of one', '1', set('broker.id', '7'), true);
+  await alter('what can’t be changed of all', '', set('listeners', 'PLAINTEXT://:1'), true);
+  await alter('a broker, a setting that is not there', '1', set('nothing.like.this', '7'), true);
+  await alter('a broker that is not there', '9', set('log.retention.ms', '700000000'), true);
+  await alter('a broker with a name', 'one', set('log.retention.ms', '700000000'), true);
+  await alter('an odd value', '1', set('log.retention.ms', 'soon'), true);
+  await alter('an odd value for all', '', set('log.cleaner.threads', 'many'), true);
+  await alter('a synonym', '', set('log.retention.hours', '7'), true);
+  await alter('the threads of all', '', set('num.network.threads', '1000'), true);
+  await alter('a listener’s own', '1', set('listener.name.plaintext.max.connections', 'x'), true);
+  await alter('fewer in sync', '', set('min.insync.replicas', '1'), true);
   await side.until('the settings to be known', async () => {
-    const found = await side.requestUnrecorded(describeConfigsApi, 4, about(types.broker, '', null));
+    const found = await side.requestUnrecorded(describeConfigsApi, 4, describeRequest(types.broker, '', null));
     return found.results[0]?.configs.every(({ name }) => name !== 'log.retention.ms') === true ? true : null;
   });
-  await side.request('what is left of it', describeConfigsApi, 4, about(types.broker, ''));
+  await side.request('what is left of it', describeConfigsApi, 4, describeRequest(types.broker, ''));
 }
 
-async function ofOthers(
-  ask: (what: string, type: number, name: string, configs: Changes, validateOnly?: boolean) => Promise<unknown>,
+async function probeOtherResources(
+  alter: (step: string, type: number, name: string, configs: Changes, validateOnly?: boolean) => Promise<unknown>,
   set: Setter,
 ): Promise<void> {
-  const group = (what: string, name: string, value: string | null) =>
-    ask(what, types.group, 'a group', set(name, value));
+  const group = (step: string, name: string, value: string | null) =>
+    alter(step, types.group, 'a group', set(name, value));
   await group('a group', 'consumer.session.timeout.ms', '50000');
   await group('a group, too low', 'consumer.session.timeout.ms', '1');
   await group('a group, too high', 'consumer.session.timeout.ms', '99999999');
@@ -149,9 +153,9 @@ async function ofOthers(
   await group('a group, share reset', 'share.auto.offset.reset', 'sometimes');
   await group('a group, share reset by duration', 'share.auto.offset.reset', 'by_duration:P1D');
   await group('a group, streams', 'streams.num.standby.replicas', '99');
-  await ask('a group without a name', types.group, '', set('consumer.session.timeout.ms', '50000'));
-  const metrics = (what: string, name: string, value: string | null) =>
-    ask(what, types.clientMetrics, 'm', set(name, value));
+  await alter('a group without a name', types.group, '', set('consumer.session.timeout.ms', '50000'));
+  const metrics = (step: string, name: string, value: string | null) =>
+    alter(step, types.clientMetrics, 'm', set(name, value));
   await metrics('client metrics', 'interval.ms', '5000');
   await metrics('client metrics, too often', 'interval.ms', '1');
   await metrics('client metrics, too seldom', 'interval.ms', '99999999999');
@@ -160,18 +164,18 @@ async function ofOthers(
   await metrics('client metrics, matched by no expression', 'match', 'client_id=[');
   await metrics('client metrics, matched without an equals sign', 'match', 'client_id');
   await metrics('client metrics, unknown', 'nothing.like.this', '1');
-  await ask('client metrics without a name', types.clientMetrics, '', set('interval.ms', '5000'));
-  for (const type of [0, 1, 3, 8, 99]) await ask(`resource type ${type}`, type, 'x', set('a', 'b'));
+  await alter('client metrics without a name', types.clientMetrics, '', set('interval.ms', '5000'));
+  for (const type of [0, 1, 3, 8, 99]) await alter(`resource type ${type}`, type, 'x', set('a', 'b'));
 }
 
-async function atOnce(side: ScenarioClient): Promise<void> {
+async function probeBulkChanges(side: ScenarioClient): Promise<void> {
   const row = { resourceType: types.topic, resourceName: 'changed', configs: [{ name: 'retention.ms', value: '5' }] };
   const odd = { ...row, resourceName: 'nowhere' };
   await side.request('a topic twice', incrementalAlterConfigsApi, 1, { resources: [row, row] });
   await side.request('one good, one not', incrementalAlterConfigsApi, 1, { resources: [row, odd] });
   await side.request('no resources', incrementalAlterConfigsApi, 1, { resources: [] });
-  const replace = (what: string, configs: readonly { name: string; value: string | null }[], name = 'changed') =>
-    side.requestEachVersion(what, alterConfigsApi, () => ({ resources: [{ ...row, resourceName: name, configs }] }));
+  const replace = (step: string, configs: readonly { name: string; value: string | null }[], name = 'changed') =>
+    side.requestEachVersion(step, alterConfigsApi, () => ({ resources: [{ ...row, resourceName: name, configs }] }));
   await replace('all in the place of all', [{ name: 'segment.ms', value: '5000' }]);
   await replace('an odd value in the place of all', [{ name: 'segment.ms', value: 'soon' }]);
   await replace('null in the place of all', [{ name: 'segment.ms', value: null }]);

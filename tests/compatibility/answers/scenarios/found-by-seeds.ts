@@ -15,7 +15,7 @@ import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { RequestScenario } from '../side.ts';
 
-const decisions: RequestScenario = {
+const controller: RequestScenario = {
   name: 'Found by seeds: the controller',
   async run(side) {
     const timeoutMs = 1000;
@@ -43,7 +43,7 @@ const decisions: RequestScenario = {
 };
 
 /** Errors returned while a newly created coordinator is not ready yet. */
-const loading: ReadonlySet<number> = new Set([
+const loadingErrors: ReadonlySet<number> = new Set([
   ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
   ErrorCode.COORDINATOR_NOT_AVAILABLE,
   ErrorCode.NOT_COORDINATOR,
@@ -79,7 +79,7 @@ const brokers: RequestScenario = {
         producerEpoch: 0,
         topics: [{ name: 'seeded', partitions }],
       },
-      ({ topics }) => topics[0]?.partitions.some(({ errorCode }) => loading.has(errorCode)) === false,
+      ({ topics }) => topics[0]?.partitions.some(({ errorCode }) => loadingErrors.has(errorCode)) === false,
     );
     const types = [2, 0, 99].map((resourceType) => ({ resourceType, resourceName: 'seeded', configurationKeys: [] }));
     await side.request('unknown types', describeConfigsApi, 4, { resources: types });
@@ -123,4 +123,4 @@ export const noGroupsScenario: RequestScenario = {
   },
 };
 
-export const randomRequestRegressionScenarios: readonly RequestScenario[] = [decisions, brokers];
+export const randomRequestRegressionScenarios: readonly RequestScenario[] = [controller, brokers];

@@ -40,7 +40,7 @@ const excludedApiKeys: ReadonlySet<number> = new Set([
   ApiKey.DescribeLogDirs,
 ]);
 
-const asked = listKafkaAdvertisedVersions('broker').filter(({ api }) => !excludedApiKeys.has(api.key));
+const testedApis = listKafkaAdvertisedVersions('broker').filter(({ api }) => !excludedApiKeys.has(api.key));
 
 /** Builds a scenario of `count` requests generated from the seed. */
 export function generateRandomRequestScenario(seed: number, count: number): RequestScenario {
@@ -53,11 +53,11 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
       await createStableGroup(side, `group-${seed}`);
       await initializeCoordinators(side, topicId);
       for (let index = 0; index < count; index++) {
-        const { api, versions } = pickRandom(random, asked);
+        const { api, versions } = pickRandom(random, testedApis);
         // Do not send Metadata versions below 4. They always allow topic auto-creation, which Highwater and Kafka would
         // finish at different times.
-        const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
-        const version = least + random.below(versions.max - least + 1);
+        const minVersion = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
+        const version = minVersion + random.below(versions.max - minVersion + 1);
         // Realistic field values for the request generator, such as the name and id of an existing topic.
         const knownValues: RealisticFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
@@ -89,9 +89,9 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
 async function initializeCoordinators(side: ScenarioClient, topicId: string): Promise<void> {
   await side.coordinator('some transaction', 1);
   await side.coordinator(`some group:${topicId}:0`, 2);
-  const asked = { transactionalId: null, transactionTimeoutMs: 1000 };
+  const request = { transactionalId: null, transactionTimeoutMs: 1000 };
   await side.until('ids of producers', async () => {
-    const { errorCode } = await side.requestUnrecorded(initProducerIdApi, 4, asked);
+    const { errorCode } = await side.requestUnrecorded(initProducerIdApi, 4, request);
     return errorCode === ErrorCode.NONE ? true : null;
   });
   // Topic ids are random, so recorded responses replace them with numbered placeholders. Number them in topic name
@@ -130,8 +130,8 @@ function makePlausible<T>(value: T): T {
 function nameOf(row: unknown): unknown {
   if (typeof row !== 'object' || row === null) return row;
   const { name, topic, topicId, topicName, groupId } = row as Record<string, unknown>;
-  const named = [name, topic, topicName, groupId, topicId].filter((each) => each !== undefined);
-  return named.length > 0 ? named.join() : Object.values(row)[0];
+  const identifiers = [name, topic, topicName, groupId, topicId].filter((each) => each !== undefined);
+  return identifiers.length > 0 ? identifiers.join() : Object.values(row)[0];
 }
 
 function isImplausibleEntry(row: unknown): boolean {

@@ -68,10 +68,10 @@ async function allow(side: ScenarioClient, entries: readonly Entry[]): Promise<v
     permissionType: 3,
   }));
   await side.requestUnrecorded(createAclsApi, 3, { creations });
-  const theirs = { resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: principal, hostFilter: null };
+  const guestFilter = { resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: principal, hostFilter: null };
   await side.until('the broker to know what the guest may', async () => {
     const { resources } = await side.requestUnrecorded(describeAclsApi, 3, {
-      ...theirs,
+      ...guestFilter,
       operation: 1,
       permissionType: 1,
     });
@@ -85,7 +85,7 @@ type Topic = { readonly name: string; readonly topicId: string };
  * Creates two topics, and returns them together with two nonexistent ones. The guest user is later granted Describe on
  * `shown` and `missing` only.
  */
-async function topicsOf(side: ScenarioClient): Promise<readonly Topic[]> {
+async function createTopics(side: ScenarioClient): Promise<readonly Topic[]> {
   const topics = [
     { name: 'others', topicId: await side.createTopic('others') },
     { name: 'shown', topicId: await side.createTopic('shown') },
@@ -96,12 +96,12 @@ async function topicsOf(side: ScenarioClient): Promise<readonly Topic[]> {
   return topics;
 }
 
-const outside: RequestScenario = {
+const guestScenario: RequestScenario = {
   name: 'Guests: what belongs to others',
   place: 'one node with guests',
   asker: 'guest',
   async run(side) {
-    const topics = await topicsOf(side);
+    const topics = await createTopics(side);
     await createStableGroup(side, 'others-group');
     await createStableGroup(side, 'shown-group');
     await side.coordinator('others-id', 1);
@@ -113,31 +113,31 @@ const outside: RequestScenario = {
       [resource.group, 'open-newer', operation.read],
       [resource.transactionalId, 'open-id', operation.write],
     ]);
-    await ofRecords(side, topics);
-    await ofTopics(side, topics);
+    await probeRecords(side, topics);
+    await probeTopics(side, topics);
     for (const groupId of ['others-group', 'shown-group']) {
-      await ofMembers(side, groupId);
-      await ofGroup(side, groupId, topics);
-      await ofNewerMembers(side, groupId, topics);
+      await probeClassicMembers(side, groupId);
+      await probeGroup(side, groupId, topics);
+      await probeNewerProtocols(side, groupId, topics);
     }
     await probeReadableGroups(side, topics);
-    await ofTransactions(side, topics);
+    await probeTransactions(side, topics);
   },
 };
 
-async function ofRecords(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
-  const named = (version: number, key: 'name' | 'topic', { name, topicId }: Topic) =>
+async function probeRecords(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
+  const topicRef = (version: number, key: 'name' | 'topic', { name, topicId }: Topic) =>
     version >= 13 ? { topicId } : { [key]: name };
   const partitionData = [{ index: 0, records: buildSmallBatch() }];
   await side.requestEachVersion('records written', produceApi, (version) => ({
     acks: -1,
     timeoutMs: 3000,
-    topicData: topics.map((topic) => ({ ...named(version, 'name', topic), partitionData })),
+    topicData: topics.map((topic) => ({ ...topicRef(version, 'name', topic), partitionData })),
   }));
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
   await side.requestEachVersion('records read', fetchApi, (version) => ({
     maxWaitMs: 0,
-    topics: topics.map((topic) => ({ ...named(version, 'topic', topic), partitions })),
+    topics: topics.map((topic) => ({ ...topicRef(version, 'topic', topic), partitions })),
   }));
   await side.requestEachVersion('ends', listOffsetsApi, () => ({
     replicaId: -1,
@@ -156,7 +156,7 @@ async function ofRecords(side: ScenarioClient, topics: readonly Topic[]): Promis
   });
 }
 
-async function ofTopics(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
+async function probeTopics(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const names = topics.map(({ name }) => ({ name }));
   await side.requestEachVersion(
     'topics by name',
@@ -178,12 +178,12 @@ async function ofTopics(side: ScenarioClient, topics: readonly Topic[]): Promise
   await side.request('topics made', createTopicsApi, 7, planned);
   const grown = names.map(({ name }) => ({ name, count: 2, assignments: null }));
   await side.request('topics grown', createPartitionsApi, 3, { topics: grown, timeoutMs: 3000, validateOnly: true });
-  const some = topics.slice(0, 3);
-  const topicNames = some.map(({ name }) => name);
+  const topicsToDelete = topics.slice(0, 3);
+  const topicNames = topicsToDelete.map(({ name }) => name);
   await side.requestEachVersion('topics deleted by name', deleteTopicsApi, () => ({ topicNames, timeoutMs: 3000 }), {
     to: 5,
   });
-  const byId = some.map(({ topicId }) => ({ name: null, topicId }));
+  const byId = topicsToDelete.map(({ topicId }) => ({ name: null, topicId }));
   await side.request('topics deleted by id', deleteTopicsApi, 6, { topics: byId, timeoutMs: 3000 });
   const resources = topics.map(({ name }) => ({ resourceType: 2, resourceName: name }));
   const described = resources.map((each) => ({ ...each, configurationKeys: ['retention.ms'] }));
@@ -194,13 +194,13 @@ async function ofTopics(side: ScenarioClient, topics: readonly Topic[]): Promise
   await side.request('settings replaced', alterConfigsApi, 2, altered);
 }
 
-async function ofMembers(side: ScenarioClient, groupId: string): Promise<void> {
+async function probeClassicMembers(side: ScenarioClient, groupId: string): Promise<void> {
   const member = { groupId, memberId: 'm', generationId: 1 };
   const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
   const joining = { groupId, memberId: '', sessionTimeoutMs: 30_000, protocolType: 'consumer', protocols };
   await side.requestEachVersion(`${groupId}: joined`, joinGroupApi, () => joining);
-  const named = { protocolType: 'consumer', protocolName: 'range' };
-  await side.requestEachVersion(`${groupId}: synced`, syncGroupApi, () => ({ ...member, ...named }));
+  const protocol = { protocolType: 'consumer', protocolName: 'range' };
+  await side.requestEachVersion(`${groupId}: synced`, syncGroupApi, () => ({ ...member, ...protocol }));
   await side.requestEachVersion(`${groupId}: a beat`, heartbeatApi, () => member);
   await side.requestEachVersion(`${groupId}: left`, leaveGroupApi, (version) => ({
     groupId,
@@ -208,7 +208,7 @@ async function ofMembers(side: ScenarioClient, groupId: string): Promise<void> {
   }));
 }
 
-function committing(groupId: string, topics: readonly Topic[]) {
+function commitRequest(groupId: string, topics: readonly Topic[]) {
   const partitions = [{ partitionIndex: 0, committedOffset: 1 }];
   return (version: number) => ({
     groupId,
@@ -216,7 +216,7 @@ function committing(groupId: string, topics: readonly Topic[]) {
   });
 }
 
-function reading(groupId: string, topics: readonly Topic[] | null) {
+function offsetFetchRequest(groupId: string, topics: readonly Topic[] | null) {
   const partitionIndexes = [0];
   return (version: number) => {
     const rows = topics?.map(({ name, topicId }) => ({
@@ -228,7 +228,7 @@ function reading(groupId: string, topics: readonly Topic[] | null) {
   };
 }
 
-async function ofGroup(side: ScenarioClient, groupId: string, topics: readonly Topic[]): Promise<void> {
+async function probeGroup(side: ScenarioClient, groupId: string, topics: readonly Topic[]): Promise<void> {
   await side.requestEachVersion(`${groupId}: who coordinates`, findCoordinatorApi, (version) =>
     version < 4 ? { key: groupId } : { coordinatorKeys: [groupId, 'open-group'] },
   );
@@ -239,16 +239,18 @@ async function ofGroup(side: ScenarioClient, groupId: string, topics: readonly T
   await side.requestEachVersion(`${groupId}: deleted`, deleteGroupsApi, () => ({
     groupsNames: [groupId, 'open-group'],
   }));
-  await side.requestEachVersion(`${groupId}: offsets committed`, offsetCommitApi, committing(groupId, topics));
-  await side.requestEachVersion(`${groupId}: offsets`, offsetFetchApi, reading(groupId, topics));
-  await side.requestEachVersion(`${groupId}: all offsets`, offsetFetchApi, reading(groupId, null), { from: 2 });
+  await side.requestEachVersion(`${groupId}: offsets committed`, offsetCommitApi, commitRequest(groupId, topics));
+  await side.requestEachVersion(`${groupId}: offsets`, offsetFetchApi, offsetFetchRequest(groupId, topics));
+  await side.requestEachVersion(`${groupId}: all offsets`, offsetFetchApi, offsetFetchRequest(groupId, null), {
+    from: 2,
+  });
   await side.request(`${groupId}: offsets deleted`, offsetDeleteApi, 0, {
     groupId,
     topics: topics.map(({ name }) => ({ name, partitions: [{ partitionIndex: 0 }] })),
   });
 }
 
-async function ofNewerMembers(side: ScenarioClient, groupId: string, [others]: readonly Topic[]): Promise<void> {
+async function probeNewerProtocols(side: ScenarioClient, groupId: string, [others]: readonly Topic[]): Promise<void> {
   const subscribedTopicNames = ['shown'];
   const member = { groupId, memberId: 'bWVtYmVyLW9uZS1mb3ItYQ', memberEpoch: 0 };
   const joining = { ...member, rebalanceTimeoutMs: 1000, topicPartitions: [], subscribedTopicNames };
@@ -278,8 +280,8 @@ async function ofNewerMembers(side: ScenarioClient, groupId: string, [others]: r
 /** Sends requests for groups that the guest user may read. The requests name topics that the guest may not read. */
 async function probeReadableGroups(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const groupId = 'open-group';
-  await side.requestEachVersion('offsets of others’ topics committed', offsetCommitApi, committing(groupId, topics));
-  await side.requestEachVersion('offsets of others’ topics', offsetFetchApi, reading(groupId, topics));
+  await side.requestEachVersion('offsets of others’ topics committed', offsetCommitApi, commitRequest(groupId, topics));
+  await side.requestEachVersion('offsets of others’ topics', offsetFetchApi, offsetFetchRequest(groupId, topics));
   const member = { groupId: 'open-newer', memberId: 'bWVtYmVyLW9uZS1mb3ItYQ', memberEpoch: 0 };
   const subscribedTopicNames = ['others'];
   const joining = { ...member, rebalanceTimeoutMs: 1000, topicPartitions: [], subscribedTopicNames };
@@ -291,7 +293,7 @@ async function probeReadableGroups(side: ScenarioClient, topics: readonly Topic[
   await side.request('groups that are listed', listGroupsApi, 5, {});
 }
 
-async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
+async function probeTransactions(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const producer = { transactionalId: 'others-id', producerId: 5, producerEpoch: 0 };
   await side.requestEachVersion('a producer', initProducerIdApi, () => ({
     transactionalId: 'others-id',
@@ -321,8 +323,8 @@ async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): P
   }));
   await side.requestEachVersion('ended', endTxnApi, () => ({ ...producer, committed: true }));
   const rows = topics.map(({ name }) => ({ name, partitions: [{ partitionIndex: 0, committedOffset: 1 }] }));
-  const commit = (what: string, body: object) =>
-    side.requestEachVersion(what, txnOffsetCommitApi, () => ({
+  const commit = (step: string, body: object) =>
+    side.requestEachVersion(step, txnOffsetCommitApi, () => ({
       ...producer,
       groupId: 'open-group',
       topics: rows,
@@ -342,4 +344,4 @@ async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): P
   });
 }
 
-export const resourceAuthorizationScenarios: readonly RequestScenario[] = [outside];
+export const resourceAuthorizationScenarios: readonly RequestScenario[] = [guestScenario];

@@ -25,7 +25,7 @@ import { createStableGroup } from './classic-groups.ts';
 
 const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const otherId = 'bWVtYmVyLXR3by1mb3ItYQ';
-type Beat = Encodable<ConsumerGroupHeartbeatRequest>;
+type HeartbeatBody = Encodable<ConsumerGroupHeartbeatRequest>;
 
 const joining = { memberEpoch: 0, rebalanceTimeoutMs: 30_000, topicPartitions: [] };
 
@@ -35,64 +35,68 @@ const consumers: RequestScenario = {
     const groupId = 'consumers';
     const topicId = await side.createTopic('consumed', 2);
     await createStableGroup(side, 'warm-consumers');
-    const beat = (what: string, body: Beat, version = 1) =>
-      side.request(what, consumerGroupHeartbeatApi, version, { groupId, memberId, ...body });
+    const heartbeat = (step: string, body: HeartbeatBody, version = 1) =>
+      side.request(step, consumerGroupHeartbeatApi, version, { groupId, memberId, ...body });
     const subscribed = { ...joining, subscribedTopicNames: ['consumed'] };
-    await refusedJoins(beat, subscribed);
-    await beat('the first joins', subscribed);
-    await beat('it beats', { memberEpoch: 1 });
-    await beat('it joins again', subscribed);
-    await beat('it tells what it has', { memberEpoch: 1, topicPartitions: [{ topicId, partitions: [0, 1] }] });
-    await beat('an epoch too high', { memberEpoch: 9 });
-    await beat('an epoch of −5', { memberEpoch: -5 });
-    await beat('nobody beats', { memberId: otherId, memberEpoch: 1 });
-    await beat('another subscription', { memberEpoch: 1, subscribedTopicNames: ['consumed', 'nowhere'] });
-    await beat('an expression', { memberEpoch: 1, subscribedTopicRegex: 'cons.*' });
-    await beat('a broken expression', { memberEpoch: 1, subscribedTopicRegex: '[' });
-    const askDescribe = (what: string, groupIds: readonly string[]) =>
-      side.requestEachVersion(what, consumerGroupDescribeApi, () => ({ groupIds, includeAuthorizedOperations: true }));
-    await askDescribe('what it is', [groupId]);
-    await askDescribe('what nobody is', ['nowhere', '', 'warm-consumers']);
+    await probeRejectedJoins(heartbeat, subscribed);
+    await heartbeat('the first joins', subscribed);
+    await heartbeat('it beats', { memberEpoch: 1 });
+    await heartbeat('it joins again', subscribed);
+    await heartbeat('it tells what it has', { memberEpoch: 1, topicPartitions: [{ topicId, partitions: [0, 1] }] });
+    await heartbeat('an epoch too high', { memberEpoch: 9 });
+    await heartbeat('an epoch of −5', { memberEpoch: -5 });
+    await heartbeat('nobody beats', { memberId: otherId, memberEpoch: 1 });
+    await heartbeat('another subscription', { memberEpoch: 1, subscribedTopicNames: ['consumed', 'nowhere'] });
+    await heartbeat('an expression', { memberEpoch: 1, subscribedTopicRegex: 'cons.*' });
+    await heartbeat('a broken expression', { memberEpoch: 1, subscribedTopicRegex: '[' });
+    const describeGroups = (step: string, groupIds: readonly string[]) =>
+      side.requestEachVersion(step, consumerGroupDescribeApi, () => ({ groupIds, includeAuthorizedOperations: true }));
+    await describeGroups('what it is', [groupId]);
+    await describeGroups('what nobody is', ['nowhere', '', 'warm-consumers']);
     await side.requestEachVersion('asked as a classic one', describeGroupsApi, () => ({ groups: [groupId] }));
     await side.request('a classic member beats', heartbeatApi, 4, { groupId, memberId, generationId: 1 });
-    await offsetsOf(side, groupId, topicId);
-    await beat('a static member', { ...subscribed, memberId: otherId, instanceId: 'one' });
-    await beat('another under its name', { ...subscribed, memberId: 'bWVtYmVyLTMtZm9yLWEtZw', instanceId: 'one' });
-    await beat('it leaves for a moment', { memberId: otherId, memberEpoch: -2, instanceId: 'one' });
-    await beat('another takes its place', { ...subscribed, memberId: 'bWVtYmVyLTMtZm9yLWEtZw', instanceId: 'one' });
-    await beat('it leaves', { memberEpoch: -1 });
-    await beat('it leaves again', { memberEpoch: -1 });
-    await beat('nobody leaves for a moment', { memberEpoch: -2 });
+    await probeOffsets(side, groupId, topicId);
+    await heartbeat('a static member', { ...subscribed, memberId: otherId, instanceId: 'one' });
+    await heartbeat('another under its name', { ...subscribed, memberId: 'bWVtYmVyLTMtZm9yLWEtZw', instanceId: 'one' });
+    await heartbeat('it leaves for a moment', { memberId: otherId, memberEpoch: -2, instanceId: 'one' });
+    await heartbeat('another takes its place', {
+      ...subscribed,
+      memberId: 'bWVtYmVyLTMtZm9yLWEtZw',
+      instanceId: 'one',
+    });
+    await heartbeat('it leaves', { memberEpoch: -1 });
+    await heartbeat('it leaves again', { memberEpoch: -1 });
+    await heartbeat('nobody leaves for a moment', { memberEpoch: -2 });
     const other = { groupId: 'warm-consumers' };
-    await beat('a member of a classic group', { ...subscribed, ...other });
+    await heartbeat('a member of a classic group', { ...subscribed, ...other });
   },
 };
 
-async function refusedJoins(
-  beat: (what: string, body: Beat, version?: number) => Promise<unknown>,
-  subscribed: Beat,
+async function probeRejectedJoins(
+  heartbeat: (step: string, body: HeartbeatBody, version?: number) => Promise<unknown>,
+  subscribed: HeartbeatBody,
 ): Promise<void> {
-  await beat('no group id', { ...subscribed, groupId: '' });
-  await beat('no member id', { ...subscribed, memberId: '' });
-  await beat('no member id, version 0', { ...subscribed, memberId: '', groupId: 'old-consumers' }, 0);
-  await beat('no time to rebalance', { ...subscribed, rebalanceTimeoutMs: -1 });
-  await beat('no partitions told', { ...subscribed, topicPartitions: null });
-  await beat('partitions told', { ...subscribed, topicPartitions: [{ topicId: memberId, partitions: [0] }] });
-  await beat('no subscription', { ...joining, groupId: 'other' });
-  await beat('an empty subscription', { ...joining, subscribedTopicNames: [], groupId: 'other-2' });
-  await beat('an empty instance', { ...subscribed, instanceId: '' });
-  await beat('an empty rack', { ...subscribed, rackId: '' });
-  await beat('an empty assignor', { ...subscribed, serverAssignor: '' });
-  await beat('an assignor nobody knows', { ...subscribed, serverAssignor: 'dice' });
-  await beat('a broken expression to begin with', { ...joining, subscribedTopicRegex: '(' });
-  await beat('gone for a moment without a name', { memberEpoch: -2 });
-  await beat('a group nobody knows', { memberEpoch: 3, groupId: 'unknown-consumers' });
-  await beat('a group nobody knows is left', { memberEpoch: -1, groupId: 'unknown-consumers' });
+  await heartbeat('no group id', { ...subscribed, groupId: '' });
+  await heartbeat('no member id', { ...subscribed, memberId: '' });
+  await heartbeat('no member id, version 0', { ...subscribed, memberId: '', groupId: 'old-consumers' }, 0);
+  await heartbeat('no time to rebalance', { ...subscribed, rebalanceTimeoutMs: -1 });
+  await heartbeat('no partitions told', { ...subscribed, topicPartitions: null });
+  await heartbeat('partitions told', { ...subscribed, topicPartitions: [{ topicId: memberId, partitions: [0] }] });
+  await heartbeat('no subscription', { ...joining, groupId: 'other' });
+  await heartbeat('an empty subscription', { ...joining, subscribedTopicNames: [], groupId: 'other-2' });
+  await heartbeat('an empty instance', { ...subscribed, instanceId: '' });
+  await heartbeat('an empty rack', { ...subscribed, rackId: '' });
+  await heartbeat('an empty assignor', { ...subscribed, serverAssignor: '' });
+  await heartbeat('an assignor nobody knows', { ...subscribed, serverAssignor: 'dice' });
+  await heartbeat('a broken expression to begin with', { ...joining, subscribedTopicRegex: '(' });
+  await heartbeat('gone for a moment without a name', { memberEpoch: -2 });
+  await heartbeat('a group nobody knows', { memberEpoch: 3, groupId: 'unknown-consumers' });
+  await heartbeat('a group nobody knows is left', { memberEpoch: -1, groupId: 'unknown-consumers' });
 }
 
-async function offsetsOf(side: ScenarioClient, groupId: string, topicId: string): Promise<void> {
-  const commit = (what: string, member: string, epoch: number) =>
-    side.requestEachVersion(what, offsetCommitApi, (version) => ({
+async function probeOffsets(side: ScenarioClient, groupId: string, topicId: string): Promise<void> {
+  const commit = (step: string, member: string, epoch: number) =>
+    side.requestEachVersion(step, offsetCommitApi, (version) => ({
       groupId,
       memberId: member,
       generationIdOrMemberEpoch: epoch,
@@ -107,9 +111,9 @@ async function offsetsOf(side: ScenarioClient, groupId: string, topicId: string)
   await commit('commits, an epoch too low', memberId, 0);
   await commit('commits of nobody', 'nobody', 1);
   await commit('commits without a member', '', -1);
-  const fetch = (what: string, member: string | null, memberEpoch: number) =>
+  const fetch = (step: string, member: string | null, memberEpoch: number) =>
     side.requestEachVersion(
-      what,
+      step,
       offsetFetchApi,
       () => ({ groups: [{ groupId, topics: null, memberId: member, memberEpoch }] }),
       {
@@ -127,26 +131,26 @@ const shares: RequestScenario = {
     const groupId = 'sharers';
     const topicId = await side.createTopic('shared', 1);
     await createStableGroup(side, 'warm-sharers');
-    const beat = (what: string, body: object) =>
-      side.request(what, shareGroupHeartbeatApi, 1, {
+    const heartbeat = (step: string, body: object) =>
+      side.request(step, shareGroupHeartbeatApi, 1, {
         groupId,
         memberId,
         memberEpoch: 0,
         subscribedTopicNames: ['shared'],
         ...body,
       });
-    await beat('no group id', { groupId: '' });
-    await beat('no member id', { memberId: '' });
-    await beat('no subscription', { subscribedTopicNames: null });
-    await beat('an empty subscription', { subscribedTopicNames: [] });
-    await beat('an empty rack', { rackId: '' });
-    await beat('an epoch of −2', { memberEpoch: -2 });
-    await beat('a group nobody knows', { groupId: 'unknown-sharers', memberEpoch: 3 });
-    await beat('a classic group', { groupId: 'warm-sharers' });
-    await beat('a group nobody knows is left', { groupId: 'unknown-sharers', memberEpoch: -1 });
-    await beat('the first joins', {});
-    await beat('an epoch too high', { memberEpoch: 9 });
-    await beat('nobody beats', { memberId: otherId, memberEpoch: 1 });
+    await heartbeat('no group id', { groupId: '' });
+    await heartbeat('no member id', { memberId: '' });
+    await heartbeat('no subscription', { subscribedTopicNames: null });
+    await heartbeat('an empty subscription', { subscribedTopicNames: [] });
+    await heartbeat('an empty rack', { rackId: '' });
+    await heartbeat('an epoch of −2', { memberEpoch: -2 });
+    await heartbeat('a group nobody knows', { groupId: 'unknown-sharers', memberEpoch: 3 });
+    await heartbeat('a classic group', { groupId: 'warm-sharers' });
+    await heartbeat('a group nobody knows is left', { groupId: 'unknown-sharers', memberEpoch: -1 });
+    await heartbeat('the first joins', {});
+    await heartbeat('an epoch too high', { memberEpoch: 9 });
+    await heartbeat('nobody beats', { memberId: otherId, memberEpoch: 1 });
     await side.request('what it is', shareGroupDescribeApi, 1, { groupIds: [groupId] });
     const partitions = [{ partitionIndex: 0, committedOffset: 1 }];
     const rows = [{ name: 'shared', partitionIndexes: [0] }];
@@ -185,8 +189,8 @@ const shares: RequestScenario = {
       groupId: 'nowhere',
       topics: [{ topicName: 'shared' }],
     });
-    const fetch = (what: string, body: object) =>
-      side.request(what, shareFetchApi, 1, { groupId, memberId, maxRecords: 10, batchSize: 10, maxWaitMs: 0, ...body });
+    const fetch = (step: string, body: object) =>
+      side.request(step, shareFetchApi, 1, { groupId, memberId, maxRecords: 10, batchSize: 10, maxWaitMs: 0, ...body });
     await fetch('a fetch of no group', { groupId: null });
     await fetch('a fetch of nobody', { memberId: null });
     await fetch('a fetch of a session that is not there', { shareSessionEpoch: 5 });
@@ -198,8 +202,8 @@ const shares: RequestScenario = {
       shareSessionEpoch: 0,
       topics: [{ topicId, partitions: [{ partitionIndex: 9 }] }],
     });
-    await beat('it leaves', { memberEpoch: -1 });
-    await beat('it leaves again', { memberEpoch: -1 });
+    await heartbeat('it leaves', { memberEpoch: -1 });
+    await heartbeat('it leaves again', { memberEpoch: -1 });
     const classic = { groupId: 'sharers', memberId: '', sessionTimeoutMs: 30_000, protocolType: 'consumer' };
     await side.request('a classic member joins', joinGroupApi, 5, {
       ...classic,
@@ -225,27 +229,28 @@ const streams: RequestScenario = {
       warmupTasks: [],
       processId: 'p',
     };
-    const beat = (what: string, body: object) => side.request(what, streamsGroupHeartbeatApi, 0, { ...join, ...body });
-    await beat('no group id', { groupId: '' });
-    await beat('no member id', { memberId: '' });
-    await beat('a blank member id', { memberId: ' \t' });
-    await beat('no time to rebalance', { rebalanceTimeoutMs: -1 });
-    await beat('no topology', { topology: null });
-    await beat('no tasks', { activeTasks: null });
-    await beat('tasks told', { activeTasks: [{ subtopologyId: '0', partitions: [0] }] });
-    await beat('an empty instance', { instanceId: '' });
-    await beat('an empty rack', { rackId: '' });
-    await beat('an epoch of −5', { memberEpoch: -5 });
-    await beat('a group nobody knows', { groupId: 'unknown-streamers', memberEpoch: 3 });
-    await beat('a classic group', { groupId: 'warm-streams' });
-    await beat('a source that is not there', {
+    const heartbeat = (step: string, body: object) =>
+      side.request(step, streamsGroupHeartbeatApi, 0, { ...join, ...body });
+    await heartbeat('no group id', { groupId: '' });
+    await heartbeat('no member id', { memberId: '' });
+    await heartbeat('a blank member id', { memberId: ' \t' });
+    await heartbeat('no time to rebalance', { rebalanceTimeoutMs: -1 });
+    await heartbeat('no topology', { topology: null });
+    await heartbeat('no tasks', { activeTasks: null });
+    await heartbeat('tasks told', { activeTasks: [{ subtopologyId: '0', partitions: [0] }] });
+    await heartbeat('an empty instance', { instanceId: '' });
+    await heartbeat('an empty rack', { rackId: '' });
+    await heartbeat('an epoch of −5', { memberEpoch: -5 });
+    await heartbeat('a group nobody knows', { groupId: 'unknown-streamers', memberEpoch: 3 });
+    await heartbeat('a classic group', { groupId: 'warm-streams' });
+    await heartbeat('a source that is not there', {
       groupId: 'sourceless',
       topology: { epoch: 1, subtopologies: [{ subtopologyId: '0', sourceTopics: ['nowhere'] }] },
     });
-    await beat('the first joins', {});
+    await heartbeat('the first joins', {});
     await side.request('what it is', streamsGroupDescribeApi, 0, { groupIds: ['streamers'] });
     await side.request('what nobody is', streamsGroupDescribeApi, 0, { groupIds: ['nowhere', '', 'warm-streams'] });
-    await beat('it leaves', {
+    await heartbeat('it leaves', {
       memberEpoch: -1,
       topology: null,
       activeTasks: null,

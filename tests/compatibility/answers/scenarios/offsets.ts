@@ -8,22 +8,26 @@ import type { RequestScenario } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 
 type Topic = { readonly name: string; readonly topicId: string };
-const nowhere: Topic = { name: 'nowhere', topicId: 'Zm9yZXZlci1ub3QtaGVyZQ' };
+const unknownTopic: Topic = { name: 'nowhere', topicId: 'Zm9yZXZlci1ub3QtaGVyZQ' };
 
 function commit(
   groupId: string,
   { name, topicId }: Topic,
   partition: object = {},
-  more: Encodable<OffsetCommitRequest> = {},
+  overrides: Encodable<OffsetCommitRequest> = {},
 ): (version: number) => Encodable<OffsetCommitRequest> {
   const partitions = [{ partitionIndex: 0, committedOffset: 5, committedMetadata: 'note', ...partition }];
-  return (version) => ({ groupId, ...more, topics: [version >= 10 ? { topicId, partitions } : { name, partitions }] });
+  return (version) => ({
+    groupId,
+    ...overrides,
+    topics: [version >= 10 ? { topicId, partitions } : { name, partitions }],
+  });
 }
 
-function committed(
+function offsetFetchRequest(
   groupId: string,
   topics: readonly Topic[] | null,
-  more: object = {},
+  overrides: object = {},
 ): (version: number) => Encodable<OffsetFetchRequest> {
   const partitionIndexes = [0, 1, 9];
   return (version) => {
@@ -32,7 +36,7 @@ function committed(
       partitionIndexes,
     }));
     return version >= 8
-      ? { groups: [{ groupId, topics: rows ?? null, ...more }] }
+      ? { groups: [{ groupId, topics: rows ?? null, ...overrides }] }
       : { groupId, topics: rows?.map((row) => ({ name: '', ...row })) ?? null };
   };
 }
@@ -42,16 +46,16 @@ const simple: RequestScenario = {
   async run(side) {
     const topic = { name: 'committed', topicId: await side.createTopic('committed', 2) };
     await createStableGroup(side, 'warm-offsets');
-    await side.requestEachVersion('read before any', offsetFetchApi, committed('lonely', [topic]));
-    await side.requestEachVersion('all, before any', offsetFetchApi, committed('lonely', null), { from: 2 });
+    await side.requestEachVersion('read before any', offsetFetchApi, offsetFetchRequest('lonely', [topic]));
+    await side.requestEachVersion('all, before any', offsetFetchApi, offsetFetchRequest('lonely', null), { from: 2 });
     await side.requestEachVersion('committed', offsetCommitApi, commit('lonely', topic));
-    await side.requestEachVersion('read', offsetFetchApi, committed('lonely', [topic, nowhere]));
-    await side.requestEachVersion('all read', offsetFetchApi, committed('lonely', null), { from: 2 });
-    await side.requestEachVersion('no topics read', offsetFetchApi, committed('lonely', []));
-    await side.requestEachVersion('no such topic', offsetCommitApi, commit('lonely', nowhere));
+    await side.requestEachVersion('read', offsetFetchApi, offsetFetchRequest('lonely', [topic, unknownTopic]));
+    await side.requestEachVersion('all read', offsetFetchApi, offsetFetchRequest('lonely', null), { from: 2 });
+    await side.requestEachVersion('no topics read', offsetFetchApi, offsetFetchRequest('lonely', []));
+    await side.requestEachVersion('no such topic', offsetCommitApi, commit('lonely', unknownTopic));
     await side.requestEachVersion('no such partition', offsetCommitApi, commit('lonely', topic, { partitionIndex: 9 }));
     await side.requestEachVersion('no group id', offsetCommitApi, commit('', topic));
-    await side.requestEachVersion('no group id read', offsetFetchApi, committed('', [topic]));
+    await side.requestEachVersion('no group id read', offsetFetchApi, offsetFetchRequest('', [topic]));
     const odd: [string, object][] = [
       ['a negative offset', { committedOffset: -1 }],
       ['a very negative offset', { committedOffset: -5 }],
@@ -61,9 +65,9 @@ const simple: RequestScenario = {
       ['2000 long letters of metadata', { committedMetadata: '€'.repeat(2000) }],
       ['a leader epoch', { committedLeaderEpoch: 3 }],
     ];
-    for (const [what, partition] of odd) {
-      await side.request(what, offsetCommitApi, 9, commit('odd-offsets', topic, partition)(9));
-      await side.request(`${what}, read`, offsetFetchApi, 9, committed('odd-offsets', [topic])(9));
+    for (const [step, partition] of odd) {
+      await side.request(step, offsetCommitApi, 9, commit('odd-offsets', topic, partition)(9));
+      await side.request(`${step}, read`, offsetFetchApi, 9, offsetFetchRequest('odd-offsets', [topic])(9));
     }
     await side.request(
       'committed by a member nobody knows',
@@ -107,7 +111,7 @@ const simple: RequestScenario = {
     await side.requestEachVersion(
       'only settled ones',
       offsetFetchApi,
-      (version) => ({ ...committed('lonely', [topic])(version), ...stable }),
+      (version) => ({ ...offsetFetchRequest('lonely', [topic])(version), ...stable }),
       { from: 7 },
     );
     await side.request('several groups', offsetFetchApi, 9, {
@@ -117,9 +121,9 @@ const simple: RequestScenario = {
       'as a member nobody knows',
       offsetFetchApi,
       9,
-      committed('lonely', [topic], { memberId: 'a', memberEpoch: 1 })(9),
+      offsetFetchRequest('lonely', [topic], { memberId: 'a', memberEpoch: 1 })(9),
     );
-    await side.request('a topic twice', offsetFetchApi, 9, committed('lonely', [topic, topic])(9));
+    await side.request('a topic twice', offsetFetchApi, 9, offsetFetchRequest('lonely', [topic, topic])(9));
     const remove = (groupId: string, name: string, indexes: readonly number[]) => ({
       groupId,
       topics: [{ name, partitions: indexes.map((partitionIndex) => ({ partitionIndex })) }],
@@ -139,7 +143,7 @@ const members: RequestScenario = {
   async run(side) {
     const topic = { name: 'members-offsets', topicId: await side.createTopic('members-offsets', 1) };
     const memberId = await createStableGroup(side, 'with-member');
-    const as = (more: Encodable<OffsetCommitRequest>) => commit('with-member', topic, {}, more);
+    const as = (overrides: Encodable<OffsetCommitRequest>) => commit('with-member', topic, {}, overrides);
     await side.requestEachVersion('by the member', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 1 }));
     await side.requestEachVersion(
       'of the former generation',

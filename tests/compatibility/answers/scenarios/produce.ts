@@ -20,16 +20,16 @@ type Target = { readonly name: string; readonly topicId?: string };
 
 const unknownId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 
-function to(
+function produceRequest(
   { name, topicId = unknownId }: Target,
   records: Buffer | null,
-  more: Partial<Encodable<ProduceRequest>> = {},
+  overrides: Partial<Encodable<ProduceRequest>> = {},
   index = 0,
 ): (version: number) => Encodable<ProduceRequest> {
   return (version) => ({
     acks: -1,
     timeoutMs: 3000,
-    ...more,
+    ...overrides,
     topicData: [{ ...(version >= 13 ? { topicId } : { name }), partitionData: [{ index, records }] }],
   });
 }
@@ -38,60 +38,84 @@ const refusals: RequestScenario = {
   name: 'Produce: what is refused',
   async run(side) {
     const topic = { name: 'refusals', topicId: await side.createTopic('refusals', 2) };
-    await side.requestEachVersion('a record', produceApi, to(topic, buildSmallBatch()));
-    await side.requestEachVersion('no such topic', produceApi, to({ name: 'nowhere' }, buildSmallBatch()));
-    await side.requestEachVersion('no such partition', produceApi, to(topic, buildSmallBatch(), {}, 7));
-    await side.requestEachVersion('a negative partition', produceApi, to(topic, buildSmallBatch(), {}, -1), {
-      from: 12,
-    });
+    await side.requestEachVersion('a record', produceApi, produceRequest(topic, buildSmallBatch()));
+    await side.requestEachVersion('no such topic', produceApi, produceRequest({ name: 'nowhere' }, buildSmallBatch()));
+    await side.requestEachVersion('no such partition', produceApi, produceRequest(topic, buildSmallBatch(), {}, 7));
+    await side.requestEachVersion(
+      'a negative partition',
+      produceApi,
+      produceRequest(topic, buildSmallBatch(), {}, -1),
+      {
+        from: 12,
+      },
+    );
     for (const acks of [2, -2, 32_767]) {
-      await side.requestEachVersion(`acks ${acks}`, produceApi, to(topic, buildSmallBatch(), { acks }), { from: 7 });
+      await side.requestEachVersion(`acks ${acks}`, produceApi, produceRequest(topic, buildSmallBatch(), { acks }), {
+        from: 7,
+      });
       await side.request(
         `acks ${acks}, no such topic`,
         produceApi,
         9,
-        to({ name: 'nowhere' }, buildSmallBatch(), { acks })(9),
+        produceRequest({ name: 'nowhere' }, buildSmallBatch(), { acks })(9),
       );
     }
-    await side.requestEachVersion('a broken checksum', produceApi, to(topic, buildCorruptBatch()));
-    await side.request('null for records', produceApi, 9, to(topic, null)(9), { timeoutMs: 2000 });
-    await side.requestEachVersion('no bytes', produceApi, to(topic, Buffer.alloc(0)));
-    await side.requestEachVersion('format 0', produceApi, to(topic, buildLegacyMessage(0)));
-    await side.requestEachVersion('format 1', produceApi, to(topic, buildLegacyMessage(1)));
+    await side.requestEachVersion('a broken checksum', produceApi, produceRequest(topic, buildCorruptBatch()));
+    await side.request('null for records', produceApi, 9, produceRequest(topic, null)(9), { timeoutMs: 2000 });
+    await side.requestEachVersion('no bytes', produceApi, produceRequest(topic, Buffer.alloc(0)));
+    await side.requestEachVersion('format 0', produceApi, produceRequest(topic, buildLegacyMessage(0)));
+    await side.requestEachVersion('format 1', produceApi, produceRequest(topic, buildLegacyMessage(1)));
     await side.requestEachVersion(
       'two batches',
       produceApi,
-      to(topic, Buffer.concat([buildSmallBatch(), buildSmallBatch()])),
+      produceRequest(topic, Buffer.concat([buildSmallBatch(), buildSmallBatch()])),
     );
-    await side.requestEachVersion('a cut batch', produceApi, to(topic, buildSmallBatch().subarray(0, 50)), { from: 8 });
+    await side.requestEachVersion('a cut batch', produceApi, produceRequest(topic, buildSmallBatch().subarray(0, 50)), {
+      from: 8,
+    });
     await side.requestEachVersion(
       'a cut tail behind it',
       produceApi,
-      to(topic, Buffer.concat([buildSmallBatch(), buildSmallBatch().subarray(0, 30)])),
+      produceRequest(topic, Buffer.concat([buildSmallBatch(), buildSmallBatch().subarray(0, 30)])),
       { from: 8 },
     );
-    await side.request('a base offset', produceApi, 9, to(topic, buildSmallBatch({ baseOffset: 5 }))(9));
-    await side.request('a leader epoch', produceApi, 9, to(topic, buildSmallBatch({ partitionLeaderEpoch: 9 }))(9));
-    await side.request('a control batch', produceApi, 9, to(topic, buildSmallBatch({ isControl: true }))(9));
-    await side.request('an empty topic name', produceApi, 9, to({ name: '' }, buildSmallBatch())(9));
+    await side.request('a base offset', produceApi, 9, produceRequest(topic, buildSmallBatch({ baseOffset: 5 }))(9));
+    await side.request(
+      'a leader epoch',
+      produceApi,
+      9,
+      produceRequest(topic, buildSmallBatch({ partitionLeaderEpoch: 9 }))(9),
+    );
+    await side.request(
+      'a control batch',
+      produceApi,
+      9,
+      produceRequest(topic, buildSmallBatch({ isControl: true }))(9),
+    );
+    await side.request('an empty topic name', produceApi, 9, produceRequest({ name: '' }, buildSmallBatch())(9));
     await side.request(
       'a topic id of zeros',
       produceApi,
       13,
-      to({ name: '', topicId: zeroUuid }, buildSmallBatch())(13),
+      produceRequest({ name: '', topicId: zeroUuid }, buildSmallBatch())(13),
     );
-    await side.request('a time-out below zero', produceApi, 9, to(topic, buildSmallBatch(), { timeoutMs: -1 })(9));
+    await side.request(
+      'a time-out below zero',
+      produceApi,
+      9,
+      produceRequest(topic, buildSmallBatch(), { timeoutMs: -1 })(9),
+    );
     await side.request('no topics', produceApi, 9, { acks: -1, timeoutMs: 1000, topicData: [] });
     await side.request('no partitions', produceApi, 9, {
       acks: -1,
       timeoutMs: 1000,
       topicData: [{ name: 'refusals' }],
     });
-    const twice = [0, 0].map((index) => ({ index, records: buildSmallBatch() }));
+    const duplicatePartitions = [0, 0].map((index) => ({ index, records: buildSmallBatch() }));
     await side.request('a partition twice', produceApi, 9, {
       acks: -1,
       timeoutMs: 1000,
-      topicData: [{ name: 'refusals', partitionData: twice }],
+      topicData: [{ name: 'refusals', partitionData: duplicatePartitions }],
     });
     await side.request('some are there, some not', produceApi, 9, {
       acks: 1,
@@ -112,21 +136,26 @@ const refusals: RequestScenario = {
         },
       ],
     });
-    await side.request('an internal topic', produceApi, 9, to({ name: '__consumer_offsets' }, buildSmallBatch())(9));
-    await withoutAcks(side, topic);
+    await side.request(
+      'an internal topic',
+      produceApi,
+      9,
+      produceRequest({ name: '__consumer_offsets' }, buildSmallBatch())(9),
+    );
+    await probeAcksZero(side, topic);
   },
 };
 
 /** A Produce with acks=0 gets no response. A follow-up request shows whether the broker closed the connection. */
-async function withoutAcks(side: ScenarioClient, topic: Target): Promise<void> {
+async function probeAcksZero(side: ScenarioClient, topic: Target): Promise<void> {
   const cases: [string, (version: number) => Encodable<ProduceRequest>][] = [
-    ['a record', to(topic, buildSmallBatch(), { acks: 0 })],
-    ['no such topic', to({ name: 'nowhere' }, buildSmallBatch(), { acks: 0 })],
-    ['a broken checksum', to(topic, buildCorruptBatch(), { acks: 0 })],
+    ['a record', produceRequest(topic, buildSmallBatch(), { acks: 0 })],
+    ['no such topic', produceRequest({ name: 'nowhere' }, buildSmallBatch(), { acks: 0 })],
+    ['a broken checksum', produceRequest(topic, buildCorruptBatch(), { acks: 0 })],
   ];
-  for (const [what, body] of cases) {
+  for (const [label, body] of cases) {
     await side.sendOneWay(produceApi, 9, body(9));
-    await side.request(`after acks 0: ${what}`, apiVersionsApi, 0, {});
+    await side.request(`after acks 0: ${label}`, apiVersionsApi, 0, {});
   }
 }
 
@@ -138,52 +167,60 @@ const settings: RequestScenario = {
       topicId: await side.createTopic(name, 1, configs),
     });
     const small = await make('small', { 'max.message.bytes': '200' });
-    await side.requestEachVersion('too large', produceApi, to(small, buildSmallBatch({}, 1, 500)));
+    await side.requestEachVersion('too large', produceApi, produceRequest(small, buildSmallBatch({}, 1, 500)));
     const compressibleBatch = buildSmallBatch({ compression: 'gzip' }, 1, 5000);
-    await side.request('small when compressed', produceApi, 9, to(small, compressibleBatch)(9));
+    await side.request('small when compressed', produceApi, 9, produceRequest(small, compressibleBatch)(9));
     const recompressing = await make('recompressing', { 'compression.type': 'lz4', 'max.message.bytes': '300' });
     await side.request(
       'compressed anew',
       produceApi,
       9,
-      to(recompressing, buildSmallBatch({ compression: 'gzip' }, 3))(9),
+      produceRequest(recompressing, buildSmallBatch({ compression: 'gzip' }, 3))(9),
     );
-    await side.request('larger when unpacked', produceApi, 9, to(recompressing, compressibleBatch)(9));
+    await side.request('larger when unpacked', produceApi, 9, produceRequest(recompressing, compressibleBatch)(9));
     const compacted = await make('compacted', { 'cleanup.policy': 'compact' });
-    await side.requestEachVersion('no key on a compacted topic', produceApi, to(compacted, buildKeylessBatch()));
+    await side.requestEachVersion(
+      'no key on a compacted topic',
+      produceApi,
+      produceRequest(compacted, buildKeylessBatch()),
+    );
     const past = await make('past', { 'message.timestamp.before.max.ms': '1000' });
-    await side.requestEachVersion('too old', produceApi, to(past, buildSmallBatch({}, 2)));
+    await side.requestEachVersion('too old', produceApi, produceRequest(past, buildSmallBatch({}, 2)));
     const stamped = await make('stamped', { 'message.timestamp.type': 'LogAppendTime' });
-    await side.requestEachVersion('the time of the log', produceApi, to(stamped, buildSmallBatch()));
+    await side.requestEachVersion('the time of the log', produceApi, produceRequest(stamped, buildSmallBatch()));
     const future = await make('future', { 'message.timestamp.after.max.ms': '1000' });
     const later = buildModifiedBatch((bytes) => {
       bytes.writeBigInt64BE(4_000_000_000_000n, 27);
       bytes.writeBigInt64BE(4_000_000_000_000n, 35);
     });
-    await side.requestEachVersion('too new', produceApi, to(future, later));
-    const careful = await make('careful', { 'min.insync.replicas': '2' });
-    await side.requestEachVersion('fewer in sync than wanted', produceApi, to(careful, buildSmallBatch()));
+    await side.requestEachVersion('too new', produceApi, produceRequest(future, later));
+    const minIsrTopic = await make('careful', { 'min.insync.replicas': '2' });
+    await side.requestEachVersion(
+      'fewer in sync than wanted',
+      produceApi,
+      produceRequest(minIsrTopic, buildSmallBatch()),
+    );
     await side.request(
       'fewer in sync than wanted, acks 1',
       produceApi,
       9,
-      to(careful, buildSmallBatch(), { acks: 1 })(9),
+      produceRequest(minIsrTopic, buildSmallBatch(), { acks: 1 })(9),
     );
     for (const compression of ['gzip', 'snappy', 'lz4'] as const) {
       await side.request(
         `compressed with ${compression}`,
         produceApi,
         3,
-        to(stamped, buildSmallBatch({ compression }, 3))(3),
+        produceRequest(stamped, buildSmallBatch({ compression }, 3))(3),
       );
     }
     const zstdBits = buildModifiedBatch((bytes) => bytes.writeInt16BE(4, 21));
-    await side.requestEachVersion('zstd before version 7', produceApi, to(stamped, zstdBits), { to: 6 });
+    await side.requestEachVersion('zstd before version 7', produceApi, produceRequest(stamped, zstdBits), { to: 6 });
     await side.request(
       'a compression nobody knows',
       produceApi,
       9,
-      to(
+      produceRequest(
         stamped,
         buildModifiedBatch((bytes) => bytes.writeInt16BE(5, 21)),
       )(9),
@@ -206,9 +243,9 @@ const sequences: RequestScenario = {
     const topic = { name: 'sequences', topicId: await side.createTopic('sequences', 3) };
     const producerId = await newProducerId(side);
     await side.coordinator('nobody', 1);
-    const send = async (what: string, epoch: number, sequence: number, count = 1, version = 9): Promise<void> => {
+    const send = async (step: string, epoch: number, sequence: number, count = 1, version = 9): Promise<void> => {
       const records = buildSmallBatch({ producerId, producerEpoch: epoch, baseSequence: sequence }, count);
-      await side.request(what, produceApi, version, to(topic, records)(version));
+      await side.request(step, produceApi, version, produceRequest(topic, records)(version));
     };
     await send('the first', 0, 0, 2);
     await send('the first again', 0, 0, 2);
@@ -224,30 +261,40 @@ const sequences: RequestScenario = {
     await send('the epoch after the next', 5, 0);
     await send('the greatest sequence behind a gap', 5, 2_147_483_647);
     const nobody = { producerId: 77_777, producerEpoch: 0, baseSequence: 5 };
-    await side.request('nobody knows this producer', produceApi, 9, to(topic, buildSmallBatch(nobody), {}, 1)(9));
+    await side.request(
+      'nobody knows this producer',
+      produceApi,
+      9,
+      produceRequest(topic, buildSmallBatch(nobody), {}, 1)(9),
+    );
     const first = { producerId: 77_778, producerEpoch: 0, baseSequence: 0 };
-    await side.request('nobody knows it, and it begins', produceApi, 9, to(topic, buildSmallBatch(first), {}, 1)(9));
+    await side.request(
+      'nobody knows it, and it begins',
+      produceApi,
+      9,
+      produceRequest(topic, buildSmallBatch(first), {}, 1)(9),
+    );
     const odd = [
       ['an id without an epoch', { producerId: 5, producerEpoch: -1, baseSequence: 0 }],
       ['an id without a sequence', { producerId: 5, producerEpoch: 0, baseSequence: -1 }],
       ['an epoch without an id', { producerId: -1, producerEpoch: 3, baseSequence: 0 }],
       ['a sequence below −1', { producerId: 5, producerEpoch: 0, baseSequence: -5 }],
     ] as const;
-    for (const [what, options] of odd) {
-      await side.request(what, produceApi, 9, to(topic, buildSmallBatch(options), {}, 2)(9));
+    for (const [step, options] of odd) {
+      await side.request(step, produceApi, 9, produceRequest(topic, buildSmallBatch(options), {}, 2)(9));
     }
     const transactional = buildSmallBatch({ producerId, producerEpoch: 5, baseSequence: 1, isTransactional: true });
-    await side.requestEachVersion('transactional without an id', produceApi, to(topic, transactional));
+    await side.requestEachVersion('transactional without an id', produceApi, produceRequest(topic, transactional));
     await side.requestEachVersion(
       'transactional with an id nobody knows',
       produceApi,
-      to(topic, transactional, { transactionalId: 'nobody' }),
+      produceRequest(topic, transactional, { transactionalId: 'nobody' }),
     );
     await side.request(
       'an id, and nothing transactional',
       produceApi,
       9,
-      to(topic, buildSmallBatch(), { transactionalId: 'nobody' })(9),
+      produceRequest(topic, buildSmallBatch(), { transactionalId: 'nobody' })(9),
     );
   },
 };
@@ -275,14 +322,14 @@ const contents: RequestScenario = {
       ['a negative format', buildModifiedBatch((bytes) => bytes.writeInt8(-1, 16))],
       ['gzip bits on plain records', buildModifiedBatch((bytes) => bytes.writeInt16BE(1, 21))],
     ];
-    for (const [what, records] of odd) await side.request(what, produceApi, 9, to(topic, records)(9));
+    for (const [step, records] of odd) await side.request(step, produceApi, 9, produceRequest(topic, records)(9));
     const sized = (length: number): Buffer => {
       const bytes = buildSmallBatch();
       bytes.writeInt32BE(length, 8);
       return bytes;
     };
     for (const length of [-1, 0, 10, 13, 14, 48, 49]) {
-      await side.request(`a batch of length ${length}`, produceApi, 9, to(topic, sized(length))(9));
+      await side.request(`a batch of length ${length}`, produceApi, 9, produceRequest(topic, sized(length))(9));
     }
   },
 };

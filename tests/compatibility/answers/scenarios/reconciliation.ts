@@ -34,40 +34,41 @@ const consumers: RequestScenario = {
     const having = (partitions: readonly number[]) => ({
       topicPartitions: partitions.length === 0 ? [] : [{ topicId, partitions }],
     });
-    type Beat = Encodable<ConsumerGroupHeartbeatRequest>;
-    type Answer = ConsumerGroupHeartbeatResponse;
-    const held = ({ assignment }: Answer): readonly number[] => assignment?.topicPartitions[0]?.partitions ?? [];
-    const beat = (what: string, memberId: string, memberEpoch: number, body: Beat = {}) =>
-      side.request(what, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body });
+    type HeartbeatBody = Encodable<ConsumerGroupHeartbeatRequest>;
+    type HeartbeatResponse = ConsumerGroupHeartbeatResponse;
+    const assignedPartitions = ({ assignment }: HeartbeatResponse): readonly number[] =>
+      assignment?.topicPartitions[0]?.partitions ?? [];
+    const heartbeat = (step: string, memberId: string, memberEpoch: number, body: HeartbeatBody = {}) =>
+      side.request(step, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body });
     const until = (
-      what: string,
+      step: string,
       memberId: string,
       memberEpoch: number,
-      body: Beat,
-      isSo: (answer: Answer) => boolean,
-    ) => side.requestUntil(what, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body }, isSo);
-    const describeWhenStable = (what: string) =>
+      body: HeartbeatBody,
+      isSo: (response: HeartbeatResponse) => boolean,
+    ) => side.requestUntil(step, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body }, isSo);
+    const describeWhenStable = (step: string) =>
       side.requestUntil(
-        what,
+        step,
         consumerGroupDescribeApi,
         1,
         { groupIds: [groupId] },
         ({ groups }) => groups[0]?.groupState === 'Stable',
       );
     const joining = { ...having([]), rebalanceTimeoutMs: 30_000, subscribedTopicNames: ['reconciled'] };
-    const joined = await beat('the first joins', first, 0, joining);
+    const joined = await heartbeat('the first joins', first, 0, joining);
     const all = [0, 1, 2, 3];
     const before = joined?.memberEpoch ?? 0;
-    await beat('the second joins', second, 0, joining);
+    await heartbeat('the second joins', second, 0, joining);
     const less = await until(
       'the first must give up',
       first,
       before,
       having(all),
-      (answer) => held(answer).length === 2,
+      (response) => assignedPartitions(response).length === 2,
     );
-    await beat('the second waits', second, before, joining);
-    const kept = held(less);
+    await heartbeat('the second waits', second, before, joining);
+    const kept = assignedPartitions(less);
     const moved = await until(
       'the first has given up',
       first,
@@ -76,21 +77,33 @@ const consumers: RequestScenario = {
       (each) => each.memberEpoch > before,
     );
     const now = moved.memberEpoch;
-    await until('the second gets', second, now, having([]), (answer) => held(answer).length === 2);
-    await beat('the epoch before, with what it has', first, before, having(kept));
-    await beat('the epoch before, with more', first, before, having(all));
-    await beat('the epoch before, not said with what', first, before);
-    await beat('an epoch too high', first, now + 1);
-    await beat('what nobody has', first, now, having([9]));
-    await beat('another assignor', second, now, { serverAssignor: 'range' });
-    await beat('the second leaves', second, -1);
-    await until('the first has all again', first, now, having(kept), (answer) => held(answer).length === 4);
-    await beat('the first says so', first, now + 2, having(all));
+    await until('the second gets', second, now, having([]), (response) => assignedPartitions(response).length === 2);
+    await heartbeat('the epoch before, with what it has', first, before, having(kept));
+    await heartbeat('the epoch before, with more', first, before, having(all));
+    await heartbeat('the epoch before, not said with what', first, before);
+    await heartbeat('an epoch too high', first, now + 1);
+    await heartbeat('what nobody has', first, now, having([9]));
+    await heartbeat('another assignor', second, now, { serverAssignor: 'range' });
+    await heartbeat('the second leaves', second, -1);
+    await until(
+      'the first has all again',
+      first,
+      now,
+      having(kept),
+      (response) => assignedPartitions(response).length === 4,
+    );
+    await heartbeat('the first says so', first, now + 2, having(all));
     await describeWhenStable('one is left');
     const matching = { ...having([]), rebalanceTimeoutMs: 30_000, subscribedTopicRegex: 'reconc.*' };
     const other = { groupId: 'matching' };
-    await beat('an expression', third, 0, { ...matching, ...other });
-    await until('what matches it', third, 0, { ...matching, ...other }, (answer) => held(answer).length === 4);
+    await heartbeat('an expression', third, 0, { ...matching, ...other });
+    await until(
+      'what matches it',
+      third,
+      0,
+      { ...matching, ...other },
+      (response) => assignedPartitions(response).length === 4,
+    );
   },
 };
 
@@ -110,25 +123,25 @@ const migration: RequestScenario = {
     });
     const subscription = consumerProtocolSubscription.encodeToBuffer(1, { topics: ['mixed'] });
     const metadata = Buffer.concat([Buffer.from([0, 1]), subscription]);
-    const join = (what: string, memberId: string, more: object = {}) =>
-      side.request(what, joinGroupApi, 9, {
+    const join = (step: string, memberId: string, overrides: object = {}) =>
+      side.request(step, joinGroupApi, 9, {
         groupId,
         memberId,
         sessionTimeoutMs: 30_000,
         rebalanceTimeoutMs: 30_000,
         protocolType: 'consumer',
         protocols: [{ name: 'range', metadata }],
-        ...more,
+        ...overrides,
       });
     await join('without metadata', '', { protocols: [{ name: 'range', metadata: Buffer.alloc(0) }] });
     await join('of another protocol type', '', { protocolType: 'connect' });
-    const asked = await join('without a member id', '');
-    const memberId = side.registerId(asked?.memberId ?? '');
+    const firstJoin = await join('without a member id', '');
+    const memberId = side.registerId(firstJoin?.memberId ?? '');
     const joined = await join('joins', memberId);
     const generationId = joined?.generationId ?? 0;
     const member = { groupId, memberId, generationId };
-    const sync = (what: string, more: object) =>
-      side.request(what, syncGroupApi, 5, { ...member, protocolType: 'consumer', protocolName: 'range', ...more });
+    const sync = (step: string, overrides: object) =>
+      side.request(step, syncGroupApi, 5, { ...member, protocolType: 'consumer', protocolName: 'range', ...overrides });
     await sync('another protocol', { protocolName: 'sticky' });
     await sync('another generation', { generationId: 99 });
     await sync('its assignment', {});
@@ -149,30 +162,30 @@ const streams: RequestScenario = {
     await createStableGroup(side, 'warm-topologies');
     type Topology = NonNullable<Encodable<StreamsGroupHeartbeatRequest>['topology']>;
     type Subtopology = NonNullable<Topology['subtopologies']>[number];
-    const none = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
+    const noTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
     const joining = (groupId: string, subtopologies: readonly Subtopology[], memberId = first) => ({
       groupId,
       memberId,
       memberEpoch: 0,
       rebalanceTimeoutMs: 30_000,
       processId: memberId,
-      ...none,
+      ...noTasks,
       topology: { epoch: 0, subtopologies },
     });
-    const beat = (what: string, body: Encodable<StreamsGroupHeartbeatRequest>) =>
-      side.request(what, streamsGroupHeartbeatApi, 0, body);
+    const heartbeat = (step: string, body: Encodable<StreamsGroupHeartbeatRequest>) =>
+      side.request(step, streamsGroupHeartbeatApi, 0, body);
     const source = { subtopologyId: '0', sourceTopics: ['source-of-two'] };
     const together = {
       subtopologyId: '0',
       sourceTopics: ['source-of-two', 'source-of-three'],
       copartitionGroups: [{ sourceTopics: [0, 1] }],
     };
-    await beat('two that don’t fit', joining('unfit', [together]));
-    await beat('one subtopology twice', joining('doubled', [source, source]));
-    await beat('a topology without parts', joining('partless', []));
+    await heartbeat('two that don’t fit', joining('unfit', [together]));
+    await heartbeat('one subtopology twice', joining('doubled', [source, source]));
+    await heartbeat('a topology without parts', joining('partless', []));
     const changelog = { name: 'made-changelog', partitions: 0, replicationFactor: 1, topicConfigs: [] };
     const keeping = { ...source, stateChangelogTopics: [changelog] };
-    await beat('an internal topic is missing', joining('keeping', [keeping]));
+    await heartbeat('an internal topic is missing', joining('keeping', [keeping]));
     await side.untilServed('made-changelog', 2);
     await side.requestUntil(
       'it was made',
@@ -181,25 +194,25 @@ const streams: RequestScenario = {
       { groupId: 'keeping', memberId: first, memberEpoch: 1 },
       ({ errorCode, activeTasks }) => errorCode !== 0 || (activeTasks?.length ?? 0) > 0,
     );
-    await ofTwo(side, joining('streaming-two', [source]), joining('streaming-two', [source], second));
+    await probeTwoMembers(side, joining('streaming-two', [source]), joining('streaming-two', [source], second));
   },
 };
 
-async function ofTwo(
+async function probeTwoMembers(
   side: ScenarioClient,
   one: Encodable<StreamsGroupHeartbeatRequest>,
   other: Encodable<StreamsGroupHeartbeatRequest>,
 ): Promise<void> {
   const groupId = 'streaming-two';
-  const beat = (what: string, body: Encodable<StreamsGroupHeartbeatRequest>) =>
-    side.request(what, streamsGroupHeartbeatApi, 0, body);
-  await beat('the first', one);
+  const heartbeat = (step: string, body: Encodable<StreamsGroupHeartbeatRequest>) =>
+    side.request(step, streamsGroupHeartbeatApi, 0, body);
+  await heartbeat('the first', one);
   const all = [{ subtopologyId: '0', partitions: [0, 1] }];
-  await beat('the first has all', { groupId, memberId: first, memberEpoch: 1, activeTasks: all });
-  await beat('the second', other);
+  await heartbeat('the first has all', { groupId, memberId: first, memberEpoch: 1, activeTasks: all });
+  await heartbeat('the second', other);
   const later = { epoch: 1, subtopologies: other.topology?.subtopologies ?? [] };
-  await beat('a later topology', { ...other, memberId: third, processId: third, topology: later });
-  await beat('a task nobody has', {
+  await heartbeat('a later topology', { ...other, memberId: third, processId: third, topology: later });
+  await heartbeat('a task nobody has', {
     groupId,
     memberId: second,
     memberEpoch: 2,
@@ -208,8 +221,8 @@ async function ofTwo(
     activeTasks: [{ subtopologyId: '7', partitions: [0] }],
   });
   await side.request('what it is', streamsGroupDescribeApi, 0, { groupIds: [groupId] });
-  await beat('all are to end', { groupId, memberId: second, memberEpoch: 2, shutdownApplication: true });
-  await beat('the first hears of it', { groupId, memberId: first, memberEpoch: 1 });
+  await heartbeat('all are to end', { groupId, memberId: second, memberEpoch: 2, shutdownApplication: true });
+  await heartbeat('the first hears of it', { groupId, memberId: first, memberEpoch: 1 });
 }
 
 export const reconciliationScenarios: readonly RequestScenario[] = [consumers, migration, streams];

@@ -25,19 +25,19 @@ type Acknowledged = readonly [firstOffset: number, lastOffset: number, ...types:
 const batches = (rows: readonly Acknowledged[]) =>
   rows.map(([firstOffset, lastOffset, ...acknowledgeTypes]) => ({ firstOffset, lastOffset, acknowledgeTypes }));
 
-async function fromTheStart(side: ScenarioClient): Promise<void> {
-  const about = { resourceType: 32, resourceName: groupId };
+async function setResetToEarliest(side: ScenarioClient): Promise<void> {
+  const resource = { resourceType: 32, resourceName: groupId };
   const name = 'share.auto.offset.reset';
   const configs = [{ name, value: 'earliest' }];
-  await side.requestUnrecorded(incrementalAlterConfigsApi, 1, { resources: [{ ...about, configs }] });
+  await side.requestUnrecorded(incrementalAlterConfigsApi, 1, { resources: [{ ...resource, configs }] });
   await side.until('the group’s setting', async () => {
-    const resources = [{ ...about, configurationKeys: [name] }];
+    const resources = [{ ...resource, configurationKeys: [name] }];
     const { results } = await side.requestUnrecorded(describeConfigsApi, 4, { resources });
     return results[0]?.configs[0]?.value === 'earliest' ? true : null;
   });
 }
 
-const taking: RequestScenario = {
+const shareFetches: RequestScenario = {
   name: 'Share groups: records',
   async run(side) {
     const topicId = await side.createTopic('taken');
@@ -46,10 +46,10 @@ const taking: RequestScenario = {
     for (let index = 0; index < 4; index++)
       await side.requestUnrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData });
     await side.coordinator(groupId);
-    await fromTheStart(side);
+    await setResetToEarliest(side);
     const join = { groupId, memberEpoch: 0, subscribedTopicNames: ['taken'] };
     await side.requestUnrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId });
-    const fetching = (rows: readonly Acknowledged[] = [], more: Encodable<ShareFetchRequest> = {}) => ({
+    const fetching = (rows: readonly Acknowledged[] = [], overrides: Encodable<ShareFetchRequest> = {}) => ({
       groupId,
       memberId,
       maxWaitMs: 100,
@@ -57,19 +57,24 @@ const taking: RequestScenario = {
       maxRecords: 3,
       batchSize: 3,
       topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: batches(rows) }] }],
-      ...more,
+      ...overrides,
     });
     // Retry until the share partition's state has been initialized.
-    await side.requestUntil('the first records', shareFetchApi, 1, fetching(), (answer) =>
-      answer.responses.some(({ partitions }) => partitions.some((each) => each.acquiredRecords.length > 0)),
+    await side.requestUntil('the first records', shareFetchApi, 1, fetching(), (response) =>
+      response.responses.some(({ partitions }) => partitions.some((each) => each.acquiredRecords.length > 0)),
     );
-    const acknowledge = (what: string, shareSessionEpoch: number, rows: readonly Acknowledged[], more: object = {}) =>
-      side.request(what, shareAcknowledgeApi, 2, {
+    const acknowledge = (
+      step: string,
+      shareSessionEpoch: number,
+      rows: readonly Acknowledged[],
+      overrides: object = {},
+    ) =>
+      side.request(step, shareAcknowledgeApi, 2, {
         groupId,
         memberId,
         shareSessionEpoch,
         topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: batches(rows) }] }],
-        ...more,
+        ...overrides,
       });
     const { accept, release, reject, gap, renew } = acknowledgement;
     await acknowledge('in an epoch too high', 9, [[0, 0, accept]]);
@@ -90,48 +95,48 @@ const taking: RequestScenario = {
     await acknowledge('renewed, and not said so', 10, [[1, 1, renew]]);
     await acknowledge('renewed', 11, [[1, 1, renew]], { isRenewAck: true });
     await acknowledge('one released, one rejected', 12, [[1, 2, release, reject]]);
-    const fetch = (what: string, shareSessionEpoch: number, body: ReturnType<typeof fetching>, version = 1) =>
-      side.request(what, shareFetchApi, version, { ...body, shareSessionEpoch });
+    const fetch = (step: string, shareSessionEpoch: number, body: ReturnType<typeof fetching>, version = 1) =>
+      side.request(step, shareFetchApi, version, { ...body, shareSessionEpoch });
     await fetch('more', 13, fetching());
     await fetch('more, with what was got accepted', 14, fetching([[1, 1, accept]]));
     await fetch('acknowledged in the first epoch', 0, fetching([[3, 3, accept]]));
     await fetch('no more records than asked for', 15, fetching([], { shareAcquireMode: 1, maxRecords: 1 }), 2);
     await fetch('a gap where there is none', 16, fetching([[3, 3, gap]]));
     await fetch('no records wanted', 17, fetching([], { maxRecords: 0 }));
-    await offsets(side, 'while it lives');
+    await recordOffsets(side, 'while it lives');
     await acknowledge('it ends its session', -1, [], { topics: [] });
     await fetch('after that', 18, fetching());
     await side.requestUnrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId, memberEpoch: -1 });
-    await changes(side);
+    await probeOffsetChanges(side);
   },
 };
 
-async function offsets(side: ScenarioClient, what: string): Promise<void> {
+async function recordOffsets(side: ScenarioClient, label: string): Promise<void> {
   const topics = [{ topicName: 'taken', partitions: [0] }];
-  await side.requestEachVersion(`offsets ${what}`, describeShareGroupOffsetsApi, () => ({
+  await side.requestEachVersion(`offsets ${label}`, describeShareGroupOffsetsApi, () => ({
     groups: [{ groupId, topics }],
   }));
-  await side.request(`all offsets ${what}`, describeShareGroupOffsetsApi, 1, { groups: [{ groupId, topics: null }] });
+  await side.request(`all offsets ${label}`, describeShareGroupOffsetsApi, 1, { groups: [{ groupId, topics: null }] });
 }
 
 /** Alters and deletes the share group's offsets once it has no members. */
-async function changes(side: ScenarioClient): Promise<void> {
-  const alter = (what: string, topicName: string, partitionIndex: number, startOffset: number) =>
-    side.request(what, alterShareGroupOffsetsApi, 0, {
+async function probeOffsetChanges(side: ScenarioClient): Promise<void> {
+  const alter = (step: string, topicName: string, partitionIndex: number, startOffset: number) =>
+    side.request(step, alterShareGroupOffsetsApi, 0, {
       groupId,
       topics: [{ topicName, partitions: [{ partitionIndex, startOffset }] }],
     });
   await alter('an offset altered', 'taken', 0, 2);
-  await offsets(side, 'altered');
+  await recordOffsets(side, 'altered');
   await alter('an offset below zero', 'taken', 0, -1);
   await alter('an offset of no such partition', 'taken', 9, 2);
   await alter('an offset of no such topic', 'nowhere', 0, 2);
-  const remove = (what: string, topicName: string) =>
-    side.request(what, deleteShareGroupOffsetsApi, 0, { groupId, topics: [{ topicName }] });
+  const remove = (step: string, topicName: string) =>
+    side.request(step, deleteShareGroupOffsetsApi, 0, { groupId, topics: [{ topicName }] });
   await remove('offsets deleted', 'taken');
   await remove('offsets deleted again', 'taken');
   await remove('offsets of no such topic deleted', 'nowhere');
-  await offsets(side, 'deleted');
+  await recordOffsets(side, 'deleted');
 }
 
 const idle: RequestScenario = {
@@ -168,4 +173,4 @@ const idle: RequestScenario = {
   },
 };
 
-export const shareFetchScenarios: readonly RequestScenario[] = [taking, idle];
+export const shareFetchScenarios: readonly RequestScenario[] = [shareFetches, idle];

@@ -41,10 +41,10 @@ async function createAssignedTopic(
 ): Promise<string> {
   const assignments = rows.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
   const topic = { name, numPartitions: -1, replicationFactor: -1, assignments };
-  const made = await side.requestUnrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: 30_000 });
+  const response = await side.requestUnrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: 30_000 });
   await side.untilServed(name, rows.length);
   await untilInSync(side, name);
-  return made.topics[0]?.topicId ?? '';
+  return response.topics[0]?.topicId ?? '';
 }
 
 async function untilInSync(side: ScenarioClient, name: string): Promise<void> {
@@ -66,10 +66,10 @@ const notLeaderScenario: RequestScenario = {
       ['another', 3, spread],
       ['where the only one is elsewhere', 2, single],
     ] as const;
-    for (const [what, node, { name, topicId }] of cases) {
+    for (const [label, node, { name, topicId }] of cases) {
       const index = 0;
       await side.requestEachVersion(
-        `${what} is written to`,
+        `${label} is written to`,
         produceApi,
         (version) => ({
           acks: -1,
@@ -81,7 +81,7 @@ const notLeaderScenario: RequestScenario = {
         { node },
       );
       await side.requestEachVersion(
-        `${what} is read from`,
+        `${label} is read from`,
         fetchApi,
         (version) => ({
           maxWaitMs: 0,
@@ -96,17 +96,17 @@ const notLeaderScenario: RequestScenario = {
       );
       const partitions = [{ partitionIndex: index, timestamp: -1 }];
       await side.requestEachVersion(
-        `${what} is asked for its end`,
+        `${label} is asked for its end`,
         listOffsetsApi,
         () => ({ replicaId: -1, topics: [{ name, partitions }] }),
         { node },
       );
       const epochs = { replicaId: -1, topics: [{ topic: name, partitions: [{ partition: index, leaderEpoch: 0 }] }] };
-      await side.requestEachVersion(`${what} is asked for an epoch`, offsetForLeaderEpochApi, () => epochs, { node });
+      await side.requestEachVersion(`${label} is asked for an epoch`, offsetForLeaderEpochApi, () => epochs, { node });
       const upTo = { timeoutMs: 1000, topics: [{ name, partitions: [{ partitionIndex: index, offset: 0 }] }] };
-      await side.request(`${what} is to delete records`, deleteRecordsApi, 2, upTo, { node });
+      await side.request(`${label} is to delete records`, deleteRecordsApi, 2, upTo, { node });
       await side.request(
-        `${what} is asked for producers`,
+        `${label} is asked for producers`,
         describeProducersApi,
         0,
         { topics: [{ name, partitionIndexes: [index] }] },
@@ -164,11 +164,11 @@ const coordinators: RequestScenario = {
       { groupId, topics: [{ name: 'spread', partitions: [{ partitionIndex: 0 }] }] },
       at,
     );
-    const beat = { groupId, memberId: 'm', memberEpoch: 0, subscribedTopicNames: ['spread'] };
+    const heartbeat = { groupId, memberId: 'm', memberEpoch: 0, subscribedTopicNames: ['spread'] };
     await side.requestEachVersion(
       'a newer member beats',
       consumerGroupHeartbeatApi,
-      () => ({ ...beat, rebalanceTimeoutMs: 1000, topicPartitions: [] }),
+      () => ({ ...heartbeat, rebalanceTimeoutMs: 1000, topicPartitions: [] }),
       at,
     );
     await side.requestEachVersion(
@@ -177,12 +177,12 @@ const coordinators: RequestScenario = {
       () => ({ groupIds: [groupId] }),
       at,
     );
-    await side.request('a sharing member beats', shareGroupHeartbeatApi, 1, beat, at);
-    await ofTransactions(side);
+    await side.request('a sharing member beats', shareGroupHeartbeatApi, 1, heartbeat, at);
+    await probeTransactions(side);
   },
 };
 
-async function ofTransactions(side: ScenarioClient): Promise<void> {
+async function probeTransactions(side: ScenarioClient): Promise<void> {
   const transactionalId = 'elsewhere';
   const at = { node: (await side.coordinator(transactionalId, 1)) === 1 ? 2 : 1 };
   const producer = { transactionalId, producerId: 5, producerEpoch: 0 };
@@ -217,7 +217,7 @@ async function ofTransactions(side: ScenarioClient): Promise<void> {
   );
 }
 
-const moves: RequestScenario = {
+const reassignments: RequestScenario = {
   name: 'Three nodes: reassignments and elections',
   place: 'three nodes',
   async run(side) {
@@ -225,13 +225,13 @@ const moves: RequestScenario = {
       [1, 2],
       [2, 3],
     ]);
-    const move = (what: string, partitionIndex: number, replicas: readonly number[] | null, more: object = {}) =>
-      side.request(what, alterPartitionReassignmentsApi, 1, {
+    const move = (step: string, partitionIndex: number, replicas: readonly number[] | null, overrides: object = {}) =>
+      side.request(step, alterPartitionReassignmentsApi, 1, {
         timeoutMs: 5000,
         topics: [{ name: 'moving', partitions: [{ partitionIndex, replicas }] }],
-        ...more,
+        ...overrides,
       });
-    const settled = async (what: string, index: number, replicas: readonly number[]): Promise<void> => {
+    const settled = async (step: string, index: number, replicas: readonly number[]): Promise<void> => {
       await side.until('all moves to end', async () => {
         const { topics } = await side.requestUnrecorded(listPartitionReassignmentsApi, 0, {
           timeoutMs: 3000,
@@ -242,7 +242,7 @@ const moves: RequestScenario = {
         return topics.length === 0 && found?.join() === replicas.join() ? true : null;
       });
       await untilInSync(side, 'moving');
-      await side.request(what, metadataApi, 6, { topics: [{ name: 'moving' }] });
+      await side.request(step, metadataApi, 6, { topics: [{ name: 'moving' }] });
     };
     await move('one more replica where none may be', 0, [1, 2, 3], { allowReplicationFactorChange: false });
     await move('one more replica', 0, [1, 2, 3]);
@@ -251,8 +251,8 @@ const moves: RequestScenario = {
     await settled('with one less', 0, [1, 2]);
     await move('another first', 0, [2, 1]);
     await settled('another is preferred', 0, [2, 1]);
-    const elect = (what: string, electionType: number, partitions: readonly number[]) =>
-      side.request(what, electLeadersApi, 2, {
+    const elect = (step: string, electionType: number, partitions: readonly number[]) =>
+      side.request(step, electLeadersApi, 2, {
         electionType,
         topicPartitions: [{ topic: 'moving', partitions }],
         timeoutMs: 5000,
@@ -262,8 +262,8 @@ const moves: RequestScenario = {
     await elect('and again', 0, [0, 1]);
     await move('elsewhere', 1, [1]);
     await settled('all elsewhere', 1, [1]);
-    const create = (what: string, replicationFactor: number, rows: readonly (readonly number[])[] = []) =>
-      side.request(what, createTopicsApi, 7, {
+    const create = (step: string, replicationFactor: number, rows: readonly (readonly number[])[] = []) =>
+      side.request(step, createTopicsApi, 7, {
         timeoutMs: 5000,
         validateOnly: true,
         topics: [
@@ -282,4 +282,4 @@ const moves: RequestScenario = {
   },
 };
 
-export const threeNodeScenarios: readonly RequestScenario[] = [notLeaderScenario, coordinators, moves];
+export const threeNodeScenarios: readonly RequestScenario[] = [notLeaderScenario, coordinators, reassignments];

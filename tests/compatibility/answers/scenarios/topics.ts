@@ -13,25 +13,26 @@ import type { RequestScenario, ScenarioClient } from '../side.ts';
 const unknownId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 const oddNames = ['', '.', '..', 'a/b', 'a b', 'größe', 'x'.repeat(249), 'x'.repeat(250), '__cluster_metadata'];
 
-const named = (name: string): string => (name.length > 40 ? `${name.length} letters` : `"${name}"`);
+const formatName = (name: string): string => (name.length > 40 ? `${name.length} letters` : `"${name}"`);
 
 const metadata: RequestScenario = {
   name: 'Metadata',
   async run(side) {
     const topicId = await side.createTopic('known', 2);
-    const asked =
+    const metadataRequest =
       (name: string, allowAutoTopicCreation = false) =>
       () => ({ topics: [{ name }], allowAutoTopicCreation });
-    await side.requestEachVersion('one topic', metadataApi, asked('known', true));
-    await side.requestEachVersion('no such topic', metadataApi, asked('nowhere'), { from: 4 });
+    await side.requestEachVersion('one topic', metadataApi, metadataRequest('known', true));
+    await side.requestEachVersion('no such topic', metadataApi, metadataRequest('nowhere'), { from: 4 });
     await side.requestEachVersion('none', metadataApi, () => ({ topics: [] }), { from: 1 });
-    for (const name of oddNames) await side.request(`a topic named ${named(name)}`, metadataApi, 9, asked(name)());
+    for (const name of oddNames)
+      await side.request(`a topic named ${formatName(name)}`, metadataApi, 9, metadataRequest(name)());
     for (const name of oddNames.slice(0, 6)) {
-      await side.request(`${named(name)}, to be made`, metadataApi, 9, asked(name, true)());
+      await side.request(`${formatName(name)}, to be made`, metadataApi, 9, metadataRequest(name, true)());
     }
-    await side.request('made by being asked for', metadataApi, 9, asked('made', true)());
+    await side.request('made by being asked for', metadataApi, 9, metadataRequest('made', true)());
     await side.untilServed('made', 3);
-    await side.request('made', metadataApi, 9, asked('made', true)());
+    await side.request('made', metadataApi, 9, metadataRequest('made', true)());
     await side.requestEachVersion(
       'what it may',
       metadataApi,
@@ -72,24 +73,25 @@ const metadata: RequestScenario = {
 };
 
 async function describeInPages(side: ScenarioClient): Promise<void> {
-  const pages = (topics: readonly string[], more: object = {}) => ({
+  const pages = (topics: readonly string[], overrides: object = {}) => ({
     topics: topics.map((name) => ({ name })),
-    ...more,
+    ...overrides,
   });
-  const ask = (what: string, body: ReturnType<typeof pages>) => side.request(what, describeTopicPartitionsApi, 0, body);
-  await ask('two topics', pages(['made', 'known']));
-  await ask('one is not there', pages(['known', 'nowhere']));
-  await ask('an odd name', pages(['a/b', '']));
-  await ask('three rows at most', pages(['made', 'known'], { responsePartitionLimit: 3 }));
-  await ask('no rows at all', pages(['known'], { responsePartitionLimit: 0 }));
-  await ask('less than no rows', pages(['known'], { responsePartitionLimit: -5 }));
-  await ask('from a row on', pages(['made', 'known'], { cursor: { topicName: 'known', partitionIndex: 1 } }));
-  await ask(
+  const describePage = (step: string, body: ReturnType<typeof pages>) =>
+    side.request(step, describeTopicPartitionsApi, 0, body);
+  await describePage('two topics', pages(['made', 'known']));
+  await describePage('one is not there', pages(['known', 'nowhere']));
+  await describePage('an odd name', pages(['a/b', '']));
+  await describePage('three rows at most', pages(['made', 'known'], { responsePartitionLimit: 3 }));
+  await describePage('no rows at all', pages(['known'], { responsePartitionLimit: 0 }));
+  await describePage('less than no rows', pages(['known'], { responsePartitionLimit: -5 }));
+  await describePage('from a row on', pages(['made', 'known'], { cursor: { topicName: 'known', partitionIndex: 1 } }));
+  await describePage(
     'from a topic that is not asked for',
     pages(['known'], { cursor: { topicName: 'made', partitionIndex: 0 } }),
   );
-  await ask('from behind the end', pages(['known'], { cursor: { topicName: 'known', partitionIndex: 9 } }));
-  await ask('from a negative row', pages(['known'], { cursor: { topicName: 'known', partitionIndex: -1 } }));
+  await describePage('from behind the end', pages(['known'], { cursor: { topicName: 'known', partitionIndex: 9 } }));
+  await describePage('from a negative row', pages(['known'], { cursor: { topicName: 'known', partitionIndex: -1 } }));
 }
 
 type NewTopic = Encodable<CreateTopicsRequest['topics'][number]>;
@@ -97,58 +99,58 @@ type NewTopic = Encodable<CreateTopicsRequest['topics'][number]>;
 const creations: RequestScenario = {
   name: 'CreateTopics',
   async run(side) {
-    const ask = (what: string, topics: readonly NewTopic[], validateOnly = false, version = 7) =>
-      side.request(what, createTopicsApi, version, { topics, timeoutMs: 5000, validateOnly });
+    const create = (step: string, topics: readonly NewTopic[], validateOnly = false, version = 7) =>
+      side.request(step, createTopicsApi, version, { topics, timeoutMs: 5000, validateOnly });
     const plain = { numPartitions: 1, replicationFactor: 1 };
     for (let version = 2; version <= 7; version++) {
-      await ask(
+      await create(
         'one',
         [{ name: `new-${version}`, ...plain, configs: [{ name: 'retention.ms', value: '77' }] }],
         false,
         version,
       );
-      await ask('there already', [{ name: `new-${version}`, ...plain }], false, version);
-      await ask('only tried', [{ name: `tried-${version}`, ...plain }], true, version);
-      await ask('too many replicas', [{ name: 'x1', numPartitions: 1, replicationFactor: 5 }], false, version);
+      await create('there already', [{ name: `new-${version}`, ...plain }], false, version);
+      await create('only tried', [{ name: `tried-${version}`, ...plain }], true, version);
+      await create('too many replicas', [{ name: 'x1', numPartitions: 1, replicationFactor: 5 }], false, version);
     }
-    for (const name of oddNames) await ask(`named ${named(name)}`, [{ name, ...plain }]);
-    await ask('a name that collides', [{ name: 'new.7', ...plain }]);
-    await ask('a name that collides, too', [{ name: 'new_7', ...plain }]);
+    for (const name of oddNames) await create(`named ${formatName(name)}`, [{ name, ...plain }]);
+    await create('a name that collides', [{ name: 'new.7', ...plain }]);
+    await create('a name that collides, too', [{ name: 'new_7', ...plain }]);
     for (const numPartitions of [0, -1, -2, 2_000_000]) {
-      await ask(
+      await create(
         `${numPartitions} partitions`,
         [{ name: `p${numPartitions}`, numPartitions, replicationFactor: 1 }],
         true,
       );
     }
     for (const replicationFactor of [0, -1, -2, 2, 32_767]) {
-      await ask(
+      await create(
         `${replicationFactor} replicas`,
         [{ name: `r${replicationFactor}`, numPartitions: 1, replicationFactor }],
         true,
       );
     }
-    await ask('no numbers at all', [{ name: 'defaults', numPartitions: -1, replicationFactor: -1 }]);
-    await ask('a topic twice', [
+    await create('no numbers at all', [{ name: 'defaults', numPartitions: -1, replicationFactor: -1 }]);
+    await create('a topic twice', [
       { name: 'twice', ...plain },
       { name: 'twice', ...plain },
       { name: 'once', ...plain },
     ]);
-    await ask('no topics', []);
+    await create('no topics', []);
     const half = { numPartitions: 6000, replicationFactor: 1 };
     const odd = { name: 'half-2', ...half, configs: [{ name: 'nothing.like.this', value: '1' }] };
-    await ask('too many together', [{ name: 'half-1', ...half }, odd], true);
-    await assignments(ask);
-    await configs(ask, plain);
+    await create('too many together', [{ name: 'half-1', ...half }, odd], true);
+    await probeAssignments(create);
+    await probeConfigs(create, plain);
   },
 };
 
-type Ask = (what: string, topics: readonly NewTopic[], validateOnly?: boolean) => Promise<unknown>;
+type CreateTopics = (step: string, topics: readonly NewTopic[], validateOnly?: boolean) => Promise<unknown>;
 
-async function assignments(ask: Ask): Promise<void> {
-  const none = { numPartitions: -1, replicationFactor: -1 };
+async function probeAssignments(create: CreateTopics): Promise<void> {
+  const unsetCounts = { numPartitions: -1, replicationFactor: -1 };
   const cases: [string, NonNullable<NewTopic['assignments']>, object][] = [
-    ['assigned by hand', [{ partitionIndex: 0, brokerIds: [1] }], none],
+    ['assigned by hand', [{ partitionIndex: 0, brokerIds: [1] }], unsetCounts],
     [
       'assigned, and numbers as well',
       [{ partitionIndex: 0, brokerIds: [1] }],
@@ -159,25 +161,25 @@ async function assignments(ask: Ask): Promise<void> {
       [{ partitionIndex: 0, brokerIds: [1] }],
       { numPartitions: 1, replicationFactor: -1 },
     ],
-    ['assigned to nobody', [{ partitionIndex: 0, brokerIds: [] }], none],
-    ['assigned to a broker that is not there', [{ partitionIndex: 0, brokerIds: [9] }], none],
-    ['assigned twice to one', [{ partitionIndex: 0, brokerIds: [1, 1] }], none],
-    ['assigned from 1 on', [{ partitionIndex: 1, brokerIds: [1] }], none],
-    ['assigned with a gap', [0, 2].map((partitionIndex) => ({ partitionIndex, brokerIds: [1] })), none],
-    ['one partition assigned twice', [0, 0].map((partitionIndex) => ({ partitionIndex, brokerIds: [1] })), none],
-    ['a negative partition', [{ partitionIndex: -1, brokerIds: [1] }], none],
-    ['assigned to a negative broker', [{ partitionIndex: 0, brokerIds: [-1] }], none],
+    ['assigned to nobody', [{ partitionIndex: 0, brokerIds: [] }], unsetCounts],
+    ['assigned to a broker that is not there', [{ partitionIndex: 0, brokerIds: [9] }], unsetCounts],
+    ['assigned twice to one', [{ partitionIndex: 0, brokerIds: [1, 1] }], unsetCounts],
+    ['assigned from 1 on', [{ partitionIndex: 1, brokerIds: [1] }], unsetCounts],
+    ['assigned with a gap', [0, 2].map((partitionIndex) => ({ partitionIndex, brokerIds: [1] })), unsetCounts],
+    ['one partition assigned twice', [0, 0].map((partitionIndex) => ({ partitionIndex, brokerIds: [1] })), unsetCounts],
+    ['a negative partition', [{ partitionIndex: -1, brokerIds: [1] }], unsetCounts],
+    ['assigned to a negative broker', [{ partitionIndex: 0, brokerIds: [-1] }], unsetCounts],
     [
       'of different sizes',
       [
         { partitionIndex: 0, brokerIds: [1] },
         { partitionIndex: 1, brokerIds: [1, 9] },
       ],
-      none,
+      unsetCounts,
     ],
   ];
-  for (const [index, [what, rows, numbers]] of cases.entries()) {
-    await ask(what, [{ name: `assigned-${index}`, assignments: rows, ...numbers }], true);
+  for (const [index, [step, rows, numbers]] of cases.entries()) {
+    await create(step, [{ name: `assigned-${index}`, assignments: rows, ...numbers }], true);
   }
 }
 
@@ -231,18 +233,18 @@ const oddConfigs: readonly (readonly [string, string | null])[] = [
   ['max.compaction.lag.ms', '0'],
 ];
 
-async function configs(ask: Ask, plain: object): Promise<void> {
+async function probeConfigs(create: CreateTopics, plain: object): Promise<void> {
   for (const [index, [name, value]] of oddConfigs.entries()) {
     const topic = { name: `config-${index}`, ...plain, configs: [{ name, value }] };
-    await ask(`${name}=${value ?? 'null'}`, [topic], true);
+    await create(`${name}=${value ?? 'null'}`, [topic], true);
   }
   const both = [
     { name: 'min.compaction.lag.ms', value: '10' },
     { name: 'max.compaction.lag.ms', value: '5' },
   ];
-  await ask('two that contradict each other', [{ name: 'both', ...plain, configs: both }], true);
-  const twice = ['1', '2'].map((value) => ({ name: 'retention.ms', value }));
-  await ask('one setting twice', [{ name: 'double', ...plain, configs: twice }], true);
+  await create('two that contradict each other', [{ name: 'both', ...plain, configs: both }], true);
+  const duplicateConfigs = ['1', '2'].map((value) => ({ name: 'retention.ms', value }));
+  await create('one setting twice', [{ name: 'double', ...plain, configs: duplicateConfigs }], true);
 }
 
 const deletions: RequestScenario = {
@@ -256,21 +258,21 @@ const deletions: RequestScenario = {
     }
     await side.request('one twice', deleteTopicsApi, 5, { topicNames: ['nowhere', 'nowhere'], timeoutMs: 5000 });
     const topicId = await side.createTopic('gone-6');
-    const ask = (what: string, topics: readonly { name?: string | null; topicId?: string }[]) =>
-      side.request(what, deleteTopicsApi, 6, { topics, timeoutMs: 5000 });
-    await ask('by name and id', [{ name: 'gone-6', topicId }]);
-    await ask('by neither', [{ name: null }]);
-    await ask('by id, twice', [
+    const remove = (step: string, topics: readonly { name?: string | null; topicId?: string }[]) =>
+      side.request(step, deleteTopicsApi, 6, { topics, timeoutMs: 5000 });
+    await remove('by name and id', [{ name: 'gone-6', topicId }]);
+    await remove('by neither', [{ name: null }]);
+    await remove('by id, twice', [
       { name: null, topicId },
       { name: null, topicId },
     ]);
-    await ask('by id and by name', [{ name: null, topicId }, { name: 'gone-6' }]);
-    await ask('by an unknown id', [{ name: null, topicId: unknownId }]);
-    await ask('by a name that is not there', [{ name: 'nowhere' }]);
-    await ask('by an odd name', [{ name: '' }, { name: 'a/b' }]);
-    await ask('the metadata log', [{ name: '__cluster_metadata' }]);
-    await ask('by id', [{ name: null, topicId }]);
-    await ask('none', []);
+    await remove('by id and by name', [{ name: null, topicId }, { name: 'gone-6' }]);
+    await remove('by an unknown id', [{ name: null, topicId: unknownId }]);
+    await remove('by a name that is not there', [{ name: 'nowhere' }]);
+    await remove('by an odd name', [{ name: '' }, { name: 'a/b' }]);
+    await remove('the metadata log', [{ name: '__cluster_metadata' }]);
+    await remove('by id', [{ name: null, topicId }]);
+    await remove('none', []);
   },
 };
 
@@ -278,32 +280,36 @@ const growth: RequestScenario = {
   name: 'CreatePartitions',
   async run(side) {
     await side.createTopic('growing', 2);
-    const ask = (
-      what: string,
+    const createPartitions = (
+      step: string,
       name: string,
       count: number,
       brokerIds: readonly (readonly number[])[] | null = null,
     ) => {
       const assignments = brokerIds?.map((ids) => ({ brokerIds: ids })) ?? null;
-      return side.request(what, createPartitionsApi, 3, {
+      return side.request(step, createPartitionsApi, 3, {
         topics: [{ name, count, assignments }],
         timeoutMs: 5000,
         validateOnly: true,
       });
     };
-    for (const count of [0, -1, 1, 2, 3, 2_000_000]) await ask(`to ${count}`, 'growing', count);
-    await ask('no such topic', 'nowhere', 3);
-    await ask('an odd name', '', 3);
-    await ask('assigned', 'growing', 3, [[1]]);
-    await ask('assigned too many', 'growing', 3, [[1], [1]]);
-    await ask('assigned too few', 'growing', 4, [[1]]);
-    await ask('assigned none', 'growing', 4, []);
-    await ask('assigned to nobody', 'growing', 3, [[]]);
-    await ask('assigned to a broker that is not there', 'growing', 3, [[9]]);
-    await ask('assigned with two replicas', 'growing', 3, [[1, 9]]);
-    await ask('assigned twice to one', 'growing', 3, [[1, 1]]);
-    const twice = ['growing', 'growing'].map((name) => ({ name, count: 3, assignments: null }));
-    await side.request('a topic twice', createPartitionsApi, 3, { topics: twice, timeoutMs: 5000, validateOnly: true });
+    for (const count of [0, -1, 1, 2, 3, 2_000_000]) await createPartitions(`to ${count}`, 'growing', count);
+    await createPartitions('no such topic', 'nowhere', 3);
+    await createPartitions('an odd name', '', 3);
+    await createPartitions('assigned', 'growing', 3, [[1]]);
+    await createPartitions('assigned too many', 'growing', 3, [[1], [1]]);
+    await createPartitions('assigned too few', 'growing', 4, [[1]]);
+    await createPartitions('assigned none', 'growing', 4, []);
+    await createPartitions('assigned to nobody', 'growing', 3, [[]]);
+    await createPartitions('assigned to a broker that is not there', 'growing', 3, [[9]]);
+    await createPartitions('assigned with two replicas', 'growing', 3, [[1, 9]]);
+    await createPartitions('assigned twice to one', 'growing', 3, [[1, 1]]);
+    const duplicateTopics = ['growing', 'growing'].map((name) => ({ name, count: 3, assignments: null }));
+    await side.request('a topic twice', createPartitionsApi, 3, {
+      topics: duplicateTopics,
+      timeoutMs: 5000,
+      validateOnly: true,
+    });
     await side.requestEachVersion('one more', createPartitionsApi, (version) => ({
       topics: [{ name: 'growing', count: version + 3, assignments: null }],
       timeoutMs: 5000,

@@ -51,7 +51,7 @@ const records: RequestScenario = {
     const topicId = await side.createTopic(name, 1, { 'segment.ms': '1000000000000' });
     const first = await initProducer(side, 'seen-first');
     const second = await initProducer(side, 'seen-second');
-    const recordState = (what: string) => recordPartitionReads(side, what, topicId);
+    const recordState = (label: string) => recordPartitionReads(side, label, topicId);
     await write(side, first, 0);
     await recordState('one open');
     await end(side, first, true);
@@ -74,9 +74,9 @@ const records: RequestScenario = {
   },
 };
 
-async function recordPartitionReads(side: ScenarioClient, what: string, topicId: string): Promise<void> {
+async function recordPartitionReads(side: ScenarioClient, label: string, topicId: string): Promise<void> {
   for (const isolationLevel of [0, 1]) {
-    const who = `${what}, ${isolationLevel === 1 ? 'committed only' : 'all'}`;
+    const step = `${label}, ${isolationLevel === 1 ? 'committed only' : 'all'}`;
     for (const fetchOffset of [0, 3]) {
       const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 10_000 }];
       const body = (version: number) => ({
@@ -85,14 +85,14 @@ async function recordPartitionReads(side: ScenarioClient, what: string, topicId:
         topics: [version >= 13 ? { topicId, partitions } : { topic: name, partitions }],
       });
       for (const version of [4, 17])
-        await side.request(`${who}, from ${fetchOffset}`, fetchApi, version, body(version));
+        await side.request(`${step}, from ${fetchOffset}`, fetchApi, version, body(version));
     }
     for (const timestamp of [-1, -2, -3, 0]) {
       const topics = [{ name, partitions: [{ partitionIndex: 0, timestamp }] }];
-      await side.request(`${who}, at ${timestamp}`, listOffsetsApi, 7, { replicaId: -1, isolationLevel, topics });
+      await side.request(`${step}, at ${timestamp}`, listOffsetsApi, 7, { replicaId: -1, isolationLevel, topics });
     }
   }
-  await side.request(`${what}, producers`, describeProducersApi, 0, { topics: [{ name, partitionIndexes: [0] }] });
+  await side.request(`${label}, producers`, describeProducersApi, 0, { topics: [{ name, partitionIndexes: [0] }] });
 }
 
 const groupId = 'offsets-within';
@@ -106,16 +106,16 @@ const offsets: RequestScenario = {
     const rows = (partitionIndex: number, committedOffset: number) => [
       { name: 'offsets-seen', partitions: [{ partitionIndex, committedOffset }] },
     ];
-    const recordState = async (what: string): Promise<void> => {
+    const recordState = async (label: string): Promise<void> => {
       for (const requireStable of [false, true]) {
-        const who = `${what}${requireStable ? ', settled ones' : ''}`;
+        const step = `${label}${requireStable ? ', settled ones' : ''}`;
         const topics = [{ name: 'offsets-seen', topicId, partitionIndexes: [0, 1] }];
-        await side.request(who, offsetFetchApi, 7, {
+        await side.request(step, offsetFetchApi, 7, {
           groupId,
           topics: topics.map(({ topicId: _, ...row }) => row),
           requireStable,
         });
-        await side.request(who, offsetFetchApi, 9, { groups: [{ groupId, topics: null }], requireStable });
+        await side.request(step, offsetFetchApi, 9, { groups: [{ groupId, topics: null }], requireStable });
       }
     };
     const send = async (offset: number): Promise<void> => {

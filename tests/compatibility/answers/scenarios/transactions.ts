@@ -36,24 +36,24 @@ const inits: RequestScenario = {
   name: 'Transactions: InitProducerId',
   async run(side) {
     const { producerId, producerEpoch } = await initProducer(side, 'initiated');
-    const ask = (what: string, body: object) =>
-      side.requestEachVersion(what, initProducerIdApi, () => ({
+    const sendInit = (step: string, body: object) =>
+      side.requestEachVersion(step, initProducerIdApi, () => ({
         transactionalId: 'initiated',
         transactionTimeoutMs: 60_000,
         ...body,
       }));
-    await ask('no transactional id', { transactionalId: null });
-    await ask('an empty one', { transactionalId: '' });
+    await sendInit('no transactional id', { transactionalId: null });
+    await sendInit('an empty one', { transactionalId: '' });
     for (const transactionTimeoutMs of [0, -1, 900_001])
-      await ask(`${transactionTimeoutMs} ms`, { transactionTimeoutMs });
+      await sendInit(`${transactionTimeoutMs} ms`, { transactionTimeoutMs });
     await side.request('its own epoch, which is old', initProducerIdApi, 4, {
       transactionalId: 'initiated',
       transactionTimeoutMs: 60_000,
       producerId,
       producerEpoch,
     });
-    const from3 = async (what: string, body: object) =>
-      side.request(what, initProducerIdApi, 5, { transactionalId: 'initiated', transactionTimeoutMs: 60_000, ...body });
+    const from3 = async (step: string, body: object) =>
+      side.request(step, initProducerIdApi, 5, { transactionalId: 'initiated', transactionTimeoutMs: 60_000, ...body });
     await from3('an id and no epoch', { producerId: 5 });
     await from3('an epoch and no id', { producerEpoch: 5 });
     await from3('a foreign id', { producerId: 99_999, producerEpoch: 0 });
@@ -119,87 +119,87 @@ export function buildAddPartitionsRequest(
   };
 }
 
-type Request = (side: ScenarioClient, what: string, producer: TransactionalProducerIdentity) => Promise<unknown>;
+type Request = (side: ScenarioClient, step: string, producer: TransactionalProducerIdentity) => Promise<unknown>;
 
 const offsets = [{ name: 'transacted', partitions: [{ partitionIndex: 0, committedOffset: 1 }] }];
 
 const requests: Readonly<Record<string, Request>> = {
-  add: (side, what, producer) =>
-    side.request(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 1])),
-  'add-nowhere': (side, what, producer) =>
-    side.request(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'nowhere', [0])),
-  'add-wrong-partition': (side, what, producer) =>
-    side.request(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 9])),
-  'add-old-epoch': (side, what, producer) =>
+  add: (side, step, producer) =>
+    side.request(step, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 1])),
+  'add-nowhere': (side, step, producer) =>
+    side.request(step, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'nowhere', [0])),
+  'add-wrong-partition': (side, step, producer) =>
+    side.request(step, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 9])),
+  'add-old-epoch': (side, step, producer) =>
     side.request(
-      what,
+      step,
       addPartitionsToTxnApi,
       3,
       buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
     ),
-  'add-next-epoch': (side, what, producer) =>
+  'add-next-epoch': (side, step, producer) =>
     side.request(
-      what,
+      step,
       addPartitionsToTxnApi,
       3,
       buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch + 1 }, 'transacted', [0]),
     ),
-  'add-other-id': (side, what, producer) =>
+  'add-other-id': (side, step, producer) =>
     side.request(
-      what,
+      step,
       addPartitionsToTxnApi,
       3,
       buildAddPartitionsRequest({ ...producer, producerId: 99_999 }, 'transacted', [0]),
     ),
-  'add-old-version': (side, what, producer) =>
+  'add-old-version': (side, step, producer) =>
     side.request(
-      what,
+      step,
       addPartitionsToTxnApi,
       1,
       buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
     ),
-  verify: (side, what, producer) =>
+  verify: (side, step, producer) =>
     side.requestEachVersion(
-      what,
+      step,
       addPartitionsToTxnApi,
       () => ({
         transactions: [{ ...producer, verifyOnly: true, topics: [{ name: 'transacted', partitions: [0, 1] }] }],
       }),
       { from: 4 },
     ),
-  'add-offsets': (side, what, producer) => side.request(what, addOffsetsToTxnApi, 3, { ...producer, groupId: 'g' }),
-  'add-offsets-no-group': (side, what, producer) =>
-    side.request(what, addOffsetsToTxnApi, 3, { ...producer, groupId: '' }),
-  'commit-offsets': (side, what, producer) =>
-    side.request(what, txnOffsetCommitApi, 3, { ...producer, groupId: 'g', topics: offsets }),
-  'commit-offsets-by-nobody': (side, what, producer) =>
-    side.request(what, txnOffsetCommitApi, 3, {
+  'add-offsets': (side, step, producer) => side.request(step, addOffsetsToTxnApi, 3, { ...producer, groupId: 'g' }),
+  'add-offsets-no-group': (side, step, producer) =>
+    side.request(step, addOffsetsToTxnApi, 3, { ...producer, groupId: '' }),
+  'commit-offsets': (side, step, producer) =>
+    side.request(step, txnOffsetCommitApi, 3, { ...producer, groupId: 'g', topics: offsets }),
+  'commit-offsets-by-nobody': (side, step, producer) =>
+    side.request(step, txnOffsetCommitApi, 3, {
       ...producer,
       groupId: 'g',
       memberId: 'nobody',
       generationId: 3,
       topics: offsets,
     }),
-  commit: (side, what, producer) => side.request(what, endTxnApi, 3, { ...producer, committed: true }),
-  abort: (side, what, producer) => side.request(what, endTxnApi, 3, { ...producer, committed: false }),
-  'commit-version-5': (side, what, producer) => side.request(what, endTxnApi, 5, { ...producer, committed: true }),
-  'abort-version-5': (side, what, producer) => side.request(what, endTxnApi, 5, { ...producer, committed: false }),
-  'commit-old-epoch': (side, what, producer) =>
-    side.request(what, endTxnApi, 3, { ...producer, producerEpoch: producer.producerEpoch - 1, committed: true }),
-  'commit-other-id': (side, what, producer) =>
-    side.request(what, endTxnApi, 3, { ...producer, producerId: 99_999, committed: true }),
-  init: (side, what, producer) =>
-    side.request(what, initProducerIdApi, 4, {
+  commit: (side, step, producer) => side.request(step, endTxnApi, 3, { ...producer, committed: true }),
+  abort: (side, step, producer) => side.request(step, endTxnApi, 3, { ...producer, committed: false }),
+  'commit-version-5': (side, step, producer) => side.request(step, endTxnApi, 5, { ...producer, committed: true }),
+  'abort-version-5': (side, step, producer) => side.request(step, endTxnApi, 5, { ...producer, committed: false }),
+  'commit-old-epoch': (side, step, producer) =>
+    side.request(step, endTxnApi, 3, { ...producer, producerEpoch: producer.producerEpoch - 1, committed: true }),
+  'commit-other-id': (side, step, producer) =>
+    side.request(step, endTxnApi, 3, { ...producer, producerId: 99_999, committed: true }),
+  init: (side, step, producer) =>
+    side.request(step, initProducerIdApi, 4, {
       transactionalId: producer.transactionalId,
       transactionTimeoutMs: 60_000,
     }),
-  'init-own-epoch': (side, what, producer) =>
-    side.request(what, initProducerIdApi, 4, { ...producer, transactionTimeoutMs: 60_000 }),
-  produce: (side, what, producer) => side.request(what, produceApi, 9, written(producer)),
-  'produce-version-12': (side, what, producer) => side.request(what, produceApi, 12, written(producer)),
+  'init-own-epoch': (side, step, producer) =>
+    side.request(step, initProducerIdApi, 4, { ...producer, transactionTimeoutMs: 60_000 }),
+  produce: (side, step, producer) => side.request(step, produceApi, 9, produceRequest(producer)),
+  'produce-version-12': (side, step, producer) => side.request(step, produceApi, 12, produceRequest(producer)),
 };
 
-function written({ transactionalId, producerId, producerEpoch }: TransactionalProducerIdentity) {
+function produceRequest({ transactionalId, producerId, producerEpoch }: TransactionalProducerIdentity) {
   const records = buildSmallBatch({ producerId, producerEpoch, baseSequence: 0, isTransactional: true });
   return {
     transactionalId,
@@ -258,7 +258,7 @@ const unknown: RequestScenario = {
       ['by a part of the name', { transactionalIdPattern: 'listed-t' }],
       ['by a broken expression', { transactionalIdPattern: '[' }],
     ];
-    for (const [what, body] of filters) await side.request(what, listTransactionsApi, 2, body);
+    for (const [step, body] of filters) await side.request(step, listTransactionsApi, 2, body);
   },
 };
 

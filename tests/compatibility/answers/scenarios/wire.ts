@@ -30,21 +30,21 @@ const metadata = Buffer.concat(encodeRequest(metadataApi, 4, header, { topics: [
 const software = { clientSoftwareName: 'a', clientSoftwareVersion: '1' };
 const versions = Buffer.concat(encodeRequest(apiVersionsApi, 3, header, software).chunks);
 
-function resized(whole: Buffer, size: number): Buffer {
+function resized(original: Buffer, size: number): Buffer {
   const bytes = Buffer.alloc(4 + size);
-  whole.copy(bytes);
+  original.copy(bytes);
   bytes.writeInt32BE(size);
   return bytes;
 }
 
 const controllersOnly = [52, 53, 56, 58, 59, 62, 63, 67, 70, 73, 82];
-const gone = [4, 5, 6, 7, 71, 72];
+const unsupportedApiKeys = [4, 5, 6, 7, 71, 72];
 
 export const malformedFrameScenarios: readonly RequestScenario[] = [
   {
     name: 'The wire',
     async run(side) {
-      for (const apiKey of [...gone, ...controllersOnly, 93, 999, -1])
+      for (const apiKey of [...unsupportedApiKeys, ...controllersOnly, 93, 999, -1])
         await side.send(`API key ${apiKey}`, frame(apiKey, 0));
       for (const version of [5, 99, -1, 32_767])
         await side.send(`ApiVersions ${version}`, frame(18, version, Buffer.alloc(9)));

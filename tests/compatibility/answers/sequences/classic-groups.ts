@@ -138,9 +138,9 @@ class Group {
     const { side } = this.#walk;
     const { groups } = await this.#describe();
     const [group] = groups;
-    const named = (memberId: string) => this.#members.find((each) => each.memberId === memberId)?.name ?? memberId;
+    const memberName = (memberId: string) => this.#members.find((each) => each.memberId === memberId)?.name ?? memberId;
     const members = group?.members.map((each) => ({
-      name: named(each.memberId),
+      name: memberName(each.memberId),
       groupInstanceId: each.groupInstanceId,
       host: each.clientHost,
       metadata: each.memberMetadata.toString('latin1').replaceAll(/[^ -~]/g, ''),
@@ -164,20 +164,20 @@ class Group {
   }
 
   /** Sends a member's JoinGroup. If that starts a rebalance, the other members rejoin, and all of them sync. */
-  async #rebalance(member: Member, what: string): Promise<void> {
-    const step = this.#walk.stepName(`${member.name} ${what}`);
-    let answer: JoinGroupResponse | null = null;
-    const joining = this.#join(member).then((joined) => (answer = joined));
+  async #rebalance(member: Member, action: string): Promise<void> {
+    const step = this.#walk.stepName(`${member.name} ${action}`);
+    let response: JoinGroupResponse | null = null;
+    const joining = this.#join(member).then((joined) => (response = joined));
     // Wait until the JoinGroup response arrives or the group enters PreparingRebalance.
     await this.#walk.side.until('the group to notice', async () => {
-      if (answer !== null) return true;
+      if (response !== null) return true;
       return (await this.#describe()).groups[0]?.groupState === 'PreparingRebalance' ? true : null;
     });
     const others = this.#members.filter((each) => each !== member);
-    const heard = await this.#sendHeartbeats(others);
-    const rejoined = others.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');
+    const heartbeatErrors = await this.#sendHeartbeats(others);
+    const rejoined = others.filter((each) => heartbeatErrors.get(each.name) === 'REBALANCE_IN_PROGRESS');
     const joins = await Promise.all([joining, ...rejoined.map((each) => this.#join(each))]);
-    this.#recordJoins(step, [member, ...rejoined], joins, heard);
+    this.#recordJoins(step, [member, ...rejoined], joins, heartbeatErrors);
     await this.#sync([member, ...rejoined], joins, step);
   }
 
@@ -185,12 +185,12 @@ class Group {
    * Completes the rebalance after a member has gone. Every member whose heartbeat returns REBALANCE_IN_PROGRESS
    * rejoins.
    */
-  async #settle(what: string): Promise<void> {
-    const heard = await this.#sendHeartbeats(this.#members);
-    const rejoined = this.#members.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');
+  async #settle(action: string): Promise<void> {
+    const heartbeatErrors = await this.#sendHeartbeats(this.#members);
+    const rejoined = this.#members.filter((each) => heartbeatErrors.get(each.name) === 'REBALANCE_IN_PROGRESS');
     const joins = await Promise.all(rejoined.map((each) => this.#join(each)));
-    const step = this.#walk.stepName(`after ${what}`);
-    this.#recordJoins(step, rejoined, joins, heard);
+    const step = this.#walk.stepName(`after ${action}`);
+    this.#recordJoins(step, rejoined, joins, heartbeatErrors);
     await this.#sync(rejoined, joins, step);
   }
 
@@ -198,7 +198,7 @@ class Group {
     step: string,
     members: readonly Member[],
     joins: readonly JoinGroupResponse[],
-    heard: ReadonlyMap<string, string>,
+    heartbeatErrors: ReadonlyMap<string, string>,
   ): void {
     const rows = joins.map((each, index) => ({
       name: members[index]?.name,
@@ -208,18 +208,20 @@ class Group {
       skipAssignment: each.skipAssignment,
       type: each.protocolType,
     }));
-    const told = joins.filter(({ members: known }) => known.length > 0).map(({ members: known }) => known.length);
+    const memberCounts = joins
+      .filter(({ members: known }) => known.length > 0)
+      .map(({ members: known }) => known.length);
     this.#walk.side.record(step, {
       rows: rows.sort((a, b) => `${a.name}`.localeCompare(`${b.name}`)),
-      told,
-      heard: Object.fromEntries([...heard].sort()),
+      told: memberCounts,
+      heard: Object.fromEntries([...heartbeatErrors].sort()),
     });
   }
 
   async #join(member: Member): Promise<JoinGroupResponse> {
     const { side } = this.#walk;
     const { groupInstanceId, protocols, sessionTimeoutMs } = member;
-    const ask = () =>
+    const sendJoin = () =>
       side.requestUnrecorded(
         joinGroupApi,
         9,
@@ -234,17 +236,18 @@ class Group {
         },
         { on: member.name, timeoutMs: 30_000 },
       );
-    let answer = await ask();
-    if (answer.errorCode === ErrorCode.MEMBER_ID_REQUIRED) {
-      member.memberId = answer.memberId;
-      answer = await ask();
+    let response = await sendJoin();
+    if (response.errorCode === ErrorCode.MEMBER_ID_REQUIRED) {
+      member.memberId = response.memberId;
+      response = await sendJoin();
     }
-    if (answer.errorCode === 0) Object.assign(member, { memberId: answer.memberId, generationId: answer.generationId });
-    return answer;
+    if (response.errorCode === 0)
+      Object.assign(member, { memberId: response.memberId, generationId: response.generationId });
+    return response;
   }
 
   async #sync(members: readonly Member[], joins: readonly JoinGroupResponse[], step: string): Promise<void> {
-    const answers = await Promise.all(
+    const results = await Promise.all(
       members.map(async (member, index) => {
         const joined = joins[index];
         if (joined?.errorCode !== 0) return `${member.name}: not asked`;
@@ -255,7 +258,7 @@ class Group {
         const assignments = leads
           ? this.#members.map((each) => ({ memberId: each.memberId, assignment: Buffer.from(`for ${each.name}`) }))
           : [];
-        const answer = await this.#walk.side.requestUnrecorded(
+        const response = await this.#walk.side.requestUnrecorded(
           syncGroupApi,
           5,
           {
@@ -269,20 +272,20 @@ class Group {
           },
           { on: member.name, timeoutMs: 30_000 },
         );
-        return `${member.name}: ${errorName(answer.errorCode)} ${answer.assignment.toString()}`;
+        return `${member.name}: ${errorName(response.errorCode)} ${response.assignment.toString()}`;
       }),
     );
-    this.#walk.side.record(`${step}, assignments`, answers.sort().join('; '));
+    this.#walk.side.record(`${step}, assignments`, results.sort().join('; '));
   }
 
   async #sendHeartbeats(members: readonly Member[]): Promise<Map<string, string>> {
-    const heard = new Map<string, string>();
+    const errorsByMember = new Map<string, string>();
     for (const { name, memberId, generationId, groupInstanceId } of members) {
-      const beat = { groupId: this.#groupId, memberId, generationId, groupInstanceId };
-      const { errorCode } = await this.#walk.side.requestUnrecorded(heartbeatApi, 4, beat);
-      heard.set(name, errorName(errorCode));
+      const request = { groupId: this.#groupId, memberId, generationId, groupInstanceId };
+      const { errorCode } = await this.#walk.side.requestUnrecorded(heartbeatApi, 4, request);
+      errorsByMember.set(name, errorName(errorCode));
     }
-    return heard;
+    return errorsByMember;
   }
 
   #describe() {

@@ -61,15 +61,15 @@ class Group {
     return true;
   }
 
-  async #join(member: Member, what: string): Promise<void> {
-    const answer = await this.#sendHeartbeat(member, what, {
+  async #join(member: Member, action: string): Promise<void> {
+    const succeeded = await this.#sendHeartbeat(member, action, {
       memberEpoch: 0,
       rebalanceTimeoutMs: 60_000,
       topicPartitions: [],
       subscribedTopicNames: [this.#topic],
       serverAssignor: this.#walk.pick([null, null, 'range', 'uniform']),
     });
-    if (answer) this.#members.push(member);
+    if (succeeded) this.#members.push(member);
   }
 
   async heartbeat(): Promise<boolean> {
@@ -105,14 +105,14 @@ class Group {
     const member = this.#randomMember();
     if (member === undefined) return false;
     this.#members.splice(this.#members.indexOf(member), 1);
-    const isAway = member.instanceId !== null && this.#walk.chance(3, 4);
+    const isTemporaryLeave = member.instanceId !== null && this.#walk.chance(3, 4);
     await this.#sendHeartbeat(
       member,
-      isAway ? 'goes for a moment' : 'leaves',
-      { memberEpoch: isAway ? -2 : -1 },
+      isTemporaryLeave ? 'goes for a moment' : 'leaves',
+      { memberEpoch: isTemporaryLeave ? -2 : -1 },
       false,
     );
-    if (isAway) this.#away.push(member);
+    if (isTemporaryLeave) this.#away.push(member);
     return true;
   }
 
@@ -147,8 +147,8 @@ class Group {
     const member = this.#randomMember();
     if (member === undefined) return false;
     const subscribedTopicNames = this.#walk.pick([[], [this.#topic], [this.#topic, 'nowhere']]);
-    const what = `wants ${subscribedTopicNames.length} topics`;
-    await this.#sendHeartbeat(member, what, { subscribedTopicNames, topicPartitions: this.#ownedPartitions(member) });
+    const action = `wants ${subscribedTopicNames.length} topics`;
+    await this.#sendHeartbeat(member, action, { subscribedTopicNames, topicPartitions: this.#ownedPartitions(member) });
     return true;
   }
 
@@ -181,7 +181,7 @@ class Group {
     const { groups } = await side.requestUnrecorded(consumerGroupDescribeApi, 1, { groupIds: [this.#topic] });
     const count = (rows: readonly { readonly partitions: readonly number[] }[]) =>
       rows.reduce((sum, { partitions }) => sum + partitions.length, 0);
-    const told = groups.map(({ members, ...group }) => ({
+    const descriptions = groups.map(({ members, ...group }) => ({
       ...group,
       members: members.map(({ assignment, targetAssignment, ...member }) => ({
         ...member,
@@ -190,7 +190,7 @@ class Group {
         target: count(targetAssignment.topicPartitions),
       })),
     }));
-    side.record(this.#walk.stepName('what it is'), told);
+    side.record(this.#walk.stepName('what it is'), descriptions);
     await side.request(this.#walk.stepName('offsets'), offsetFetchApi, 9, {
       groups: [{ groupId: this.#topic, topics: null }],
     });
@@ -199,20 +199,20 @@ class Group {
   /** Sends a heartbeat, records the response, and resolves with true if the response has no error. */
   async #sendHeartbeat(
     member: Member,
-    what: string,
+    action: string,
     body: Encodable<ConsumerGroupHeartbeatRequest>,
     appliesResponse = true,
   ): Promise<boolean> {
-    const answer = await this.#walk.side.requestUnrecorded(consumerGroupHeartbeatApi, 1, {
+    const response = await this.#walk.side.requestUnrecorded(consumerGroupHeartbeatApi, 1, {
       groupId: this.#topic,
       memberId: member.memberId,
       memberEpoch: member.epoch,
       instanceId: member.instanceId,
       ...body,
     });
-    const { assignment, errorCode, ...others } = answer;
+    const { assignment, errorCode, ...others } = response;
     const given = assignment?.topicPartitions.flatMap(({ partitions }) => partitions);
-    const step = this.#walk.stepName(`${member.name} ${what}`);
+    const step = this.#walk.stepName(`${member.name} ${action}`);
     this.#walk.side.record(step, { ...others, errorCode: errorName(errorCode) });
     if (errorCode !== 0) {
       // Stop tracking a member whose heartbeat was rejected, since a real client would have to join again. Callers that
@@ -221,7 +221,7 @@ class Group {
       return false;
     }
     if (!appliesResponse) return true;
-    member.epoch = answer.memberEpoch;
+    member.epoch = response.memberEpoch;
     member.owned = given ?? member.owned;
     return true;
   }

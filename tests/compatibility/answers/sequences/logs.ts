@@ -61,12 +61,12 @@ class Log {
 
   constructor(
     walk: RandomRequestSequence,
-    place: PartitionRef,
+    partitionRef: PartitionRef,
     transactional: TransactionalProducerIdentity,
     idempotent: { producerId: number; producerEpoch: number },
   ) {
     this.#walk = walk;
-    this.#partitionRef = place;
+    this.#partitionRef = partitionRef;
     this.#transactional = transactional;
     this.#idempotent = idempotent;
   }
@@ -84,7 +84,7 @@ class Log {
       timestamp: this.#clockMs + index,
     }));
     const kind = transactionalId !== null ? 'in a transaction' : options.producerId === undefined ? '' : 'once';
-    const answer = await this.#walk.side.request(
+    const response = await this.#walk.side.request(
       this.#walk.stepName(`${count} written ${kind} (${compression})`),
       produceApi,
       11,
@@ -100,7 +100,7 @@ class Log {
         ],
       },
     );
-    const row = answer?.responses[0]?.partitionResponses[0];
+    const row = response?.responses[0]?.partitionResponses[0];
     if (row?.errorCode !== 0) return 0;
     this.#end = Math.max(this.#end, row.baseOffset + count);
     return count;
@@ -180,8 +180,8 @@ class Log {
     const { errorCode, highWatermark, lastStableOffset, logStartOffset, records } = responses[0]?.partitions[0] ?? {};
     // Compare only the first fetched batch, because the number of batches in a response depends on segment boundaries.
     const [first] = iterateBatches(records ?? Buffer.alloc(0));
-    const told = { errorCode, highWatermark, lastStableOffset, logStartOffset };
-    side.record(this.#walk.stepName(step), { ...told, first: first === undefined ? null : describeBatch(first) });
+    const summary = { errorCode, highWatermark, lastStableOffset, logStartOffset };
+    side.record(this.#walk.stepName(step), { ...summary, first: first === undefined ? null : describeBatch(first) });
   }
 
   async listOffsets(): Promise<void> {
@@ -195,8 +195,8 @@ class Log {
       this.#clockMs + random.below(5) * hourMs,
     ]);
     const partitions = [{ partitionIndex: 0, timestamp }];
-    const what = timestamp < 0 ? String(timestamp) : `the time ${timestamp - pastTimestampMs}`;
-    await side.request(this.#walk.stepName(`where ${what} is`), listOffsetsApi, 7, {
+    const label = timestamp < 0 ? String(timestamp) : `the time ${timestamp - pastTimestampMs}`;
+    await side.request(this.#walk.stepName(`where ${label} is`), listOffsetsApi, 7, {
       replicaId: -1,
       isolationLevel: random.below(2),
       topics: [{ name: this.#partitionRef.name, partitions }],
@@ -209,8 +209,8 @@ class Log {
 
   async recordState(): Promise<void> {
     await saveLogContentsForComparison(this.#walk.side, this.#walk.stepName('what it holds'), this.#partitionRef);
-    const asked = { topics: [{ name: this.#partitionRef.name, partitionIndexes: [0] }] };
-    await saveActiveProducersForComparison(this.#walk.side, this.#walk.stepName('who writes'), asked);
+    const request = { topics: [{ name: this.#partitionRef.name, partitionIndexes: [0] }] };
+    await saveActiveProducersForComparison(this.#walk.side, this.#walk.stepName('who writes'), request);
   }
 
   /** Compacts every segment except the active one, which holds only the last record. */
@@ -273,11 +273,11 @@ export const partitionRequestSequence = defineRandomRequestSequence('Logs', asyn
   const topicId = await side.createTopic(walk.mark, 1, { 'min.compaction.lag.ms': String(2n ** 63n - 1n) });
   const transactional = await initProducer(side, walk.mark);
   const idempotent = await side.until('an id', async () => {
-    const answer = await side.requestUnrecorded(initProducerIdApi, 4, {
+    const response = await side.requestUnrecorded(initProducerIdApi, 4, {
       transactionalId: null,
       transactionTimeoutMs: 1000,
     });
-    return answer.errorCode === ErrorCode.NONE ? answer : null;
+    return response.errorCode === ErrorCode.NONE ? response : null;
   });
   const { producerId, producerEpoch } = idempotent;
   const log = new Log(walk, { name: walk.mark, topicId }, transactional, { producerId, producerEpoch });

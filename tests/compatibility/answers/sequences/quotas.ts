@@ -51,9 +51,9 @@ export const quotaRequestSequence = defineRandomRequestSequence('Quotas', async 
     const ops = keys.map((key) =>
       walk.chance(1, 3) ? { key, value: 0, remove: true } : { key, value: walk.pick(rates), remove: false },
     );
-    const what = entity.map((each) => Object.values(each).join(' ')).join(', ');
-    const told = ops.map(({ value, remove }) => (remove ? 'none' : value)).join(' and ');
-    await side.request(walk.stepName(`${what}: ${told}`), alterClientQuotasApi, 1, {
+    const entityText = entity.map((each) => Object.values(each).join(' ')).join(', ');
+    const ratesText = ops.map(({ value, remove }) => (remove ? 'none' : value)).join(' and ');
+    await side.request(walk.stepName(`${entityText}: ${ratesText}`), alterClientQuotasApi, 1, {
       entries: [{ entity, ops }],
       validateOnly: false,
     });
@@ -63,21 +63,26 @@ export const quotaRequestSequence = defineRandomRequestSequence('Quotas', async 
   const write = async (): Promise<void> => {
     const topicData = [{ name: mark, partitionData: [{ index: 0, records: buildSmallBatch({}, 1, valueBytes) }] }];
     const step = walk.stepName('written');
-    const answer = await side.requestUnrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData }, { on: step });
-    side.record(step, answer.throttleTimeMs > 0);
+    const response = await side.requestUnrecorded(
+      produceApi,
+      11,
+      { acks: -1, timeoutMs: 5000, topicData },
+      { on: step },
+    );
+    side.record(step, response.throttleTimeMs > 0);
   };
   const read = async (): Promise<void> => {
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: valueBytes }];
     const step = walk.stepName('read');
-    const answer = await side.requestUnrecorded(
+    const response = await side.requestUnrecorded(
       fetchApi,
       17,
       { maxWaitMs: 0, topics: [{ topicId, partitions }] },
       { on: step },
     );
     side.record(step, {
-      isThrottled: answer.throttleTimeMs > 0,
-      bytes: answer.responses[0]?.partitions[0]?.records?.length,
+      isThrottled: response.throttleTimeMs > 0,
+      bytes: response.responses[0]?.partitions[0]?.records?.length,
     });
   };
   await write();
@@ -90,7 +95,10 @@ export const quotaRequestSequence = defineRandomRequestSequence('Quotas', async 
   // Remove the quotas so that they do not throttle later scenarios on this cluster.
   for (const entity of entities) {
     const ops = keys.map((key) => ({ key, value: 0, remove: true }));
-    const named = entity.map(([entityType, entityName]) => ({ entityType, entityName }));
-    await side.requestUnrecorded(alterClientQuotasApi, 1, { entries: [{ entity: named, ops }], validateOnly: false });
+    const components = entity.map(([entityType, entityName]) => ({ entityType, entityName }));
+    await side.requestUnrecorded(alterClientQuotasApi, 1, {
+      entries: [{ entity: components, ops }],
+      validateOnly: false,
+    });
   }
 });

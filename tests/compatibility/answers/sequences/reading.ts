@@ -11,8 +11,8 @@ import type { ScenarioClient } from '../side.ts';
 
 export type PartitionRef = { readonly name: string; readonly topicId: string; readonly partition?: number };
 
-const all = 0;
-const committedOnly = 1;
+const readUncommitted = 0;
+const readCommitted = 1;
 
 /**
  * Records the log's contents, its start and end offsets, and its read_committed view as the result of one scenario
@@ -21,10 +21,10 @@ const committedOnly = 1;
 export async function saveLogContentsForComparison(
   side: ScenarioClient,
   step: string,
-  place: PartitionRef,
+  partitionRef: PartitionRef,
 ): Promise<void> {
-  const everything = await read(side, place, all);
-  const { aborted, ...committed } = await read(side, place, committedOnly);
+  const everything = await read(side, partitionRef, readUncommitted);
+  const { aborted, ...committed } = await read(side, partitionRef, readCommitted);
   side.record(step, { everything: everything.lines, ...committed, aborted: [...aborted].sort((a, b) => a - b) });
 }
 
@@ -35,20 +35,20 @@ export async function saveLogContentsForComparison(
 export async function saveActiveProducersForComparison(
   side: ScenarioClient,
   step: string,
-  asked: { readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] },
+  request: { readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] },
 ): Promise<void> {
-  const { topics } = await side.requestUnrecorded(describeProducersApi, 0, asked);
-  const told = topics.flatMap(({ partitions }) =>
+  const { topics } = await side.requestUnrecorded(describeProducersApi, 0, request);
+  const lines = topics.flatMap(({ partitions }) =>
     partitions.map(({ partitionIndex, activeProducers }) => {
       const rows = activeProducers.map(({ producerId: _, lastTimestamp: __, ...row }) => JSON.stringify(row));
       return `${partitionIndex}: ${rows.sort().join(' ')}`;
     }),
   );
-  side.record(step, told.sort());
+  side.record(step, lines.sort());
 }
 
-export async function readLogAsLines(side: ScenarioClient, place: PartitionRef): Promise<readonly string[]> {
-  return (await read(side, place, all)).lines;
+export async function readLogAsLines(side: ScenarioClient, partitionRef: PartitionRef): Promise<readonly string[]> {
+  return (await read(side, partitionRef, readUncommitted)).lines;
 }
 
 async function read(side: ScenarioClient, { name, topicId, partition = 0 }: PartitionRef, isolationLevel: number) {

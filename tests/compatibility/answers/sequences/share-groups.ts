@@ -103,16 +103,16 @@ class Group {
           : [],
     };
     const { side } = this.#walk;
-    const answer =
+    const response =
       step === null
         ? await side.requestUnrecorded(shareFetchApi, 2, body)
         : await side.request(step, shareFetchApi, 2, body);
-    if (answer?.errorCode !== 0) {
+    if (response?.errorCode !== 0) {
       member.session = 0;
       return 0;
     }
     member.session += 1;
-    const acquired = answer.responses[0]?.partitions[0]?.acquiredRecords ?? [];
+    const acquired = response.responses[0]?.partitions[0]?.acquiredRecords ?? [];
     for (const { firstOffset, lastOffset } of acquired) {
       for (let offset = firstOffset; offset <= lastOffset; offset++) member.held.push(offset);
     }
@@ -145,17 +145,17 @@ class Group {
    * which the member may not have acquired.
    */
   #pickAcknowledgements(member: Member, known = [accept, accept, release, release, reject]): Rows {
-    const held = [...new Set(member.held)].sort((a, b) => a - b);
-    const first = held[this.#walk.random.below(Math.max(1, held.length))];
+    const acquiredOffsets = [...new Set(member.held)].sort((a, b) => a - b);
+    const first = acquiredOffsets[this.#walk.random.below(Math.max(1, acquiredOffsets.length))];
     if (first === undefined) return [];
     let last = first;
-    while (held.includes(last + 1) && this.#walk.chance(3, 4)) last += 1;
+    while (acquiredOffsets.includes(last + 1) && this.#walk.chance(3, 4)) last += 1;
     if (this.#walk.chance(1, 15)) last += 1;
     const isEach = this.#walk.chance(1, 2);
     const types = Array.from({ length: isEach ? last - first + 1 : 1 }, () => this.#walk.pick(known));
     const isRenewed = known.includes(release) && this.#walk.chance(1, 8);
     const acknowledgeTypes = isRenewed ? types.map(() => renew) : types;
-    if (!isRenewed) member.held = held.filter((offset) => offset < first || offset > last);
+    if (!isRenewed) member.held = acquiredOffsets.filter((offset) => offset < first || offset > last);
     return [{ firstOffset: first, lastOffset: last, acknowledgeTypes }];
   }
 
@@ -206,8 +206,9 @@ class Group {
 
   async deleteRecords(): Promise<void> {
     const { side, random } = this.#walk;
-    const held = this.#members.flatMap((each) => each.held);
-    const offset = held.length === 0 ? 1 : (held[random.below(held.length)] ?? 0) + random.below(2);
+    const acquiredOffsets = this.#members.flatMap((each) => each.held);
+    const offset =
+      acquiredOffsets.length === 0 ? 1 : (acquiredOffsets[random.below(acquiredOffsets.length)] ?? 0) + random.below(2);
     const partitions = [{ partitionIndex: 0, offset }];
     const body = { topics: [{ name: this.#walk.mark, partitions }], timeoutMs: 5000 };
     await side.request(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);

@@ -23,7 +23,7 @@ type Member = {
   warmup: Tasks;
 };
 
-const none: Tasks = [];
+const noTasks: Tasks = [];
 const count = (tasks: Tasks | null): number | null =>
   tasks === null ? null : tasks.reduce((sum, { partitions }) => sum + partitions.length, 0);
 
@@ -47,9 +47,9 @@ class Group {
       memberId,
       processId: memberId,
       epoch: 0,
-      active: none,
-      standby: none,
-      warmup: none,
+      active: noTasks,
+      standby: noTasks,
+      warmup: noTasks,
     };
     const { mark } = this.#walk;
     const topology = {
@@ -134,7 +134,7 @@ class Group {
     const { groups } = await this.#walk.side.requestUnrecorded(streamsGroupDescribeApi, 0, {
       groupIds: [this.#groupId],
     });
-    const told = groups.map(({ members, topology, ...group }) => ({
+    const descriptions = groups.map(({ members, topology, ...group }) => ({
       ...group,
       subtopologies: topology?.subtopologies?.map((each) => ({ ...each })),
       members: members.map(({ assignment, targetAssignment, taskOffsets: _, taskEndOffsets: __, ...member }) => ({
@@ -143,11 +143,15 @@ class Group {
         target: [targetAssignment.activeTasks, targetAssignment.standbyTasks, targetAssignment.warmupTasks].map(count),
       })),
     }));
-    this.#walk.side.record(this.#walk.stepName('what it is'), told);
+    this.#walk.side.record(this.#walk.stepName('what it is'), descriptions);
   }
 
-  async #sendHeartbeat(member: Member, what: string, body: Encodable<StreamsGroupHeartbeatRequest>): Promise<boolean> {
-    const answer = await this.#walk.side.requestUnrecorded(streamsGroupHeartbeatApi, 0, {
+  async #sendHeartbeat(
+    member: Member,
+    action: string,
+    body: Encodable<StreamsGroupHeartbeatRequest>,
+  ): Promise<boolean> {
+    const response = await this.#walk.side.requestUnrecorded(streamsGroupHeartbeatApi, 0, {
       groupId: this.#groupId,
       memberId: member.memberId,
       memberEpoch: member.epoch,
@@ -156,9 +160,9 @@ class Group {
       warmupTasks: member.warmup,
       ...body,
     });
-    const { activeTasks, standbyTasks, warmupTasks, errorCode, ...others } = answer;
+    const { activeTasks, standbyTasks, warmupTasks, errorCode, ...others } = response;
     const given = [activeTasks, standbyTasks, warmupTasks].map(count);
-    this.#walk.side.record(this.#walk.stepName(`${member.name} ${what}`), {
+    this.#walk.side.record(this.#walk.stepName(`${member.name} ${action}`), {
       ...others,
       errorCode: errorName(errorCode),
       given,
@@ -167,7 +171,7 @@ class Group {
       if (this.#members.includes(member)) this.#members.splice(this.#members.indexOf(member), 1);
       return false;
     }
-    member.epoch = answer.memberEpoch;
+    member.epoch = response.memberEpoch;
     member.active = activeTasks ?? member.active;
     member.standby = standbyTasks ?? member.standby;
     member.warmup = warmupTasks ?? member.warmup;

@@ -31,8 +31,8 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
     const recordTokens = async (): Promise<void> => {
       const owners = walk.pick([null, [{ principalType: 'User', principalName: guestCredentials.name }]]);
       const { errorCode, tokens: found } = await side.requestUnrecorded(describeDelegationTokenApi, 3, { owners }, as);
-      const own = found.filter((token) => known.some(({ tokenId }) => tokenId === token.tokenId));
-      const rows = own.map((token) => ({
+      const knownTokens = found.filter((token) => known.some(({ tokenId }) => tokenId === token.tokenId));
+      const rows = knownTokens.map((token) => ({
         name: known.find(({ tokenId }) => tokenId === token.tokenId)?.name,
         expires: fromNow(token.expiryTimestamp),
         ends: fromNow(token.maxTimestamp),
@@ -44,20 +44,23 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
     const make = async (): Promise<void> => {
       const maxLifetimeMs = walk.pick([-1, 0, 600_000, 864_000_000, briefMs]);
       const renewers = walk.pick([[], [{ principalType: 'User', principalName: 'ann' }]]);
-      const made = await side.requestUnrecorded(
+      const created = await side.requestUnrecorded(
         createDelegationTokenApi,
         3,
         { ownerPrincipalType: null, ownerPrincipalName: null, renewers, maxLifetimeMs },
         as,
       );
       const name = `token ${known.length + 1}`;
-      known.push({ name, tokenId: made.tokenId, hmac: made.hmac });
-      const times = { expires: fromNow(made.expiryTimestampMs), ends: fromNow(made.maxTimestampMs) };
-      side.record(walk.stepName(`${name} for ${maxLifetimeMs} ms`), { errorCode: errorName(made.errorCode), ...times });
+      known.push({ name, tokenId: created.tokenId, hmac: created.hmac });
+      const times = { expires: fromNow(created.expiryTimestampMs), ends: fromNow(created.maxTimestampMs) };
+      side.record(walk.stepName(`${name} for ${maxLifetimeMs} ms`), {
+        errorCode: errorName(created.errorCode),
+        ...times,
+      });
       // The broker learns of a new token with a short delay, so wait until it lists the token.
       await side.until('the token to be known', async () => {
-        const told = await side.requestUnrecorded(describeDelegationTokenApi, 3, { owners: null }, as);
-        return told.tokens.some(({ tokenId }) => tokenId === made.tokenId) ? true : null;
+        const response = await side.requestUnrecorded(describeDelegationTokenApi, 3, { owners: null }, as);
+        return response.tokens.some(({ tokenId }) => tokenId === created.tokenId) ? true : null;
       });
       if (maxLifetimeMs === briefMs) await pause(2 * briefMs);
     };
@@ -66,10 +69,15 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
       const token = any();
       if (token === undefined) return false;
       const renewPeriodMs = walk.pick([-1, 0, 300_000, 9_000_000_000]);
-      const answer = await side.requestUnrecorded(renewDelegationTokenApi, 2, { hmac: token.hmac, renewPeriodMs }, as);
-      const expires = answer.errorCode === 0 ? fromNow(answer.expiryTimestampMs) : answer.expiryTimestampMs;
+      const response = await side.requestUnrecorded(
+        renewDelegationTokenApi,
+        2,
+        { hmac: token.hmac, renewPeriodMs },
+        as,
+      );
+      const expires = response.errorCode === 0 ? fromNow(response.expiryTimestampMs) : response.expiryTimestampMs;
       side.record(walk.stepName(`${token.name} renewed for ${renewPeriodMs} ms`), {
-        errorCode: errorName(answer.errorCode),
+        errorCode: errorName(response.errorCode),
         expires,
       });
       return true;
@@ -79,15 +87,15 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
       const token = any();
       if (token === undefined) return false;
       const expiryTimePeriodMs = walk.pick([-1, 0, 120_000, 9_000_000_000]);
-      const answer = await side.requestUnrecorded(
+      const response = await side.requestUnrecorded(
         expireDelegationTokenApi,
         2,
         { hmac: token.hmac, expiryTimePeriodMs },
         as,
       );
-      const expires = answer.errorCode === 0 ? fromNow(answer.expiryTimestampMs) : answer.expiryTimestampMs;
+      const expires = response.errorCode === 0 ? fromNow(response.expiryTimestampMs) : response.expiryTimestampMs;
       side.record(walk.stepName(`${token.name} ends in ${expiryTimePeriodMs} ms`), {
-        errorCode: errorName(answer.errorCode),
+        errorCode: errorName(response.errorCode),
         expires,
       });
       await pause(100);

@@ -33,7 +33,7 @@ const partitions = [0, 1];
 const longTransactionTimeoutMs = 120_000;
 const shortTransactionTimeoutMs = 1500;
 
-const again: ReadonlySet<number> = new Set([
+const retriableErrors: ReadonlySet<number> = new Set([
   ErrorCode.CONCURRENT_TRANSACTIONS,
   ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
   ErrorCode.COORDINATOR_NOT_AVAILABLE,
@@ -65,8 +65,8 @@ class Producers {
     const name = `${transactionalId.slice(-1)}${this.#producers.length}${isNew ? ' (new)' : ' (old)'}`;
     await this.untilSettled();
     const body = { transactionalId, transactionTimeoutMs };
-    const answer = await this.#retryWhileBusy(() => side.requestUnrecorded(initProducerIdApi, isNew ? 5 : 4, body));
-    const { errorCode, producerId, producerEpoch } = answer;
+    const response = await this.#retryWhileBusy(() => side.requestUnrecorded(initProducerIdApi, isNew ? 5 : 4, body));
+    const { errorCode, producerId, producerEpoch } = response;
     side.record(this.#walk.stepName(`${name} begins`), { errorCode, producerEpoch });
     const producer = { name, transactionalId, producerId, producerEpoch, isNew, sequences: new Map() };
     this.#producers.push(producer);
@@ -89,9 +89,9 @@ class Producers {
     const { transactionalId, producerId, producerEpoch } = producer;
     const body = { transactionalId, transactionTimeoutMs: longTransactionTimeoutMs, producerId, producerEpoch };
     const step = this.#walk.stepName(`${producer.name} asks for its next epoch`);
-    const answer = await this.#retryWhileBusy(() => this.#walk.side.requestUnrecorded(initProducerIdApi, 5, body));
-    this.#walk.side.record(step, { errorCode: answer.errorCode, producerEpoch: answer.producerEpoch });
-    if (answer.errorCode === 0) this.#renew(producer, answer);
+    const response = await this.#retryWhileBusy(() => this.#walk.side.requestUnrecorded(initProducerIdApi, 5, body));
+    this.#walk.side.record(step, { errorCode: response.errorCode, producerEpoch: response.producerEpoch });
+    if (response.errorCode === 0) this.#renew(producer, response);
   }
 
   #renew(producer: Producer, { producerId, producerEpoch }: { producerId: number; producerEpoch: number }): void {
@@ -115,7 +115,7 @@ class Producers {
     const baseSequence = Math.max(0, (producer.sequences.get(partition) ?? 0) + skipped);
     const count = 1 + random.below(3);
     const records = buildSmallBatch({ producerId, producerEpoch, baseSequence, isTransactional: true }, count);
-    const answer = await side.request(
+    const response = await side.request(
       this.#walk.stepName(`${name} writes ${count} to ${partition}${skipped === 0 ? '' : `, ${skipped} on`}`),
       produceApi,
       isNew ? 12 : 11,
@@ -126,7 +126,7 @@ class Producers {
         topicData: [{ name: this.#topic, partitionData: [{ index: partition, records }] }],
       },
     );
-    const errorCode = answer?.responses[0]?.partitionResponses[0]?.errorCode;
+    const errorCode = response?.responses[0]?.partitionResponses[0]?.errorCode;
     if (errorCode === 0 && skipped === 0) producer.sequences.set(partition, baseSequence + count);
   }
 
@@ -147,9 +147,9 @@ class Producers {
     const times = this.#walk.chance(1, 5) ? 2 : 1;
     for (let time = 1; time <= times; time++) {
       const step = this.#walk.stepName(`${name} ${committed ? 'commits' : 'aborts'}${time === 1 ? '' : ' again'}`);
-      const answer = await this.#walk.side.request(step, endTxnApi, isNew ? 5 : 4, body);
+      const response = await this.#walk.side.request(step, endTxnApi, isNew ? 5 : 4, body);
       await this.untilSettled();
-      if (isNew && answer?.errorCode === 0) this.#renew(producer, answer);
+      if (isNew && response?.errorCode === 0) this.#renew(producer, response);
     }
   }
 
@@ -157,8 +157,8 @@ class Producers {
   async abortByAdmin(): Promise<boolean> {
     const { side } = this.#walk;
     const partition = this.#walk.pick(partitions);
-    const asked = { topics: [{ name: this.#topic, partitionIndexes: [partition] }] };
-    const { topics } = await side.requestUnrecorded(describeProducersApi, 0, asked);
+    const request = { topics: [{ name: this.#topic, partitionIndexes: [partition] }] };
+    const { topics } = await side.requestUnrecorded(describeProducersApi, 0, request);
     const open = topics[0]?.partitions[0]?.activeProducers.filter((each) => each.currentTxnStartOffset >= 0) ?? [];
     const [found] = open.sort((a, b) => a.currentTxnStartOffset - b.currentTxnStartOffset);
     if (found === undefined) return false;
@@ -204,11 +204,11 @@ class Producers {
     const { side } = this.#walk;
     await this.untilSettled();
     for (const partition of partitions) {
-      const place = { name: this.#topic, topicId: this.#topicId, partition };
-      await saveLogContentsForComparison(side, this.#walk.stepName(`what ${partition} holds`), place);
+      const partitionRef = { name: this.#topic, topicId: this.#topicId, partition };
+      await saveLogContentsForComparison(side, this.#walk.stepName(`what ${partition} holds`), partitionRef);
     }
-    const asked = { topics: [{ name: this.#topic, partitionIndexes: partitions }] };
-    await saveActiveProducersForComparison(side, this.#walk.stepName('who writes'), asked);
+    const request = { topics: [{ name: this.#topic, partitionIndexes: partitions }] };
+    await saveActiveProducersForComparison(side, this.#walk.stepName('who writes'), request);
     await side.request(this.#walk.stepName('transactions'), describeTransactionsApi, 0, {
       transactionalIds: this.#ids,
     });
@@ -225,10 +225,10 @@ class Producers {
   }
 
   /** Retries the request while the coordinator is not ready or responds with CONCURRENT_TRANSACTIONS. */
-  #retryWhileBusy<T extends { readonly errorCode: number }>(ask: () => Promise<T>): Promise<T> {
+  #retryWhileBusy<T extends { readonly errorCode: number }>(send: () => Promise<T>): Promise<T> {
     return this.#walk.side.until('the transaction before to end', async () => {
-      const answer = await ask();
-      return again.has(answer.errorCode) ? null : answer;
+      const response = await send();
+      return retriableErrors.has(response.errorCode) ? null : response;
     });
   }
 }
@@ -239,7 +239,7 @@ export const transactionRequestSequence = defineRandomRequestSequence('Transacti
   await walk.side.coordinator(walk.mark, 1);
   const producers = new Producers(walk, walk.mark, topicId);
   await producers.begin();
-  const by = (act: (producer: Producer) => Promise<void>) => async () => {
+  const withRandomProducer = (act: (producer: Producer) => Promise<void>) => async () => {
     const producer = producers.randomProducer();
     if (producer === undefined) return false;
     await act(producer);
@@ -247,11 +247,11 @@ export const transactionRequestSequence = defineRandomRequestSequence('Transacti
   };
   await walk.runActions(60, [
     [4, async () => void (await producers.begin())],
-    [2, by((producer) => producers.resume(producer))],
-    [12, by((producer) => producers.write(producer))],
-    [1, by((producer) => producers.write(producer, walk.pick([-1, 3])))],
-    [4, by((producer) => producers.sendOffsets(producer))],
-    [9, by((producer) => producers.end(producer))],
+    [2, withRandomProducer((producer) => producers.resume(producer))],
+    [12, withRandomProducer((producer) => producers.write(producer))],
+    [1, withRandomProducer((producer) => producers.write(producer, walk.pick([-1, 3])))],
+    [4, withRandomProducer((producer) => producers.sendOffsets(producer))],
+    [9, withRandomProducer((producer) => producers.end(producer))],
     [2, () => producers.abortByAdmin()],
     [1, () => producers.abandon()],
     [2, () => producers.recordState()],

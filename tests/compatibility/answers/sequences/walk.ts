@@ -27,9 +27,9 @@ export class RandomRequestSequence {
   }
 
   /** Returns a unique, numbered name for the next step. */
-  stepName(what: string): string {
+  stepName(description: string): string {
     this.#steps += 1;
-    return `${this.#steps}. ${what}`;
+    return `${this.#steps}. ${description}`;
   }
 
   pick<T>(values: readonly T[]): T {
@@ -37,8 +37,8 @@ export class RandomRequestSequence {
   }
 
   /** Returns true with the given odds. For example, `chance(1, 3)` is true one time in three. */
-  chance(times: number, of: number): boolean {
-    return this.random.below(of) < times;
+  chance(times: number, outOf: number): boolean {
+    return this.random.below(outOf) < times;
   }
 
   /** Performs `count` actions, each chosen at random from `moves` according to its weight. */
@@ -47,7 +47,7 @@ export class RandomRequestSequence {
     moves: readonly (readonly [often: number, move: RandomClientAction])[],
   ): Promise<void> {
     const bag = moves.flatMap(([often, move]) => Array.from({ length: often }, () => move));
-    for (let taken = 0; taken < count;) if ((await this.pick(bag)()) !== false) taken += 1;
+    for (let performed = 0; performed < count;) if ((await this.pick(bag)()) !== false) performed += 1;
   }
 }
 
@@ -60,11 +60,11 @@ export type SeededScenarioFactory = (seed: number) => RequestScenario;
 export function defineRandomRequestSequence(
   name: string,
   run: (walk: RandomRequestSequence) => Promise<void>,
-  place: ClusterSetup = 'one node in a hurry',
+  setup: ClusterSetup = 'one node in a hurry',
 ): SeededScenarioFactory {
   return (seed) => ({
     name: `${name}, seed ${seed}`,
-    place,
+    place: setup,
     run: (side) => run(new RandomRequestSequence(side, name.toLowerCase().replaceAll(/\W+/g, '-'), seed)),
   });
 }

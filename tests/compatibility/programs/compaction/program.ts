@@ -21,7 +21,7 @@ import { KafkaCliTools } from '../tools/kafka-tools.ts';
 const topic = 'updates';
 const keyCount = 10_000;
 const updateCount = 1_000_000;
-const patienceMs = 180_000;
+const waitTimeoutMs = 180_000;
 const broker = 1;
 
 export const compactionTestProgram: ThirdPartyProgram = {
@@ -32,18 +32,18 @@ export const compactionTestProgram: ThirdPartyProgram = {
     const classPath = await compileJavaClients(['Updates'], jars, setting);
     return {
       version: pinnedVersions.java,
-      cases: (around) => [crashOfTheCleaner(classPath, around, new KafkaCliTools(`${jars}/*`, around))],
+      cases: (context) => [cleanerCrashCase(classPath, context, new KafkaCliTools(`${jars}/*`, context))],
     };
   },
 };
 
-function crashOfTheCleaner(classPath: string, around: ProgramTestContext, tools: KafkaCliTools): ProgramTestCase {
+function cleanerCrashCase(classPath: string, context: ProgramTestContext, tools: KafkaCliTools): ProgramTestCase {
   return {
     name: 'a million updates of 10,000 keys, the broker killed while its cleaner works',
     run: async () => {
-      const { cluster } = around;
+      const { cluster } = context;
       const updates = async (verb: 'write' | 'read'): Promise<string> => {
-        const args = [verb, around.bootstrap, topic, String(keyCount), String(updateCount)];
+        const args = [verb, context.bootstrap, topic, String(keyCount), String(updateCount)];
         const { code, out } = await runJava(classPath, 'Updates', args, { timeoutMs: 300_000 });
         expectThat(code === 0, `${verb} to end with 0`, out);
         return out.trim();
@@ -62,7 +62,12 @@ function crashOfTheCleaner(classPath: string, around: ProgramTestContext, tools:
         'configs',
         `--alter --entity-type topics --entity-name ${topic} --add-config cleanup.policy=compact`,
       );
-      await pollUntil('the cleaner at work', patienceMs, () => Promise.resolve(isCleaning(directory) ? true : null), 1);
+      await pollUntil(
+        'the cleaner at work',
+        waitTimeoutMs,
+        () => Promise.resolve(isCleaning(directory) ? true : null),
+        1,
+      );
       await cluster.kill(broker);
       const left = readdirSync(directory).filter((file) => file.endsWith('.cleaned'));
       expectThat(left.length > 0, 'to be killed while it cleans', readdirSync(directory).join(' '));
@@ -70,13 +75,13 @@ function crashOfTheCleaner(classPath: string, around: ProgramTestContext, tools:
 
       await throttleCleaner(tools, '1.7976931348623157E308');
       await cluster.start(broker);
-      await pollUntil('the broker to be in sync again', patienceMs, async () =>
+      await pollUntil('the broker to be in sync again', waitTimeoutMs, async () =>
         (await tools.runOk('topics', `--describe --topic ${topic} --under-replicated-partitions`)) === '' ? true : null,
       );
       await tools.runWithExitCode('leader-election', `--election-type preferred --topic ${topic} --partition 0`);
       expectMatch(await updates('read'), right);
 
-      await pollUntil('every replica to be cleaned', patienceMs, async () =>
+      await pollUntil('every replica to be cleaned', waitTimeoutMs, async () =>
         (await sizes(tools)).every((bytes) => bytes < 4_000_000) ? true : null,
       );
       expectMatch(await updates('read'), right);
@@ -130,11 +135,13 @@ async function checkDumpedSegments(tools: KafkaCliTools, directory: string): Pro
   expectThat(dumped.code === 0, 'kafka-dump-log to end with 0', dumped.out.slice(-2000));
   const last = new Map<string, string>();
   for (const [, key = '', payload = ''] of dumped.out.matchAll(/ key: (\S+) payload: (\S+)/g)) last.set(key, payload);
-  const wrong = [...last].filter(([key, value]) => Number(value) !== updateCount - keyCount + Number(key.slice(1)));
+  const mismatches = [...last].filter(
+    ([key, value]) => Number(value) !== updateCount - keyCount + Number(key.slice(1)),
+  );
   expectThat(
-    last.size === keyCount && wrong.length === 0,
+    last.size === keyCount && mismatches.length === 0,
     'the last value of each key',
-    `${last.size} keys, wrong: ${wrong.join(' ')}`,
+    `${last.size} keys, wrong: ${mismatches.join(' ')}`,
   );
   const checked = await tools.runRaw('dump-log', ['--index-sanity-check', '--files', paths('.index')]);
   expectThat(checked.code === 0 && !/mismatch|Found/i.test(checked.out), 'sound indexes', checked.out.slice(-2000));

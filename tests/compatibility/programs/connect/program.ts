@@ -16,27 +16,27 @@ import {
 } from '../program.ts';
 
 const linesEach = 500;
-const patienceMs = 120_000;
+const waitTimeoutMs = 120_000;
 
 export const kafkaConnectProgram: ThirdPartyProgram = {
   name: 'connect',
   prepare: async (setting: InstallOptions) => {
     await requireJava();
     const jars = await ensureKafkaJars(setting);
-    return { version: pinnedVersions.java, cases: (around) => [fileToFile(`${jars}/*`, around)] };
+    return { version: pinnedVersions.java, cases: (context) => [fileToFile(`${jars}/*`, context)] };
   },
 };
 
-function fileToFile(classPath: string, around: ProgramTestContext): ProgramTestCase {
+function fileToFile(classPath: string, context: ProgramTestContext): ProgramTestCase {
   return {
     name: 'file source, file sink, stopped and started again',
     run: async () => {
-      const directory = join(around.directory, 'connect');
+      const directory = join(context.directory, 'connect');
       mkdirSync(directory);
       const [from, to] = [join(directory, 'from.txt'), join(directory, 'to.txt')];
       const restPort = (await findFreePorts(1))[0] ?? 0;
-      const files = propertyFiles(directory, { bootstrap: around.bootstrap, from, to, restPort });
-      await withClusterObserver(around, (observer) => observer.createTopic('lines', 1));
+      const files = writePropertyFiles(directory, { bootstrap: context.bootstrap, from, to, restPort });
+      await withClusterObserver(context, (observer) => observer.createTopic('lines', 1));
 
       writeFileSync(from, lines(0));
       const first = new JvmProcess(classPath, 'org.apache.kafka.connect.cli.ConnectStandalone', files);
@@ -47,14 +47,14 @@ function fileToFile(classPath: string, around: ProgramTestContext): ProgramTestC
       await untilFileHas(to, 2 * linesEach, second);
       await second.end('SIGTERM');
       expectEqual(readFileSync(to, 'utf8'), readFileSync(from, 'utf8'), 'the same lines in both files');
-      const end = await withClusterObserver(around, async (observer) => (await observer.endOffsets('lines')).get(0));
+      const end = await withClusterObserver(context, async (observer) => (await observer.endOffsets('lines')).get(0));
       expectThat(end === 2 * linesEach, `${2 * linesEach} records`, String(end));
       return `${end} lines through the topic, in order`;
     },
   };
 }
 
-function propertyFiles(
+function writePropertyFiles(
   directory: string,
   { bootstrap, from, to, restPort }: { bootstrap: string; from: string; to: string; restPort: number },
 ): string[] {
@@ -94,7 +94,7 @@ const lines = (first: number): string =>
   Array.from({ length: linesEach }, (_, index) => `line ${first + index}: what stands here goes through\n`).join('');
 
 async function untilFileHas(path: string, count: number, worker: JvmProcess): Promise<void> {
-  await pollUntil(`${count} lines: ${worker.out}`, patienceMs, () => {
+  await pollUntil(`${count} lines: ${worker.out}`, waitTimeoutMs, () => {
     if (worker.hasEnded) throw new Error(`Connect ended: ${worker.out.slice(-3000)}`);
     const found = existsSync(path) ? readFileSync(path, 'utf8').split('\n').length - 1 : 0;
     return Promise.resolve(found >= count ? true : null);

@@ -78,13 +78,13 @@ const mayFail = new Set([
   'clientInstanceId',
 ]);
 
-export function createAdminClientTestCase(classPath: string, around: ProgramTestContext): ProgramTestCase {
+export function createAdminClientTestCase(classPath: string, context: ProgramTestContext): ProgramTestCase {
   return {
     name: 'Admin, call by call',
     run: async () => {
-      const { code, out } = await runJava(classPath, 'AdminWalk', [around.bootstrap], { timeoutMs: 240_000 });
+      const { code, out } = await runJava(classPath, 'AdminWalk', [context.bootstrap], { timeoutMs: 240_000 });
       expectThat(code === 0, 'the walk to end with 0', out);
-      const answers = new Map(
+      const outputByCall = new Map(
         out
           .split(/^== /m)
           .slice(1)
@@ -93,16 +93,16 @@ export function createAdminClientTestCase(classPath: string, around: ProgramTest
             return [call, lines.join('\n').trim()];
           }),
       );
-      expectThat(answers.size >= 80, '80 calls', String(answers.size));
-      const wrong = [...answers].flatMap(([call, answer]) => {
+      expectThat(outputByCall.size >= 80, '80 calls', String(outputByCall.size));
+      const mismatches = [...outputByCall].flatMap(([call, output]) => {
         const pattern = expected[call];
-        const isRight = pattern === undefined ? mayFail.has(call) || !answer.startsWith('error') : pattern.test(answer);
-        return isRight ? [] : [`${call}: ${answer}`];
+        const isRight = pattern === undefined ? mayFail.has(call) || !output.startsWith('error') : pattern.test(output);
+        return isRight ? [] : [`${call}: ${output}`];
       });
-      expectThat(wrong.length === 0, 'every call to be answered right', wrong.join('\n'));
+      expectThat(mismatches.length === 0, 'every call to be answered right', mismatches.join('\n'));
       return normalizeOutput(
-        [...answers].map(([call, answer]) => answer.replaceAll(/^/gm, `${call}: `)).join('\n'),
-        around,
+        [...outputByCall].map(([call, output]) => output.replaceAll(/^/gm, `${call}: `)).join('\n'),
+        context,
       );
     },
   };

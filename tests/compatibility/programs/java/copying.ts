@@ -8,13 +8,13 @@ import { JvmProcess, runJava } from '../jvm.ts';
 import { expectThat, withClusterObserver, type ProgramTestContext, type ProgramTestCase } from '../program.ts';
 
 const recordsPerKill = 4000;
-const patienceMs = 180_000;
+const waitTimeoutMs = 180_000;
 const internalTopics = ['__consumer_offsets', '__transaction_state'];
 
-export function createExactlyOnceCopyCases(classPath: string, around: ProgramTestContext): readonly ProgramTestCase[] {
+export function createExactlyOnceCopyCases(classPath: string, context: ProgramTestContext): readonly ProgramTestCase[] {
   return (['classic', 'consumer'] as const).map((protocol) => ({
     name: `read, write and commit exactly once while all brokers are killed, protocol ${protocol}`,
-    run: () => withClusterObserver(around, (observer) => copyUnderKills(classPath, around, observer, protocol)),
+    run: () => withClusterObserver(context, (observer) => copyUnderKills(classPath, context, observer, protocol)),
   }));
 }
 
@@ -42,7 +42,7 @@ async function copyUnderKills(
     const before = await endOf(observer, to);
     const feeding = feed(classPath, [bootstrap, from, 'none', String(fed), String(recordsPerKill)]);
     fed += recordsPerKill;
-    await pollUntil('copies to be written', patienceMs, async () =>
+    await pollUntil('copies to be written', waitTimeoutMs, async () =>
       (await endOf(observer, to)) > before ? true : null,
     );
     await cluster.kill(id);
@@ -52,9 +52,9 @@ async function copyUnderKills(
     }
     await feeding;
     await cluster.start(id);
-    for (const topic of [from, to, ...internalTopics]) await observer.untilInSync(topic, patienceMs);
+    for (const topic of [from, to, ...internalTopics]) await observer.untilInSync(topic, waitTimeoutMs);
   }
-  const copied = await pollUntil('all to be copied', patienceMs, async () => {
+  const copied = await pollUntil('all to be copied', waitTimeoutMs, async () => {
     for (const each of copiers) if (each.hasEnded) throw new Error(`ended by itself: ${each.out}`);
     if ((await endOf(observer, to)) < fed) return null;
     const { out } = await runJava(classPath, 'Copier', ['read', bootstrap, to]);
@@ -79,6 +79,8 @@ async function feed(classPath: string, args: readonly string[]): Promise<void> {
 
 async function endOf(observer: ClusterObserver, topic: string): Promise<number> {
   // Retry, because leadership may be changing.
-  const ends = await pollUntil(`the ends of ${topic}`, patienceMs, () => observer.endOffsets(topic).catch(() => null));
+  const ends = await pollUntil(`the ends of ${topic}`, waitTimeoutMs, () =>
+    observer.endOffsets(topic).catch(() => null),
+  );
   return [...ends.values()].reduce((sum, end) => sum + end, 0);
 }

@@ -9,19 +9,19 @@ import { expectThat, withClusterObserver, type ProgramTestContext, type ProgramT
 const topic = 'moving';
 const group = 'movers';
 const partitionCount = 4;
-const patienceMs = 60_000;
-const everyMs = 10;
+const waitTimeoutMs = 60_000;
+const intervalMs = 10;
 
-export function createGroupProtocolMigrationCase(classPath: string, around: ProgramTestContext): ProgramTestCase {
+export function createGroupProtocolMigrationCase(classPath: string, context: ProgramTestContext): ProgramTestCase {
   return {
     name: 'a group moves between protocols and back while it reads',
     run: async () => {
-      await withClusterObserver(around, (observer) => observer.createTopic(topic, partitionCount));
-      const kafka = new Kafka({ brokers: around.bootstrap.split(','), logLevel: logLevel.NOTHING });
+      await withClusterObserver(context, (observer) => observer.createTopic(topic, partitionCount));
+      const kafka = new Kafka({ brokers: context.bootstrap.split(','), logLevel: logLevel.NOTHING });
       const admin = kafka.admin();
-      const stream = new Stream(kafka);
+      const stream = new BackgroundProducer(kafka);
       await Promise.all([admin.connect(), stream.begin()]);
-      const movers = new Movers(classPath, around.bootstrap, admin);
+      const movers = new MigratingGroup(classPath, context.bootstrap, admin);
       try {
         await movers.join('first', 'classic');
         await movers.join('second', 'consumer');
@@ -42,7 +42,7 @@ export function createGroupProtocolMigrationCase(classPath: string, around: Prog
 }
 
 /** Writes records continuously until stopped. */
-class Stream {
+class BackgroundProducer {
   readonly #producer;
   #written = 0;
   #isEnding = false;
@@ -63,7 +63,7 @@ class Stream {
       const partition = this.#written % partitionCount;
       await this.#producer.send({ topic, acks: -1, messages: [{ key: name, value: name, partition }] });
       this.#written++;
-      await new Promise((resolve) => setTimeout(resolve, everyMs));
+      await new Promise((resolve) => setTimeout(resolve, intervalMs));
     }
     await this.#producer.disconnect();
   }
@@ -76,7 +76,7 @@ class Stream {
   }
 }
 
-class Movers {
+class MigratingGroup {
   /** One line for each join or leave, with the group's resulting type: classic or consumer. */
   readonly steps: string[] = [];
   readonly #classPath: string;
@@ -113,16 +113,19 @@ class Movers {
   /** Waits until every partition is assigned exactly once and every member has partitions and keeps reading. */
   async #untilStable(change: string): Promise<void> {
     const members = [...this.#members.values()];
-    await pollUntil(`${change}: each partition to be held once`, patienceMs, () => {
+    await pollUntil(`${change}: each partition to be held once`, waitTimeoutMs, () => {
       for (const member of members) member.check();
-      const held = members.flatMap(({ assigned }) => [...(assigned ?? [])]);
+      const assignedPartitions = members.flatMap(({ assigned }) => [...(assigned ?? [])]);
       const isShared = members.every(({ assigned }) => (assigned?.size ?? 0) > 0);
       return Promise.resolve(
-        (isShared && held.length === partitionCount && new Set(held).size === held.length) || null,
+        (isShared &&
+          assignedPartitions.length === partitionCount &&
+          new Set(assignedPartitions).size === assignedPartitions.length) ||
+          null,
       );
     });
     const before = members.map(({ records }) => records.length);
-    await pollUntil(`${change}: all members to read on`, patienceMs, () =>
+    await pollUntil(`${change}: all members to read on`, waitTimeoutMs, () =>
       Promise.resolve(members.every(({ records }, index) => records.length > (before[index] ?? 0) + 10) || null),
     );
     const { groups } = await this.#admin.describeGroups([group]);
@@ -134,7 +137,7 @@ class Movers {
   async untilRead(count: number): Promise<void> {
     const keys = (): string[] =>
       [...this.#formerMembers, ...this.#members.values()].flatMap(({ records }) => records.map(({ key }) => key));
-    await pollUntil(`${count} records to be read`, patienceMs, () =>
+    await pollUntil(`${count} records to be read`, waitTimeoutMs, () =>
       Promise.resolve(new Set(keys()).size >= count || null),
     );
     expectThat(keys().length === count, `${count} records, none twice`, `${keys().length}`);

@@ -22,12 +22,12 @@ export const javaClientTestProgram: ThirdPartyProgram = {
     );
     return {
       version: pinnedVersions.java,
-      cases: (around) => [
-        createAdminClientTestCase(classPath, around),
-        createShareConsumerCase(classPath, around),
-        ...createKafkaStreamsCases(classPath, around),
-        createGroupProtocolMigrationCase(classPath, around),
-        ...createExactlyOnceCopyCases(classPath, around),
+      cases: (context) => [
+        createAdminClientTestCase(classPath, context),
+        createShareConsumerCase(classPath, context),
+        ...createKafkaStreamsCases(classPath, context),
+        createGroupProtocolMigrationCase(classPath, context),
+        ...createExactlyOnceCopyCases(classPath, context),
       ],
     };
   },

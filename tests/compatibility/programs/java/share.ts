@@ -10,12 +10,12 @@ import {
   type ProgramTestCase,
 } from '../program.ts';
 
-export function createShareConsumerCase(classPath: string, around: ProgramTestContext): ProgramTestCase {
+export function createShareConsumerCase(classPath: string, context: ProgramTestContext): ProgramTestCase {
   return {
     name: 'ShareConsumer: accept, release, reject; two members',
     run: async () => {
-      await withClusterObserver(around, (observer) => observer.createTopic('shared', 1));
-      const args = [around.bootstrap, 'shared', 'share-walk'];
+      await withClusterObserver(context, (observer) => observer.createTopic('shared', 1));
+      const args = [context.bootstrap, 'shared', 'share-walk'];
       const { code, out } = await runJava(classPath, 'ShareWalk', args, { timeoutMs: 180_000 });
       expectThat(code === 0, 'the walk to end with 0', out);
       const lines = out.trim().split('\n');

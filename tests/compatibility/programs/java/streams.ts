@@ -15,64 +15,64 @@ import {
 const linesBefore = 4000;
 const linesAfter = 2000;
 const wordCount = (linesBefore + linesAfter) * 5;
-const patienceMs = 180_000;
+const waitTimeoutMs = 180_000;
 
-export function createKafkaStreamsCases(classPath: string, around: ProgramTestContext): readonly ProgramTestCase[] {
+export function createKafkaStreamsCases(classPath: string, context: ProgramTestContext): readonly ProgramTestCase[] {
   return (['classic', 'streams'] as const).map((protocol) => ({
     name: `Streams: exactly_once_v2, killed half-way, protocol ${protocol}`,
-    run: () => countKilled(classPath, around, protocol),
+    run: () => countWordsAcrossKill(classPath, context, protocol),
   }));
 }
 
-async function countKilled(
+async function countWordsAcrossKill(
   classPath: string,
-  around: ProgramTestContext,
+  context: ProgramTestContext,
   protocol: 'classic' | 'streams',
 ): Promise<string> {
   const [input, output, application] = [`lines-${protocol}`, `counts-${protocol}`, `word-count-${protocol}`];
-  await withClusterObserver(around, async (observer) => {
+  await withClusterObserver(context, async (observer) => {
     await observer.createTopic(input, 4);
     await observer.createTopic(output, 4);
   });
   const feed = (first: number, count: number): Promise<unknown> =>
-    wordCounter(classPath, ['feed', around.bootstrap, input, String(first), String(count)]);
-  const directory = join(around.directory, application);
-  const args = ['count', around.bootstrap, application, input, output, directory, protocol];
+    runWordCount(classPath, ['feed', context.bootstrap, input, String(first), String(count)]);
+  const directory = join(context.directory, application);
+  const args = ['count', context.bootstrap, application, input, output, directory, protocol];
   const written = (): Promise<number> =>
-    withClusterObserver(around, async (observer) => {
+    withClusterObserver(context, async (observer) => {
       const ends = await observer.endOffsets(output);
       return [...ends.values()].reduce((sum, end) => sum + end, 0);
     });
   await feed(0, linesBefore);
   const killed = new JvmProcess(classPath, 'WordCount', args);
-  await pollUntil('a tenth of the words to be counted', patienceMs, async () => {
+  await pollUntil('a tenth of the words to be counted', waitTimeoutMs, async () => {
     if (killed.hasEnded) throw new Error(`ended by itself: ${killed.out}`);
     return (await written()) > wordCount / 10 ? true : null;
   });
   await killed.end('SIGKILL');
-  const before = await counts(classPath, around, output);
+  const before = await readCounts(classPath, context, output);
   expectThat(before.length < linesBefore * 5, 'to be killed half-way', `${before.length} words were counted already`);
-  const again = new JvmProcess(classPath, 'WordCount', args);
+  const restarted = new JvmProcess(classPath, 'WordCount', args);
   await feed(linesBefore, linesAfter);
-  await pollUntil('all words to be counted', patienceMs, async () => {
-    if (again.hasEnded) throw new Error(`ended by itself: ${again.out}`);
-    return (await written()) >= wordCount && (await counts(classPath, around, output)).length >= wordCount
+  await pollUntil('all words to be counted', waitTimeoutMs, async () => {
+    if (restarted.hasEnded) throw new Error(`ended by itself: ${restarted.out}`);
+    return (await written()) >= wordCount && (await readCounts(classPath, context, output)).length >= wordCount
       ? true
       : null;
   });
-  again.closeInput();
-  const { code, out } = await again.waitForExit();
+  restarted.closeInput();
+  const { code, out } = await restarted.waitForExit();
   expectThat(code === 0 && out.includes('closed'), 'to close', out);
-  checkCounts(await counts(classPath, around, output));
+  checkCounts(await readCounts(classPath, context, output));
   return `${wordCount} words counted once each`;
 }
 
-async function counts(classPath: string, { bootstrap }: ProgramTestContext, output: string): Promise<string[]> {
-  const out = await wordCounter(classPath, ['read', bootstrap, output]);
+async function readCounts(classPath: string, { bootstrap }: ProgramTestContext, output: string): Promise<string[]> {
+  const out = await runWordCount(classPath, ['read', bootstrap, output]);
   return out.split('\n').filter(Boolean);
 }
 
-async function wordCounter(classPath: string, args: readonly string[]): Promise<string> {
+async function runWordCount(classPath: string, args: readonly string[]): Promise<string> {
   const { code, out } = await runJava(classPath, 'WordCount', args);
   expectThat(code === 0, `${args[0]} to end with 0`, out);
   return out;

@@ -51,7 +51,7 @@ function casesOf(all: readonly Serializer[], given: string | null): readonly Pro
       const cluster = await registry;
       const url = given ?? String(cluster?.ready.schemaRegistryUrl);
       try {
-        const able = all.filter(({ formats: own }) => own.includes(format));
+        const able = all.filter(({ formats: supported }) => supported.includes(format));
         for (const writer of able) {
           const written = await runSerializer(writer, url, 'write', format);
           for (const reader of able) {
@@ -68,8 +68,8 @@ function casesOf(all: readonly Serializer[], given: string | null): readonly Pro
 }
 
 async function runSerializer({ command, args }: Serializer, url: string, ...request: string[]): Promise<string> {
-  const answer = await runCommand(command, [...args, url, ...request]);
-  return answer.trim();
+  const output = await runCommand(command, [...args, url, ...request]);
+  return output.trim();
 }
 
 const source = (file: string): string =>

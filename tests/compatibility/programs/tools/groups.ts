@@ -47,25 +47,25 @@ export function createGroupCliTestCases(tools: KafkaCliTools): readonly ProgramT
         return [sortedRows(described), maskCoordinatorInOutput(state), members, list, all].join('\n');
       },
     },
-    { name: 'consumer groups: reset in every way', run: () => resets(tools) },
+    { name: 'consumer groups: reset in every way', run: () => checkResets(tools) },
     { name: 'consumer groups: reset from a file', run: () => resetFromFile(tools) },
     ...(['classic', 'consumer'] as const).map((protocol) => ({
       name: `consumer groups: active members, protocol ${protocol}`,
-      run: () => activeMembers(tools, protocol),
+      run: () => checkActiveMembers(tools, protocol),
     })),
     {
       name: 'consumer groups: delete offsets, delete groups',
       run: async () => {
         const deleted = await ok('consumer-groups', '--delete-offsets --group readers --topic timed:0');
         const left = await ok('consumer-groups', '--describe --group readers');
-        const gone = await ok('consumer-groups', '--delete --group readers');
-        const again = await any('consumer-groups', '--delete --group readers');
+        const groupDeleted = await ok('consumer-groups', '--delete --group readers');
+        const secondDelete = await any('consumer-groups', '--delete --group readers');
         const missing = await any('consumer-groups', '--describe --group readers');
-        expectMatch(gone, /Deletion of requested consumer groups \('readers'\) was successful/);
-        return [deleted, sortedRows(left), gone, again, missing].join('\n');
+        expectMatch(groupDeleted, /Deletion of requested consumer groups \('readers'\) was successful/);
+        return [deleted, sortedRows(left), groupDeleted, secondDelete, missing].join('\n');
       },
     },
-    { name: 'share groups: consume, describe, reset, delete', run: () => shareGroups(tools) },
+    { name: 'share groups: consume, describe, reset, delete', run: () => checkShareGroups(tools) },
     {
       name: 'verifiable share consumer',
       run: async () => {
@@ -86,10 +86,10 @@ export function createGroupCliTestCases(tools: KafkaCliTools): readonly ProgramT
   ];
 }
 
-async function resets(tools: KafkaCliTools): Promise<string> {
+async function checkResets(tools: KafkaCliTools): Promise<string> {
   const at = (n: number): string => new Date(firstMs + n).toISOString().replace('Z', '');
-  const answers: string[] = [];
-  for (const how of [
+  const outputs: string[] = [];
+  for (const resetOption of [
     '--to-earliest',
     '--to-latest',
     '--to-offset 7',
@@ -103,23 +103,33 @@ async function resets(tools: KafkaCliTools): Promise<string> {
     '--to-offset 100000',
   ]) {
     const dry = sortedRows(
-      await tools.runWithExitCode('consumer-groups', `--reset-offsets --group readers --topic timed ${how} --dry-run`),
+      await tools.runWithExitCode(
+        'consumer-groups',
+        `--reset-offsets --group readers --topic timed ${resetOption} --dry-run`,
+      ),
     );
     const done = sortedRows(
-      await tools.runWithExitCode('consumer-groups', `--reset-offsets --group readers --topic timed ${how} --execute`),
+      await tools.runWithExitCode(
+        'consumer-groups',
+        `--reset-offsets --group readers --topic timed ${resetOption} --execute`,
+      ),
     );
-    expectThat(dry === done, `${how} to do what it said it would, ${dry}`, done);
+    expectThat(dry === done, `${resetOption} to do what it said it would, ${dry}`, done);
     const now = sortedRows(
       keepMatchingLines(await tools.runOk('consumer-groups', '--describe --group readers --offsets'), /^readers /),
     );
-    const said = [...done.matchAll(/^readers timed (\d) (\d+)$/gm)].map(
+    const reportedOffsets = [...done.matchAll(/^readers timed (\d) (\d+)$/gm)].map(
       ([, partition, offset]) => `${partition}:${offset}`,
     );
-    const is = [...now.matchAll(/^readers timed (\d) (\d+) /gm)].map(
+    const actualOffsets = [...now.matchAll(/^readers timed (\d) (\d+) /gm)].map(
       ([, partition, offset]) => `${partition}:${offset}`,
     );
-    expectThat(said.join(' ') === is.join(' '), `${how} to set ${said.join(' ')}`, now);
-    answers.push(`${how}\n${done}`);
+    expectThat(
+      reportedOffsets.join(' ') === actualOffsets.join(' '),
+      `${resetOption} to set ${reportedOffsets.join(' ')}`,
+      now,
+    );
+    outputs.push(`${resetOption}\n${done}`);
   }
   const one = await tools.runWithExitCode(
     'consumer-groups',
@@ -133,11 +143,11 @@ async function resets(tools: KafkaCliTools): Promise<string> {
     'consumer-groups',
     '--reset-offsets --group made-by-reset --all-topics --to-latest --execute',
   );
-  const made = await tools.runWithExitCode(
+  const createdByReset = await tools.runWithExitCode(
     'consumer-groups',
     '--reset-offsets --group made-by-reset --topic timed --to-latest --execute',
   );
-  return [...answers, one, unknown, fresh, sortedRows(made)].join('\n');
+  return [...outputs, one, unknown, fresh, sortedRows(createdByReset)].join('\n');
 }
 
 async function resetFromFile(tools: KafkaCliTools): Promise<string> {
@@ -156,7 +166,7 @@ async function resetFromFile(tools: KafkaCliTools): Promise<string> {
   return `${lines}\n${done}`;
 }
 
-async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consumer'): Promise<string> {
+async function checkActiveMembers(tools: KafkaCliTools, protocol: 'classic' | 'consumer'): Promise<string> {
   const group = `active-${protocol}`;
   const command = protocol === 'consumer' ? '--command-property group.protocol=consumer' : '';
   const consumer = tools.start('console-consumer', `--topic timed --group ${group} --from-beginning ${command}`);
@@ -168,8 +178,8 @@ async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consum
         ? true
         : null,
     );
-    const describe = (what: string): Promise<string> =>
-      tools.runOk('consumer-groups', `--describe --group ${group} ${what}`);
+    const describe = (flags: string): Promise<string> =>
+      tools.runOk('consumer-groups', `--describe --group ${group} ${flags}`);
     const anonymous = (text: string): string =>
       text
         .replaceAll(/console-consumer-UUID|(?<= )[\w-]{22}(?= )/g, 'MEMBER')
@@ -200,7 +210,7 @@ async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consum
   }
 }
 
-async function shareGroups(tools: KafkaCliTools): Promise<string> {
+async function checkShareGroups(tools: KafkaCliTools): Promise<string> {
   const config = '--alter --entity-type groups --entity-name sharers --add-config share.auto.offset.reset=earliest';
   await tools.runOk('configs', config);
   const read = await tools.runOk(
@@ -222,11 +232,19 @@ async function shareGroups(tools: KafkaCliTools): Promise<string> {
   );
   const late = await tools.runOk('share-groups', '--reset-offsets --group sharers --topic timed --to-latest --dry-run');
   const deleted = await tools.runWithExitCode('share-groups', '--delete-offsets --group sharers --topic timed');
-  const gone = await tools.runOk('share-groups', '--delete --group sharers');
+  const groupDeleted = await tools.runOk('share-groups', '--delete --group sharers');
   const missing = await tools.runWithExitCode('share-groups', '--describe --group sharers');
-  return [list, sortedRows(offsets), state, members, sortedRows(reset), sortedRows(late), deleted, gone, missing].join(
-    '\n',
-  );
+  return [
+    list,
+    sortedRows(offsets),
+    state,
+    members,
+    sortedRows(reset),
+    sortedRows(late),
+    deleted,
+    groupDeleted,
+    missing,
+  ].join('\n');
 }
 
 /** Sorts a table's rows, leaving its header and any preceding lines in place. */

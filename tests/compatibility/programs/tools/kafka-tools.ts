@@ -51,9 +51,9 @@ export class KafkaCliTools {
   readonly context: ProgramTestContext;
   readonly #classPath: string;
 
-  constructor(classPath: string, around: ProgramTestContext) {
+  constructor(classPath: string, context: ProgramTestContext) {
     this.#classPath = classPath;
-    this.context = around;
+    this.context = context;
   }
 
   /** Runs a tool, expects exit code 0, and returns its normalized output. */

@@ -15,8 +15,8 @@ export function createPerformanceToolCases(tools: KafkaCliTools): readonly Progr
       run: async () => {
         await ok('topics', '--create --topic load --replica-assignment 1:2:3,2:3:1,3:1:2');
         const count = '--num-records 5000 --record-size 500 --throughput -1';
-        const run = async (more: string): Promise<void> => {
-          const out = await ok('producer-perf-test', `--topic load ${count} ${more}`);
+        const run = async (extraArgs: string): Promise<void> => {
+          const out = await ok('producer-perf-test', `--topic load ${count} ${extraArgs}`);
           expectMatch(out, /5000 records sent.*99\.9th/);
         };
         await run('--command-property acks=1 --command-property compression.type=lz4');

@@ -148,8 +148,8 @@ async function elect(tools: KafkaCliTools): Promise<string> {
     return new RegExp(`Partition: ${partition} Leader: (\\w+)`).exec(out)?.[1] ?? '';
   };
   await pollUntil('another leader than 2', 60_000, async () => ((await leaderOf(1)) === '2' ? null : true));
-  const without = await tools.runOk('topics', '--describe --topic orders --under-replicated-partitions');
-  const gone = await tools.runWithExitCode('leader-election', preferred);
+  const underReplicated = await tools.runOk('topics', '--describe --topic orders --under-replicated-partitions');
+  const electionWhileDown = await tools.runWithExitCode('leader-election', preferred);
   const unclean = await tools.runWithExitCode(
     'leader-election',
     '--election-type unclean --topic orders --partition 1',
@@ -165,5 +165,5 @@ async function elect(tools: KafkaCliTools): Promise<string> {
     'leader-election',
     '--election-type preferred --topic missing --partition 0',
   );
-  return [notNeeded, without, gone, unclean, keepMatchingLines(all, /rror/), missing].join('\n');
+  return [notNeeded, underReplicated, electionWhileDown, unclean, keepMatchingLines(all, /rror/), missing].join('\n');
 }

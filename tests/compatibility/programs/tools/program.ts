@@ -18,8 +18,8 @@ export const kafkaCliTestProgram: ThirdPartyProgram = {
     const jars = await ensureKafkaJars(setting);
     return {
       version: pinnedVersions.java,
-      cases: (around) => {
-        const tools = new KafkaCliTools(`${jars}/*`, around);
+      cases: (context) => {
+        const tools = new KafkaCliTools(`${jars}/*`, context);
         return [
           createTopicCliTestCases,
           createGroupCliTestCases,

@@ -6,7 +6,7 @@ import { keepMatchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
-const stranger = '--controller-id 9 --controller-directory-id mBqxs8cdQJCZ9Yk5Gq6f2w';
+const unknownControllerArgs = '--controller-id 9 --controller-directory-id mBqxs8cdQJCZ9Yk5Gq6f2w';
 
 export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const any = tools.runWithExitCode.bind(tools);
@@ -15,7 +15,7 @@ export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTes
       name: 'metadata-quorum and features at kraft.version 0: what is refused',
       run: async () =>
         [
-          await any('metadata-quorum', `remove-controller ${stranger}`),
+          await any('metadata-quorum', `remove-controller ${unknownControllerArgs}`),
           await any('features', 'upgrade --feature kraft.version=0'),
           await any('features', 'upgrade --feature kraft.version=2'),
           await any('features', 'downgrade --feature kraft.version=0'),
@@ -35,18 +35,18 @@ export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTes
         });
         const raised = await any('features', 'upgrade --feature kraft.version=1');
         expectMatch(raised, /kraft\.version was upgraded to 1/);
-        const again = await any('features', 'upgrade --feature kraft.version=1');
+        const secondUpgrade = await any('features', 'upgrade --feature kraft.version=1');
         const described = keepMatchingLines(await any('features', 'describe'), /kraft/).replaceAll(
           /Epoch: \d+/g,
           'Epoch: N',
         );
         expectMatch(described, /FinalizedVersionLevel: 1/);
-        const back = await any('features', 'downgrade --feature kraft.version=0');
+        const downgrade = await any('features', 'downgrade --feature kraft.version=0');
         const status = await any('metadata-quorum', 'describe --status');
         const voters = [...status.matchAll(/"id": \d, "directoryId": "[^"]+", "endpoints": \["CONTROLLER:\/\//g)];
         expectThat(voters.length === 3, 'three voters with directories', status);
-        const removal = await any('metadata-quorum', `remove-controller ${stranger}`);
-        return [dry, raised, again, described, back, removal]
+        const removal = await any('metadata-quorum', `remove-controller ${unknownControllerArgs}`);
+        return [dry, raised, secondUpgrade, described, downgrade, removal]
           .map(withoutStackTrace)
           .map(normalizeReplicaKeys)
           .join('\n');

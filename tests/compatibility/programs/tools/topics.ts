@@ -38,7 +38,7 @@ export function createTopicCliTestCases(tools: KafkaCliTools): readonly ProgramT
         return `${out}\n${keepMatchingLines(described, /^Topic: .*PartitionCount/)}`;
       },
     },
-    { name: 'topics: what can’t be created', run: () => impossibleTopics(tools) },
+    { name: 'topics: what can’t be created', run: () => checkInvalidTopics(tools) },
     {
       name: 'topics: more partitions',
       run: async () => {
@@ -54,10 +54,10 @@ export function createTopicCliTestCases(tools: KafkaCliTools): readonly ProgramT
       name: 'topics: describe what lacks replicas',
       run: async () => {
         const flags = ['--under-replicated-partitions', '--unavailable-partitions', '--under-min-isr-partitions'];
-        const answers = [];
+        const outputs = [];
         for (const flag of [...flags, '--at-min-isr-partitions', '--topics-with-overrides'])
-          answers.push(`${flag}:\n${await ok('topics', `--describe --topic orders ${flag}`)}`);
-        return answers.join('\n');
+          outputs.push(`${flag}:\n${await ok('topics', `--describe --topic orders ${flag}`)}`);
+        return outputs.join('\n');
       },
     },
     {
@@ -100,38 +100,38 @@ export function createTopicCliTestCases(tools: KafkaCliTools): readonly ProgramT
     {
       name: 'get-offsets: latest, earliest, local, tiered, by time',
       run: async () => {
-        const answers = [];
+        const outputs = [];
         // Skip `--time -3` (the record with the maximum timestamp), because that record's offset differs from run to
         // run.
         for (const time of ['-1', '-2', '-4', '-5', '0'])
-          answers.push(`${time}:\n${await ok('get-offsets', `--topic orders --time ${time}`)}`);
-        answers.push(await ok('get-offsets', '--topic-partitions orders:0-2 --exclude-internal-topics'));
-        const [latest = ''] = answers;
+          outputs.push(`${time}:\n${await ok('get-offsets', `--topic orders --time ${time}`)}`);
+        outputs.push(await ok('get-offsets', '--topic-partitions orders:0-2 --exclude-internal-topics'));
+        const [latest = ''] = outputs;
         const sum = [...latest.matchAll(/orders:\d:(\d+)/g)].reduce((total, [, end]) => total + Number(end), 0);
         expectThat(sum === 10, 'ends that sum up to 10', latest);
-        return answers.join('\n');
+        return outputs.join('\n');
       },
     },
-    { name: 'configs: of a topic', run: () => topicConfigs(tools) },
-    { name: 'configs: of brokers', run: () => brokerConfigs(tools) },
-    { name: 'configs: of a group, of client metrics', run: () => groupConfigs(tools) },
-    { name: 'configs: quotas of users, clients and addresses', run: () => quotas(tools) },
+    { name: 'configs: of a topic', run: () => checkTopicConfigs(tools) },
+    { name: 'configs: of brokers', run: () => checkBrokerConfigs(tools) },
+    { name: 'configs: of a group, of client metrics', run: () => checkGroupConfigs(tools) },
+    { name: 'configs: quotas of users, clients and addresses', run: () => checkQuotas(tools) },
     { name: 'delete-records', run: () => deleteRecords(tools) },
     {
       name: 'topics: delete',
       run: async () => {
         await ok('topics', '--create --topic short-lived --partitions 2');
         await ok('topics', '--delete --topic short-lived');
-        const again = await any('topics', '--delete --topic short-lived');
-        expectMatch(again, /Topic 'short-lived' does not exist as expected/);
-        return `${again}\n${await any('topics', '--delete --topic short-lived --if-exists')}`;
+        const secondDelete = await any('topics', '--delete --topic short-lived');
+        expectMatch(secondDelete, /Topic 'short-lived' does not exist as expected/);
+        return `${secondDelete}\n${await any('topics', '--delete --topic short-lived --if-exists')}`;
       },
     },
   ];
 }
 
-async function impossibleTopics(tools: KafkaCliTools): Promise<string> {
-  const answers = [];
+async function checkInvalidTopics(tools: KafkaCliTools): Promise<string> {
+  const outputs = [];
   for (const args of [
     '--topic orders',
     '--topic orders --if-not-exists',
@@ -143,51 +143,56 @@ async function impossibleTopics(tools: KafkaCliTools): Promise<string> {
     '--topic twice --replica-assignment 1:1',
     '--topic nobody --replica-assignment 7',
   ])
-    answers.push(
+    outputs.push(
       `${args}\n${keepMatchingLines(await tools.runWithExitCode('topics', `--create ${args}`), /^(?:Error|org\.|\(|exit|WARN|Created)/)}`,
     );
-  return answers.join('\n');
+  return outputs.join('\n');
 }
 
-async function topicConfigs(tools: KafkaCliTools): Promise<string> {
-  const of = '--entity-type topics --entity-name orders';
+async function checkTopicConfigs(tools: KafkaCliTools): Promise<string> {
+  const entityArgs = '--entity-type topics --entity-name orders';
   await tools.runOk(
     'configs',
-    `--alter ${of} --add-config segment.bytes=1048576,cleanup.policy=[compact,delete],min.insync.replicas=2`,
+    `--alter ${entityArgs} --add-config segment.bytes=1048576,cleanup.policy=[compact,delete],min.insync.replicas=2`,
   );
-  await tools.runOk('configs', `--alter ${of} --delete-config retention.ms`);
-  const described = await tools.runOk('configs', `--describe ${of}`);
+  await tools.runOk('configs', `--alter ${entityArgs} --delete-config retention.ms`);
+  const described = await tools.runOk('configs', `--describe ${entityArgs}`);
   expectMatch(described, /cleanup\.policy=compact,delete/, /segment\.bytes=1048576/);
   expectThat(!/retention\.ms=86400000/.test(described), 'no retention.ms', described);
-  const all = sortLines(await tools.runOk('configs', `--describe --all ${of}`));
-  const wrong = await tools.runWithExitCode('configs', `--alter ${of} --add-config segment.bytes=-1`);
-  expectMatch(wrong, /Invalid value -1 for configuration segment\.bytes/);
+  const all = sortLines(await tools.runOk('configs', `--describe --all ${entityArgs}`));
+  const invalidChange = await tools.runWithExitCode('configs', `--alter ${entityArgs} --add-config segment.bytes=-1`);
+  expectMatch(invalidChange, /Invalid value -1 for configuration segment\.bytes/);
   const unknown = await tools.runWithExitCode(
     'configs',
     '--alter --entity-type topics --entity-name missing --add-config segment.bytes=1048576',
   );
-  await tools.runOk('configs', `--alter ${of} --delete-config cleanup.policy,segment.bytes`);
-  return [described, all, wrong, unknown].join('\n');
+  await tools.runOk('configs', `--alter ${entityArgs} --delete-config cleanup.policy,segment.bytes`);
+  return [described, all, invalidChange, unknown].join('\n');
 }
 
-async function brokerConfigs(tools: KafkaCliTools): Promise<string> {
-  const of = '--entity-type brokers';
-  await tools.runOk('configs', `--alter ${of} --entity-default --add-config log.cleaner.threads=2`);
-  await tools.runOk('configs', `--alter ${of} --entity-name 2 --add-config log.cleaner.threads=3`);
-  const everywhere = await tools.runOk('configs', `--describe ${of} --entity-default`);
-  const two = await tools.runOk('configs', `--describe ${of} --entity-name 2`);
+async function checkBrokerConfigs(tools: KafkaCliTools): Promise<string> {
+  const entityArgs = '--entity-type brokers';
+  await tools.runOk('configs', `--alter ${entityArgs} --entity-default --add-config log.cleaner.threads=2`);
+  await tools.runOk('configs', `--alter ${entityArgs} --entity-name 2 --add-config log.cleaner.threads=3`);
+  const everywhere = await tools.runOk('configs', `--describe ${entityArgs} --entity-default`);
+  const two = await tools.runOk('configs', `--describe ${entityArgs} --entity-name 2`);
   expectMatch(everywhere, /log\.cleaner\.threads=2/);
   expectMatch(
     two,
     /log\.cleaner\.threads=3 sensitive=false synonyms=\{DYNAMIC_BROKER_CONFIG:log\.cleaner\.threads=3, DYNAMIC_DEFAULT_BROKER_CONFIG:log\.cleaner\.threads=2/,
   );
-  const readOnly = await tools.runWithExitCode('configs', `--alter ${of} --entity-name 2 --add-config node.id=9`);
-  await tools.runOk('configs', `--alter ${of} --entity-default --delete-config log.cleaner.threads`);
-  await tools.runOk('configs', `--alter ${of} --entity-name 2 --delete-config log.cleaner.threads`);
-  return [everywhere, two, readOnly, await tools.runOk('configs', `--describe ${of} --entity-name 2`)].join('\n');
+  const readOnly = await tools.runWithExitCode(
+    'configs',
+    `--alter ${entityArgs} --entity-name 2 --add-config node.id=9`,
+  );
+  await tools.runOk('configs', `--alter ${entityArgs} --entity-default --delete-config log.cleaner.threads`);
+  await tools.runOk('configs', `--alter ${entityArgs} --entity-name 2 --delete-config log.cleaner.threads`);
+  return [everywhere, two, readOnly, await tools.runOk('configs', `--describe ${entityArgs} --entity-name 2`)].join(
+    '\n',
+  );
 }
 
-async function groupConfigs(tools: KafkaCliTools): Promise<string> {
+async function checkGroupConfigs(tools: KafkaCliTools): Promise<string> {
   const group = '--entity-type groups --entity-name a-group';
   await tools.runOk(
     'configs',
@@ -195,7 +200,10 @@ async function groupConfigs(tools: KafkaCliTools): Promise<string> {
   );
   const described = await tools.runOk('configs', `--describe ${group}`);
   expectMatch(described, /share\.auto\.offset\.reset=earliest/);
-  const wrong = await tools.runWithExitCode('configs', `--alter ${group} --add-config consumer.session.timeout.ms=1`);
+  const invalidChange = await tools.runWithExitCode(
+    'configs',
+    `--alter ${group} --add-config consumer.session.timeout.ms=1`,
+  );
   const all = sortLines(await tools.runOk('configs', `--describe --all ${group}`));
   await tools.runOk(
     'client-metrics',
@@ -205,10 +213,10 @@ async function groupConfigs(tools: KafkaCliTools): Promise<string> {
   const list = await tools.runOk('client-metrics', '--list');
   await tools.runOk('client-metrics', '--delete --name slow');
   expectMatch(metrics, /interval\.ms=10000/);
-  return [described, wrong, all, sortLines(metrics), list].join('\n');
+  return [described, invalidChange, all, sortLines(metrics), list].join('\n');
 }
 
-async function quotas(tools: KafkaCliTools): Promise<string> {
+async function checkQuotas(tools: KafkaCliTools): Promise<string> {
   const alter = (args: string): Promise<string> => tools.runOk('configs', `--alter ${args}`);
   await alter(
     '--add-config producer_byte_rate=1048576,consumer_byte_rate=2097152 --entity-type users --entity-name alice',
@@ -219,10 +227,10 @@ async function quotas(tools: KafkaCliTools): Promise<string> {
   await alter('--add-config controller_mutation_rate=10 --entity-type clients --entity-default');
   await alter('--add-config connection_creation_rate=100 --entity-type ips --entity-name 127.0.0.2');
   const described = [];
-  for (const of of ['users', 'clients', 'ips', 'users --entity-type clients'])
-    described.push(sortLines(await tools.runOk('configs', `--describe --entity-type ${of}`)));
+  for (const entityType of ['users', 'clients', 'ips', 'users --entity-type clients'])
+    described.push(sortLines(await tools.runOk('configs', `--describe --entity-type ${entityType}`)));
   expectMatch(described.join('\n'), /user-principal 'alice' are .*producer_byte_rate=1048576/);
-  const wrong = await tools.runWithExitCode(
+  const invalidChange = await tools.runWithExitCode(
     'configs',
     '--alter --add-config no_such_rate=1 --entity-type users --entity-name alice',
   );
@@ -233,22 +241,22 @@ async function quotas(tools: KafkaCliTools): Promise<string> {
   await alter('--delete-config controller_mutation_rate --entity-type clients --entity-default');
   await alter('--delete-config connection_creation_rate --entity-type ips --entity-name 127.0.0.2');
   const after = await tools.runOk('configs', '--describe --entity-type users');
-  return [...described, wrong, after].join('\n');
+  return [...described, invalidChange, after].join('\n');
 }
 
 async function deleteRecords(tools: KafkaCliTools): Promise<string> {
   await tools.runOk('topics', '--create --topic trimmed --replica-assignment 1:2:3');
   await tools.runOk('console-producer', '--topic trimmed', { stdin: sampleWords.map((word) => `${word}\n`).join('') });
   const file = join(tools.context.directory, 'delete-records.json');
-  const ask = (offset: number): Promise<string> => {
+  const deleteBefore = (offset: number): Promise<string> => {
     const partitions = [{ topic: 'trimmed', partition: 0, offset }];
     writeFileSync(file, JSON.stringify({ version: 1, partitions }));
     return tools.runWithExitCode('delete-records', `--offset-json-file ${file}`);
   };
-  const deleted = await ask(4);
+  const deleted = await deleteBefore(4);
   expectMatch(deleted, /partition: trimmed-0 low_watermark: 4/);
-  const beyond = await ask(11);
-  const all = await ask(-1);
+  const beyond = await deleteBefore(11);
+  const all = await deleteBefore(-1);
   const earliest = await tools.runOk('get-offsets', '--topic trimmed --time -2');
   expectEqual(earliest, 'trimmed:0:10', 'the earliest offset');
   return [deleted, beyond, all, earliest].join('\n');

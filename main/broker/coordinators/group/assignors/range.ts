@@ -5,7 +5,7 @@
 import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 import type { AssignorMember, AssignmentSpec } from './assignor.ts';
 
-type TopicShare = {
+type TopicAllocation = {
   readonly partitionCount: number;
   memberCount: number;
   /**
@@ -17,7 +17,7 @@ type TopicShare = {
 };
 
 export function assignRange({ members, partitionCount }: AssignmentSpec): Map<string, PartitionsByTopicId> {
-  const shares = new Map<string, TopicShare>();
+  const shares = new Map<string, TopicAllocation>();
   for (const { subscribedTopicIds } of members) {
     for (const topicId of subscribedTopicIds) {
       const share = shares.get(topicId);
@@ -41,7 +41,7 @@ export function assignRange({ members, partitionCount }: AssignmentSpec): Map<st
   return targets;
 }
 
-function takeRange(share: TopicShare): number[] {
+function takeRange(share: TopicAllocation): number[] {
   const quota = Math.floor(share.partitionCount / share.memberCount) + (share.extraCount > 0 ? 1 : 0);
   if (share.extraCount > 0) share.extraCount--;
   const start = share.nextPartition;

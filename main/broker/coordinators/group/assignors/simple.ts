@@ -61,15 +61,16 @@ function distributePartitions(
     wanted: Math.ceil(perMember * (index + 1)) - Math.ceil(perMember * index),
     slots: new Set(),
   }));
-  keepWhatFits(members, shares, slots, holdersPerSlot);
-  fill(shares, slots, holdersPerSlot);
-  for (const { memberId, slots: own } of shares) {
+  retainCurrentAssignments(members, shares, slots, holdersPerSlot);
+  assignRemainingSlots(shares, slots, holdersPerSlot);
+  for (const { memberId, slots: memberSlots } of shares) {
     const target = targets.get(memberId);
-    if (target !== undefined) for (const { topicId, partition } of own) addPartition(target, topicId, partition);
+    if (target !== undefined)
+      for (const { topicId, partition } of memberSlots) addPartition(target, topicId, partition);
   }
 }
 
-function keepWhatFits(
+function retainCurrentAssignments(
   members: readonly ShareAssignorMember[],
   shares: readonly MemberAllocation[],
   slots: readonly Slot[],
@@ -80,7 +81,7 @@ function keepWhatFits(
     for (const slot of slots) {
       if (share.slots.size >= share.wanted) break;
       if (slot.holders.size >= holdersPerSlot || before?.get(slot.topicId)?.has(slot.partition) !== true) continue;
-      give(share, slot);
+      assignSlot(share, slot);
     }
   }
 }
@@ -88,7 +89,11 @@ function keepWhatFits(
 /**
  * Assigns the remaining partitions round-robin to the members that have fewer than their target number of partitions.
  */
-function fill(shares: readonly MemberAllocation[], slots: readonly Slot[], holdersPerSlot: number): void {
+function assignRemainingSlots(
+  shares: readonly MemberAllocation[],
+  slots: readonly Slot[],
+  holdersPerSlot: number,
+): void {
   let unfilled = shares.filter((share) => share.slots.size < share.wanted);
   let next = 0;
   for (const slot of slots) {
@@ -101,7 +106,7 @@ function fill(shares: readonly MemberAllocation[], slots: readonly Slot[], holde
         tried++;
         continue;
       }
-      give(share, slot);
+      assignSlot(share, slot);
       tried = 0;
       if (share.slots.size < share.wanted) next++;
       else {
@@ -113,7 +118,7 @@ function fill(shares: readonly MemberAllocation[], slots: readonly Slot[], holde
   }
 }
 
-function give(share: MemberAllocation, slot: Slot): void {
+function assignSlot(share: MemberAllocation, slot: Slot): void {
   share.slots.add(slot);
   slot.holders.add(share);
 }

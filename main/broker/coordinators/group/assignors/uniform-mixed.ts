@@ -47,7 +47,7 @@ export function assignUniformHeterogeneous({
       }
     }
   }
-  for (const topic of topics) fill(topic, loads);
+  for (const topic of topics) assignUnownedPartitions(topic, loads);
   balance(topics, loads);
 
   const targets = members.map((): MutableTopicPartitions => new Map());
@@ -60,8 +60,8 @@ export function assignUniformHeterogeneous({
   return new Map(members.map(({ memberId }, index) => [memberId, targets[index] ?? new Map<string, Set<number>>()]));
 }
 
-function increase(loads: Int32Array, index: number, by: number): void {
-  loads[index] = (loads[index] ?? 0) + by;
+function increase(loads: Int32Array, index: number, delta: number): void {
+  loads[index] = (loads[index] ?? 0) + delta;
 }
 
 /**
@@ -74,13 +74,13 @@ function byPartitionsPerSubscriber(a: Topic, b: Topic): number {
   return a.subscribers.length - b.subscribers.length || (a.topicId < b.topicId ? -1 : 1);
 }
 
-function fill({ subscribers, owners }: Topic, loads: Int32Array): void {
+function assignUnownedPartitions({ subscribers, owners }: Topic, loads: Int32Array): void {
   const queue = new LoadQueue(subscribers, loads);
   for (const [partition, owner] of owners.entries()) {
     if (owner !== noOwner) continue;
-    const least = queue.takeLeast();
-    owners[partition] = least;
-    increase(loads, least, 1);
+    const leastLoaded = queue.takeLeast();
+    owners[partition] = leastLoaded;
+    increase(loads, leastLoaded, 1);
   }
 }
 
@@ -95,17 +95,17 @@ function balance(topics: readonly Topic[], loads: Int32Array): void {
 
 /** Moves partitions of one topic from its most loaded to its least loaded subscribers. Returns the number moved. */
 function balanceTopic({ subscribers, owners }: Topic, loads: Int32Array): number {
-  const held = new Map<number, number[]>(subscribers.map((index) => [index, []]));
-  for (const [partition, owner] of owners.entries()) held.get(owner)?.push(partition);
-  const least = new LoadQueue(subscribers, loads);
+  const partitionsByOwner = new Map<number, number[]>(subscribers.map((index) => [index, []]));
+  for (const [partition, owner] of owners.entries()) partitionsByOwner.get(owner)?.push(partition);
+  const queue = new LoadQueue(subscribers, loads);
   let moved = 0;
   for (;;) {
-    const giver = mostLoaded(subscribers, held, loads);
-    const receiver = least.peekLeast();
+    const giver = mostLoaded(subscribers, partitionsByOwner, loads);
+    const receiver = queue.peekLeast();
     if (giver === noOwner || (loads[giver] ?? 0) - (loads[receiver] ?? 0) <= 1) return moved;
-    const partition = held.get(giver)?.pop() ?? 0;
-    least.takeLeast();
-    held.get(receiver)?.push(partition);
+    const partition = partitionsByOwner.get(giver)?.pop() ?? 0;
+    queue.takeLeast();
+    partitionsByOwner.get(receiver)?.push(partition);
     owners[partition] = receiver;
     increase(loads, giver, -1);
     increase(loads, receiver, 1);
@@ -115,15 +115,15 @@ function balanceTopic({ subscribers, owners }: Topic, loads: Int32Array): number
 
 function mostLoaded(
   subscribers: readonly number[],
-  held: ReadonlyMap<number, readonly number[]>,
+  partitionsByOwner: ReadonlyMap<number, readonly number[]>,
   loads: Int32Array,
 ): number {
-  let most = noOwner;
+  let mostLoadedIndex = noOwner;
   for (const index of subscribers) {
-    if ((held.get(index)?.length ?? 0) === 0) continue;
-    if (most === noOwner || (loads[index] ?? 0) >= (loads[most] ?? 0)) most = index;
+    if ((partitionsByOwner.get(index)?.length ?? 0) === 0) continue;
+    if (mostLoadedIndex === noOwner || (loads[index] ?? 0) >= (loads[mostLoadedIndex] ?? 0)) mostLoadedIndex = index;
   }
-  return most;
+  return mostLoadedIndex;
 }
 
 /**
@@ -157,13 +157,13 @@ class LoadQueue {
   }
 
   takeLeast(): number {
-    const taken = this.peekLeast();
+    const memberIndex = this.peekLeast();
     this.#next++;
     if (this.#next >= this.#end) {
       this.#level++;
       this.#next = 0;
       this.#widen();
     }
-    return taken;
+    return memberIndex;
   }
 }

@@ -18,31 +18,31 @@ function assignHomogeneous({ members, partitionCount }: AssignmentSpec): Map<str
   const quota = Math.floor(total / Math.max(1, members.length));
   const extraCount = total % Math.max(1, members.length);
 
-  const isTaken = new Map([...counts].map(([topicId, count]) => [topicId, new Uint8Array(count)]));
+  const assignedFlagsByTopic = new Map([...counts].map(([topicId, count]) => [topicId, new Uint8Array(count)]));
   const targets = new Map<string, MutableTopicPartitions>();
   const unfilled: { target: MutableTopicPartitions; room: number }[] = [];
   for (const [index, { memberId, target: before }] of members.entries()) {
-    let room = quota + (index < extraCount ? 1 : 0);
+    let remainingQuota = quota + (index < extraCount ? 1 : 0);
     const target: MutableTopicPartitions = new Map();
     for (const [topicId, partitions] of before) {
-      const taken = isTaken.get(topicId);
-      if (taken === undefined) continue;
+      const assignedFlags = assignedFlagsByTopic.get(topicId);
+      if (assignedFlags === undefined) continue;
       for (const partition of partitions) {
-        if (room === 0) break;
-        if (taken[partition] !== 0) continue;
-        taken[partition] = 1;
+        if (remainingQuota === 0) break;
+        if (assignedFlags[partition] !== 0) continue;
+        assignedFlags[partition] = 1;
         addPartition(target, topicId, partition);
-        room--;
+        remainingQuota--;
       }
     }
     targets.set(memberId, target);
-    if (room > 0) unfilled.push({ target, room });
+    if (remainingQuota > 0) unfilled.push({ target, room: remainingQuota });
   }
 
   let next = unfilled.shift();
-  for (const [topicId, taken] of isTaken) {
-    for (let partition = 0; partition < taken.length; partition++) {
-      if (taken[partition] !== 0 || next === undefined) continue;
+  for (const [topicId, assignedFlags] of assignedFlagsByTopic) {
+    for (let partition = 0; partition < assignedFlags.length; partition++) {
+      if (assignedFlags[partition] !== 0 || next === undefined) continue;
       addPartition(next.target, topicId, partition);
       if (--next.room === 0) next = unfilled.shift();
     }

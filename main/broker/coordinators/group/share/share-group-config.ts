@@ -56,17 +56,17 @@ export function resolveShareGroupSettings(
   image: MetadataImage,
   groupId: string,
 ): ShareGroupSettings {
-  const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
+  const groupConfigs = configValues(image.configs, ConfigResourceType.GROUP, groupId);
   // Group configs are stored exactly as the client sent them, so trim them here, as config validation does.
-  const text = (name: string): string | undefined => own.get(name)?.trim();
-  const within = createGroupSettingReader(image, groupId, 'share');
+  const text = (name: string): string | undefined => groupConfigs.get(name)?.trim();
+  const readSetting = createGroupSettingReader(image, groupId, 'share');
   return {
-    sessionTimeoutMs: within('session.timeout.ms', config.sessionTimeoutMs),
-    heartbeatIntervalMs: within('heartbeat.interval.ms', config.heartbeatIntervalMs),
-    assignmentIntervalMs: within('assignment.interval.ms', config.assignmentIntervalMs),
-    recordLockDurationMs: within('record.lock.duration.ms', config.recordLockDurationMs),
-    deliveryCountLimit: within('delivery.count.limit', config.deliveryCountLimit),
-    partitionMaxRecordLocks: within('partition.max.record.locks', config.partitionMaxRecordLocks),
+    sessionTimeoutMs: readSetting('session.timeout.ms', config.sessionTimeoutMs),
+    heartbeatIntervalMs: readSetting('heartbeat.interval.ms', config.heartbeatIntervalMs),
+    assignmentIntervalMs: readSetting('assignment.interval.ms', config.assignmentIntervalMs),
+    recordLockDurationMs: readSetting('record.lock.duration.ms', config.recordLockDurationMs),
+    deliveryCountLimit: readSetting('delivery.count.limit', config.deliveryCountLimit),
+    partitionMaxRecordLocks: readSetting('partition.max.record.locks', config.partitionMaxRecordLocks),
     isRenewAllowed: text('share.renew.acknowledge.enable')?.toLowerCase() !== 'false',
     isReadCommitted: text('share.isolation.level') === 'read_committed',
     autoOffsetReset: text('share.auto.offset.reset') ?? 'latest',

@@ -7,7 +7,7 @@ import type { ShareGroupMember } from './share-group-member.ts';
 const valueVersion = 0;
 const tombstone = { valueVersion: -1, value: null } as const;
 /** The id of Kafka's `MemberState.STABLE`, the only state that a share group member has. */
-const stable = 0;
+const stableStateCode = 0;
 
 export function shareMemberRecord(groupId: string, member: ShareGroupMember): GroupCoordinatorRecord {
   const { memberId, rackId, clientId, clientHost, subscribedTopicNames } = member;
@@ -55,7 +55,12 @@ export function shareAssignmentRecord(groupId: string, member: ShareGroupMember)
     name: 'ShareGroupCurrentMemberAssignment',
     key: { groupId, memberId },
     valueVersion,
-    value: { memberEpoch, previousMemberEpoch, state: stable, assignedPartitions: toStoredPartitions(assigned) },
+    value: {
+      memberEpoch,
+      previousMemberEpoch,
+      state: stableStateCode,
+      assignedPartitions: toStoredPartitions(assigned),
+    },
   };
 }
 

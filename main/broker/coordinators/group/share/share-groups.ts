@@ -204,9 +204,9 @@ export class ShareGroupService {
     topics,
   }: AlterShareGroupOffsetsRequest): Promise<Encodable<AlterShareGroupOffsetsResponse>> {
     if (groupId === '') return invalidGroupId;
-    const begun = await this.#write(groupId, (machine) => machine.shareOffsets.beginAlteration(groupId, topics));
-    if (begun.value === null) return errorOf(begun);
-    const { stateEpoch, offsets } = begun.value;
+    const beginResult = await this.#write(groupId, (machine) => machine.shareOffsets.beginAlteration(groupId, topics));
+    if (beginResult.value === null) return errorOf(beginResult);
+    const { stateEpoch, offsets } = beginResult.value;
     const { results } = await this.#options.state.initialize({
       groupId,
       topics: [...offsets].map(([topicId, byPartition]) => ({
@@ -242,9 +242,9 @@ export class ShareGroupService {
   }: DeleteShareGroupOffsetsRequest): Promise<Encodable<DeleteShareGroupOffsetsResponse>> {
     if (groupId === '') return invalidGroupId;
     const names = topics.map(({ topicName }) => topicName);
-    const begun = await this.#write(groupId, (machine) => machine.shareOffsets.beginDeletion(groupId, names));
-    if (begun.value === null) return errorOf(begun);
-    const { partitions, unknownTopics } = begun.value;
+    const beginResult = await this.#write(groupId, (machine) => machine.shareOffsets.beginDeletion(groupId, names));
+    if (beginResult.value === null) return errorOf(beginResult);
+    const { partitions, unknownTopics } = beginResult.value;
     const unknown = unknownTopics.map((each) => ({ ...each, errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION }));
     if (partitions.size === 0) return { responses: unknown };
     const results = await this.#deleteState(groupId, partitions);
@@ -256,8 +256,8 @@ export class ShareGroupService {
       if (noted.value === null && noted.errorCode !== ErrorCode.NONE) return errorOf(noted);
     }
     const { byId } = this.#options.image().topics;
-    const named = results.map((each) => ({ ...each, topicName: byId.get(each.topicId)?.name ?? '' }));
-    return { responses: [...unknown, ...named] };
+    const topicResults = results.map((each) => ({ ...each, topicName: byId.get(each.topicId)?.name ?? '' }));
+    return { responses: [...unknown, ...topicResults] };
   }
 
   /**
@@ -265,10 +265,10 @@ export class ShareGroupService {
    * code, or NONE.
    */
   async deleteStateOf(groupId: string): Promise<number> {
-    const begun = await this.#write(groupId, (machine) => machine.shareOffsets.beginGroupDeletion(groupId));
-    if (begun.errorCode !== ErrorCode.NONE) return begun.errorCode;
-    if (begun.value === null) return ErrorCode.NONE;
-    const results = await this.#deleteState(groupId, begun.value);
+    const beginResult = await this.#write(groupId, (machine) => machine.shareOffsets.beginGroupDeletion(groupId));
+    if (beginResult.errorCode !== ErrorCode.NONE) return beginResult.errorCode;
+    if (beginResult.value === null) return ErrorCode.NONE;
+    const results = await this.#deleteState(groupId, beginResult.value);
     return results.find(({ errorCode }) => errorCode !== ErrorCode.NONE)?.errorCode ?? ErrorCode.NONE;
   }
 
@@ -308,7 +308,7 @@ export class ShareGroupService {
             throw error;
           }
         },
-        (code, value) => resolve(settled(code, value, refusal)),
+        (code, value) => resolve(toOperationResult(code, value, refusal)),
       ),
     );
   }
@@ -316,12 +316,12 @@ export class ShareGroupService {
   #read<T>(groupId: string, query: (machine: GroupStateMachine) => T): Promise<OperationResult<T>> {
     const { runtime, partitionFor } = this.#options;
     return new Promise((resolve) =>
-      runtime.read(partitionFor(groupId), query, (code, value) => resolve(settled(code, value, null))),
+      runtime.read(partitionFor(groupId), query, (code, value) => resolve(toOperationResult(code, value, null))),
     );
   }
 }
 
-function settled<T>(code: number, value: T | null, refusal: CoordinatorError | null): OperationResult<T> {
+function toOperationResult<T>(code: number, value: T | null, refusal: CoordinatorError | null): OperationResult<T> {
   if (code === ErrorCode.NONE) return { errorCode: ErrorCode.NONE, value: value as T };
   const errorCode = toCoordinatorErrorCode(code);
   return { errorCode, errorMessage: refusal?.message ?? errorName(errorCode), value: null };

@@ -6,7 +6,7 @@ it('a topic recreated during a coordinator outage does not make the group epoch 
   const harness = await GroupHarness.create();
   harness.createTopics({ jobs: 2 });
   let memberEpoch = 0;
-  const beat = async (): Promise<number> => {
+  const sendHeartbeat = async (): Promise<number> => {
     const shares = assertDefined(harness.coordinator.shares, 'share groups');
     const response = await harness.settle(
       shares.heartbeat(
@@ -20,8 +20,8 @@ it('a topic recreated during a coordinator outage does not make the group epoch 
     return (memberEpoch = response.memberEpoch ?? -1);
   };
   const rest = async (): Promise<void> => {
-    for (let count = 0; count < 4; count++) await beat();
-    expect(await beat()).toBe(await beat());
+    for (let count = 0; count < 4; count++) await sendHeartbeat();
+    expect(await sendHeartbeat()).toBe(await sendHeartbeat());
   };
   await rest();
   harness.resign();

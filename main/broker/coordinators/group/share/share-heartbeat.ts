@@ -127,14 +127,14 @@ export class ShareHeartbeatHandler {
   }
 
   /**
-   * Returns the share group or throws GROUP_ID_NOT_FOUND. `what` is the first part of the "not found" message, which
+   * Returns the share group or throws GROUP_ID_NOT_FOUND. `groupLabel` is the first part of the "not found" message, which
    * Kafka words differently for a leaving member.
    */
-  #requireGroup(groupId: string, what: 'Share group' | 'Group' = 'Share group'): ShareGroup {
+  #requireGroup(groupId: string, groupLabel: 'Share group' | 'Group' = 'Share group'): ShareGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ShareGroup) return group;
-    const why = group === null ? `${what} ${groupId} not found.` : `Group ${groupId} is not a share group.`;
-    throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, why);
+    const message = group === null ? `${groupLabel} ${groupId} not found.` : `Group ${groupId} is not a share group.`;
+    throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, message);
   }
 
   #getOrCreateGroup(groupId: string, records: GroupCoordinatorRecord[]): ShareGroup {
@@ -157,8 +157,8 @@ export class ShareHeartbeatHandler {
     const group = isNew ? this.#getOrCreateGroup(groupId, records) : this.#requireGroup(groupId);
     this.#membership.throwIfGroupFull(group, memberId);
     const before = isNew ? (group.members.get(memberId) ?? newShareGroupMember(memberId)) : group.member(memberId);
-    refuseWrongEpoch(before, memberEpoch);
-    const after = updated(before, client, request);
+    rejectWrongEpoch(before, memberEpoch);
+    const after = updatedMember(before, client, request);
     const progress: MemberUpdate = { group, before, after, records };
     const isChanged = this.#recordSubscription(progress) || this.#isInitializedUnassigned(group);
     const { epoch, isNewEpoch, subscription } = this.#maybeBumpGroupEpoch(progress, isChanged);
@@ -281,7 +281,7 @@ export class ShareHeartbeatHandler {
   }
 }
 
-function refuseWrongEpoch(member: ShareGroupMember, memberEpoch: number): void {
+function rejectWrongEpoch(member: ShareGroupMember, memberEpoch: number): void {
   // Accept the current epoch, and epoch 0, which means that the member is joining or rejoining. The previous epoch is
   // accepted below, because the member may have missed the last response.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
@@ -300,7 +300,7 @@ function refuseWrongEpoch(member: ShareGroupMember, memberEpoch: number): void {
   );
 }
 
-function updated(
+function updatedMember(
   member: ShareGroupMember,
   { clientId, clientHost }: ClientIdentity,
   { rackId, subscribedTopicNames: names }: ShareGroupHeartbeatRequest,

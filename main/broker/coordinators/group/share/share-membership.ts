@@ -32,8 +32,8 @@ export class ShareMembership {
   /** Removes a member and bumps the group epoch. */
   remove(group: ShareGroup, { memberId }: ShareGroupMember, reason: string): GroupCoordinatorResult<null> {
     const { groupId } = group;
-    const gone = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
-    group.lastEvent = this.#context.journal.record(gone, group.lastEvent);
+    const removalEntry = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
+    group.lastEvent = this.#context.journal.record(removalEntry, group.lastEvent);
     const rest = [...group.members.values()].filter((member) => member.memberId !== memberId);
     const { topicNames } = computeGroupSubscription(rest.map(toMemberSubscription), new Map());
     const hash = this.#hashes.of(topicNames, this.#context.image());

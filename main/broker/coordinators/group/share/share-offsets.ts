@@ -158,8 +158,8 @@ export class ShareStateOperations {
   #requireShareGroup(groupId: string): ShareGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ShareGroup) return group;
-    const why = group === null ? `Group ${groupId} not found.` : `Group ${groupId} is not a share group.`;
-    throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, why);
+    const message = group === null ? `Group ${groupId} not found.` : `Group ${groupId} is not a share group.`;
+    throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, message);
   }
 }
 

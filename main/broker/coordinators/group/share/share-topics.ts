@@ -92,11 +92,11 @@ export function findUninitializedPartitions(
   for (const name of subscribedNames) {
     const topic = image.topics.byName.get(name);
     if (topic === undefined) continue;
-    const begun = topics.initializing.get(topic.id);
-    const isRecent = begun !== undefined && nowMs - begun.sinceMs < retryIntervalMs;
+    const initialization = topics.initializing.get(topic.id);
+    const isRecent = initialization !== undefined && nowMs - initialization.sinceMs < retryIntervalMs;
     const known = new Set([
       ...(topics.initialized.get(topic.id)?.partitions ?? []),
-      ...(isRecent ? begun.partitions : []),
+      ...(isRecent ? initialization.partitions : []),
     ]);
     const partitions = new Set([...topic.partitions.keys()].filter((partition) => !known.has(partition)));
     if (partitions.size > 0) found.set(topic.id, { name, partitions, sinceMs: nowMs });
@@ -200,19 +200,19 @@ function mergeTopicPartitions(
 
 function subtractPartitions(
   topics: ReadonlyMap<string, ShareGroupTopicPartitions>,
-  gone: PartitionIndexesByTopic,
+  toRemove: PartitionIndexesByTopic,
 ): ReadonlyMap<string, ShareGroupTopicPartitions> {
   const result = new Map<string, ShareGroupTopicPartitions>();
   for (const [topicId, topic] of topics) {
-    const removed = gone.get(topicId);
+    const removed = toRemove.get(topicId);
     const partitions = removed === undefined ? topic.partitions : without(topic.partitions, removed);
     if (partitions.size > 0) result.set(topicId, { ...topic, partitions });
   }
   return result;
 }
 
-function without<T>(set: ReadonlySet<T>, gone: Iterable<T>): ReadonlySet<T> {
+function without<T>(set: ReadonlySet<T>, toRemove: Iterable<T>): ReadonlySet<T> {
   const result = new Set(set);
-  for (const each of gone) result.delete(each);
+  for (const each of toRemove) result.delete(each);
   return result;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runStickyTaskAssignor, type StreamsAssignorMember } from './sticky-assignor.ts';
 import { noTasks, toStoredTasks, type TasksByRole, type TaskSet } from './tasks.ts';
 
-const parts = (taskCount: number, isStateful = false) => new Map([['0', { taskCount, isStateful }]]);
+const singleSubtopology = (taskCount: number, isStateful = false) => new Map([['0', { taskCount, isStateful }]]);
 
 /** Creates members, each in its own process unless `processOf` is given. */
 function members(
@@ -17,28 +17,30 @@ function members(
   }));
 }
 
-const listed = (tasks: TaskSet | undefined): number[] => toStoredTasks(tasks ?? new Map())[0]?.partitions ?? [];
-const active = (targets: ReadonlyMap<string, TasksByRole>, id: string): number[] => listed(targets.get(id)?.active);
-const standby = (targets: ReadonlyMap<string, TasksByRole>, id: string): number[] => listed(targets.get(id)?.standby);
+const partitionsOf = (tasks: TaskSet | undefined): number[] => toStoredTasks(tasks ?? new Map())[0]?.partitions ?? [];
+const active = (targets: ReadonlyMap<string, TasksByRole>, id: string): number[] =>
+  partitionsOf(targets.get(id)?.active);
+const standby = (targets: ReadonlyMap<string, TasksByRole>, id: string): number[] =>
+  partitionsOf(targets.get(id)?.standby);
 
 describe('active tasks', () => {
   it('are spread evenly and assigned exactly once', () => {
-    const targets = runStickyTaskAssignor(members(['a', 'b', 'c']), parts(7), 0);
+    const targets = runStickyTaskAssignor(members(['a', 'b', 'c']), singleSubtopology(7), 0);
     const all = ['a', 'b', 'c'].map((id) => active(targets, id));
     expect(all.map(({ length }) => length).sort()).toEqual([2, 2, 3]);
     expect(all.flat().sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
   it('stay with their member when others join or leave, as far as balance allows', () => {
-    const two = runStickyTaskAssignor(members(['a', 'b']), parts(6), 0);
-    const three = runStickyTaskAssignor(members(['a', 'b', 'c'], two), parts(6), 0);
+    const two = runStickyTaskAssignor(members(['a', 'b']), singleSubtopology(6), 0);
+    const three = runStickyTaskAssignor(members(['a', 'b', 'c'], two), singleSubtopology(6), 0);
     for (const id of ['a', 'b']) {
       expect(active(three, id)).toHaveLength(2);
       expect(active(two, id)).toEqual(expect.arrayContaining(active(three, id)));
     }
-    const again = runStickyTaskAssignor(members(['a', 'c'], three), parts(6), 0);
-    for (const id of ['a', 'c']) expect(active(again, id)).toEqual(expect.arrayContaining(active(three, id)));
-    expect([...active(again, 'a'), ...active(again, 'c')].sort()).toEqual([0, 1, 2, 3, 4, 5]);
+    const afterLeave = runStickyTaskAssignor(members(['a', 'c'], three), singleSubtopology(6), 0);
+    for (const id of ['a', 'c']) expect(active(afterLeave, id)).toEqual(expect.arrayContaining(active(three, id)));
+    expect([...active(afterLeave, 'a'), ...active(afterLeave, 'c')].sort()).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
   it('are spread evenly per subtopology, so that no member gets all stateful tasks', () => {
@@ -54,24 +56,24 @@ describe('active tasks', () => {
   });
 
   it('go to a member that had a standby of the task, if possible', () => {
-    const of = (activeTasks: readonly number[], standbys: readonly number[]): TasksByRole => ({
+    const tasksByRole = (activeTasks: readonly number[], standbys: readonly number[]): TasksByRole => ({
       active: new Map([['0', new Set(activeTasks)]]),
       standby: new Map([['0', new Set(standbys)]]),
       warmup: new Map(),
     });
     const before = new Map([
-      ['a', of([0, 1, 2, 3], [])],
-      ['c', of([], [2])],
+      ['a', tasksByRole([0, 1, 2, 3], [])],
+      ['c', tasksByRole([], [2])],
     ]);
-    const after = runStickyTaskAssignor(members(['a', 'b', 'c'], before), parts(4, true), 1);
+    const after = runStickyTaskAssignor(members(['a', 'b', 'c'], before), singleSubtopology(4, true), 1);
     expect(active(after, 'c')).toContain(2);
   });
 
   it('all remain assigned when one member replaces another', () => {
-    const before = runStickyTaskAssignor(members(['a', 'b']), parts(2, true), 1);
+    const before = runStickyTaskAssignor(members(['a', 'b']), singleSubtopology(2, true), 1);
     const [lost] = active(before, 'a');
     expect(standby(before, 'b')).toEqual([lost]);
-    const after = runStickyTaskAssignor(members(['b', 'c'], before), parts(2, true), 1);
+    const after = runStickyTaskAssignor(members(['b', 'c'], before), singleSubtopology(2, true), 1);
     expect(active(after, 'b')).toHaveLength(1);
     expect([...active(after, 'b'), ...active(after, 'c')].sort()).toEqual([0, 1]);
   });
@@ -80,7 +82,11 @@ describe('active tasks', () => {
 describe('standby tasks', () => {
   it('are placed in a different process than the active task', () => {
     const processOf = (id: string): string => id.slice(0, 1);
-    const targets = runStickyTaskAssignor(members(['a1', 'a2', 'b1', 'b2'], undefined, processOf), parts(8, true), 1);
+    const targets = runStickyTaskAssignor(
+      members(['a1', 'a2', 'b1', 'b2'], undefined, processOf),
+      singleSubtopology(8, true),
+      1,
+    );
     const tasksOf = (process: string, which: typeof active): number[] =>
       ['1', '2'].flatMap((thread) => which(targets, process + thread)).sort();
     expect(tasksOf('a', standby)).toEqual(tasksOf('b', active));
@@ -88,9 +94,9 @@ describe('standby tasks', () => {
   });
 
   it('are not created for stateless tasks, or when there is only one process', () => {
-    const alone = runStickyTaskAssignor(members(['a']), parts(2, true), 2);
-    expect(standby(alone, 'a')).toEqual([]);
-    const stateless = runStickyTaskAssignor(members(['a', 'b']), parts(2), 1);
+    const singleProcess = runStickyTaskAssignor(members(['a']), singleSubtopology(2, true), 2);
+    expect(standby(singleProcess, 'a')).toEqual([]);
+    const stateless = runStickyTaskAssignor(members(['a', 'b']), singleSubtopology(2), 1);
     expect([...standby(stateless, 'a'), ...standby(stateless, 'b')]).toEqual([]);
   });
 });

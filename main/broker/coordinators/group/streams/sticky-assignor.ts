@@ -28,26 +28,26 @@ export function runStickyTaskAssignor(
   subtopologies: ReadonlyMap<string, SubtopologyTasks>,
   standbyReplicas: number,
 ): Map<string, TasksByRole> {
-  const shares = sharesOf(members);
+  const shares = createAllocations(members);
   const active = tasksOf(subtopologies, () => true);
   const stateful = tasksOf(subtopologies, ({ isStateful }) => isStateful);
-  const before = previousHolders(members, shares);
+  const before = previousOwners(members, shares);
   assignActive(active, shares, before);
   if (standbyReplicas > 0) assignStandbys(stateful, standbyReplicas, active.length, shares, before);
   return new Map(
     shares.map((share) => [
       share.memberId,
-      { active: grouped(share.active), standby: grouped(share.standby), warmup: new Map() },
+      { active: groupBySubtopology(share.active), standby: groupBySubtopology(share.standby), warmup: new Map() },
     ]),
   );
 }
 
-type Previous = {
+type PreviousOwners = {
   readonly active: ReadonlyMap<string, MemberAllocation>;
   readonly standby: ReadonlyMap<string, readonly MemberAllocation[]>;
 };
 
-function sharesOf(members: readonly StreamsAssignorMember[]): MemberAllocation[] {
+function createAllocations(members: readonly StreamsAssignorMember[]): MemberAllocation[] {
   const processes = new Map<string, Process>();
   return members.map(({ memberId, processId }) => {
     let process = processes.get(processId);
@@ -86,7 +86,10 @@ const byPartition = (a: Task, b: Task): number => a.partition - b.partition || c
  */
 const bySubtopology = (a: Task, b: Task): number => compareSubtopologies(a, b) || a.partition - b.partition;
 
-function previousHolders(members: readonly StreamsAssignorMember[], shares: readonly MemberAllocation[]): Previous {
+function previousOwners(
+  members: readonly StreamsAssignorMember[],
+  shares: readonly MemberAllocation[],
+): PreviousOwners {
   const active = new Map<string, MemberAllocation>();
   const standby = new Map<string, MemberAllocation[]>();
   for (const [index, { target }] of members.entries()) {
@@ -141,7 +144,7 @@ class Quota {
   }
 }
 
-function assignActive(tasks: readonly Task[], shares: readonly MemberAllocation[], before: Previous): void {
+function assignActive(tasks: readonly Task[], shares: readonly MemberAllocation[], before: PreviousOwners): void {
   const quota = new Quota(tasks.length, shares.length);
   const give = (share: MemberAllocation, task: Task): void => {
     share.active.push(task);
@@ -174,20 +177,21 @@ function assignStandbys(
   replicas: number,
   activeCount: number,
   shares: readonly MemberAllocation[],
-  before: Previous,
+  before: PreviousOwners,
 ): void {
   const quota = new Quota(activeCount + tasks.length * replicas, shares.length);
   for (const share of shares) quota.onTaskAssigned(share.active.length);
   const give = (share: MemberAllocation, task: Task): void => {
     share.standby.push(task);
     share.process.tasks.add(keyOf(task));
-    quota.onTaskAssigned(countOf(share));
+    quota.onTaskAssigned(taskCountOf(share));
   };
   const left: { readonly task: Task; readonly replicas: number }[] = [];
   for (const task of [...tasks].reverse()) {
     const key = keyOf(task);
     let open = replicas;
-    const isFree = (share: MemberAllocation): boolean => !share.process.tasks.has(key) && quota.hasRoom(countOf(share));
+    const isFree = (share: MemberAllocation): boolean =>
+      !share.process.tasks.has(key) && quota.hasRoom(taskCountOf(share));
     while (open > 0) {
       const previous = before.active.get(key);
       const isKept = previous !== undefined && isFree(previous);
@@ -219,14 +223,14 @@ function leastLoaded(shares: readonly MemberAllocation[]): MemberAllocation | un
 }
 
 function compareLoad(a: MemberAllocation, b: MemberAllocation): number {
-  return loadOf(a.process) - loadOf(b.process) || countOf(a) - countOf(b);
+  return loadOf(a.process) - loadOf(b.process) || taskCountOf(a) - taskCountOf(b);
 }
 
 function loadOf({ shares }: Process): number {
-  return shares.reduce((sum, share) => sum + countOf(share), 0) / shares.length;
+  return shares.reduce((sum, share) => sum + taskCountOf(share), 0) / shares.length;
 }
 
-function countOf({ active, standby }: MemberAllocation): number {
+function taskCountOf({ active, standby }: MemberAllocation): number {
   return active.length + standby.length;
 }
 
@@ -234,7 +238,7 @@ function keyOf({ subtopologyId, partition }: Task): string {
   return `${subtopologyId}\0${partition}`;
 }
 
-function grouped(tasks: readonly Task[]): Map<string, Set<number>> {
+function groupBySubtopology(tasks: readonly Task[]): Map<string, Set<number>> {
   const result = new Map<string, Set<number>>();
   for (const { subtopologyId, partition } of tasks) {
     result.set(subtopologyId, (result.get(subtopologyId) ?? new Set()).add(partition));

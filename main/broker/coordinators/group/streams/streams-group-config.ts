@@ -46,13 +46,15 @@ export function resolveStreamsGroupSettings(
   image: MetadataImage,
   groupId: string,
 ): StreamsGroupSettings {
-  const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  const within = createGroupSettingReader(image, groupId, 'streams');
+  const groupConfigs = configValues(image.configs, ConfigResourceType.GROUP, groupId);
+  const readSetting = createGroupSettingReader(image, groupId, 'streams');
   return {
-    sessionTimeoutMs: within('session.timeout.ms', config.sessionTimeoutMs),
-    heartbeatIntervalMs: within('heartbeat.interval.ms', config.heartbeatIntervalMs),
-    assignmentIntervalMs: within('assignment.interval.ms', config.assignmentIntervalMs),
-    standbyReplicas: within('num.standby.replicas', config.standbyReplicas),
-    initialRebalanceDelayMs: Number(own.get('streams.initial.rebalance.delay.ms') ?? config.initialRebalanceDelayMs),
+    sessionTimeoutMs: readSetting('session.timeout.ms', config.sessionTimeoutMs),
+    heartbeatIntervalMs: readSetting('heartbeat.interval.ms', config.heartbeatIntervalMs),
+    assignmentIntervalMs: readSetting('assignment.interval.ms', config.assignmentIntervalMs),
+    standbyReplicas: readSetting('num.standby.replicas', config.standbyReplicas),
+    initialRebalanceDelayMs: Number(
+      groupConfigs.get('streams.initial.rebalance.delay.ms') ?? config.initialRebalanceDelayMs,
+    ),
   };
 }

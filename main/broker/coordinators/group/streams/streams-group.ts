@@ -40,7 +40,7 @@ export type StreamsGroupRecord = Extract<GroupCoordinatorRecord, { name: `Stream
 type CommitTopics = OffsetCommitRequest['topics'];
 
 /** The first OffsetCommit version that streams group members may use. */
-const streamsCommitsFrom = 9;
+const streamsCommitVersionMin = 9;
 /** As in Kafka, a new group starts at epoch 1, so its first member moves it to epoch 2. */
 const firstEpoch = 1;
 
@@ -146,11 +146,11 @@ export class StreamsGroup {
       tasks[kind].get(id)?.has(partition) === true;
     const holds = (member: StreamsGroupMember, kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       has(member.assigned, kind, id, partition) || has(member.pendingRevocation, kind, id, partition);
-    const own = this.#members.get(memberId);
+    const currentMember = this.#members.get(memberId);
     // Count only this member's assigned tasks, not those pending revocation. A member that has just revoked a task can
     // then immediately get it in another role, such as standby instead of active.
     const isAssignedToSelf = (kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
-      own !== undefined && has(own.assigned, kind, id, partition);
+      currentMember !== undefined && has(currentMember.assigned, kind, id, partition);
     return {
       isActive: (id, partition) => others.some((member) => holds(member, 'active', id, partition)),
       isActiveAt: (id, partition, processId) =>
@@ -175,7 +175,7 @@ export class StreamsGroup {
     // with manually assigned partitions.
     if (memberEpoch < 0 && this.isEmpty) return;
     const member = this.member(memberId);
-    if (apiVersion < streamsCommitsFrom) throw new CoordinatorError(ErrorCode.UNSUPPORTED_VERSION);
+    if (apiVersion < streamsCommitVersionMin) throw new CoordinatorError(ErrorCode.UNSUPPORTED_VERSION);
     this.validateCommitEpoch(member, memberEpoch, topics);
   }
 
@@ -185,7 +185,7 @@ export class StreamsGroup {
    */
   validateCommitEpoch(member: StreamsGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
-    if (memberEpoch > member.memberEpoch) throw stale();
+    if (memberEpoch > member.memberEpoch) throw staleEpochError();
     for (const { name, partitions } of topics) {
       const id = this.topology === null ? null : subtopologyForTopic(this.topology, name);
       for (const { partitionIndex } of partitions) {
@@ -194,7 +194,7 @@ export class StreamsGroup {
             ? undefined
             : (member.assigned.active.get(id)?.get(partitionIndex) ??
               member.pendingRevocation.active.get(id)?.get(partitionIndex));
-        if (since === undefined || memberEpoch < since) throw stale();
+        if (since === undefined || memberEpoch < since) throw staleEpochError();
       }
     }
   }
@@ -205,7 +205,7 @@ export class StreamsGroup {
    */
   validateOffsetFetch(memberId: string | null, memberEpoch: number): void {
     if (memberId === null && memberEpoch < 0) return;
-    if (this.member(memberId ?? '').memberEpoch !== memberEpoch) throw stale();
+    if (this.member(memberId ?? '').memberEpoch !== memberEpoch) throw staleEpochError();
   }
 
   tombstones(): GroupCoordinatorRecord[] {
@@ -314,6 +314,6 @@ const emptyGroupMetadata = {
   lastAssignmentConfigs: [],
 } as const;
 
-function stale(): CoordinatorError {
+function staleEpochError(): CoordinatorError {
   return new CoordinatorError(ErrorCode.STALE_MEMBER_EPOCH);
 }

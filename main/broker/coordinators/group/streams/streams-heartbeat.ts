@@ -93,8 +93,8 @@ export class StreamsHeartbeatHandler {
   #requireGroup(groupId: string): StreamsGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof StreamsGroup) return group;
-    const why = group === null ? `Streams group ${groupId} not found.` : `Group ${groupId} is not a streams group.`;
-    throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, why);
+    const message = group === null ? `Streams group ${groupId} not found.` : `Group ${groupId} is not a streams group.`;
+    throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, message);
   }
 
   #getOrCreateGroup(groupId: string, records: GroupCoordinatorRecord[]): StreamsGroup {
@@ -116,11 +116,11 @@ export class StreamsHeartbeatHandler {
       ? (group.members.get(memberId) ?? newStreamsGroupMember(memberId))
       : group.member(memberId);
     const reported = reportedTasks(request);
-    refuseWrongEpoch(before, memberEpoch, reported);
+    rejectWrongEpoch(before, memberEpoch, reported);
     const progress: StreamsMemberUpdate = {
       group,
       before,
-      after: updated(before, client, request),
+      after: updatedMember(before, client, request),
       records,
       status: [],
     };
@@ -153,7 +153,7 @@ export class StreamsHeartbeatHandler {
     const topology = this.#topologyAfter(progress, requested);
     const { configured, metadataHash } = this.#configure(group, topology);
     if (metadataHash !== group.metadataHash) reasons.push('the topics of the topology changed');
-    if (configured.problem === null) refuseUnknownTasks(reported, configured);
+    if (configured.problem === null) rejectUnknownTasks(reported, configured);
     const validatedTopologyEpoch = configured.problem === null ? topology.epoch : notValidated;
     if (validatedTopologyEpoch !== group.validatedTopologyEpoch) reasons.push('the readiness of the topology changed');
     if (!sameConfigs(configs, group.assignmentConfigs)) reasons.push('the assignment configs changed');
@@ -217,7 +217,7 @@ export class StreamsHeartbeatHandler {
     const holders = group.taskHoldersForMember(after.memberId);
     const input = { member: after, targetEpoch: target.epoch, target: target.tasks, holders, reported };
     const member = reconcileTasks(input);
-    if (isSameProgress(member, after)) return after;
+    if (isSameAssignmentState(member, after)) return after;
     records.push(streamsAssignmentRecord(groupId, member));
     if (member.state === 'unrevoked') this.#membership.scheduleRebalanceTimeout(groupId, member);
     else this.#membership.cancelRebalanceTimeout(groupId, member.memberId);
@@ -257,7 +257,7 @@ export class StreamsHeartbeatHandler {
   }
 }
 
-function isSameProgress(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
+function isSameAssignmentState(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
   return (
     a === b ||
     (a.memberEpoch === b.memberEpoch &&
@@ -280,7 +280,7 @@ function reportedTasks({ activeTasks, standbyTasks, warmupTasks }: Request): Tas
   return { active: toTaskSet(activeTasks), standby: toTaskSet(standbyTasks), warmup: toTaskSet(warmupTasks) };
 }
 
-function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, reported: TasksByRole | null): void {
+function rejectWrongEpoch(member: StreamsGroupMember, memberEpoch: number, reported: TasksByRole | null): void {
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isGreater = memberEpoch > member.memberEpoch;
   // The member may have missed the response with its new epoch. Accept the previous epoch if all the tasks that the
@@ -293,7 +293,7 @@ function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, repor
   );
 }
 
-function refuseUnknownTasks(reported: TasksByRole | null, { subtopologies }: ConfiguredTopology): void {
+function rejectUnknownTasks(reported: TasksByRole | null, { subtopologies }: ConfiguredTopology): void {
   if (reported === null || subtopologies === null) return;
   const refuse = (message: string): never => {
     throw new CoordinatorError(ErrorCode.INVALID_REQUEST, message);
@@ -307,7 +307,7 @@ function refuseUnknownTasks(reported: TasksByRole | null, { subtopologies }: Con
   }
 }
 
-function updated(
+function updatedMember(
   member: StreamsGroupMember,
   { clientId, clientHost }: ClientIdentity,
   { rackId, rebalanceTimeoutMs, topology, processId, userEndpoint, clientTags }: Request,

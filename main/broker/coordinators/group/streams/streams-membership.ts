@@ -30,8 +30,8 @@ export class StreamsMembership {
   /** Removes a member and bumps the group epoch. */
   remove(group: StreamsGroup, { memberId }: StreamsGroupMember, reason: string): GroupCoordinatorResult<null> {
     const { groupId } = group;
-    const gone = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
-    group.lastEvent = this.#context.journal.record(gone, group.lastEvent);
+    const removalEntry = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
+    group.lastEvent = this.#context.journal.record(removalEntry, group.lastEvent);
     return {
       records: [
         ...streamsMemberTombstones(groupId, memberId),

@@ -8,10 +8,13 @@ import { GroupHarness } from '../../coordinators.test-kit.ts';
 import type { StreamsHeartbeatOutcome } from './streams-heartbeat.ts';
 
 /** Disables the initial rebalance delay and the assignment interval, so that tests do not have to wait for them. */
-const atOnce = { 'group.streams.initial.rebalance.delay.ms': '0', 'group.streams.assignment.interval.ms': '0' };
+const noAssignmentDelay = {
+  'group.streams.initial.rebalance.delay.ms': '0',
+  'group.streams.assignment.interval.ms': '0',
+};
 const client = { clientId: 'app', clientHost: '/127.0.0.1', apiVersion: 0, mayDescribe: null };
 
-const counting = {
+const countingTopology = {
   epoch: 0,
   subtopologies: [
     {
@@ -26,8 +29,8 @@ const counting = {
   ],
 };
 const changelog = { name: 'app-changelog', partitions: 0, replicationFactor: 1, topicConfigs: [] };
-const [reading] = counting.subtopologies;
-const stateful = {
+const [reading] = countingTopology.subtopologies;
+const statefulTopology = {
   epoch: 0,
   subtopologies: reading === undefined ? [] : [{ ...reading, stateChangelogTopics: [changelog] }],
 };
@@ -51,7 +54,7 @@ class Member {
   async send(request: Request): Promise<StreamsHeartbeatOutcome> {
     const { streams } = this.#harness.coordinator;
     if (streams === null) throw new Error('the coordinator has shut down');
-    const none = { activeTasks: null, standbyTasks: null, warmupTasks: null };
+    const unreportedTasks = { activeTasks: null, standbyTasks: null, warmupTasks: null };
     const reply = streams.heartbeat(client, {
       groupId: 'app',
       memberId: this.memberId,
@@ -61,7 +64,7 @@ class Member {
       rackId: null,
       rebalanceTimeoutMs: -1,
       topology: null,
-      ...none,
+      ...unreportedTasks,
       processId: null,
       userEndpoint: null,
       clientTags: null,
@@ -76,8 +79,8 @@ class Member {
   async join(request: Request = {}): Promise<Response> {
     this.epoch = 0;
     this.tasks = [];
-    const nothing = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
-    const first = { rebalanceTimeoutMs: 60_000, processId: this.memberId, topology: counting, ...nothing };
+    const emptyTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
+    const first = { rebalanceTimeoutMs: 60_000, processId: this.memberId, topology: countingTopology, ...emptyTasks };
     return this.#take((await this.send({ ...first, ...request })).response);
   }
 
@@ -97,8 +100,11 @@ class Member {
   }
 }
 
-async function withWords(count: number, properties: Readonly<Record<string, string>> = {}): Promise<GroupHarness> {
-  const harness = await GroupHarness.create({ ...atOnce, ...properties });
+async function harnessWithWordsTopic(
+  count: number,
+  properties: Readonly<Record<string, string>> = {},
+): Promise<GroupHarness> {
+  const harness = await GroupHarness.create({ ...noAssignmentDelay, ...properties });
   harness.createTopics({ words: count });
   return harness;
 }
@@ -109,7 +115,7 @@ async function stateOf(harness: GroupHarness): Promise<string | undefined> {
 
 describe('a joining member', () => {
   it('moves a new group to epoch 2, sets the topology and gets all tasks', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const a = new Member(harness, 'a');
     expect(await a.join()).toMatchObject({ memberId: 'a', memberEpoch: 2, heartbeatIntervalMs: 5000, status: [] });
     expect(a.tasks).toEqual([0, 1, 2, 3]);
@@ -127,7 +133,7 @@ describe('a joining member', () => {
   });
 
   it('gets its tasks only after the previous owner has revoked them', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
     await b.join();
@@ -144,7 +150,7 @@ describe('a joining member', () => {
   });
 
   it('writes no records while waiting for the previous owner to revoke tasks', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
     await b.join();
@@ -156,12 +162,12 @@ describe('a joining member', () => {
   });
 
   it('is rejected if the member id consists only of control characters', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     expect(await new Member(harness, '\u0001').join()).toMatchObject({ errorMessage: "MemberId can't be empty." });
   });
 
   it('gets ASSIGNMENT_DELAYED during the initial rebalance delay of an empty group', async () => {
-    const harness = await withWords(4, { 'group.streams.initial.rebalance.delay.ms': '3000' });
+    const harness = await harnessWithWordsTopic(4, { 'group.streams.initial.rebalance.delay.ms': '3000' });
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     const delayed = {
       statusCode: 5,
@@ -178,10 +184,10 @@ describe('a joining member', () => {
 
 describe('topologies', () => {
   it('the group is NotReady and reports missing internal topics until they exist', async () => {
-    const harness = await withWords(2);
+    const harness = await harnessWithWordsTopic(2);
     const a = new Member(harness, 'a');
-    const nothing = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
-    const first = { rebalanceTimeoutMs: 60_000, processId: 'a', topology: stateful, ...nothing };
+    const emptyTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
+    const first = { rebalanceTimeoutMs: 60_000, processId: 'a', topology: statefulTopology, ...emptyTasks };
     const { response, missingTopics } = await a.send(first);
     expect(missingTopics).toMatchObject([{ name: 'app-changelog', partitions: 2, replicationFactor: 1 }]);
     expect(response.status).toEqual([{ statusCode: 3, statusDetail: 'Internal topics are missing: app-changelog' }]);
@@ -197,16 +203,16 @@ describe('topologies', () => {
   });
 
   it('rejects a member with a different topology', async () => {
-    const harness = await withWords(2);
+    const harness = await harnessWithWordsTopic(2);
     await new Member(harness, 'a').join();
-    expect(await new Member(harness, 'b').join({ topology: stateful })).toEqual({
+    expect(await new Member(harness, 'b').join({ topology: statefulTopology })).toEqual({
       errorCode: ErrorCode.INVALID_REQUEST,
       errorMessage: 'Topology updates are not supported yet.',
     });
   });
 
   it('adding partitions to a source topic adds tasks', async () => {
-    const harness = await withWords(2);
+    const harness = await harnessWithWordsTopic(2);
     const a = new Member(harness, 'a');
     await a.join();
     harness.createTopics({ words: 5 });
@@ -216,10 +222,10 @@ describe('topologies', () => {
 });
 
 it('a restarted application sees partitions that were added while it was stopped', async () => {
-  const harness = await withWords(2);
+  const harness = await harnessWithWordsTopic(2);
   const a = new Member(harness, 'a');
   await a.join();
-  for (let beats = 0; beats < 3; beats++) await a.beat();
+  for (let heartbeatCount = 0; heartbeatCount < 3; heartbeatCount++) await a.beat();
   expect(a.tasks).toEqual([0, 1]);
   await a.send({ memberEpoch: -1 });
   harness.createTopics({ words: 4 });
@@ -228,7 +234,7 @@ it('a restarted application sees partitions that were added while it was stopped
 });
 
 it('retries assigning tasks for new partitions on the next heartbeat if the log append fails', async () => {
-  const harness = await withWords(2);
+  const harness = await harnessWithWordsTopic(2);
   const a = new Member(harness, 'a');
   await a.join();
   harness.createTopics({ words: 5 });
@@ -241,7 +247,7 @@ it('retries assigning tasks for new partitions on the next heartbeat if the log 
 
 describe('a departing member', () => {
   it('releases its tasks to the other members', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
     await b.join();
@@ -251,7 +257,7 @@ describe('a departing member', () => {
   });
 
   it('is removed when its session expires, and then gets UNKNOWN_MEMBER_ID', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const a = new Member(harness, 'a');
     await a.join();
     await harness.world.runFor(45_001);
@@ -260,7 +266,7 @@ describe('a departing member', () => {
   });
 
   it('is removed if it does not revoke its tasks within the rebalance timeout', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join({ rebalanceTimeoutMs: 1000 });
     await b.join();
@@ -274,7 +280,7 @@ describe('a departing member', () => {
   });
 
   it('can request a shutdown of the whole application', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
     await b.join();
@@ -291,7 +297,7 @@ describe('a departing member', () => {
 
 describe('heartbeat validation', () => {
   it('rejects a wrong member epoch or an unknown member id', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const a = new Member(harness, 'a');
     await a.join();
     expect(await a.beat({ memberEpoch: 9 })).toEqual({
@@ -307,7 +313,7 @@ describe('heartbeat validation', () => {
   });
 
   it('accepts the previous epoch if the member reports only tasks from its own assignment', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const a = new Member(harness, 'a');
     await a.join();
     harness.createTopics({ words: 5 });
@@ -322,7 +328,7 @@ describe('heartbeat validation', () => {
   });
 
   it('rejects reported tasks that are not in the topology', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     const a = new Member(harness, 'a');
     await a.join();
     expect(await a.beat({ activeTasks: [{ subtopologyId: '9', partitions: [0] }] })).toEqual({
@@ -332,7 +338,7 @@ describe('heartbeat validation', () => {
   });
 
   it('returns GROUP_ID_NOT_FOUND if the id belongs to a group of another type', async () => {
-    const harness = await withWords(4);
+    const harness = await harnessWithWordsTopic(4);
     harness.createTopics({ orders: 1 });
     await harness.joinConsumerGroup('c', { groupId: 'app' });
     expect(await new Member(harness, 'a').join()).toEqual({
@@ -343,7 +349,7 @@ describe('heartbeat validation', () => {
 });
 
 it('a new coordinator restores members, tasks and topology from the log', async () => {
-  const harness = await withWords(4);
+  const harness = await harnessWithWordsTopic(4);
   const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
   await a.join({ userEndpoint: { host: 'here', port: 7070 } });
   await b.join();
@@ -370,11 +376,11 @@ it.each(Array.from({ length: 20 }, (_, seed) => seed))(
   'no task is ever active on two members, and every task is eventually assigned (seed %i)',
   async (seed) => {
     const taskCount = 7;
-    const harness = await GroupHarness.create(atOnce, seed);
+    const harness = await GroupHarness.create(noAssignmentDelay, seed);
     harness.createTopics({ words: taskCount });
     const random = harness.world.runtimeFor(2).random;
     const alive = new Map<string, Member>();
-    const assertAlone = (): void => {
+    const assertDisjointTasks = (): void => {
       const all = [...alive.values()].flatMap(({ tasks }) => tasks);
       expect(new Set(all).size).toBe(all.length);
     };
@@ -394,12 +400,12 @@ it.each(Array.from({ length: 20 }, (_, seed) => seed))(
         await member.beat();
         expect(member.last.errorCode).toBeUndefined();
       }
-      assertAlone();
+      assertDisjointTasks();
     }
     for (let round = 0; round < 6; round++) {
       for (const member of alive.values()) {
         await member.beat();
-        assertAlone();
+        assertDisjointTasks();
       }
     }
     const all = [...alive.values()].flatMap(({ tasks }) => tasks).sort();

@@ -41,12 +41,12 @@ export function reconcileTasks(input: StreamsReconciliationInput): StreamsGroupM
   const { member, targetEpoch, reported } = input;
   switch (member.state) {
     case 'stable':
-      return member.memberEpoch === targetEpoch ? member : advance(input, member.memberEpoch);
+      return member.memberEpoch === targetEpoch ? member : computeNextAssignment(input, member.memberEpoch);
     case 'unrevoked':
       if (reported === null || hasAnyTaskInCommon(reported, member.pendingRevocation)) return member;
-      return advance(input, member.memberEpoch + 1);
+      return computeNextAssignment(input, member.memberEpoch + 1);
     case 'unreleased':
-      return advance(input, member.memberEpoch);
+      return computeNextAssignment(input, member.memberEpoch);
     case 'unknown':
       if (reported === null || !hasNoTasks(reported)) {
         throw new CoordinatorError(
@@ -54,7 +54,7 @@ export function reconcileTasks(input: StreamsReconciliationInput): StreamsGroupM
           'The streams group member is in a unknown state. The member must abandon all its tasks and rejoin.',
         );
       }
-      return advance(input, targetEpoch);
+      return computeNextAssignment(input, targetEpoch);
   }
 }
 
@@ -65,17 +65,20 @@ type Difference<Kept> = {
   readonly isWaiting: boolean;
 };
 
-function advance({ member, targetEpoch, target, holders, reported }: StreamsReconciliationInput, memberEpoch: number) {
+function computeNextAssignment(
+  { member, targetEpoch, target, holders, reported }: StreamsReconciliationInput,
+  memberEpoch: number,
+) {
   const { processId, assigned } = member;
   const active = epochDifference(
     assigned.active,
     target.active,
     (id, partition) => holders.isActive(id, partition) || holders.isStandbyAt(id, partition, processId),
   );
-  const isTaken = (id: string, partition: number): boolean =>
+  const isUnreleased = (id: string, partition: number): boolean =>
     holders.isActiveAt(id, partition, processId) || holders.isStandbyAt(id, partition, processId);
-  const standby = difference(assigned.standby, target.standby, isTaken);
-  const warmup = difference(assigned.warmup, target.warmup, isTaken);
+  const standby = difference(assigned.standby, target.standby, isUnreleased);
+  const warmup = difference(assigned.warmup, target.warmup, isUnreleased);
   const revoked: TasksWithEpochs = { active: active.revoked, standby: standby.revoked, warmup: warmup.revoked };
   const kept: TasksWithEpochs = { active: active.kept, standby: standby.kept, warmup: warmup.kept };
   const previousMemberEpoch = member.memberEpoch;
@@ -104,43 +107,44 @@ function advance({ member, targetEpoch, target, holders, reported }: StreamsReco
   } as const;
 }
 
-type IsTaken = (subtopologyId: string, partition: number) => boolean;
+type IsUnreleased = (subtopologyId: string, partition: number) => boolean;
 
-function difference(held: TaskSet, target: TaskSet, isTaken: IsTaken): Difference<TaskSet> {
+function difference(current: TaskSet, target: TaskSet, isUnreleased: IsUnreleased): Difference<TaskSet> {
   const kept = new Map<string, Set<number>>();
   const revoked = new Map<string, Set<number>>();
-  for (const [id, partitions] of held) {
-    for (const partition of partitions) put(target.get(id)?.has(partition) === true ? kept : revoked, id, partition);
+  for (const [id, partitions] of current) {
+    for (const partition of partitions)
+      addTask(target.get(id)?.has(partition) === true ? kept : revoked, id, partition);
   }
-  return { kept, revoked, ...additions(held, target, isTaken) };
+  return { kept, revoked, ...additions(current, target, isUnreleased) };
 }
 
-function epochDifference(held: TaskEpochs, target: TaskSet, isTaken: IsTaken): Difference<TaskEpochs> {
+function epochDifference(current: TaskEpochs, target: TaskSet, isUnreleased: IsUnreleased): Difference<TaskEpochs> {
   const kept = new Map<string, Map<number, number>>();
   const revoked = new Map<string, Map<number, number>>();
-  for (const [id, partitions] of held) {
+  for (const [id, partitions] of current) {
     for (const [partition, epoch] of partitions) {
       const part = target.get(id)?.has(partition) === true ? kept : revoked;
       part.set(id, (part.get(id) ?? new Map<number, number>()).set(partition, epoch));
     }
   }
-  return { kept, revoked, ...additions(held, target, isTaken) };
+  return { kept, revoked, ...additions(current, target, isUnreleased) };
 }
 
-function additions(held: TaskSet | TaskEpochs, target: TaskSet, isTaken: IsTaken) {
+function additions(current: TaskSet | TaskEpochs, target: TaskSet, isUnreleased: IsUnreleased) {
   const added = new Map<string, Set<number>>();
   let isWaiting = false;
   for (const [id, partitions] of target) {
     for (const partition of partitions) {
-      if (held.get(id)?.has(partition) === true) continue;
-      if (isTaken(id, partition)) isWaiting = true;
-      else put(added, id, partition);
+      if (current.get(id)?.has(partition) === true) continue;
+      if (isUnreleased(id, partition)) isWaiting = true;
+      else addTask(added, id, partition);
     }
   }
   return { added, isWaiting };
 }
 
-function put(tasks: Map<string, Set<number>>, id: string, partition: number): void {
+function addTask(tasks: Map<string, Set<number>>, id: string, partition: number): void {
   tasks.set(id, (tasks.get(id) ?? new Set()).add(partition));
 }
 
@@ -150,10 +154,10 @@ function unionTasks(a: TaskSet, b: TaskSet): TaskSet {
   return result;
 }
 
-function withAdded(held: TaskEpochs, added: TaskSet, epoch: number): TaskEpochs {
-  const result = new Map(held);
+function withAdded(current: TaskEpochs, added: TaskSet, epoch: number): TaskEpochs {
+  const result = new Map(current);
   for (const [id, partitions] of added) {
-    const epochs = new Map(held.get(id) ?? []);
+    const epochs = new Map(current.get(id) ?? []);
     for (const partition of partitions) epochs.set(partition, epoch);
     result.set(id, epochs);
   }

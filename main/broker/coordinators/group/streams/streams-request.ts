@@ -10,7 +10,7 @@ const leaveStaticEpoch = -2;
 
 /** Returns an error, or null if the request is valid. */
 export function validateStreamsHeartbeat(request: StreamsGroupHeartbeatRequest): StreamsRequestError | null {
-  const error = unsupported(request) ?? identityError(request) ?? epochError(request) ?? taskError(request);
+  const error = unsupportedFeatureError(request) ?? identityError(request) ?? epochError(request) ?? taskError(request);
   if (error !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: error };
   if (request.memberEpoch !== 0 || request.topology === null) return null;
   for (const { stateChangelogTopics } of request.topology.subtopologies) {
@@ -25,7 +25,7 @@ export function validateStreamsHeartbeat(request: StreamsGroupHeartbeatRequest):
   return null;
 }
 
-function unsupported(request: StreamsGroupHeartbeatRequest): string | null {
+function unsupportedFeatureError(request: StreamsGroupHeartbeatRequest): string | null {
   if (request.instanceId !== null) return 'Static membership is not yet supported.';
   if (request.taskOffsets !== null) return 'TaskOffsets are not supported yet.';
   if (request.taskEndOffsets !== null) return 'TaskEndOffsets are not supported yet.';

@@ -22,7 +22,7 @@ const initialDelayStatus: StreamsHeartbeatStatus = {
   statusCode: StreamsStatusCode.ASSIGNMENT_DELAYED,
   statusDetail: 'Assignment delayed due to the configured initial rebalance delay.',
 };
-const isTooSoon: StreamsHeartbeatStatus = {
+const assignmentIntervalStatus: StreamsHeartbeatStatus = {
   statusCode: StreamsStatusCode.ASSIGNMENT_DELAYED,
   statusDetail: 'Assignment delayed due to the configured assignment interval.',
 };
@@ -80,7 +80,7 @@ export class StreamsTargetAssignmentManager {
     const last = { epoch: assignmentEpoch, tasks: group.targetOf(after.memberId) };
     if (assignmentEpoch >= epoch) return last;
     if (this.#isWithinAssignmentInterval(group)) {
-      status.push(isTooSoon);
+      status.push(assignmentIntervalStatus);
       return last;
     }
     const members = new Map(group.members).set(after.memberId, after);

@@ -61,21 +61,21 @@ export function areTasksAndEpochsEqual(a: TasksWithEpochs, b: TasksWithEpochs): 
   );
 }
 
-/** Whether any task appears in both `reported` and `held` with the same role (active, standby or warm-up). */
-export function hasAnyTaskInCommon(reported: TasksByRole, held: TasksWithEpochs): boolean {
+/** Whether any task appears in both `reported` and `memberTasks` with the same role (active, standby or warm-up). */
+export function hasAnyTaskInCommon(reported: TasksByRole, memberTasks: TasksWithEpochs): boolean {
   return (
-    overlaps(reported.active, held.active) ||
-    overlaps(reported.standby, held.standby) ||
-    overlaps(reported.warmup, held.warmup)
+    overlaps(reported.active, memberTasks.active) ||
+    overlaps(reported.standby, memberTasks.standby) ||
+    overlaps(reported.warmup, memberTasks.warmup)
   );
 }
 
-/** Whether every task in `reported` is also in `held` with the same role (active, standby or warm-up). */
-export function isTaskSubset(reported: TasksByRole, held: TasksWithEpochs): boolean {
+/** Whether every task in `reported` is also in `memberTasks` with the same role (active, standby or warm-up). */
+export function isTaskSubset(reported: TasksByRole, memberTasks: TasksWithEpochs): boolean {
   return (
-    isSubset(reported.active, held.active) &&
-    isSubset(reported.standby, held.standby) &&
-    isSubset(reported.warmup, held.warmup)
+    isSubset(reported.active, memberTasks.active) &&
+    isSubset(reported.standby, memberTasks.standby) &&
+    isSubset(reported.warmup, memberTasks.warmup)
   );
 }
 

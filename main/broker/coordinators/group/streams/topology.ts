@@ -52,9 +52,9 @@ export type ConfiguredTopology = {
   readonly problem: StreamsHeartbeatStatus | null;
 };
 
-type Counts = Map<string, number>;
+type PartitionCounts = Map<string, number>;
 
-class Misconfigured extends Error {
+class TopologyConfigError extends Error {
   readonly statusCode: number;
   constructor(statusCode: number, message: string) {
     super(message);
@@ -101,12 +101,12 @@ export function isSameTopology(a: StreamsTopology, b: StreamsTopology): boolean 
 export function configureTopology(topology: StreamsTopology, image: MetadataImage): ConfiguredTopology {
   const { epoch } = topology;
   try {
-    refuseMissingSources(topology, image);
+    rejectMissingSources(topology, image);
     const counts = decidePartitionCounts(topology, image);
     const subtopologies = new Map(
       [...topology.subtopologies]
         .sort((a, b) => (a.subtopologyId < b.subtopologyId ? -1 : 1))
-        .map((each) => [each.subtopologyId, configured(each, counts, image)]),
+        .map((each) => [each.subtopologyId, configureSubtopology(each, counts, image)]),
     );
     const missingTopics = missingInternalTopics(subtopologies.values(), image);
     const problem =
@@ -114,30 +114,30 @@ export function configureTopology(topology: StreamsTopology, image: MetadataImag
         ? null
         : {
             statusCode: StreamsStatusCode.MISSING_INTERNAL_TOPICS,
-            statusDetail: `Internal topics are missing: ${summary(missingTopics.map(({ name }) => name))}`,
+            statusDetail: `Internal topics are missing: ${summarizeTopicNames(missingTopics.map(({ name }) => name))}`,
           };
     return { epoch, subtopologies, missingTopics, problem };
   } catch (error) {
-    if (!(error instanceof Misconfigured)) throw error;
+    if (!(error instanceof TopologyConfigError)) throw error;
     const problem = { statusCode: error.statusCode, statusDetail: error.message };
     return { epoch, subtopologies: null, missingTopics: [], problem };
   }
 }
 
-function refuseMissingSources({ subtopologies }: StreamsTopology, image: MetadataImage): void {
+function rejectMissingSources({ subtopologies }: StreamsTopology, image: MetadataImage): void {
   const missing = new Set<string>();
   for (const { sourceTopics } of subtopologies) {
     for (const name of sourceTopics) if (!image.topics.byName.has(name)) missing.add(name);
   }
   if (missing.size === 0) return;
-  const names = summary([...missing].sort());
-  throw new Misconfigured(StreamsStatusCode.MISSING_SOURCE_TOPICS, `Source topics ${names} are missing.`);
+  const names = summarizeTopicNames([...missing].sort());
+  throw new TopologyConfigError(StreamsStatusCode.MISSING_SOURCE_TOPICS, `Source topics ${names} are missing.`);
 }
 
 // ── partition counts of internal topics ──
 
-function decidePartitionCounts({ subtopologies }: StreamsTopology, image: MetadataImage): Counts {
-  const counts: Counts = new Map();
+function decidePartitionCounts({ subtopologies }: StreamsTopology, image: MetadataImage): PartitionCounts {
+  const counts: PartitionCounts = new Map();
   const countOf = (topic: string): number | null =>
     image.topics.byName.get(topic)?.partitions.size ?? counts.get(topic) ?? null;
   for (const [name, count] of repartitionCounts(subtopologies, image)) counts.set(name, count);
@@ -145,13 +145,14 @@ function decidePartitionCounts({ subtopologies }: StreamsTopology, image: Metada
   const fixed = new Set(repartition.filter(({ partitions }) => partitions !== 0).map(({ name }) => name));
   const flexible = new Set(repartition.filter(({ partitions }) => partitions === 0).map(({ name }) => name));
   for (const subtopology of subtopologies) {
-    for (const group of copartitioned(subtopology)) enforceCopartitioning(group, fixed, flexible, countOf, counts);
+    for (const group of copartitionedTopics(subtopology))
+      enforceCopartitioning(group, fixed, flexible, countOf, counts);
   }
   for (const { sourceTopics, repartitionSourceTopics, stateChangelogTopics, subtopologyId } of subtopologies) {
     const sources = [...sourceTopics, ...repartitionSourceTopics.map(({ name }) => name)];
-    if (sources.length === 0) throw invalid(`No source topics found for subtopology ${subtopologyId}`);
-    const most = Math.max(...sources.map((name) => countOf(name) ?? 0));
-    for (const { name } of stateChangelogTopics) counts.set(name, most);
+    if (sources.length === 0) throw invalidTopologyError(`No source topics found for subtopology ${subtopologyId}`);
+    const maxPartitionCount = Math.max(...sources.map((name) => countOf(name) ?? 0));
+    for (const { name } of stateChangelogTopics) counts.set(name, maxPartitionCount);
   }
   return counts;
 }
@@ -160,8 +161,8 @@ function decidePartitionCounts({ subtopologies }: StreamsTopology, image: Metada
  * Computes the partition counts of repartition topics, before co-partitioning is applied. A topic without an explicit
  * count gets the largest count known among the inputs of the subtopology that writes to it.
  */
-function repartitionCounts(subtopologies: readonly Subtopology[], image: MetadataImage): Counts {
-  const counts: Counts = new Map();
+function repartitionCounts(subtopologies: readonly Subtopology[], image: MetadataImage): PartitionCounts {
+  const counts: PartitionCounts = new Map();
   for (const { repartitionSourceTopics } of subtopologies) {
     for (const { name, partitions } of repartitionSourceTopics) if (partitions !== 0) counts.set(name, partitions);
   }
@@ -187,7 +188,7 @@ function repartitionCounts(subtopologies: readonly Subtopology[], image: Metadat
       }
     }
     if (isOpen && !madeProgress) {
-      throw invalid(
+      throw invalidTopologyError(
         'Failed to compute number of partitions for all repartition topics. There may be loops in the topology that cannot be resolved.',
       );
     }
@@ -196,12 +197,12 @@ function repartitionCounts(subtopologies: readonly Subtopology[], image: Metadat
     repartitionSourceTopics.every(({ name }) => counts.has(name)),
   );
   if (isDecided) return counts;
-  throw invalid(
+  throw invalidTopologyError(
     'Failed to compute number of partitions for all repartition topics, because a repartition source topic is never used as a sink topic.',
   );
 }
 
-function copartitioned({ copartitionGroups, sourceTopics, repartitionSourceTopics }: Subtopology): Set<string>[] {
+function copartitionedTopics({ copartitionGroups, sourceTopics, repartitionSourceTopics }: Subtopology): Set<string>[] {
   return copartitionGroups.map((group) => {
     const names = [
       ...group.sourceTopics.map((index) => sourceTopics[index]),
@@ -217,7 +218,7 @@ function enforceCopartitioning(
   fixed: ReadonlySet<string>,
   flexible: ReadonlySet<string>,
   countOf: (topic: string) => number | null,
-  counts: Counts,
+  counts: PartitionCounts,
 ): void {
   const internal = [...group].filter((name) => fixed.has(name) || flexible.has(name));
   const external = [...group].filter((name) => !internal.includes(name));
@@ -226,7 +227,7 @@ function enforceCopartitioning(
     const [first, ...rest] = names.map(count);
     if (first !== undefined && rest.every((each) => each === first)) return first;
     const listed = [...reported].sort().map((name) => `${name}=${count(name)}`);
-    throw new Misconfigured(
+    throw new TopologyConfigError(
       StreamsStatusCode.INCORRECTLY_PARTITIONED_TOPICS,
       `Following topics do not have the same number of partitions: [{${listed.join(', ')}}]`,
     );
@@ -240,7 +241,7 @@ function enforceCopartitioning(
   else wanted = Math.max(...internal.map(count));
   for (const name of internal) {
     if (fixed.has(name) && count(name) !== wanted) {
-      throw new Misconfigured(
+      throw new TopologyConfigError(
         StreamsStatusCode.INCORRECTLY_PARTITIONED_TOPICS,
         `Number of partitions [${count(name)}] of repartition topic [${name}] doesn't match number of partitions [${wanted}] of the source topic.`,
       );
@@ -251,7 +252,11 @@ function enforceCopartitioning(
 
 // ── subtopologies ──
 
-function configured(subtopology: Subtopology, counts: Counts, image: MetadataImage): ConfiguredSubtopology {
+function configureSubtopology(
+  subtopology: Subtopology,
+  counts: PartitionCounts,
+  image: MetadataImage,
+): ConfiguredSubtopology {
   const { sourceTopics, repartitionSourceTopics, repartitionSinkTopics, stateChangelogTopics } = subtopology;
   const sources = [...sourceTopics, ...repartitionSourceTopics.map(({ name }) => name)];
   const countOf = (topic: string): number => image.topics.byName.get(topic)?.partitions.size ?? counts.get(topic) ?? 0;
@@ -267,7 +272,7 @@ function configured(subtopology: Subtopology, counts: Counts, image: MetadataIma
 
 function internalTopic(
   { name, partitions, replicationFactor, topicConfigs }: TopicInfo,
-  counts: Counts,
+  counts: PartitionCounts,
 ): InternalTopic {
   return {
     name,
@@ -284,7 +289,7 @@ function missingInternalTopics(subtopologies: Iterable<ConfiguredSubtopology>, i
       const existing = image.topics.byName.get(topic.name);
       if (existing === undefined) missing.set(topic.name, topic);
       else if (existing.partitions.size !== topic.partitions) {
-        throw new Misconfigured(
+        throw new TopologyConfigError(
           StreamsStatusCode.INCORRECTLY_PARTITIONED_TOPICS,
           `Existing topic ${topic.name} has different number of partitions: expected ${topic.partitions}, found ${existing.partitions.size}`,
         );
@@ -294,11 +299,11 @@ function missingInternalTopics(subtopologies: Iterable<ConfiguredSubtopology>, i
   return [...missing.values()];
 }
 
-function summary(names: readonly string[]): string {
+function summarizeTopicNames(names: readonly string[]): string {
   const rest = names.length - namesShownMax;
   return `${names.slice(0, namesShownMax).join(', ')}${rest > 0 ? ` and ${rest} additional topics` : ''}`;
 }
 
-function invalid(message: string): CoordinatorError {
+function invalidTopologyError(message: string): CoordinatorError {
   return new CoordinatorError(ErrorCode.STREAMS_INVALID_TOPOLOGY, message);
 }

@@ -10,14 +10,14 @@ const indefiniteLength = 0x80;
 /** The nesting limit. Real key stores are nested about a dozen levels deep. */
 const depthMax = 50;
 
-type Read = { readonly der: Buffer; readonly end: number };
+type ReadResult = { readonly der: Buffer; readonly end: number };
 
 /**
  * Converts a sequence of BER elements to a form that `parseDerElements` can read. The result is not strict DER, because
  * lengths may not be minimally encoded. Throws DerError.
  */
 export function berToDer(ber: Buffer): Buffer {
-  return elements(ber, 0, ber.length, 0).der;
+  return readElements(ber, 0, ber.length, 0).der;
 }
 
 /** Returns the bytes of an octet string. If BER has split the string into parts, they are joined. */
@@ -26,35 +26,35 @@ export function readOctetString({ tag, content }: Pick<DerElement, 'tag' | 'cont
 }
 
 /** Reads consecutive BER elements from `start` to `end`. If `end` is null, reads until the end-of-contents marker. */
-function elements(ber: Buffer, start: number, end: number | null, depth: number): Read {
+function readElements(ber: Buffer, start: number, end: number | null, depth: number): ReadResult {
   if (depth > depthMax) throw new DerError('elements are nested too deeply');
   const found: Buffer[] = [];
   let at = start;
   while (end === null || at < end) {
     if (at + 2 > ber.length) throw new DerError('the data ends inside an element');
     if (end === null && ber.readUInt16BE(at) === 0) return { der: Buffer.concat(found), end: at + 2 };
-    const next = element(ber, at, depth);
+    const next = readElement(ber, at, depth);
     found.push(next.der);
     at = next.end;
   }
   return { der: Buffer.concat(found), end: at };
 }
 
-function element(ber: Buffer, at: number, depth: number): Read {
+function readElement(ber: Buffer, at: number, depth: number): ReadResult {
   const tag = ber.readUInt8(at);
   if (ber[at + 1] !== indefiniteLength) {
     const [first] = parseDerElements(ber.subarray(at), 1);
     if (first === undefined) throw new DerError('an element is missing');
     const end = at + first.whole.length;
     if ((tag & constructed) === 0) return { der: first.whole, end };
-    return { der: encoded(tag, elements(first.content, 0, first.content.length, depth + 1).der), end };
+    return { der: encodeElement(tag, readElements(first.content, 0, first.content.length, depth + 1).der), end };
   }
-  const { der, end } = elements(ber, at + 2, null, depth + 1);
-  return { der: encoded(tag, der), end };
+  const { der, end } = readElements(ber, at + 2, null, depth + 1);
+  return { der: encodeElement(tag, der), end };
 }
 
-function encoded(tag: number, content: Buffer): Buffer {
-  if (tag === (octets | constructed)) return encoded(octets, readOctetString({ tag, content }));
+function encodeElement(tag: number, content: Buffer): Buffer {
+  if (tag === (octets | constructed)) return encodeElement(octets, readOctetString({ tag, content }));
   const { length } = content;
   if (length < indefiniteLength) return Buffer.concat([Buffer.of(tag, length), content]);
   const header = Buffer.of(tag, indefiniteLength | 4, 0, 0, 0, 0);

@@ -41,21 +41,21 @@ export function openJks(store: Buffer, password: string | null): KeyStore {
     reader.take(reader.uint16());
     reader.take(8);
     if (tag === keyTag) {
-      const encryptedKey = bytes(reader);
-      const chain = Array.from({ length: reader.uint32() }, () => certificate(reader, version));
-      keys.push({ chain, privateKey: (own) => decryptKey(encryptedKey, own) });
-    } else if (tag === trustedTag) trusted.push(certificate(reader, version));
+      const encryptedKey = readBytes(reader);
+      const chain = Array.from({ length: reader.uint32() }, () => readCertificate(reader, version));
+      keys.push({ chain, privateKey: (keyPassword) => decryptKey(encryptedKey, keyPassword) });
+    } else if (tag === trustedTag) trusted.push(readCertificate(reader, version));
     else throw new KeyStoreError(`Unrecognized keystore entry: ${tag}`);
   }
   return { keys, trusted };
 }
 
-function certificate(reader: WireReader, version: number): Buffer {
+function readCertificate(reader: WireReader, version: number): Buffer {
   if (version >= certificateTypeVersionMin) reader.take(reader.uint16());
-  return bytes(reader);
+  return readBytes(reader);
 }
 
-function bytes(reader: WireReader): Buffer {
+function readBytes(reader: WireReader): Buffer {
   const count = reader.uint32();
   const start = reader.take(count);
   return reader.buffer.subarray(start, start + count);

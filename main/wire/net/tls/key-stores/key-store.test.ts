@@ -20,9 +20,9 @@ describe('openKeyStore with a private key', () => {
     ['PKCS #12 as Java 15 wrote it', 'broker-older.p12', password],
     ['PKCS #12 in BER, as Bouncy Castle writes it', 'broker-bouncy.p12', password],
   ])('reads the key and its certificate chain from %s', (_kind, file, keyPassword) => {
-    const [key, ...more] = open(file).keys;
+    const [key, ...otherKeys] = open(file).keys;
     if (key === undefined) throw new Error('no key');
-    expect(more).toEqual([]);
+    expect(otherKeys).toEqual([]);
     expect(names(key.chain)).toEqual(['CN=broker', 'CN=Test authority']);
     const privateKey = createPrivateKey(encodePem('PRIVATE KEY', key.privateKey(keyPassword)));
     expect(new X509Certificate(key.chain[0] ?? '').checkPrivateKey(privateKey)).toBe(true);
@@ -54,9 +54,9 @@ it.each([
   'trust.p12',
   'trust-older.p12',
 ])('rejects %s if the password is wrong or the file is truncated', (file) => {
-  const whole = fixture(file);
-  expect(() => openKeyStore(whole, 'guess')).toThrow(/password was incorrect/);
-  for (let length = 0; length < whole.length; length += 7) {
-    expect(() => openKeyStore(whole.subarray(0, length), password)).toThrow(KeyStoreError);
+  const storeBytes = fixture(file);
+  expect(() => openKeyStore(storeBytes, 'guess')).toThrow(/password was incorrect/);
+  for (let length = 0; length < storeBytes.length; length += 7) {
+    expect(() => openKeyStore(storeBytes.subarray(0, length), password)).toThrow(KeyStoreError);
   }
 });

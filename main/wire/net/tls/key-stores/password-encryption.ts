@@ -71,9 +71,9 @@ export function decryptWithPassword(
   }
 }
 
-type Secrets = { readonly name: string; readonly key: Buffer; readonly iv: Buffer };
+type CipherParameters = { readonly name: string; readonly key: Buffer; readonly iv: Buffer };
 
-function keyOfPbes2(parameters: DerElement | undefined, password: string): Secrets {
+function keyOfPbes2(parameters: DerElement | undefined, password: string): CipherParameters {
   const [derivation, encryption] = parseDerElements(parameters?.content);
   const [, derivationParameters] = parseDerElements(derivation?.content);
   const [salt, iterations, ...optional] = parseDerElements(derivationParameters?.content);
@@ -90,7 +90,11 @@ function keyOfPbes2(parameters: DerElement | undefined, password: string): Secre
   return { name: cipher.name, key, iv: iv?.content ?? Buffer.alloc(0) };
 }
 
-function keyOfOlder({ name, keyBytes }: Cipher, parameters: DerElement | undefined, password: string): Secrets {
+function keyOfOlder(
+  { name, keyBytes }: Cipher,
+  parameters: DerElement | undefined,
+  password: string,
+): CipherParameters {
   const [salt, iterations] = parseDerElements(parameters?.content);
   if (salt === undefined || iterations === undefined) throw new KeyStoreError('encrypted without a salt');
   const source = { salt: salt.content, iterations: readDerInteger(iterations) };
@@ -116,7 +120,7 @@ export function derivePkcs12Key(
   const secret = Buffer.from(`${password}\0`, 'utf16le').swap16();
   const mixed = Buffer.concat([repeatToBlockSize(salt, blockBytes), repeatToBlockSize(secret, blockBytes)]);
   const parts: Buffer[] = [];
-  for (let made = 0; made < keyBytes; made += bytes) {
+  for (let derivedBytes = 0; derivedBytes < keyBytes; derivedBytes += bytes) {
     let digest = hash(name, Buffer.concat([Buffer.alloc(blockBytes, purposes[purpose]), mixed]), 'buffer');
     for (let round = 1; round < iterations; round++) digest = hash(name, digest, 'buffer');
     parts.push(digest);

@@ -30,8 +30,8 @@ type Certificate = { readonly der: Buffer; readonly attributes: Bag['attributes'
 
 /** Reads a PKCS #12 store. Throws KeyStoreError or DerError if the store is invalid or the password is wrong. */
 export function openPkcs12(store: Buffer, password: string | null): KeyStore {
-  const [whole] = parseDerElements(berToDer(store));
-  const [, content, mac] = parseDerElements(whole?.content);
+  const [pfx] = parseDerElements(berToDer(store));
+  const [, content, mac] = parseDerElements(pfx?.content);
   const safes = parseTypedValue(content).value.content;
   if (password !== null && mac !== undefined) checkMac(mac, safes, password);
   const [list] = parseDerElements(berToDer(safes));
@@ -43,7 +43,7 @@ export function openPkcs12(store: Buffer, password: string | null): KeyStore {
   return {
     keys: keys.map((key) => ({
       chain: chainOf(key, certificates),
-      privateKey: (own) => (key.type === keyBag ? key.value.whole : decryptedKey(key.value, own)),
+      privateKey: (keyPassword) => (key.type === keyBag ? key.value.whole : decryptedKey(key.value, keyPassword)),
     })),
     trusted: certificates.filter(({ attributes }) => attributes.has(trustedKeyUsage)).map(({ der }) => der),
   };
@@ -58,10 +58,10 @@ function parseTypedValue(element: DerElement | undefined): {
   value: DerElement;
   more: DerElement | undefined;
 } {
-  const [type, wrapping, more] = parseDerElements(element?.content);
+  const [type, wrapping, trailing] = parseDerElements(element?.content);
   const [value] = parseDerElements(wrapping?.content);
   if (type === undefined || value === undefined) throw new KeyStoreError('Invalid keystore format: an empty element');
-  return { type: decodeObjectIdentifier(type.content), value, more };
+  return { type: decodeObjectIdentifier(type.content), value, more: trailing };
 }
 
 function bagsOf(contentInfo: DerElement, password: string | null): Bag[] {
@@ -95,9 +95,11 @@ function attributesOf(set: DerElement | undefined): Bag['attributes'] {
 /** Builds a key's chain: the certificate with the same localKeyId, followed by its issuers. */
 function chainOf({ attributes }: Bag, certificates: readonly Certificate[]): Buffer[] {
   const keyId = attributes.get(localKeyId);
-  const own = certificates.find((each) => keyId !== undefined && each.attributes.get(localKeyId)?.equals(keyId));
-  const left = certificates.filter((each) => each !== own).map(({ der }) => new X509Certificate(der));
-  const chain = own === undefined ? [] : [new X509Certificate(own.der)];
+  const leafCertificate = certificates.find(
+    (each) => keyId !== undefined && each.attributes.get(localKeyId)?.equals(keyId),
+  );
+  const left = certificates.filter((each) => each !== leafCertificate).map(({ der }) => new X509Certificate(der));
+  const chain = leafCertificate === undefined ? [] : [new X509Certificate(leafCertificate.der)];
   for (let last = chain[0]; last !== undefined; last = chain.at(-1)) {
     const signed = last;
     const issuerIndex = left.findIndex((each) => signed.checkIssued(each));

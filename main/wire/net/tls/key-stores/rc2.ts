@@ -25,7 +25,7 @@ const piTable = Buffer.from(
  * key.
  */
 export function decryptRc2(key: Buffer, iv: Buffer, encrypted: Buffer): Buffer {
-  const words = expanded(key);
+  const words = expandKey(key);
   const plain = Buffer.alloc(encrypted.length);
   let before = iv;
   for (let at = 0; at + blockBytes <= encrypted.length; at += blockBytes) {
@@ -43,7 +43,7 @@ export function decryptRc2(key: Buffer, iv: Buffer, encrypted: Buffer): Buffer {
 }
 
 /** Expands an RC2 key to 64 16-bit words (RFC 2268, section 2). The effective key length is the key's actual length. */
-function expanded(key: Buffer): Uint16Array {
+function expandKey(key: Buffer): Uint16Array {
   const bytes = Buffer.alloc(128);
   key.copy(bytes);
   const pi = (index: number): number => piTable[index & 0xff] ?? 0;
@@ -55,18 +55,18 @@ function expanded(key: Buffer): Uint16Array {
 }
 
 /** Decrypts one block by reversing RC2's sixteen "mixing" rounds and two "mashing" rounds (RFC 2268, section 4). */
-function decryptBlock(words: Uint16Array, block: Buffer, into: Buffer): void {
+function decryptBlock(words: Uint16Array, block: Buffer, output: Buffer): void {
   const state = Uint16Array.from({ length: 4 }, (_, index) => block.readUInt16LE(2 * index));
   const at = (index: number): number => state[index & 3] ?? 0;
   for (let round = 15; round >= 0; round--) {
     for (let index = 3; index >= 0; index--) {
       const rotation = rotations[index] ?? 0;
-      const turned = (at(index) >> rotation) | (at(index) << (16 - rotation));
+      const rotated = (at(index) >> rotation) | (at(index) << (16 - rotation));
       const mixed = (at(index - 1) & at(index - 2)) + (~at(index - 1) & at(index - 3));
-      state[index] = turned - (words[4 * round + index] ?? 0) - mixed;
+      state[index] = rotated - (words[4 * round + index] ?? 0) - mixed;
     }
     if (round !== 11 && round !== 5) continue;
     for (let index = 3; index >= 0; index--) state[index] = at(index) - (words[at(index - 1) & 63] ?? 0);
   }
-  state.forEach((word, index) => into.writeUInt16LE(word, 2 * index));
+  state.forEach((word, index) => output.writeUInt16LE(word, 2 * index));
 }

@@ -10,7 +10,7 @@ import {
 import schemaregistry from '@confluentinc/schemaregistry';
 
 const [url, verb, kind, data] = process.argv.slice(2);
-const given = JSON.parse(readFileSync(new URL('schemas.json', import.meta.url), 'utf8'));
+const schemas = JSON.parse(readFileSync(new URL('schemas.json', import.meta.url), 'utf8'));
 const client = new schemaregistry.SchemaRegistryClient({ baseURLs: [url], cacheCapacity: 100 });
 const topic = `people-${kind}`;
 const names = { avro: 'Avro', json: 'Json', protobuf: 'Protobuf' };
@@ -39,12 +39,12 @@ if (verb === 'write') {
     VALUE,
     kind === 'protobuf' ? { autoRegisterSchemas: true } : { useLatestVersion: true },
   );
-  let { value } = given;
+  let { value } = schemas;
   if (kind === 'protobuf') {
     serializer.registry.add(person());
     value = create(person(), { ...value, id: BigInt(value.id) });
   } else {
-    await client.register(`${topic}-value`, { schemaType: kind.toUpperCase(), schema: JSON.stringify(given[kind]) });
+    await client.register(`${topic}-value`, { schemaType: kind.toUpperCase(), schema: JSON.stringify(schemas[kind]) });
   }
   console.log((await serializer.serialize(topic, value)).toString('hex'));
 } else {

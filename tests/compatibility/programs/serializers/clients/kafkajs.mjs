@@ -4,14 +4,14 @@ import { readFileSync } from 'node:fs';
 import { SchemaRegistry, SchemaType } from '@kafkajs/confluent-schema-registry';
 
 const [url, verb, kind, data] = process.argv.slice(2);
-const given = JSON.parse(readFileSync(new URL('schemas.json', import.meta.url), 'utf8'));
+const schemas = JSON.parse(readFileSync(new URL('schemas.json', import.meta.url), 'utf8'));
 const registry = new SchemaRegistry({ host: url });
 
 if (verb === 'write') {
-  const schema = kind === 'protobuf' ? given.protobuf : JSON.stringify(given[kind]);
+  const schema = kind === 'protobuf' ? schemas.protobuf : JSON.stringify(schemas[kind]);
   const type = SchemaType[kind.toUpperCase()];
   const { id } = await registry.register({ type, schema }, { subject: `people-${kind}-value` });
-  console.log((await registry.encode(id, given.value)).toString('hex'));
+  console.log((await registry.encode(id, schemas.value)).toString('hex'));
 } else {
   const { amount, email, id, tags } = await registry.decode(Buffer.from(data, 'hex'));
   console.log(JSON.stringify({ amount, email, id: Number(id), tags }));
