@@ -57,8 +57,8 @@
   // The props never change during this component's lifetime, so they are read untracked.
   const notices = untrack(() => {
     const { notices: all, workspaces: clusters } = owners;
-    const own = workspace;
-    return new ClusterNotices(all, () => clusters.find(own)?.name ?? 'The last cluster');
+    const thisWorkspace = workspace;
+    return new ClusterNotices(all, () => clusters.find(thisWorkspace)?.name ?? 'The last cluster');
   });
   const page: ClusterPageState = untrack(() => {
     const { workspaces: all } = owners;
@@ -75,16 +75,23 @@
     const drills = new DrillProgressTracker(link, owners.kept);
     const probes = new ProbeProgressTracker(link);
     const generations = new MessageGeneratorManager(ownCluster.bridge);
-    const own = { cluster: ownCluster, drills, probes, generations, screen: new ClusterUiState(), actions: ownActions };
+    const thisWorkspace = {
+      cluster: ownCluster,
+      drills,
+      probes,
+      generations,
+      screen: new ClusterUiState(),
+      actions: ownActions,
+    };
     const clusterPreferences = new PreferenceStore({
       link: owners.link,
       scope: { workspace },
-      onRefused: (what, refusal) => notices.refused(what, refusal),
+      onRefused: (failureText, refusal) => notices.refused(failureText, refusal),
     });
-    return { ...owners, ...own, clusterPreferences, production, notices };
+    return { ...owners, ...thisWorkspace, clusterPreferences, production, notices };
   });
   setPage(page);
-  setFallbackErrorReporter((what, refusal) => page.notices.refused(what, refusal));
+  setFallbackErrorReporter((failureText, refusal) => page.notices.refused(failureText, refusal));
   setExtraRowHeight(() => (page.preferences.density === 'comfortable' ? 8 : 0));
   const { cluster, preferences, screen, router, workspaces } = page;
   // Track from startup whether the last input was from the keyboard or the mouse. A menu opened by keyboard highlights
@@ -96,7 +103,7 @@
   onMount(() => page.probes.follow());
   onMount(() => () => page.generations.end());
   onMount(() => () => notices.leave());
-  const own = $derived(workspaces.find(workspace));
+  const thisWorkspace = $derived(workspaces.find(workspace));
   /** Whether the screen that lists all clusters is shown. That screen does not need a running cluster. */
   const showsClusterList = $derived(router.route.screen === 'workspaces');
   const showsDrills = $derived(router.route.screen === 'drills' && cluster.model?.facts.external === null);
@@ -106,7 +113,7 @@
     // is validated again before it runs.
     untrack(() => void page.drills.drafts.checkRestored().catch(() => undefined));
   });
-  const isStopped = $derived(own !== null && own.figures === null);
+  const isStopped = $derived(thisWorkspace !== null && thisWorkspace.figures === null);
 
   setModel({
     get current(): ClusterModel {
@@ -130,7 +137,7 @@
       document.querySelector('[role="dialog"], [role="menu"]')
     )
       return;
-    const goToKey = performance.now() - goPressedAtMs < goWithinMs ? event.key.toLowerCase() : null;
+    const goToKey = performance.now() - goPressedAtMs < goShortcutTimeoutMs ? event.key.toLowerCase() : null;
     goPressedAtMs = event.key === 'g' ? performance.now() : -Infinity;
     const target = goToKey === null ? undefined : screens.find((entry) => entry.key === goToKey);
     if (target) {
@@ -159,7 +166,7 @@
   }
 
   /** Time allowed between `g` and the screen's letter in a "go to" shortcut. */
-  const goWithinMs = 1_000;
+  const goShortcutTimeoutMs = 1_000;
   let goPressedAtMs = -Infinity;
 
   const keys: Readonly<Record<string, () => void>> = {
@@ -199,8 +206,8 @@
       -->
       <ScreenFrame />
       {#if !showsClusterList}<StatusBar />{/if}
-    {:else if isStopped && own}
-      <StoppedScreen workspace={own} />
+    {:else if isStopped && thisWorkspace}
+      <StoppedScreen workspace={thisWorkspace} />
     {:else}
       <WaitingScreen />
     {/if}

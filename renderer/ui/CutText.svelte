@@ -8,17 +8,17 @@
    * Names with at least this many characters keep their suffix visible when truncated. Shorter names are rendered as
    * ordinary text.
    */
-  const longFrom = 24;
-  const end = $derived(Math.max(0, text.lastIndexOf('-')));
+  const longTextLengthMin = 24;
+  const suffixStart = $derived(Math.max(0, text.lastIndexOf('-')));
 </script>
 
-{#if text.length < longFrom}<span class="truncate">{text}</span>{:else}
+{#if text.length < longTextLengthMin}<span class="truncate">{text}</span>{:else}
   <!--
     This hidden copy lets screen readers read the name as one word. They would read the two spans below separately.
   -->
   <span class="visually-hidden">{text}</span>
   <span class="cut" aria-hidden="true" data-tip={text}
-    ><span class="truncate">{text.slice(0, end)}</span><span class="end">{text.slice(end)}</span></span
+    ><span class="truncate">{text.slice(0, suffixStart)}</span><span class="end">{text.slice(suffixStart)}</span></span
   >
 {/if}
 

@@ -81,7 +81,7 @@
      * Called with the current scroll position, so that the parent can restore it through `returnTo`. The position is
      * null at the top.
      */
-    onplace?: (place: TableScrollAnchor | null) => void;
+    onplace?: (anchor: TableScrollAnchor | null) => void;
     /** Returns extra items for a row's context menu. The table adds the standard "Open" and "Copy" items itself. */
     menu?: (row: Row) => readonly MenuItem[];
     empty?: Snippet;
@@ -111,7 +111,7 @@
   const headHeight = 28;
   const columnWidthMin = 40;
   /** Extra weight for the first column when spare width is distributed over all columns. */
-  const nameShare = 1.5;
+  const firstColumnWeight = 1.5;
   const uid = $props.id();
 
   let scroller = $state<HTMLElement>();
@@ -122,27 +122,27 @@
   let overscan = $state(0);
   $effect(() => deferRendering(() => (overscan = overscanRows)));
   let viewWidth = $state(innerWidth);
-  let widened = $state.raw<ReadonlyMap<string, number>>(new Map());
+  let resizedWidths = $state.raw<ReadonlyMap<string, number>>(new Map());
   let focused = $state(false);
   let activeKey = $state<string | number | null>(null);
   /**
    * Each row's position when the pointer entered the table. This order is kept so that rows do not move under the
    * pointer. Null after the pointer leaves or the user sorts.
    */
-  let held = $state.raw<ReadonlyMap<string | number, number> | null>(null);
+  let frozenOrder = $state.raw<ReadonlyMap<string | number, number> | null>(null);
 
   const sortColumn = $derived(columns.find((column) => column.id === sort?.column && column.sortBy));
   const sorted = $derived.by(() => {
     const order = sortColumn?.sortBy ? sortRows(rows, sortColumn.sortBy, sort?.descending ?? false) : rows;
-    if (held === null || sortColumn === undefined) return order;
-    const places = held;
-    return order.toSorted((a, b) => (places.get(keyOf(a)) ?? Infinity) - (places.get(keyOf(b)) ?? Infinity) || 0);
+    if (frozenOrder === null || sortColumn === undefined) return order;
+    const positions = frozenOrder;
+    return order.toSorted((a, b) => (positions.get(keyOf(a)) ?? Infinity) - (positions.get(keyOf(b)) ?? Infinity) || 0);
   });
   const visible = $derived(visibleRowWindow(scrollTop, viewHeight - headHeight, rowHeight, sorted.length, overscan));
-  const shown = $derived(sorted.slice(visible.first, visible.end));
-  $effect(() => onview?.(shown));
-  const current = $derived(selectedKey ?? activeKey);
-  const active = $derived(current === null ? -1 : sorted.findIndex((row) => keyOf(row) === current));
+  const shownRows = $derived(sorted.slice(visible.first, visible.end));
+  $effect(() => onview?.(shownRows));
+  const currentKey = $derived(selectedKey ?? activeKey);
+  const activeIndex = $derived(currentKey === null ? -1 : sorted.findIndex((row) => keyOf(row) === currentKey));
 
   /**
    * The most recent known index of the active row. If that row is removed, keyboard navigation continues from this
@@ -150,18 +150,19 @@
    */
   let lastActiveIndex = -1;
   $effect.pre(() => {
-    if (active >= 0) lastActiveIndex = active;
+    if (activeIndex >= 0) lastActiveIndex = activeIndex;
   });
-  function step(by: number): void {
-    const isGone = active < 0 && current !== null && lastActiveIndex >= 0;
-    activate((isGone ? (by > 0 ? lastActiveIndex - 1 : lastActiveIndex) : active) + by);
+  function moveActiveRow(delta: number): void {
+    const wasRemoved = activeIndex < 0 && currentKey !== null && lastActiveIndex >= 0;
+    activate((wasRemoved ? (delta > 0 ? lastActiveIndex - 1 : lastActiveIndex) : activeIndex) + delta);
   }
 
-  const widthOf = (column: Column<Row>): number => widened.get(column.id) ?? column.width;
-  const sumOf = (some: readonly Column<Row>[]): number => some.reduce((sum, column) => sum + widthOf(column), 0);
-  const fitting = $derived.by(() => {
+  const widthOf = (column: Column<Row>): number => resizedWidths.get(column.id) ?? column.width;
+  const totalWidthOf = (subset: readonly Column<Row>[]): number =>
+    subset.reduce((sum, column) => sum + widthOf(column), 0);
+  const visibleColumns = $derived.by(() => {
     let kept = columns;
-    while (sumOf(kept) > viewWidth) {
+    while (totalWidthOf(kept) > viewWidth) {
       const last = kept.findLast((column) => column.hideable);
       if (last === undefined) break;
       kept = kept.filter((column) => column !== last);
@@ -169,24 +170,27 @@
     return kept;
   });
   /** If no column has `grow`, the last column takes the remaining width. */
-  const growing = $derived(
-    fitting.some((column) => column.grow) ? fitting.filter(({ grow }) => grow) : fitting.slice(-1),
+  const growingColumns = $derived(
+    visibleColumns.some((column) => column.grow) ? visibleColumns.filter(({ grow }) => grow) : visibleColumns.slice(-1),
   );
   /**
    * Whether to ignore `grow` and spread the extra width over all columns. If the first column grew alone, it would push
    * the others to the far right of a wide screen.
    */
-  const isShared = $derived(growing.length === 1 && growing[0] === fitting[0] && fitting.length > 1);
+  const spreadsExtraWidth = $derived(
+    growingColumns.length === 1 && growingColumns[0] === visibleColumns[0] && visibleColumns.length > 1,
+  );
   const template = $derived(
-    fitting
+    visibleColumns
       .map((column) => {
-        if (widened.has(column.id)) return `${widthOf(column)}px`;
-        if (isShared) return `minmax(${column.width}px, ${column.width * (column.grow ? nameShare : 1)}fr)`;
-        return growing.includes(column) ? `minmax(${column.width}px, 1fr)` : `${column.width}px`;
+        if (resizedWidths.has(column.id)) return `${widthOf(column)}px`;
+        if (spreadsExtraWidth)
+          return `minmax(${column.width}px, ${column.width * (column.grow ? firstColumnWeight : 1)}fr)`;
+        return growingColumns.includes(column) ? `minmax(${column.width}px, 1fr)` : `${column.width}px`;
       })
       .join(' '),
   );
-  const leastWidth = $derived(sumOf(fitting));
+  const tableWidthMin = $derived(totalWidthOf(visibleColumns));
   const rowId = (index: number): string => `${uid}-row-${index}`;
 
   /** Clears the active row and scrolls to the top, where new rows appear. */
@@ -202,13 +206,13 @@
   $effect.pre(() => {
     const list = sorted;
     if (!keepPlace || !scroller) return;
-    const place = firstShown;
+    const anchor = firstShown;
     const top = untrack(() => scrollTop);
     // Compensate for inserted rows if the user has scrolled down or selected a row, so that the same rows stay in view.
-    if (place !== null && (top > rowHeight || untrack(() => current) !== null)) {
-      const index = list.findIndex((row) => keyOf(row) === place.key);
+    if (anchor !== null && (top > rowHeight || untrack(() => currentKey) !== null)) {
+      const index = list.findIndex((row) => keyOf(row) === anchor.key);
       const last = headHeight + list.length * rowHeight - untrack(() => viewHeight);
-      const wanted = Math.min(index * rowHeight + place.within, Math.max(0, last));
+      const wanted = Math.min(index * rowHeight + anchor.within, Math.max(0, last));
       if (index >= 0 && wanted !== top) {
         const element = scroller;
         // Set `scrollTop` without waiting for the scroll event, to avoid rendering rows for the old position and then
@@ -227,18 +231,18 @@
   }
 
   // The last `selectedKey` that was scrolled into view. Each selection is revealed only once.
-  let revealed: string | number | null = null;
+  let revealedKey: string | number | null = null;
   $effect(() => {
     const key = selectedKey;
-    const index = active;
-    if (key === revealed || key === null || index < 0) return;
-    revealed = key;
+    const index = activeIndex;
+    if (key === revealedKey || key === null || index < 0) return;
+    revealedKey = key;
     untrack(() => {
       const top = computeScrollTopForRow(index, scrollTop, viewHeight, rowHeight, headHeight);
       // Scroll just past the first row, so that `keepPlace` treats the table as scrolled down and keeps the visible
       // rows in place when new rows arrive.
-      const least = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
-      if (top !== null || scrollTop < least) scroller?.scrollTo({ top: Math.max(top ?? 0, least) });
+      const scrollTopMin = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
+      if (top !== null || scrollTop < scrollTopMin) scroller?.scrollTo({ top: Math.max(top ?? 0, scrollTopMin) });
     });
   });
 
@@ -257,7 +261,7 @@
     untrack(() => {
       // Mark the selected row as already revealed. Otherwise it would be scrolled into view, overriding the scroll
       // position that was just restored.
-      revealed = selectedKey;
+      revealedKey = selectedKey;
       recordScrollAnchor();
     });
   });
@@ -267,20 +271,21 @@
   function oncontextmenu(event: MouseEvent): void {
     const { target, currentTarget } = event;
     if (!(target instanceof Element)) return;
-    const element = target === currentTarget ? document.getElementById(rowId(active)) : target.closest('.body > .row');
+    const element =
+      target === currentTarget ? document.getElementById(rowId(activeIndex)) : target.closest('.body > .row');
     const row = sorted[Number(element?.getAttribute('aria-rowindex')) - 2];
     if (element === null || row === undefined) return;
     const open: readonly MenuItem[] = onopen ? [{ kind: 'action', label: 'Open', run: () => onopen(row) }] : [];
     rowMenu?.show(event, element, [...open, ...(menu?.(row) ?? [])]);
   }
 
-  function hold(): void {
-    held = new Map(sorted.map((row, index) => [keyOf(row), index]));
+  function freezeOrder(): void {
+    frozenOrder = new Map(sorted.map((row, index) => [keyOf(row), index]));
   }
 
   function sortOn(column: Column<Row>): void {
     if (!column.sortBy) return;
-    held = null;
+    frozenOrder = null;
     // Numeric (right-aligned) columns sort descending first, and text columns ascending.
     const firstDescending = column.align === 'end';
     sort =
@@ -302,14 +307,14 @@
     if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return;
     const page = Math.max(1, Math.floor((viewHeight - headHeight) / rowHeight) - 1);
     const to: Record<string, () => void> = {
-      ArrowDown: () => step(1),
-      ArrowUp: () => step(-1),
-      PageDown: () => step(page),
-      PageUp: () => step(-page),
+      ArrowDown: () => moveActiveRow(1),
+      ArrowUp: () => moveActiveRow(-1),
+      PageDown: () => moveActiveRow(page),
+      PageUp: () => moveActiveRow(-page),
       Home: () => activate(0),
       End: () => activate(sorted.length - 1),
       Enter: () => {
-        const row = sorted[active];
+        const row = sorted[activeIndex];
         if (row !== undefined) onopen?.(row);
       },
       ...(onmark === undefined ? {} : { x: markActive }),
@@ -321,7 +326,7 @@
   }
 
   function markActive(): void {
-    const row = sorted[active];
+    const row = sorted[activeIndex];
     if (row !== undefined) onmark?.(row);
   }
 
@@ -331,7 +336,7 @@
     else onopen?.(row);
   }
 
-  function widen(event: PointerEvent, column: Column<Row>): void {
+  function startColumnResize(event: PointerEvent, column: Column<Row>): void {
     event.preventDefault();
     event.stopPropagation();
     const handle = event.currentTarget as HTMLElement;
@@ -341,13 +346,13 @@
     handle.setPointerCapture(event.pointerId);
     // Fix the widths of all columns before the dragged one, so that the dragged edge stays under the pointer.
     const heads = [...(head?.parentElement?.children ?? [])];
-    const before = fitting.slice(0, fitting.indexOf(column));
-    widened = new Map([
+    const before = visibleColumns.slice(0, visibleColumns.indexOf(column));
+    resizedWidths = new Map([
       ...before.map(({ id }, index) => [id, heads[index]?.getBoundingClientRect().width ?? 0] as const),
-      ...widened,
+      ...resizedWidths,
     ]);
     const drag = (move: PointerEvent): void => {
-      widened = new Map(widened).set(column.id, Math.max(columnWidthMin, from + move.clientX - startX));
+      resizedWidths = new Map(resizedWidths).set(column.id, Math.max(columnWidthMin, from + move.clientX - startX));
     };
     handle.addEventListener('pointermove', drag);
     handle.addEventListener('lostpointercapture', () => handle.removeEventListener('pointermove', drag), {
@@ -367,22 +372,22 @@
 >
   <div
     class="grid"
-    class:wide={leastWidth > viewWidth}
+    class:wide={tableWidthMin > viewWidth}
     role="grid"
     aria-label={label}
     aria-rowcount={sorted.length + 1}
-    aria-colcount={fitting.length}
-    aria-activedescendant={focused && active >= 0 ? rowId(active) : undefined}
+    aria-colcount={visibleColumns.length}
+    aria-activedescendant={focused && activeIndex >= 0 ? rowId(activeIndex) : undefined}
     tabindex="0"
     style:--columns={template}
-    style:min-width="{leastWidth}px"
+    style:min-width="{tableWidthMin}px"
     {onkeydown}
     {oncontextmenu}
     onfocus={(event) => (focused = event.currentTarget.matches(':focus-visible'))}
     onblur={() => (focused = false)}
   >
     <div class="head" role="row" aria-rowindex={1} style:height="{headHeight}px">
-      {#each fitting as column, index (column.id)}
+      {#each visibleColumns as column, index (column.id)}
         {@const on = sort?.column === column.id}
         <div
           role="columnheader"
@@ -404,8 +409,8 @@
           <span
             class="handle"
             aria-hidden="true"
-            onpointerdown={(event) => widen(event, column)}
-            ondblclick={() => (widened = new Map())}
+            onpointerdown={(event) => startColumnResize(event, column)}
+            ondblclick={() => (resizedWidths = new Map())}
           ></span>
         </div>
       {/each}
@@ -414,10 +419,10 @@
       class="body"
       role="rowgroup"
       style:height="{sorted.length * rowHeight}px"
-      onpointerenter={hold}
-      onpointerleave={() => (held = null)}
+      onpointerenter={freezeOrder}
+      onpointerleave={() => (frozenOrder = null)}
     >
-      {#each shown as row, offset (keyOf(row))}
+      {#each shownRows as row, offset (keyOf(row))}
         {@const index = visible.first + offset}
         {@const key = keyOf(row)}
         <!-- The grid handles the keyboard for all rows, so a row only needs click handlers. -->
@@ -426,11 +431,11 @@
           role="row"
           id={rowId(index)}
           aria-rowindex={index + 2}
-          aria-selected={onselect ? key === current : undefined}
+          aria-selected={onselect ? key === currentKey : undefined}
           class="row {tone?.(row) ?? ''}"
-          class:selected={key === current}
+          class:selected={key === currentKey}
           class:can={onselect !== undefined || onopen !== undefined}
-          class:focused={focused && index === active}
+          class:focused={focused && index === activeIndex}
           style:height="{rowHeight}px"
           style:top="{index * rowHeight}px"
           onclick={(event) => {
@@ -440,7 +445,7 @@
             if (onselect) onopen?.(row);
           }}
         >
-          {#each fitting as column, columnIndex (column.id)}
+          {#each visibleColumns as column, columnIndex (column.id)}
             <div
               role={columnIndex === 0 ? 'rowheader' : 'gridcell'}
               aria-colindex={columnIndex + 1}

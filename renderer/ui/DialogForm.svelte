@@ -60,13 +60,13 @@
       event.currentTarget.querySelector<HTMLElement>(':is(input, select, textarea):invalid')?.focus();
       return;
     }
-    const [form, what] = [event.currentTarget, submit ?? ''];
+    const [form, submitLabel] = [event.currentTarget, submit ?? ''];
     sending = true;
     refusal = null;
     try {
       await onsubmit?.();
     } catch (error) {
-      if (isClosed) reportLateRefusal(`“${what}” failed`, toDisplayableError(error));
+      if (isClosed) reportLateRefusal(`“${submitLabel}” failed`, toDisplayableError(error));
       else refusal = toDisplayableError(error);
       // In a form that scrolls, the error would otherwise be hidden behind the footer.
       void tick().then(() => form.querySelector(':scope > .refusal')?.scrollIntoView({ block: 'center' }));

@@ -70,15 +70,15 @@
     onhover?.(cell === null ? null : Number(cell.getAttribute('data-at')));
   }
 
-  function walk(event: KeyboardEvent): void {
+  function handleKeydown(event: KeyboardEvent): void {
     const step: Record<string, number> = {
       ArrowRight: 1,
       ArrowLeft: -1,
       ArrowDown: bytesPerRow,
       ArrowUp: -bytesPerRow,
     };
-    const by = step[event.key];
-    if (by !== undefined) at = Math.max(0, Math.min(bytes.length - 1, at + by));
+    const delta = step[event.key];
+    if (delta !== undefined) at = Math.max(0, Math.min(bytes.length - 1, at + delta));
     else if (event.key === 'Enter') onchoose?.(at);
     else return;
     event.preventDefault();
@@ -105,7 +105,7 @@
     at = Number(cell.getAttribute('data-at'));
     onchoose?.(at);
   }}
-  onkeydown={walk}
+  onkeydown={handleKeydown}
   onfocus={(event) => (focused = event.currentTarget.matches(':focus-visible'))}
   onblur={() => (focused = false)}
 >

@@ -56,7 +56,7 @@
   $effect.pre(() => {
     if (open) isMounted = true;
   });
-  let given = $state.raw<Readonly<Record<string, unknown>> | null>(null);
+  let triggerProps = $state.raw<Readonly<Record<string, unknown>> | null>(null);
   const mountMenu = (): void => void (isMounted = true);
   const initialTriggerProps = {
     'aria-haspopup': 'menu',
@@ -70,12 +70,12 @@
   };
 </script>
 
-{@render trigger?.({ props: given ?? initialTriggerProps })}
+{@render trigger?.({ props: triggerProps ?? initialTriggerProps })}
 {#if isMounted}
   <DropdownMenu.Root bind:open>
     {#if trigger}
       <DropdownMenu.Trigger>
-        {#snippet child({ props })}<MenuTriggerProps {props} ongiven={(props) => (given = props)} />{/snippet}
+        {#snippet child({ props })}<MenuTriggerProps {props} ongiven={(props) => (triggerProps = props)} />{/snippet}
       </DropdownMenu.Trigger>
     {/if}
     <DropdownMenu.Portal to="#menus">

@@ -3,7 +3,7 @@
   that the dropdown can be mounted lazily without replacing the button.
 -->
 <script lang="ts">
-  type Given = Readonly<Record<string, unknown>>;
-  const { props, ongiven }: { props: Given; ongiven: (props: Given) => void } = $props();
+  type TriggerProps = Readonly<Record<string, unknown>>;
+  const { props, ongiven }: { props: TriggerProps; ongiven: (props: TriggerProps) => void } = $props();
   $effect.pre(() => ongiven(props));
 </script>

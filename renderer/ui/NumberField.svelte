@@ -54,7 +54,7 @@
     validationMessage = numberValidationMessage(input);
     fits = validationMessage === null;
   }
-  function read(): void {
+  function handleInput(): void {
     check();
     if (input && fits) onchange?.(input.value === '' ? null : input.valueAsNumber);
   }
@@ -76,7 +76,7 @@
       style:width={width && `${width}px`}
       aria-invalid={validationMessage !== null || props['aria-invalid']}
       data-tip={inline ? (validationMessage ?? describeNumberRange(min, max)) : undefined}
-      oninput={read}
+      oninput={handleInput}
       oninvalid={check}
     />
   {/snippet}

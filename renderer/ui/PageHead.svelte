@@ -9,8 +9,8 @@
   type Props = { title: string; crumbs?: readonly Breadcrumb[]; facts?: Snippet; actions?: Snippet; mono?: boolean };
   const { title, crumbs = [], facts, actions, mono = false }: Props = $props();
   /** Titles with at least this many characters may be truncated. */
-  const longFrom = 40;
-  const isCrumbShrinkable = $derived((crumbs.at(-1)?.label.length ?? 0) >= longFrom / 2);
+  const longTextLengthMin = 40;
+  const isCrumbShrinkable = $derived((crumbs.at(-1)?.label.length ?? 0) >= longTextLengthMin / 2);
 </script>
 
 <div class="head">
@@ -19,7 +19,7 @@
       {#each crumbs as crumb (crumb.href)}<a href={crumb.href}>{crumb.label}</a><span aria-hidden="true">/</span>{/each}
     </nav>
   {/if}
-  <h1 class="truncate" class:mono class:long={title.length >= longFrom}>{title}</h1>
+  <h1 class="truncate" class:mono class:long={title.length >= longTextLengthMin}>{title}</h1>
   <div class="facts">{@render facts?.()}</div>
   <span class="space"></span>
   <div class="actions" data-actions>{@render actions?.()}</div>

@@ -9,7 +9,7 @@
   const report = getFallbackErrorReporter();
   let open = $state(false);
   let anchor = $state<HTMLElement | null>(null);
-  let shown = $state.raw<{
+  let menuState = $state.raw<{
     readonly x: number;
     readonly y: number;
     readonly heading: string;
@@ -22,7 +22,7 @@
    * - The user right-clicks with text selected or with Shift held.
    * - The row is inside a dialog, which traps focus.
    */
-  export function show(event: MouseEvent, row: Element, own: readonly MenuItem[]): void {
+  export function show(event: MouseEvent, row: Element, rowItems: readonly MenuItem[]): void {
     event.stopPropagation();
     const isPointer = event.target instanceof Node && row.contains(event.target);
     if (row.closest('[role="dialog"]') || (isPointer && (event.shiftKey || getSelection()?.isCollapsed === false)))
@@ -32,14 +32,14 @@
     const texts = cells.map((cell) => cell.textContent.trim());
     const clicked = texts[cells.findIndex((cell) => event.target instanceof Node && cell.contains(event.target))];
     const items: readonly MenuItem[] = [
-      ...own,
-      ...(own.length > 0 ? [{ kind: 'separator' } as const] : []),
+      ...rowItems,
+      ...(rowItems.length > 0 ? [{ kind: 'separator' } as const] : []),
       ...(clicked ? [copyItem('Copy cell as shown', clicked)] : []),
       copyItem('Copy row as shown', texts.join('\t')),
     ];
     const { left, bottom } = row.getBoundingClientRect();
     const [x, y] = isPointer ? [event.clientX, event.clientY] : [left + 16, bottom];
-    shown = {
+    menuState = {
       x,
       y,
       heading: texts.find((text) => text !== '')?.slice(0, 60) ?? '',
@@ -57,13 +57,13 @@
 
   /** Returns the focus to the table, unless the chosen action has opened a dialog. */
   function restoreFocus(): void {
-    if (document.querySelector('[role="dialog"]') === null) shown?.grid?.focus({ preventScroll: true });
+    if (document.querySelector('[role="dialog"]') === null) menuState?.grid?.focus({ preventScroll: true });
   }
 </script>
 
-{#if shown}
-  {#key shown}<span bind:this={anchor} style:left="{shown.x}px" style:top="{shown.y}px"></span>{/key}
-  <Menu items={shown.items} heading={shown.heading} {anchor} align="start" bind:open onclosed={restoreFocus} />
+{#if menuState}
+  {#key menuState}<span bind:this={anchor} style:left="{menuState.x}px" style:top="{menuState.y}px"></span>{/key}
+  <Menu items={menuState.items} heading={menuState.heading} {anchor} align="start" bind:open onclosed={restoreFocus} />
 {/if}
 
 <style>

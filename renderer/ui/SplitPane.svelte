@@ -21,14 +21,14 @@
 
   let width = $state(innerWidth);
   let height = $state(innerHeight);
-  const room = $derived(direction === 'side' ? width : height);
-  const taken = $derived(Math.max(least, Math.min(size, Math.max(least, room - leastFirst))));
+  const availableSize = $derived(direction === 'side' ? width : height);
+  const clampedSize = $derived(Math.max(least, Math.min(size, Math.max(least, availableSize - leastFirst))));
 
-  function drag(event: PointerEvent): void {
+  function startDrag(event: PointerEvent): void {
     event.preventDefault();
     const handle = event.currentTarget as HTMLElement;
     handle.setPointerCapture(event.pointerId);
-    const from = taken;
+    const from = clampedSize;
     const start = direction === 'side' ? event.clientX : event.clientY;
     const move = (to: PointerEvent): void => {
       size = from - ((direction === 'side' ? to.clientX : to.clientY) - start);
@@ -44,7 +44,7 @@
     const smaller = direction === 'side' ? 'ArrowRight' : 'ArrowDown';
     if (event.key !== larger && event.key !== smaller) return;
     event.preventDefault();
-    size = taken + (event.key === larger ? 24 : -24);
+    size = clampedSize + (event.key === larger ? 24 : -24);
   }
 </script>
 
@@ -58,17 +58,17 @@
       role="separator"
       aria-label={label}
       aria-orientation={direction === 'side' ? 'vertical' : 'horizontal'}
-      aria-valuenow={Math.round(taken)}
+      aria-valuenow={Math.round(clampedSize)}
       aria-valuemin={least}
-      aria-valuemax={Math.max(least, Math.round(room - leastFirst))}
+      aria-valuemax={Math.max(least, Math.round(availableSize - leastFirst))}
       tabindex="0"
-      onpointerdown={drag}
+      onpointerdown={startDrag}
       {onkeydown}
     ></div>
     <div
       class="second"
-      style:width={direction === 'side' ? `${taken}px` : undefined}
-      style:height={direction === 'below' ? `${taken}px` : undefined}
+      style:width={direction === 'side' ? `${clampedSize}px` : undefined}
+      style:height={direction === 'below' ? `${clampedSize}px` : undefined}
     >
       {@render second()}
     </div>

@@ -124,18 +124,18 @@
    * The minimum length of the time window, unless `spanMs` is shorter. The window grows with the data up to `spanMs`,
    * so that a short series is not squeezed into a corner.
    */
-  const leastSeconds = 60;
+  const spanSecondsMin = 60;
   function windowOf(oldest: number, newest: number, spanSeconds: number): [number, number] {
-    return [Math.max(newest - spanSeconds, Math.min(oldest, newest - leastSeconds)), newest];
+    return [Math.max(newest - spanSeconds, Math.min(oldest, newest - spanSecondsMin)), newest];
   }
 
   /** Break the line only after this many intervals without data, because a single value may be late or missing. */
   const missedIntervalsMax = 3;
   const gapSeconds = $derived(everyMs === null ? Infinity : (missedIntervalsMax * everyMs) / 1000);
   function refineGaps(plot: uPlot, _: number, __: number, ___: number, ofNulls: TimeGap[]): TimeGap[] {
-    const place = (time: number): number => plot.valToPos(time, 'x', true);
+    const toPixels = (time: number): number => plot.valToPos(time, 'x', true);
     const ofTime = findTimeGaps([...plot.data[0]], gapSeconds);
-    return mergeGaps([...ofNulls, ...ofTime.map(([from, to]): TimeGap => [place(from), place(to)])]);
+    return mergeGaps([...ofNulls, ...ofTime.map(([from, to]): TimeGap => [toPixels(from), toPixels(to)])]);
   }
 
   function options(): uPlot.Options {
@@ -166,7 +166,7 @@
                     windowOf(seconds[0] ?? oldest, seconds[seconds.length - 1] ?? newest, spanMs / 1000),
                 }),
         },
-        y: { range: (_: uPlot, __: number, most: number) => [0, ceiling ?? Math.max(1, (most || 0) * 1.1)] },
+        y: { range: (_: uPlot, __: number, dataMax: number) => [0, ceiling ?? Math.max(1, (dataMax || 0) * 1.1)] },
       },
       axes: [
         {
@@ -181,8 +181,8 @@
             const perSecond = (width - yAxisWidth - rightPadding) / ((max ?? 1) - (min ?? 0));
             return ticks.map((tick) => {
               const label = elapsedMs === null ? clockOf(tick * 1000) : `${Number(tick.toFixed(3))} s`;
-              const room = ((max ?? 1) - tick) * perSecond + rightPadding;
-              return room < (label.length * letterWidth) / 2 ? '' : label;
+              const availableWidth = ((max ?? 1) - tick) * perSecond + rightPadding;
+              return availableWidth < (label.length * letterWidth) / 2 ? '' : label;
             });
           },
         },
@@ -216,13 +216,13 @@
         })),
       ],
       hooks: {
-        setCursor: [(plot: uPlot) => (at = plot.cursor.idx ?? null)],
+        setCursor: [(plot: uPlot) => (cursorIndex = plot.cursor.idx ?? null)],
       },
     };
   }
-  let at = $state<number | null>(null);
+  let cursorIndex = $state<number | null>(null);
   let isHovered = $state(false);
-  const shownAt = $derived(at ?? indexAtTime(atMs));
+  const shownIndex = $derived(cursorIndex ?? indexAtTime(atMs));
 
   function indexAtTime(moment: number | null): number {
     const next = moment === null ? -1 : times.findIndex((time) => time > moment);
@@ -235,14 +235,14 @@
     if (!host || width === 0) return;
     const element = host;
     // Do not track the data here. Creating a chart costs more than drawing it, so new data goes to the existing chart.
-    const made = untrack(() => {
+    const newChart = untrack(() => {
       const fresh = new uPlot(options(), [[], ...series.map(() => [])] as unknown as uPlot.AlignedData, element);
       fresh.setData(data);
       return fresh;
     });
-    chart = made;
+    chart = newChart;
     return () => {
-      made.destroy();
+      newChart.destroy();
       chart = null;
     };
   });
@@ -279,16 +279,16 @@
     });
   });
 
-  function pick(): void {
-    const time = times[shownAt];
-    if (at !== null && time !== undefined) onpick?.(time);
+  function handleClick(): void {
+    const time = times[shownIndex];
+    if (cursorIndex !== null && time !== undefined) onpick?.(time);
   }
 </script>
 
 <figure aria-label={label}>
   <figcaption>
     {#each series as one (one.label)}
-      {@const value = one.values[shownAt]}
+      {@const value = one.values[shownIndex]}
       <span class="legend"
         ><i class:dashed={one.dashed} style:--colour="var(--{one.colour})"></i>{one.label}
         {#if showsValues || isHovered}<b>{value === null || value === undefined ? '—' : format(value)}</b>{/if}</span
@@ -303,7 +303,7 @@
     bind:this={host}
     {@attach observeSize((view) => (width = Math.floor(view.width)))}
     style:height="{height}px"
-    onclick={pick}
+    onclick={handleClick}
     onpointerenter={() => (isHovered = true)}
     onpointerleave={() => (isHovered = false)}
     aria-hidden="true"

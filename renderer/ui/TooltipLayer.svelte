@@ -27,7 +27,7 @@
   let left = $state(0);
   let top = $state(0);
   /** Updates the open tooltip when its element changes, for example when a lag value is refreshed. */
-  const changes = new MutationObserver(() => (text = target && tipOf(target)));
+  const observer = new MutationObserver(() => (text = target && tipOf(target)));
 
   function updateTarget(event: Event): void {
     const at = event.target instanceof Element ? event.target : null;
@@ -40,7 +40,7 @@
     truncatable = under;
     timer = setTimeout(() => {
       text = tipOf(next);
-      changes.observe(next, { attributeFilter: ['data-tip'], characterData: true, childList: true, subtree: true });
+      observer.observe(next, { attributeFilter: ['data-tip'], characterData: true, childList: true, subtree: true });
     }, showAfterMs);
   }
 
@@ -82,9 +82,9 @@
     const own = element.textContent.trim();
     const given = element.getAttribute('data-tip') ?? own;
     const isOwn = given === own && ![element, ...element.querySelectorAll('.truncate')].some(isTruncated);
-    const whole =
+    const fullText =
       truncatable !== null && element.contains(truncatable) && isTruncated(truncatable) ? textOf(truncatable) : '';
-    const tip = [given.includes(whole) ? '' : whole, isOwn ? '' : given].filter((each) => each !== '').join('\n');
+    const tip = [given.includes(fullText) ? '' : fullText, isOwn ? '' : given].filter((each) => each !== '').join('\n');
     if (tip === '') return null;
     return tip.length > charactersMax ? `${tip.slice(0, charactersMax)}…` : tip;
   }
@@ -93,7 +93,7 @@
     clearTimeout(timer);
     clearTimeout(explanationTimer);
     explanation = null;
-    changes.disconnect();
+    observer.disconnect();
     target = null;
     truncatable = null;
     text = null;

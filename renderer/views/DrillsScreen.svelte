@@ -22,9 +22,11 @@
   const library = new RequestState(cluster.responses.last('drill.list', {}));
   const runs = new RequestState(cluster.responses.last('drill.runs', {})?.runs);
 
-  const first = $derived(router.route.path[0] ?? '');
-  const second = $derived(router.route.path[1] ?? '');
-  const tab = $derived(first === 'runs' || first === 'on-call' || first === 'probe' ? first : 'library');
+  const firstSegment = $derived(router.route.path[0] ?? '');
+  const secondSegment = $derived(router.route.path[1] ?? '');
+  const tab = $derived(
+    firstSegment === 'runs' || firstSegment === 'on-call' || firstSegment === 'probe' ? firstSegment : 'library',
+  );
   const running = $derived(feed.isRunning);
 
   onMount(() => {
@@ -46,7 +48,7 @@
   });
   // While a simulated on-call incident is in progress, redirect the On call tab to the incident's live run.
   $effect(() => {
-    if (first === 'on-call' && running && feed.run?.onCall) untrack(() => router.replace('drills', ['run']));
+    if (firstSegment === 'on-call' && running && feed.run?.onCall) untrack(() => router.replace('drills', ['run']));
   });
   $effect(() => {
     // Reload the list when a run starts or ends.
@@ -57,12 +59,12 @@
 
 <main>
   <h1 class="visually-hidden">Drills</h1>
-  {#if first === 'run' && feed.run !== null}
+  {#if firstSegment === 'run' && feed.run !== null}
     {#if feed.run.onCall}<OnCallRun run={feed.run} onCall={feed.run.onCall} />{:else}<LiveRun run={feed.run} />{/if}
-  {:else if first === 'runs' && second !== ''}
-    {#key second}<RunPage runId={second} runs={runs.value ?? []} library={library.value ?? []} />{/key}
-  {:else if first === 'probe' && second !== ''}
-    <ProbeReportPage probeId={second} />
+  {:else if firstSegment === 'runs' && secondSegment !== ''}
+    {#key secondSegment}<RunPage runId={secondSegment} runs={runs.value ?? []} library={library.value ?? []} />{/key}
+  {:else if firstSegment === 'probe' && secondSegment !== ''}
+    <ProbeReportPage probeId={secondSegment} />
   {:else}
     <Tabs
       label="Drills"
@@ -82,7 +84,7 @@
       {:else if library.value}<DrillLibrary
           drills={library.value}
           runs={runs.value ?? []}
-          chosen={first}
+          chosen={firstSegment}
           busy={running}
         />{/if}
     </Tabs>

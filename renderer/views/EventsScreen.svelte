@@ -48,32 +48,32 @@
 
   const text = $derived(router.query('q'));
   const source = $derived(router.query('source'));
-  const hidden = $derived(new Set(router.query('without').split(',').filter(Boolean)));
-  const chosen = $derived(router.query('event'));
-  const shownFamilies = $derived(new Set(eventFamilies.filter((family) => !hidden.has(family))));
+  const hiddenFamilies = $derived(new Set(router.query('without').split(',').filter(Boolean)));
+  const selectedId = $derived(router.query('event'));
+  const shownFamilies = $derived(new Set(eventFamilies.filter((family) => !hiddenFamilies.has(family))));
   // Also show internal topics when the search text looks like the name of one.
   const withInternal = $derived(preferences.showInternal || text.includes('__') || text.includes(schemasTopic));
   const events = $derived(model.current.events);
   const sources = $derived([...new Set(events.map((event) => event.source))].sort());
-  const found = $derived(filterEvents(events, { text, families: shownFamilies, source, withInternal }));
+  const matchingEvents = $derived(filterEvents(events, { text, families: shownFamilies, source, withInternal }));
   const rows = $derived.by((): readonly Row[] => {
     const faults = new BrokerFaultTracker();
     const since = new Map<string, number | null>();
     for (const event of events) since.set(event.id, msSinceFault(faults.before(event), event));
-    return found.map((event) => ({ event, sinceMs: since.get(event.id) ?? null })).toReversed();
+    return matchingEvents.map((event) => ({ event, sinceMs: since.get(event.id) ?? null })).toReversed();
   });
-  const selected = $derived(events.find((event) => event.id === chosen) ?? null);
+  const selected = $derived(events.find((event) => event.id === selectedId) ?? null);
   let sort = $state<TableSortOrder | null>(null);
   let size = $state(380);
 
   const toggle = (family: EventFamily): void => {
-    router.setQuery({ without: [...withItemToggled(hidden, family)].join(',') });
+    router.setQuery({ without: [...withItemToggled(hiddenFamilies, family)].join(',') });
   };
   const filterItems = $derived([
     ...eventFamilies.map((family) => ({
       kind: 'check' as const,
       label: eventFamilyNames[family],
-      checked: !hidden.has(family),
+      checked: !hiddenFamilies.has(family),
       toggle: () => toggle(family),
     })),
     { kind: 'separator' as const },
@@ -84,13 +84,13 @@
       kind: 'action' as const,
       label: 'JSON lines',
       hint: 'complete',
-      run: () => saveFile('highwater-events.jsonl', 'application/x-ndjson', formatEventsAsJson(found)),
+      run: () => saveFile('highwater-events.jsonl', 'application/x-ndjson', formatEventsAsJson(matchingEvents)),
     },
     {
       kind: 'action' as const,
       label: 'CSV',
       hint: 'for a spreadsheet',
-      run: () => saveFile('highwater-events.csv', 'text/csv', formatEventsAsCsv(found)),
+      run: () => saveFile('highwater-events.csv', 'text/csv', formatEventsAsCsv(matchingEvents)),
     },
   ]);
 
@@ -98,7 +98,7 @@
   function jump(id: string): void {
     const event = events.find((each) => each.id === id);
     if (event === undefined) return;
-    const isShown = found.includes(event);
+    const isShown = matchingEvents.includes(event);
     if (!isShown && isInternalTopicEvent(event)) preferences.showInternal = true;
     router.setQuery(isShown ? { event: id } : { event: id, q: null, source: null, without: null });
   }
@@ -117,14 +117,14 @@
   <PageHead title="Events">
     {#snippet facts()}
       <span
-        >{found.length === events.length
+        >{matchingEvents.length === events.length
           ? plural(events.length, 'event')
-          : `${formatCount(found.length)} of ${plural(events.length, 'event')}`}</span
+          : `${formatCount(matchingEvents.length)} of ${plural(events.length, 'event')}`}</span
       >
       {#if events.length >= maxRetainedJournalEvents}<span
           >the last {formatCount(maxRetainedJournalEvents)} are kept</span
         >{/if}
-      {#if chosen !== '' && selected === null}<span>the linked event is no longer in the journal</span>{/if}
+      {#if selectedId !== '' && selected === null}<span>the linked event is no longer in the journal</span>{/if}
       {#if cluster.paused}<span class="paused">Paused, {plural(cluster.heldBack, 'update')} pending</span>{/if}
     {/snippet}
     {#snippet actions()}
@@ -133,7 +133,7 @@
       </Button>
       <Menu items={exportItems}>
         {#snippet trigger({ props })}
-          <Button {...props} size="small"><Download size={14} /> Export {formatCount(found.length)}</Button>
+          <Button {...props} size="small"><Download size={14} /> Export {formatCount(matchingEvents.length)}</Button>
         {/snippet}
       </Menu>
     {/snippet}
@@ -149,7 +149,7 @@
       {#snippet trigger({ props })}
         <Button {...props} size="small"
           ><ListFilter size={14} />
-          {hidden.size === 0 ? 'All kinds' : `${shownFamilies.size} of ${eventFamilies.length} kinds`}</Button
+          {hiddenFamilies.size === 0 ? 'All kinds' : `${shownFamilies.size} of ${eventFamilies.length} kinds`}</Button
         >
       {/snippet}
     </Menu>
@@ -182,7 +182,7 @@
         {rows}
         bind:sort
         keyOf={(row) => row.event.id}
-        selectedKey={chosen || null}
+        selectedKey={selectedId || null}
         onselect={(row) => router.setQuery({ event: row.event.id })}
         columns={[
           { id: 'time', label: 'Time', width: 118, text: (row) => formatTimestamp(row.event.wallMs) },
@@ -223,7 +223,7 @@
         {#snippet empty()}
           {#if events.length === 0}
             <EmptyState title="Nothing has happened yet">Every change to the cluster appears here.</EmptyState>
-          {:else if text === '' && source === '' && hidden.size === 0}
+          {:else if text === '' && source === '' && hiddenFamilies.size === 0}
             <EmptyState title="Only internal topics have events">
               {#snippet actions()}
                 <Button onclick={() => (preferences.showInternal = true)}>Show them</Button>

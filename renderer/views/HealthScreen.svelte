@@ -38,9 +38,9 @@
   );
   const report = $derived(health.check.value?.value ?? null);
   const shape = $derived(health.shape.value?.value ?? null);
-  const shown = $derived(tab === 'what-if' ? health.shape : health.check);
+  const activeRequest = $derived(tab === 'what-if' ? health.shape : health.check);
   const readWallMs = $derived((tab === 'what-if' ? shape : report?.shape)?.readWallMs);
-  const isOutdated = $derived(health.isOutdated(shown));
+  const isOutdated = $derived(health.isOutdated(activeRequest));
 
   onMount(() => void health.runCheck());
   $effect(() => {
@@ -76,7 +76,7 @@
 {#if router.route.path[0] === 'rehearsal'}
   <main><RehearsalPage /></main>
 {:else}
-  <main aria-busy={shown.value === null && shown.refusal === null}>
+  <main aria-busy={activeRequest.value === null && activeRequest.refusal === null}>
     <PageHead title="Health">
       {#snippet facts()}
         {#if report !== null}<span
@@ -117,8 +117,8 @@
           {/if}
         </span>
       {/snippet}
-      {#if shown.refusal !== null}
-        <div class="refusal"><RefusalBox refusal={shown.refusal} onretry={checkAgain} /></div>
+      {#if activeRequest.refusal !== null}
+        <div class="refusal"><RefusalBox refusal={activeRequest.refusal} onretry={checkAgain} /></div>
       {:else if tab === 'what-if' && shape !== null}
         <WhatIfTab {shape} />
       {:else if tab === 'what-if' || report === null}

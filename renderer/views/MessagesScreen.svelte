@@ -12,17 +12,19 @@
   import StartWorkload from '../features/workload/StartWorkload.svelte';
 
   const { router, screen, clusterPreferences } = getPage();
-  const memory = new BrowsingPreferences(clusterPreferences);
+  const browsingPreferences = new BrowsingPreferences(clusterPreferences);
   const model = getModel();
-  const named = $derived(router.route.path[0]);
-  const exists = $derived(named !== undefined && model.current.topics.some((one) => one.topic === named));
+  const topicName = $derived(router.route.path[0]);
+  const exists = $derived(topicName !== undefined && model.current.topics.some((one) => one.topic === topicName));
 
   // If the URL names no topic, open the last visited topic, or else the busiest one. The choice is written to the URL,
   // so that the screen does not switch when another topic becomes busier. The last visit's query is restored only if
   // the URL has no query.
   $effect(() => {
-    if (named !== undefined || router.route.screen !== 'messages' || !clusterPreferences.isLoaded) return;
-    const last = memory.visits.find(({ topic }) => model.current.topics.some((one) => one.topic === topic));
+    if (topicName !== undefined || router.route.screen !== 'messages' || !clusterPreferences.isLoaded) return;
+    const last = browsingPreferences.visits.find(({ topic }) =>
+      model.current.topics.some((one) => one.topic === topic),
+    );
     const topic = last?.topic ?? sortTopicsByTraffic(model.current)[0]?.topic;
     if (topic === undefined) return;
     router.replace('messages', [topic]);
@@ -33,22 +35,23 @@
   // confirmed it. Otherwise the next visit would run the untrusted filter without asking.
   $effect(() => {
     const { screen: shown, query } = router.route;
-    if (shown !== 'messages' || named === undefined || !exists) return;
-    if (clusterPreferences.isLoaded && router.isChosen('where')) untrack(() => memory.recordVisit(named, query));
+    if (shown !== 'messages' || topicName === undefined || !exists) return;
+    if (clusterPreferences.isLoaded && router.isChosen('where'))
+      untrack(() => browsingPreferences.recordVisit(topicName, query));
   });
 </script>
 
 <main>
-  {#if named !== undefined && exists}
-    {#key named}<MessageBrowser topic={named} />{/key}
-  {:else if named === undefined && !clusterPreferences.isLoaded}
+  {#if topicName !== undefined && exists}
+    {#key topicName}<MessageBrowser topic={topicName} />{/key}
+  {:else if topicName === undefined && !clusterPreferences.isLoaded}
     <PageHead title="Messages" />
   {:else}
     <PageHead title="Messages" />
-    <EmptyState title={named === undefined ? 'No topics yet' : `There is no topic ${named}`}>
-      {named === undefined ? 'Its messages appear here once it exists.' : missingTopicText(model.current.facts)}
+    <EmptyState title={topicName === undefined ? 'No topics yet' : `There is no topic ${topicName}`}>
+      {topicName === undefined ? 'Its messages appear here once it exists.' : missingTopicText(model.current.facts)}
       {#snippet actions()}
-        {#if named === undefined}<Button look="primary" onclick={() => (screen.createTopicOpen = true)}
+        {#if topicName === undefined}<Button look="primary" onclick={() => (screen.createTopicOpen = true)}
             >Create a topic</Button
           ><StartWorkload />{:else}<Button look="primary" onclick={() => router.go('topics')}>Show all topics</Button
           >{/if}

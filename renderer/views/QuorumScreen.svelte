@@ -13,9 +13,9 @@
   const { router } = getPage();
   const model = getModel();
   const quorum = $derived(model.current.facts.quorum);
-  const inWords = $derived(describeQuorum(model.current.facts));
+  const quorumText = $derived(describeQuorum(model.current.facts));
   const external = $derived(model.current.facts.external !== null);
-  const whyNone = $derived(
+  const unavailableReason = $derived(
     model.current.facts.external?.gaps.find(({ what }) => what === 'the metadata quorum')?.reason ??
       'Without KRaft, ZooKeeper stores the metadata and one of the brokers is the controller.',
   );
@@ -25,12 +25,12 @@
 <main>
   <PageHead title="Metadata quorum">
     {#snippet facts()}
-      <span>{inWords.leader}{inWords.epoch}</span>
+      <span>{quorumText.leader}{quorumText.epoch}</span>
       <span>committed up to {formatCount(quorum.highWatermark)}</span>
     {/snippet}
   </PageHead>
   {#if external && quorum.nodes.length === 0}
-    <NeedsLocal title="Metadata quorum unavailable">{whyNone}</NeedsLocal>
+    <NeedsLocal title="Metadata quorum unavailable">{unavailableReason}</NeedsLocal>
   {:else}
     <QuorumNodes />
     <Tabs

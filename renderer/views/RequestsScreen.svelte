@@ -59,21 +59,23 @@
 
   const isListed = (kind: RequestView['kind']): boolean => kind !== 'highwater' || withHighwater;
   const clients = $derived(feed.clients.filter(({ kind }) => isListed(kind)));
-  const found = $derived(filterRequests(feed.requests, filter));
+  const matchingRequests = $derived(filterRequests(feed.requests, filter));
   /**
    * Requests with an id above this value are hidden, so that rows do not move while the user hovers over the list or
    * has scrolled down. Null shows all requests.
    */
-  let heldAt = $state<number | null>(null);
+  let frozenAtId = $state<number | null>(null);
   let isHovered = $state(false);
   let isScrolledDown = $state(false);
-  function hold(pointed: boolean, away: boolean): void {
+  function updateHold(pointed: boolean, scrolledDown: boolean): void {
     isHovered = pointed;
-    isScrolledDown = away;
+    isScrolledDown = scrolledDown;
     const newest = (): number | null => feed.requests.reduce((last, { id }) => Math.max(last, id), 0) || null;
-    heldAt = pointed || away ? (heldAt ?? newest()) : null;
+    frozenAtId = pointed || scrolledDown ? (frozenAtId ?? newest()) : null;
   }
-  const listed = $derived(heldAt === null ? found : found.filter(({ id }) => id <= (heldAt ?? id)));
+  const listed = $derived(
+    frozenAtId === null ? matchingRequests : matchingRequests.filter(({ id }) => id <= (frozenAtId ?? id)),
+  );
   const rows = $derived(listed.toReversed());
   /**
    * Collect the filter options in a single pass, because this runs over thousands of requests several times per second.
@@ -90,7 +92,7 @@
   const chosenId = $derived(Number(router.query('request')));
   const selected = $derived(feed.requests.find(({ id }) => id === chosenId) ?? null);
   const attempts = $derived(selected === null ? [] : findRetryChain(selected, feed.requests));
-  const isNarrowed = $derived(Object.values(filter).some((value) => typeof value === 'string' && value !== ''));
+  const isFiltered = $derived(Object.values(filter).some((value) => typeof value === 'string' && value !== ''));
   /** Key of the second client in a comparison, or an empty string. */
   const comparedWith = $derived(router.query('with'));
   function compare(): void {
@@ -105,20 +107,20 @@
    * Minimum interval between rescalings of the Waterfall column while the list is scrolled down. Each rescaling redraws
    * every bar.
    */
-  const scaleEveryMs = 400;
+  const rescaleIntervalMs = 400;
   let inView = $state.raw<readonly RequestView[]>([]);
-  let seen: readonly RequestView[] = [];
-  let scaling: ReturnType<typeof setTimeout> | undefined;
-  function see(visible: readonly RequestView[]): void {
-    seen = visible;
-    const away = visible.length > 0 && visible[0]?.id !== untrack(() => rows[0]?.id);
-    if (away !== untrack(() => isScrolledDown)) untrack(() => hold(isHovered, away));
-    if (!away) inView = visible;
+  let latestVisible: readonly RequestView[] = [];
+  let rescaleTimer: ReturnType<typeof setTimeout> | undefined;
+  function onVisibleRowsChange(visible: readonly RequestView[]): void {
+    latestVisible = visible;
+    const scrolledDown = visible.length > 0 && visible[0]?.id !== untrack(() => rows[0]?.id);
+    if (scrolledDown !== untrack(() => isScrolledDown)) untrack(() => updateHold(isHovered, scrolledDown));
+    if (!scrolledDown) inView = visible;
     else
-      scaling ??= setTimeout(() => {
-        scaling = undefined;
-        inView = seen;
-      }, scaleEveryMs);
+      rescaleTimer ??= setTimeout(() => {
+        rescaleTimer = undefined;
+        inView = latestVisible;
+      }, rescaleIntervalMs);
   }
   const fromMs = $derived(Math.min(...inView.map(({ wallMs }) => wallMs)));
   const toMs = $derived(Math.max(...inView.map((request) => request.wallMs + requestDurationMs(request))));
@@ -177,8 +179,8 @@
    * filters.
    */
   function jump(id: number): void {
-    const isShown = found.some((request) => request.id === id);
-    if (heldAt !== null && id > heldAt) heldAt = null;
+    const isShown = matchingRequests.some((request) => request.id === id);
+    if (frozenAtId !== null && id > frozenAtId) frozenAtId = null;
     router.setQuery({ ...(isShown ? {} : clearFilters), request: `${id}` });
   }
 </script>
@@ -237,7 +239,7 @@
       tip="Requests sent by Highwater’s own screens"
       onchange={(on) => router.setQuery({ app: on ? 'shown' : null })}
     />
-    {#if isNarrowed}<Button size="small" look="quiet" onclick={() => router.setQuery(clearFilters)}
+    {#if isFiltered}<Button size="small" look="quiet" onclick={() => router.setQuery(clearFilters)}
         >Clear filters</Button
       >{/if}
   </Toolbar>
@@ -246,8 +248,8 @@
       <div
         class="list"
         role="presentation"
-        onpointerenter={() => hold(true, isScrolledDown)}
-        onpointerleave={() => hold(false, isScrolledDown)}
+        onpointerenter={() => updateHold(true, isScrolledDown)}
+        onpointerleave={() => updateHold(false, isScrolledDown)}
       >
         <DataTable
           label="Requests, newest first"
@@ -258,11 +260,11 @@
           keyOf={(row) => row.id}
           selectedKey={chosenId || null}
           onselect={(row) => router.setQuery({ request: `${row.id}` })}
-          onview={see}
+          onview={onVisibleRowsChange}
           tone={(row) => (isFailed(row) ? 'lost' : row.throttleMs > 0 ? 'degraded' : null)}
         >
           {#snippet empty()}
-            {#if isNarrowed}
+            {#if isFiltered}
               <EmptyState title="No request matches">
                 {#snippet actions()}<Button onclick={() => router.setQuery(clearFilters)}>Clear filters</Button
                   >{/snippet}
@@ -283,9 +285,9 @@
   <PageHead title="Requests">
     {#snippet facts()}
       <span
-        >{found.length === feed.requests.length
-          ? plural(found.length, 'request')
-          : `${formatCount(found.length)} of ${plural(feed.requests.length, 'request')}`}</span
+        >{matchingRequests.length === feed.requests.length
+          ? plural(matchingRequests.length, 'request')
+          : `${formatCount(matchingRequests.length)} of ${plural(feed.requests.length, 'request')}`}</span
       >
       {#if feed.dropped > 0}<span>{formatCount(feed.dropped)} older ones dropped</span>{/if}
       {#if unlisted > 0}<span
@@ -293,8 +295,8 @@
           data-tip="Counted in the table of clients. Those with errors are listed first."
           >{formatCount(unlisted)} not listed: too many at once</span
         >{/if}
-      {#if found.length > listed.length}<span role="status"
-          >{formatCount(found.length - listed.length)} newer {isHovered
+      {#if matchingRequests.length > listed.length}<span role="status"
+          >{formatCount(matchingRequests.length - listed.length)} newer {isHovered
             ? 'pending while you hover over the list'
             : 'at the top of the list'}</span
         >{/if}
@@ -318,8 +320,9 @@
       <Button size="small" onclick={() => feed.clear()}><Eraser size={14} /> Clear</Button>
       <Button
         size="small"
-        onclick={() => saveFile('highwater-requests.json', 'application/json', JSON.stringify(found, null, 2))}
-        ><Download size={14} /> Export {formatCount(found.length)}</Button
+        onclick={() =>
+          saveFile('highwater-requests.json', 'application/json', JSON.stringify(matchingRequests, null, 2))}
+        ><Download size={14} /> Export {formatCount(matchingRequests.length)}</Button
       >
     {/snippet}
   </PageHead>

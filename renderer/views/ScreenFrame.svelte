@@ -9,7 +9,7 @@
 
   const { cluster, router, workspaces } = getPage();
   let loaded = $state.raw<ReadonlyMap<string, Component>>(new Map());
-  const keep = (name: string, view: Component): void => void (loaded = new Map(loaded).set(name, view));
+  const cacheView = (name: string, view: Component): void => void (loaded = new Map(loaded).set(name, view));
   let problem = $state<string | null>(null);
   const entry = $derived(screenByName(router.route.screen));
   const needsLocal = $derived(cluster.model?.facts.external ? entry.needsLocal : undefined);
@@ -29,7 +29,7 @@
     const loading = load();
     if (!(loading instanceof Promise)) return;
     loading.then(
-      (view) => keep(name, view),
+      (view) => cacheView(name, view),
       (error: unknown) => (problem = errorMessage(error)),
     );
   });
@@ -39,7 +39,7 @@
     const fetchAll = (): void => {
       for (const { name, load, constants = [] } of screenEntries) {
         void Promise.resolve(load()).then(
-          (view) => keep(name, view),
+          (view) => cacheView(name, view),
           () => undefined,
         );
         for (const endpoint of constants) void cluster.responses.request(endpoint, {}).catch(() => undefined);

@@ -30,7 +30,7 @@
     { value: 'local', label: 'Your time zone' },
     { value: 'utc', label: 'UTC' },
   ];
-  const motionBySystem = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const systemReducesMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
   const rows = $derived([
     { name: 'Bootstrap', value: facts.bootstrap, copy: true },
     ...(facts.secured === null || facts.external !== null ? [] : securedRows(facts.secured)),
@@ -104,11 +104,11 @@
         <div class="with-words">
           <Switch
             label="Reduce motion"
-            checked={preferences.reduceMotion || motionBySystem}
+            checked={preferences.reduceMotion || systemReducesMotion}
             onchange={(on) => (preferences.reduceMotion = on)}
           />
           <span class="caption"
-            >{motionBySystem
+            >{systemReducesMotion
               ? 'Your system settings request reduced motion, so it is always on.'
               : 'Changes are marked without animation.'}</span
           >

@@ -10,7 +10,7 @@
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { router, workspaceActions } = getPage();
   const statusStyle = $derived(workspaceStatusStyle(workspace));
-  const words = $derived(
+  const labels = $derived(
     workspace.settings.kind === 'external'
       ? { begin: 'Connect', doing: 'Connecting…' }
       : { begin: 'Start', doing: 'Starting…' },
@@ -26,7 +26,7 @@
       <Button
         look="primary"
         disabled={starting || workspaceActionDisabledReason('start', workspace) !== null}
-        onclick={() => void workspaceActions.start(workspace)}>{words[starting ? 'doing' : 'begin']}</Button
+        onclick={() => void workspaceActions.start(workspace)}>{labels[starting ? 'doing' : 'begin']}</Button
       >
       <Button onclick={() => router.go('workspaces')}>All clusters</Button>
     {/snippet}

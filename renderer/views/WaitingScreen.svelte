@@ -3,10 +3,10 @@
   import { getPage } from '../state/context.ts';
 
   const { cluster } = getPage();
-  const quietForMs = 400;
-  const bornAtMs = performance.now();
-  const waitedMs = $derived(cluster.nowMs - bornAtMs);
-  const words = $derived(
+  const showDelayMs = 400;
+  const mountedAtMs = performance.now();
+  const waitedMs = $derived(cluster.nowMs - mountedAtMs);
+  const statusText = $derived(
     cluster.snapshotProblem !== null
       ? `The engine can’t report its state: ${cluster.snapshotProblem}`
       : cluster.connection.phase === 'connecting'
@@ -33,7 +33,7 @@
         ></div>{/each}
     </div>
   </div>
-  <p role="status">{waitedMs > quietForMs ? words : ''}</p>
+  <p role="status">{waitedMs > showDelayMs ? statusText : ''}</p>
 </main>
 
 <style>

@@ -31,7 +31,7 @@
   let permission = $state<'allow' | 'deny'>('allow');
   let resourceType = $state<keyof typeof operationsByResource>('topic');
   let operation = $state<AclView['operation']>('Read');
-  const memory = rememberForm(clusterPreferences, 'acl', {
+  const savedForm = rememberForm(clusterPreferences, 'acl', {
     schema: v.object({
       purpose: v.picklist(purposes.map(({ id }) => id)),
       principal: v.string(),
@@ -97,7 +97,7 @@
     onsubmit={save}
     onclose={() => {
       open = false;
-      memory.discard();
+      savedForm.discard();
     }}
     submit={purpose === 'single' && permission === 'deny' ? 'Deny' : 'Allow'}
     submitting="Saving…"

@@ -21,7 +21,7 @@
 
   const { cluster, notices, router } = getPage();
   const external = $derived((cluster.model?.facts.external ?? null) !== null);
-  const turnOn =
+  const enableAclsCommand =
     'highwater up --sasl --user alice:secret --config authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
   const list = new RequestState(cluster.responses.last('access.acls', {}));
   const reload = (): Promise<void> => list.load(cluster.responses.request('access.acls', {}));
@@ -90,7 +90,10 @@
       : ':'}
     {#if !external}
       <span class="command"
-        ><code class="mono">{turnOn}</code><CopyButton text={turnOn} label="Copy the command" /></span
+        ><code class="mono">{enableAclsCommand}</code><CopyButton
+          text={enableAclsCommand}
+          label="Copy the command"
+        /></span
       >
     {/if}
   </EmptyState>

@@ -29,21 +29,21 @@
     both: 'A client id of a user',
     address: 'An address',
   };
-  let who = $state<EntityKind>('client');
+  let entityKind = $state<EntityKind>('client');
   let user = $state('');
   let clientId = $state('');
   let ip = $state('');
   let values = $state<Partial<Record<QuotaKey, number | null>>>({});
 
-  const memory = rememberForm(clusterPreferences, 'quota', {
+  const savedForm = rememberForm(clusterPreferences, 'quota', {
     schema: v.object({
       who: v.picklist(['client', 'user', 'both', 'address']),
       user: v.string(),
       clientId: v.string(),
       ip: v.string(),
     }),
-    read: () => ({ who, user, clientId, ip }),
-    write: (saved) => ({ who, user, clientId, ip } = saved),
+    read: () => ({ who: entityKind, user, clientId, ip }),
+    write: (saved) => ({ who: entityKind, user, clientId, ip } = saved),
   });
 
   $effect(() => {
@@ -52,27 +52,30 @@
 
   function close(): void {
     open = false;
-    if (quota === null) memory.discard();
+    if (quota === null) savedForm.discard();
   }
 
   /** An empty name selects the default quota, which applies to entities that have no quota of their own. */
-  const named = (name: string): string | null => (name.trim() === '' ? null : name.trim());
+  const nameOrDefault = (name: string): string | null => (name.trim() === '' ? null : name.trim());
   const entity = $derived.by((): QuotaEntityView => {
     if (quota !== null) return quota.entity;
-    if (who === 'address') return { ip: named(ip) };
+    if (entityKind === 'address') return { ip: nameOrDefault(ip) };
     return {
-      ...(who === 'client' ? {} : { user: named(user) }),
-      ...(who === 'user' ? {} : { clientId: named(clientId) }),
+      ...(entityKind === 'client' ? {} : { user: nameOrDefault(user) }),
+      ...(entityKind === 'user' ? {} : { clientId: nameOrDefault(clientId) }),
     };
   });
   const keys = $derived(quotaKeysForEntity(entity));
 
-  const changed = $derived(keys.filter((key) => (values[key] ?? null) !== (quota?.values[key] ?? null)));
+  const changedKeys = $derived(keys.filter((key) => (values[key] ?? null) !== (quota?.values[key] ?? null)));
 
   async function save(): Promise<void> {
     await cluster.bridge.request('access.setQuota', {
       entity: { ...entity },
-      values: Object.fromEntries(changed.map((key) => [key, values[key] ?? null])) as Record<QuotaKey, number | null>,
+      values: Object.fromEntries(changedKeys.map((key) => [key, values[key] ?? null])) as Record<
+        QuotaKey,
+        number | null
+      >,
     });
     notices.done(`The quota for ${quotaEntityText(entity)} was saved.`);
     close();
@@ -87,29 +90,29 @@
     onclose={close}
     submit="Save"
     submitting="Saving…"
-    disabled={changed.length === 0}
+    disabled={changedKeys.length === 0}
   >
     {#if quota === null}
       <Field label="Applies to" wide>
         {#snippet control(props)}
-          <select {...props} bind:value={who}>
+          <select {...props} bind:value={entityKind}>
             {#each ['client', 'user', 'both', 'address'] as const as each (each)}
               <option value={each}>{entityKindLabels[each]}</option>
             {/each}
           </select>
         {/snippet}
       </Field>
-      {#if who === 'user' || who === 'both'}
-        <Field label="User" hint="empty: the default for all others" wide={who === 'user'}>
+      {#if entityKind === 'user' || entityKind === 'both'}
+        <Field label="User" hint="empty: the default for all others" wide={entityKind === 'user'}>
           {#snippet control(props)}<input {...props} type="text" spellcheck="false" bind:value={user} />{/snippet}
         </Field>
       {/if}
-      {#if who === 'client' || who === 'both'}
-        <Field label="Client id" hint="empty: the default for all others" wide={who === 'client'}>
+      {#if entityKind === 'client' || entityKind === 'both'}
+        <Field label="Client id" hint="empty: the default for all others" wide={entityKind === 'client'}>
           {#snippet control(props)}<input {...props} type="text" spellcheck="false" bind:value={clientId} />{/snippet}
         </Field>
       {/if}
-      {#if who === 'address'}
+      {#if entityKind === 'address'}
         <Field label="Address" hint="empty: the default for all others" wide>
           {#snippet control(props)}<input
               {...props}

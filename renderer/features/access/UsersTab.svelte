@@ -26,10 +26,10 @@
   let sort = $state<TableSortOrder | null>({ column: 'user', descending: false });
   let open = $state(false);
   /** The user whose password is being set, or null when adding a user. */
-  let chosen = $state<string | null>(null);
+  let editedUser = $state<string | null>(null);
   let userToDelete = $state<string | null>(null);
   function setPassword(user: string | null): void {
-    chosen = user;
+    editedUser = user;
     open = true;
   }
 
@@ -92,7 +92,7 @@
     {/if}
   {/snippet}
 </DataTable>
-<PasswordDialog bind:open user={chosen} onsaved={reload} />
+<PasswordDialog bind:open user={editedUser} onsaved={reload} />
 <Dialog
   bind:open={
     () => userToDelete !== null,

@@ -13,22 +13,22 @@
   const { screen, actions } = getPage();
   const model = getModel();
   let rack = $state('');
-  let takesShare = $state(true);
+  let shouldMoveReplicas = $state(true);
 
   const brokers = $derived(model.current.brokers);
   const racks = $derived([...new Set(brokers.flatMap((broker) => broker.rack ?? []))].sort());
-  const share = $derived(
+  const replicasPerBroker = $derived(
     Math.floor(brokers.reduce((sum, broker) => sum + broker.replicaCount, 0) / (brokers.length + 1)),
   );
 
   $effect(() => {
     if (!screen.addBrokerOpen) return;
     rack = '';
-    takesShare = true;
+    shouldMoveReplicas = true;
   });
 
   async function add(): Promise<void> {
-    await actions.addBroker({ rack: rack.trim() === '' ? null : rack.trim(), takesShare });
+    await actions.addBroker({ rack: rack.trim() === '' ? null : rack.trim(), takesShare: shouldMoveReplicas });
     screen.addBrokerOpen = false;
   }
 </script>
@@ -45,12 +45,12 @@
     </datalist>
     <Switch
       label="Move its share of the replicas to it"
-      checked={takesShare}
-      onchange={(checked) => (takesShare = checked)}
+      checked={shouldMoveReplicas}
+      onchange={(checked) => (shouldMoveReplicas = checked)}
     />
     <p class="note">
-      {takesShare
-        ? `About ${plural(share, 'replica moves', 'replicas move')} to it from the others, and its share of the leaders. Clients are not interrupted.`
+      {shouldMoveReplicas
+        ? `About ${plural(replicasPerBroker, 'replica moves', 'replicas move')} to it from the others, and its share of the leaders. Clients are not interrupted.`
         : 'It stays empty until topics are created or replicas are moved to it.'}
       It has no vote in the metadata quorum.
     </p>

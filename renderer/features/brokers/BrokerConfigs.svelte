@@ -26,18 +26,18 @@
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster, router, notices } = getPage();
-  const loaded = new RequestState(untrack(() => cluster.responses.last('broker.configs', { brokerId })));
-  const reload = (): Promise<void> => loaded.load(cluster.responses.request('broker.configs', { brokerId }));
+  const configsRequest = new RequestState(untrack(() => cluster.responses.last('broker.configs', { brokerId })));
+  const reload = (): Promise<void> => configsRequest.load(cluster.responses.request('broker.configs', { brokerId }));
   $effect(() => {
     void reload();
   });
 
   type Scope = 'all' | 'changed' | 'dynamic';
   const scopes: readonly Scope[] = ['all', 'changed', 'dynamic'];
-  const wordOf = (source: ConfigSource): string =>
+  const sourceLabel = (source: ConfigSource): string =>
     source === 'broker' ? 'this broker' : configSourceLabels[source].word;
 
-  const configs = $derived(loaded.value?.configs ?? []);
+  const configs = $derived(configsRequest.value?.configs ?? []);
   const text = $derived(router.query('q').toLowerCase());
   const scope = $derived(scopes.find((each) => each === router.query('show')) ?? 'all');
   const isChanged = (config: ConfigView): boolean => config.source !== 'default';
@@ -92,8 +92,8 @@
 {/snippet}
 {#snippet sourceCell(config: ConfigView)}
   {@const { meaning } = configSourceLabels[config.source]}
-  {#if config.source === 'default'}<span class="default" data-tip={meaning}>{wordOf(config.source)}</span>
-  {:else}<Badge tone={config.source === 'static' ? 'plain' : 'accent'} tip={meaning}>{wordOf(config.source)}</Badge
+  {#if config.source === 'default'}<span class="default" data-tip={meaning}>{sourceLabel(config.source)}</span>
+  {:else}<Badge tone={config.source === 'static' ? 'plain' : 'accent'} tip={meaning}>{sourceLabel(config.source)}</Badge
     >{/if}
 {/snippet}
 {#snippet editCell(config: ConfigView)}
@@ -120,7 +120,7 @@
   />
   <Button size="small" onclick={() => (limitsOpen = true)}>Limit a listener…</Button>
 </Toolbar>
-{#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
+{#if configsRequest.refusal}<RefusalBox refusal={configsRequest.refusal} />{/if}
 <DataTable
   label="Configs of broker {brokerId}"
   {rows}
@@ -142,7 +142,7 @@
   ] satisfies Column<ConfigView>[]}
 >
   {#snippet empty()}
-    {#if loaded.value}<EmptyState title="No config matches">
+    {#if configsRequest.value}<EmptyState title="No config matches">
         {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>Clear filters</Button
           >{/snippet}
       </EmptyState>{/if}
@@ -177,7 +177,7 @@
           {#each edited.synonyms as synonym (`${synonym.name} ${synonym.source}`)}
             <li>
               <span class="mono truncate">{synonym.value ?? 'not set'}</span>
-              <small>{wordOf(synonym.source)}{synonym.name === edited.name ? '' : `, as ${synonym.name}`}</small>
+              <small>{sourceLabel(synonym.source)}{synonym.name === edited.name ? '' : `, as ${synonym.name}`}</small>
             </li>
           {/each}
         </ol>

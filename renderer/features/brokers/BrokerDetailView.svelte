@@ -25,7 +25,7 @@
   const model = getModel();
   const statusStyle = $derived(brokerStatusStyles[brokerStatus(broker)]);
   const tab = $derived(router.query('tab') || 'metrics');
-  const elsewhere = $derived(isExternalBroker(broker));
+  const isExternal = $derived(isExternalBroker(broker));
   const isResponsive = $derived(broker.process === 'running');
   /**
    * Cluster updates replace the `broker` object many times per second. Effects read this derived id instead, so that
@@ -43,7 +43,7 @@
     <span class="mono">{broker.host}:{broker.port}</span>
     {#if broker.pid !== null}<span>pid {broker.pid}</span>{/if}
     <span>{plural(broker.leaderCount, 'leader')}, {plural(broker.replicaCount, 'replica')}</span>
-    {#if isResponsive && !elsewhere}<span>{formatBytes(broker.residentBytes)} resident</span>{/if}
+    {#if isResponsive && !isExternal}<span>{formatBytes(broker.residentBytes)} resident</span>{/if}
   {/snippet}
   {#snippet actions()}
     <Menu
@@ -70,16 +70,16 @@
     { id: 'log', label: 'Log file' },
   ]}
 >
-  {#if elsewhere && tab === 'log'}
+  {#if isExternal && tab === 'log'}
     <NeedsLocal title="Its log file is on another machine">Kafka does not report it to clients.</NeedsLocal>
   {:else if tab === 'log'}<BrokerLogFile {brokerId} />
-  {:else if tab === 'metrics'}<BrokerMetrics {brokerId} {elsewhere} />
+  {:else if tab === 'metrics'}<BrokerMetrics {brokerId} elsewhere={isExternal} />
   {:else if !isResponsive}
     <EmptyState title="Broker {broker.id} is not responding">
       Its {tab === 'configs' ? 'configs' : tab === 'loggers' ? 'log levels' : 'log directories'} are available only while
       it is running.
       {#snippet actions()}
-        {#if elsewhere}<Button onclick={() => router.go('brokers')}>All brokers</Button>
+        {#if isExternal}<Button onclick={() => router.go('brokers')}>All brokers</Button>
         {:else if broker.process === 'paused'}<Button
             look="primary"
             onclick={() => void clusterActions.broker('resume', broker.id)}>Resume broker {broker.id}</Button

@@ -25,7 +25,7 @@
   const { actions: clusterActions, router, screen } = getPage();
   const model = getModel();
   const rows = $derived(model.current.brokers);
-  const up = $derived(rows.filter((broker) => brokerStatus(broker) === 'active').length);
+  const activeCount = $derived(rows.filter((broker) => brokerStatus(broker) === 'active').length);
   const leaders = $derived(rows.map((broker) => broker.leaderCount));
   /** Leader skew: the fraction by which the highest leader count exceeds the average. */
   const skew = $derived.by(() => {
@@ -33,12 +33,12 @@
     return sum === 0 ? 0 : (Math.max(...leaders) * leaders.length) / sum - 1;
   });
   /** The partitions that are not led by their preferred leader, although that replica is in sync. */
-  const misplaced = $derived(findPreferredLeaderElectionCandidates(model.current.partitions));
+  const electionCandidates = $derived(findPreferredLeaderElectionCandidates(model.current.partitions));
   /** A broker without a process shows its CPU and memory as unknown, not as zero. */
   const hasNoProcess = ({ pid }: BrokerView): boolean => pid === null;
   let sort = $state<TableSortOrder | null>(null);
   const disk = $derived(diskUsageByBroker(model.current.partitions));
-  const fullest = $derived(Math.max(1, ...disk.values()));
+  const diskBytesMax = $derived(Math.max(1, ...disk.values()));
   const external = $derived(model.current.facts.external !== null);
   /** Columns hidden for external clusters, because Kafka does not report these values to clients. */
   const localOnlyColumns = new Set(['in', 'out', 'cpu', 'memory', 'pid']);
@@ -150,13 +150,15 @@
 {#snippet diskCell(broker: BrokerView)}
   {@const bytes = disk.get(broker.id)}
   {#if bytes === undefined}{unknownValueText}{:else}
-    <span class="meter" aria-hidden="true"><i style:width="{(bytes / fullest) * 100}%"></i></span>{formatBytes(bytes)}
+    <span class="meter" aria-hidden="true"><i style:width="{(bytes / diskBytesMax) * 100}%"></i></span>{formatBytes(
+      bytes,
+    )}
   {/if}
 {/snippet}
 
 <PageHead title="Brokers">
   {#snippet facts()}
-    <span>{formatCount(up)} of {plural(rows.length, 'broker')} active</span>
+    <span>{formatCount(activeCount)} of {plural(rows.length, 'broker')} active</span>
     <span data-tip="How far the highest leader count exceeds an even share; exact"
       >leader skew {formatPercent(skew)}</span
     >
@@ -164,11 +166,11 @@
   {#snippet actions()}
     <Button
       size="small"
-      disabled={misplaced.size === 0}
-      tip={misplaced.size === 0
+      disabled={electionCandidates.size === 0}
+      tip={electionCandidates.size === 0
         ? 'Every in-sync preferred replica is already the leader'
         : 'Moves leadership to the preferred replicas, so that every broker leads its share'}
-      onclick={() => void clusterActions.electAllPreferred(misplaced)}>Elect preferred leaders</Button
+      onclick={() => void clusterActions.electAllPreferred(electionCandidates)}>Elect preferred leaders</Button
     >
     {#if !external}<Button size="small" onclick={() => (screen.addBrokerOpen = true)}
         ><Plus size={14} /> Add broker</Button

@@ -12,9 +12,9 @@
   const { brokerId }: { brokerId: number } = $props();
   const { cluster } = getPage();
   const refreshMs = 5000;
-  const loaded = new RequestState<readonly LogDirView[]>();
+  const logDirsRequest = new RequestState<readonly LogDirView[]>();
   $effect(() => {
-    const reload = (): void => void loaded.load(cluster.bridge.request('broker.logDirs', { brokerId }));
+    const reload = (): void => void logDirsRequest.load(cluster.bridge.request('broker.logDirs', { brokerId }));
     reload();
     const timer = setInterval(() => {
       if (!cluster.paused && !document.hidden) reload();
@@ -25,8 +25,8 @@
   let sort = $state<TableSortOrder | null>({ column: 'size', descending: true });
 </script>
 
-{#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
-{#each loaded.value ?? [] as directory (directory.path)}
+{#if logDirsRequest.refusal}<RefusalBox refusal={logDirsRequest.refusal} />{/if}
+{#each logDirsRequest.value ?? [] as directory (directory.path)}
   {@const full =
     directory.totalBytes && directory.usableBytes !== null ? 1 - directory.usableBytes / directory.totalBytes : null}
   <div class="head">

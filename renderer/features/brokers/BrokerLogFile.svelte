@@ -61,8 +61,8 @@
     };
   });
 
-  const words = $derived(filter.toLowerCase());
-  const shown = $derived(lines.filter((line) => line.toLowerCase().includes(words)));
+  const searchText = $derived(filter.toLowerCase());
+  const shown = $derived(lines.filter((line) => line.toLowerCase().includes(searchText)));
   const tone = (line: string): string =>
     /\b(error|fatal|failed|exception)\b/i.test(line) ? 'bad' : /\b(warn|refused|lost)\b/i.test(line) ? 'warn' : '';
 </script>
@@ -74,7 +74,7 @@
   {#if path}<CopyButton text={path} label="Copy the path" />{/if}
   <span class="space"></span>
   <span class="caption"
-    >{words === ''
+    >{searchText === ''
       ? plural(lines.length, 'line')
       : `${formatCount(shown.length)} of ${plural(lines.length, 'line')}`}{dropped > 0
       ? `, ${formatCount(dropped)} older ones dropped from view`

@@ -15,16 +15,16 @@
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster, router, notices } = getPage();
-  const loaded = new RequestState(untrack(() => cluster.responses.last('broker.loggers', { brokerId })));
-  const reload = (): Promise<void> => loaded.load(cluster.responses.request('broker.loggers', { brokerId }));
+  const loggersRequest = new RequestState(untrack(() => cluster.responses.last('broker.loggers', { brokerId })));
+  const reload = (): Promise<void> => loggersRequest.load(cluster.responses.request('broker.loggers', { brokerId }));
   $effect(() => void reload());
   const text = $derived(router.query('q').toLowerCase());
-  const rows = $derived((loaded.value ?? []).filter(({ name }) => name.toLowerCase().includes(text)));
+  const rows = $derived((loggersRequest.value ?? []).filter(({ name }) => name.toLowerCase().includes(text)));
   const isRoot = ({ name }: LoggerView): boolean => name.toLowerCase() === 'root';
   let sort = $state<TableSortOrder | null>(null);
 
   /** Sets a logger's level. A null level resets it to the root logger's level. */
-  async function set(logger: LoggerView, level: LogLevel | null): Promise<void> {
+  async function setLevel(logger: LoggerView, level: LogLevel | null): Promise<void> {
     try {
       await cluster.bridge.request('broker.setLogLevel', { brokerId, logger: logger.name, level });
       notices.done(`${logger.name} of broker ${brokerId} now logs at ${level ?? 'the root logger’s level'}.`);
@@ -39,7 +39,7 @@
   <select
     aria-label="Level of {logger.name}"
     value={logger.level}
-    onchange={(event) => void set(logger, event.currentTarget.value as LogLevel)}
+    onchange={(event) => void setLevel(logger, event.currentTarget.value as LogLevel)}
   >
     {#if !logLevels.some((level) => level === logger.level)}<option value={logger.level}>{logger.level}</option>{/if}
     {#each logLevels as level (level)}<option value={level}>{level}</option>{/each}
@@ -51,7 +51,7 @@
       look="quiet"
       aria-label="Reset {logger.name}"
       tip="Reset to the root logger’s level"
-      onclick={() => void set(logger, null)}>Reset</Button
+      onclick={() => void setLevel(logger, null)}>Reset</Button
     >{/if}
 {/snippet}
 
@@ -59,7 +59,7 @@
   <SearchBox value={router.query('q')} label="Filter loggers" oninput={(q) => router.setQuery({ q })} />
   <span class="words">Changes apply immediately and last until the broker restarts.</span>
 </Toolbar>
-{#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
+{#if loggersRequest.refusal}<RefusalBox refusal={loggersRequest.refusal} />{/if}
 <DataTable
   label="Loggers of broker {brokerId}"
   {rows}
@@ -80,7 +80,7 @@
   ] satisfies Column<LoggerView>[]}
 >
   {#snippet empty()}
-    {#if loaded.value}<EmptyState title="No logger matches">
+    {#if loggersRequest.value}<EmptyState title="No logger matches">
         {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Clear filter</Button>{/snippet}
       </EmptyState>{/if}
   {/snippet}

@@ -32,8 +32,8 @@
   const times = $derived(samples.list.map((sample) => sample.wallMs));
   const spanMs = maxRetainedMetricsSamples * sampleIntervalMs;
   /** The expected interval between samples. An external cluster is sampled once per poll. */
-  const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
-  const common = $derived({ spanMs, everyMs, syncKey: 'broker', height: 150 });
+  const intervalMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
+  const chartProps = $derived({ spanMs, everyMs: intervalMs, syncKey: 'broker', height: 150 });
 </script>
 
 <!-- A scrollable region must be focusable by keyboard. -->
@@ -42,7 +42,7 @@
   <section>
     <h2>Records</h2>
     <TimeChart
-      {...common}
+      {...chartProps}
       label="Records per second"
       {times}
       format={(value) => formatRate(value)}
@@ -64,7 +64,7 @@
     <section>
       <h2>Bytes</h2>
       <TimeChart
-        {...common}
+        {...chartProps}
         label="Bytes per second"
         {times}
         format={(value) => formatByteRate(value)}
@@ -77,7 +77,7 @@
     <section>
       <h2>Processor</h2>
       <TimeChart
-        {...common}
+        {...chartProps}
         label="Share of one core, percent"
         {times}
         format={(value) => formatPercent(value / 100)}
@@ -94,7 +94,7 @@
     <section>
       <h2>Memory</h2>
       <TimeChart
-        {...common}
+        {...chartProps}
         label="Resident memory"
         {times}
         format={(value) => formatBytes(value)}

@@ -15,8 +15,8 @@
   const text = $derived.by(() => {
     if (change === null) return '';
     const { brokerId, isLeaving, done, of } = change;
-    const what = isLeaving ? `Moving replicas off broker ${brokerId}` : `Moving replicas to broker ${brokerId}`;
-    return of === 0 ? what : `${what}: ${formatCount(done)} of ${plural(of, 'partition')}`;
+    const label = isLeaving ? `Moving replicas off broker ${brokerId}` : `Moving replicas to broker ${brokerId}`;
+    return of === 0 ? label : `${label}: ${formatCount(done)} of ${plural(of, 'partition')}`;
   });
 </script>
 

@@ -10,7 +10,7 @@
   const model = getModel();
   const brokerId = $derived(screen.brokerToRemove);
   const broker = $derived(model.current.brokers.find(({ id }) => id === brokerId));
-  const own = $derived(
+  const brokerReplicas = $derived(
     [...model.current.partitions.values()]
       .flat()
       .flatMap(({ replicas }) => replicas.filter((replica) => replica.brokerId === brokerId)),
@@ -42,7 +42,7 @@
   >
     <ul class="consequences">
       <li>
-        {plural(broker?.replicaCount ?? 0, 'replica')} ({totalBytesText(own)}) {broker?.replicaCount === 1
+        {plural(broker?.replicaCount ?? 0, 'replica')} ({totalBytesText(brokerReplicas)}) {broker?.replicaCount === 1
           ? 'moves'
           : 'move'} to the other brokers first; clients are not interrupted.
       </li>

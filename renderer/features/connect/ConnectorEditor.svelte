@@ -36,7 +36,7 @@
 
   const existing = untrack(() => given);
   const draft = new ConnectorDraft(existing?.config ?? {});
-  let stopped = $state(false);
+  let createStopped = $state(false);
   /**
    * The error from the last attempt to save. It is shown under the JSON editor, because there is no room for it at the
    * bottom of the dialog.
@@ -60,8 +60,8 @@
   const isChecked = $derived(validation.checked === draft.config);
   const fields = $derived(className === '' ? [] : (validation.value?.fields ?? []));
   const unknownKeys = $derived(className === '' || validation.refusal ? [] : (validation.value?.unknownKeys ?? []));
-  const invalid = $derived(validation.refusal ? [] : fields.filter(({ errors }) => errors.length > 0));
-  const errorOf = (key: string): string | null => invalid.find((field) => field.name === key)?.errors[0] ?? null;
+  const invalidFields = $derived(validation.refusal ? [] : fields.filter(({ errors }) => errors.length > 0));
+  const errorOf = (key: string): string | null => invalidFields.find((field) => field.name === key)?.errors[0] ?? null;
   const changeCount = $derived(Object.keys(draft.changes).length);
 
   /**
@@ -72,8 +72,8 @@
     if (draft.problem !== null) return `Correct the JSON: ${draft.problem}.`;
     if (className === '') return 'Choose a plugin, or paste a config.';
     if (nameProblem !== null) return `Correct the name: ${nameProblem}.`;
-    if (isChecked && invalid.length > 0)
-      return `Missing or invalid: ${formatList(invalid.map((field) => field.name))}.`;
+    if (isChecked && invalidFields.length > 0)
+      return `Missing or invalid: ${formatList(invalidFields.map((field) => field.name))}.`;
     return existing !== null && changeCount === 0 ? 'No changes.' : null;
   });
   const status = $derived.by(() => {
@@ -86,7 +86,12 @@
   async function save(): Promise<void> {
     const saved = existing?.name ?? name.trim();
     if (existing !== null) await cluster.bridge.request('connect.update', { name: saved, changes: draft.changes });
-    else await cluster.bridge.request('connect.create', { name: saved, config: draft.config ?? {}, stopped });
+    else
+      await cluster.bridge.request('connect.create', {
+        name: saved,
+        config: draft.config ?? {},
+        stopped: createStopped,
+      });
     notices.done(`${saved} was ${existing === null ? 'created' : 'changed'}.`, null, `connector ${saved}`);
     onsaved(saved);
     onclose();
@@ -171,8 +176,8 @@
         <Switch
           label="Create it stopped"
           tip="Lets you check or set its offsets first. A deleted connector of the same name may have left some."
-          checked={stopped}
-          onchange={(checked) => (stopped = checked)}
+          checked={createStopped}
+          onchange={(checked) => (createStopped = checked)}
         />
       {/if}
       <span class="status truncate" role="status">{status}</span>

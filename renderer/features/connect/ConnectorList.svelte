@@ -42,7 +42,7 @@
       ),
     ),
   );
-  const blocked = $derived(connectorsReadOnlyReason(page));
+  const readOnlyReason = $derived(connectorsReadOnlyReason(page));
   let sort = $state<TableSortOrder | null>(null);
   let isCreating = $state(false);
 </script>
@@ -73,7 +73,13 @@
   {:else if row.deadLetterTopic !== null}{formatCount(null)}{/if}
 {/snippet}
 {#snippet createButton(look: 'plain' | 'primary', size: 'normal' | 'small')}
-  <Button {look} {size} disabled={blocked !== null} tip={blocked ?? undefined} onclick={() => (isCreating = true)}>
+  <Button
+    {look}
+    {size}
+    disabled={readOnlyReason !== null}
+    tip={readOnlyReason ?? undefined}
+    onclick={() => (isCreating = true)}
+  >
     Create connector…
   </Button>
 {/snippet}

@@ -20,11 +20,11 @@
   const { cluster, notices } = getPage();
   const model = getModel();
   const { name, type, state: connectorState, topics } = $derived(details.connector);
-  const polled = new PolledRequestState(() => cluster.bridge.request('connect.offsets', { name }));
+  const offsetsRequest = new PolledRequestState(() => cluster.bridge.request('connect.offsets', { name }));
 
-  const offsets = $derived(polled.value ?? []);
+  const offsets = $derived(offsetsRequest.value ?? []);
   const sinkRows = $derived(
-    type === 'sink' && polled.value !== null
+    type === 'sink' && offsetsRequest.value !== null
       ? listSinkOffsets(
           offsets,
           [...topics, ...(details.usedTopics ?? [])],
@@ -33,14 +33,16 @@
       : [],
   );
   const isStopped = $derived(connectorState === 'stopped');
-  const reason = $derived(blocked ?? (isStopped ? null : 'Stop the connector first'));
-  const isDisabled = $derived(reason !== null || polled.value === null || polled.refusal !== null);
+  const disabledReason = $derived(blocked ?? (isStopped ? null : 'Stop the connector first'));
+  const isDisabled = $derived(
+    disabledReason !== null || offsetsRequest.value === null || offsetsRequest.refusal !== null,
+  );
   let dialog = $state<'change' | 'reset' | null>(null);
 
   function onchanged(message: string): void {
     notices.done(message, null, `connector ${name}`);
     dialog = null;
-    polled.refresh();
+    offsetsRequest.refresh();
   }
 
   async function reset(): Promise<void> {
@@ -49,8 +51,8 @@
 </script>
 
 {#snippet empty()}
-  {#if !polled.refusal}
-    <EmptyState title={polled.value === null ? 'Reading the offsets…' : 'No offsets are committed'} low />
+  {#if !offsetsRequest.refusal}
+    <EmptyState title={offsetsRequest.value === null ? 'Reading the offsets…' : 'No offsets are committed'} low />
   {/if}
 {/snippet}
 
@@ -59,20 +61,20 @@
   {#if !isStopped}
     <Button size="small" disabled={blocked !== null} tip={blocked ?? undefined} onclick={onstop}>Stop connector</Button>
   {/if}
-  <Button size="small" disabled={isDisabled} tip={reason ?? undefined} onclick={() => (dialog = 'change')}>
+  <Button size="small" disabled={isDisabled} tip={disabledReason ?? undefined} onclick={() => (dialog = 'change')}>
     Change offsets…
   </Button>
-  <Button size="small" disabled={isDisabled} tip={reason ?? undefined} onclick={() => (dialog = 'reset')}>
+  <Button size="small" disabled={isDisabled} tip={disabledReason ?? undefined} onclick={() => (dialog = 'reset')}>
     Remove offsets…
   </Button>
 </Toolbar>
-{#if polled.refusal}<RefusalBox refusal={polled.refusal} onretry={polled.refresh} />{/if}
+{#if offsetsRequest.refusal}<RefusalBox refusal={offsetsRequest.refusal} onretry={offsetsRequest.refresh} />{/if}
 {#if type === 'sink'}
   <DataTable
     label="Offsets"
     rows={sinkRows}
     keyOf={(row) => `${row.topic}-${row.partition}`}
-    tone={() => (polled.refusal ? 'muted' : null)}
+    tone={() => (offsetsRequest.refusal ? 'muted' : null)}
     columns={[
       { id: 'topic', label: 'Topic', width: 240, text: (row) => row.topic },
       { id: 'partition', label: 'Partition', width: 90, align: 'end', text: (row) => `${row.partition}` },
@@ -92,7 +94,7 @@
     label="Offsets"
     rows={offsets}
     keyOf={(row) => offsets.indexOf(row)}
-    tone={() => (polled.refusal ? 'muted' : null)}
+    tone={() => (offsetsRequest.refusal ? 'muted' : null)}
     columns={[
       { id: 'partition', label: 'Partition', width: 280, grow: true, mono: true, text: (row) => row.partition },
       {

@@ -23,7 +23,7 @@
   const model = $derived(findKafkaClusterOfWorkers(clusterModel.current, details));
   const topics = $derived([...new Set([...connector.topics, ...(usedTopics ?? [])])]);
   const group = $derived(findSinkConsumerGroup(model, connector));
-  const letters = $derived(summarizeDeadLetterTopic(model, connector));
+  const deadLetterSummary = $derived(summarizeDeadLetterTopic(model, connector));
   const skipsRecords = $derived(config?.['errors.tolerance']?.trim().toLowerCase() === 'all');
   const instances = $derived(connector.instance === null ? [] : [connector.instance, ...connector.tasks]);
 
@@ -76,10 +76,10 @@
   {#if connector.deadLetterTopic !== null || skipsRecords}
     <dt>Dead letters</dt>
     <dd>
-      {#if letters}
-        {formatEstimatedCount(letters.records, 'record')} in
-        <a href={router.href('messages', [letters.topic])}>{letters.topic}</a>
-        {#if letters.isGrowing}<span class="degraded">and more are arriving</span>{/if}
+      {#if deadLetterSummary}
+        {formatEstimatedCount(deadLetterSummary.records, 'record')} in
+        <a href={router.href('messages', [deadLetterSummary.topic])}>{deadLetterSummary.topic}</a>
+        {#if deadLetterSummary.isGrowing}<span class="degraded">and more are arriving</span>{/if}
       {:else if connector.deadLetterTopic !== null}
         Unknown: topic {connector.deadLetterTopic} was not found in this cluster
       {:else}

@@ -37,9 +37,9 @@
   });
   const config = $derived(details?.config ? sortConnectorConfig(details.config) : null);
   const configText = $derived(JSON.stringify(config, null, 2));
-  const reported = $derived(details?.connector.instance?.state);
-  const isHalted = $derived(reported === 'PAUSED' || reported === 'STOPPED');
-  const blocked = $derived(
+  const instanceState = $derived(details?.connector.instance?.state);
+  const isHalted = $derived(instanceState === 'PAUSED' || instanceState === 'STOPPED');
+  const blockedReason = $derived(
     connectorsReadOnlyReason(page) ??
       (validateConnectorName(name) === null ? null : 'Connect’s REST API cannot address this name'),
   );
@@ -54,42 +54,44 @@
    * The connector's config at the time the editor was opened, or null while the editor is closed. Later polls do not
    * affect the edit.
    */
-  let edited = $state.raw<ConnectorConfig | null>(null);
+  let editedConfig = $state.raw<ConnectorConfig | null>(null);
   let isDeleting = $state(false);
 
   const menu = $derived<MenuItem[]>([
     {
       kind: 'action',
       label: 'Restart connector and tasks',
-      blocked: blocked ?? (reported === 'STOPPED' ? 'It is stopped' : null),
+      blocked: blockedReason ?? (instanceState === 'STOPPED' ? 'It is stopped' : null),
       run: () => void actions.restart(name, 'all'),
     },
     {
       kind: 'action',
       label: 'Stop',
       hint: 'shuts its tasks down',
-      blocked: blocked ?? (reported === 'STOPPED' ? 'It is stopped' : null),
+      blocked: blockedReason ?? (instanceState === 'STOPPED' ? 'It is stopped' : null),
       run: () => void actions.setState(name, 'stop'),
     },
     { kind: 'separator' },
-    { kind: 'action', label: 'Delete…', danger: true, blocked, run: () => (isDeleting = true) },
+    { kind: 'action', label: 'Delete…', danger: true, blocked: blockedReason, run: () => (isDeleting = true) },
   ]);
 </script>
 
 {#snippet action(label: string, run: () => unknown, look: 'plain' | 'primary' = 'plain')}
-  <Button size="small" {look} disabled={blocked !== null} tip={blocked ?? undefined} onclick={run}>{label}</Button>
+  <Button size="small" {look} disabled={blockedReason !== null} tip={blockedReason ?? undefined} onclick={run}
+    >{label}</Button
+  >
 {/snippet}
 {#snippet headActions()}
   {#if details}
     {#if hasConnectorFailure(details.connector)}
       {@render action(
-        reported === 'FAILED' ? 'Restart connector' : 'Restart failed tasks',
+        instanceState === 'FAILED' ? 'Restart connector' : 'Restart failed tasks',
         () => actions.restart(name, 'failed'),
         'primary',
       )}
     {/if}
     {@render action(isHalted ? 'Resume' : 'Pause', () => actions.setState(name, isHalted ? 'resume' : 'pause'))}
-    {#if config}{@render action('Edit…', () => (edited = config))}{/if}
+    {#if config}{@render action('Edit…', () => (editedConfig = config))}{/if}
     <Menu items={menu} heading={name}>
       {#snippet trigger({ props })}
         <IconButton {...props} label="More for {name}"><Ellipsis size={16} /></IconButton>
@@ -117,9 +119,9 @@
 {#if details}
   <Tabs {tabs} current={tab} label="Connector" onchange={(id) => router.setQuery({ tab: id })}>
     {#if tab === 'overview'}
-      <ConnectorOverview {details} {blocked} onrestart={(task) => void actions.restart(name, task)} />
+      <ConnectorOverview {details} blocked={blockedReason} onrestart={(task) => void actions.restart(name, task)} />
     {:else if tab === 'offsets'}
-      <ConnectorOffsets {details} {blocked} onstop={() => void actions.setState(name, 'stop')} />
+      <ConnectorOffsets {details} blocked={blockedReason} onstop={() => void actions.setState(name, 'stop')} />
     {:else if config}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section aria-label="Config" tabindex="0">
@@ -134,8 +136,12 @@
 {:else if !polled.refusal}
   <EmptyState title="Waiting for the workers…" low />
 {/if}
-{#if edited}
-  <ConnectorEditor existing={{ name, config: edited }} onclose={() => (edited = null)} onsaved={polled.refresh} />
+{#if editedConfig}
+  <ConnectorEditor
+    existing={{ name, config: editedConfig }}
+    onclose={() => (editedConfig = null)}
+    onsaved={polled.refresh}
+  />
 {/if}
 {#if isDeleting}<DeleteConnectorDialog {name} onclose={() => (isDeleting = false)} />{/if}
 

@@ -36,16 +36,16 @@
    */
   const hasFields = untrack(() => sinkRows !== null && sinkRows.length > 0);
   let text = $state(sourceOffsetsText(initial));
-  const typed = $state<Record<string, string>>({});
+  const offsetInputs = $state<Record<string, string>>({});
   const keyOf = ({ topic, partition }: SinkOffset): string => `${topic}-${partition}`;
-  const typedFor = (row: SinkOffset): string => typed[keyOf(row)]?.trim() ?? row.offset;
+  const enteredOffsetOf = (row: SinkOffset): string => offsetInputs[keyOf(row)]?.trim() ?? row.offset;
 
   const plan = $derived.by(() => {
     if (!hasFields) return parseSourceOffsetChanges(text, initial);
-    const changed = (sinkRows ?? []).filter((row) => typedFor(row) !== row.offset);
-    const invalid = changed.find((row) => validateSinkOffset(row, typedFor(row)) !== null);
+    const changed = (sinkRows ?? []).filter((row) => enteredOffsetOf(row) !== row.offset);
+    const invalid = changed.find((row) => validateSinkOffset(row, enteredOffsetOf(row)) !== null);
     if (invalid !== undefined) return { problem: `Correct the offset of ${keyOf(invalid)}.` };
-    return { changes: changed.map((row) => buildSinkOffsetChange(row, typedFor(row))) };
+    return { changes: changed.map((row) => buildSinkOffsetChange(row, enteredOffsetOf(row))) };
   });
   const changes = $derived('changes' in plan ? plan.changes : []);
 
@@ -73,14 +73,14 @@
         <Field
           label={keyOf(row)}
           hint="now {row.offset || 'none'}{row.logEndOffset === null ? '' : `, log end ${row.logEndOffset}`}"
-          error={validateSinkOffset(row, typedFor(row))}
+          error={validateSinkOffset(row, enteredOffsetOf(row))}
         >
           {#snippet control(props)}
             <input
               {...props}
               type="text"
               inputmode="numeric"
-              bind:value={() => typed[keyOf(row)] ?? row.offset, (value) => (typed[keyOf(row)] = value)}
+              bind:value={() => offsetInputs[keyOf(row)] ?? row.offset, (value) => (offsetInputs[keyOf(row)] = value)}
               placeholder="no offset"
               autocomplete="off"
             />

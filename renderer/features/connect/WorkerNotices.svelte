@@ -17,14 +17,14 @@
   };
   const { connect, refusal, onretry }: Props = $props();
   const model = getModel();
-  const troubled = $derived(refusal ? [] : (connect?.workers.filter(({ problem }) => problem !== null) ?? []));
+  const failingWorkers = $derived(refusal ? [] : (connect?.workers.filter(({ problem }) => problem !== null) ?? []));
   const isOtherCluster = $derived(findKafkaClusterOfWorkers(model.current, connect) === null);
 </script>
 
-{#if refusal || troubled.length > 0 || isOtherCluster}
+{#if refusal || failingWorkers.length > 0 || isOtherCluster}
   <div>
     {#if refusal}<RefusalBox {refusal} {onretry} />{/if}
-    {#each troubled as worker, index (index)}
+    {#each failingWorkers as worker, index (index)}
       <FormWarning>Worker <span class="mono">{worker.url}</span> is {worker.health}: {worker.problem}</FormWarning>
     {/each}
     {#if isOtherCluster}

@@ -7,13 +7,14 @@
 
   const { one, other }: { one: DrillVerdict; other: DrillVerdict } = $props();
 
-  const isAlike = (a: string, b: string): boolean =>
+  const haveEqualValues = (a: string, b: string): boolean =>
     [one, other].every(({ measures }) => (measures[a] ?? null) === (measures[b] ?? null));
   /**
    * Whether a per-client metric equals the overall metric in both runs, as it does with a single client. The table
    * omits these duplicates.
    */
-  const isRedundantRow = (name: string): boolean => name.includes('.') && isAlike(name, name.split('.', 1)[0] ?? name);
+  const isRedundantRow = (name: string): boolean =>
+    name.includes('.') && haveEqualValues(name, name.split('.', 1)[0] ?? name);
   const rows = $derived(
     [...new Set([...Object.keys(one.measures), ...Object.keys(other.measures)])]
       .filter((name) => (one.measures[name] ?? null) !== (other.measures[name] ?? null) && !isRedundantRow(name))

@@ -23,7 +23,7 @@
     });
   });
 
-  const holdsFile = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
+  const hasFile = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
 
   /** Runs in the capture phase, before an editor or list on the page can handle the dropped file. */
   function handleYamlDrop(event: DragEvent): void {
@@ -52,7 +52,7 @@
 
 <svelte:window
   ondragover={(event) => {
-    if (holdsFile(event)) event.preventDefault();
+    if (hasFile(event)) event.preventDefault();
   }}
   ondropcapture={handleYamlDrop}
   ondrop={rejectUnhandledDrop}

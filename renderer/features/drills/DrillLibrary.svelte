@@ -42,23 +42,23 @@
   const { cluster, drills: feed, router } = page;
 
   const drafts = $derived(feed.drafts.all);
-  const own = $derived([...drafts.keys()].filter((name) => !drills.some((each) => each.name === name)));
+  const customDraftNames = $derived([...drafts.keys()].filter((name) => !drills.some((each) => each.name === name)));
   const search = $derived(router.query('q'));
-  const found = $derived(drills.filter((each) => drillMatchesSearch(each, search)));
-  const foundOwn = $derived(
-    own.filter((file) => {
+  const matchingDrills = $derived(drills.filter((each) => drillMatchesSearch(each, search)));
+  const matchingDraftNames = $derived(
+    customDraftNames.filter((file) => {
       const summary = drafts.get(file)?.summary;
       return containsEveryWord(file, search) || (summary && drillMatchesSearch(summary, search));
     }),
   );
   const name = $derived(
-    drafts.has(chosen) || drills.some((each) => each.name === chosen) ? chosen : (found[0] ?? drills[0])?.name,
+    drafts.has(chosen) || drills.some((each) => each.name === chosen) ? chosen : (matchingDrills[0] ?? drills[0])?.name,
   );
   const original = $derived(drills.find((each) => each.name === name));
   const draft = $derived(drafts.get(name ?? ''));
   /** Prefer the edited version of the drill, if there is one. */
   const drill = $derived(draft?.summary ?? original);
-  const lastRunOf = (of: string): DrillRunSummary | undefined => runs.find((run) => run.drill === of);
+  const lastRunOf = (drillName: string): DrillRunSummary | undefined => runs.find((run) => run.drill === drillName);
   const lastRun = $derived(drill === undefined ? undefined : lastRunOf(drill.name));
   const problems = $derived(draft?.problems ?? []);
   /** Show the editor if the URL requests it, or if the file is not a valid drill yet. */
@@ -68,9 +68,9 @@
   let starting = $state(false);
   let isConfirmingRun = $state(false);
   let detailWidth = $state(620);
-  let chooser = $state<HTMLInputElement>();
+  let fileInput = $state<HTMLInputElement>();
 
-  const keyOf = (ask: string): string => `${name ?? ''}/${ask}`;
+  const keyOf = (questionText: string): string => `${name ?? ''}/${questionText}`;
   const levels = ['first', 'basic', 'advanced'] as const;
 
   function choose(next: string): void {
@@ -79,20 +79,20 @@
   }
 
   async function openFile(): Promise<void> {
-    const file = chooser?.files?.[0];
-    if (!file || !chooser) return;
-    chooser.value = '';
+    const file = fileInput?.files?.[0];
+    if (!file || !fileInput) return;
+    fileInput.value = '';
     openYamlFile(page, file.name, await readFileAsText(file));
   }
 
-  function write(text: string): void {
+  function updateDraft(text: string): void {
     if (name === undefined) return;
     if (text === original?.source) feed.drafts.forget(name);
     else feed.drafts.note(name, text);
   }
 
   /** Validates the source and maps each problem to its line. Problems without a line number map to line 1. */
-  async function check(text: string): Promise<readonly EditorDiagnostic[]> {
+  async function validateSource(text: string): Promise<readonly EditorDiagnostic[]> {
     if (name === undefined || text === original?.source) return [];
     const checked = await feed.drafts.write(name, text);
     const lines = text.split('\n');
@@ -130,7 +130,8 @@
         router.setQuery({ edit: 'yes' });
         return;
       }
-      const predictions = drill?.questions.map(({ ask }) => answers.get(keyOf(ask)) ?? null) ?? [];
+      const predictions =
+        drill?.questions.map(({ ask: questionText }) => answers.get(keyOf(questionText)) ?? null) ?? [];
       const mayRunPrograms = isConfirmingRun;
       isConfirmingRun = false;
       await cluster.bridge.request('drill.run', { source, predictions, mayRunPrograms });
@@ -164,7 +165,9 @@
       choose(to);
     }}
   >
-    {#if drafts.has(to) && !own.includes(to)}<span class="mark">changed</span>{:else}{@render mark(lastRunOf(to))}{/if}
+    {#if drafts.has(to) && !customDraftNames.includes(to)}<span class="mark">changed</span>{:else}{@render mark(
+        lastRunOf(to),
+      )}{/if}
     <strong>{title}</strong>
     <span>{preview}</span>
   </a>
@@ -174,34 +177,36 @@
   <Toolbar label="Drill search">
     <SearchBox label="Search drills" value={search} width={320} oninput={(q) => router.setQuery({ q })} />
     <span class="caption"
-      >{search === '' ? '' : `${found.length + foundOwn.length} of ${drills.length + own.length}`}</span
+      >{search === ''
+        ? ''
+        : `${matchingDrills.length + matchingDraftNames.length} of ${drills.length + customDraftNames.length}`}</span
     >
     <a class="course" href={router.href('learn')}>Follow the course</a>
   </Toolbar>
   <nav class="list" aria-label="Drills">
-    {#if found.length + foundOwn.length === 0}
+    {#if matchingDrills.length + matchingDraftNames.length === 0}
       <EmptyState title="No drill matches “{search}”" low>
         Names, titles, descriptions and tags were searched.
         {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Clear the search</Button>{/snippet}
       </EmptyState>
     {/if}
-    {#if foundOwn.length > 0}
+    {#if matchingDraftNames.length > 0}
       <h2>Your files</h2>
-      {#each foundOwn as each (each)}
+      {#each matchingDraftNames as each (each)}
         {@const summary = drafts.get(each)?.summary}
         {@render entry(each, summary?.title ?? each, summary ? drillPreviewText(summary) : 'Not a valid drill')}
       {/each}
     {/if}
     {#each levels as level (level)}
-      {@const ofLevel = found.filter((each) => each.level === level)}
+      {@const ofLevel = matchingDrills.filter((each) => each.level === level)}
       {#if ofLevel.length > 0}<h2>{drillLevelLabels[level]}</h2>{/if}
       {#each ofLevel as each (each.name)}
         {@render entry(each.name, each.title, drillPreviewText(each))}
       {/each}
     {/each}
     <p class="open">
-      <Button size="small" onclick={() => chooser?.click()}>Open a drill file</Button>
-      <input bind:this={chooser} type="file" accept=".yaml,.yml" hidden onchange={() => void openFile()} />
+      <Button size="small" onclick={() => fileInput?.click()}>Open a drill file</Button>
+      <input bind:this={fileInput} type="file" accept=".yaml,.yml" hidden onchange={() => void openFile()} />
       or drop it anywhere.
     </p>
   </nav>
@@ -236,12 +241,12 @@
         <div class="editor">
           {#key name}
             <CodeEditor
-              bind:text={() => draft?.source ?? original?.source ?? '', write}
+              bind:text={() => draft?.source ?? original?.source ?? '', updateDraft}
               language="yaml"
               label="Drill file"
               height="fill"
               numbered
-              {check}
+              check={validateSource}
             />
           {/key}
         </div>

@@ -18,7 +18,7 @@
   const violationsShownMax = 10;
 
   /** Numeric column headers and their tooltips. */
-  const producerHeads = {
+  const producerHeaders = {
     Acknowledged: 'Records that were acknowledged to the producer',
     Failed: 'Records that the producer reported as failed',
     Lost: 'Acknowledged, and missing when the logs were read back',
@@ -27,7 +27,7 @@
     'Longest wait': 'Longest time that a partition’s records waited for a response or failed, after the fault',
     p99: 'From send to acknowledgement, 99th percentile',
   };
-  const groupHeads = {
+  const groupHeaders = {
     Read: 'Records delivered to the members, including repeated deliveries',
     'Read again': 'Records that the group had already received',
     'Highest lag': 'Records that the group had not read yet, after the fault',
@@ -37,14 +37,14 @@
     Moved: 'Partitions that moved to another member',
     'Unassigned for': 'Longest time that a partition had no member',
   };
-  const copierHeads = {
+  const copierHeaders = {
     Copies: 'Records in its output, read with read_committed',
     'Not copied': 'Input records that are missing from the output',
     'Extra copies': 'Additional copies of the same record',
     'Processed again': 'Records whose side effect outside Kafka happened more than once',
     Fenced: 'Processes that were fenced because another one had taken over',
   };
-  const electionHeads = {
+  const electionHeaders = {
     Epoch: 'Leader epoch, or the quorum epoch for a controller election',
     Noticed: 'From the fault until the broker was fenced, or a voter detected the loss of the active controller',
     Vote: 'Until a new active controller was elected',
@@ -74,7 +74,7 @@
         <tr>
           <th scope="col">Producer</th>
           <th scope="col">acks</th>
-          {@render heads(producerHeads)}
+          {@render heads(producerHeaders)}
         </tr>
       </thead>
       <tbody>
@@ -101,7 +101,7 @@
       <thead>
         <tr>
           <th scope="col">Group</th>
-          {@render heads(groupHeads)}
+          {@render heads(groupHeaders)}
         </tr>
       </thead>
       <tbody>
@@ -126,7 +126,7 @@
     <h2>Copy programs</h2>
     <table>
       <thead>
-        <tr><th scope="col">Program</th>{@render heads(copierHeads)}</tr>
+        <tr><th scope="col">Program</th>{@render heads(copierHeaders)}</tr>
       </thead>
       <tbody>
         {#each copiers as each (each.client)}
@@ -150,7 +150,7 @@
         <tr>
           <th scope="col">Partition or quorum</th>
           <th scope="col">Leader</th>
-          {@render heads(electionHeads)}
+          {@render heads(electionHeaders)}
           <th scope="col" class="end">Elected at</th>
         </tr>
       </thead>

@@ -25,15 +25,15 @@
   const labelWidth = 104;
   const laneHeight = 24;
   let width = $state(800);
-  const room = $derived(Math.max(100, width - labelWidth - 12));
+  const plotWidth = $derived(Math.max(100, width - labelWidth - 12));
   const height = $derived(lanes.length * laneHeight + 22);
-  const scale = $derived(room / (toMs - fromMs));
+  const scale = $derived(plotWidth / (toMs - fromMs));
   const x = (time: number): number => labelWidth + (Math.min(Math.max(time, fromMs), toMs) - fromMs) * scale;
   const isShown = (time: number): boolean => time >= fromMs && time <= toMs;
   /** Candidate tick intervals, in milliseconds so that sub-second ranges also get round ticks. */
   const steps = [10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000];
   const ticks = $derived.by(() => {
-    const step = steps.find((each) => ((toMs - fromMs) / each) * 60 <= room) ?? 120_000;
+    const step = steps.find((each) => ((toMs - fromMs) / each) * 60 <= plotWidth) ?? 120_000;
     const first = Math.ceil(fromMs / step);
     return Array.from({ length: Math.floor(toMs / step) - first + 1 }, (_, index) => ((first + index) * step) / 1000);
   });
@@ -41,7 +41,7 @@
   const letterWidth = 6;
   const labelMax = Math.floor(labelWidth / letterWidth);
   /** Shortens a long label in the middle, as in `drill-…ents-12`, because the suffix distinguishes similar names. */
-  const cut = (label: string): string =>
+  const truncateLabel = (label: string): string =>
     label.length <= labelMax ? label : `${label.slice(0, labelMax - 10)}…${label.slice(-9)}`;
 
   function seek(event: MouseEvent & { currentTarget: Element }): void {
@@ -64,7 +64,7 @@
       {@const marks = lane.marks.filter((mark) => isShown(mark.atMs))}
       {@const markPositions = marks.map((mark) => x(mark.atMs))}
       <text class="label" x="0" y={top + 16}
-        >{cut(lane.label)}{#if lane.label.length > labelMax}<title>{lane.label}</title>{/if}</text
+        >{truncateLabel(lane.label)}{#if lane.label.length > labelMax}<title>{lane.label}</title>{/if}</text
       >
       <line class="axis" x1={labelWidth} x2={width - 12} y1={top + 12} y2={top + 12} />
       {#each spans as span, index (index)}

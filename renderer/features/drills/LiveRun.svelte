@@ -24,15 +24,15 @@
    * The cluster to display: the run's temporary cluster if it reports one, otherwise the cluster that is open in the
    * app.
    */
-  const shown = $derived(run.ownCluster === undefined ? model.current : buildClusterModel(run.ownCluster));
+  const runModel = $derived(run.ownCluster === undefined ? model.current : buildClusterModel(run.ownCluster));
   const events = $derived(
-    shown.events
+    runModel.events
       .filter((event) => event.monotonicMs >= run.originMs)
       .map((event): TimedEvent => ({ ...event, atMs: event.monotonicMs - run.originMs })),
   );
   /** The active controller when this view opened. Later changes come from the events. */
-  const controllerBefore = untrack(() => quorumLeaderAndEpoch(shown.facts));
-  const brokers = $derived(shown.brokers.map((broker) => broker.id));
+  const controllerBefore = untrack(() => quorumLeaderAndEpoch(runModel.facts));
+  const brokers = $derived(runModel.brokers.map((broker) => broker.id));
   const lanes = $derived(buildDrillTimelineLanes({ ...run, events, brokers, controllerBefore, gaps: null }));
   let stopping = $state(false);
 
@@ -60,7 +60,7 @@
     {#if run.isOnOwnCluster}<p class="elsewhere">
         The drill is running on a separate cluster, which is removed afterwards.
       </p>{/if}
-    <DrillStage {run} cluster={shown} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs} />
+    <DrillStage {run} cluster={runModel} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs} />
     <Lanes {lanes} toMs={axisLengthMs(run.elapsedMs)} atMs={null} />
     <RunCharts samples={run.samples} toMs={axisLengthMs(run.elapsedMs)} />
   </div>

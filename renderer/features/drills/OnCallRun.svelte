@@ -27,20 +27,20 @@
   const { run, onCall }: { run: DrillProgress; onCall: OnCallView } = $props();
   const { actions, router } = getPage();
 
-  const shownMs = 180_000;
+  const chartWindowMs = 180_000;
   const linesMax = 60;
   const isBusy = $derived(onCall.isClosed || run.state !== 'running');
   /** Changes twice per second. The charts are redrawn when it changes, instead of on every update from the engine. */
   const redrawTick = $derived(Math.floor(run.elapsedMs / 500));
-  /** The charts show a sliding window of the last `shownMs`. */
+  /** The charts show a sliding window of the last `chartWindowMs`. */
   const charts = $derived.by(() => {
     void redrawTick;
     const { elapsedMs, samples } = untrack(() => run);
-    const fromMs = Math.max(0, elapsedMs - shownMs);
+    const fromMs = Math.max(0, elapsedMs - chartWindowMs);
     const shown = samples.filter(({ atMs }) => atMs >= fromMs);
     return {
       samples: shown.map((sample) => ({ ...sample, atMs: sample.atMs - fromMs })),
-      toMs: axisLengthMs(Math.min(elapsedMs, shownMs)),
+      toMs: axisLengthMs(Math.min(elapsedMs, chartWindowMs)),
     };
   });
   const clientLogLines = $derived(
@@ -52,12 +52,12 @@
   const log = $derived(
     [
       ...(onCall.noticedAtMs === null ? [] : [{ atMs: onCall.noticedAtMs, text: 'Report a problem' }]),
-      ...onCall.diagnoses.map(({ atMs, cause, place }) => ({
+      ...onCall.diagnoses.map(({ atMs, cause, place: target }) => ({
         atMs,
-        text: formatCauseOrRepair(incidentCauses[cause], [place]),
+        text: formatCauseOrRepair(incidentCauses[cause], [target]),
       })),
-      ...onCall.repairs.map(({ atMs, repair, place, refusal }) => {
-        const text = formatCauseOrRepair(incidentRepairs[repair], [place]);
+      ...onCall.repairs.map(({ atMs, repair, place: target, refusal }) => {
+        const text = formatCauseOrRepair(incidentRepairs[repair], [target]);
         return { atMs, text: refusal === null ? text : `${text}. Failed: ${refusal}` };
       }),
     ].sort((a, b) => a.atMs - b.atMs),
@@ -70,9 +70,9 @@
     if (run.isOver) router.go('drills', ['runs', run.runId]);
   });
 
-  async function repair(kind: keyof typeof incidentRepairs, place: string): Promise<void> {
+  async function repair(kind: keyof typeof incidentRepairs, target: string): Promise<void> {
     repairing = true;
-    await actions.requestRepair(kind, place);
+    await actions.requestRepair(kind, target);
     repairing = false;
   }
 </script>
@@ -113,7 +113,7 @@
         places={onCall.places}
         button="Submit diagnosis"
         disabled={isBusy}
-        onchoose={(cause, place) => actions.diagnose(cause, place)}
+        onchoose={(cause, target) => actions.diagnose(cause, target)}
       />
     </section>
     <section aria-label="Repairs">

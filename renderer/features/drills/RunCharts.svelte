@@ -45,8 +45,8 @@
   }: Props = $props();
 
   let width = $state(800);
-  const longer = $derived(other !== null && other.length > samples.length ? other : samples);
-  const times = $derived(longer.map((sample) => sample.atMs));
+  const longerSamples = $derived(other !== null && other.length > samples.length ? other : samples);
+  const times = $derived(longerSamples.map((sample) => sample.atMs));
   const ownIndexes = $derived(findLatestSampleIndexes(times, samples));
   const otherIndexes = $derived(findLatestSampleIndexes(times, other ?? []));
   const ownCharts = $derived(buildDrillCharts({ samples, gaps }));

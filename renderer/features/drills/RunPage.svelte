@@ -57,21 +57,21 @@
       : { label: 'Your program', href: router.href('drills', ['probe', probeId]) },
   );
 
-  const loaded = new RequestState<DrillRunRecord>();
-  const beside = new RequestState<DrillRunRecord>();
+  const runRequest = new RequestState<DrillRunRecord>();
+  const otherRunRequest = new RequestState<DrillRunRecord>();
   const otherId = $derived(router.query('beside'));
   $effect(() => {
     const id = runId;
-    untrack(() => void loaded.load(cluster.bridge.request('drill.get', { runId: id }), { forget: true }));
+    untrack(() => void runRequest.load(cluster.bridge.request('drill.get', { runId: id }), { forget: true }));
   });
   $effect(() => {
     const id = otherId;
-    if (id === '') beside.value = null;
-    else untrack(() => void beside.load(cluster.bridge.request('drill.get', { runId: id }), { forget: true }));
+    if (id === '') otherRunRequest.value = null;
+    else untrack(() => void otherRunRequest.load(cluster.bridge.request('drill.get', { runId: id }), { forget: true }));
   });
 
-  const run = $derived(loaded.value);
-  const other = $derived(otherId === '' ? null : beside.value);
+  const run = $derived(runRequest.value);
+  const other = $derived(otherId === '' ? null : otherRunRequest.value);
   let replay = $state<Replay>();
   const lanes = $derived(run === null ? [] : buildDrillTimelineLanes(timelineInputFromRun(run)));
   const otherLanes = $derived(other === null ? [] : buildDrillTimelineLanes(timelineInputFromRun(other)));
@@ -91,46 +91,48 @@
   const awaitedElection = $derived(findOutageAt(outages, atMs)?.election ?? null);
 
   /** The visible time range. */
-  const shown = $derived(parseTimeWindow(router.query('from'), router.query('to'), lengthMs));
-  const showsWholeRun = $derived(shown.fromMs === 0 && shown.toMs === lengthMs);
+  const timeWindow = $derived(parseTimeWindow(router.query('from'), router.query('to'), lengthMs));
+  const showsWholeRun = $derived(timeWindow.fromMs === 0 && timeWindow.toMs === lengthMs);
   const queryOf = ({ fromMs, toMs }: TimeWindow): Record<string, string | null> =>
     fromMs === 0 && toMs === lengthMs ? { from: null, to: null } : { from: String(fromMs), to: String(toMs) };
 
   const setTimeWindow = (part: TimeWindow): void => router.setQuery(queryOf(part));
   /** Zooms around the cursor if it is visible, otherwise around the center. */
   function zoom(factor: number): void {
-    const isSeen = atMs >= shown.fromMs && atMs <= shown.toMs;
-    setTimeWindow(zoomTimeWindow(shown, factor, isSeen ? atMs : (shown.fromMs + shown.toMs) / 2, lengthMs));
+    const isSeen = atMs >= timeWindow.fromMs && atMs <= timeWindow.toMs;
+    setTimeWindow(
+      zoomTimeWindow(timeWindow, factor, isSeen ? atMs : (timeWindow.fromMs + timeWindow.toMs) / 2, lengthMs),
+    );
   }
   function seek(time: number): void {
     const moment = Math.max(0, Math.round(time));
-    router.setQuery({ at: String(moment), ...queryOf(panTimeWindow(shown, moment, lengthMs)) });
+    router.setQuery({ at: String(moment), ...queryOf(panTimeWindow(timeWindow, moment, lengthMs)) });
   }
-  const next = (among: readonly number[]): void => seek(among.find((each) => each > atMs) ?? run?.elapsedMs ?? 0);
-  const previous = (among: readonly number[]): void => seek(among.findLast((each) => each < atMs) ?? 0);
+  const seekNext = (among: readonly number[]): void => seek(among.find((each) => each > atMs) ?? run?.elapsedMs ?? 0);
+  const seekPrevious = (among: readonly number[]): void => seek(among.findLast((each) => each < atMs) ?? 0);
   const elections = $derived(
     (run?.verdict?.elections ?? []).map((each) => Math.round(each.decidedAtMs)).sort((one, other) => one - other),
   );
 
-  const keys: Readonly<Record<string, () => void>> = {
+  const keyHandlers: Readonly<Record<string, () => void>> = {
     ArrowRight: () => replay?.step(1),
     ArrowLeft: () => replay?.step(-1),
     k: () => replay?.togglePlay(),
-    ']': () => next(elections),
-    '[': () => previous(elections),
+    ']': () => seekNext(elections),
+    '[': () => seekPrevious(elections),
     '+': () => zoom(0.5),
     '-': () => zoom(2),
     '0': () => setTimeWindow({ fromMs: 0, toMs: lengthMs }),
   };
   /** Handles the replay shortcuts, unless the user is typing or another control has handled the key. */
   function onkeydown(event: KeyboardEvent): void {
-    const act = keys[event.key];
+    const act = keyHandlers[event.key];
     if (!act || isTyping(event) || event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
     event.preventDefault();
     act();
   }
 
-  async function report(form: 'html' | 'json' | 'junit'): Promise<void> {
+  async function downloadReport(form: 'html' | 'json' | 'junit'): Promise<void> {
     const { fileName, text } = await cluster.bridge.request('drill.report', { runId, form });
     saveFile(fileName, form === 'html' ? 'text/html' : form === 'json' ? 'application/json' : 'application/xml', text);
   }
@@ -156,8 +158,10 @@
         {/each}
       </select>
     </label>
-    <Button tip="The whole run in machine-readable form" onclick={() => void report('json')}>JSON</Button>
-    <Button tip="A single HTML file that opens without Highwater" onclick={() => void report('html')}>Report</Button>
+    <Button tip="The whole run in machine-readable form" onclick={() => void downloadReport('json')}>JSON</Button>
+    <Button tip="A single HTML file that opens without Highwater" onclick={() => void downloadReport('html')}
+      >Report</Button
+    >
   {/snippet}
 </PageHead>
 
@@ -169,13 +173,13 @@
     shows={(kind) => (kind === mainChart) === isMain}
     other={other?.samples ?? null}
     otherName="other run"
-    {...shown}
+    {...timeWindow}
     {atMs}
     onseek={seek}
   />
 {/snippet}
 
-{#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
+{#if runRequest.refusal}<RefusalBox refusal={runRequest.refusal} />{/if}
 {#if run}
   <!--
     The result summary scrolls with the page. Pinned to the top, it would leave no room for the rest in a small window.
@@ -206,17 +210,17 @@
         {#if mainChart === 'records' && run.verdict}
           <LedgerChart verdict={run.verdict} />
         {:else}
-          <ZoomArea window={shown} {lengthMs} onzoom={setTimeWindow}>{@render charts(run.samples, true)}</ZoomArea>
+          <ZoomArea window={timeWindow} {lengthMs} onzoom={setTimeWindow}>{@render charts(run.samples, true)}</ZoomArea>
         {/if}
       </section>
       {#if run.verdict?.incident}<IncidentReport report={run.verdict.incident} onseek={seek} />{/if}
       {#if run.verdict}<VerdictDetails verdict={run.verdict} />{/if}
       <h2>Timeline</h2>
-      <ZoomArea window={shown} {lengthMs} onzoom={setTimeWindow}>
-        <Lanes {lanes} {...shown} {atMs} onseek={seek} />
+      <ZoomArea window={timeWindow} {lengthMs} onzoom={setTimeWindow}>
+        <Lanes {lanes} {...timeWindow} {atMs} onseek={seek} />
         {#if other}
           <h2>{nameOf(other)}</h2>
-          <Lanes lanes={otherLanes} {...shown} {atMs} onseek={seek} />
+          <Lanes lanes={otherLanes} {...timeWindow} {atMs} onseek={seek} />
         {/if}
         {@render charts(run.samples, false)}
       </ZoomArea>
@@ -232,7 +236,7 @@
       {#if probeId === undefined}<NextDrill {run} {library} />{/if}
     </div>
   </div>
-{:else if loaded.refusal === null}
+{:else if runRequest.refusal === null}
   <EmptyState title="Loading the verdict…" />
 {/if}
 

@@ -17,7 +17,7 @@
   const rows = $derived(
     outages.slice(0, rowsMax).map((outage) => ({ outage, phases: splitOutageIntoPhases(outage, lengthMs) })),
   );
-  const longest = $derived(Math.max(1, ...rows.map(({ phases }) => totalPhaseDurationMs(phases))));
+  const longestMs = $derived(Math.max(1, ...rows.map(({ phases }) => totalPhaseDurationMs(phases))));
   const seconds = (atMs: number): string => `${(atMs / 1000).toFixed(2)} s`;
   const accessibleLabel = (phases: readonly OutagePhase[]): string =>
     phases
@@ -65,8 +65,8 @@
                   {#each phases as phase (phase.name)}
                     <i
                       class={phase.name}
-                      style:left="{((phase.fromMs - begin) / longest) * 100}%"
-                      style:width="{Math.max(0.4, ((phase.toMs - phase.fromMs) / longest) * 100)}%"
+                      style:left="{((phase.fromMs - begin) / longestMs) * 100}%"
+                      style:width="{Math.max(0.4, ((phase.toMs - phase.fromMs) / longestMs) * 100)}%"
                       data-tip="{outagePhaseLabels[phase.name]}: {formatDuration(
                         phase.toMs - phase.fromMs,
                       )}&#10;{seconds(phase.fromMs)} to {seconds(phase.toMs)}"

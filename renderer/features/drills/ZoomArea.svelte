@@ -29,13 +29,13 @@
     return shown.fromMs + share * (shown.toMs - shown.fromMs);
   }
 
-  function begin(event: PointerEvent): void {
+  function startDrag(event: PointerEvent): void {
     const offsetPx = pointerX(event);
     if (event.button !== 0 || offsetPx < plotMarginLeft) return;
     from = to = offsetPx;
   }
 
-  function end(): void {
+  function endDrag(): void {
     if (from !== null && isDragging) {
       const [fromMs, toMs] = [from, to]
         .sort((one, other) => one - other)
@@ -50,7 +50,7 @@
     from = null;
   }
 
-  function wheel(node: HTMLElement): () => void {
+  function attachWheelZoom(node: HTMLElement): () => void {
     const onWheel = (event: WheelEvent): void => {
       if (!event.ctrlKey && !event.metaKey) return;
       event.preventDefault();
@@ -66,11 +66,11 @@
   onpointermove={(event) => {
     if (from !== null) to = pointerX(event);
   }}
-  onpointerup={end}
+  onpointerup={endDrag}
   onpointercancel={() => (from = null)}
 />
 
-<div class="area" role="presentation" bind:this={area} {@attach wheel} onpointerdown={begin}>
+<div class="area" role="presentation" bind:this={area} {@attach attachWheelZoom} onpointerdown={startDrag}>
   {@render children()}
   {#if from !== null && isDragging}
     <i style:left="{Math.max(plotMarginLeft, Math.min(from, to))}px" style:width="{Math.abs(to - from)}px"></i>

@@ -21,7 +21,7 @@
 
   const effectsMax = 50;
   const chain = $derived(traceEventCauses(event, events));
-  const first = $derived(chain.at(-1) ?? event);
+  const rootEvent = $derived(chain.at(-1) ?? event);
   const effects = $derived(events.filter((other) => other.cause === event.id));
   const fields = $derived(
     Object.entries(event.entry)
@@ -64,7 +64,7 @@
               </button>
             </li>
           {/each}
-          {#if first.cause !== null}<li class="caption">Caused by {first.cause}</li>{/if}
+          {#if rootEvent.cause !== null}<li class="caption">Caused by {rootEvent.cause}</li>{/if}
         </ol>
       {/if}
     </section>

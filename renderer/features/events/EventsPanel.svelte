@@ -39,9 +39,9 @@
    * The keys of the rows in the collapsible groups that the user has expanded. The group that contains the selected row
    * is expanded as well.
    */
-  let opened = $state.raw<ReadonlySet<string>>(new Set());
+  let expandedKeys = $state.raw<ReadonlySet<string>>(new Set());
   const rows = $derived(
-    collapseRoutineEvents(bursts, readyWallMs, selected ? new Set([...opened, selected.key]) : opened),
+    collapseRoutineEvents(bursts, readyWallMs, selected ? new Set([...expandedKeys, selected.key]) : expandedKeys),
   );
 
   // Rows wrap, so their heights differ and the list cannot be virtualized. It renders the newest rows, and more as the
@@ -50,10 +50,10 @@
   const loadsMoreWithinPx = 400;
   let rowsWanted = $state(rowsPerPage);
   const selectedRow = $derived(rows.findIndex(({ key }) => key === selected?.key));
-  const shown = $derived(rows.slice(0, Math.max(rowsWanted, selectedRow + rowsPerPage / 2)));
+  const shownRows = $derived(rows.slice(0, Math.max(rowsWanted, selectedRow + rowsPerPage / 2)));
   let scroller = $state<HTMLElement>();
   let isScrolled = false;
-  let unseen = $state(0);
+  let unseenCount = $state(0);
 
   let newestKey: string | null = null;
   $effect.pre(() => {
@@ -62,7 +62,7 @@
       const added = newestKey === null ? 0 : list.findIndex((burst) => burst.key === newestKey);
       newestKey = list[0]?.key ?? null;
       if (added <= 0 || !isScrolled) return;
-      unseen += added;
+      unseenCount += added;
       rowsWanted += added;
     });
   });
@@ -75,15 +75,15 @@
 
   function onscroll({ currentTarget: list }: { currentTarget: HTMLElement }): void {
     isScrolled = list.scrollTop > 1;
-    if (!isScrolled) [unseen, rowsWanted] = [0, rowsPerPage];
+    if (!isScrolled) [unseenCount, rowsWanted] = [0, rowsPerPage];
     else if (list.scrollHeight - list.scrollTop - list.clientHeight < loadsMoreWithinPx) {
-      rowsWanted = shown.length + rowsPerPage;
+      rowsWanted = shownRows.length + rowsPerPage;
     }
   }
 
   function toggleFold(fold: readonly EventBurst[], isOpen: boolean): void {
     const keys = new Set(fold.map(({ key }) => key));
-    opened = new Set(isOpen ? [...opened].filter((key) => !keys.has(key)) : [...opened, ...keys]);
+    expandedKeys = new Set(isOpen ? [...expandedKeys].filter((key) => !keys.has(key)) : [...expandedKeys, ...keys]);
     if (isOpen && selected && keys.has(selected.key)) screen.selectedEvent = null;
   }
 
@@ -91,7 +91,7 @@
     if (burst) screen.selectedEvent = burst.events[0].id;
   }
 
-  function move(event: KeyboardEvent): void {
+  function moveSelection(event: KeyboardEvent): void {
     if (event.key === 'Escape' && screen.selectedEvent !== null) screen.selectedEvent = null;
     else if (event.key === 'ArrowDown') select(bursts[selectedIndex + 1]);
     else if (event.key === 'ArrowUp') select(bursts[Math.max(0, selectedIndex - 1)]);
@@ -137,9 +137,9 @@
     </Menu>
   {/snippet}
   <div class="body">
-    {#if unseen > 0}
+    {#if unseenCount > 0}
       <button type="button" class="unseen" onclick={() => scroller?.scrollTo({ top: 0 })}
-        >{formatCount(unseen)} new <ArrowUp size={12} /></button
+        >{formatCount(unseenCount)} new <ArrowUp size={12} /></button
       >
     {/if}
     <div
@@ -150,9 +150,9 @@
       aria-activedescendant={selected ? `event-${selected.key}` : undefined}
       bind:this={scroller}
       {onscroll}
-      onkeydown={move}
+      onkeydown={moveSelection}
     >
-      {#each shown as row (row.key)}
+      {#each shownRows as row (row.key)}
         {#if row.kind === 'fold'}
           {@const Chevron = row.isOpen ? ChevronDown : ChevronRight}
           <!--

@@ -22,14 +22,14 @@
   let clientId = $state('');
   let count = $state<number | null>(null);
   let fail = $state<NonNullable<ErrorResponseFault['fail']>>('request');
-  const suggested = $derived(listCommonErrors(api));
+  const suggestedErrors = $derived(listCommonErrors(api));
 
   async function add(): Promise<void> {
     const fault: ErrorResponseFault = {
       kind: 'error',
       brokerId,
       api,
-      code: code.trim().toUpperCase() || (suggested[0] ?? ''),
+      code: code.trim().toUpperCase() || (suggestedErrors[0] ?? ''),
       topic: hasPerTopicErrorCodes(api) && topic !== '' ? topic : null,
       clientId: clientId.trim() || null,
       count,
@@ -66,11 +66,11 @@
           type="text"
           bind:value={code}
           list="{uid}-codes"
-          placeholder={suggested[0]}
+          placeholder={suggestedErrors[0]}
           spellcheck="false"
         />
         <datalist id="{uid}-codes">
-          {#each suggested as name (name)}<option value={name}></option>{/each}
+          {#each suggestedErrors as name (name)}<option value={name}></option>{/each}
         </datalist>
       {/snippet}
     </Field>

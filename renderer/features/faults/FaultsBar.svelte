@@ -11,7 +11,7 @@
   const { actions } = getPage();
   const model = getModel();
   const faults = $derived(model.current.facts.faults);
-  const only = $derived(faults.length === 1 ? faults[0] : undefined);
+  const onlyFault = $derived(faults.length === 1 ? faults[0] : undefined);
 </script>
 
 {#if faults.length > 0}
@@ -23,19 +23,19 @@
         <li data-tip="{id}, since {formatTimestamp(active.sinceWallMs)}">
           <StateGlyph shape="triangle" tone="lost" size={10} />
           <span>{text}</span>
-          {#if only === undefined}<IconButton label="Heal {text}" onclick={() => void actions.clearFault(id)}
+          {#if onlyFault === undefined}<IconButton label="Heal {text}" onclick={() => void actions.clearFault(id)}
               ><X size={12} /></IconButton
             >{/if}
         </li>
       {/each}
     </ul>
-    {#if only === undefined}
+    {#if onlyFault === undefined}
       <Button size="small" onclick={() => void actions.clearFaults()}>Heal all faults</Button>
     {:else}
       <Button
         size="small"
-        aria-label="Heal {describeActiveFault(only)}"
-        onclick={() => void actions.clearFault(only.id)}>Heal</Button
+        aria-label="Heal {describeActiveFault(onlyFault)}"
+        onclick={() => void actions.clearFault(onlyFault.id)}>Heal</Button
       >
     {/if}
   </section>

@@ -28,16 +28,16 @@
     row <= Math.max(active.row, anchor.row) &&
     column >= Math.min(active.column, anchor.column) &&
     column <= Math.max(active.column, anchor.column);
-  const chosen = $derived(
+  const chosenLinks = $derived(
     ends.flatMap((from, row) =>
       ends.flatMap((to, column) => (from !== to && isChosen({ row, column }) ? [{ from, to }] : [])),
     ),
   );
-  $effect(() => onchoose(chosen));
+  $effect(() => onchoose(chosenLinks));
 
-  const within = (index: number): number => Math.max(0, Math.min(ends.length - 1, index));
+  const clampIndex = (index: number): number => Math.max(0, Math.min(ends.length - 1, index));
   function goTo(row: number, column: number, extend: boolean): void {
-    active = { row: within(row), column: within(column) };
+    active = { row: clampIndex(row), column: clampIndex(column) };
     if (!extend) anchor = active;
   }
 

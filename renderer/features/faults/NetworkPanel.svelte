@@ -32,11 +32,11 @@
   const ids = $derived(model.current.brokers.map(({ id }) => id));
   const links = $derived(allNetworkLinks(ids));
   let draft = $state.raw<NetworkLinkEdits>(new Map());
-  let chosen = $state.raw<readonly NetworkLink[]>([]);
-  let bothWays = $state(true);
-  const changed = $derived(findChangedLinks(faults, draft, links));
-  const changedKeys = $derived(new Set(changed.map(linkKey)));
-  const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
+  let chosenLinks = $state.raw<readonly NetworkLink[]>([]);
+  let bothDirections = $state(true);
+  const changedLinks = $derived(findChangedLinks(faults, draft, links));
+  const changedKeys = $derived(new Set(changedLinks.map(linkKey)));
+  const networkFaultCount = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
   const conditionAt = $derived((link: NetworkLink) => getLinkConditionAfterEdits(faults, draft, link));
 
   const predictionLines = $derived(
@@ -57,14 +57,16 @@
     })),
   );
 
-  const first = $derived(chosen[0] === undefined ? faultFreeLink : conditionAt(chosen[0]));
+  const firstLinkCondition = $derived(chosenLinks[0] === undefined ? faultFreeLink : conditionAt(chosenLinks[0]));
 
   function change(next: (link: LinkCondition) => LinkCondition): void {
-    const all = bothWays ? [...chosen, ...chosen.map(({ from, to }) => ({ from: to, to: from }))] : chosen;
+    const all = bothDirections
+      ? [...chosenLinks, ...chosenLinks.map(({ from, to }) => ({ from: to, to: from }))]
+      : chosenLinks;
     draft = new Map([...draft, ...all.map((link) => [linkKey(link), next(conditionAt(link))] as const)]);
   }
   const toggle = (): void => {
-    const isCut = !first.isCut;
+    const isCut = !firstLinkCondition.isCut;
     change((link) => ({ ...link, isCut }));
   };
 
@@ -72,7 +74,7 @@
    * A number field that edits one setting of the selected links, such as their delay. `value` is null when the field is
    * empty.
    */
-  type Amount = {
+  type NumericField = {
     readonly label: string;
     readonly unit: string;
     readonly value: number | null;
@@ -81,11 +83,11 @@
     readonly step: 1 | 'any';
     readonly set: (value: number | null) => void;
   };
-  const amounts = $derived<readonly Amount[]>([
+  const numericFields = $derived<readonly NumericField[]>([
     {
       label: 'Delay',
       unit: 'ms',
-      value: first.delayMs || null,
+      value: firstLinkCondition.delayMs || null,
       min: 0,
       max: 600_000,
       step: 1,
@@ -94,7 +96,7 @@
     {
       label: 'Loss',
       unit: '%',
-      value: first.loss === 0 ? null : Math.round(first.loss * 1000) / 10,
+      value: firstLinkCondition.loss === 0 ? null : Math.round(firstLinkCondition.loss * 1000) / 10,
       min: 0,
       max: 99,
       step: 'any',
@@ -103,7 +105,7 @@
     {
       label: 'Rate',
       unit: 'KB/s',
-      value: first.bytesPerSecond === null ? null : first.bytesPerSecond / 1000,
+      value: firstLinkCondition.bytesPerSecond === null ? null : firstLinkCondition.bytesPerSecond / 1000,
       min: 1,
       max: 10_000_000,
       step: 'any',
@@ -112,7 +114,7 @@
     {
       label: 'Flaps',
       unit: 'ms',
-      value: first.flapping[0]?.everyMs ?? null,
+      value: firstLinkCondition.flapping[0]?.everyMs ?? null,
       min: 10,
       max: 600_000,
       step: 1,
@@ -125,7 +127,7 @@
   ]);
 
   function holdMessage(): void {
-    const [link] = chosen;
+    const [link] = chosenLinks;
     if (link !== undefined) router.go('requests', [], { hold: `${link.from}:${link.to}` });
   }
 
@@ -138,18 +140,20 @@
 <section class="network" aria-label="Network">
   <PanelHead
     title="Network"
-    meta={changed.length > 0
-      ? `${plural(changed.length, 'change')} not applied yet`
-      : networkFaults > 0
-        ? `${plural(networkFaults, 'fault')} on`
+    meta={changedLinks.length > 0
+      ? `${plural(changedLinks.length, 'change')} not applied yet`
+      : networkFaultCount > 0
+        ? `${plural(networkFaultCount, 'fault')} on`
         : 'all links work'}
   >
     {#snippet actions()}
       <Menu items={presetItems}>
         {#snippet trigger({ props })}<Button {...props} size="small">Presets</Button>{/snippet}
       </Menu>
-      <Button size="small" disabled={changed.length === 0} onclick={() => (draft = new Map())}>Discard</Button>
-      <Button size="small" look="primary" disabled={changed.length === 0} onclick={() => void apply()}>Apply</Button>
+      <Button size="small" disabled={changedLinks.length === 0} onclick={() => (draft = new Map())}>Discard</Button>
+      <Button size="small" look="primary" disabled={changedLinks.length === 0} onclick={() => void apply()}
+        >Apply</Button
+      >
       <CloseButton label="Close the network panel" onclick={() => router.setQuery({ network: null })} />
     {/snippet}
   </PanelHead>
@@ -159,29 +163,32 @@
         ends={[...ids, 'clients']}
         conditionOf={conditionAt}
         isChanged={(link) => changedKeys.has(linkKey(link))}
-        onchoose={(next) => (chosen = next)}
+        onchoose={(next) => (chosenLinks = next)}
         ontoggle={toggle}
         onmend={() => change(() => faultFreeLink)}
       />
     </div>
     <div class="editor" role="group" aria-label="Selected links">
       <div class="verbs">
-        <Button size="small" tip="Space" disabled={chosen.length === 0} onclick={toggle}
-          >{first.isCut ? 'Reconnect' : 'Cut'}</Button
+        <Button size="small" tip="Space" disabled={chosenLinks.length === 0} onclick={toggle}
+          >{firstLinkCondition.isCut ? 'Reconnect' : 'Cut'}</Button
         >
-        <Button size="small" tip="Delete" disabled={chosen.length === 0} onclick={() => change(() => faultFreeLink)}
-          >Reset</Button
+        <Button
+          size="small"
+          tip="Delete"
+          disabled={chosenLinks.length === 0}
+          onclick={() => change(() => faultFreeLink)}>Reset</Button
         >
-        <Switch label="Both ways" checked={bothWays} onchange={(on) => (bothWays = on)} />
+        <Switch label="Both ways" checked={bothDirections} onchange={(on) => (bothDirections = on)} />
       </div>
       <Button
         size="small"
-        tip={chosen.length === 1 ? undefined : 'Select one link'}
-        disabled={chosen.length !== 1}
+        tip={chosenLinks.length === 1 ? undefined : 'Select one link'}
+        disabled={chosenLinks.length !== 1}
         onclick={holdMessage}>Hold a message on it…</Button
       >
       <div class="amounts">
-        {#each amounts as amount (amount.label)}
+        {#each numericFields as amount (amount.label)}
           <NumberField
             label={amount.label}
             hint={amount.unit}
@@ -189,7 +196,7 @@
             min={amount.min}
             max={amount.max}
             step={amount.step}
-            disabled={chosen.length === 0}
+            disabled={chosenLinks.length === 0}
             value={amount.value}
             onchange={amount.set}
           />
@@ -197,7 +204,7 @@
       </div>
     </div>
     <div class="outlook" role="status" aria-label="Effects">
-      <h3>{changed.length > 0 ? 'Predicted effects' : 'Effects'}</h3>
+      <h3>{changedLinks.length > 0 ? 'Predicted effects' : 'Effects'}</h3>
       <ul>
         {#each predictionLines as sentence (sentence)}<li>{sentence}</li>{:else}<li class="caption">
             All links work.

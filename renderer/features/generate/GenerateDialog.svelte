@@ -26,8 +26,8 @@
   // Load the schemas only once. `topic` never changes, because the dialog is recreated for each topic.
   untrack(() => void form.load(topic, Boolean(model.current.facts.schemaRegistryUrl)));
 
-  const own = $derived(workspaces.find(workspace));
-  const external = $derived(own?.settings.kind === 'external' ? own : null);
+  const currentWorkspace = $derived(workspaces.find(workspace));
+  const externalWorkspace = $derived(currentWorkspace?.settings.kind === 'external' ? currentWorkspace : null);
 
   let keyCount = $state<number | null>(1000);
   let skew = $state<KeySkew>('even');
@@ -36,7 +36,7 @@
   let seed = $state('1');
 
   // Keep the form's values even after it is submitted, because users often generate the same load again.
-  const memory = rememberForm(
+  const savedForm = rememberForm(
     clusterPreferences,
     untrack(() => `generate:${topic}`),
     {
@@ -68,7 +68,7 @@
   <DialogForm
     onsubmit={start}
     onclose={() => {
-      memory.discard();
+      savedForm.discard();
       close();
     }}
     submit="Start"
@@ -76,9 +76,9 @@
     disabled={form.plan === null}
     columns={2}
   >
-    {#if external !== null}
+    {#if externalWorkspace !== null}
       <FormWarning>
-        This writes to the external cluster <b>{external.name}</b> at
+        This writes to the external cluster <b>{externalWorkspace.name}</b> at
         <span class="mono">{model.current.facts.bootstrap}</span>.
       </FormWarning>
     {/if}

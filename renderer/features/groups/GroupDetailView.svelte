@@ -27,37 +27,44 @@
   const { actions, cluster, router } = getPage();
   const model = getModel();
   const statusStyle = $derived(groupStatusStyle(group.state));
-  const kind = $derived(groupTypeBadge(group.protocolType));
-  const commitsNothing = $derived(group.protocolType === 'share');
+  const typeBadge = $derived(groupTypeBadge(group.protocolType));
+  const isShareGroup = $derived(group.protocolType === 'share');
   const tab = $derived(router.query('tab') || 'lag');
   const topics = $derived([...new Set(group.partitions.map((each) => each.topic))]);
-  const active = $derived(group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null);
+  const activeMembersText = $derived(
+    group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null,
+  );
   const groupId = $derived(group.groupId);
   /**
    * A change in this string makes the Undo button check again whether an undo is possible. For an empty group, the
    * string is the committed offsets. For an active group, which commits constantly, it is the member count.
    */
-  const committed = $derived(
+  const offsetsVersion = $derived(
     group.members.length > 0
       ? `${group.members.length} members`
       : group.partitions.map(({ committedOffset }) => committedOffset).join(),
   );
-  const older = new RequestState<readonly JournalEvent[]>();
-  $effect(() => void older.load(cluster.bridge.request('groups.events', { groupId })));
-  let seen: readonly JournalEvent[] = [];
+  const olderEvents = new RequestState<readonly JournalEvent[]>();
+  $effect(() => void olderEvents.load(cluster.bridge.request('groups.events', { groupId })));
+  let cachedEvents: readonly JournalEvent[] = [];
   /**
    * This group's events. The same array is returned until they change, so that the history is not rebuilt on every
    * cluster update.
    */
   const events = $derived.by(() => {
-    const all = mergeOlderEvents(older.value, model.current.events);
-    const own = all.filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId);
-    if (own.length !== seen.length || own[0]?.id !== seen[0]?.id || own.at(-1)?.id !== seen.at(-1)?.id) seen = own;
-    return seen;
+    const all = mergeOlderEvents(olderEvents.value, model.current.events);
+    const groupEvents = all.filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId);
+    if (
+      groupEvents.length !== cachedEvents.length ||
+      groupEvents[0]?.id !== cachedEvents[0]?.id ||
+      groupEvents.at(-1)?.id !== cachedEvents.at(-1)?.id
+    )
+      cachedEvents = groupEvents;
+    return cachedEvents;
   });
   let sample = $state.raw<GroupMetricsSample>();
   $effect(() => cluster.bridge.subscribe('cluster.sample', ({ groups }) => (sample = groups[groupId])));
-  const drain = $derived.by(() => {
+  const drainText = $derived.by(() => {
     const text = formatTimeToDrain(sample, group.members.length);
     return /\d/.test(text) ? `time to drain ${text}` : text;
   });
@@ -75,7 +82,7 @@
       kind: 'action' as const,
       label: `Delete offsets of ${topic}`,
       danger: true,
-      blocked: active,
+      blocked: activeMembersText,
       run: () => confirmDeletion({ topic }),
     })),
     { kind: 'separator' as const },
@@ -83,7 +90,7 @@
       kind: 'action' as const,
       label: 'Delete group',
       danger: true,
-      blocked: active,
+      blocked: activeMembersText,
       run: () => confirmDeletion({ topic: null }),
     },
   ]);
@@ -100,8 +107,8 @@
       again: 0,
       skipped: 0,
     };
-    const add = (to: number | null, more: number | null): number | null =>
-      to === null || more === null ? null : to + more;
+    const add = (to: number | null, amount: number | null): number | null =>
+      to === null || amount === null ? null : to + amount;
     for (const { topic, partition, committedOffset, lag } of group.partitions) {
       if (committedOffset === null || (deletion?.topic ?? topic) !== topic) continue;
       const log = model.current.partitions.get(topic)?.find((each) => each.partition === partition);
@@ -113,8 +120,8 @@
     return sum;
   });
 
-  function confirmDeletion(what: Deletion): void {
-    deletion = what;
+  function confirmDeletion(details: Deletion): void {
+    deletion = details;
     deletionOpen = true;
   }
 
@@ -126,8 +133,9 @@
       router.go('groups');
     } else await cluster.bridge.request('groups.deleteOffsets', { groupId, topic });
     deletionOpen = false;
-    const what = topic === null ? `Group ${groupId} was deleted.` : `Offsets of ${groupId} for ${topic} were deleted.`;
-    await actions.offsetsChanged(groupId, what);
+    const details =
+      topic === null ? `Group ${groupId} was deleted.` : `Offsets of ${groupId} for ${topic} were deleted.`;
+    await actions.offsetsChanged(groupId, details);
   }
 </script>
 
@@ -136,22 +144,22 @@
     <span class="state" data-tip={statusStyle.meaning}
       ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
     >
-    {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
+    {#if typeBadge !== null}<Badge tip={typeBadge.meaning}>{typeBadge.word}</Badge>{/if}
     <span>{plural(group.members.length, 'member')}</span>
     {#if tab !== 'lag'}<span>lag {lagText(group)}</span>{/if}
-    {#if drain !== unknownValueText}<span data-tip="Lag divided by (consume rate − produce rate); estimated"
-        >{drain}</span
+    {#if drainText !== unknownValueText}<span data-tip="Lag divided by (consume rate − produce rate); estimated"
+        >{drainText}</span
       >{/if}
     <span>generation {formatCount(group.generation)}</span>
     <span>coordinator broker {group.coordinator}</span>
   {/snippet}
   {#snippet actions()}
     <WatchGroup {group} />
-    <UndoOffsets {groupId} version={committed} size="small" />
+    <UndoOffsets {groupId} version={offsetsVersion} size="small" />
     <Button
       size="small"
-      disabled={commitsNothing}
-      tip={commitsNothing ? 'Use kafka-share-groups.sh --reset-offsets for share groups' : undefined}
+      disabled={isShareGroup}
+      tip={isShareGroup ? 'Use kafka-share-groups.sh --reset-offsets for share groups' : undefined}
       onclick={() => openReset(true)}>Reset offsets…</Button
     >
     <Menu {items}>
@@ -187,7 +195,7 @@
     danger
   >
     <ul class="consequences">
-      {#if commitsNothing}
+      {#if isShareGroup}
         <li>The acknowledgements of its members are deleted. This can’t be undone.</li>
         <li>A member that rejoins starts according to <span class="mono">share.auto.offset.reset</span>.</li>
       {:else}

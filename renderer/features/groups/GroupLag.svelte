@@ -49,10 +49,10 @@
 
   const spanMs = maxRetainedMetricsSamples * sampleIntervalMs;
   /** The expected interval between samples. An external cluster is sampled once per poll. */
-  const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
+  const intervalMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
   const times = $derived(samples.list.map((sample) => sample.wallMs));
   const rows = $derived(buildGroupPartitionRows(group));
-  const most = $derived(Math.max(1, ...rows.map((row) => row.lag ?? 0)));
+  const highestLag = $derived(Math.max(1, ...rows.map((row) => row.lag ?? 0)));
   let sort = $state<TableSortOrder | null>(null);
   /** Each partition's maximum lag in the retained samples. */
   const peaks = $derived.by(() => {
@@ -81,7 +81,7 @@
       >{formatCount(row.deletedUnread)} deleted</span
     >
   {:else if row.lag !== null && row.lag > 0}<span class="bar" aria-hidden="true"
-      ><i style:width="{(row.lag / most) * 100}%"></i></span
+      ><i style:width="{(row.lag / highestLag) * 100}%"></i></span
     >{/if}
   {#if row.isBeyondEnd !== true}<span>{formatCount(row.lag)}</span>{/if}
 {/snippet}
@@ -99,7 +99,7 @@
     label="Lag over the last five minutes"
     {times}
     {spanMs}
-    {everyMs}
+    everyMs={intervalMs}
     syncKey="group"
     whole
     format={(value) => formatCompactNumber(Math.round(value))}
@@ -109,7 +109,7 @@
     label="Records per second, last five minutes"
     {times}
     {spanMs}
-    {everyMs}
+    everyMs={intervalMs}
     syncKey="group"
     format={(value) => formatRate(value)}
     series={[

@@ -20,9 +20,9 @@
   const { history }: { history: GroupHistory } = $props();
   const { router } = getPage();
   const model = getModel();
-  let pictureHeight = $state(420);
+  let diagramHeight = $state(420);
   const rows = $derived(history.rebalances);
-  const chosen = $derived(rows.find((row) => row.id === router.query('rebalance')) ?? rows[0] ?? null);
+  const chosenRebalance = $derived(rows.find((row) => row.id === router.query('rebalance')) ?? rows[0] ?? null);
 
   function changeText({ joined, removed }: Rebalance): string {
     const joinedText = joined.length === 0 ? '' : `+${joined.length}`;
@@ -35,23 +35,23 @@
 </script>
 
 {#snippet picture()}
-  {#if chosen !== null}<RebalanceView rebalance={chosen} lanes={history.lanes} />{/if}
+  {#if chosenRebalance !== null}<RebalanceView rebalance={chosenRebalance} lanes={history.lanes} />{/if}
 {/snippet}
 
 <SplitPane
   direction="below"
   label="Timeline height"
-  bind:size={pictureHeight}
+  bind:size={diagramHeight}
   least={220}
   leastFirst={120}
-  second={chosen === null ? undefined : picture}
+  second={chosenRebalance === null ? undefined : picture}
 >
   {#snippet first()}
     <DataTable
       label="Rebalances, newest first"
       {rows}
       keyOf={(row) => row.id}
-      selectedKey={chosen?.id ?? null}
+      selectedKey={chosenRebalance?.id ?? null}
       onselect={(row) => router.setQuery({ rebalance: row.id })}
       onopen={(row) => router.go('events', [], { event: row.id })}
       tone={(row) => (row.tookMs === null && row.members === null ? 'degraded' : null)}

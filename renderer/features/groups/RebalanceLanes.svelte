@@ -24,7 +24,7 @@
   /** Omit a tick at the right edge, where its label would be clipped. */
   const ticks = $derived(axis.ticks.filter((tick) => axis.percentOf(rebalance.wallMs + tick) < 98));
   const settledMs = $derived(rebalance.tookMs === null ? null : rebalance.wallMs + rebalance.tookMs);
-  const since = (atMs: number): string =>
+  const formatRelativeTime = (atMs: number): string =>
     `${atMs < rebalance.wallMs ? '−' : ''}${formatDuration(Math.abs(atMs - rebalance.wallMs))}`;
 
   /**
@@ -76,12 +76,13 @@
           {#if isWithinTimeRange(picture, lane.joinedMs)}<span
               class="mark joined"
               style:left="{axis.percentOf(lane.joinedMs)}%"
-              data-tip="{lane.name} joined, {since(lane.joinedMs)}">joined</span
+              data-tip="{lane.name} joined, {formatRelativeTime(lane.joinedMs)}">joined</span
             >{/if}
           {#if isWithinTimeRange(picture, lane.removed?.atMs)}<span
               class="mark removed"
               style:left="{axis.percentOf(lane.removed.atMs)}%"
-              data-tip="{lane.name} was removed, {since(lane.removed.atMs)}: {lane.removed.reason}">out</span
+              data-tip="{lane.name} was removed, {formatRelativeTime(lane.removed.atMs)}: {lane.removed.reason}"
+              >out</span
             >{/if}
         </span>
       </li>

@@ -22,10 +22,10 @@
   const { rebalance, lanes }: Props = $props();
   const { router } = getPage();
   const model = getModel();
-  const picture = $derived(layOutRebalanceDiagram(rebalance, lanes, model.current.facts.wallMs));
+  const diagram = $derived(layOutRebalanceDiagram(rebalance, lanes, model.current.facts.wallMs));
   const names = $derived(new Map(lanes.map((lane) => [lane.memberId, lane.name])));
-  const kind = $derived(rebalance.kind === null ? null : rebalanceProtocolDescriptions[rebalance.kind]);
-  const longest = $derived(longestPartitionUnassignedMs(rebalance));
+  const protocolDescription = $derived(rebalance.kind === null ? null : rebalanceProtocolDescriptions[rebalance.kind]);
+  const longestUnassignedMs = $derived(longestPartitionUnassignedMs(rebalance));
   const nameOf = (memberId: string | null): string =>
     memberId === null ? 'unassigned' : (names.get(memberId) ?? memberId);
   let sort = $state<TableSortOrder | null>({ column: 'partition', descending: false });
@@ -41,11 +41,13 @@
 <section aria-label="Rebalance into generation {rebalance.generation}">
   <PanelHead title="Generation {rebalance.generation}">
     {#snippet facts()}
-      {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
+      {#if protocolDescription !== null}<Badge tip={protocolDescription.meaning}>{protocolDescription.word}</Badge>{/if}
       <p class="truncate" data-tip={rebalance.reason}>
         {plural(movedPartitionCount(rebalance), 'partition')} moved{#if rebalance.released > 0}, {rebalance.released} revoked
-          for the next round{/if}{#if longest !== null}; unassigned for up to <b>{formatDuration(longest)}</b>{/if}.
-        {kind?.sentence ?? ''}
+          for the next round{/if}{#if longestUnassignedMs !== null}; unassigned for up to <b
+            >{formatDuration(longestUnassignedMs)}</b
+          >{/if}.
+        {protocolDescription?.sentence ?? ''}
       </p>
     {/snippet}
     {#snippet actions()}
@@ -55,7 +57,7 @@
     {/snippet}
   </PanelHead>
   <div class="scroll">
-    <RebalanceLanes {picture} {rebalance} />
+    <RebalanceLanes picture={diagram} {rebalance} />
   </div>
   <DataTable
     label="Moved partitions"

@@ -22,8 +22,8 @@
   const model = getModel();
 
   type Input = InputOf<'groups.reset'>;
-  type To = Input['target']['to'];
-  const names: Readonly<Record<To, string>> = {
+  type ResetStrategy = Input['target']['to'];
+  const strategyLabels: Readonly<Record<ResetStrategy, string>> = {
     earliest: 'Earliest: read everything again',
     latest: 'Latest: skip the backlog',
     shift: 'Shift by a number of records',
@@ -31,14 +31,14 @@
     timestamp: 'A point in time',
     duration: 'Duration before now',
   };
-  const choices: readonly To[] = ['earliest', 'latest', 'shift', 'offset', 'timestamp', 'duration'];
-  const previewAfterMs = 250;
+  const choices: readonly ResetStrategy[] = ['earliest', 'latest', 'shift', 'offset', 'timestamp', 'duration'];
+  const previewDebounceMs = 250;
 
-  let to = $state<To>('earliest');
-  let amount = $state(-100);
+  let strategy = $state<ResetStrategy>('earliest');
+  let shiftAmount = $state(-100);
   let offset = $state(0);
   const anHourAgoMs = Date.now() - 3_600_000;
-  let at = $derived(formatForDateTimeInput(anHourAgoMs));
+  let dateTimeText = $derived(formatForDateTimeInput(anHourAgoMs));
   let minutes = $state(10);
   let topic = $state('');
   let partitions = $state('');
@@ -53,35 +53,40 @@
     model.current.facts.workload.running && group.members.every(({ clientId }) => clientId === 'highwater-demo'),
   );
   const topics = $derived([...new Set(group.partitions.map((each) => each.topic))]);
-  const numbers = $derived(
+  const partitionNumbers = $derived(
     partitions
       .split(/[\s,]+/)
       .filter(Boolean)
       .map(Number),
   );
   const partitionsError = $derived(
-    numbers.every((number) => Number.isInteger(number) && number >= 0) ? null : 'Numbers with commas: 0, 3, 4',
+    partitionNumbers.every((number) => Number.isInteger(number) && number >= 0) ? null : 'Numbers with commas: 0, 3, 4',
   );
   /** The reset request, or null if the timestamp field is empty. */
   const input = $derived.by((): Input | null => {
-    const where = target();
-    const chosen = { topic: topic === '' ? null : topic, partitions: numbers.length === 0 ? null : numbers };
-    return where === null ? null : { groupId, ...chosen, target: where };
+    const resetTarget = target();
+    const chosen = {
+      topic: topic === '' ? null : topic,
+      partitions: partitionNumbers.length === 0 ? null : partitionNumbers,
+    };
+    return resetTarget === null ? null : { groupId, ...chosen, target: resetTarget };
   });
 
   function target(): Input['target'] | null {
-    switch (to) {
+    switch (strategy) {
       case 'earliest':
       case 'latest':
-        return { to };
+        return { to: strategy };
       case 'shift':
-        return { to, by: Math.trunc(amount) };
+        return { to: strategy, by: Math.trunc(shiftAmount) };
       case 'offset':
-        return { to, offset: Math.max(0, Math.trunc(offset)) };
+        return { to: strategy, offset: Math.max(0, Math.trunc(offset)) };
       case 'timestamp':
-        return at === '' ? null : { to, timestampMs: Math.max(0, parseDateTimeInput(at)) };
+        return dateTimeText === ''
+          ? null
+          : { to: strategy, timestampMs: Math.max(0, parseDateTimeInput(dateTimeText)) };
       case 'duration':
-        return { to, durationMs: Math.max(0, Math.round(minutes * 60_000)) };
+        return { to: strategy, durationMs: Math.max(0, Math.round(minutes * 60_000)) };
     }
   }
 
@@ -97,7 +102,7 @@
             .request('groups.previewReset', requested)
             .then((response) => ({ ...response, question: requested })),
         ),
-      previewAfterMs,
+      previewDebounceMs,
     );
     return () => clearTimeout(timer);
   });
@@ -121,8 +126,8 @@
       throw new Error(`${plural(failed.length, 'partition')} refused: ${failed[0]?.error ?? ''}.${others}`);
     }
     open = false;
-    const what = `Offsets of ${requested.groupId} were reset on ${plural(rows.length, 'partition')}.`;
-    await actions.offsetsChanged(requested.groupId, what);
+    const message = `Offsets of ${requested.groupId} were reset on ${plural(rows.length, 'partition')}.`;
+    await actions.offsetsChanged(requested.groupId, message);
   }
 </script>
 
@@ -138,20 +143,26 @@
   >
     <Field label="Position">
       {#snippet control(props)}
-        <select {...props} bind:value={to}>
-          {#each choices as choice (choice)}<option value={choice}>{names[choice]}</option>{/each}
+        <select {...props} bind:value={strategy}>
+          {#each choices as choice (choice)}<option value={choice}>{strategyLabels[choice]}</option>{/each}
         </select>
       {/snippet}
     </Field>
-    {#if to === 'shift'}
-      <NumberField label="Records" hint="negative to rewind" required bind:value={amount} />
-    {:else if to === 'offset'}
+    {#if strategy === 'shift'}
+      <NumberField label="Records" hint="negative to rewind" required bind:value={shiftAmount} />
+    {:else if strategy === 'offset'}
       <NumberField label="Offset" min={0} required bind:value={offset} />
-    {:else if to === 'timestamp'}
-      <Field label="Time" hint="in {timeZoneLabel()}" error={at === '' ? 'Choose a time.' : null}>
-        {#snippet control(props)}<input {...props} type="datetime-local" step="1" required bind:value={at} />{/snippet}
+    {:else if strategy === 'timestamp'}
+      <Field label="Time" hint="in {timeZoneLabel()}" error={dateTimeText === '' ? 'Choose a time.' : null}>
+        {#snippet control(props)}<input
+            {...props}
+            type="datetime-local"
+            step="1"
+            required
+            bind:value={dateTimeText}
+          />{/snippet}
       </Field>
-    {:else if to === 'duration'}
+    {:else if strategy === 'duration'}
       <NumberField label="Minutes ago" min={0} step="any" required bind:value={minutes} />
     {/if}
     <Field label="Topic">

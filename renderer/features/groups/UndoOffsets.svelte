@@ -16,8 +16,8 @@
   };
   const { groupId, version = '', size = 'normal' }: Props = $props();
   const { actions, cluster } = getPage();
-  const last = new RequestState<OffsetChangeView | null>();
-  const reload = (): Promise<void> => last.load(cluster.bridge.request('groups.lastOffsetChange', { groupId }));
+  const lastChange = new RequestState<OffsetChangeView | null>();
+  const reload = (): Promise<void> => lastChange.load(cluster.bridge.request('groups.lastOffsetChange', { groupId }));
   $effect(() => {
     void version;
     void reload();
@@ -37,8 +37,8 @@
   }
 </script>
 
-{#if last.value}
-  {@const change = last.value}
+{#if lastChange.value}
+  {@const change = lastChange.value}
   <Button
     {size}
     disabled={isUndoing || change.problem !== null}

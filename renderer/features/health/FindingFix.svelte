@@ -28,17 +28,17 @@
   );
   const reassignment = $derived(findSuggestedReassignment(finding));
   const abortsTransaction = $derived(finding.fix.actions.some(({ kind }) => kind === 'abort-transaction'));
-  const pages = $derived(buildTopicConfigLinks(finding));
+  const configLinks = $derived(buildTopicConfigLinks(finding));
   const settingItems = $derived(
-    pages.slice(0, menuItemsMax).map(({ label, screen: name, path, query }) => ({
+    configLinks.slice(0, menuItemsMax).map(({ label, screen: name, path, query }) => ({
       kind: 'action' as const,
       label,
       run: () => router.go(name, path, query),
     })),
   );
-  const remainder = $derived<MenuItem>({
+  const overflowItem = $derived<MenuItem>({
     kind: 'action',
-    label: `${formatCount(pages.length - menuItemsMax)} more`,
+    label: `${formatCount(configLinks.length - menuItemsMax)} more`,
     blocked: 'the commands change all of them',
     run: () => undefined,
   });
@@ -48,13 +48,13 @@
 <section aria-label="Fix">
   <h3>Fix</h3>
   <p>{finding.fix.text}</p>
-  {#if reassignment !== null || abortsTransaction || pages.length > 0}
+  {#if reassignment !== null || abortsTransaction || configLinks.length > 0}
     <div class="buttons">
       {#if reassignment !== null}
         <Button size="small" onclick={() => (screen.move = reassignment)}>Move replicas…</Button>
       {/if}
-      {#if pages.length > 1}
-        <Menu items={pages.length > menuItemsMax ? [...settingItems, remainder] : settingItems}>
+      {#if configLinks.length > 1}
+        <Menu items={configLinks.length > menuItemsMax ? [...settingItems, overflowItem] : settingItems}>
           {#snippet trigger({ props })}<Button {...props} size="small">Change topic configs</Button>{/snippet}
         </Menu>
       {:else}

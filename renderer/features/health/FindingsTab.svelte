@@ -25,13 +25,14 @@
 
   const { findings, notChecked, passed } = $derived(report);
   const selected = $derived(findings.find(({ id }) => id === router.query('finding')) ?? findings[0]);
-  const incomplete = $derived(new Set(notChecked.flatMap(({ checks }) => checks)).size);
+  const incompleteCount = $derived(new Set(notChecked.flatMap(({ checks }) => checks)).size);
 </script>
 
 {#snippet coverage()}
   {plural(passed.length, 'check')} passed{isOutdated ? ' before the cluster changed' : ''}.
   {#if notChecked.length > 0}
-    <a href={router.href('health', [], { tab: 'not-checked' })}>{plural(incomplete, 'check')} could not be completed.</a
+    <a href={router.href('health', [], { tab: 'not-checked' })}
+      >{plural(incompleteCount, 'check')} could not be completed.</a
     >
   {/if}
 {/snippet}

@@ -25,7 +25,7 @@
 
   const brokers = $derived(rows.filter(({ target }) => target.kind === 'broker'));
   const safeCount = $derived(brokers.filter(({ verdict }) => verdict === 'safe').length);
-  const count = (
+  const countColumn = (
     id: 'offline' | 'writesRefused' | 'groupsStopped',
     label: string,
     width: number,
@@ -42,9 +42,9 @@
   const columns: readonly Column<OutageTableRow>[] = [
     { id: 'target', label: 'Without', width: 96, text: ({ target }) => describeOutageTarget(target) },
     { id: 'verdict', label: 'Restart', width: 116, cell: verdictCell, sortBy: ({ verdict }) => verdict },
-    count('offline', 'Offline', 68, 'Partitions that would go offline'),
-    count('writesRefused', 'Writes fail', 84, 'Partitions that would fail writes with acks=all'),
-    count('groupsStopped', 'Groups stop', 96, 'Groups that would stop'),
+    countColumn('offline', 'Offline', 68, 'Partitions that would go offline'),
+    countColumn('writesRefused', 'Writes fail', 84, 'Partitions that would fail writes with acks=all'),
+    countColumn('groupsStopped', 'Groups stop', 96, 'Groups that would stop'),
     { id: 'notes', label: 'Other effects', width: 100, grow: true, quiet: true, text: describeOutageSideEffects },
   ];
 </script>

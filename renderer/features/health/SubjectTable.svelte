@@ -18,11 +18,11 @@
   type Row = AffectedItem & { readonly index: number };
   const list = $derived(lists.find(({ id }) => id === router.query('list')) ?? lists[0]);
   const filter = $derived(router.query('q').toLowerCase());
-  const all = $derived((list?.rows ?? []).map((row, index): Row => ({ ...row, index })));
-  const rows = $derived(all.filter(({ name, note = '' }) => `${name} ${note}`.toLowerCase().includes(filter)));
+  const allRows = $derived((list?.rows ?? []).map((row, index): Row => ({ ...row, index })));
+  const rows = $derived(allRows.filter(({ name, note = '' }) => `${name} ${note}`.toLowerCase().includes(filter)));
   const columns = $derived<readonly Column<Row>[]>([
-    { id: 'name', label: list?.label ?? '', width: 200, grow: all[0]?.note === undefined, cell: nameCell },
-    ...(all[0]?.note === undefined
+    { id: 'name', label: list?.label ?? '', width: 200, grow: allRows[0]?.note === undefined, cell: nameCell },
+    ...(allRows[0]?.note === undefined
       ? []
       : [{ id: 'note', label: 'Effect', width: 200, grow: true, text: (row: Row) => row.note ?? '' }]),
   ]);

@@ -23,11 +23,11 @@
 
   const cluster = $derived(toClusterBeforeOutage(shape));
   const rows = $derived(buildOutageTable(cluster));
-  const without = $derived(router.query('without'));
-  const parsedTargets = $derived(parseOutageTargetsParameter(without));
+  const targetsParameter = $derived(router.query('without'));
+  const parsedTargets = $derived(parseOutageTargetsParameter(targetsParameter));
   const exists = (target: OutageTarget): boolean => findBrokersInOutageTarget(cluster.brokers, target).length > 0;
   const targets = $derived(parsedTargets.targets.filter(exists));
-  const missing = $derived([
+  const missingTargets = $derived([
     ...parsedTargets.targets.filter((target) => !exists(target)).map(describeOutageTarget),
     ...parsedTargets.malformed.map((text) => `“${text}”`),
   ]);
@@ -47,8 +47,8 @@
     />
   {/snippet}
   {#snippet second()}
-    {#if missing.length > 0}
-      <EmptyState title="This cluster has no {formatList(missing)}">
+    {#if missingTargets.length > 0}
+      <EmptyState title="This cluster has no {formatList(missingTargets)}">
         The page’s address names a broker or rack that does not exist, so there is no prediction.
         {#snippet actions()}<Button onclick={() => choose(targets)}>Remove from the what-if</Button>{/snippet}
       </EmptyState>

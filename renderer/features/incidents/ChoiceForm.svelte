@@ -15,20 +15,20 @@
     places: IncidentTargets;
     button: string;
     disabled: boolean;
-    onchoose: (kind: Kind, place: string) => Promise<void>;
+    onchoose: (kind: Kind, target: string) => Promise<void>;
   };
   const { what, where, choices, places, button, disabled, onchoose }: Props = $props();
 
   const kinds = $derived(Object.keys(choices) as Kind[]);
   let kind = $state<Kind | ''>('');
-  let place = $state('');
-  const at = $derived(kind === '' ? null : choices[kind].at);
-  const fitting = $derived(at === null ? [] : places[at]);
-  const isReady = $derived(kind !== '' && fitting.includes(place));
+  let target = $state('');
+  const targetKind = $derived(kind === '' ? null : choices[kind].at);
+  const targetOptions = $derived(targetKind === null ? [] : places[targetKind]);
+  const isReady = $derived(kind !== '' && targetOptions.includes(target));
 
   async function choose(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    if (kind !== '' && isReady) await onchoose(kind, place);
+    if (kind !== '' && isReady) await onchoose(kind, target);
   }
 </script>
 
@@ -41,9 +41,10 @@
   </Field>
   <div class="row">
     <Field label={where} wide>
-      {#snippet control(props)}<select {...props} disabled={disabled || at === null} bind:value={place}>
+      {#snippet control(props)}<select {...props} disabled={disabled || targetKind === null} bind:value={target}>
           <option value="">Choose …</option>
-          {#if at !== null}{#each fitting as each (each)}<option value={each}>{formatIncidentTarget(at, each)}</option
+          {#if targetKind !== null}{#each targetOptions as each (each)}<option value={each}
+                >{formatIncidentTarget(targetKind, each)}</option
               >{/each}{/if}
         </select>{/snippet}
     </Field>

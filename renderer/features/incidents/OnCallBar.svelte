@@ -10,10 +10,10 @@
 
   const { actions, drills, router } = getPage();
   const onCall = $derived(drills.isRunning ? (drills.run?.onCall ?? null) : null);
-  const isHere = $derived(router.route.screen === 'drills' && router.route.path[0] === 'run');
+  const isOnRunPage = $derived(router.route.screen === 'drills' && router.route.path[0] === 'run');
 </script>
 
-{#if onCall !== null && !isHere}
+{#if onCall !== null && !isOnRunPage}
   <section class="bar" aria-label="On call">
     <Phone size={14} />
     <p><b>On call</b> for {formatMinutesAndSeconds(drills.run?.elapsedMs ?? 0)}</p>

@@ -21,7 +21,7 @@
   let seed = $state('');
   let refusal = $state.raw<ErrorResponse | null>(null);
   let starting = $state(false);
-  const isSeed = $derived(seed === '' || /^\d{1,9}$/.test(seed));
+  const isSeedValid = $derived(seed === '' || /^\d{1,9}$/.test(seed));
 
   async function start(): Promise<void> {
     refusal = null;
@@ -59,11 +59,11 @@
       ]}
       onchange={(next: Level) => (level = next)}
     />
-    <Field label="Seed" hint="repeats the same incident" inline error={isSeed ? null : 'a whole number'}>
+    <Field label="Seed" hint="repeats the same incident" inline error={isSeedValid ? null : 'a whole number'}>
       {#snippet control(props)}<input {...props} inputmode="numeric" placeholder="random" bind:value={seed} />{/snippet}
     </Field>
   </div>
-  <Button look="primary" disabled={busy || starting || !isSeed} onclick={() => void start()}>
+  <Button look="primary" disabled={busy || starting || !isSeedValid} onclick={() => void start()}>
     <Phone size={14} /> Go on call
   </Button>
   {#if refusal}<RefusalBox {refusal} />{/if}

@@ -31,30 +31,30 @@
   const { cluster, drills: feed, router } = getPage();
   const runs = new RequestState<readonly DrillRunSummary[]>();
 
-  const running = $derived(feed.isRunning ? feed.run : null);
-  let waiting = $state.raw<readonly DeliveryLabFault[]>([]);
+  const activeRun = $derived(feed.isRunning ? feed.run : null);
+  let queuedFaults = $state.raw<readonly DeliveryLabFault[]>([]);
   let starting = $state(false);
   /** Whether a drill is running, starting or queued. */
-  const busy = $derived(running !== null || starting || waiting.length > 0);
+  const busy = $derived(activeRun !== null || starting || queuedFaults.length > 0);
   let refusal = $state.raw<ErrorResponse | null>(null);
   let panelHeight = $state(210);
 
-  const newest = $derived(
+  const latestRuns = $derived(
     new Map(
       deliveryFaults.map(({ name }) => [name, runs.value?.find(({ drill }) => drill === deliveryDrillName(name))]),
     ),
   );
   const ledgerOf = ({ name }: DeliveryLabFault, { client }: DeliveryLabClient): LedgerCounts | undefined =>
-    newest.get(name)?.ledgers.find((each) => each.client === client);
-  const isRunning = ({ name }: DeliveryLabFault): boolean => running?.drill === deliveryDrillName(name);
+    latestRuns.get(name)?.ledgers.find((each) => each.client === client);
+  const isRunning = ({ name }: DeliveryLabFault): boolean => activeRun?.drill === deliveryDrillName(name);
 
   $effect(() => {
     // Faults are tested one at a time. When no test is running, reload the results and start the next one in `waiting`.
-    if (running !== null) return;
+    if (activeRun !== null) return;
     void runs.load(cluster.bridge.request('drill.runs', {}).then((response) => response.runs));
-    const [next, ...others] = untrack(() => waiting);
+    const [next, ...others] = untrack(() => queuedFaults);
     if (next === undefined) return;
-    waiting = others;
+    queuedFaults = others;
     void start(next);
   });
 
@@ -64,7 +64,7 @@
     try {
       await cluster.bridge.request('drill.run', { source: generateDeliverySemanticsDrill(fault) });
     } catch (error) {
-      waiting = [];
+      queuedFaults = [];
       refusal = toDisplayableError(error);
     } finally {
       starting = false;
@@ -72,20 +72,20 @@
   }
   function runAll(): void {
     const [first, ...others] = deliveryFaults;
-    waiting = others;
+    queuedFaults = others;
     if (first) void start(first);
   }
   function stop(): void {
-    waiting = [];
+    queuedFaults = [];
     void cluster.bridge.request('drill.abort', {});
   }
 
-  const cell = $derived(router.query('cell').split('/'));
-  const chosenFault = $derived(deliveryFaults.find(({ name }) => name === cell[0]));
+  const cellParts = $derived(router.query('cell').split('/'));
+  const chosenFault = $derived(deliveryFaults.find(({ name }) => name === cellParts[0]));
   const chosenClientConfig = $derived(
-    [...deliveryLabProducers, ...deliveryLabConsumers].find(({ client }) => client === cell[1]),
+    [...deliveryLabProducers, ...deliveryLabConsumers].find(({ client }) => client === cellParts[1]),
   );
-  const chosenRun = $derived(chosenFault ? newest.get(chosenFault.name) : undefined);
+  const chosenRun = $derived(chosenFault ? latestRuns.get(chosenFault.name) : undefined);
 </script>
 
 {#snippet actions()}
@@ -146,9 +146,9 @@
                   onclick={() => void start(fault)}
                   ><Play size={12} />{isRunning(fault)
                     ? 'runs'
-                    : waiting.includes(fault)
+                    : queuedFaults.includes(fault)
                       ? 'waits'
-                      : newest.get(fault.name)
+                      : latestRuns.get(fault.name)
                         ? 'again'
                         : 'run'}</Button
                 ></span
@@ -179,8 +179,9 @@
 >
   {#if refusal}<RefusalBox {refusal} />{/if}
   <p class="said" role="status">
-    {#if running}<b>{runStateLabels[running.state]}, {(running.elapsedMs / 1000).toFixed(0)} s.</b> {running.narration}
-    {:else if cell[0] === ''}Run a fault, then select a cell to see its records.
+    {#if activeRun}<b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>
+      {activeRun.narration}
+    {:else if cellParts[0] === ''}Run a fault, then select a cell to see its records.
     {:else}{chosenFault?.story ?? ''}{/if}
   </p>
   <SplitPane

@@ -35,7 +35,7 @@
   /** The height in pixels that a consumer or broker needs: 50 for its three lines, 2 for its border and 2 as a gap. */
   const threeLineHeightMin = 54;
   const rowOf = (partition: number): number => load.rows.findIndex((row) => row.partition === partition);
-  const picture = $derived(layOutFlowDiagram(load.flows, load.rows.length, most, room, rowOf));
+  const diagram = $derived(layOutFlowDiagram(load.flows, load.rows.length, most, room, rowOf));
   const isLive = $derived(load.rows.some(({ lag }) => lag !== null));
   const colours = $derived(
     new Map(load.flows.map(({ key }, index) => [key, key === null ? 'var(--text-3)' : `var(--epoch-${index})`])),
@@ -48,18 +48,18 @@
       .filter(({ share }) => share > 0)
       .map(({ key, share }) => ({ key, percent: ((share / total) * row.share * 100) / Math.max(most, row.share) }));
   };
-  const isOfBrokers = $derived(load.side === 'Brokers');
+  const isBrokerView = $derived(load.side === 'Brokers');
   const idleCount = $derived(load.blocks.filter(({ rows }) => rows === 0).length);
-  const overloadedAbove = $derived(isLive ? (isOfBrokers ? bandwidthSaturationThreshold : 0.97) : 1);
+  const overloadThreshold = $derived(isLive ? (isBrokerView ? bandwidthSaturationThreshold : 0.97) : 1);
   const toneOf = (busyShare: number): string =>
-    busyShare > overloadedAbove ? 'lost' : busyShare > 0.8 ? 'degraded' : 'ok';
+    busyShare > overloadThreshold ? 'lost' : busyShare > 0.8 ? 'degraded' : 'ok';
   function blockTipOf({ name, busyShare, perSecond }: ConsumerOrBrokerNode): string {
-    const capacity = isOfBrokers ? 'bandwidth' : 'time';
+    const capacity = isBrokerView ? 'bandwidth' : 'time';
     const share =
       busyShare === null
         ? 'no bandwidth limit'
         : `${formatPercent(busyShare)} of its ${capacity} ${isLive ? 'used in the last 2 s' : 'needed'}`;
-    return `${name}: ${share}, ${formatRate(perSecond)} records/s${isOfBrokers ? ' written' : ''}`;
+    return `${name}: ${share}, ${formatRate(perSecond)} records/s${isBrokerView ? ' written' : ''}`;
   }
   function tipOf(row: PartitionLoadRow): string {
     const leader = row.leader === null ? '' : `, led by broker ${row.leader}`;
@@ -67,7 +67,7 @@
   }
 </script>
 
-<div class="flow" role="group" aria-label={label} class:live={isLive} style:--height="{picture.height}px">
+<div class="flow" role="group" aria-label={label} class:live={isLive} style:--height="{diagram.height}px">
   <span class="head">Keys</span>
   <span></span>
   <span class="head figures" aria-hidden="true"
@@ -75,9 +75,9 @@
       >{isLive ? 'lag' : 'bytes'}</span
     ></span
   >
-  <span class="head">{isOfBrokers ? 'Broker bandwidth' : 'Consumers'}</span>
+  <span class="head">{isBrokerView ? 'Broker bandwidth' : 'Consumers'}</span>
   <ul class="keys" aria-label="Keys">
-    {#each picture.keys as node (node.key)}
+    {#each diagram.keys as node (node.key)}
       <li
         style:top="{node.top}px"
         style:height="{node.height}px"
@@ -89,17 +89,17 @@
           <button type="button" class="truncate" data-tip="Show where {key} goes" onclick={() => onkey(key)}
             >{key}</button
           >
-        {:else}<span class="truncate">{node.key ?? (picture.keys.length === 1 ? 'all keys' : 'all others')}</span>{/if}
+        {:else}<span class="truncate">{node.key ?? (diagram.keys.length === 1 ? 'all keys' : 'all others')}</span>{/if}
         <b>{formatPercent(node.share)}</b>
       </li>
     {/each}
   </ul>
-  <svg viewBox="0 0 {flowDiagramViewBoxWidth} {picture.height}" preserveAspectRatio="none" aria-hidden="true">
-    {#each picture.bands as band (`${band.key ?? ''}/${band.partition}`)}
+  <svg viewBox="0 0 {flowDiagramViewBoxWidth} {diagram.height}" preserveAspectRatio="none" aria-hidden="true">
+    {#each diagram.bands as band (`${band.key ?? ''}/${band.partition}`)}
       <path d={band.path} fill={colours.get(band.key)} class:others={band.key === null} />
     {/each}
   </svg>
-  <ol class="partitions" aria-label="Partitions" style:--row="{picture.rowHeight}px">
+  <ol class="partitions" aria-label="Partitions" style:--row="{diagram.rowHeight}px">
     {#each load.rows as row (row.partition)}
       <li
         class:marked={marked.has(row.partition)}
@@ -127,9 +127,9 @@
       {@const busyShare = block.busyShare ?? 0}
       <li
         class={toneOf(busyShare)}
-        class:low={block.rows * picture.rowHeight < threeLineHeightMin}
-        style:top="{block.row * picture.rowHeight + 1}px"
-        style:height="{block.rows * picture.rowHeight - 2}px"
+        class:low={block.rows * diagram.rowHeight < threeLineHeightMin}
+        style:top="{block.row * diagram.rowHeight + 1}px"
+        style:height="{block.rows * diagram.rowHeight - 2}px"
         data-tip={blockTipOf(block)}
       >
         <i class="level" style:height="{Math.min(1, busyShare) * 100}%"></i>
@@ -144,7 +144,7 @@
     {/each}
   </ul>
   {#if idleCount > 0}
-    <p class="idle caption">{plural(idleCount, isOfBrokers ? 'broker' : 'consumer')} without a partition</p>
+    <p class="idle caption">{plural(idleCount, isBrokerView ? 'broker' : 'consumer')} without a partition</p>
   {/if}
 </div>
 

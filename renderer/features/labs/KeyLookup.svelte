@@ -22,8 +22,8 @@
     if (partitions.length === 0) return 'any partition';
     const owners = computeRangeAssignment(layout);
     const members = [...new Set(partitions.map((partition) => labConsumerName(owners[partition] ?? 0)))];
-    const who = members.length > 2 ? plural(members.length, 'consumer') : formatList(members);
-    return `partition${partitions.length === 1 ? '' : 's'} ${formatPartitionRanges(partitions)}, ${who}`;
+    const consumersText = members.length > 2 ? plural(members.length, 'consumer') : formatList(members);
+    return `partition${partitions.length === 1 ? '' : 's'} ${formatPartitionRanges(partitions)}, ${consumersText}`;
   }
 </script>
 

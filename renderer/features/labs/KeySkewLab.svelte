@@ -38,14 +38,16 @@
   // do not trigger a recomputation.
   const keys = $derived(listKeysByTraffic(JSON.parse(streamText) as typeof setup.stream));
   const fixedLayout = $derived(readProposedKeySkewFix(query, setup.layout));
-  const before = $derived(computeKeyLoadDistribution(setup, keys));
-  const after = $derived(computeKeyLoadDistribution(setup, keys, fixedLayout));
-  const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
+  const currentLoad = $derived(computeKeyLoadDistribution(setup, keys));
+  const proposedLoad = $derived(computeKeyLoadDistribution(setup, keys, fixedLayout));
+  const maxShare = $derived(
+    Math.max(...[...currentLoad.partitions, ...proposedLoad.partitions].map(({ share }) => share), 0.001),
+  );
   /**
    * A suggestion to add consumers instead of splitting hot keys, which would break per-key ordering. Null if the user
    * is not splitting keys, or if the suggestion does not apply.
    */
-  const cheaper = $derived.by(() => {
+  const moreConsumersSuggestion = $derived.by(() => {
     const fix =
       fixedLayout.keying.kind === 'composite' && setup.brokers === undefined
         ? findRequiredConsumerCount(setup, keys, fixedLayout, keySkewParameterRanges.members[1])
@@ -55,11 +57,11 @@
     return { sentence: suggestMoreConsumers(fix), use };
   });
   /** Height in pixels reserved for the header, the tiles and up to four lines of text. */
-  const reservedHeight = $derived(cheaper === null ? 208 : 256);
+  const reservedHeight = $derived(moreConsumersSuggestion === null ? 208 : 256);
   let height = $state(0);
-  const room = $derived(height - reservedHeight);
+  const availableHeight = $derived(height - reservedHeight);
   const key = $derived(router.query('key'));
-  const markedIn = (layout: typeof fixedLayout): ReadonlySet<number> =>
+  const markedPartitions = (layout: typeof fixedLayout): ReadonlySet<number> =>
     new Set(key === '' ? [] : findPartitionsForKey(setup, keys, layout, key));
   const onkey = (name: string): void => router.setQuery({ key: name === key ? null : name });
 </script>
@@ -73,10 +75,10 @@
       title="Current setup"
       {setup}
       layout={setup.layout}
-      load={before}
-      {most}
-      {room}
-      marked={markedIn(setup.layout)}
+      load={currentLoad}
+      most={maxShare}
+      room={availableHeight}
+      marked={markedPartitions(setup.layout)}
       price={null}
       {onkey}
     >
@@ -90,12 +92,12 @@
       title="With the fix"
       {setup}
       layout={fixedLayout}
-      load={after}
-      {most}
-      {room}
-      marked={markedIn(fixedLayout)}
+      load={proposedLoad}
+      most={maxShare}
+      room={availableHeight}
+      marked={markedPartitions(fixedLayout)}
       price={describeDrawbacksOfSkewFix(setup, keys, fixedLayout)}
-      {cheaper}
+      cheaper={moreConsumersSuggestion}
       {onkey}
     >
       {#snippet fields()}<LayoutFields layout={fixedLayout} />{/snippet}

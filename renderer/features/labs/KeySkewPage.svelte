@@ -43,13 +43,13 @@
       return false;
     }
   }
-  const watch = (): void => router.go('labs', ['keys', 'run'], router.route.query);
+  const showRun = (): void => router.go('labs', ['keys', 'run'], router.route.query);
   const setup = $derived(
     readKeySkewSetup((name) => router.query(name), kept.keyList, chooseBrokersForKeySkew(model.current)),
   );
   const hasKeys = $derived(setup.stream.kind !== 'list' || setup.stream.list.length > 0);
   async function run(): Promise<void> {
-    if (await awaitRequest(cluster.bridge.request('labs.runKeys', setup))) watch();
+    if (await awaitRequest(cluster.bridge.request('labs.runKeys', setup))) showRun();
   }
 </script>
 
@@ -83,7 +83,7 @@
   {#if isExternal}
     <span class="caption">Only local clusters can run it</span>
   {:else if isRunning}
-    {#if !showsRun}<Button onclick={watch}>Watch the run</Button>{/if}
+    {#if !showsRun}<Button onclick={showRun}>Watch the run</Button>{/if}
     <Button
       disabled={feed.run?.state === 'ending'}
       onclick={() => void awaitRequest(cluster.bridge.request('labs.endKeys', {}))}

@@ -48,21 +48,21 @@
    * The scale of the bars: a partition that receives this fraction of all records gets a full bar. It is predicted from
    * the key distribution instead of measured, so that it stays constant between samples.
    */
-  const most = $derived(
+  const maxShare = $derived(
     Math.max(
       ...computeKeyLoadDistribution(setup, keys).partitions.map(({ share }) => share),
       ...load.partitions.map(({ share }) => share),
     ),
   );
-  const wanted = $derived(readProposedKeySkewFix((name) => router.query(name), run.setup.layout));
-  const isNew = $derived(!areKeySkewTuningsEqual(wanted, run.layout));
+  const proposedLayout = $derived(readProposedKeySkewFix((name) => router.query(name), run.setup.layout));
+  const hasChanges = $derived(!areKeySkewTuningsEqual(proposedLayout, run.layout));
   let applying = $state(false);
   /** Height in pixels reserved for the header and padding. */
   const reservedHeight = 74;
   let height = $state(0);
 
   const lag = $derived(run.samples.at(-1)?.lag ?? 0);
-  const last = $derived(run.changes.at(-1));
+  const lastChange = $derived(run.changes.at(-1));
   const formatDurationOf = (ms: number | null): string => (ms === null ? unknownValueText : formatDuration(ms));
   const tiles = $derived<readonly MetricTile[]>([
     {
@@ -74,7 +74,7 @@
     { label: 'Highest lag', value: formatCount(run.maxLag) },
     {
       label: 'Drained in',
-      value: formatDurationOf(last?.drainedMs ?? null),
+      value: formatDurationOf(lastChange?.drainedMs ?? null),
       tip: 'From the fix until less than a second’s records were left; measured',
     },
     { label: 'Hottest partition', value: `${skew.hottestOverEven.toFixed(1)}×`, note: 'of an even share' },
@@ -87,13 +87,13 @@
       return { id, perSecond, share: total === 0 ? 0 : perSecond / total };
     });
   });
-  const names = $derived([...new Set(run.samples.flatMap(({ lagByMember }) => Object.keys(lagByMember)))]);
+  const memberNames = $derived([...new Set(run.samples.flatMap(({ lagByMember }) => Object.keys(lagByMember)))]);
   const brokerColours = ['accent', 'epoch-3', 'text-2'];
   const chartSpanMs = $derived(Math.max(30_000, run.samples.at(-1)?.atMs ?? 0));
 
   async function apply(): Promise<void> {
     applying = true;
-    await onchange(wanted);
+    await onchange(proposedLayout);
     applying = false;
   }
 </script>
@@ -112,7 +112,7 @@
         load={measured}
         {skew}
         recordBytes={setup.recordBytes}
-        {most}
+        most={maxShare}
         room={height - reservedHeight}
       />
     {/if}
@@ -123,15 +123,15 @@
         <Button
           look="primary"
           size="small"
-          disabled={run.state !== 'running' || applying || !isNew}
-          tip={isNew ? undefined : 'These settings are already applied'}
+          disabled={run.state !== 'running' || applying || !hasChanges}
+          tip={hasChanges ? undefined : 'These settings are already applied'}
           onclick={() => void apply()}>Apply</Button
         >
       {/snippet}
     </PanelHead>
-    <div class="fields"><LayoutFields layout={wanted} /></div>
-    {#if describeDrawbacksOfSkewFix(setup, keys, wanted)}<p class="price">
-        {describeDrawbacksOfSkewFix(setup, keys, wanted)}
+    <div class="fields"><LayoutFields layout={proposedLayout} /></div>
+    {#if describeDrawbacksOfSkewFix(setup, keys, proposedLayout)}<p class="price">
+        {describeDrawbacksOfSkewFix(setup, keys, proposedLayout)}
       </p>{/if}
     {#if setup.brokers}
       <div class="chart">
@@ -155,7 +155,7 @@
       <TimeChart
         label="Lag by consumer"
         times={run.samples.map(({ atMs }) => atMs)}
-        series={names.map((name, index) => ({
+        series={memberNames.map((name, index) => ({
           label: name,
           colour: epochColors[index % epochColors.length] ?? 'accent',
           fill: index === 0,

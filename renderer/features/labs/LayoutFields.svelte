@@ -7,7 +7,7 @@
 
   const { layout }: { layout: KeySkewLabTuning } = $props();
   const { router } = getPage();
-  const words: Readonly<Record<(typeof keyingStrategyKinds)[number], string>> = {
+  const keyingLabels: Readonly<Record<(typeof keyingStrategyKinds)[number], string>> = {
     composite: 'hot keys split',
     plain: 'plain key',
     none: 'no key',
@@ -21,6 +21,6 @@
   value={layout.keying.kind}
   onchange={(event) => router.setQuery({ keying: event.currentTarget.value })}
 >
-  {#each keyingStrategyKinds as kind (kind)}<option value={kind}>{words[kind]}</option>{/each}
+  {#each keyingStrategyKinds as kind (kind)}<option value={kind}>{keyingLabels[kind]}</option>{/each}
 </select>
 {#if layout.keying.kind === 'composite'}<NumberField label="into" name="suffixes" width={48} />{/if}

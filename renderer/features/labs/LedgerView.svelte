@@ -26,14 +26,14 @@
 
   const buckets: readonly LedgerOutcome[] = ['lost', 'twice', 'unknown', 'once'];
   const ledger = $derived(run.value?.verdict?.ledgers?.find((each) => each.client === client));
-  let wanted = $state<LedgerOutcome | null>(null);
+  let selectedBucket = $state<LedgerOutcome | null>(null);
   /**
    * The delivery outcome (lost, duplicated and so on) whose records are listed. It defaults to the worst outcome that
    * occurred.
    */
   const bucket = $derived(
-    wanted !== null && (ledger?.[wanted] ?? 0) > 0
-      ? wanted
+    selectedBucket !== null && (ledger?.[selectedBucket] ?? 0) > 0
+      ? selectedBucket
       : (buckets.find((each) => (ledger?.[each] ?? 0) > 0) ?? 'once'),
   );
   const records = $derived(ledger?.records.filter((record) => record.bucket === bucket) ?? []);
@@ -122,7 +122,7 @@
             count: formatCount(ledger[each]),
             alarm: ledger[each] === 0 || each === 'once' ? null : each === 'lost' ? 'lost' : 'degraded',
           }))}
-          onchange={(next) => (wanted = next)}
+          onchange={(next) => (selectedBucket = next)}
         />
       {/if}
       <Button size="small" onclick={() => router.go('drills', ['runs', runId])}>Replay</Button>

@@ -15,15 +15,15 @@
   const { label, loads, gini, room }: Props = $props();
 
   const ranked = $derived(rankPartitionsByLoad(loads));
-  const half = $derived(partitionsHoldingHalfTheLoad(ranked));
-  const most = $derived(Math.max(...ranked.map(({ share }) => share), 0.001));
+  const halfLoadPartitions = $derived(partitionsHoldingHalfTheLoad(ranked));
+  const maxShare = $derived(Math.max(...ranked.map(({ share }) => share), 0.001));
   let width = $state(400);
-  const left = 48;
-  const foot = 22;
+  const marginLeft = 48;
+  const marginBottom = 22;
   const height = $derived(Math.max(160, Math.min(room - 56, 320)));
-  const step = $derived((width - left - 8) / Math.max(1, ranked.length));
-  const x = (rank: number): number => left + rank * step;
-  const y = (share: number): number => 6 + (1 - share) * (height - foot - 6);
+  const step = $derived((width - marginLeft - 8) / Math.max(1, ranked.length));
+  const x = (rank: number): number => marginLeft + rank * step;
+  const y = (share: number): number => 6 + (1 - share) * (height - marginBottom - 6);
   const curve = $derived(
     [`M${x(0)} ${y(0)}`, ...ranked.map(({ cumulative }, rank) => `L${x(rank + 1)} ${y(cumulative)}`)].join(''),
   );
@@ -32,8 +32,8 @@
 <figure bind:clientWidth={width}>
   <svg {width} {height} viewBox="0 0 {width} {height}" role="img" aria-label="{label}: Gini {gini.toFixed(2)}">
     {#each [0, 0.25, 0.5, 0.75, 1] as share (share)}
-      <line class="grid" x1={left} x2={width - 8} y1={y(share)} y2={y(share)} />
-      <text x={left - 6} y={y(share) + 4} text-anchor="end">{formatPercent(share)}</text>
+      <line class="grid" x1={marginLeft} x2={width - 8} y1={y(share)} y2={y(share)} />
+      <text x={marginLeft - 6} y={y(share) + 4} text-anchor="end">{formatPercent(share)}</text>
     {/each}
     {#each ranked as { partition, share }, rank (partition)}
       <rect x={x(rank) + step * 0.15} y={y(share)} width={Math.max(1, step * 0.7)} height={y(0) - y(share)} />
@@ -45,9 +45,9 @@
     <text x={x(ranked.length)} y={height - 6} text-anchor="end">busiest partition</text>
   </svg>
   <figcaption>
-    Half of all records are in {plural(half.count, 'partition')} of {ranked.length}. Dashed: an even share; the busiest
-    has
-    {formatPercent(most)}.
+    Half of all records are in {plural(halfLoadPartitions.count, 'partition')} of {ranked.length}. Dashed: an even
+    share; the busiest has
+    {formatPercent(maxShare)}.
   </figcaption>
 </figure>
 <details>

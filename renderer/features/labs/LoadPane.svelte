@@ -35,13 +35,13 @@
   const { router } = getPage();
   const id = $props.id();
 
-  const busiest = $derived(Math.max(...load.members.map(({ utilisation }) => utilisation)));
+  const maxConsumerUtilisation = $derived(Math.max(...load.members.map(({ utilisation }) => utilisation)));
   const brokers = $derived(computeBrokerLoads(setup, load));
-  const busiestBroker = $derived(Math.max(0, ...brokers.map(({ utilisation }) => utilisation)));
+  const maxBrokerUtilisation = $derived(Math.max(0, ...brokers.map(({ utilisation }) => utilisation)));
   const brokerTile = $derived<MetricTile>({
     label: 'Busiest broker',
-    value: formatPercent(busiestBroker),
-    tone: busiestBroker > 1 ? 'lost' : undefined,
+    value: formatPercent(maxBrokerUtilisation),
+    tone: maxBrokerUtilisation > 1 ? 'lost' : undefined,
     tip: 'Bytes that consumers need from it, as a share of its bandwidth; computed without keys and protocol overhead',
   });
   const spreadTile = $derived<MetricTile>({
@@ -53,8 +53,8 @@
     ...(brokers.length > 0 ? [brokerTile] : []),
     {
       label: 'Busiest consumer',
-      value: formatPercent(busiest),
-      tone: busiest > 1 ? 'lost' : undefined,
+      value: formatPercent(maxConsumerUtilisation),
+      tone: maxConsumerUtilisation > 1 ? 'lost' : undefined,
       tip: 'Incoming work, as a share of what one consumer can do; exact',
     },
     {
@@ -89,7 +89,7 @@
     />
   {/if}
   {#if brokers.length > 0}<p>{describeBrokerLoad(setup, brokers)}</p>{/if}
-  {#if brokers.length === 0 || busiest > 1}<p>{describeConsumerLoad(setup, load)}</p>{/if}
+  {#if brokers.length === 0 || maxConsumerUtilisation > 1}<p>{describeConsumerLoad(setup, load)}</p>{/if}
   {#if price}<p class="price">{price}</p>{/if}
   {#if cheaper}<p class="price">
       {cheaper.sentence}

@@ -33,7 +33,7 @@
    * updated slightly later and may still have the old offset.
    */
   let lastAcknowledged = { topic: '', end: 0 };
-  const written = (): number =>
+  const writtenCount = (): number =>
     Math.max(view?.logEndOffset ?? 0, view?.topic === lastAcknowledged.topic ? lastAcknowledged.end : 0);
   let refusal = $state.raw<ErrorResponse | null>(null);
   let busy = $state(false);
@@ -69,9 +69,9 @@
       }
       // Split the records into two batches, because all the updates together exceed Kafka's default batch size limit of
       // about 1 MB.
-      for (const some of [records.slice(0, sampleRecordsPerWrite / 2), records.slice(sampleRecordsPerWrite / 2)]) {
-        if (some.length === 0) continue;
-        const input = { topic: scenario.topic, compression: 'none', acks: -1, records: some } as const;
+      for (const batch of [records.slice(0, sampleRecordsPerWrite / 2), records.slice(sampleRecordsPerWrite / 2)]) {
+        if (batch.length === 0) continue;
+        const input = { topic: scenario.topic, compression: 'none', acks: -1, records: batch } as const;
         const { results } = await cluster.bridge.request('messages.produceMany', input);
         for (const result of results) {
           if ('code' in result) refusal = { code: result.code, message: result.message, advice: null };
@@ -84,7 +84,7 @@
       busy = false;
     }
   }
-  const update = (): Promise<void> => write(generateKeyedSampleRecords(written()));
+  const update = (): Promise<void> => write(generateKeyedSampleRecords(writtenCount()));
 </script>
 
 {#snippet actions()}

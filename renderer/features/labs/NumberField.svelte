@@ -20,7 +20,7 @@
   const { label, name, as = name, value, width = 64, step = 1 }: Props = $props();
   const { router } = getPage();
   const [min, max] = $derived(keySkewParameterRanges[name]);
-  const shown = $derived(
+  const displayValue = $derived(
     router.query(as) === '' && value !== undefined
       ? value
       : readNumericParameter((each) => router.query(each), name, as),
@@ -35,6 +35,6 @@
   {step}
   {width}
   required
-  value={shown}
+  value={displayValue}
   onchange={(next) => router.setQuery({ [as]: String(next) })}
 />

@@ -31,27 +31,27 @@
   import LabFrame from './LabFrame.svelte';
 
   const { cluster, drills: feed, router } = getPage();
-  const last = new RequestState<DrillRunRecord | null>();
+  const lastRun = new RequestState<DrillRunRecord | null>();
   let refusal = $state.raw<ErrorResponse | null>(null);
 
   const event = $derived(rebalanceEvents.find(({ name }) => name === router.query('event')) ?? rebalanceEvents[0]);
-  const running = $derived(feed.isRunning ? feed.run : null);
+  const activeRun = $derived(feed.isRunning ? feed.run : null);
 
   $effect(() => {
     // Load the latest results for the selected scenario, such as a member joining. This effect runs again when a run
     // ends or the selection changes.
     const name = event?.name;
-    if (running !== null || name === undefined) return;
-    untrack(() => void last.load(newestOf(name), { forget: true }));
+    if (activeRun !== null || name === undefined) return;
+    untrack(() => void lastRun.load(loadLatestRun(name), { forget: true }));
   });
-  async function newestOf(name: RebalanceEvent['name']): Promise<DrillRunRecord | null> {
+  async function loadLatestRun(name: RebalanceEvent['name']): Promise<DrillRunRecord | null> {
     const { runs } = await cluster.bridge.request('drill.runs', {});
     const newest = runs.find(({ drill }) => drill === rebalanceDrillName(name));
     return newest === undefined ? null : cluster.bridge.request('drill.get', { runId: newest.runId });
   }
 
-  const rebalances = $derived(last.value ? findRebalancesInRun(last.value) : []);
-  const timeouts = $derived(describeShortenedTimeouts(last.value?.verdict?.shortTimeouts));
+  const rebalances = $derived(lastRun.value ? findRebalancesInRun(lastRun.value) : []);
+  const timeouts = $derived(describeShortenedTimeouts(lastRun.value?.verdict?.shortTimeouts));
 
   async function run(): Promise<void> {
     refusal = null;
@@ -67,7 +67,7 @@
 </script>
 
 {#snippet actions()}
-  {#if running}
+  {#if activeRun}
     <Button onclick={() => void cluster.bridge.request('drill.abort', {})}>Stop</Button>
   {:else}
     <Button look="primary" onclick={() => void run()}><Play size={14} /> Run it on this cluster</Button>
@@ -87,8 +87,8 @@
       onchange={(name) => router.setQuery({ event: name })}
     />
     <p role="status">
-      {#if running}<b>{runStateLabels[running.state]}, {(running.elapsedMs / 1000).toFixed(0)} s.</b>
-        {running.narration}{:else}{event?.story}{/if}
+      {#if activeRun}<b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>
+        {activeRun.narration}{:else}{event?.story}{/if}
     </p>
   </Toolbar>
   {#if refusal}<RefusalBox {refusal} />{/if}
@@ -106,7 +106,7 @@
             </p>
           {/snippet}
           {#snippet actions()}
-            <Button size="small" look="quiet" onclick={() => router.go('drills', ['runs', last.value?.runId ?? ''])}
+            <Button size="small" look="quiet" onclick={() => router.go('drills', ['runs', lastRun.value?.runId ?? ''])}
               >Replay</Button
             >
           {/snippet}
@@ -114,7 +114,7 @@
         <RebalanceLanes picture={groupResult.picture} rebalance={groupResult.rebalance} />
       </section>
     {:else}
-      <EmptyState title={last.loading ? 'Loading the last run' : 'Not run yet'}>
+      <EmptyState title={lastRun.loading ? 'Loading the last run' : 'Not run yet'}>
         Run it to compare the three protocols.
       </EmptyState>
     {/each}

@@ -21,11 +21,11 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const kind = $derived(readKeyDistributionKind(query));
-  const hot = $derived(readHotKeysParameter(query));
+  const hotKeys = $derived(readHotKeysParameter(query));
   const exponent = $derived(readNumericParameter(query, 'exponent'));
   const list = $derived(parseKeyList(kept.keyList));
 
-  async function open(event: DragEvent): Promise<void> {
+  async function handleFileDrop(event: DragEvent): Promise<void> {
     const file = event.dataTransfer?.files[0];
     if (!file) return;
     event.preventDefault();
@@ -51,10 +51,10 @@
   />
   {#if kind === 'hot'}
     <div class="hot">
-      <Field label="Share, %" inline error={parseHotKeys(hot).problem}>
+      <Field label="Share, %" inline error={parseHotKeys(hotKeys).problem}>
         {#snippet control(props)}<input
             {...props}
-            value={hot}
+            value={hotKeys}
             spellcheck="false"
             oninput={(event) => router.setQuery({ hot: event.currentTarget.value })}
           />{/snippet}
@@ -82,7 +82,13 @@
   </div>
 </Toolbar>
 {#if kind === 'list'}
-  <div class="list" role="group" aria-label="Custom keys" ondragover={(event) => event.preventDefault()} ondrop={open}>
+  <div
+    class="list"
+    role="group"
+    aria-label="Custom keys"
+    ondragover={(event) => event.preventDefault()}
+    ondrop={handleFileDrop}
+  >
     <Field
       label="Keys"
       hint="one per line, or CSV with a count; you can drop a file here"

@@ -16,7 +16,7 @@
   const page = getPage();
   const { preferences, router } = page;
 
-  function mark(id: string, isDone: boolean): void {
+  function setStepDone(id: string, isDone: boolean): void {
     // Pin this lesson in the URL. Without that, the page can default to the first unfinished lesson, and would jump to
     // another one when the last step is marked as done.
     router.setQuery({ lesson: lesson.id });
@@ -36,7 +36,7 @@
           type="checkbox"
           aria-label="Done: {title}"
           checked={preferences.isCourseStepDone(step.id)}
-          onchange={(event) => mark(step.id, event.currentTarget.checked)}
+          onchange={(event) => setStepDone(step.id, event.currentTarget.checked)}
         />
         <div>
           <strong>{title}</strong>

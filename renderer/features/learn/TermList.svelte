@@ -11,24 +11,24 @@
   // not change when another topic becomes the busiest.
   const exampleTopic = cluster.model === null ? undefined : sortTopicsByTraffic(cluster.model)[0]?.topic;
 
-  function linkTo(place: GlossaryLinkTarget): { href: string; text: string } {
-    if ('partitionTab' in place) {
+  function linkTo(target: GlossaryLinkTarget): { href: string; text: string } {
+    if ('partitionTab' in target) {
       return exampleTopic === undefined
         ? { href: router.href('topics'), text: 'Topics' }
         : {
-            href: router.href('topics', [exampleTopic, 0], { tab: place.partitionTab }),
+            href: router.href('topics', [exampleTopic, 0], { tab: target.partitionTab }),
             text: `Partition ${exampleTopic}-0`,
           };
     }
-    const { screen, path = [], query, label } = place;
+    const { screen, path = [], query, label } = target;
     const text = label ?? screenDefinitions.find(({ name }) => name === screen)?.label ?? screen;
     return { href: router.href(screen, path, query), text };
   }
 </script>
 
 <dl data-no-terms>
-  {#each terms as { name, explanation, place } (name)}
-    {@const { href, text } = linkTo(place)}
+  {#each terms as { name, explanation, place: target } (name)}
+    {@const { href, text } = linkTo(target)}
     <div>
       <dt>{name}</dt>
       <dd>{explanation}</dd>

@@ -22,28 +22,30 @@
   const workloadTopic = $derived(model.current.facts.workload.running ? model.current.facts.workload.topic : null);
   const chooseDefaultTopic = createDefaultTopicChooser();
   // Depend only on the topics and the workload's topic, so that the topic names are not compared on every update.
-  const fallback = $derived.by(() => {
+  const defaultTopic = $derived.by(() => {
     void [allTopics, workloadTopic];
     return untrack(() => chooseDefaultTopic(model.current));
   });
-  const topic = $derived(model.current.partitions.has(router.query('topic')) ? router.query('topic') : fallback);
+  const topic = $derived(model.current.partitions.has(router.query('topic')) ? router.query('topic') : defaultTopic);
   const topics = $derived(
     allTopics
       .filter((each) => !each.internal || preferences.showInternal || each.topic === topic)
       .map((each) => each.topic),
   );
   const partitionCount = $derived(model.current.partitions.get(topic)?.length ?? 0);
-  const first = $derived.by(() => {
+  const firstPartition = $derived.by(() => {
     const wanted = Number(router.query('partition'));
     return wanted > 0 && wanted < partitionCount ? Math.floor(wanted / diagramPartitionsMax) * diagramPartitionsMax : 0;
   });
 
-  const live = new LiveDiagramBuilder();
-  const stage = $derived(live.at(model.current, { topic, first, ageMs: cluster.extrapolatedMs }));
+  const diagramBuilder = new LiveDiagramBuilder();
+  const stage = $derived(
+    diagramBuilder.at(model.current, { topic, first: firstPartition, ageMs: cluster.extrapolatedMs }),
+  );
 
   let menu = $state.raw<{ target: number | DiagramNetworkLink; anchor: HTMLElement } | null>(null);
   let isMenuOpen = $state(false);
-  function open(target: number | DiagramNetworkLink, anchor: HTMLElement): void {
+  function openMenu(target: number | DiagramNetworkLink, anchor: HTMLElement): void {
     menu = { target, anchor };
     isMenuOpen = true;
   }
@@ -63,7 +65,7 @@
     {topics}
     {topic}
     {partitionCount}
-    {first}
+    first={firstPartition}
     onchange={(name, from) => router.setQuery({ topic: name, partition: from === 0 ? null : String(from) })}
   />
   <ClusterButtons view="stage" />
@@ -72,8 +74,8 @@
 <Stage
   {stage}
   isStill={cluster.freshness !== 'live'}
-  onbroker={open}
-  onlink={model.current.facts.external === null ? open : undefined}
+  onbroker={openMenu}
+  onlink={model.current.facts.external === null ? openMenu : undefined}
 />
 {#if menu}
   {@const { target, anchor } = menu}

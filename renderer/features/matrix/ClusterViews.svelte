@@ -15,13 +15,13 @@
 
   // The view to use if neither the URL nor the preferences select one. It depends on the cluster's size, and is
   // computed only once so that creating a topic does not switch views.
-  const bySize = untrack(() => defaultViewForClusterSize(model.current));
+  const defaultView = untrack(() => defaultViewForClusterSize(model.current));
   // Remembers the last view that the URL selected. A filter in the URL selects the table view, so without this,
   // clearing the filter could switch back to the diagram.
   let requested: ReturnType<typeof requestedView> = null;
   const view = $derived.by(() => {
     requested = requestedView(router.route.query) ?? requested;
-    return requested ?? preferences.clusterView ?? bySize;
+    return requested ?? preferences.clusterView ?? defaultView;
   });
 </script>
 

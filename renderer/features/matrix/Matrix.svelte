@@ -35,13 +35,13 @@
   const quorum = $derived(model.current.facts.quorum);
   const quorumText = $derived(describeQuorum(model.current.facts));
   const columnCount = $derived(brokers.length + 5);
-  const shape = $derived(topicLayoutCacheKey(model.current.topics, model.current.partitions));
+  const layoutKey = $derived(topicLayoutCacheKey(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
   const rows = $derived.by(() => {
     // Avoid rebuilding thousands of rows on every cluster update. Unless a health filter is active, the rows depend on
     // the cluster model only through `shape`, which changes with the topics, their partition counts and their
     // replication factors.
-    void shape;
+    void layoutKey;
     const source = filtered ? model.current : untrack(() => model.current);
     return buildReplicaMatrixRows(source.topics, source.partitions, {
       filter,
@@ -83,26 +83,26 @@
     activeRow = 0;
   });
   let focused = $state(false);
-  const active = $derived(Math.min(activeRow, rows.length - 1));
+  const activeRowIndex = $derived(Math.min(activeRow, rows.length - 1));
   const cellId = (row: number, column: number): string => `cell-${row}-${column}`;
 
   let menuAnchor = $state<HTMLElement | null>(null);
   let menuOpen = $state(false);
-  let menuFor = $state.raw<{ topic: string; partition: number; brokerId: number } | null>(null);
+  let menuTarget = $state.raw<{ topic: string; partition: number; brokerId: number } | null>(null);
 
-  function move(event: KeyboardEvent): void {
+  function handleKeydown(event: KeyboardEvent): void {
     if (event.target !== event.currentTarget) return;
     const page = Math.max(1, Math.floor((viewHeight - headHeight) / rowHeight) - 1);
     const to: Record<string, () => void> = {
-      ArrowDown: () => (activeRow = active + 1),
-      ArrowUp: () => (activeRow = active - 1),
-      PageDown: () => (activeRow = active + page),
-      PageUp: () => (activeRow = active - page),
+      ArrowDown: () => (activeRow = activeRowIndex + 1),
+      ArrowUp: () => (activeRow = activeRowIndex - 1),
+      PageDown: () => (activeRow = activeRowIndex + page),
+      PageUp: () => (activeRow = activeRowIndex - page),
       Home: () => (activeRow = 0),
       End: () => (activeRow = rows.length - 1),
-      ArrowRight: () => unfoldOr(() => (activeColumn = Math.min(columnCount - 1, activeColumn + 1))),
+      ArrowRight: () => expandOrElse(() => (activeColumn = Math.min(columnCount - 1, activeColumn + 1))),
       ArrowLeft: () => (activeColumn = Math.max(0, activeColumn - 1)),
-      Enter: open,
+      Enter: activateCell,
     };
     const act = to[event.key];
     if (!act || rows.length === 0) return;
@@ -113,17 +113,17 @@
     if (top !== null) scroller?.scrollTo({ top });
   }
 
-  function unfoldOr(otherwise: () => void): void {
-    const row = rows[active];
+  function expandOrElse(otherwise: () => void): void {
+    const row = rows[activeRowIndex];
     if (row?.kind === 'topic' && row.folded) screen.toggleFold(row.topic.topic);
     else otherwise();
   }
 
-  function open(): void {
-    const row = rows[active];
+  function activateCell(): void {
+    const row = rows[activeRowIndex];
     if (row?.kind === 'topic') screen.toggleFold(row.topic.topic);
     const broker = brokers[activeColumn - 2];
-    const element = document.getElementById(cellId(active, activeColumn));
+    const element = document.getElementById(cellId(activeRowIndex, activeColumn));
     if (row?.kind === 'partition' && broker && element) openMenu(row, broker.id, element);
   }
 
@@ -132,15 +132,16 @@
     brokerId: number,
     element: HTMLElement,
   ): void {
-    menuFor = { topic: row.topic, partition: row.partition, brokerId };
+    menuTarget = { topic: row.topic, partition: row.partition, brokerId };
     menuAnchor = element;
     menuOpen = true;
   }
 
-  const menuNotes = (): readonly string[] => (menuFor ? formatBrokerLossImpact(model.current, menuFor.brokerId) : []);
+  const menuNotes = (): readonly string[] =>
+    menuTarget ? formatBrokerLossImpact(model.current, menuTarget.brokerId) : [];
   const menuItems = $derived.by((): readonly MenuItem[] => {
-    if (!menuFor) return [];
-    const { topic, partition: number, brokerId } = menuFor;
+    if (!menuTarget) return [];
+    const { topic, partition: number, brokerId } = menuTarget;
     const broker = brokers.find((other) => other.id === brokerId);
     const partition = model.current.partitions.get(topic)?.find((other) => other.partition === number);
     if (!broker || !partition) return [];
@@ -180,11 +181,11 @@
     aria-rowcount={rows.length + 2}
     aria-colcount={columnCount}
     aria-activedescendant={focused && rows.length > 0
-      ? cellId(active, rows[active]?.kind === 'topic' ? 0 : activeColumn)
+      ? cellId(activeRowIndex, rows[activeRowIndex]?.kind === 'topic' ? 0 : activeColumn)
       : undefined}
     tabindex="0"
     bind:this={grid}
-    onkeydown={move}
+    onkeydown={handleKeydown}
     onfocus={(event) => (focused = event.currentTarget.matches(':focus-visible'))}
     onblur={() => (focused = false)}
   >
@@ -256,7 +257,7 @@
             folded={row.folded}
             rowIndex={index + 3}
             top={index * rowHeight}
-            active={focused && active === index}
+            active={focused && activeRowIndex === index}
             cellId={cellId(index, 0)}
             {columnCount}
           />
@@ -268,7 +269,7 @@
               {brokers}
               rowIndex={index + 3}
               top={index * rowHeight}
-              activeColumn={focused && active === index ? activeColumn : null}
+              activeColumn={focused && activeRowIndex === index ? activeColumn : null}
               cellId={(column) => cellId(index, column)}
               onopen={(brokerId, element) => {
                 activeRow = index;
@@ -284,8 +285,8 @@
 </div>
 <Menu
   items={menuItems}
-  heading={menuFor ? `${menuFor.topic}-${menuFor.partition} on broker ${menuFor.brokerId}` : undefined}
-  notes={menuFor ? menuNotes : undefined}
+  heading={menuTarget ? `${menuTarget.topic}-${menuTarget.partition} on broker ${menuTarget.brokerId}` : undefined}
+  notes={menuTarget ? menuNotes : undefined}
   anchor={menuAnchor}
   bind:open={menuOpen}
   align="start"

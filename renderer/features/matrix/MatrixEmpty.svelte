@@ -13,11 +13,11 @@
   const condition = $derived(parseHealthFilter(router.query('show')));
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
-  const narrowed = $derived(filter !== '' || condition !== 'all');
+  const isFiltered = $derived(filter !== '' || condition !== 'all');
 </script>
 
 <div class="empty" class:on-stage={isOnStage}>
-  {#if narrowed && !isOnStage && model.current.topics.length > 0}
+  {#if isFiltered && !isOnStage && model.current.topics.length > 0}
     <h2>{emptyListTitle('partition', filter, condition)}</h2>
     <p>{describeMatrixSearch(model.current.topics, { filter, condition, showInternal: preferences.showInternal })}</p>
     <div class="buttons">

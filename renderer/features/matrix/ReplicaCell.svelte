@@ -41,15 +41,15 @@
   });
   const statusStyle = $derived(statusStyleOf(kind));
 
-  function statusStyleOf(what: typeof kind): StatusStyle {
-    if (what === 'dead-leader') return deadLeaderStyle;
-    if (what === 'copying') return incomingReplicaStyle;
-    if (what === 'frozen-leader') return frozenLeaderStyle;
-    return what === 'frozen' ? frozenReplicaStyle : replicaStatusStyles[what];
+  function statusStyleOf(replicaKind: typeof kind): StatusStyle {
+    if (replicaKind === 'dead-leader') return deadLeaderStyle;
+    if (replicaKind === 'copying') return incomingReplicaStyle;
+    if (replicaKind === 'frozen-leader') return frozenLeaderStyle;
+    return replicaKind === 'frozen' ? frozenReplicaStyle : replicaStatusStyles[replicaKind];
   }
-  const behind = $derived(replica.state === 'leader' ? null : replicaLag(partition, replica));
-  const trailing = $derived(
-    behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatCompactNumber(behind)}` : '',
+  const lag = $derived(replica.state === 'leader' ? null : replicaLag(partition, replica));
+  const lagText = $derived(
+    lag !== null && lag > 0 ? `−${lag < 10_000 ? formatCount(lag) : formatCompactNumber(lag)}` : '',
   );
   /**
    * Whether the replica reports a longer log than the leader does. This can happen if the replica has diverged and has
@@ -63,10 +63,10 @@
       isExternal && replica.state !== 'leader'
         ? 'Kafka does not report followers’ log ends to clients'
         : `Log end ${formatCount(replica.logEndOffset)} · high watermark ${formatCount(replica.highWatermark)}`,
-      behind === null
+      lag === null
         ? ''
-        : behind > 0
-          ? `${formatCount(behind)} behind the leader`
+        : lag > 0
+          ? `${formatCount(lag)} behind the leader`
           : isAhead
             ? 'Longer than the leader’s log: any diverged records will be truncated'
             : 'Caught up with the leader',
@@ -84,8 +84,8 @@
   {id}
   role="gridcell"
   aria-colindex={columnIndex}
-  aria-label="Broker {replica.brokerId}: {statusStyle.word}, log end {formatCount(replica.logEndOffset)}{behind
-    ? `, ${formatCount(behind)} behind`
+  aria-label="Broker {replica.brokerId}: {statusStyle.word}, log end {formatCount(replica.logEndOffset)}{lag
+    ? `, ${formatCount(lag)} behind`
     : ''}"
   class="cell {kind}"
   class:active
@@ -96,7 +96,7 @@
   <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} />
   <span class="word"><span>{statusStyle.word}</span></span>
   <span class="end">{replica.logEndOffset === null ? unknownValueText : formatCount(replica.logEndOffset)}</span>
-  <span class="behind">{trailing}</span>
+  <span class="behind">{lagText}</span>
 </div>
 
 <style>

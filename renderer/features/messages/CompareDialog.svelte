@@ -18,7 +18,7 @@
     const read = message.decoded[part];
     return read === null ? 'null' : decodedDisplayText(read);
   };
-  const factsOf = (message: MessageView): readonly (readonly [string, string])[] => [
+  const metadataOf = (message: MessageView): readonly (readonly [string, string])[] => [
     ['Partition', `${message.partition}`],
     ['Offset', formatCount(message.offset)],
     ['Timestamp', timestampText(message.timestamp)],
@@ -35,13 +35,13 @@
     ['Producer', message.batch.producerId < 0 ? 'not idempotent' : `${message.batch.producerId}`],
     ['Transaction', message.transaction],
   ];
-  const left = $derived(factsOf(messages[0]));
-  const right = $derived(factsOf(messages[1]));
+  const left = $derived(metadataOf(messages[0]));
+  const right = $derived(metadataOf(messages[1]));
   const diff = $derived(
     diffLines(prettyPrintIfJson(textOf(messages[0], 'value')), prettyPrintIfJson(textOf(messages[1], 'value'))),
   );
   const lines = $derived(diff.lines);
-  const differing = $derived(lines.filter((line) => line.side !== 'both').length);
+  const differingLineCount = $derived(lines.filter((line) => line.side !== 'both').length);
   const signs = { both: ' ', left: '−', right: '+' } as const;
 </script>
 
@@ -63,7 +63,7 @@
       </tbody>
     </table>
     <h3>
-      {differing > 0
+      {differingLineCount > 0
         ? 'Value diff: − only in the first, + only in the second'
         : messages[0].value === messages[1].value
           ? 'The values are the same'

@@ -37,26 +37,26 @@
   const model = getModel();
 
   type ExportScope = 'chosen' | 'shown' | 'all' | 'range';
-  let picked = $state<ExportScope | null>(null);
-  const what = $derived<ExportScope>(picked ?? (chosen.length > 0 ? 'chosen' : 'shown'));
+  let selectedScope = $state<ExportScope | null>(null);
+  const scope = $derived<ExportScope>(selectedScope ?? (chosen.length > 0 ? 'chosen' : 'shown'));
   let format = $state<ExportFormat>('ndjson');
   let from = $state(0);
   let to = $state(1000);
-  let running = $state.raw<AbortController | null>(null);
+  let abortController = $state.raw<AbortController | null>(null);
   let progress = $state.raw<ExportProgress | null>(null);
   let resultText = $state<string | null>(null);
   $effect(() => {
-    if (open) [picked, progress, resultText] = [null, null, null];
+    if (open) [selectedScope, progress, resultText] = [null, null, null];
   });
 
-  const obstacles = $derived(progress === null ? '' : formatReadWarnings(progress.obstacles));
-  const question = $derived(feed.question);
-  const searching = $derived(question !== null && (question.text !== '' || question.expression !== ''));
+  const warningsText = $derived(progress === null ? '' : formatReadWarnings(progress.obstacles));
+  const query = $derived(feed.question);
+  const searching = $derived(query !== null && (query.text !== '' || query.expression !== ''));
   const clamp = (offset: number, low: number, high: number): number => Math.max(low, Math.min(high, offset));
 
-  function name(): string {
+  function fileName(): string {
     const ending = { json: 'json', ndjson: 'ndjson', csv: 'csv', raw: 'txt' }[format];
-    return `${question?.topic ?? 'messages'}.${ending}`;
+    return `${query?.topic ?? 'messages'}.${ending}`;
   }
 
   function rangeOf(
@@ -77,21 +77,21 @@
   }
 
   async function save(): Promise<void> {
-    if (question === null) return;
+    if (query === null) return;
     resultText = null;
     const controller = new AbortController();
-    running = controller;
+    abortController = controller;
     const form = createExportEncoder(
       format,
-      needsDecodedColumns(question, Boolean(model.current.facts.schemaRegistryUrl)),
+      needsDecodedColumns(query, Boolean(model.current.facts.schemaRegistryUrl)),
     );
     const exportOptions = { form, signal: controller.signal, told: (now: ExportProgress) => (progress = now) };
     try {
-      const isList = what === 'chosen' || what === 'shown';
+      const isList = scope === 'chosen' || scope === 'shown';
       const result = isList
-        ? await exportListedMessages(cluster.bridge, question, what === 'chosen' ? chosen : shown, exportOptions)
-        : await exportRange(cluster.bridge, { ...question, ...rangeOf(what) }, exportOptions);
-      saveBlob(name(), result.blob);
+        ? await exportListedMessages(cluster.bridge, query, scope === 'chosen' ? chosen : shown, exportOptions)
+        : await exportRange(cluster.bridge, { ...query, ...rangeOf(scope) }, exportOptions);
+      saveBlob(fileName(), result.blob);
       resultText =
         `${plural(result.messages, 'message')}${isList ? '' : ` of ${formatCount(result.scanned)} read`} saved` +
         {
@@ -103,7 +103,7 @@
           ? ''
           : ` Skipped (no leader): partition ${formatList(feed.unanswered)}.`);
     } finally {
-      running = null;
+      abortController = null;
     }
   }
 </script>
@@ -116,30 +116,30 @@
         ><input
           type="radio"
           name="what"
-          checked={what === 'chosen'}
+          checked={scope === 'chosen'}
           disabled={chosen.length === 0}
-          onchange={() => (picked = 'chosen')}
+          onchange={() => (selectedScope = 'chosen')}
         />
         Selected messages ({formatCount(chosen.length)})</label
       >
       <label
-        ><input type="radio" name="what" checked={what === 'shown'} onchange={() => (picked = 'shown')} /> Visible
-        messages ({formatCount(shown.length)})</label
+        ><input type="radio" name="what" checked={scope === 'shown'} onchange={() => (selectedScope = 'shown')} />
+        Visible messages ({formatCount(shown.length)})</label
       >
       <label
-        ><input type="radio" name="what" checked={what === 'all'} onchange={() => (picked = 'all')} />
-        {question?.from.kind === 'latest'
+        ><input type="radio" name="what" checked={scope === 'all'} onchange={() => (selectedScope = 'all')} />
+        {query?.from.kind === 'latest'
           ? `All${searching ? ' that match' : ''}, including older values of each key`
           : searching
             ? 'All that match, from the first offset to the last'
             : 'All, from the first offset to the last'}</label
       >
       <label
-        ><input type="radio" name="what" checked={what === 'range'} onchange={() => (picked = 'range')} /> A range of offsets,
-        unfiltered</label
+        ><input type="radio" name="what" checked={scope === 'range'} onchange={() => (selectedScope = 'range')} /> A range
+        of offsets, unfiltered</label
       >
     </fieldset>
-    {#if what === 'range'}
+    {#if scope === 'range'}
       <div class="line">
         <NumberField label="From offset" min={0} required bind:value={from} />
         <NumberField label="To offset" hint="not included" min={0} required bind:value={to} />
@@ -166,15 +166,15 @@
     {#if progress && progress.failed > 0}
       <p class="note undecoded" role="status">{describeFilterFailures(progress.failed, progress.failedReason)}</p>
     {/if}
-    {#if obstacles !== ''}<p class="note undecoded" role="status">{obstacles}</p>{/if}
+    {#if warningsText !== ''}<p class="note undecoded" role="status">{warningsText}</p>{/if}
     {#snippet before()}
-      {#if running && progress}
+      {#if abortController && progress}
         <ProgressBar
           label="Messages read"
           done={progress.scanned}
           of={progress.of}
           text="{formatCount(progress.messages)} of {formatCount(progress.scanned)}, {formatBytes(progress.bytes)}"
-          oncancel={() => running?.abort()}
+          oncancel={() => abortController?.abort()}
         />
       {:else}<span class="done" role="status">{resultText ?? ''}</span>{/if}
     {/snippet}

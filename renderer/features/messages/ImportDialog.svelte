@@ -27,7 +27,7 @@
   const { cluster } = getPage();
   const job = new FileImport();
   $effect(() => () => {
-    clearTimeout(typing);
+    clearTimeout(debounceTimer);
     job.end();
   });
 
@@ -51,34 +51,34 @@
     found !== null && !job.isReading && !hasOpenQuestions && found.records > 0 && job.state.kind !== 'done',
   );
   /** The preview rows. Progress updates replace `found` but keep this array, so they do not rebuild the table. */
-  const shown = $derived(found?.shown ?? []);
-  const rows = $derived(job.refusedRecords.length === 0 ? shown : [...shown, ...job.refusedRecords]);
-  const submit = $derived.by(() => {
+  const previewRecords = $derived(found?.shown ?? []);
+  const rows = $derived(job.refusedRecords.length === 0 ? previewRecords : [...previewRecords, ...job.refusedRecords]);
+  const submitLabel = $derived.by(() => {
     if (job.state.kind === 'stopped') return 'Continue';
     return found === null || found.records === 0 ? 'Import' : `Import ${formatCount(found.records)}`;
   });
 
   /** The pause in typing after which the text is parsed. */
-  const typingMs = 120;
-  let typing: ReturnType<typeof setTimeout> | undefined;
-  function type(value: string): void {
+  const debounceMs = 120;
+  let debounceTimer: ReturnType<typeof setTimeout> | undefined;
+  function handleInput(value: string): void {
     text = value;
-    clearTimeout(typing);
-    typing = setTimeout(() => job.take({ blob: new Blob([value]), fileName: null }), typingMs);
+    clearTimeout(debounceTimer);
+    debounceTimer = setTimeout(() => job.take({ blob: new Blob([value]), fileName: null }), debounceMs);
   }
 
-  function takeFile(chosen: File | undefined): void {
+  function loadFile(chosen: File | undefined): void {
     if (!chosen) return;
-    clearTimeout(typing);
+    clearTimeout(debounceTimer);
     text = '';
     job.take({ blob: chosen, fileName: chosen.name });
   }
 
-  function drop(event: DragEvent): void {
+  function handleDrop(event: DragEvent): void {
     const [dropped] = event.dataTransfer?.files ?? [];
     if (!dropped || job.isRunning) return;
     event.preventDefault();
-    takeFile(dropped);
+    loadFile(dropped);
   }
 
   async function run(): Promise<void> {
@@ -127,12 +127,18 @@
   <DialogForm
     onsubmit={run}
     onclose={() => (open = false)}
-    {submit}
+    submit={submitLabel}
     close="Close"
     disabled={!canImport || job.isRunning || isCheckingSchema}
   >
     <InternalTopicConsent {topic} />
-    <div class="source" role="group" aria-label="Source" ondragover={(event) => event.preventDefault()} ondrop={drop}>
+    <div
+      class="source"
+      role="group"
+      aria-label="Source"
+      ondragover={(event) => event.preventDefault()}
+      ondrop={handleDrop}
+    >
       {#if file === null}
         <Field label="Records" hint="JSON, CSV, output of Kafka’s command-line tools, or plain lines" wide>
           {#snippet control(props)}
@@ -143,7 +149,7 @@
               spellcheck="false"
               disabled={job.isRunning}
               value={text}
-              oninput={(event) => type(event.currentTarget.value)}></textarea>
+              oninput={(event) => handleInput(event.currentTarget.value)}></textarea>
           {/snippet}
         </Field>
       {:else}
@@ -156,7 +162,7 @@
           aria-label="File of records"
           hidden
           onchange={(event) => {
-            takeFile(event.currentTarget.files?.[0]);
+            loadFile(event.currentTarget.files?.[0]);
             // Reset the input, so that the same file can be chosen again after an edit.
             event.currentTarget.value = '';
           }}

@@ -57,23 +57,23 @@
   const feed = new MessageFeed(cluster.bridge, cluster.responses);
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
 
-  const begin = $derived<StartPositionKind>(
+  const startKind = $derived<StartPositionKind>(
     (['oldest', 'offset', 'time', 'live', 'latest'] as const).find((known) => known === router.query('from')) ?? 'last',
   );
   const offset = $derived(Number(router.query('offset')) || 0);
   /** The start time. The URL stores it in UTC, so that links work across time zones. It defaults to one hour ago. */
   const timeMs = $derived(new Date(router.query('time')).getTime() || openedMs - 3_600_000);
-  const back = $derived(Number(router.query('back')) || initialSearchOffsets);
+  const searchDepth = $derived(Number(router.query('back')) || initialSearchOffsets);
   const count = $derived(Math.min(retainedMessagesMax, Number(router.query('count')) || lastCount));
   const partition = $derived(router.query('partition') === '' ? null : Number(router.query('partition')));
   const text = $derived(router.query('text'));
   /**
    * The filter expression from a link, while the user has not confirmed it. An unconfirmed expression is not applied.
    */
-  const linked = $derived(router.isChosen('where') ? '' : router.query('where'));
-  const expression = $derived(linked === '' ? router.query('where') : '');
-  const committed = $derived(begin === 'latest' || router.query('isolation') === 'committed');
-  const control = $derived(begin !== 'latest' && router.query('control') === 'shown');
+  const unconfirmedExpression = $derived(router.isChosen('where') ? '' : router.query('where'));
+  const expression = $derived(unconfirmedExpression === '' ? router.query('where') : '');
+  const isReadCommitted = $derived(startKind === 'latest' || router.query('isolation') === 'committed');
+  const showsControlRecords = $derived(startKind !== 'latest' && router.query('control') === 'shown');
   const choices = $derived(allDecoders(schemas.list));
   const keyDecoder = $derived(findDecoder(router.query('key'), schemas.list));
   const valueDecoder = $derived(findDecoder(router.query('value'), schemas.list));
@@ -81,13 +81,13 @@
     key: toDecoderChoice(keyDecoder, schemas.list),
     value: toDecoderChoice(valueDecoder, schemas.list),
   });
-  let schemasFor = $state<'key' | 'value'>('value');
+  let schemaDialogPart = $state<'key' | 'value'>('value');
   let schemasOpen = $state(false);
   function chooseDecoder(part: KeyOrValue, id: string): void {
     router.setQuery({ [part]: id === 'auto' ? null : id });
   }
   function chooseSchema(part: KeyOrValue): void {
-    schemasFor = part;
+    schemaDialogPart = part;
     schemasOpen = true;
   }
 
@@ -96,24 +96,24 @@
   const searching = $derived(text !== '' || expression !== '');
   const feedQuery = $derived.by((): MessageFeedQuery => {
     const from: MessageFeedStartPosition =
-      begin === 'oldest' || begin === 'latest'
-        ? { kind: begin }
-        : begin === 'offset'
+      startKind === 'oldest' || startKind === 'latest'
+        ? { kind: startKind }
+        : startKind === 'offset'
           ? { kind: 'offset', offset }
-          : begin === 'time'
+          : startKind === 'time'
             ? { kind: 'time', wallMs: timeMs }
-            : begin === 'live'
+            : startKind === 'live'
               ? { kind: 'newest' }
-              : { kind: 'last', count, ...(searching ? { back } : {}) };
+              : { kind: 'last', count, ...(searching ? { back: searchDepth } : {}) };
     return {
       topic,
       partitions: partition === null ? null : [partition],
       from,
-      live: begin === 'live',
-      isolation: committed ? 'read_committed' : 'read_uncommitted',
+      live: startKind === 'live',
+      isolation: isReadCommitted ? 'read_committed' : 'read_uncommitted',
       text,
       expression,
-      control,
+      control: showsControlRecords,
       timeZone: expression === '' ? undefined : selectedTimeZoneName(),
       decoders,
     };
@@ -126,20 +126,20 @@
   const serializedQuery = $derived(JSON.stringify(feedQuery));
 
   // Reading `topic` once is enough, because the component is recreated for each topic.
-  const work = untrack(() => getTopicUiState(screen, topic));
+  const topicUiState = untrack(() => getTopicUiState(screen, topic));
   /**
    * The scroll position saved when the user last left this list. A live view ignores it and shows the newest messages.
    */
   const savedScroll = untrack(() =>
-    begin !== 'live' && work.scrolled?.query === serializedQuery ? work.scrolled : null,
+    startKind !== 'live' && topicUiState.scrolled?.query === serializedQuery ? topicUiState.scrolled : null,
   );
   let lastSeen: MessageView | undefined;
-  let place: TableScrollAnchor | null = null;
+  let scrollAnchor: TableScrollAnchor | null = null;
   onDestroy(() => {
     const lastShown = lastSeen === undefined ? null : { partition: lastSeen.partition, offset: lastSeen.offset };
     // Save the scroll position, along with the query that it belongs to. Take the query from `feed`, because the URL
     // has already changed to the next screen.
-    work.scrolled = place && { query: JSON.stringify(feed.question), place, lastShown };
+    topicUiState.scrolled = scrollAnchor && { query: JSON.stringify(feed.question), place: scrollAnchor, lastShown };
   });
   $effect(() => {
     void [serializedQuery, reloadCount];
@@ -162,27 +162,27 @@
     return parts && { partition: Number(parts[1]), offset: Number(parts[2]) };
   }
 
-  const newestFirst = $derived(begin === 'live' || begin === 'last');
+  const newestFirst = $derived(startKind === 'live' || startKind === 'last');
   const rows = $derived(newestFirst ? feed.messages.toReversed() : feed.messages);
   const selectedKey = $derived(router.query('message'));
   const selected = $derived(feed.messages.find((message) => keyOf(message) === selectedKey) ?? null);
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
-  const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
+  const highWatermarks = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
   // Estimates how many newer messages have not been loaded yet. Skip the estimate when a read_committed consumer has
   // caught up, because the remaining offsets may belong to open transactions.
-  const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
+  const unloadedCount = $derived(feed.paused || (feed.atEnd && !isReadCommitted) ? feed.behind(highWatermarks) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
-  function readNew(): void {
-    if (begin !== 'live') reloadCount += 1;
+  function reloadUnlessLive(): void {
+    if (startKind !== 'live') reloadCount += 1;
   }
   /** The number of older offsets that the "Newest" view did not read. It is 0 for other start positions. */
-  const leftOut = $derived.by(() => {
-    if (begin !== 'last') return 0;
+  const olderOffsetCount = $derived.by(() => {
+    if (startKind !== 'last') return 0;
     const starts = new Map(feed.bounds.map((one) => [one.partition, one.logStartOffset]));
     return feed.started.reduce((sum, one) => sum + one.offset - (starts.get(one.partition) ?? one.offset), 0);
   });
-  const searchFurtherBack = (): void => router.setQuery({ back: `${back * 10}` });
+  const searchFurtherBack = (): void => router.setQuery({ back: `${searchDepth * 10}` });
   const showOlder = (): void => router.setQuery({ count: `${count + lastCount}` });
   let table = $state<{ follow(): void }>();
   let firstSeen = $state.raw<MessageView | undefined>();
@@ -193,13 +193,13 @@
   const total = $derived(feed.bounds.reduce((sum, one) => sum + Math.max(0, one.endOffset - one.logStartOffset), 0));
 
   let marked = $state.raw<ReadonlyMap<string, MessageView>>(new Map());
-  const chosen = $derived([...marked.values()]);
+  const markedMessages = $derived([...marked.values()]);
   $effect(() => {
     // Clear the selection when the topic or a decoder changes, because the selected messages would be outdated.
     void [topic, keyDecoder, valueDecoder];
     marked = new Map();
   });
-  function mark(message: MessageView): void {
+  function toggleMark(message: MessageView): void {
     const next = new Map(marked);
     if (!next.delete(keyOf(message))) next.set(keyOf(message), message);
     marked = next;
@@ -213,7 +213,7 @@
   let produceOpen = $state(false);
   let draft = $state.raw<RecordDraft>(emptyDraft(null));
   function produceNew(): void {
-    draft = work.draft ?? emptyDraft(partition);
+    draft = topicUiState.draft ?? emptyDraft(partition);
     produceOpen = true;
   }
   /**
@@ -244,7 +244,7 @@
     produceOpen = true;
   }
   async function compare(): Promise<void> {
-    const [one, other] = await loadInFull(chosen);
+    const [one, other] = await loadInFull(markedMessages);
     if (one === undefined || other === undefined) return;
     pair = [one, other];
     compareOpen = true;
@@ -281,14 +281,14 @@
     <Button size="small" look="primary" onclick={produceNew}><Send size={13} /> Produce</Button>
   {/snippet}
 </PageHead>
-{#if chosen.length > 0}
+{#if markedMessages.length > 0}
   <Toolbar label="Selected messages">
-    <span class="selected" role="status">{plural(chosen.length, 'message')} selected</span>
+    <span class="selected" role="status">{plural(markedMessages.length, 'message')} selected</span>
     <Button size="small" onclick={() => (sendOpen = true)}>Send to…</Button>
     <Button
       size="small"
-      disabled={chosen.length !== 2}
-      tip={chosen.length === 2 ? undefined : 'Select exactly two messages'}
+      disabled={markedMessages.length !== 2}
+      tip={markedMessages.length === 2 ? undefined : 'Select exactly two messages'}
       onclick={() => void compare()}>Compare</Button
     >
     <Button size="small" onclick={() => (exportOpen = true)}>Export…</Button>
@@ -298,7 +298,17 @@
     <Button size="small" look="quiet" onclick={() => (marked = new Map())}>Select none</Button>
   </Toolbar>
 {/if}
-<QueryBar bind:this={queryBar} {feed} {begin} {offset} {timeMs} {lastCount} {linked} {committed} {control}>
+<QueryBar
+  bind:this={queryBar}
+  {feed}
+  begin={startKind}
+  {offset}
+  {timeMs}
+  {lastCount}
+  linked={unconfirmedExpression}
+  committed={isReadCommitted}
+  control={showsControlRecords}
+>
   {#each [{ part: 'key', decoder: keyDecoder }, { part: 'value', decoder: valueDecoder }] as const as { part, decoder } (part)}
     <DecoderChoice
       {part}
@@ -309,7 +319,7 @@
     />
   {/each}
 </QueryBar>
-{#if begin === 'latest'}<LatestNotice {feed} newer={feed.behind(ends)} />{/if}
+{#if startKind === 'latest'}<LatestNotice {feed} newer={feed.behind(highWatermarks)} />{/if}
 <ReadNotices {feed} {searching} onagain={() => (reloadCount += 1)} />
 <SplitPane
   label="Message panel size"
@@ -325,19 +335,19 @@
       {rows}
       {marked}
       {newestFirst}
-      onmark={mark}
+      onmark={toggleMark}
       onview={(shown) => ([firstSeen, lastSeen] = [shown[0], shown.at(-1)])}
       returnTo={savedScroll?.query === serializedQuery ? savedScroll.place : null}
-      onplace={(scrolledTo) => (place = scrolledTo)}
+      onplace={(scrolledTo) => (scrollAnchor = scrolledTo)}
     >
       {#snippet empty()}
         <NoMessages
           {feed}
           {topic}
-          {begin}
+          begin={startKind}
           {searching}
           {total}
-          leftOut={searching ? leftOut : 0}
+          leftOut={searching ? olderOffsetCount : 0}
           onfurther={searchFurtherBack}
           onclear={() => queryBar?.clear()}
           onproduce={produceNew}
@@ -347,25 +357,31 @@
     </MessageTable>
     <MessageFoot
       {feed}
-      live={begin === 'live'}
+      live={startKind === 'live'}
       {searching}
-      {waiting}
+      waiting={unloadedCount}
       onagain={() => (reloadCount += 1)}
-      older={begin === 'last' ? leftOut + feed.older : null}
-      onolder={rows.length < retainedMessagesMax && (feed.older > 0 || (leftOut > 0 && !searching))
+      older={startKind === 'last' ? olderOffsetCount + feed.older : null}
+      onolder={rows.length < retainedMessagesMax && (feed.older > 0 || (olderOffsetCount > 0 && !searching))
         ? showOlder
         : undefined}
-      onfurther={searching && leftOut > 0 && rows.length > 0 ? searchFurtherBack : undefined}
-      onnewest={begin === 'live' && firstSeen !== undefined && firstSeen !== rows[0] ? follow : undefined}
+      onfurther={searching && olderOffsetCount > 0 && rows.length > 0 ? searchFurtherBack : undefined}
+      onnewest={startKind === 'live' && firstSeen !== undefined && firstSeen !== rows[0] ? follow : undefined}
     />
   {/snippet}
 </SplitPane>
-<ProduceDialog bind:open={produceOpen} {topic} partitionCount={partitions.length} {draft} onproduced={readNew} />
-<ImportDialog bind:open={importOpen} {topic} partitionCount={partitions.length} onimported={readNew} />
-<ExportDialog bind:open={exportOpen} {feed} shown={rows} {chosen} />
-<SendToDialog bind:open={sendOpen} {topic} messages={chosen} />
+<ProduceDialog
+  bind:open={produceOpen}
+  {topic}
+  partitionCount={partitions.length}
+  {draft}
+  onproduced={reloadUnlessLive}
+/>
+<ImportDialog bind:open={importOpen} {topic} partitionCount={partitions.length} onimported={reloadUnlessLive} />
+<ExportDialog bind:open={exportOpen} {feed} shown={rows} chosen={markedMessages} />
+<SendToDialog bind:open={sendOpen} {topic} messages={markedMessages} />
 {#if pair}<CompareDialog bind:open={compareOpen} messages={pair} />{/if}
-<SchemasDialog bind:open={schemasOpen} onsaved={(name) => router.setQuery({ [schemasFor]: `schema:${name}` })} />
+<SchemasDialog bind:open={schemasOpen} onsaved={(name) => router.setQuery({ [schemaDialogPart]: `schema:${name}` })} />
 
 <style>
   .selected {

@@ -33,7 +33,7 @@
   const { cluster, router } = getPage();
 
   let tab = $state('value');
-  let look = $state<'pretty' | 'raw' | 'hex'>('pretty');
+  let viewMode = $state<'pretty' | 'raw' | 'hex'>('pretty');
   /** The maximum number of characters to render. Copy and Save still include the whole text. */
   const textShownMax = 200_000;
   /**
@@ -46,35 +46,35 @@
    * not exceed this size. Otherwise the user must click "Load all".
    */
   const autoLoadBytesMax = 1024 * 1024;
-  const full = new RequestState<MessageView>();
-  const shown = $derived(full.value ?? message);
-  const load = (): Promise<void> => full.load(loadFullMessage(cluster.bridge, { topic, decoders }, message));
+  const fullMessage = new RequestState<MessageView>();
+  const shownMessage = $derived(fullMessage.value ?? message);
+  const load = (): Promise<void> => fullMessage.load(loadFullMessage(cluster.bridge, { topic, decoders }, message));
   untrack(() => {
     if (!message.isWhole && message.keyBytes + message.valueBytes <= autoLoadBytesMax) void load();
   });
-  const part = $derived(tab === 'key' ? shown.key : shown.value);
-  const partBytes = $derived(tab === 'key' ? shown.keyBytes : shown.valueBytes);
+  const part = $derived(tab === 'key' ? shownMessage.key : shownMessage.value);
+  const partBytes = $derived(tab === 'key' ? shownMessage.keyBytes : shownMessage.valueBytes);
   const bytes = $derived(part === null ? new Uint8Array() : decodeBase64(part));
-  const cut = $derived(bytes.length < partBytes);
-  const decoded = $derived(tab === 'key' ? shown.decoded.key : shown.decoded.value);
+  const isTruncated = $derived(bytes.length < partBytes);
+  const decoded = $derived(tab === 'key' ? shownMessage.decoded.key : shownMessage.decoded.value);
   const rawText = $derived(decoded?.text ?? encodeHex(bytes));
   /** Only the display is pretty-printed. The Copy button uses the raw text. */
-  const isPretty = $derived(look === 'pretty' && decoded?.kind === 'json');
+  const isPretty = $derived(viewMode === 'pretty' && decoded?.kind === 'json');
   const text = $derived(isPretty && decoded ? indentJson(decodedDisplayText(decoded), textShownMax) : rawText);
   const isLong = $derived(text.length > textShownMax);
-  const shownStart = $derived.by(() => {
+  const shownText = $derived.by(() => {
     const start = text.slice(0, textShownMax);
     return isPretty ? unescapeUnicode(start) : start;
   });
   const search = $derived(router.query('text'));
   function revealMatch(region: HTMLElement): void {
-    if (search !== '' && shownStart !== '') region.querySelector('mark')?.scrollIntoView({ block: 'nearest' });
+    if (search !== '' && shownText !== '') region.querySelector('mark')?.scrollIntoView({ block: 'nearest' });
   }
   function save(): void {
     saveBlob(`${topic}-${message.partition}-${message.offset}.${tab}`, new Blob([bytes]));
   }
 
-  const transactionWords: Readonly<Record<MessageView['transaction'], string>> = {
+  const transactionLabels: Readonly<Record<MessageView['transaction'], string>> = {
     none: 'none',
     open: 'still open, or the outcome is unknown',
     committed: 'committed',
@@ -112,7 +112,7 @@
           ? 'not idempotent'
           : `id ${message.batch.producerId}, epoch ${message.batch.producerEpoch}, sequence ${formatCount(message.sequence)}`,
     },
-    { key: 'Transaction', value: transactionWords[message.transaction] },
+    { key: 'Transaction', value: transactionLabels[message.transaction] },
     ...(message.control === null ? [] : [{ key: 'Control record', value: message.control }]),
   ]);
 </script>
@@ -151,16 +151,16 @@
         <KeyValueList entries={facts} />
       </div>
     {:else if tab === 'headers'}
-      {#if !shown.isWhole && shown.headers.length > 0}
+      {#if !shownMessage.isWhole && shownMessage.headers.length > 0}
         <div class="cut">
           Long headers are truncated.
-          <Button size="small" onclick={() => void load()}>{full.loading ? 'Loading…' : `Load all`}</Button>
+          <Button size="small" onclick={() => void load()}>{fullMessage.loading ? 'Loading…' : `Load all`}</Button>
         </div>
       {/if}
       <div class="facts">
         {#if message.headers.length === 0}<p class="none">This message has no headers.</p>{/if}
         <KeyValueList
-          entries={shown.headers.map((header, index) => ({
+          entries={shownMessage.headers.map((header, index) => ({
             key: `${index + 1}. ${formatHeaderName(header.key)}`,
             value: decodeHeaderValue(header.value) ?? 'null',
             mono: true,
@@ -171,47 +171,47 @@
       <div class="bar">
         <Segmented
           label="Display format"
-          value={look}
+          value={viewMode}
           choices={[
             { value: 'pretty', label: 'Formatted' },
             { value: 'raw', label: 'Raw' },
             { value: 'hex', label: 'Hex' },
           ]}
-          onchange={(value) => (look = value)}
+          onchange={(value) => (viewMode = value)}
         />
         <span class="caption truncate"
-          >{part === null ? 'null' : formatBytes(partBytes)}{decoded === null || look === 'hex'
+          >{part === null ? 'null' : formatBytes(partBytes)}{decoded === null || viewMode === 'hex'
             ? ''
             : `, ${decoded.format}${decoded.note ? `, ${decoded.note}` : ''}`}</span
         >
         <span class="space"></span>
-        {#if part !== null && !cut}
+        {#if part !== null && !isTruncated}
           <Button size="small" tip="Save the bytes to a file" onclick={save}>Save</Button>
           <CopyButton text={rawText} label="Copy the {tab}" />
         {/if}
       </div>
-      {#if cut}
+      {#if isTruncated}
         <div class="cut">
           The first {formatBytes(bytes.length)} of {formatBytes(partBytes)}.
-          <Button size="small" onclick={() => void load()}>{full.loading ? 'Loading…' : `Load all`}</Button>
+          <Button size="small" onclick={() => void load()}>{fullMessage.loading ? 'Loading…' : `Load all`}</Button>
         </div>
       {/if}
-      {#if decoded?.problem && look !== 'hex'}
+      {#if decoded?.problem && viewMode !== 'hex'}
         <p class="problem">Could not be decoded: {decoded.problem}.</p>
-      {:else if decoded?.guess && look !== 'hex'}
+      {:else if decoded?.guess && viewMode !== 'hex'}
         <p class="caption padded">A guess: {decoded.guess}.</p>
       {/if}
       {#if part === null}
         <p class="none padded">
           {tab === 'key' ? 'null: it has no key.' : 'null: a tombstone. Compaction removes the key.'}
         </p>
-      {:else if look === 'hex'}
+      {:else if viewMode === 'hex'}
         <HexView {bytes} label="Bytes of the {tab}" />
       {:else}
         <!-- A region that scrolls must be reachable by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <pre tabindex="0" role="region" aria-label="Text of the {tab}" {@attach revealMatch}><ColoredText
-            text={shownStart}
+            text={shownText}
             {search}
             isJson={decoded?.kind === 'json' || undefined}
             countMax={coloredTokensMax}

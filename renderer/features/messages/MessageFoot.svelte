@@ -22,10 +22,10 @@
     onnewest: (() => void) | undefined;
   };
   const { feed, live, searching, waiting, older, onolder, onagain, onfurther, onnewest }: Props = $props();
-  const formatPartitionList = (some: readonly number[]): string =>
-    some.length > 6
-      ? plural(some.length, 'partition')
-      : `${some.length === 1 ? 'partition' : 'partitions'} ${formatList(some)}`;
+  const formatPartitionList = (partitionIds: readonly number[]): string =>
+    partitionIds.length > 6
+      ? plural(partitionIds.length, 'partition')
+      : `${partitionIds.length === 1 ? 'partition' : 'partitions'} ${formatList(partitionIds)}`;
   /**
    * The partitions' offset ranges as they were at the time of the read. Offsets written since then are reported
    * separately, as "Refresh (N new)".

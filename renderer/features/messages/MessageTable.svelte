@@ -25,7 +25,7 @@
     onmark: (message: MessageView) => void;
     onview: (visible: readonly MessageView[]) => void;
     returnTo: TableScrollAnchor | null;
-    onplace: (place: TableScrollAnchor | null) => void;
+    onplace: (anchor: TableScrollAnchor | null) => void;
     empty: Snippet;
   };
   const { topic, rows, marked, newestFirst, onmark, onview, returnTo, onplace, empty }: Props = $props();
@@ -38,7 +38,7 @@
   }
 
   /** Show dates only if some record is not from today. */
-  const dated = $derived(rows.some(({ timestamp }) => !isToday(Number(timestamp))));
+  const showsDates = $derived(rows.some(({ timestamp }) => !isToday(Number(timestamp))));
   const columns = $derived<readonly Column<MessageView>[]>([
     {
       id: 'mark',
@@ -49,9 +49,9 @@
     },
     {
       id: 'timestamp',
-      label: dated ? 'Timestamp' : 'Today at',
-      width: dated ? 188 : 116,
-      text: (row) => (dated ? timestampText(row.timestamp) : formatTimeOfDayWithMillis(Number(row.timestamp))),
+      label: showsDates ? 'Timestamp' : 'Today at',
+      width: showsDates ? 188 : 116,
+      text: (row) => (showsDates ? timestampText(row.timestamp) : formatTimeOfDayWithMillis(Number(row.timestamp))),
       quiet: true,
     },
     { id: 'partition', label: 'Partition', width: 68, align: 'end', text: (row) => `${row.partition}` },

@@ -30,14 +30,14 @@
     if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older records were not searched`;
     return feed.atEnd ? ', up to the end of the log' : '';
   });
-  const unreadShownMax = 3;
-  const unread = $derived(
+  const partitionErrorsShownMax = 3;
+  const partitionErrors = $derived(
     [
       ...feed.problems.map(({ partition, message }) => `Partition ${partition}: ${message}.`),
       ...feed.unanswered.map((partition) => `Partition ${partition}: its leader is not responding.`),
-    ].slice(0, unreadShownMax),
+    ].slice(0, partitionErrorsShownMax),
   );
-  const noMatch = $derived.by(() => {
+  const noMatchTitle = $derived.by(() => {
     if (feed.failed > 0) return 'No match among the evaluated messages';
     return feed.undecoded.length > 0 ? 'No match among the decoded messages' : 'No message matches';
   });
@@ -49,9 +49,9 @@
   <EmptyState title="No leader is responding"
     >The records are still there. They can be read once the partition has a leader again.</EmptyState
   >
-{:else if !feed.loading && unread.length > 0}
+{:else if !feed.loading && partitionErrors.length > 0}
   <EmptyState title="Not all partitions could be read">
-    {unread.join(' ')}
+    {partitionErrors.join(' ')}
     {searching ? `Nothing matches in the ${plural(feed.scanned, 'record')} that could be scanned.` : ''}
   </EmptyState>
 {:else if feed.stopped}
@@ -66,7 +66,7 @@
     {feed.paused ? '' : `Following the end of ${topic}${searching ? '; only matches are shown' : ''}.`}
   </EmptyState>
 {:else if !feed.loading}
-  <EmptyState title={searching ? noMatch : 'No messages here'}>
+  <EmptyState title={searching ? noMatchTitle : 'No messages here'}>
     {searching
       ? `Searched ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${unsearchedText}.`
       : total > 0

@@ -54,14 +54,14 @@
   let compression = $state<'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd'>('none');
   let acks = $state<-1 | 0 | 1>(-1);
   let count = $state(1);
-  let done = $state<string | null>(null);
+  let resultText = $state<string | null>(null);
   let readingFile = $state(false);
   $effect(() => {
     if (!open) return;
     const { key, value, headers, partition } = draft;
     const copied = headers.map((header) => ({ ...header, value: { ...header.value } }));
     form = { key: { ...key }, value: { ...value }, headers: copied, partition };
-    done = null;
+    resultText = null;
     chosePlain = { key: false, value: false };
     // Read the cluster model without tracking it. It changes constantly, and each change would reset the form.
     untrack(() => {
@@ -95,7 +95,7 @@
    * The state of the request for the registry's subjects. `unknown` means that the request failed, so it is not known
    * whether the topic has schemas.
    */
-  let lookup = $state<'done' | 'running' | 'unknown'>('done');
+  let lookupState = $state<'done' | 'running' | 'unknown'>('done');
   let chosePlain = $state({ key: false, value: false });
   const choices = $derived({
     key: candidateSubjects(topic, 'key', subjects),
@@ -103,15 +103,17 @@
   });
 
   /** The parts (`key`, `value`) that would be sent as plain text although the user never chose that format. */
-  const plainByDefault = $derived(
+  const defaultPlainParts = $derived(
     (['key', 'value'] as const).filter((name) => {
       const { isNull, schema, encoder, given } = form[name];
       const isFramed = given?.bytes[0] === 0;
       return !isNull && schema === null && encoder === 'text' && !isFramed && !chosePlain[name];
     }),
   );
-  const withoutSchema = $derived(
-    plainByDefault.filter((name) => lookup === 'unknown' || (lookup === 'done' && choices[name].topicSubject !== null)),
+  const partsWithoutSchema = $derived(
+    defaultPlainParts.filter(
+      (name) => lookupState === 'unknown' || (lookupState === 'done' && choices[name].topicSubject !== null),
+    ),
   );
 
   /**
@@ -120,12 +122,12 @@
    */
   async function findSchemas(): Promise<void> {
     schemaProblem = null;
-    lookup = 'running';
+    lookupState = 'running';
     try {
       ({ subjects } = await cluster.bridge.request('schemas.list', {}));
     } catch (error) {
       schemaProblem = { refusal: toDisplayableError(error), onretry: findSchemas };
-      lookup = 'unknown';
+      lookupState = 'unknown';
       return;
     }
     for (const part of ['key', 'value'] as const) {
@@ -134,7 +136,7 @@
         draft.given === null && draft.schema === null && !chosePlain[part];
       if (topicSubject !== null && isWanted(form[part])) await useSchema(part, topicSubject.subject, isWanted);
     }
-    lookup = 'done';
+    lookupState = 'done';
   }
 
   /**
@@ -153,7 +155,7 @@
       form[part].message = null;
       // Keep an earlier error while `findSchemas` is running. It loads the key schema and then the value schema, and a
       // successful second load must not hide a failed first one.
-      if (lookup !== 'running') schemaProblem = null;
+      if (lookupState !== 'running') schemaProblem = null;
     } catch (error) {
       const refusal = toDisplayableError(error);
       const message = `${subject} can’t be used: ${refusal.message}`;
@@ -172,15 +174,15 @@
       schemaProblem = { refusal: { code: 'INVALID_SCHEMA', message, advice: null } };
     }
   }
-  let pasteFor = $state<'key' | 'value'>('value');
+  let pasteTarget = $state<'key' | 'value'>('value');
   let pasteOpen = $state(false);
-  function paste(part: 'key' | 'value'): void {
-    pasteFor = part;
+  function openPasteDialog(part: 'key' | 'value'): void {
+    pasteTarget = part;
     pasteOpen = true;
   }
   function usePasted(name: string): void {
     const saved = schemas.list.find((one) => one.name === name);
-    if (saved !== undefined) void selectSavedSchema(pasteFor, saved);
+    if (saved !== undefined) void selectSavedSchema(pasteTarget, saved);
   }
 
   const isMissingJson = (part: KeyOrValueDraft): boolean =>
@@ -223,7 +225,7 @@
     }
   }
 
-  async function takeFile(input: HTMLInputElement): Promise<void> {
+  async function loadFile(input: HTMLInputElement): Promise<void> {
     const [file] = input.files ?? [];
     if (!file) return;
     // Block sending until the file is read. Otherwise the previous value would be sent.
@@ -238,31 +240,31 @@
   }
 
   /** Whether the schema id goes into a payload prefix or a header. One choice applies to both key and value. */
-  const naming = $derived((form.value.schema === null ? form.key : form.value).naming);
+  const schemaIdLocation = $derived((form.value.schema === null ? form.key : form.value).naming);
   const canUseHeader = $derived([form.key, form.value].some((part) => part.schema?.schema.guid));
-  function setSchemaIdLocation(place: SchemaIdLocation): void {
-    form.key.naming = place;
-    form.value.naming = place;
+  function setSchemaIdLocation(location: SchemaIdLocation): void {
+    form.key.naming = location;
+    form.value.naming = location;
   }
-  const hasSchemaHeader = ({ isNull, schema, naming }: KeyOrValueDraft): boolean =>
-    !isNull && schema !== null && naming === 'header';
+  const hasSchemaHeader = ({ isNull, schema, naming: schemaIdLocation }: KeyOrValueDraft): boolean =>
+    !isNull && schema !== null && schemaIdLocation === 'header';
 
   async function produce(): Promise<void> {
-    done = null;
+    resultText = null;
     const sent = content;
-    const named = { key: encodeKeyOrValue(form.key), value: encodeKeyOrValue(form.value) };
+    const encodedParts = { key: encodeKeyOrValue(form.key), value: encodeKeyOrValue(form.value) };
     const base64 = (bytes: Uint8Array | null): string | null => (bytes === null ? null : encodeBase64(bytes));
     const response = await cluster.bridge.request('messages.produce', {
       topic,
       partition: form.partition,
-      key: base64(named.key.bytes),
-      value: base64(named.value.bytes),
-      headers: buildRecordHeaders(form, named).map(({ key, value }) => ({ key, value: base64(value) })),
+      key: base64(encodedParts.key.bytes),
+      value: base64(encodedParts.value.bytes),
+      headers: buildRecordHeaders(form, encodedParts).map(({ key, value }) => ({ key, value: base64(value) })),
       compression,
       acks,
       count,
     });
-    done =
+    resultText =
       response.baseOffset === null
         ? `Sent to partition ${response.partition}. With acks=0, the broker sends no acknowledgement.`
         : `Partition ${response.partition}, ${count > 1 ? 'offsets' : 'offset'} ${formatCount(response.baseOffset)}${count > 1 ? ` to ${formatCount(response.baseOffset + count - 1)}` : ''}, in ${formatDuration(response.tookMs)}.`;
@@ -290,7 +292,7 @@
     submitting="Producing…"
     close="Close"
     disabled={readingFile ||
-      (lookup === 'running' && plainByDefault.length > 0) ||
+      (lookupState === 'running' && defaultPlainParts.length > 0) ||
       isMissingJson(form.key) ||
       isMissingJson(form.value) ||
       valueProblem !== null ||
@@ -335,7 +337,7 @@
             onschema={(subject) => void useSchema('key', subject)}
             own={schemas.list}
             onown={(schema) => void selectSavedSchema('key', schema)}
-            onpaste={() => paste('key')}
+            onpaste={() => openPasteDialog('key')}
             onplain={() => (chosePlain.key = true)}
           />
         {/snippet}
@@ -361,7 +363,7 @@
           >From a file <input
             type="file"
             class="visually-hidden"
-            onchange={(event) => void takeFile(event.currentTarget)}
+            onchange={(event) => void loadFile(event.currentTarget)}
           /></label
         >
         <label class="as"
@@ -373,7 +375,7 @@
             onschema={(subject) => void useSchema('value', subject)}
             own={schemas.list}
             onown={(schema) => void selectSavedSchema('value', schema)}
-            onpaste={() => paste('value')}
+            onpaste={() => openPasteDialog('value')}
             onplain={() => (chosePlain.value = true)}
           /></label
         >
@@ -390,9 +392,9 @@
       {#if valueProblem}<span class="problem">{valueProblem}</span>{/if}
     </div>
     {#if schemaProblem}<RefusalBox {...schemaProblem} />{/if}
-    {#if withoutSchema.length > 0}
+    {#if partsWithoutSchema.length > 0}
       <FormConsent
-        warning="The {withoutSchema.join(
+        warning="The {partsWithoutSchema.join(
           ' and ',
         )} would be sent as plain text. Consumers that need a schema can’t read it."
         label="Send without a schema"
@@ -463,7 +465,7 @@
           {#snippet control(props)}
             <select
               {...props}
-              value={naming}
+              value={schemaIdLocation}
               onchange={({ currentTarget }) =>
                 setSchemaIdLocation(currentTarget.value === 'header' ? 'header' : 'bytes')}
             >
@@ -475,7 +477,7 @@
       {/if}
       <NumberField label="Count" hint="in one batch" min={1} max={10_000} required bind:value={count} />
     </div>
-    {#snippet before()}<span class="done" role="status">{done ?? ''}</span>{/snippet}
+    {#snippet before()}<span class="done" role="status">{resultText ?? ''}</span>{/snippet}
   </DialogForm>
 </Dialog>
 <SchemasDialog bind:open={pasteOpen} onsaved={usePasted} />

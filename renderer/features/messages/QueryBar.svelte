@@ -33,22 +33,22 @@
   const { feed, begin, offset, timeMs, lastCount, linked, committed, control, children }: Props = $props();
   const { cluster, router, preferences } = getPage();
 
-  const applied = $derived(router.query('where'));
+  const appliedExpression = $derived(router.query('where'));
   /**
    * The text in the filter expression field. The user can edit it, and it is reset whenever the URL's `where` parameter
    * changes.
    */
-  let where = $derived(applied);
-  let whereProblem = $state<string | null>(null);
+  let expressionInput = $derived(appliedExpression);
+  let expressionProblem = $state<string | null>(null);
   let isDestroyed = false;
   onDestroy(() => (isDestroyed = true));
 
   async function useExpression(): Promise<void> {
-    const expression = where;
+    const expression = expressionInput;
     const { problem } = await cluster.bridge.request('messages.checkExpression', { expression });
     // Ignore the response if the user has edited the expression or left the screen in the meantime.
-    if (isDestroyed || where !== expression) return;
-    whereProblem = problem;
+    if (isDestroyed || expressionInput !== expression) return;
+    expressionProblem = problem;
     if (problem !== null) return;
     router.setQuery({ where: expression.trim() });
     if (expression.trim() !== '') preferences.rememberFilter(expression.trim());
@@ -56,8 +56,8 @@
 
   /** Removes the search text and the filter expression, including one that was typed but not applied. */
   export function clear(): void {
-    where = '';
-    whereProblem = null;
+    expressionInput = '';
+    expressionProblem = null;
     router.setQuery({ text: null, where: null, back: null, count: null });
   }
 </script>
@@ -117,12 +117,12 @@
       autocomplete="off"
       list="message-filters"
       aria-label="Filter expression"
-      aria-invalid={whereProblem !== null}
+      aria-invalid={expressionProblem !== null}
       placeholder="value.amount > 100"
       data-tip="Press Enter to apply. Example: value.amount > 100 and key startsWith &quot;eu&quot;&#10;Fields: key, value, headers, offset, partition, timestamp, size&#10;Operators: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)"
-      bind:value={where}
+      bind:value={expressionInput}
       onblur={() => {
-        if (where !== applied) void useExpression();
+        if (expressionInput !== appliedExpression) void useExpression();
       }}
     />
     <datalist id="message-filters">
@@ -162,7 +162,7 @@
     <Button size="small" onclick={() => router.setQuery({ where: null })}>Remove</Button>
   </p>
 {/if}
-{#if whereProblem}<p class="problem" role="alert">Invalid expression: {whereProblem}.</p>{/if}
+{#if expressionProblem}<p class="problem" role="alert">Invalid expression: {expressionProblem}.</p>{/if}
 
 <style>
   form {

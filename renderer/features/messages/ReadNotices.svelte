@@ -16,7 +16,7 @@
   const { feed, searching, onagain }: Props = $props();
   const { cluster } = getPage();
   const checkIntervalMs = 2000;
-  const obstacles = $derived(formatReadWarnings(feed.obstacles));
+  const warningsText = $derived(formatReadWarnings(feed.obstacles));
 
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
   // A record whose schema lookup failed. The effect below fetches it periodically and reloads the list once the lookup
@@ -42,8 +42,8 @@
   });
 </script>
 
-{#if obstacles !== ''}
-  <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>{obstacles}</p>
+{#if warningsText !== ''}
+  <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>{warningsText}</p>
 {/if}
 {#if feed.failed > 0}
   <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>

@@ -16,18 +16,18 @@
   };
   const { topic, oldestTimestamp, other = null }: Props = $props();
   const { cluster } = getPage();
-  const described = new RequestState<TopicEndpointOutputs['topic.configs']>();
+  const topicConfigs = new RequestState<TopicEndpointOutputs['topic.configs']>();
   const hasTimestamps = $derived(oldestTimestamp !== null);
   $effect(() => {
     if (hasTimestamps)
-      void described.load((other ?? cluster.bridge).request('topic.configs', { topic }), { forget: true });
+      void topicConfigs.load((other ?? cluster.bridge).request('topic.configs', { topic }), { forget: true });
   });
 
   const warning = $derived.by(() => {
     if (oldestTimestamp === null) return null;
-    if (described.refusal)
-      return `The topic’s retention is unknown, so old records may be deleted soon: ${described.refusal.message}`;
-    return described.value && retentionWarningText(described.value.configs, oldestTimestamp, Date.now());
+    if (topicConfigs.refusal)
+      return `The topic’s retention is unknown, so old records may be deleted soon: ${topicConfigs.refusal.message}`;
+    return topicConfigs.value && retentionWarningText(topicConfigs.value.configs, oldestTimestamp, Date.now());
   });
 </script>
 

@@ -26,18 +26,18 @@
   let message = $state<string | null>(null);
   const empty = $derived(text.trim() === '');
   const tooLong = $derived(text.length > schemaTextLengthMax);
-  const checked = $derived(empty || tooLong ? { problem: null, messages: [] } : validateSchemaText(kind, text));
+  const validation = $derived(empty || tooLong ? { problem: null, messages: [] } : validateSchemaText(kind, text));
   const nameProblem = $derived(
     name !== '' && !/^[\w.-]{1,80}$/.test(name) ? 'Letters, digits, dots, dashes and underscores; at most 80.' : null,
   );
-  const limit = `A saved schema can have at most ${schemaTextLengthMax / 1024 / 1024} MB.`;
+  const sizeLimitText = `A saved schema can have at most ${schemaTextLengthMax / 1024 / 1024} MB.`;
   /** The name of the chosen file if it was too large to read. */
-  let refusedFile = $state<string | null>(null);
+  let oversizedFileName = $state<string | null>(null);
 
   async function load(file: File | undefined): Promise<void> {
     if (!file) return;
-    refusedFile = file.size > schemaTextLengthMax ? file.name : null;
-    if (refusedFile !== null) return;
+    oversizedFileName = file.size > schemaTextLengthMax ? file.name : null;
+    if (oversizedFileName !== null) return;
     text = await readFileAsText(file);
     kind = detectSchemaLanguage(file.name, text);
     if (name === '') name = file.name.replace(/\.(avsc|proto|json|txt)$/i, '').replaceAll(/[^\w.-]/g, '-');
@@ -65,7 +65,7 @@
     onclose={() => (open = false)}
     submit="Save and use"
     close="Close"
-    disabled={name === '' || empty || tooLong || nameProblem !== null || checked.problem !== null}
+    disabled={name === '' || empty || tooLong || nameProblem !== null || validation.problem !== null}
   >
     {#if schemas.list.length > 0}
       <ul aria-label="Saved schemas">
@@ -98,7 +98,7 @@
           {#snippet control(props)}
             <select {...props} bind:value={message}>
               <option value={null}>from the framing, or the first</option>
-              {#each checked.messages as one (one)}<option value={one}>{one}</option>{/each}
+              {#each validation.messages as one (one)}<option value={one}>{one}</option>{/each}
             </select>
           {/snippet}
         </Field>
@@ -115,9 +115,11 @@
       >
     </div>
     <CodeEditor bind:text language="json" label="Schema" height={220} />
-    {#if refusedFile !== null}<p class="problem" role="alert">{refusedFile} is too large. {limit}</p>{/if}
-    {#if tooLong}<p class="problem" role="alert">{limit}</p>
-    {:else if checked.problem}<p class="problem" role="alert">It can’t be used: {checked.problem}.</p>{/if}
+    {#if oversizedFileName !== null}<p class="problem" role="alert">
+        {oversizedFileName} is too large. {sizeLimitText}
+      </p>{/if}
+    {#if tooLong}<p class="problem" role="alert">{sizeLimitText}</p>
+    {:else if validation.problem}<p class="problem" role="alert">It can’t be used: {validation.problem}.</p>{/if}
   </DialogForm>
 </Dialog>
 

@@ -38,9 +38,9 @@
   const { cluster, link, notices, router, workspaces } = getPage();
   const model = getModel();
 
-  const ownId = $derived(workspaces.find(router.route.workspace)?.id);
+  const currentWorkspaceId = $derived(workspaces.find(router.route.workspace)?.id);
   const otherWorkspaces = $derived(
-    (workspaces.list?.workspaces ?? []).filter(({ id, state }) => id !== ownId && state === 'running'),
+    (workspaces.list?.workspaces ?? []).filter(({ id, state }) => id !== currentWorkspaceId && state === 'running'),
   );
   /** The workspace id of the target cluster, or '' for the displayed cluster. */
   let clusterId = $state('');
@@ -49,37 +49,37 @@
     otherWorkspace?.settings.kind === 'external' && otherWorkspace.settings.environment === 'production',
   );
   const snapshot = new RequestState<OutputOf<'cluster.snapshot'>>();
-  const other = $derived.by(() => {
+  const otherCluster = $derived.by(() => {
     if (clusterId === '') return null;
     const { request } = linkForWorkspace(link, clusterId).bridge;
     return { request, hasRegistry: Boolean(snapshot.value?.view.schemaRegistryUrl) };
   });
-  const hasClusterChoice = $derived(otherWorkspaces.length > 0 || other !== null);
+  const hasClusterChoice = $derived(otherWorkspaces.length > 0 || otherCluster !== null);
   let registersSchemas = $state(false);
   let masking = $state.raw<MaskingSettings | null>(null);
   let isMaskingValid = $state(true);
 
-  const allTargets = $derived(other === null ? model.current.topics : (snapshot.value?.view.topics ?? []));
+  const allTargets = $derived(otherCluster === null ? model.current.topics : (snapshot.value?.view.topics ?? []));
   const targets = $derived(allTargets.filter((one) => !one.internal));
   /** The target topic. It has no default, so that nothing is sent to the wrong topic by accident. */
   let target = $state('');
   let samePartition = $state(false);
   let keepTime = $state(true);
   let addsOriginHeaders = $state(true);
-  let running = $state.raw<AbortController | null>(null);
+  let abortController = $state.raw<AbortController | null>(null);
   let results = $state.raw<readonly PerRecordProduceResult[]>([]);
   /** The target topic and cluster of the last send. */
   let sentTo = $state.raw<{ topic: string; workspace: WorkspaceView | null }>({ topic: '', workspace: null });
   const sentName = $derived(sentTo.workspace === null ? sentTo.topic : `${sentTo.topic} on ${sentTo.workspace.name}`);
   $effect(() => {
     // Clear the previous results when the dialog opens, unless a send is still running.
-    if (open && untrack(() => running) === null) results = [];
+    if (open && untrack(() => abortController) === null) results = [];
   });
-  const writtenOf = (some: readonly PerRecordProduceResult[]): number =>
-    some.filter((result) => 'offset' in result).length;
-  const written = $derived(writtenOf(results));
+  const countWritten = (produceResults: readonly PerRecordProduceResult[]): number =>
+    produceResults.filter((result) => 'offset' in result).length;
+  const writtenCount = $derived(countWritten(results));
   const reasonsMax = 3;
-  const unwritten = $derived.by(() => {
+  const unwrittenByReason = $derived.by(() => {
     const reasons = results.flatMap((result) => ('code' in result ? [`${result.code}: ${result.message}`] : []));
     return [...groupBy(reasons, (reason) => reason)].slice(0, reasonsMax);
   });
@@ -109,7 +109,7 @@
     const portions = sendMessages(all, {
       source: cluster.bridge.request,
       topic,
-      otherCluster: other?.request ?? null,
+      otherCluster: otherCluster?.request ?? null,
       target,
       samePartition,
       sameTimestamp: keepTime,
@@ -117,7 +117,7 @@
       masking,
       registersSchemas,
     });
-    running = controller;
+    abortController = controller;
     results = [];
     sentTo = { topic: target, workspace: otherWorkspace };
     try {
@@ -126,12 +126,15 @@
         if (controller.signal.aborted) break;
       }
       if (!open)
-        notices.done(`${formatCount(writtenOf(results))} of ${plural(all.length, 'message')} written to ${sentName}.`, {
-          label: 'Show them',
-          run: showSent,
-        });
+        notices.done(
+          `${formatCount(countWritten(results))} of ${plural(all.length, 'message')} written to ${sentName}.`,
+          {
+            label: 'Show them',
+            run: showSent,
+          },
+        );
     } finally {
-      running = null;
+      abortController = null;
     }
   }
 
@@ -144,10 +147,10 @@
 
   function chooseCluster(id: string): void {
     [clusterId, target] = [id, ''];
-    if (id !== '') void loadOther({ forget: true });
+    if (id !== '') void loadOtherCluster({ forget: true });
   }
 
-  function loadOther(options = {}): Promise<void> {
+  function loadOtherCluster(options = {}): Promise<void> {
     return snapshot.load(link.bridge.request('cluster.snapshot', {}, clusterId), options);
   }
 
@@ -169,7 +172,7 @@
     close="Close"
     disabled={sendable.length === 0 || target === '' || isCheckingSchema || !isMaskingValid}
   >
-    <fieldset class:two={masking !== null} disabled={running !== null}>
+    <fieldset class:two={masking !== null} disabled={abortController !== null}>
       {#if hasClusterChoice}
         <Field label="Cluster">
           {#snippet control(props)}
@@ -183,9 +186,9 @@
           {/snippet}
         </Field>
       {/if}
-      {#if other !== null && snapshot.refusal !== null}<RefusalBox
+      {#if otherCluster !== null && snapshot.refusal !== null}<RefusalBox
           refusal={snapshot.refusal}
-          onretry={loadOther}
+          onretry={loadOtherCluster}
         />{/if}
       <Field label="Topic" wide={!hasClusterChoice}>
         {#snippet control(props)}
@@ -202,7 +205,7 @@
       />
       <Switch label="Keep the timestamps" checked={keepTime} onchange={(on) => (keepTime = on)} />
       <Switch label="Keep the partition numbers" checked={samePartition} onchange={(on) => (samePartition = on)} />
-      {#if other?.hasRegistry === true && hasSchemaIds}
+      {#if otherCluster?.hasRegistry === true && hasSchemaIds}
         <Switch
           label="Register schemas that the target lacks"
           tip="Schema ids are changed to those of the target’s registry. A message whose schema is missing there is skipped."
@@ -216,12 +219,12 @@
         onchange={(chosen, isValid) => ([masking, isMaskingValid] = [chosen, isValid])}
       />
     </fieldset>
-    {#if other !== null && target !== ''}
+    {#if otherCluster !== null && target !== ''}
       {#key clusterId}
         {#if isProduction}
           <FormConsent warning="{otherWorkspace?.name} is a production cluster." label="Write to production" />
         {/if}
-        {#if hasSchemaIds && !other.hasRegistry}
+        {#if hasSchemaIds && !otherCluster.hasRegistry}
           <FormConsent
             warning="No schema registry is known for {otherWorkspace?.name}, so the schema ids can’t be translated. A consumer that uses another registry could read wrong data."
             label="Keep the schema ids"
@@ -233,32 +236,32 @@
         topic={target}
         {unframed}
         source={target}
-        {other}
+        other={otherCluster}
         bind:isChecking={isCheckingSchema}
       />{/if}
-    {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} {other} />{/if}
+    {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} other={otherCluster} />{/if}
     {#if messages.length > sendable.length}
       <p class="note">
         Control records are transaction markers and are not sent: {messages.length - sendable.length} skipped.
       </p>
     {/if}
-    {#each unwritten as [reason, { length }] (reason)}
+    {#each unwrittenByReason as [reason, { length }] (reason)}
       <p class="lost" role="alert" {@attach (node) => node.scrollIntoView({ block: 'center' })}>
         {reason} ({plural(length, 'message')})
       </p>
     {/each}
     {#snippet before()}
-      {#if running}
+      {#if abortController}
         <ProgressBar
           label="Messages sent"
           done={results.length}
           of={sendable.length}
           text="{formatCount(results.length)} of {formatCount(sendable.length)}"
-          oncancel={() => running?.abort()}
+          oncancel={() => abortController?.abort()}
         />
       {:else if results.length > 0}
-        <span class={written === results.length ? 'ok' : 'lost'} role="status"
-          >{plural(written, 'message')} written to {sentName}</span
+        <span class={writtenCount === results.length ? 'ok' : 'lost'} role="status"
+          >{plural(writtenCount, 'message')} written to {sentName}</span
         >
         <Button size="small" onclick={showSent}>Show them</Button>
       {/if}

@@ -14,23 +14,27 @@
   // Take a snapshot of the cluster model when the palette opens. If the command list changed under the pointer, a click
   // could run the wrong command.
   const model = $derived(page.screen.paletteOpen ? untrack(() => page.cluster.model) : null);
-  let typed = $state('');
-  const named = $derived(model === null ? null : filterTopicsAndGroups(model, typed, topicCommandsMax));
+  let searchText = $state('');
+  const filteredModel = $derived(model === null ? null : filterTopicsAndGroups(model, searchText, topicCommandsMax));
   const commands = $derived.by(() => {
-    const [all, some] = [model, named];
-    return page.screen.paletteOpen ? untrack(() => buildPaletteCommands(page, all, some)) : [];
+    const [all, matchingModel] = [model, filteredModel];
+    return page.screen.paletteOpen ? untrack(() => buildPaletteCommands(page, all, matchingModel)) : [];
   });
-  const searches = $derived(model === null ? [] : buildMessageSearchCommands(page, model, typed));
+  const searches = $derived(model === null ? [] : buildMessageSearchCommands(page, model, searchText));
   const groups = $derived(
-    rankCommands([...commands, ...buildHelpAndLessonCommands(page, typed), ...searches], typed, computeCommandScore),
+    rankCommands(
+      [...commands, ...buildHelpAndLessonCommands(page, searchText), ...searches],
+      searchText,
+      computeCommandScore,
+    ),
   );
   $effect(() => {
-    if (!page.screen.paletteOpen) typed = '';
+    if (!page.screen.paletteOpen) searchText = '';
   });
-  let ran: PageCommand | null = null;
+  let pendingCommand: PageCommand | null = null;
 
   function run(command: PageCommand): void {
-    ran = command;
+    pendingCommand = command;
     page.screen.paletteOpen = false;
   }
 </script>
@@ -41,8 +45,8 @@
     <Dialog.Content
       onCloseAutoFocus={() => {
         // Run the command after focus has been restored, so that the command can move focus elsewhere.
-        const command = ran;
-        ran = null;
+        const command = pendingCommand;
+        pendingCommand = null;
         if (command) queueMicrotask(() => command.run());
       }}
     >
@@ -50,7 +54,7 @@
         <div {...props} class="palette">
           <Dialog.Title class="visually-hidden">All actions</Dialog.Title>
           <Command.Root label="All actions" loop shouldFilter={false}>
-            <Command.Input class="palette-input" placeholder="What do you want to do?" bind:value={typed} />
+            <Command.Input class="palette-input" placeholder="What do you want to do?" bind:value={searchText} />
             <Command.List class="palette-list" tabindex={0}>
               <Command.Viewport>
                 <Command.Empty class="palette-empty">No action matches.</Command.Empty>

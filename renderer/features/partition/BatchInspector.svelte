@@ -36,15 +36,15 @@
   });
 
   // The selected tab. It switches to the records when the URL selects a record.
-  let shown = $state<'header' | 'records'>('header');
+  let section = $state<'header' | 'records'>('header');
   $effect(() => {
-    if (recordIndex !== null) shown = 'records';
+    if (recordIndex !== null) section = 'records';
   });
 
   const value = $derived(batchResponse.value);
   const batchBytes = $derived(value ? decodeBase64(value.bytes) : new Uint8Array());
   const recordBytes = $derived(value?.records ? decodeBase64(value.records) : batchBytes);
-  const inRecords = $derived(shown === 'records');
+  const inRecords = $derived(section === 'records');
   const bytes = $derived(inRecords ? recordBytes : batchBytes);
   const record = $derived(value?.list.find((one) => one.index === recordIndex) ?? null);
   const fields = $derived<readonly BinaryFieldView[]>(
@@ -55,28 +55,29 @@
   let hoveredField = $state<string | null>(null);
   const ranges = $derived(fields.map((field) => ({ from: field.from, to: field.to })));
 
-  function point(field: BinaryFieldView | null): void {
+  function hoverField(field: BinaryFieldView | null): void {
     hovered = field;
     hoveredField = field?.name ?? null;
   }
 
-  function pointByte(at: number | null): void {
+  function hoverByte(at: number | null): void {
     const field = at === null ? undefined : fields.find((one) => rangeContains(one, at));
-    if (field) point(field);
+    if (field) hoverField(field);
     else {
-      const within = at === null || !inRecords ? undefined : value?.list.find((one) => rangeContains(one, at));
-      hovered = within ?? null;
+      const containingRecord =
+        at === null || !inRecords ? undefined : value?.list.find((one) => rangeContains(one, at));
+      hovered = containingRecord ?? null;
       hoveredField = null;
     }
   }
 
   function chooseByte(at: number): void {
     if (!value) return;
-    const within = (value.records === null || inRecords) && value.list.find((one) => rangeContains(one, at));
-    if (within) open(within);
+    const containingRecord = (value.records === null || inRecords) && value.list.find((one) => rangeContains(one, at));
+    if (containingRecord) selectRecord(containingRecord);
   }
 
-  function open(one: StoredRecordView): void {
+  function selectRecord(one: StoredRecordView): void {
     router.setQuery({ record: `${one.index}` });
   }
 
@@ -112,13 +113,13 @@
     {#snippet actions()}
       <Segmented
         label="Part of the batch"
-        value={shown}
+        value={section}
         choices={[
           { value: 'header', label: 'Header' },
           { value: 'records', label: 'Records', count: formatCount(value.batch.recordCount) },
         ]}
         onchange={(next) => {
-          shown = next;
+          section = next;
           if (next === 'header') router.setQuery({ record: null });
           hovered = null;
         }}
@@ -137,7 +138,7 @@
               keyOf={(row) => row.index}
               label="Records of the batch"
               selectedKey={recordIndex}
-              onselect={open}
+              onselect={selectRecord}
             />
           </div>
         {/if}
@@ -156,8 +157,8 @@
                 role="listitem"
                 class="field"
                 class:pointed={hoveredField === field.name}
-                onpointerenter={() => point(field)}
-                onpointerleave={() => point(null)}
+                onpointerenter={() => hoverField(field)}
+                onpointerleave={() => hoverField(null)}
               >
                 <span class="name tint{index % 6}">{field.name}</span>
                 <span class="value mono truncate">{field.value}</span>
@@ -183,7 +184,7 @@
         marked={hovered}
         chosen={inRecords ? record : null}
         {tintOf}
-        onhover={pointByte}
+        onhover={hoverByte}
         onchoose={chooseByte}
       />
       {#if bytes.length < (inRecords && value.records !== null ? value.uncompressedBytes - 61 : value.batch.bytes)}

@@ -46,9 +46,9 @@
   ] as const;
 
   let horizon = $state<(typeof horizons)[number]['value']>('24');
-  const listed = new RequestState<SegmentEndpointOutputs['partition.segments']>();
+  const segmentsResponse = new RequestState<SegmentEndpointOutputs['partition.segments']>();
   const preview = new RequestState<SegmentEndpointOutputs['partition.compaction']>();
-  const configured = new RequestState<TopicEndpointOutputs['topic.configs']>();
+  const configsResponse = new RequestState<TopicEndpointOutputs['topic.configs']>();
   const brokerId = $derived(view.leader >= 0 ? view.leader : (view.replicas[0]?.brokerId ?? 0));
   let loadedAtMs = $state(Date.now());
   type LogState = {
@@ -65,33 +65,34 @@
    * The log's state at the last refresh. Comparing it with the next state shows whether compaction or retention has run
    * in between.
    */
-  let seen: LogState | null = null;
-  let cleaned = $state.raw<Change | null>(null);
-  let deleted = $state.raw<Change | null>(null);
+  let previousState: LogState | null = null;
+  let lastCompaction = $state.raw<Change | null>(null);
+  let lastDeletion = $state.raw<Change | null>(null);
 
   async function load(): Promise<void> {
-    const place = { topic: view.topic, partition: view.partition, brokerId };
+    const replica = { topic: view.topic, partition: view.partition, brokerId };
     loadedAtMs = Date.now();
     await Promise.all([
-      listed.load(cluster.bridge.request('partition.segments', place)),
-      preview.load(cluster.bridge.request('partition.compaction', place)),
+      segmentsResponse.load(cluster.bridge.request('partition.segments', replica)),
+      preview.load(cluster.bridge.request('partition.compaction', replica)),
     ]);
-    if (listed.loading || preview.loading || !compaction || segments.length === 0) return;
+    if (segmentsResponse.loading || preview.loading || !compaction || segments.length === 0) return;
     const { records, cleanedTo } = compaction;
     const beginsAt = segments[0]?.baseOffset ?? 0;
     const after = { atMs: loadedAtMs, bytes, segments: segments.length, records, cleanedTo, beginsAt };
-    if (seen !== null && seen.cleanedTo !== cleanedTo && cleanedTo !== null) cleaned = { before: seen, after };
-    if (seen !== null && seen.beginsAt < beginsAt) deleted = { before: seen, after };
-    seen = after;
+    if (previousState !== null && previousState.cleanedTo !== cleanedTo && cleanedTo !== null)
+      lastCompaction = { before: previousState, after };
+    if (previousState !== null && previousState.beginsAt < beginsAt) lastDeletion = { before: previousState, after };
+    previousState = after;
   }
   function refresh(): void {
-    void configured.load(cluster.bridge.request('topic.configs', { topic: view.topic }));
+    void configsResponse.load(cluster.bridge.request('topic.configs', { topic: view.topic }));
     void load();
   }
-  const place = $derived(`${view.topic}-${view.partition} ${brokerId}`);
+  const replica = $derived(`${view.topic}-${view.partition} ${brokerId}`);
   $effect(() => {
-    void place;
-    [seen, cleaned, deleted] = [null, null, null];
+    void replica;
+    [previousState, lastCompaction, lastDeletion] = [null, null, null];
     // Do not track `view`. It is replaced whenever the partition's offsets or rates change, and each refresh scans the
     // broker's log again.
     untrack(refresh);
@@ -100,36 +101,38 @@
   $effect(() => {
     if (!isFollowed) return;
     const timer = setInterval(() => {
-      if (!listed.loading && !preview.loading) void load();
+      if (!segmentsResponse.loading && !preview.loading) void load();
     }, refreshIntervalMs);
     return () => clearInterval(timer);
   });
 
-  const configs = $derived(parseRetentionConfigs(configured.value?.configs ?? []));
+  const configs = $derived(parseRetentionConfigs(configsResponse.value?.configs ?? []));
   const threshold = $derived(
-    Number(configured.value?.configs.find((one) => one.name === 'min.cleanable.dirty.ratio')?.value ?? 0.5),
+    Number(configsResponse.value?.configs.find((one) => one.name === 'min.cleanable.dirty.ratio')?.value ?? 0.5),
   );
-  const segments = $derived(listed.value?.segments ?? []);
+  const segments = $derived(segmentsResponse.value?.segments ?? []);
   const bytes = $derived(segments.reduce((sum, segment) => sum + segment.logBytes, 0));
-  const fates = $derived(forecastRetention(segments, configs));
+  const forecasts = $derived(forecastRetention(segments, configs));
   const endOffset = $derived(view.logEndOffset ?? 0);
-  const deletions = $derived(forecastDeletions(fates, loadedAtMs + Number(horizon) * hourMs, endOffset));
-  const active = $derived(segments.at(-1));
-  const perRecord = $derived(
+  const deletions = $derived(forecastDeletions(forecasts, loadedAtMs + Number(horizon) * hourMs, endOffset));
+  const activeSegment = $derived(segments.at(-1));
+  const recordSize = $derived(
     endOffset > 0 && bytes > 0 ? bytes / Math.max(1, endOffset - (view.logStartOffset ?? 0)) : 0,
   );
-  const roll = $derived(forecastSegmentRoll(active, configs, loadedAtMs, perRecord * (view.messagesInPerSecond ?? 0)));
+  const roll = $derived(
+    forecastSegmentRoll(activeSegment, configs, loadedAtMs, recordSize * (view.messagesInPerSecond ?? 0)),
+  );
   const ratio = $derived(computeDirtyRatio(segments, preview.value?.cleanedTo ?? null));
   const compaction = $derived(preview.value);
-  const until = (atMs: number): string =>
+  const formatTimeUntil = (atMs: number): string =>
     atMs <= loadedAtMs ? 'at the next check' : `in ${formatDuration(atMs - loadedAtMs)}`;
-  const refusal = $derived(listed.refusal ?? configured.refusal ?? preview.refusal);
-  const isKnown = $derived(configured.value !== null && listed.value !== null);
+  const refusal = $derived(segmentsResponse.refusal ?? configsResponse.refusal ?? preview.refusal);
+  const isKnown = $derived(configsResponse.value !== null && segmentsResponse.value !== null);
   /**
    * False once the configs show that the topic is not compacted. The compaction figures are then labeled as
    * hypothetical.
    */
-  const isCompacted = $derived(configured.value === null || configs.compacts);
+  const isCompacted = $derived(configsResponse.value === null || configs.compacts);
   const tiles = $derived<readonly MetricTile[]>([
     {
       label: `Deleted ${horizons.find((one) => one.value === horizon)?.label ?? ''}`,
@@ -143,7 +146,7 @@
     },
     {
       label: 'Active segment rolls',
-      value: !isKnown ? unknownValueText : roll === null ? 'unknown' : until(roll.atMs),
+      value: !isKnown ? unknownValueText : roll === null ? 'unknown' : formatTimeUntil(roll.atMs),
       note: roll === null ? undefined : roll.reason === 'time' ? 'by segment.ms' : '≈, by segment.bytes',
       tip: 'The segment rolls with the first record after segment.ms has passed, or when it reaches segment.bytes.\nOnly closed segments are compacted. Retention closes the active one before it deletes it',
     },
@@ -151,12 +154,12 @@
       label: 'Dirty ratio',
       value: !isCompacted
         ? 'not compacted'
-        : listed.value === null || !compaction
+        : segmentsResponse.value === null || !compaction
           ? unknownValueText
           : ratio === null
             ? 'nothing to clean'
             : ratio.toFixed(2),
-      note: !isCompacted ? 'cleanup.policy' : configured.value === null ? undefined : `threshold ${threshold}`,
+      note: !isCompacted ? 'cleanup.policy' : configsResponse.value === null ? undefined : `threshold ${threshold}`,
       tone: configs.compacts && ratio !== null && ratio >= threshold ? 'degraded' : undefined,
       tip: 'Share of closed segments that is not compacted yet; min.cleanable.dirty.ratio is the threshold',
     },
@@ -203,13 +206,13 @@
       quiet: true,
       text: ({ segment }) => formatDateTime(segment.largestTimestamp ?? segment.modifiedMs),
     },
-    { id: 'fate', label: 'Retention', width: 124, grow: true, text: retentionOf },
+    { id: 'fate', label: 'Retention', width: 124, grow: true, text: describeRetention },
   ];
-  function retentionOf({ segment, expiresAtMs, isOverSize }: SegmentRetentionForecast): string {
+  function describeRetention({ segment, expiresAtMs, isOverSize }: SegmentRetentionForecast): string {
     if (isOverSize) return `at the next check, ${segment.isActive ? 'closed first' : 'by size'}`;
-    if (configured.value === null) return unknownValueText;
+    if (configsResponse.value === null) return unknownValueText;
     if (expiresAtMs === null) return configs.deletes ? 'no limit' : 'only compaction';
-    return `${until(expiresAtMs)}${segment.isActive ? ', closed first' : ''}`;
+    return `${formatTimeUntil(expiresAtMs)}${segment.isActive ? ', closed first' : ''}`;
   }
   const recordColumns = $derived<readonly Column<CompactionPreviewRecord>[]>([
     { id: 'offset', label: 'Offset', width: 76, align: 'end', text: (row) => formatCount(row.offset) },
@@ -247,16 +250,16 @@
 </Toolbar>
 <Tiles {tiles} label="Retention and compaction" />
 {#if refusal}<RefusalBox {refusal} />{/if}
-{#if cleaned}
-  {@const { before, after } = cleaned}
+{#if lastCompaction}
+  {@const { before, after } = lastCompaction}
   <p class="since" role="status">
     The cleaner has run since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(after.bytes)},
     {formatCount(before.records)} → {plural(after.records, 'record')} in closed segments, cleaned up to
     {formatCount(after.cleanedTo)}.
   </p>
 {/if}
-{#if deleted}
-  {@const { before, after } = deleted}
+{#if lastDeletion}
+  {@const { before, after } = lastDeletion}
   <p class="since" role="status">
     Old segments were deleted since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(
       after.bytes,
@@ -266,7 +269,7 @@
 <div class="lists">
   <section aria-label="Segment deletion times">
     <DataTable
-      rows={fates}
+      rows={forecasts}
       columns={segmentColumns}
       rowHeight={26}
       keyOf={(row) => row.segment.baseOffset}
@@ -285,7 +288,7 @@
       tone={(row) => (row.fate === 'stays' ? null : 'muted')}
     >
       {#snippet empty()}
-        {#if configured.value}<EmptyState
+        {#if configsResponse.value}<EmptyState
             title={configs.compacts ? 'No closed segments yet' : 'This topic is not compacted'}
           >
             {configs.compacts

@@ -33,9 +33,11 @@
   const tab = $derived(router.query('tab') || firstTab);
   const load = (): Promise<void> => response.load(cluster.bridge.request('partition.replicas', { topic, partition }));
   // Reload the replica data when the leader, epoch or ISR changes, but not when only the offsets advance.
-  const shape = $derived(view === null ? '' : `${view.leader} ${view.leaderEpoch} ${view.inSyncReplicas.join()}`);
+  const replicationStateKey = $derived(
+    view === null ? '' : `${view.leader} ${view.leaderEpoch} ${view.inSyncReplicas.join()}`,
+  );
   $effect(() => {
-    void shape;
+    void replicationStateKey;
     void load();
   });
 

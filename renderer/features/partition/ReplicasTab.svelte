@@ -29,11 +29,12 @@
   const end = $derived(Math.max(start + 1, ...view.replicas.map((replica) => replica.logEndOffset ?? 0)));
   // The offset at which the right half of the bar starts. That half shows only the newest tenth of the log (at least 20
   // offsets), because replicas differ at their ends.
-  const tail = $derived(Math.max(start, Math.floor(end - Math.max(20, (end - start) / 10))));
+  const tailStartOffset = $derived(Math.max(start, Math.floor(end - Math.max(20, (end - start) / 10))));
   function share(offset: number): number {
-    const inTail = end === tail ? 0 : (offset - tail) / (end - tail);
-    if (offset >= tail) return (tail > start ? 50 : 0) + Math.min(1, inTail) * (tail > start ? 50 : 100);
-    return ((offset - start) / Math.max(1, tail - start)) * 50;
+    const inTail = end === tailStartOffset ? 0 : (offset - tailStartOffset) / (end - tailStartOffset);
+    if (offset >= tailStartOffset)
+      return (tailStartOffset > start ? 50 : 0) + Math.min(1, inTail) * (tailStartOffset > start ? 50 : 100);
+    return ((offset - start) / Math.max(1, tailStartOffset - start)) * 50;
   }
 </script>
 
@@ -88,9 +89,9 @@
     {/each}
     <span></span>
     <div class="axis">
-      <span>{formatCount(start)}</span>{#if tail > start}<span class="middle">{formatCount(tail)}</span>{/if}<span
-        >{formatCount(end)}</span
-      >
+      <span>{formatCount(start)}</span>{#if tailStartOffset > start}<span class="middle"
+          >{formatCount(tailStartOffset)}</span
+        >{/if}<span>{formatCount(end)}</span>
     </div>
     <span class="caption">log end</span>
   </section>

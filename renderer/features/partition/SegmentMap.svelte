@@ -36,13 +36,13 @@
   const indexY = 118;
   const height = 132;
   /** Width in pixels that the label of a highlighted offset needs. */
-  const markRoom = 100;
-  const inner = $derived(Math.max(1, width - left - right));
-  const x = (share: number): number => left + share * inner;
+  const labelGapMin = 100;
+  const innerWidthPx = $derived(Math.max(1, width - left - right));
+  const x = (share: number): number => left + share * innerWidthPx;
   const scale = $derived({ baseOffset: segment.baseOffset, endOffset, logBytes: segment.logBytes });
   const entries = $derived(indexes?.entries ?? []);
-  const below = $derived(buildOffsetIndexDiagramLines(entries, segment.logBytes));
-  const above = $derived(buildTimeIndexDiagramLines(indexes?.timeEntries ?? [], entries, scale));
+  const offsetIndexLines = $derived(buildOffsetIndexDiagramLines(entries, segment.logBytes));
+  const timeIndexLines = $derived(buildTimeIndexDiagramLines(indexes?.timeEntries ?? [], entries, scale));
   let hovered = $state.raw<IndexDiagramLine | null>(null);
   /** The batches that are wide enough to draw as separate blocks. */
   const blocks = $derived(
@@ -56,14 +56,16 @@
   );
   type Block = (typeof blocks)[number];
   /** Draws many blocks as a single SVG path, because hundreds of elements would slow the screen down. */
-  const drawn = (some: readonly Block[]): string =>
-    some.map(({ from, to }) => `M${from} ${logY}H${Math.max(from + 1, to - 1)}V${logY + logHeight}H${from}z`).join('');
+  const pathOf = (subset: readonly Block[]): string =>
+    subset
+      .map(({ from, to }) => `M${from} ${logY}H${Math.max(from + 1, to - 1)}V${logY + logHeight}H${from}z`)
+      .join('');
   const kinds = $derived([
-    { kind: 'plain', path: drawn(blocks.filter(({ batch }) => !batch.isControl && batch.crcHolds !== false)) },
-    { kind: 'control', path: drawn(blocks.filter(({ batch }) => batch.isControl && batch.crcHolds !== false)) },
-    { kind: 'broken', path: drawn(blocks.filter(({ batch }) => batch.crcHolds === false)) },
+    { kind: 'plain', path: pathOf(blocks.filter(({ batch }) => !batch.isControl && batch.crcHolds !== false)) },
+    { kind: 'control', path: pathOf(blocks.filter(({ batch }) => batch.isControl && batch.crcHolds !== false)) },
+    { kind: 'broken', path: pathOf(blocks.filter(({ batch }) => batch.crcHolds === false)) },
   ]);
-  let pointed = $state.raw<Block | null>(null);
+  let hoveredBlock = $state.raw<Block | null>(null);
   const blockAt = ({ offsetX }: MouseEvent): Block | null =>
     blocks.find(({ from, to }) => offsetX >= from && offsetX < to) ?? null;
   const shownMarks = $derived(
@@ -72,11 +74,11 @@
       .map((mark) => ({ ...mark, at: x(estimateRelativeFilePosition(mark.offset, entries, scale)) })),
   );
   /** Merge the labels of highlighted offsets that are too close together to be labeled separately. */
-  const markWords = $derived.by(() => {
+  const markLabels = $derived.by(() => {
     const words: { label: string; tone: string; at: number }[] = [];
     for (const { label, tone, at } of shownMarks.toSorted((a, b) => a.at - b.at)) {
       const last = words.at(-1);
-      if (last !== undefined && at - last.at < markRoom) last.label += `, ${label}`;
+      if (last !== undefined && at - last.at < labelGapMin) last.label += `, ${label}`;
       else words.push({ label, tone, at });
     }
     return words;
@@ -105,19 +107,19 @@
     <text x="16" y={indexY + 4}>.index</text>
     <line class="rail" x1={x(0)} x2={x(1)} y1={timeY} y2={timeY} />
     <line class="rail" x1={x(0)} x2={x(1)} y1={indexY} y2={indexY} />
-    <rect class="log" x={x(0)} y={logY} width={inner} height={logHeight} rx="2" />
+    <rect class="log" x={x(0)} y={logY} width={innerWidthPx} height={logHeight} rx="2" />
     <g
-      onpointermove={(event) => (pointed = blockAt(event))}
-      onpointerleave={() => (pointed = null)}
+      onpointermove={(event) => (hoveredBlock = blockAt(event))}
+      onpointerleave={() => (hoveredBlock = null)}
       onclick={(event) => {
         const block = blockAt(event);
         if (block) onpick({ offset: block.batch.baseOffset, position: block.batch.position });
       }}
     >
       {#each kinds as { kind, path } (kind)}{#if path !== ''}<path class="batch {kind}" d={path} />{/if}{/each}
-      {#if pointed}<path class="batch pointed" d={drawn([pointed])} />{/if}
+      {#if hoveredBlock}<path class="batch pointed" d={pathOf([hoveredBlock])} />{/if}
     </g>
-    {#each above as pointer (pointer.at)}
+    {#each timeIndexLines as pointer (pointer.at)}
       <path
         class="pointer time"
         class:hovered={hovered === pointer}
@@ -128,13 +130,13 @@
         class:hovered={hovered === pointer}
         cx={x(pointer.at)}
         cy={timeY}
-        r={above.length > 60 ? 2 : 3.5}
+        r={timeIndexLines.length > 60 ? 2 : 3.5}
         onpointerenter={() => (hovered = pointer)}
         onpointerleave={() => (hovered = null)}
         onclick={() => onpick(pointer)}
       />
     {/each}
-    {#each below as pointer (pointer.at)}
+    {#each offsetIndexLines as pointer (pointer.at)}
       <path
         class="pointer"
         class:hovered={hovered === pointer}
@@ -147,7 +149,7 @@
         class:hovered={hovered === pointer}
         cx={x(pointer.at)}
         cy={indexY}
-        r={below.length > 60 ? 2 : 3.5}
+        r={offsetIndexLines.length > 60 ? 2 : 3.5}
         onpointerenter={() => (hovered = pointer)}
         onpointerleave={() => (hovered = null)}
         onclick={() => onpick(pointer)}
@@ -163,7 +165,7 @@
         y2={logY + logHeight + 6}
       />
     {/each}
-    {#each markWords as mark (mark.label)}
+    {#each markLabels as mark (mark.label)}
       <text
         class="mark-label"
         style:fill="var(--{mark.tone}-text, var(--text-2))"
@@ -177,7 +179,7 @@
         class="selected"
         x={x(selected.position / segment.logBytes) - 1}
         y={logY - 2}
-        width={Math.max(4, (selected.bytes / segment.logBytes) * inner + 1)}
+        width={Math.max(4, (selected.bytes / segment.logBytes) * innerWidthPx + 1)}
         height={logHeight + 4}
         rx="2"
       />

@@ -35,10 +35,12 @@
   const brokerId = $derived(
     Number(router.query('replica')) || (view.leader >= 0 ? view.leader : (view.replicas[0]?.brokerId ?? 0)),
   );
-  const place = $derived({ topic, partition, brokerId });
-  const listed = new RequestState(untrack(() => cluster.responses.last('partition.segments', place)));
+  const replicaLocation = $derived({ topic, partition, brokerId });
+  const segmentsResponse = new RequestState(
+    untrack(() => cluster.responses.last('partition.segments', replicaLocation)),
+  );
   const indexes = new RequestState<SegmentEndpointOutputs['segment.indexes']>();
-  const segments = $derived(listed.value?.segments ?? []);
+  const segments = $derived(segmentsResponse.value?.segments ?? []);
   const segment = $derived(
     segments.find((one) => `${one.baseOffset}` === router.query('segment')) ?? segments.at(-1) ?? null,
   );
@@ -47,33 +49,39 @@
   const endOffset = $derived(segment?.nextBaseOffset ?? logEnd ?? (segment?.baseOffset ?? 0) + 1);
   const logBytes = $derived(segments.reduce((sum, one) => sum + one.logBytes, 0));
 
-  const pageAt = (base: number, from: number) => ({ ...place, baseOffset: base, position: from, limit: batchesPage });
+  const pageAt = (base: number, from: number) => ({
+    ...replicaLocation,
+    baseOffset: base,
+    position: from,
+    limit: batchesPage,
+  });
   // Show the cached batches from the last visit until they are reloaded.
-  const known = untrack(() =>
+  const cachedPage = untrack(() =>
     baseOffset === null ? null : cluster.responses.last('segment.batches', pageAt(baseOffset, 0)),
   );
-  let batches = $state.raw<readonly BatchView[]>(known?.batches ?? []);
-  let nextPosition = $state<number | null>(known?.nextPosition ?? null);
-  let problem = $state<string | null>(known?.problem ?? null);
+  let batches = $state.raw<readonly BatchView[]>(cachedPage?.batches ?? []);
+  let nextPosition = $state<number | null>(cachedPage?.nextPosition ?? null);
+  let problem = $state<string | null>(cachedPage?.problem ?? null);
   let loadingMore = $state(false);
   let size = $state(Math.max(620, Math.round(innerWidth * 0.42)));
-  let wanted = $state('');
-  let found = $state.raw<SegmentEndpointOutputs['segment.find'] | null>(null);
-  let refused = $state<string | null>(null);
+  let offsetInput = $state('');
+  let findResult = $state.raw<SegmentEndpointOutputs['segment.find'] | null>(null);
+  let findError = $state<string | null>(null);
 
   const position = $derived(router.query('batch') === '' ? null : Number(router.query('batch')));
   const selected = $derived(batches.find((batch) => batch.position === position) ?? null);
 
   const hasEarlierBatches = $derived((batches[0]?.position ?? 0) > 0);
 
-  const reload = (): Promise<void> => listed.load(cluster.responses.request('partition.segments', place));
+  const reload = (): Promise<void> =>
+    segmentsResponse.load(cluster.responses.request('partition.segments', replicaLocation));
   $effect(() => {
-    void place;
+    void replicaLocation;
     void reload();
   });
   $effect(() => {
     if (baseOffset === null) return;
-    const at = { ...place, baseOffset };
+    const at = { ...replicaLocation, baseOffset };
     // Request the batch list before the indexes, so that drawing hundreds of index entries does not delay the list.
     void loadBatches(0, true);
     void indexes.load(cluster.bridge.request('segment.indexes', at));
@@ -100,43 +108,46 @@
   // Jump to the offset in the URL's `find` parameter, which the Messages screen sets in its "In segment" link.
   $effect(() => {
     const offset = router.query('find');
-    if (offset === '' || !listed.value) return;
+    if (offset === '' || !segmentsResponse.value) return;
     router.setQuery({ find: null });
-    wanted = offset;
+    offsetInput = offset;
     void find(Number(offset));
   });
 
   async function find(offset: number): Promise<void> {
-    refused = null;
+    findError = null;
     try {
-      const response = await cluster.bridge.request('segment.find', { ...place, offset });
-      found = response;
+      const response = await cluster.bridge.request('segment.find', { ...replicaLocation, offset });
+      findResult = response;
       if (response.position === null) return;
       router.setQuery({ segment: `${response.baseOffset}`, batch: `${response.position}`, record: null });
-      await show(response.position);
+      await ensureBatchLoaded(response.position);
     } catch (error) {
-      refused = toDisplayableError(error).message;
+      findError = toDisplayableError(error).message;
     }
   }
 
   /**
    * Loads the page of batches that starts at file position `at`, unless the batch at that position is already listed.
    */
-  async function show(at: number): Promise<void> {
+  async function ensureBatchLoaded(at: number): Promise<void> {
     if (!batches.some((batch) => batch.position === at)) await loadBatches(at, true);
   }
 
-  async function pick(pointer: { readonly offset: number; readonly position: number | null }): Promise<void> {
+  async function followIndexEntry(pointer: {
+    readonly offset: number;
+    readonly position: number | null;
+  }): Promise<void> {
     if (pointer.position === null) {
       await find(pointer.offset);
       return;
     }
     router.setQuery({ batch: `${pointer.position}`, record: null });
-    await show(pointer.position);
+    await ensureBatchLoaded(pointer.position);
   }
 
-  function choose(one: SegmentView): void {
-    found = null;
+  function selectSegment(one: SegmentView): void {
+    findResult = null;
     router.setQuery({ segment: `${one.baseOffset}`, batch: null, record: null });
   }
 
@@ -195,33 +206,31 @@
   <form
     onsubmit={(event) => {
       event.preventDefault();
-      if (/^\d+$/.test(wanted.trim())) void find(Number(wanted.trim()));
+      if (/^\d+$/.test(offsetInput.trim())) void find(Number(offsetInput.trim()));
     }}
   >
-    <SearchBox label="Find offset" value={wanted} width={150} oninput={(value) => (wanted = value)} />
+    <SearchBox label="Find offset" value={offsetInput} width={150} oninput={(value) => (offsetInput = value)} />
   </form>
-  {#if refused}<span class="walk lost">{refused}</span>
-  {:else if found}
+  {#if findError}<span class="walk lost">{findError}</span>
+  {:else if findResult}
     <span class="walk truncate">
-      {found.entry === null
+      {findResult.entry === null
         ? 'no index entry before it: from the start of the segment'
-        : `index entry ${found.entryIndex}: offset ${formatCount(found.entry.offset)} → position ${formatCount(found.entry.position)}`}
-      → scanned {formatCount(found.batchesScanned)}
-      {found.batchesScanned === 1 ? 'batch' : 'batches'}, {formatBytes(found.bytesScanned)}
-      → {found.position === null ? 'not in this replica' : `batch at ${formatCount(found.position)}`}
+        : `index entry ${findResult.entryIndex}: offset ${formatCount(findResult.entry.offset)} → position ${formatCount(findResult.entry.position)}`}
+      → scanned {formatCount(findResult.batchesScanned)}
+      {findResult.batchesScanned === 1 ? 'batch' : 'batches'}, {formatBytes(findResult.bytesScanned)}
+      → {findResult.position === null ? 'not in this replica' : `batch at ${formatCount(findResult.position)}`}
     </span>
   {/if}
   <span class="space"></span>
-  {#if listed.value}<span class="caption mono truncate directory">{listed.value.directory}</span><CopyButton
-      text={listed.value.directory}
-      label="Copy the directory's path"
-    />{/if}
+  {#if segmentsResponse.value}<span class="caption mono truncate directory">{segmentsResponse.value.directory}</span
+    ><CopyButton text={segmentsResponse.value.directory} label="Copy the directory's path" />{/if}
   <Button size="small" tip="Refresh: the files change while a broker writes" onclick={() => void reload()}
     ><RefreshCw size={13} /> Refresh</Button
   >
 </Toolbar>
-{#if listed.refusal && !listed.value}
-  <div class="refused"><RefusalBox refusal={listed.refusal} /></div>
+{#if segmentsResponse.refusal && !segmentsResponse.value}
+  <div class="refused"><RefusalBox refusal={segmentsResponse.refusal} /></div>
 {:else if segment}
   <div class="directory-map" role="group" aria-label="Segments of broker {brokerId}, {formatBytes(logBytes)} in total">
     {#each segments as one (one.baseOffset)}
@@ -235,7 +244,7 @@
         )}, time index {formatBytes(one.timeIndexBytes)}{one.isActive
           ? '\nActive segment: new records are appended here'
           : ''}"
-        onclick={() => choose(one)}
+        onclick={() => selectSegment(one)}
       >
         <span class="mono truncate">{one.baseOffset}</span>
         <span class="caption truncate">{formatBytes(one.logBytes)}{one.isActive ? ' · active' : ''}</span>
@@ -249,11 +258,13 @@
     {batches}
     {selected}
     {marks}
-    onpick={(to) => void pick(to)}
+    onpick={(to) => void followIndexEntry(to)}
   />
   {#snippet inspector()}
     {#if position !== null && baseOffset !== null}
-      {#key `${brokerId} ${baseOffset} ${position}`}<BatchInspector place={{ ...place, baseOffset, position }} />{/key}
+      {#key `${brokerId} ${baseOffset} ${position}`}<BatchInspector
+          place={{ ...replicaLocation, baseOffset, position }}
+        />{/key}
     {/if}
   {/snippet}
   <SplitPane
@@ -304,7 +315,7 @@
       {/if}
     {/snippet}
   </SplitPane>
-{:else if listed.value}
+{:else if segmentsResponse.value}
   <EmptyState title="No segments yet">Broker {brokerId} has no files for this partition yet.</EmptyState>
 {/if}
 

@@ -66,10 +66,10 @@
   let port = $state<number | null>(null);
   let registryPort = $state<number | null>(null);
   let environment = $state('');
-  let promise = $state<DeliveryGuarantee>('at-least-once');
+  let guarantee = $state<DeliveryGuarantee>('at-least-once');
   let minutes = $state<number | null>(5);
   let partitions = $state<number | null>(2);
-  let wasSent = $state(false);
+  let wasSubmitted = $state(false);
   let sending = $state(false);
   let refusal = $state.raw<ErrorResponse | null>(null);
 
@@ -84,20 +84,20 @@
       minutes: v.nullable(v.number()),
       partitions: v.nullable(v.number()),
     }),
-    read: () => ({ ...texts, ids, port, registryPort, promise, minutes, partitions }),
-    write: (saved) => ({ ids, port, registryPort, promise, minutes, partitions, ...texts } = saved),
+    read: () => ({ ...texts, ids, port, registryPort, promise: guarantee, minutes, partitions }),
+    write: (saved) => ({ ids, port, registryPort, promise: guarantee, minutes, partitions, ...texts } = saved),
   });
 
   const env = $derived(parseEnvironmentVariables(environment));
   const headers = $derived(parseEnvironmentVariables(headerLines));
-  const needed = (...names: TextSetting[]): string | null =>
-    wasSent && names.every((name) => texts[name].trim() === '') ? 'needed' : null;
+  const requiredError = (...names: TextSetting[]): string | null =>
+    wasSubmitted && names.every((name) => texts[name].trim() === '') ? 'needed' : null;
   const quoteError = (name: TextSetting): string | null =>
     splitCommand(texts[name]) === null ? 'a quote is not closed' : null;
   const errors: Partial<Record<TextSetting, string | null>> = $derived({
-    command: quoteError('command') ?? needed('command'),
-    from: needed('from', 'send'),
-    to: needed('to', 'check'),
+    command: quoteError('command') ?? requiredError('command'),
+    from: requiredError('from', 'send'),
+    to: requiredError('to', 'check'),
     check: quoteError('check'),
     reset: quoteError('reset'),
     send: quoteError('send'),
@@ -110,7 +110,7 @@
 
   async function start(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    wasSent = true;
+    wasSubmitted = true;
     refusal = null;
     if (Object.values(errors).some(Boolean) || env === null || headers === null) return;
     if (minutes === null || partitions === null) return;
@@ -136,7 +136,7 @@
         ids,
         headers,
         env,
-        promise,
+        promise: guarantee,
         partitions,
         forMs: minutes * 60_000,
       });
@@ -175,9 +175,9 @@
     <ChoiceField
       label="Required guarantee"
       choices={deliveryGuarantees.map((value) => ({ value, label: guaranteeLabels[value].label }))}
-      value={promise}
-      onchange={(next: DeliveryGuarantee) => (promise = next)}
-      meaning={guaranteeLabels[promise].meaning}
+      value={guarantee}
+      onchange={(next: DeliveryGuarantee) => (guarantee = next)}
+      meaning={guaranteeLabels[guarantee].meaning}
     />
   </div>
   <details class="wide">

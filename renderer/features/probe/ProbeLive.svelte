@@ -17,7 +17,7 @@
   const { cluster } = getPage();
   let stopping = $state(false);
   const progress = $derived(probe.progress);
-  const broken = $derived(probe.moments.filter(({ outcome }) => outcome === 'broken').length);
+  const brokenCount = $derived(probe.moments.filter(({ outcome }) => outcome === 'broken').length);
 
   function stop(): void {
     stopping = true;
@@ -43,7 +43,9 @@
       text="{progress.tried} of {progress.planned} faults injected"
     />
   {/if}
-  <p class="found">{broken === 0 ? 'No failures so far.' : `${plural(broken, 'fault')} caused a failure so far.`}</p>
+  <p class="found">
+    {brokenCount === 0 ? 'No failures so far.' : `${plural(brokenCount, 'fault')} caused a failure so far.`}
+  </p>
   <ol>
     {#each probe.moments.toReversed() as result, index (probe.moments.length - index)}
       <li>

@@ -19,20 +19,20 @@
   const { probeId, conversation, moments }: Props = $props();
   const { router } = getPage();
 
-  type Tried = { readonly index: number; readonly result: ProbeMomentResult };
-  const tried = $derived(moments.map((result, index): Tried => ({ index, result })));
+  type ResultRow = { readonly index: number; readonly result: ProbeMomentResult };
+  const rows = $derived(moments.map((result, index): ResultRow => ({ index, result })));
   const phases = $derived(
     (['start', 'work'] as const).map((phase) => ({
       phase,
       title: phase === 'start' ? 'During startup' : 'During processing',
       steps: conversation
         .filter((step) => step.phase === phase && moments.some(({ moment }) => moment.api === step.api))
-        .map((step) => ({ ...step, tried: tried.filter(({ result }) => result.moment.api === step.api) })),
+        .map((step) => ({ ...step, tried: rows.filter(({ result }) => result.moment.api === step.api) })),
     })),
   );
 </script>
 
-{#snippet mark({ index, result }: Tried)}
+{#snippet mark({ index, result }: ResultRow)}
   {@const look = faultOutcomeGlyphs[result.outcome]}
   <a
     class="mark {look.tone}"

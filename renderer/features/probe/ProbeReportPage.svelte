@@ -25,12 +25,12 @@
 
   const { probeId }: { probeId: string } = $props();
   const { cluster, router } = getPage();
-  const loaded = new RequestState<ProbeReport>();
+  const reportRequest = new RequestState<ProbeReport>();
   $effect(() => {
     const id = probeId;
-    untrack(() => void loaded.load(cluster.bridge.request('probe.get', { probeId: id }), { forget: true }));
+    untrack(() => void reportRequest.load(cluster.bridge.request('probe.get', { probeId: id }), { forget: true }));
   });
-  const report = $derived(loaded.value);
+  const report = $derived(reportRequest.value);
   const title = $derived(report === null ? '' : formatProbeReportTitle(report));
   const types = { html: 'text/html', json: 'application/json', drill: 'text/yaml' } as const;
 
@@ -65,7 +65,7 @@
 </PageHead>
 
 <div class="body">
-  {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
+  {#if reportRequest.refusal}<RefusalBox refusal={reportRequest.refusal} />{/if}
   {#if report}
     <p class="command">
       <code>{report.command.join(' ')}</code>

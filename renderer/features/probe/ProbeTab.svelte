@@ -16,12 +16,13 @@
    * The id of the fault injection test (probe) that was running while this tab was open. When the test ends, its report
    * opens automatically, unless the test could not be carried out (`failure`).
    */
-  let watched = $state<string | null>(null);
+  let watchedProbeId = $state<string | null>(null);
   $effect(() => {
     const { current } = probes;
     if (current === null) return;
-    if (!current.isOver) watched = current.probeId;
-    else if (watched === current.probeId && current.failure === null) router.go('drills', ['probe', current.probeId]);
+    if (!current.isOver) watchedProbeId = current.probeId;
+    else if (watchedProbeId === current.probeId && current.failure === null)
+      router.go('drills', ['probe', current.probeId]);
   });
 </script>
 

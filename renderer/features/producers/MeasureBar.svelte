@@ -15,7 +15,7 @@
     measurement: ProducerBenchmarkView | null;
     presets: readonly ProducerPresetView[];
     chosen: readonly string[];
-    onmeasure: (how: { withKill: boolean; seconds: number; recordBytes: number }) => void;
+    onmeasure: (options: { withKill: boolean; seconds: number; recordBytes: number }) => void;
     oncancel: () => void;
   };
   const { measurement, presets, chosen, onmeasure, oncancel }: Props = $props();
@@ -30,14 +30,14 @@
   let withKill = $state(false);
   let seconds = $state(3);
   let recordBytes = $state(200);
-  let secondsFit = $state(true);
-  let bytesFit = $state(true);
+  let areSecondsValid = $state(true);
+  let areBytesValid = $state(true);
   /**
    * The estimated time to benchmark one producer configuration (preset), in seconds. It covers setup, the throughput
    * and latency phases, and the optional phase that kills a leader.
    */
-  const aboutSecondsEach = $derived(seconds * 2 + 2.5 + (withKill ? 7 + seconds : 0));
-  const round = $derived.by(() => {
+  const estimatedSecondsPerPreset = $derived(seconds * 2 + 2.5 + (withKill ? 7 + seconds : 0));
+  const roundText = $derived.by(() => {
     const current = measurement?.current;
     const isInRounds = current?.phase === 'throughput' || current?.phase === 'latency';
     return isInRounds ? `, round ${current.round} of ${measurement?.rounds ?? 0}` : '';
@@ -50,8 +50,9 @@
   {#if running}
     <span class="pulse" aria-hidden="true"></span>
     <p role="status">
-      Measuring <b>{title}</b>{measurement?.current ? `: ${phases[measurement.current.phase]}` : ''}{round}{(measurement
-        ?.waiting.length ?? 0) > 0
+      Measuring <b>{title}</b>{measurement?.current
+        ? `: ${phases[measurement.current.phase]}`
+        : ''}{roundText}{(measurement?.waiting.length ?? 0) > 0
         ? `, ${plural(measurement?.waiting.length ?? 0, 'preset')} left`
         : ''}
     </p>
@@ -67,7 +68,7 @@
       step={0.5}
       required
       bind:value={seconds}
-      bind:fits={secondsFit}
+      bind:fits={areSecondsValid}
     />
     <NumberField
       label="Bytes per record"
@@ -77,7 +78,7 @@
       max={100_000}
       required
       bind:value={recordBytes}
-      bind:fits={bytesFit}
+      bind:fits={areBytesValid}
     />
     <Switch
       label="Kill a leader, then count"
@@ -86,11 +87,13 @@
       onchange={(on) => (withKill = on)}
     />
     <span class="space"></span>
-    {#if chosen.length > 0}<span class="caption">takes about {Math.ceil(aboutSecondsEach * chosen.length)} s</span>{/if}
+    {#if chosen.length > 0}<span class="caption"
+        >takes about {Math.ceil(estimatedSecondsPerPreset * chosen.length)} s</span
+      >{/if}
     <Button
       look="primary"
       size="small"
-      disabled={chosen.length === 0 || !secondsFit || !bytesFit}
+      disabled={chosen.length === 0 || !areSecondsValid || !areBytesValid}
       onclick={() => onmeasure({ withKill, seconds, recordBytes })}
       >{withKill ? 'Kill and measure' : 'Measure'} {plural(chosen.length, 'preset')}</Button
     >

@@ -42,7 +42,7 @@
     return `, on a topic with ${plural(topic.partitions, 'partition')}, ${plural(topic.replicationFactor, 'replica')} and min.insync.replicas=${topic.minInSyncReplicas}`;
   });
   const hasKill = $derived(results.some((result) => result.kill !== null));
-  let open = $state<string | null>('acks');
+  let expandedSetting = $state<string | null>('acks');
 
   /** Returns the table cells that explain a setting. Adjacent presets with the same explanation share one cell. */
   function sentencesOf(name: string): readonly { readonly sentence: string; readonly columns: number }[] {
@@ -146,9 +146,11 @@
             <button
               type="button"
               class="mono"
-              aria-expanded={open === name}
-              onclick={() => (open = open === name ? null : name)}
-              >{#if open === name}<ChevronDown size={14} />{:else}<ChevronRight size={14} />{/if}{name}</button
+              aria-expanded={expandedSetting === name}
+              onclick={() => (expandedSetting = expandedSetting === name ? null : name)}
+              >{#if expandedSetting === name}<ChevronDown size={14} />{:else}<ChevronRight
+                  size={14}
+                />{/if}{name}</button
             >
           </th>
           {#each presets as preset (preset.name)}
@@ -156,7 +158,7 @@
             <td class="mono" data-tip={setting?.sentence}>{formatProducerSetting(name, setting?.value ?? '')}</td>
           {/each}
         </tr>
-        {#if open === name}
+        {#if expandedSetting === name}
           <tr class="why">
             <td class="corner"></td>
             {#each sentencesOf(name) as { sentence, columns }, index (index)}

@@ -17,7 +17,7 @@
   let measurement = $state.raw<ProducerBenchmarkView | null>(null);
   let refusal = $state.raw<ErrorResponse | null>(null);
   /** Names of the producer presets that the user unchecked, so that they are not benchmarked. */
-  let leftOut = $state.raw<ReadonlySet<string>>(new Set());
+  let excludedPresets = $state.raw<ReadonlySet<string>>(new Set());
 
   $effect(() => {
     void presets.load(cluster.responses.request('producers.presets', {}));
@@ -29,14 +29,18 @@
   });
 
   function toggle(name: string): void {
-    leftOut = withItemToggled(leftOut, name);
+    excludedPresets = withItemToggled(excludedPresets, name);
   }
 
   /** Names of the presets to measure, in column order. */
-  const chosenNames = $derived((presets.value ?? []).map((preset) => preset.name).filter((name) => !leftOut.has(name)));
+  const chosenNames = $derived(
+    (presets.value ?? []).map((preset) => preset.name).filter((name) => !excludedPresets.has(name)),
+  );
   const chosen = $derived(new Set(chosenNames));
 
-  const busy = $derived(measurement?.isRunning === true ? null : noisyMachineWarning(measurement?.results ?? []));
+  const noiseWarning = $derived(
+    measurement?.isRunning === true ? null : noisyMachineWarning(measurement?.results ?? []),
+  );
 
   async function awaitRequest(request: Promise<null>): Promise<void> {
     refusal = null;
@@ -63,7 +67,7 @@
 {#if measurement?.problem}
   <RefusalBox refusal={{ code: 'NOT_MEASURED', message: measurement.problem, advice: null }} />
 {/if}
-{#if busy !== null}<p role="status">{busy}</p>{/if}
+{#if noiseWarning !== null}<p role="status">{noiseWarning}</p>{/if}
 {#if presets.value}
   <PresetTable presets={presets.value} {measurement} {chosen} ontoggle={toggle} />
 {/if}

@@ -19,10 +19,10 @@
   const headHeight = 30;
   const timeWidth = 76;
   let width = $state(640);
-  const lane = $derived(Math.min(240, Math.max(110, (width - timeWidth - 32) / Math.max(1, nodes.length))));
-  const xOf = (node: number): number => timeWidth + lane * (Math.max(0, nodes.indexOf(node)) + 0.5);
+  const laneWidth = $derived(Math.min(240, Math.max(110, (width - timeWidth - 32) / Math.max(1, nodes.length))));
+  const xOf = (node: number): number => timeWidth + laneWidth * (Math.max(0, nodes.indexOf(node)) + 0.5);
   const height = $derived(headHeight + election.steps.length * rowHeight + 8);
-  const total = $derived(timeWidth + lane * nodes.length + 16);
+  const totalWidth = $derived(timeWidth + laneWidth * nodes.length + 16);
   const colours = { ask: 'var(--text-3)', grant: 'var(--ok)', refuse: 'var(--lost)' } as const;
   const stateColours = { stands: 'degraded', wins: 'accent', follows: 'ok', resigns: 'degraded' } as const;
 
@@ -41,8 +41,8 @@
   role="region"
   aria-label="Messages of the election in epoch {election.epoch}"
 >
-  <div class="sheet" style:height="{height}px" style:width="{total}px">
-    <svg viewBox="0 0 {total} {height}" width={total} {height} aria-hidden="true">
+  <div class="sheet" style:height="{height}px" style:width="{totalWidth}px">
+    <svg viewBox="0 0 {totalWidth} {height}" width={totalWidth} {height} aria-hidden="true">
       {#each nodes as node (node)}
         <line x1={xOf(node)} x2={xOf(node)} y1={headHeight} y2={height} class="life" />
       {/each}
@@ -80,7 +80,7 @@
         class:on={step.id === selected}
         style:top="{top}px"
         style:height="{rowHeight}px"
-        style:width="{total}px"
+        style:width="{totalWidth}px"
         aria-label={step.sentence}
         data-tip={step.sentence}
         onclick={() => onpick(step.id)}

@@ -18,9 +18,9 @@
 
   const { cluster, router, actions: clusterActions } = getPage();
   const model = getModel();
-  const older = new RequestState<readonly JournalEvent[]>();
-  $effect(() => void older.load(cluster.bridge.request('quorum.events', {})));
-  const events = $derived(mergeOlderEvents(older.value, model.current.events));
+  const olderEvents = new RequestState<readonly JournalEvent[]>();
+  $effect(() => void olderEvents.load(cluster.bridge.request('quorum.events', {})));
+  const events = $derived(mergeOlderEvents(olderEvents.value, model.current.events));
   const elections = $derived(groupEventsIntoElections(events));
   const chosenEpoch = $derived(router.query('epoch'));
   const inChosenEpoch = $derived(elections.filter((each) => String(each.epoch) === chosenEpoch));

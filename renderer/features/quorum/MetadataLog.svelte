@@ -23,7 +23,7 @@
   const entriesMax = 4000;
 
   let entries = $state.raw<readonly MetadataLogEntry[]>([]);
-  let facts = $state.raw<{ logStartOffset: number; highWatermark: number; noOpCount: number } | null>(null);
+  let logInfo = $state.raw<{ logStartOffset: number; highWatermark: number; noOpCount: number } | null>(null);
   let refusal = $state.raw<ErrorResponse | null>(null);
   let size = $state(340);
 
@@ -36,7 +36,7 @@
         const page = await cluster.bridge.request('quorum.log', { after });
         if (ended) return;
         const { entries: fresh, ...rest } = page;
-        facts = rest;
+        logInfo = rest;
         refusal = null;
         if (fresh.length === 0) return;
         // Skip entries that are already listed. After a slow request, two responses can contain the same entries.
@@ -56,25 +56,25 @@
   });
 
   type Row = MetadataLogEntry & { readonly sentence: string };
-  const all = $derived(entries.map((entry): Row => ({ ...entry, sentence: describeMetadataLogEntry(entry) })));
+  const allRows = $derived(entries.map((entry): Row => ({ ...entry, sentence: describeMetadataLogEntry(entry) })));
   const words = $derived(router.query('q').toLowerCase().split(/\s+/).filter(Boolean));
   const rows = $derived(
-    all
+    allRows
       .filter((row) => {
         const text = `${row.sentence} ${row.type} ${row.offset}`.toLowerCase();
         return words.every((word) => text.includes(word));
       })
       .toReversed(),
   );
-  const chosen = $derived(Number(router.query('offset') || NaN));
-  const selected = $derived(all.find((row) => row.offset === chosen));
+  const chosenOffset = $derived(Number(router.query('offset') || NaN));
+  const selected = $derived(allRows.find((row) => row.offset === chosenOffset));
   /** A text that lists the nodes that are behind in the metadata log or are not running. */
   const progress = $derived.by(() => {
     const { quorum } = model.current.facts;
     const parts = model.current.brokers.flatMap(({ id, process }) => {
       const node = quorum.nodes.find((each) => each.id === id);
       if (process !== 'running' || node === undefined) return `node ${id} is not responding`;
-      const missing = (facts?.highWatermark ?? 0) - node.logEndOffset;
+      const missing = (logInfo?.highWatermark ?? 0) - node.logEndOffset;
       return missing > 0 ? `node ${id} is ${formatCount(missing)} behind` : [];
     });
     return parts.length === 0 ? 'all nodes are up to date' : parts.join(', ');
@@ -106,10 +106,10 @@
     width={260}
     oninput={(value) => router.setQuery({ q: value })}
   />
-  {#if facts}
+  {#if logInfo}
     <span class="caption">
-      offsets {formatCount(facts.logStartOffset)} to {formatCount(facts.highWatermark)} · {formatCount(rows.length)} changes
-      shown, without {plural(facts.noOpCount, 'no-op record')} · {progress}
+      offsets {formatCount(logInfo.logStartOffset)} to {formatCount(logInfo.highWatermark)} · {formatCount(rows.length)} changes
+      shown, without {plural(logInfo.noOpCount, 'no-op record')} · {progress}
     </span>
   {/if}
 </Toolbar>
@@ -120,7 +120,7 @@
       label="Metadata log, newest first"
       {rows}
       keyOf={(row) => row.offset}
-      selectedKey={Number.isNaN(chosen) ? null : chosen}
+      selectedKey={Number.isNaN(chosenOffset) ? null : chosenOffset}
       onselect={(row) => router.setQuery({ offset: String(row.offset) })}
       columns={[
         { id: 'offset', label: 'Offset', width: 90, align: 'end', text: (row) => formatCount(row.offset) },

@@ -18,13 +18,13 @@
 
   // True if the node's process is in any state other than `running`, such as stopped or frozen. Its last reported role
   // is then ignored, because a frozen leader would still appear as the leader.
-  const silent = $derived(
+  const isUnresponsive = $derived(
     model.current.brokers.some((broker) => broker.id === node.id && broker.process !== 'running'),
   );
   const external = $derived(model.current.facts.external !== null);
-  const roleStyle = $derived(quorumRoleStyle(silent ? 'unreachable' : node.role));
+  const roleStyle = $derived(quorumRoleStyle(isUnresponsive ? 'unreachable' : node.role));
   const deadlineMs = $derived(
-    silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.extrapolatedMs),
+    isUnresponsive || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.extrapolatedMs),
   );
   // Whether to show the countdown to an election. It is hidden while a leader is running, because every fetch resets
   // it.
@@ -34,7 +34,7 @@
     return leaderId === null || (leader !== undefined && leader.process !== 'running');
   });
   let width = $state(0);
-  const roomy = $derived(width > 172);
+  const isWide = $derived(width > 172);
   const tip = $derived(
     [
       `Node ${node.id}: ${roleStyle.word} in quorum epoch ${node.epoch}`,
@@ -61,7 +61,7 @@
   <span class="space"></span>
   {#if deadlineMs !== null && showsCountdown}
     <span class="deadline" class:soon={deadlineMs < 200}
-      >{roomy ? 'election in ' : 'in '}{formatDuration(deadlineMs)}</span
+      >{isWide ? 'election in ' : 'in '}{formatDuration(deadlineMs)}</span
     >
   {/if}
 </div>

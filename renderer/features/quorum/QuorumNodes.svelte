@@ -15,10 +15,10 @@
 
   const quorum = $derived(model.current.facts.quorum);
   // Do not initialize this from the response cache, because the cached last-fetch times would be stale.
-  const described = new RequestState<QuorumDescription>();
+  const description = new RequestState<QuorumDescription>();
   $effect(() => {
     const reload = (): void => {
-      if (!cluster.paused && !document.hidden) void described.load(cluster.responses.request('quorum.describe', {}));
+      if (!cluster.paused && !document.hidden) void description.load(cluster.responses.request('quorum.describe', {}));
     };
     reload();
     const timer = setInterval(reload, refreshMs);
@@ -37,7 +37,7 @@
     nodes.map(({ id, runs }) => {
       const node: Node | undefined = quorum.nodes.find((each) => each.id === id);
       const silent = !runs || node === undefined;
-      const replica = described.value?.replicas.find((each) => each.id === id);
+      const replica = description.value?.replicas.find((each) => each.id === id);
       return {
         id,
         node,
@@ -50,10 +50,11 @@
       };
     }),
   );
-  const longest = $derived(Math.max(1, ...quorum.nodes.map((node) => node.logEndOffset)));
+  const highestEndOffset = $derived(Math.max(1, ...quorum.nodes.map((node) => node.logEndOffset)));
   /** The logs usually differ only in their last few records, so the bar shows just the last 60 offsets. */
-  const barFrom = $derived(Math.max(0, longest - 60));
-  const barPercent = (offset: number): number => (Math.max(0, offset - barFrom) / Math.max(1, longest - barFrom)) * 100;
+  const barFrom = $derived(Math.max(0, highestEndOffset - 60));
+  const barPercent = (offset: number): number =>
+    (Math.max(0, offset - barFrom) / Math.max(1, highestEndOffset - barFrom)) * 100;
 </script>
 
 <div class="nodes">

@@ -26,32 +26,34 @@
     { value: 'fixed', label: 'With the fix' },
   ] as const;
 
-  const loaded = new RequestState<OutageRehearsalView | null>();
+  const rehearsalRequest = new RequestState<OutageRehearsalView | null>();
   const action = new RequestState<unknown>();
   /**
    * The latest progress event of the running outage test (a rehearsal on a temporary clone of the cluster). It is
    * cleared once the final result has been loaded.
    */
-  let pushed = $state.raw<RehearsalProgress | null>(null);
-  let wanted = $state<'original' | 'fixed'>('fixed');
+  let pushedProgress = $state.raw<RehearsalProgress | null>(null);
+  let selectedVariant = $state<'original' | 'fixed'>('fixed');
 
-  const view = $derived(loaded.value);
-  const live = $derived(pushed ?? (view?.progress.isOver === false ? view.progress : null));
-  const shown = $derived(view?.fixed && (wanted === 'fixed' || view.original === null) ? 'fixed' : 'original');
-  const run = $derived(live === null ? (view?.[shown] ?? null) : null);
+  const view = $derived(rehearsalRequest.value);
+  const liveProgress = $derived(pushedProgress ?? (view?.progress.isOver === false ? view.progress : null));
+  const shownVariant = $derived(
+    view?.fixed && (selectedVariant === 'fixed' || view.original === null) ? 'fixed' : 'original',
+  );
+  const run = $derived(liveProgress === null ? (view?.[shownVariant] ?? null) : null);
   const fixes = $derived(view?.original?.verdict?.rehearsal?.availableFixes ?? []);
-  const title = $derived((live?.drill ?? run)?.title ?? 'Rehearsal');
+  const title = $derived((liveProgress?.drill ?? run)?.title ?? 'Rehearsal');
 
   async function load(): Promise<void> {
-    const before = pushed;
-    await loaded.load(cluster.bridge.request('rehearsal.get', {}));
-    if (pushed === before) pushed = null;
+    const before = pushedProgress;
+    await rehearsalRequest.load(cluster.bridge.request('rehearsal.get', {}));
+    if (pushedProgress === before) pushedProgress = null;
   }
 
   onMount(() =>
     cluster.bridge.subscribe('rehearsal.progress', (progress) => {
       if (progress.isOver) void load();
-      else pushed = progress;
+      else pushedProgress = progress;
     }),
   );
   // Reload after every reconnection, because the run may have ended while the page was disconnected.
@@ -61,24 +63,26 @@
 
   function start(appliesFix: boolean): void {
     if (view === null) return;
-    wanted = 'fixed';
+    selectedVariant = 'fixed';
     void action.load(cluster.bridge.request('rehearsal.start', { subject: view.progress.subject, appliesFix }));
   }
 
   async function saveReport(): Promise<void> {
-    const { fileName, text } = await cluster.bridge.request('rehearsal.report', { run: shown });
+    const { fileName, text } = await cluster.bridge.request('rehearsal.report', { run: shownVariant });
     saveFile(fileName, 'text/html', text);
   }
 </script>
 
 <PageHead {title} crumbs={[{ label: 'Health', href: router.href('health') }]}>
   {#snippet facts()}
-    {#if live?.drill}
-      <span>{runStateLabels[live.drill.state]}</span><span>{(live.drill.elapsedMs / 1000).toFixed(1)} s</span>
+    {#if liveProgress?.drill}
+      <span>{runStateLabels[liveProgress.drill.state]}</span><span
+        >{(liveProgress.drill.elapsedMs / 1000).toFixed(1)} s</span
+      >
     {:else if run}<span>Rehearsed on a clone</span>{/if}
   {/snippet}
   {#snippet actions()}
-    {#if live}
+    {#if liveProgress}
       <Button
         look="danger"
         disabled={action.loading}
@@ -87,7 +91,12 @@
       >
     {:else if view}
       {#if view.original && view.fixed}
-        <Segmented label="Run" choices={runChoices} value={shown} onchange={(value) => (wanted = value)} />
+        <Segmented
+          label="Run"
+          choices={runChoices}
+          value={shownVariant}
+          onchange={(value) => (selectedVariant = value)}
+        />
       {/if}
       {#if run}
         <Button tip="One HTML file that opens without Highwater" onclick={() => void action.load(saveReport())}
@@ -109,26 +118,28 @@
   {/snippet}
 </PageHead>
 
-{#if loaded.refusal}<RefusalBox refusal={loaded.refusal} onretry={load} />{/if}
+{#if rehearsalRequest.refusal}<RefusalBox refusal={rehearsalRequest.refusal} onretry={load} />{/if}
 {#if action.refusal}<RefusalBox refusal={action.refusal} />{/if}
-{#if live === null && view?.problem && view.problem.code !== 'CANCELLED'}<RefusalBox refusal={view.problem} />{/if}
-{#if live?.drill?.ownCluster}
+{#if liveProgress === null && view?.problem && view.problem.code !== 'CANCELLED'}<RefusalBox
+    refusal={view.problem}
+  />{/if}
+{#if liveProgress?.drill?.ownCluster}
   <div class="live">
-    <div class="steps"><StepList steps={live.drill.steps} /></div>
+    <div class="steps"><StepList steps={liveProgress.drill.steps} /></div>
     <!-- A scrollable region must be focusable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="stage" tabindex="0" role="region" aria-label="The clone">
       <p>This runs on a temporary clone, which is removed afterwards. Your cluster is not changed.</p>
-      <DrillStage run={live.drill} cluster={buildClusterModel(live.drill.ownCluster)} ageMs={0} />
+      <DrillStage run={liveProgress.drill} cluster={buildClusterModel(liveProgress.drill.ownCluster)} ageMs={0} />
     </div>
   </div>
-{:else if live}
-  <EmptyState title={live.activity}>The clone is temporary. Your cluster is not modified.</EmptyState>
+{:else if liveProgress}
+  <EmptyState title={liveProgress.activity}>The clone is temporary. Your cluster is not modified.</EmptyState>
 {:else if run}
   {#key run.runId}<FinishedRehearsal {run} />{/key}
 {:else if view?.problem?.code === 'CANCELLED'}
   <EmptyState title="The rehearsal was cancelled">Its clone has been removed.</EmptyState>
-{:else if view === null && !loaded.loading && loaded.refusal === null}
+{:else if view === null && !rehearsalRequest.loading && rehearsalRequest.refusal === null}
   <EmptyState title="No rehearsal yet">
     Choose Rehearse on a finding or a what-if of the <a href={router.href('health')}>Health screen</a>.
   </EmptyState>

@@ -11,14 +11,14 @@
 
   const { subject }: { subject: OutageToRehearse } = $props();
   const { cluster, notices, router } = getPage();
-  const started = new RequestState<null>();
+  const startRequest = new RequestState<null>();
 
   async function start(): Promise<void> {
-    await started.load(cluster.bridge.request('rehearsal.start', { subject, appliesFix: false }));
+    await startRequest.load(cluster.bridge.request('rehearsal.start', { subject, appliesFix: false }));
     const show = (): void => router.go('health', ['rehearsal']);
-    if (started.refusal === null) show();
-    else if (started.refusal.code !== 'REHEARSAL_RUNNING')
-      notices.refused('The rehearsal did not start', started.refusal);
+    if (startRequest.refusal === null) show();
+    else if (startRequest.refusal.code !== 'REHEARSAL_RUNNING')
+      notices.refused('The rehearsal did not start', startRequest.refusal);
     else
       notices.warn(
         'Another rehearsal is running',
@@ -32,6 +32,6 @@
 <Button
   size="small"
   tip="Builds a temporary local clone, stops the brokers there and measures what stops. This cluster is not modified."
-  disabled={started.loading}
+  disabled={startRequest.loading}
   onclick={() => void start()}><Play size={12} /> Rehearse</Button
 >

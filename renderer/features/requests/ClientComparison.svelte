@@ -29,7 +29,7 @@
   const { cluster } = getPage();
   const model = getModel();
 
-  const faultsOffered = 8;
+  const offeredFaultsMax = 8;
   /** After both clients recover, extend the time axis by this fraction of the recovery time. */
   const trailingFraction = 0.15;
   const spanMsMin = 1000;
@@ -38,8 +38,8 @@
   /** Durations shorter than this are not shown in the list of steps. */
   const durationShownFromMs = 100;
 
-  const own = $derived(chosen.map((key) => requests.filter(({ client }) => client === key)));
-  const firstMs = $derived(Math.min(...own.map(([first]) => first?.wallMs ?? Infinity)));
+  const requestsByClient = $derived(chosen.map((key) => requests.filter(({ client }) => client === key)));
+  const firstMs = $derived(Math.min(...requestsByClient.map(([first]) => first?.wallMs ?? Infinity)));
   /**
    * The most recent faults, newest first. Faults that precede all recorded requests of the two clients are left out.
    */
@@ -47,35 +47,39 @@
     model.current.events
       .filter((event) => {
         const { family, tone, weight } = eventStyleOf(event.entry);
-        const isTrouble = (tone === 'bad' && weight > 0) || event.entry.kind === 'process.stopping';
-        return (family === 'fault' || family === 'process') && isTrouble && eventTimeMs(event) >= firstMs;
+        const isFault = (tone === 'bad' && weight > 0) || event.entry.kind === 'process.stopping';
+        return (family === 'fault' || family === 'process') && isFault && eventTimeMs(event) >= firstMs;
       })
-      .slice(-faultsOffered)
+      .slice(-offeredFaultsMax)
       .reverse(),
   );
   /**
    * The id of the fault at which the comparison starts. Null starts at the newest fault, and `all` at the first
    * recorded request.
    */
-  let sinceId = $state<string | null>(null);
-  const since = $derived(faults.find(({ id }) => id === sinceId) ?? (sinceId === 'all' ? null : (faults[0] ?? null)));
+  let startFaultId = $state<string | null>(null);
+  const startFault = $derived(
+    faults.find(({ id }) => id === startFaultId) ?? (startFaultId === 'all' ? null : (faults[0] ?? null)),
+  );
   /**
    * The latest time that is analyzed. It lags the current time, because brokers report requests with a delay. It
    * advances in steps of `pushMs`, because every change causes all requests to be analyzed again.
    */
   const nowMs = $derived(Math.floor((cluster.engineNowMs - reportDelayMs) / pushMs) * pushMs);
-  const fromMs = $derived(since !== null ? eventTimeMs(since) : Math.min(firstMs, nowMs - spanMsMin));
-  const outages = $derived(own.map((each) => findOutage(each, fromMs, nowMs)));
+  const fromMs = $derived(startFault !== null ? eventTimeMs(startFault) : Math.min(firstMs, nowMs - spanMsMin));
+  const outages = $derived(requestsByClient.map((each) => findOutage(each, fromMs, nowMs)));
   /**
    * The displayed time range. If a fault is selected, the range ends shortly after the two compared clients have
    * recovered from it.
    */
   const span = $derived.by(() => {
     const ends = outages.map((outage) => (outage === null ? fromMs : (outage.toMs ?? nowMs)));
-    const tookMs = since === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + trailingFraction);
+    const tookMs = startFault === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + trailingFraction);
     return { fromMs, toMs: Math.max(fromMs + spanMsMin, Math.min(nowMs, fromMs + tookMs)) };
   });
-  const behaviors = $derived(own.map((each, index) => analyzeClientRequests(each, span, outages[index] ?? null)));
+  const behaviors = $derived(
+    requestsByClient.map((each, index) => analyzeClientRequests(each, span, outages[index] ?? null)),
+  );
 
   const nameOf = (key: string): string => {
     const client = clients.find((each) => each.key === key);
@@ -83,12 +87,12 @@
       ? key
       : `${client.clientId ?? unknownValueText}${client.software ? ` (${client.software})` : ''}`;
   };
-  type Figure = {
+  type Metric = {
     readonly label: string;
     readonly tip: string;
     readonly text: (behavior: ClientRequestAnalysis) => string;
   };
-  const figures: readonly Figure[] = [
+  const metrics: readonly Metric[] = [
     {
       label: 'Longest without success',
       tip: 'Between two successful responses of the client’s main requests, also when it was idle',
@@ -144,7 +148,11 @@
     {/each}
     <label>
       <span aria-hidden="true">since</span>
-      <select aria-label="Since" value={since?.id ?? 'all'} onchange={(event) => (sinceId = event.currentTarget.value)}>
+      <select
+        aria-label="Since"
+        value={startFault?.id ?? 'all'}
+        onchange={(event) => (startFaultId = event.currentTarget.value)}
+      >
         {#each faults as event (event.id)}
           <option value={event.id}
             >{describeFaultAsClause(event.entry)}, {formatTimeOfDayWithMillis(eventTimeMs(event))}</option
@@ -167,7 +175,7 @@
         </tr>
       </thead>
       <tbody>
-        {#each figures as { label, tip, text } (label)}
+        {#each metrics as { label, tip, text } (label)}
           <tr>
             <th scope="row" data-tip={tip}>{label}</th>
             {#each behaviors as behavior, index (index)}<td>{text(behavior)}</td>{/each}
@@ -176,7 +184,7 @@
       </tbody>
     </table>
     <div class="axis" aria-hidden="true">
-      <span>{since === null ? formatTimeOfDayWithMillis(span.fromMs) : '0'}</span><span
+      <span>{startFault === null ? formatTimeOfDayWithMillis(span.fromMs) : '0'}</span><span
         >{formatDuration((span.toMs - span.fromMs) / 2)}</span
       ><span>{formatDuration(span.toMs - span.fromMs)}</span>
     </div>

@@ -33,24 +33,24 @@
       fault.kind === 'hold' ? [{ id, fault, held: held ?? null }] : [],
     ),
   );
-  type Caught = { readonly id: string; readonly fault: MessageHold; readonly held: HeldMessage };
-  const isCaught = (hold: (typeof holds)[number]): hold is Caught => hold.held !== null;
-  const caught = $derived(holds.findLast(isCaught) ?? null);
+  type TriggeredHold = { readonly id: string; readonly fault: MessageHold; readonly held: HeldMessage };
+  const isTriggered = (hold: (typeof holds)[number]): hold is TriggeredHold => hold.held !== null;
+  const activeHold = $derived(holds.findLast(isTriggered) ?? null);
   let closedId = $state<string | null>(null);
   /**
    * The last intercepted message that was released or dropped while this screen was open. Null if there is none, or if
    * the user has dismissed its row.
    */
-  const ended = $derived.by(() => {
-    const event = model.current.events.findLast(({ entry }) => endOf(entry) !== null);
-    const end = event === undefined ? null : endOf(event.entry);
+  const endedHold = $derived.by(() => {
+    const event = model.current.events.findLast(({ entry }) => asHoldEndEntry(entry) !== null);
+    const end = event === undefined ? null : asHoldEndEntry(event.entry);
     if (event === undefined || end === null || event.wallMs < openedMs || end.faultId === closedId) return null;
     return { id: end.faultId, fault: end.fault, held: end.held, event };
   });
-  const shown = $derived<Caught | null>(caught ?? ended);
-  const isOver = $derived(caught === null);
-  const shownId = $derived(shown?.id ?? null);
-  const brokerId = $derived(shown?.fault.brokerId ?? null);
+  const shownHold = $derived<TriggeredHold | null>(activeHold ?? endedHold);
+  const isOver = $derived(activeHold === null);
+  const shownId = $derived(shownHold?.id ?? null);
+  const brokerId = $derived(shownHold?.fault.brokerId ?? null);
 
   const message = new RequestState<Message | null>();
   /**
@@ -73,7 +73,7 @@
   const headerFields = ['requestApiKey', 'requestApiVersion', 'correlationId', 'clientId'];
   const fields = $derived(message.value?.fields.filter(({ name }) => !headerFields.includes(name)) ?? null);
 
-  function endOf(entry: (typeof model.current.events)[number]['entry']) {
+  function asHoldEndEntry(entry: (typeof model.current.events)[number]['entry']) {
     return entry.kind === 'message.released' || entry.kind === 'message.dropped' ? entry : null;
   }
   let region = $state<HTMLElement>();
@@ -81,29 +81,29 @@
    * Waits for the action of the clicked button (Release, Drop or Cancel), then focuses the section. The action removes
    * that button, so focus would otherwise be lost.
    */
-  async function decide(pendingAction: Promise<void>): Promise<void> {
+  async function focusAfterAction(pendingAction: Promise<void>): Promise<void> {
     await pendingAction;
     region?.focus();
   }
-  const heldMs = ({ held }: Caught): number => Math.max(0, cluster.engineNowMs - held.sinceWallMs);
+  const heldMs = ({ held }: TriggeredHold): number => Math.max(0, cluster.engineNowMs - held.sinceWallMs);
   /** Always show one decimal, because a running number that keeps changing its width is hard to read. */
   const seconds = (ms: number): string => `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
 
-  const untilMs = $derived(isOver && ended !== null ? ended.event.wallMs + aftermathMs : Infinity);
-  const followed = $derived(
-    shown === null
+  const untilMs = $derived(isOver && endedHold !== null ? endedHold.event.wallMs + aftermathMs : Infinity);
+  const laterEvents = $derived(
+    shownHold === null
       ? []
       : model.current.events
           .filter(({ monotonicMs, wallMs, entry }) => {
-            const isLater = monotonicMs > shown.held.sinceMonotonicMs && wallMs <= untilMs;
+            const isLater = monotonicMs > shownHold.held.sinceMonotonicMs && wallMs <= untilMs;
             return isLater && eventStyleOf(entry).weight > 0 && !entry.kind.startsWith('message.');
           })
           .slice(-sentencesMax),
   );
   /** A summary of the latest requests that the client sent after its request or response was intercepted. */
   const requested = $derived.by(() => {
-    if (shown === null || shown.held.from !== 'clients') return [];
-    const { clientId, sinceWallMs } = shown.held;
+    if (shownHold === null || shownHold.held.from !== 'clients') return [];
+    const { clientId, sinceWallMs } = shownHold.held;
     return summarizeRequests(
       requests.filter((each) => each.clientId === clientId && each.wallMs > sinceWallMs && each.wallMs <= untilMs),
     ).slice(-sentencesMax);
@@ -111,18 +111,18 @@
 </script>
 
 <p class="visually-hidden" role="status">
-  {caught === null
-    ? ended === null
+  {activeHold === null
+    ? endedHold === null
       ? ''
-      : describeJournalEvent(ended.event)
-    : `Held: ${describeHeldMessage(caught.fault, caught.held)}`}
+      : describeJournalEvent(endedHold.event)
+    : `Held: ${describeHeldMessage(activeHold.fault, activeHold.held)}`}
 </p>
-{#if holds.length > 0 || shown !== null}
+{#if holds.length > 0 || shownHold !== null}
   <section aria-label="Held messages" tabindex="-1" bind:this={region}>
     <ul>
       {#each holds as hold (hold.id)}
         <li>
-          {#if isCaught(hold)}
+          {#if isTriggered(hold)}
             <StateGlyph shape="square" tone="degraded" />
             <strong class="what truncate">{describeHeldMessage(hold.fault, hold.held)}</strong>
             <span class="time"
@@ -130,41 +130,42 @@
                 hold.fault.forMs - heldMs(hold),
               )}</span
             >
-            <Button size="small" look="primary" onclick={() => void decide(actions.clearFault(hold.id))}>Release</Button
+            <Button size="small" look="primary" onclick={() => void focusAfterAction(actions.clearFault(hold.id))}
+              >Release</Button
             >
             <Button
               size="small"
               look="danger"
               tip="The message is dropped and its connection closed, because TCP can’t lose one message and deliver the next."
-              onclick={() => void decide(actions.dropMessage(hold.id))}>Drop</Button
+              onclick={() => void focusAfterAction(actions.dropMessage(hold.id))}>Drop</Button
             >
           {:else}
             <StateGlyph shape="clock" tone="muted" />
             <span class="what truncate">Waiting for the {describeMessageToHold(hold.fault)}</span>
-            <Button size="small" onclick={() => void decide(actions.clearFault(hold.id))}>Cancel</Button>
+            <Button size="small" onclick={() => void focusAfterAction(actions.clearFault(hold.id))}>Cancel</Button>
           {/if}
         </li>
       {/each}
-      {#if isOver && ended !== null}
+      {#if isOver && endedHold !== null}
         <li>
           <StateGlyph shape="disc" tone="muted" />
-          <strong class="what truncate">{describeJournalEvent(ended.event)}</strong>
+          <strong class="what truncate">{describeJournalEvent(endedHold.event)}</strong>
           <span class="time"></span>
-          <CloseButton label="Close the held message" onclick={() => (closedId = ended.id)} />
+          <CloseButton label="Close the held message" onclick={() => (closedId = endedHold.id)} />
         </li>
       {/if}
     </ul>
-    {#if shown !== null}
+    {#if shownHold !== null}
       <div class="body">
         <div class="story">
-          {#if !isOver}{@render meanwhile(shown)}{/if}
-          {#if followed.length > 0 || requested.length > 0}
+          {#if !isOver}{@render meanwhile(shownHold)}{/if}
+          {#if laterEvents.length > 0 || requested.length > 0}
             <h2>Later activity</h2>
             <ul class="followed">
-              {#each followed as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
+              {#each laterEvents as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
               {#each requested as { api, brokerId, outcome, isFailed, count } (`${api} ${brokerId} ${outcome}`)}
                 <li>
-                  {shown.held.clientId ?? 'The client'} sent {api} to broker {brokerId}{count > 1
+                  {shownHold.held.clientId ?? 'The client'} sent {api} to broker {brokerId}{count > 1
                     ? ` ×${formatCount(count)}`
                     : ''}: <span class:lost={isFailed}>{outcome}</span>
                 </li>
@@ -191,7 +192,7 @@
   </section>
 {/if}
 
-{#snippet meanwhile(hold: Caught)}
+{#snippet meanwhile(hold: TriggeredHold)}
   {@const { says, limit } = describeEffectOfHoldingMessage(hold.fault, hold.held)}
   {@const limitMs = limit === null ? undefined : limits.value?.get(limit)}
   <h2>Current effect</h2>

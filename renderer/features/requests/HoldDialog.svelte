@@ -42,7 +42,7 @@
   let to = $state(Number(isToClients ? source : target));
   let api = $state('Produce');
   let message = $state<MessageHold['message']>(isToClients ? 'answer' : 'request');
-  let forSeconds = $state(30);
+  let holdSeconds = $state(30);
 
   const isBroker = $derived(/^\d+$/.test(from));
   const apis = $derived(isBroker ? interceptableBrokerApis : interceptableClientApis);
@@ -58,17 +58,17 @@
     });
     if (last !== undefined) to = last.brokerId;
   });
-  const chosenTo = $derived(targetBrokerIds.includes(to) ? to : (targetBrokerIds[0] ?? to));
+  const targetBrokerId = $derived(targetBrokerIds.includes(to) ? to : (targetBrokerIds[0] ?? to));
 
-  async function hold(): Promise<void> {
+  async function addHold(): Promise<void> {
     const fault: MessageHold = {
       kind: 'hold',
-      brokerId: chosenTo,
+      brokerId: targetBrokerId,
       peer: isBroker ? Number(from) : 'clients',
       clientId: from.startsWith('client ') ? from.slice('client '.length) : null,
       api: chosenApi,
       message,
-      forMs: forSeconds * 1000,
+      forMs: holdSeconds * 1000,
     };
     await cluster.bridge.request('fault.add', { fault });
     onclose();
@@ -80,7 +80,7 @@
   title="Hold a message"
   description="The next matching message waits until you release or drop it. Other messages are not affected."
 >
-  <DialogForm columns={2} onsubmit={hold} {onclose} submit="Hold the next one">
+  <DialogForm columns={2} onsubmit={addHold} {onclose} submit="Hold the next one">
     <Field label="From">
       {#snippet control(props)}
         <select {...props} bind:value={from} onchange={() => (to = 0)}>
@@ -92,7 +92,7 @@
     </Field>
     <Field label="To">
       {#snippet control(props)}
-        <select {...props} value={chosenTo} onchange={(event) => (to = Number(event.currentTarget.value))}>
+        <select {...props} value={targetBrokerId} onchange={(event) => (to = Number(event.currentTarget.value))}>
           {#each targetBrokerIds as id (id)}<option value={id}>broker {id}</option>{/each}
         </select>
       {/snippet}
@@ -122,7 +122,7 @@
       min={1}
       max={600}
       required
-      bind:value={forSeconds}
+      bind:value={holdSeconds}
     />
   </DialogForm>
 </Dialog>

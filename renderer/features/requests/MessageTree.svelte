@@ -20,7 +20,7 @@
   const rowHeight = 22;
   const uid = $props.id();
   let toggledPaths = $state.raw<ReadonlySet<string>>(new Set());
-  let active = $state(0);
+  let activeIndex = $state(0);
   let focused = $state(false);
   let scroller = $state<HTMLElement>();
   let scrollTop = $state(0);
@@ -34,25 +34,25 @@
   }
 
   function goTo(index: number): void {
-    active = Math.max(0, Math.min(rows.length - 1, index));
-    onpoint(rows[active]?.field ?? null);
-    const top = computeScrollTopForRow(active, scrollTop, viewHeight, rowHeight, 0);
+    activeIndex = Math.max(0, Math.min(rows.length - 1, index));
+    onpoint(rows[activeIndex]?.field ?? null);
+    const top = computeScrollTopForRow(activeIndex, scrollTop, viewHeight, rowHeight, 0);
     if (top !== null) scroller?.scrollTo({ top });
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    const row = rows[active];
+    const row = rows[activeIndex];
     if (row === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     const act: Readonly<Record<string, () => void>> = {
-      ArrowDown: () => goTo(active + 1),
-      ArrowUp: () => goTo(active - 1),
+      ArrowDown: () => goTo(activeIndex + 1),
+      ArrowUp: () => goTo(activeIndex - 1),
       Home: () => goTo(0),
       End: () => goTo(rows.length - 1),
-      ArrowRight: () => (row.isOpen === false ? toggleRow(row) : goTo(active + 1)),
+      ArrowRight: () => (row.isOpen === false ? toggleRow(row) : goTo(activeIndex + 1)),
       ArrowLeft: () =>
         row.isOpen === true
           ? toggleRow(row)
-          : goTo(rows.findLastIndex((each, at) => at < active && each.depth < row.depth)),
+          : goTo(rows.findLastIndex((each, at) => at < activeIndex && each.depth < row.depth)),
       Enter: () => toggleRow(row),
     };
     const chosen = act[event.key];
@@ -67,7 +67,9 @@
   role="tree"
   aria-label={label}
   tabindex="0"
-  aria-activedescendant={focused && active >= visible.first && active < visible.end ? `${uid}-${active}` : undefined}
+  aria-activedescendant={focused && activeIndex >= visible.first && activeIndex < visible.end
+    ? `${uid}-${activeIndex}`
+    : undefined}
   bind:this={scroller}
   {@attach observeSize((view) => (viewHeight = view.height))}
   onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
@@ -88,14 +90,14 @@
         id="{uid}-{index}"
         aria-level={row.depth + 1}
         aria-expanded={row.isOpen ?? undefined}
-        aria-selected={index === active}
+        aria-selected={index === activeIndex}
         class="row"
-        class:active={focused && index === active}
+        class:active={focused && index === activeIndex}
         style:transform="translateY({index * rowHeight}px)"
         style:padding-left="{8 + row.depth * 14}px"
         onpointerenter={() => onpoint(row.field)}
         onclick={() => {
-          active = index;
+          activeIndex = index;
           toggleRow(row);
         }}
       >

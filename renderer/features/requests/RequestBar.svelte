@@ -8,15 +8,15 @@
 
   const lengthMs = $derived(Math.max(1, toMs - fromMs));
   const percent = (ms: number): string => `${((ms / lengthMs) * 100).toFixed(2)}%`;
-  const isOpen = $derived(request.state === 'under way');
+  const isInFlight = $derived(request.state === 'under way');
 </script>
 
 <span class="axis" data-tip={phaseDurationsText(request)} aria-hidden="true">
   <span
     class="bar"
-    class:open={isOpen}
+    class:open={isInFlight}
     style:left="min({percent(Math.max(0, request.wallMs - fromMs))}, 100% - 2px)"
-    style:width={isOpen ? undefined : percent(requestDurationMs(request))}
+    style:width={isInFlight ? undefined : percent(requestDurationMs(request))}
   >
     {#each listRequestPhases(request) as { name, ms } (name)}<i class={name} style:flex-grow={ms}></i>{/each}
   </span>

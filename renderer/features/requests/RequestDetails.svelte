@@ -33,17 +33,17 @@
   const hexBytesMax = 64 * 1024;
   const detailsResponse = new RequestState<RequestDetails>();
   const id = $derived(request.id);
-  const isOver = $derived(request.state !== 'under way');
+  const isFinished = $derived(request.state !== 'under way');
   $effect(() => {
     // Reload when the request completes, to get the response.
-    void isOver;
+    void isFinished;
     void detailsResponse.load(cluster.bridge.request('requests.details', { id }));
   });
 
   let side = $state<'request' | 'answer'>('request');
   const sideName = $derived(side === 'answer' ? 'response' : 'request');
   let withBytes = $state(false);
-  let pointed = $state.raw<MessageField | null>(null);
+  let hoveredField = $state.raw<MessageField | null>(null);
   let hexHeight = $state(Math.round(innerHeight * 0.16));
   const message = $derived(side === 'request' ? detailsResponse.value?.request : detailsResponse.value?.answer);
   const frame = $derived(message && withBytes ? rebuildFrameBytes(message.frame, hexBytesMax) : null);
@@ -53,7 +53,7 @@
     const peer = clientId === null ? 'clients' : 'everyone';
     void actions.holdMessage({ kind: 'hold', brokerId, peer, clientId, api, message: side, forMs: holdMs });
   }
-  const missing = $derived(
+  const missingReason = $derived(
     side === 'answer' && request.state !== 'answered'
       ? `There is no response: ${describeRequestOutcome(request)}.`
       : 'Its bytes were not kept: it can contain secrets, or there were too many requests at once.',
@@ -62,7 +62,7 @@
 
 {#snippet bytes()}
   {#if frame}
-    <HexView bytes={frame.bytes} isMissing={frame.isMissing} label="Bytes of the {sideName}" marked={pointed} />
+    <HexView bytes={frame.bytes} isMissing={frame.isMissing} label="Bytes of the {sideName}" marked={hoveredField} />
   {/if}
 {/snippet}
 
@@ -129,7 +129,7 @@
       </ol>
     {/if}
     <p class="times">
-      <strong>{isOver ? formatDuration(requestDurationMs(request)) : 'In flight'}</strong>
+      <strong>{isFinished ? formatDuration(requestDurationMs(request)) : 'In flight'}</strong>
       {#each listRequestPhases(request) as { name, ms } (name)}<span>{formatDuration(ms)} {phaseNames[name]}</span
         >{/each}
     </p>
@@ -144,7 +144,7 @@
       ]}
       onchange={(next) => {
         side = next;
-        pointed = null;
+        hoveredField = null;
       }}
     />
     <Switch label="Bytes" checked={withBytes} onchange={(on) => (withBytes = on)} />
@@ -169,14 +169,14 @@
           <MessageTree
             fields={message.fields}
             label="Fields of the {sideName}"
-            onpoint={(field) => (pointed = field)}
+            onpoint={(field) => (hoveredField = field)}
           />
         {/key}
         {#if message.endsEarly}<p class="note caption">The message is too long and was truncated.</p>{/if}
       {/snippet}
     </SplitPane>
   {:else if detailsResponse.value}
-    <p class="note caption">{missing}</p>
+    <p class="note caption">{missingReason}</p>
   {/if}
 </aside>
 

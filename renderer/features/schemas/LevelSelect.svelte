@@ -17,13 +17,13 @@
   const { subject, level, own, onchanged }: Props = $props();
   const { cluster, notices } = getPage();
   /** The value of the option that makes a subject use the registry's default level. */
-  const byDefault = 'default';
-  const shown = $derived(own?.level === null ? byDefault : (level ?? ''));
+  const defaultOption = 'default';
+  const selectedOption = $derived(own?.level === null ? defaultOption : (level ?? ''));
 
   async function choose(select: HTMLSelectElement): Promise<void> {
-    const before = shown;
+    const before = selectedOption;
     const isKnown = subject === null || own?.level !== undefined;
-    if (!(await set(select.value, isKnown ? before : ''))) select.value = before;
+    if (!(await setLevel(select.value, isKnown ? before : ''))) select.value = before;
   }
 
   async function describeRemovedOverride(named: string): Promise<string> {
@@ -35,16 +35,16 @@
    * Sets the compatibility level. If the previous level is known, the success notice offers an undo, because one arrow
    * key press in the select is enough to change the level by accident.
    */
-  async function set(chosen: string, before: string): Promise<boolean> {
+  async function setLevel(chosen: string, before: string): Promise<boolean> {
     const named = compatibilityLevels.find((each) => each === chosen) ?? null;
-    const what = subject ?? 'The default level';
+    const targetName = subject ?? 'The default level';
     try {
       await cluster.bridge.request('schemas.setLevel', { subject, level: named });
-      const back = before === '' ? null : { label: `Revert to ${before}`, run: () => void set(before, '') };
+      const undoAction = before === '' ? null : { label: `Revert to ${before}`, run: () => void setLevel(before, '') };
       notices.done(
-        subject !== null && named === null ? await describeRemovedOverride(subject) : `${what} is now ${named}.`,
-        back,
-        `level ${what}`,
+        subject !== null && named === null ? await describeRemovedOverride(subject) : `${targetName} is now ${named}.`,
+        undoAction,
+        `level ${targetName}`,
       );
       return true;
     } catch (error) {
@@ -62,10 +62,10 @@
     : describeCompatibility(level)}
 >
   {subject === null ? 'Default compatibility' : 'Compatibility'}
-  <select value={shown} onchange={(event) => choose(event.currentTarget)}>
+  <select value={selectedOption} onchange={(event) => choose(event.currentTarget)}>
     {#if level === null}<option value="" disabled>unknown</option>{/if}
     {#if own?.level !== undefined}
-      <option value={byDefault}
+      <option value={defaultOption}
         >{own.level === null ? compatibilityLevelText(own, level ?? 'unknown') : 'default'}</option
       >
     {/if}

@@ -49,11 +49,11 @@
   let check = $state.raw<SchemaCheckResult | null>(null);
   /** The error if the compatibility check itself failed, or null. */
   let checkError = $state.raw<ErrorResponse | null>(null);
-  let checkedAgain = $state(0);
+  let retryCount = $state(0);
 
   // Remembers the unsent draft. Its key includes the subject's latest version, so a draft of an older version is not
   // restored.
-  const memory = rememberForm(
+  const savedForm = rememberForm(
     clusterPreferences,
     untrack(() => `registerSchema:${latest?.version ?? 0}:${subject ?? ''}`),
     {
@@ -69,7 +69,7 @@
   );
 
   function close(): void {
-    memory.discard();
+    savedForm.discard();
     onclose();
   }
 
@@ -83,15 +83,15 @@
     input !== null && check !== null && check.problem === null && check.conflict === null && check.known === null,
   );
 
-  const checkAfterMs = 250;
+  const checkDebounceMs = 250;
   $effect(() => {
     const requested = input;
-    void checkedAgain;
+    void retryCount;
     check = null;
     checkError = null;
     if (requested === null) return;
     return sendDebouncedRequest(
-      checkAfterMs,
+      checkDebounceMs,
       () => cluster.bridge.request('schemas.check', requested),
       (response) => (check = response),
       (error) => (checkError = error),
@@ -159,7 +159,7 @@
           placeholder="customer.proto = customer.proto 1"></textarea>
       {/snippet}
     </Field>
-    {#if checkError}<RefusalBox refusal={checkError} onretry={() => (checkedAgain += 1)} />{/if}
+    {#if checkError}<RefusalBox refusal={checkError} onretry={() => (retryCount += 1)} />{/if}
     <div class="verdict" role="status">
       {#if check?.problem}
         <p class="lost">{check.problem}</p>

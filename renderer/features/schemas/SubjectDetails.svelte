@@ -22,27 +22,29 @@
   const { cluster, router, notices } = getPage();
   // Reading `subject` once is enough, because the component is recreated when it changes.
   // svelte-ignore state_referenced_locally
-  const loaded = new RequestState(cluster.responses.last('schemas.subject', { subject }));
-  const row = new RequestState<readonly SubjectView[]>();
-  const versions = $derived(loaded.value?.versions ?? []);
-  const numbers = $derived(loaded.value?.numbers ?? []);
-  const selected = $derived(numbers.find((number) => `${number}` === router.query('version')) ?? numbers[0]);
-  const chosen = $derived(versions.find(({ version }) => version === selected));
+  const subjectRequest = new RequestState(cluster.responses.last('schemas.subject', { subject }));
+  const rowRequest = new RequestState<readonly SubjectView[]>();
+  const versions = $derived(subjectRequest.value?.versions ?? []);
+  const versionNumbers = $derived(subjectRequest.value?.numbers ?? []);
+  const selectedNumber = $derived(
+    versionNumbers.find((number) => `${number}` === router.query('version')) ?? versionNumbers[0],
+  );
+  const selectedVersion = $derived(versions.find(({ version }) => version === selectedNumber));
   /**
    * The selected version's number while its schema is not loaded yet. For an external registry, older versions are
    * loaded on demand.
    */
-  const missing = $derived(chosen === undefined ? selected : undefined);
+  const unloadedVersion = $derived(selectedVersion === undefined ? selectedNumber : undefined);
 
   const reload = async (): Promise<void> => {
-    void row.load(cluster.bridge.request('schemas.rows', { subjects: [subject] }));
-    await loaded.load(cluster.responses.request('schemas.subject', { subject }));
+    void rowRequest.load(cluster.bridge.request('schemas.rows', { subjects: [subject] }));
+    await subjectRequest.load(cluster.responses.request('schemas.subject', { subject }));
   };
   $effect(() => void reload());
   $effect(() => {
-    const version = missing;
+    const version = unloadedVersion;
     if (version === undefined) return;
-    untrack(() => void loaded.load(cluster.bridge.request('schemas.subject', { subject, version })));
+    untrack(() => void subjectRequest.load(cluster.bridge.request('schemas.subject', { subject, version })));
   });
 
   const textOf = ({ kind, text }: SchemaVersionView): string => (kind === 'PROTOBUF' ? text : indentJson(text));
@@ -57,26 +59,33 @@
 </script>
 
 <PageHead title={subject} crumbs={[{ label: 'Schemas', href: router.href('schemas') }]}>
-  {#snippet facts()}{#if chosen}<span>{schemaKindLabels[chosen.kind]}</span>{/if}{/snippet}
+  {#snippet facts()}{#if selectedVersion}<span>{schemaKindLabels[selectedVersion.kind]}</span>{/if}{/snippet}
   {#snippet actions()}
     <Button size="small" look="quiet" onclick={() => (isDeleting = true)}>Delete…</Button>
-    <Button size="small" disabled={chosen === undefined} onclick={() => (isRegistering = true)}>New version…</Button>
+    <Button size="small" disabled={selectedVersion === undefined} onclick={() => (isRegistering = true)}
+      >New version…</Button
+    >
   {/snippet}
 </PageHead>
-{#if loaded.value}
+{#if subjectRequest.value}
   <Toolbar label="Settings of this subject">
-    <LevelSelect {subject} level={loaded.value.level} own={row.value?.[0]} onchanged={() => void reload()} />
+    <LevelSelect
+      {subject}
+      level={subjectRequest.value.level}
+      own={rowRequest.value?.[0]}
+      onchanged={() => void reload()}
+    />
   </Toolbar>
 {/if}
-{#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
-{#if selected !== undefined}
+{#if subjectRequest.refusal}<RefusalBox refusal={subjectRequest.refusal} />{/if}
+{#if selectedNumber !== undefined}
   <div class="both">
     <nav aria-label="Versions">
-      {#each numbers as number (number)}
+      {#each versionNumbers as number (number)}
         {@const version = versions.find((each) => each.version === number)}
         <a
           href={router.href('schemas', [subject], { version: `${number}` })}
-          aria-current={number === selected ? 'true' : undefined}
+          aria-current={number === selectedNumber ? 'true' : undefined}
         >
           <b>Version {number}</b>
           {#if version}
@@ -89,16 +98,16 @@
         </a>
       {/each}
     </nav>
-    <section aria-label="Version {selected}" aria-busy={chosen === undefined && !loaded.refusal}>
-      {#if chosen}
-        {#if chosen.changes.length > 0}
+    <section aria-label="Version {selectedNumber}" aria-busy={selectedVersion === undefined && !subjectRequest.refusal}>
+      {#if selectedVersion}
+        {#if selectedVersion.changes.length > 0}
           <h2>Changes from the previous version</h2>
-          <SchemaChanges changes={chosen.changes} />
+          <SchemaChanges changes={selectedVersion.changes} />
         {/if}
-        {#if chosen.references.length > 0}
+        {#if selectedVersion.references.length > 0}
           <h2>References</h2>
           <ul>
-            {#each chosen.references as reference (reference.name)}
+            {#each selectedVersion.references as reference (reference.name)}
               <li>
                 <a href={router.href('schemas', [reference.subject], { version: `${reference.version}` })}
                   >{reference.subject}</a
@@ -108,17 +117,17 @@
             {/each}
           </ul>
         {/if}
-        {#if chosen.usedBy === null}<h2>Used by</h2>
+        {#if selectedVersion.usedBy === null}<h2>Used by</h2>
           <p>Unknown: the registry did not report it.</p>
-        {:else if chosen.usedBy.length > 0}<h2>Used by</h2>
-          <p>{chosen.usedBy.join(', ')}</p>{/if}
-        <h2>Schema <CopyButton text={textOf(chosen)} label="Copy the schema" /></h2>
-        <pre class="mono">{textOf(chosen)}</pre>
-      {:else if !loaded.refusal}<p class="caption">Loading…</p>{/if}
+        {:else if selectedVersion.usedBy.length > 0}<h2>Used by</h2>
+          <p>{selectedVersion.usedBy.join(', ')}</p>{/if}
+        <h2>Schema <CopyButton text={textOf(selectedVersion)} label="Copy the schema" /></h2>
+        <pre class="mono">{textOf(selectedVersion)}</pre>
+      {:else if !subjectRequest.refusal}<p class="caption">Loading…</p>{/if}
     </section>
   </div>
 {/if}
-{#if isRegistering && chosen}
+{#if isRegistering && selectedVersion}
   <RegisterDialog
     {subject}
     latest={versions[0] ?? null}

@@ -13,7 +13,7 @@
   let section = $state<HTMLElement>();
 
   /** Lets notices time out again, unless the pointer or the keyboard focus is still inside the list. */
-  function leave({ relatedTarget }: MouseEvent | FocusEvent): void {
+  function handleLeave({ relatedTarget }: MouseEvent | FocusEvent): void {
     const isInside = relatedTarget instanceof Node && section?.contains(relatedTarget) === true;
     notices.hold(isInside || section?.matches(':hover, :has(:focus-visible)') === true);
   }
@@ -34,9 +34,9 @@
   aria-label="Notices"
   aria-live="polite"
   onpointerover={() => notices.hold(true)}
-  onpointerleave={leave}
+  onpointerleave={handleLeave}
   onfocusin={() => notices.hold(true)}
-  onfocusout={leave}
+  onfocusout={handleLeave}
 >
   {#each notices.list as notice (notice.id)}
     <div class="notice {notice.tone}" role={notice.tone === 'refused' ? 'alert' : undefined}>

@@ -7,33 +7,33 @@
   import Field from '../../ui/Field.svelte';
 
   const { production } = getPage();
-  const question = $derived(production.question);
-  let typed = $state('');
+  const confirmation = $derived(production.question);
+  let enteredName = $state('');
   $effect(() => {
-    void question;
-    typed = '';
+    void confirmation;
+    enteredName = '';
   });
-  const isNameConfirmed = $derived(question !== null && typed.trim() === question.cluster);
+  const isNameConfirmed = $derived(confirmation !== null && enteredName.trim() === confirmation.cluster);
 </script>
 
-{#if question}
+{#if confirmation}
   <Dialog
-    bind:open={() => true, () => question.answer(false)}
-    title="{question.cluster} is a production cluster"
-    description="This {describeRequestEffect(question.endpoint, question.input)}."
+    bind:open={() => true, () => confirmation.answer(false)}
+    title="{confirmation.cluster} is a production cluster"
+    description="This {describeRequestEffect(confirmation.endpoint, confirmation.input)}."
     width={440}
   >
     <DialogForm
-      onsubmit={() => question.answer(true)}
-      onclose={() => question.answer(false)}
+      onsubmit={() => confirmation.answer(true)}
+      onclose={() => confirmation.answer(false)}
       submit="Confirm"
       close="Cancel"
       danger
       disabled={!isNameConfirmed}
     >
-      <Field label="Type its name to continue" hint={question.cluster}>
+      <Field label="Type its name to continue" hint={confirmation.cluster}>
         {#snippet control(props)}
-          <input {...props} type="text" bind:value={typed} spellcheck="false" autocomplete="off" />
+          <input {...props} type="text" bind:value={enteredName} spellcheck="false" autocomplete="off" />
         {/snippet}
       </Field>
     </DialogForm>

@@ -43,8 +43,8 @@
   const hasLabels = $derived(width > 1180);
   const current = $derived.by(() => {
     const { screen: name, path } = router.route;
-    const place = path[0] === 'run' && drills.run?.onCall ? 'on-call' : path[0];
-    const part = entries.find((entry) => entry.screen === name && entry.path.length > 0 && entry.path[0] === place);
+    const section = path[0] === 'run' && drills.run?.onCall ? 'on-call' : path[0];
+    const part = entries.find((entry) => entry.screen === name && entry.path.length > 0 && entry.path[0] === section);
     return part?.id ?? name;
   });
 </script>

@@ -16,18 +16,18 @@
   const { cluster, preferences } = getPage();
   const model = getModel();
   const brokers = $derived(model.current.brokers);
-  const up = $derived(brokers.filter(isBrokerUp).length);
+  const upCount = $derived(brokers.filter(isBrokerUp).length);
   const quorum = $derived(model.current.facts.quorum);
-  const allMessages = $derived(sumKnownRates(brokers.map(({ messagesInPerSecond }) => messagesInPerSecond)));
+  const totalMessageRate = $derived(sumKnownRates(brokers.map(({ messagesInPerSecond }) => messagesInPerSecond)));
   /** The cluster's write rate, excluding internal topics. */
-  const messages = $derived(
+  const userMessageRate = $derived(
     sumTotalRecordRates(
       model.current.topics
         .filter(({ internal }) => !internal)
         .map(({ topic }) => summarizePartitions(model.current.partitions.get(topic) ?? []).messagesIn),
     ),
   );
-  const inWords = $derived(describeQuorum(model.current.facts));
+  const quorumText = $derived(describeQuorum(model.current.facts));
   const external = $derived(model.current.facts.external);
   const residentBytes = $derived(brokers.reduce((sum, broker) => sum + (broker.residentBytes ?? 0), 0));
   const freshness = $derived(cluster.freshness);
@@ -36,19 +36,19 @@
 </script>
 
 <footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
-  <span class="item" class:alarm={up < brokers.length}>
+  <span class="item" class:alarm={upCount < brokers.length}>
     {#each brokers as broker (broker.id)}
       {@const statusStyle = brokerStatusStyles[brokerStatus(broker)]}
       <span data-tip="Broker {broker.id}: {statusStyle.word}"
         ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /></span
       >
     {/each}
-    {up} of {brokers.length} brokers up
+    {upCount} of {brokers.length} brokers up
   </span>
   <span class="item"
     ><Crown size={12} />{quorum.leaderId !== null
-      ? `controller ${quorum.leaderId}${inWords.epoch}`
-      : inWords.isLeaderless
+      ? `controller ${quorum.leaderId}${quorumText.epoch}`
+      : quorumText.isLeaderless
         ? 'no active controller'
         : 'controller not reported'}</span
   >
@@ -56,8 +56,8 @@
     class="item"
     data-tip="Records written per second, without internal topics{external === null
       ? ', over the last 2 s'
-      : ''}&#10;With internal topics, which hold committed offsets: {formatRateSum(allMessages)}/s"
-    >{formatRateSum(messages)} msg/s</span
+      : ''}&#10;With internal topics, which hold committed offsets: {formatRateSum(totalMessageRate)}/s"
+    >{formatRateSum(userMessageRate)} msg/s</span
   >
   {#if external === null}
     <span class="item" data-tip="Resident memory of all broker processes together (sampled; shared pages count in each)"

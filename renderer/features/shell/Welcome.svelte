@@ -11,26 +11,26 @@
   const { drills, preferences, router } = getPage();
   const model = getModel();
   const firstDrill = 'leader-crash';
-  const shown = $derived(
+  const isShown = $derived(
     !preferences.welcomed &&
       !drills.isRunning &&
       model.current.facts.state === 'ready' &&
       model.current.facts.external === null,
   );
 
-  function begin(): void {
+  function openFirstDrill(): void {
     preferences.welcomed = true;
     router.go('drills', [firstDrill]);
   }
 </script>
 
-{#if shown}
+{#if isShown}
   <section class="welcome" aria-label="Welcome">
     <Flame size={16} />
     <p>
       <b>New here?</b> Kill the leader of a partition and see what happens to your producer. It takes half a minute.
     </p>
-    <Button size="small" look="primary" onclick={begin}>Start the first drill</Button>
+    <Button size="small" look="primary" onclick={openFirstDrill}>Start the first drill</Button>
     <IconButton label="Not now" onclick={() => (preferences.welcomed = true)}><X size={14} /></IconButton>
   </section>
 {/if}

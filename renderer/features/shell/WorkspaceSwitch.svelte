@@ -9,13 +9,13 @@
 
   const { name, tip }: { name: string; tip: string } = $props();
   const { router, workspaces } = getPage();
-  const own = $derived(workspaces.find(router.route.workspace));
-  const environment = $derived(own === null ? null : environmentBadge(own));
+  const currentWorkspace = $derived(workspaces.find(router.route.workspace));
+  const environment = $derived(currentWorkspace === null ? null : environmentBadge(currentWorkspace));
   const items = $derived<MenuItem[]>([
     ...(workspaces.list?.workspaces ?? []).map((each): MenuItem => ({
       kind: 'action',
       label: each.name,
-      hint: each === own ? 'shown' : workspaceStatusStyle(each).word.toLowerCase(),
+      hint: each === currentWorkspace ? 'shown' : workspaceStatusStyle(each).word.toLowerCase(),
       run: () => router.enter(each.id, router.route.screen),
     })),
     { kind: 'separator' },
@@ -26,8 +26,8 @@
 <h1 data-tip={tip}>
   <Menu {items} align="start" heading="Switch to">
     {#snippet trigger({ props })}
-      <button {...props} type="button" aria-label="Cluster {own?.name ?? name}, switch to another"
-        ><span class="truncate">{own?.name ?? name}</span><ChevronsUpDown size={14} /></button
+      <button {...props} type="button" aria-label="Cluster {currentWorkspace?.name ?? name}, switch to another"
+        ><span class="truncate">{currentWorkspace?.name ?? name}</span><ChevronsUpDown size={14} /></button
       >
     {/snippet}
   </Menu>

@@ -9,12 +9,12 @@
 
   const { run, cluster, ageMs }: { run: DrillProgress; cluster: ClusterModel; ageMs: number } = $props();
 
-  const live = new LiveDiagramBuilder();
+  const diagramBuilder = new LiveDiagramBuilder();
   let chosen = $state.raw({ topic: '', first: 0 });
   const topic = $derived(run.topics.includes(chosen.topic) ? chosen.topic : (run.topics[0] ?? ''));
   const partitionCount = $derived(cluster.partitions.get(topic)?.length ?? 0);
   const stage = $derived.by(() => {
-    const state = live.at(cluster, { topic, first: chosen.first, ageMs, drill: run });
+    const state = diagramBuilder.at(cluster, { topic, first: chosen.first, ageMs, drill: run });
     // Unless the drill's steps are running, show its status text as the diagram's caption.
     return run.state === 'running' ? state : { ...state, caption: { text: run.narration, tone: 'plain' as const } };
   });

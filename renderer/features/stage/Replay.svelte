@@ -36,7 +36,7 @@
    * The minimum interval between `onseek` calls during playback. A parent may store the position in the URL, and
    * browsers limit how often the URL can change.
    */
-  const reportEveryMs = 250;
+  const reportIntervalMs = 250;
   /**
    * The most time that one animation frame may advance playback. It prevents a jump after a long frame, such as the
    * first one after the tab was hidden.
@@ -88,7 +88,7 @@
       playheadMs = toMs;
       frame = requestAnimationFrame(advance);
       if (frameMs < nextReportMs) return;
-      nextReportMs = frameMs + reportEveryMs;
+      nextReportMs = frameMs + reportIntervalMs;
       reportedMs = Math.round(toMs);
       onseek(reportedMs);
     };

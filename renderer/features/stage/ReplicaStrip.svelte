@@ -26,7 +26,7 @@
   /** Whether the heading has room for words instead of abbreviations. */
   const isWide = $derived(box.width >= 230);
   const note = $derived(replicaLogStatusLabel(partition, replica));
-  const hasGhost = $derived(cells.truncated.to > cells.truncated.from && replica.divergesAt === null);
+  const showsTruncatedCells = $derived(cells.truncated.to > cells.truncated.from && replica.divergesAt === null);
 
   /** Returns one SVG path for all cells of a range, which keeps the number of elements small. */
   function draw({ from, to }: ReplicaLogCellRange, shape: (x: number) => string): string {
@@ -42,7 +42,7 @@
    * describes.
    */
   const noteX = $derived(
-    (hasGhost
+    (showsTruncatedCells
       ? cells.truncated.to
       : cells.diverged.to > cells.diverged.from
         ? cells.diverged.from
@@ -50,7 +50,7 @@
       pitch +
       4,
   );
-  const showsWatermark = $derived(replica.role === 'leader' && cells.watermark !== null && !hasGhost);
+  const showsWatermark = $derived(replica.role === 'leader' && cells.watermark !== null && !showsTruncatedCells);
 </script>
 
 <div
@@ -94,7 +94,7 @@
         <path class="watermark" d="M{cells.watermark * pitch - (pitch - cellWidth) / 2} -3v{height + 6}" />
       {/if}
     {/if}
-    {#if hasGhost}
+    {#if showsTruncatedCells}
       <path class="ghost" d={draw(cells.truncated, size === 'large' ? cross(height + 5, 8) : cross(height + 1, 3))} />
     {/if}
   </svg>

@@ -34,12 +34,14 @@
   let isText = $state(false);
   let isInView = $state(true);
   let visibility = $state<DocumentVisibilityState>('visible');
-  const isSeen = $derived(isInView && visibility === 'visible');
+  const isVisible = $derived(isInView && visibility === 'visible');
 
   // The last state that was drawn. A live diagram keeps this state while off screen, to avoid recomputing
   // `props.stage`. A replay updates even off screen, so that its text stays current for screen readers.
-  let last: ClusterDiagramState | null = null;
-  const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
+  let lastStage: ClusterDiagramState | null = null;
+  const stage = $derived.by(
+    () => (lastStage = isVisible || props.clockMs !== undefined || lastStage === null ? props.stage : lastStage),
+  );
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
   const layout = $derived(computeDiagramLayout(stage, width, props.height ?? Math.floor(size?.height ?? 0)));
   const sides = $derived([
@@ -71,7 +73,7 @@
   class="stage"
   class:fills={props.height === undefined}
   aria-label="Stage"
-  style:--stage-motion={isSeen && !props.isStill ? 'running' : 'paused'}
+  style:--stage-motion={isVisible && !props.isStill ? 'running' : 'paused'}
   {@attach observeView}
 >
   <p class="stage-caption {stage.caption.tone}" aria-live="polite">{stage.caption.text}</p>

@@ -7,7 +7,7 @@
   const { client, box }: { client: DiagramProducer | DiagramConsumerGroup; box: Box } = $props();
 
   /** A backlog or lag of this many records fills half of the bar. */
-  const halfFull = 300;
+  const halfBarRecords = 300;
   const producer = $derived('backlog' in client ? client : null);
   const queued = $derived('backlog' in client ? client.backlog : client.lag);
   const isStalled = $derived((producer?.stalledMs ?? 0) > 0);
@@ -39,7 +39,7 @@
   {#if box.height >= 64 && (queued !== null || producer === null)}
     <div class="queue">
       <span>{producer ? 'backlog' : 'lag'} <b>{queued === null ? '—' : formatCompactNumber(queued)}</b></span>
-      <span class="bar"><i style:scale="{(queued ?? 0) / ((queued ?? 0) + halfFull)} 1"></i></span>
+      <span class="bar"><i style:scale="{(queued ?? 0) / ((queued ?? 0) + halfBarRecords)} 1"></i></span>
     </div>
   {/if}
   {#if lost !== null && box.height >= 100}

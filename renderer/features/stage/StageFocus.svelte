@@ -21,7 +21,7 @@
   // True once the user has hovered over or focused a select. Long option lists are rendered only then, because a
   // cluster can have thousands of topics and partitions.
   let hasInteracted = $state(false);
-  const approach = { onpointerenter: () => (hasInteracted = true), onfocus: () => (hasInteracted = true) };
+  const interactionHandlers = { onpointerenter: () => (hasInteracted = true), onfocus: () => (hasInteracted = true) };
   const eagerMax = 50;
 </script>
 
@@ -29,7 +29,7 @@
   <select
     aria-label="Topic on the stage"
     value={topic}
-    {...approach}
+    {...interactionHandlers}
     onchange={(event) => onchange(event.currentTarget.value, 0)}
   >
     {#each hasInteracted || topics.length <= eagerMax ? topics : [topic] as name (name)}<option value={name}
@@ -41,7 +41,7 @@
   <select
     aria-label="Partitions on the stage"
     value={first}
-    {...approach}
+    {...interactionHandlers}
     onchange={(event) => onchange(topic, Number(event.currentTarget.value))}
   >
     {#each hasInteracted || pages.length <= eagerMax ? pages : [first] as from (from)}

@@ -32,20 +32,20 @@
   /** With more links than this, a link shows its rate only while it is hovered or focused. */
   const labeledLinksMax = 10;
 
-  const shaped = $derived(
+  const linkShapes = $derived(
     links.flatMap((link) => {
       const shape = computeLinkSvgGeometry(link, layout);
       return shape === null ? [] : [{ link, shape }];
     }),
   );
-  const isCrowded = $derived(shaped.length > labeledLinksMax);
+  const isCrowded = $derived(linkShapes.length > labeledLinksMax);
   const travelled = $derived(clockMs === undefined ? null : ((clockMs * speed) / 1000) % speed);
   let hovered = $state<string | null>(null);
   const buttonId = (link: DiagramNetworkLink): string => `${uid}-${link.key.replaceAll(' ', '-')}`;
 </script>
 
 <svg class="wires" class:crowded={isCrowded} aria-hidden="true">
-  {#each shaped as { link, shape } (link.key)}
+  {#each linkShapes as { link, shape } (link.key)}
     <g class="{link.kind} {link.state}" class:vote={link.label === 'vote'} class:hovered={hovered === link.key}>
       <path class="wire" d={shape.path} />
       {#if link.toBroker > 0 || (link.kind === 'produce' && link.state !== 'cut')}
@@ -71,7 +71,7 @@
 </svg>
 <!-- The dots are drawn on their own layer, so that animating them does not repaint the rest of the diagram. -->
 <svg class="dots" class:live={travelled === null} class:crowded={isCrowded} aria-hidden="true">
-  {#each shaped as { link, shape } (link.key)}
+  {#each linkShapes as { link, shape } (link.key)}
     {#each [link.toBroker, link.fromBroker] as rate, back (back)}
       {#if rate > 0}
         <path
@@ -85,7 +85,7 @@
     {/each}
   {/each}
 </svg>
-{#each shaped as { link, shape } (link.key)}
+{#each linkShapes as { link, shape } (link.key)}
   {@const text = linkLabel(link)}
   {@const isQuiet = text === '' || ((isCrowded || link.kind === 'fetch') && link.label === null)}
   <svelte:element

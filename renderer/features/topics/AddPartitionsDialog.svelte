@@ -16,17 +16,17 @@
   type Props = { open: boolean; topic: string; count: number };
   let { open = $bindable(), topic, count }: Props = $props();
   const { cluster, notices } = getPage();
-  let wanted = $state(0);
+  let newCount = $state(0);
   let refusal = $state.raw<ErrorResponse | null>(null);
   $effect(() => {
     if (!open) return;
     // Do not track `count`. The topic object that it is read from is replaced after every leader change, which would
     // reset the open form.
-    wanted = untrack(() => count) + 1;
+    newCount = untrack(() => count) + 1;
     refusal = null;
   });
   $effect(() => {
-    const requestedCount = wanted;
+    const requestedCount = newCount;
     if (!open || !Number.isInteger(requestedCount)) return;
     return sendDebouncedRequest(
       200,
@@ -37,8 +37,8 @@
   });
 
   async function add(): Promise<void> {
-    await cluster.bridge.request('topic.addPartitions', { topic, count: wanted, validateOnly: false });
-    notices.done(`Topic ${topic} has ${plural(wanted, 'partition')}.`);
+    await cluster.bridge.request('topic.addPartitions', { topic, count: newCount, validateOnly: false });
+    notices.done(`Topic ${topic} has ${plural(newCount, 'partition')}.`);
     open = false;
   }
 </script>
@@ -47,8 +47,8 @@
   <DialogForm
     onsubmit={add}
     onclose={() => (open = false)}
-    submit="Add {plural(Math.max(0, (wanted || 0) - count), 'partition')}"
-    disabled={refusal?.code === 'INVALID_PARTITIONS' || wanted <= count}
+    submit="Add {plural(Math.max(0, (newCount || 0) - count), 'partition')}"
+    disabled={refusal?.code === 'INVALID_PARTITIONS' || newCount <= count}
     shownByFields={['INVALID_PARTITIONS']}
     bind:refusal
   >
@@ -58,11 +58,11 @@
       error={refusal?.code === 'INVALID_PARTITIONS' ? `${refusal.code}: ${refusal.message}` : null}
       min={count + 1}
       required
-      bind:value={wanted}
+      bind:value={newCount}
     />
     <ul class="consequences">
       <li>
-        About {formatPercent(repartitionedKeyFraction(count, Math.max(count, wanted || 0)))} of all keys will map to a different
+        About {formatPercent(repartitionedKeyFraction(count, Math.max(count, newCount || 0)))} of all keys will map to a different
         partition. Consumers can read new records of such a key before its old ones.
       </li>
       <li>Existing records stay in their partitions. Partitions can't be removed again.</li>

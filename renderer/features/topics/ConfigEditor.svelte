@@ -20,15 +20,15 @@
   const { topic, config, onsaved, onclose }: Props = $props();
   const { cluster, notices } = getPage();
 
-  const checkAfterMs = 250;
+  const checkDebounceMs = 250;
   let text = $state(untrack(() => config.value ?? ''));
   /**
    * `validationError` is the error from validating while the user types. `refused` is the error from the last attempt
    * to save.
    */
   let validationError = $state.raw<ErrorResponse | null>(null);
-  let refused = $state.raw<ErrorResponse | null>(null);
-  const refusal = $derived(validationError ?? refused);
+  let saveError = $state.raw<ErrorResponse | null>(null);
+  const refusal = $derived(validationError ?? saveError);
   let checking = $state(false);
   let saving = $state(false);
 
@@ -42,7 +42,7 @@
 
   $effect(() => {
     const value = text;
-    refused = null;
+    saveError = null;
     if (!changed) {
       validationError = null;
       checking = false;
@@ -54,7 +54,7 @@
       checking = false;
     };
     return sendDebouncedRequest(
-      checkAfterMs,
+      checkDebounceMs,
       () => request(true, { [config.name]: value }, []),
       () => finish(null),
       finish,
@@ -70,17 +70,17 @@
    * Returns false if the change was rejected or the editor has been closed.
    */
   async function send(set: Record<string, string>, unset: string[], outcome: () => string): Promise<boolean> {
-    const what = `${config.name} of ${topic}`;
+    const configLabel = `${config.name} of ${topic}`;
     saving = true;
-    refused = null;
+    saveError = null;
     try {
       await request(false, set, unset);
       await onsaved();
-      notices.done(isClosed ? `${what} was changed.` : `${what} is ${outcome()}.`);
+      notices.done(isClosed ? `${configLabel} was changed.` : `${configLabel} is ${outcome()}.`);
       return !isClosed;
     } catch (error) {
-      if (isClosed) notices.refused(`${what} was not changed`, toDisplayableError(error));
-      else refused = toDisplayableError(error);
+      if (isClosed) notices.refused(`${configLabel} was not changed`, toDisplayableError(error));
+      else saveError = toDisplayableError(error);
       return false;
     } finally {
       saving = false;

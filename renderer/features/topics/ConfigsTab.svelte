@@ -25,13 +25,15 @@
   let filter = $state('');
   let size = $state(380);
   let sort = $state<TableSortOrder | null>({ column: 'name', descending: false });
-  const only = $derived(router.query('configs') === 'overridden' ? 'overridden' : 'all');
-  const all = $derived(response.value?.configs ?? []);
-  const overridden = $derived(all.filter((config) => config.source === 'topic'));
+  const configFilter = $derived(router.query('configs') === 'overridden' ? 'overridden' : 'all');
+  const allConfigs = $derived(response.value?.configs ?? []);
+  const overridden = $derived(allConfigs.filter((config) => config.source === 'topic'));
   const shown = $derived(
-    (only === 'overridden' ? overridden : all).filter((config) => config.name.includes(filter.trim().toLowerCase())),
+    (configFilter === 'overridden' ? overridden : allConfigs).filter((config) =>
+      config.name.includes(filter.trim().toLowerCase()),
+    ),
   );
-  const selected = $derived(all.find((config) => config.name === router.query('config')) ?? null);
+  const selected = $derived(allConfigs.find((config) => config.name === router.query('config')) ?? null);
 
   const columns: readonly Column<ConfigView>[] = [
     {
@@ -92,9 +94,9 @@
   <SearchBox label="Filter configs" value={filter} oninput={(value) => (filter = value)} />
   <Segmented
     label="Configs shown"
-    value={only}
+    value={configFilter}
     choices={[
-      { value: 'all', label: 'All', count: `${all.length}` },
+      { value: 'all', label: 'All', count: `${allConfigs.length}` },
       { value: 'overridden', label: 'Overridden here', count: `${overridden.length}` },
     ]}
     onchange={(value) => router.setQuery({ configs: value === 'all' ? null : value })}

@@ -32,7 +32,7 @@
   let configsField = $state<HTMLTextAreaElement>();
   let refusal = $state.raw<ErrorResponse | null>(null);
 
-  const memory = rememberForm(clusterPreferences, 'createTopic', {
+  const savedForm = rememberForm(clusterPreferences, 'createTopic', {
     schema: v.object({
       topic: v.string(),
       partitions: v.number(),
@@ -55,7 +55,7 @@
 
   function close(): void {
     screen.createTopicOpen = false;
-    memory.discard();
+    savedForm.discard();
   }
 
   // The default topic configs, loaded each time the dialog opens. The common ones are offered as shortcuts.
@@ -82,14 +82,14 @@
   }
 
   // The pause in typing after which the broker validates the form.
-  const checkAfterMs = 300;
+  const checkDebounceMs = 300;
   $effect(() => {
     const requested = { topic, partitions, replicationFactor, configs: configs.values };
     if (!screen.createTopicOpen || topic.trim() === '' || configs.problem !== null) return;
     // Skip validation while a number field is empty.
     if (!Number.isInteger(partitions) || !Number.isInteger(replicationFactor)) return;
     return sendDebouncedRequest(
-      checkAfterMs,
+      checkDebounceMs,
       () => cluster.bridge.request('topic.validate', requested),
       () => (refusal = null),
       (error) => (refusal = error),
@@ -105,7 +105,7 @@
     INVALID_REPLICATION_FACTOR: 'replicationFactor',
     INVALID_CONFIG: 'configs',
   };
-  const refusedFor = (field: string): string | null =>
+  const fieldError = (field: string): string | null =>
     refusal !== null && fields[refusal.code] === field ? `${refusal.code}: ${refusal.message}` : null;
 
   async function create(): Promise<void> {
@@ -130,16 +130,16 @@
     shownByFields={Object.keys(fields)}
     bind:refusal
   >
-    <Field label="Name" wide error={refusedFor('topic')}>
+    <Field label="Name" wide error={fieldError('topic')}>
       {#snippet control(props)}
         <input {...props} type="text" bind:value={topic} maxlength="249" spellcheck="false" autocomplete="off" />
       {/snippet}
     </Field>
-    <NumberField label="Partitions" min={1} required bind:value={partitions} error={refusedFor('partitions')} />
+    <NumberField label="Partitions" min={1} required bind:value={partitions} error={fieldError('partitions')} />
     <NumberField
       label="Replication factor"
       hint={plural(brokerCount, 'broker')}
-      error={refusedFor('replicationFactor')}
+      error={fieldError('replicationFactor')}
       min={1}
       max={32_767}
       required
@@ -149,7 +149,7 @@
       label="Configs"
       hint="one name=value per line, optional"
       wide
-      error={configs.problem ?? refusedFor('configs')}
+      error={configs.problem ?? fieldError('configs')}
     >
       {#snippet control(props)}
         <textarea

@@ -33,39 +33,39 @@
   let time = $state('');
   let offset = $state(0);
   /** The offsets for the selected time. They are requested once per time value, not on every partition update. */
-  const found = new RequestState<readonly DeletionOffset[]>();
+  const offsetLookup = new RequestState<readonly DeletionOffset[]>();
   $effect(() => {
     if (!open) return;
     partition = only;
     time = formatForDateTimeInput(Date.now() - 3_600_000).slice(0, 'YYYY-MM-DDThh:mm'.length);
-    found.refusal = null;
+    offsetLookup.refusal = null;
   });
-  const chosen = $derived(partitions.filter((one) => partition === null || one.partition === partition));
+  const chosenPartitions = $derived(partitions.filter((one) => partition === null || one.partition === partition));
   const wallMs = $derived(mode === 'time' ? parseDateTimeInput(time) : NaN);
   $effect(() => {
     if (!open || Number.isNaN(wallMs)) return;
     const requested = untrack(() => partitions);
     const offsets = cluster.bridge.request('topic.offsetsAt', { topic, wallMs });
-    void found.load(
+    void offsetLookup.load(
       offsets.then((response) => timestampLookupToDeletionOffsets(requested, response.offsets)),
       { forget: true },
     );
   });
   /** The offset to delete up to in each partition, or null while it is unknown. */
-  const before = $derived.by((): readonly DeletionOffset[] | null => {
-    if (mode !== 'time') return computeDeletionOffsets(chosen, mode === 'all' ? null : offset);
+  const deletionOffsets = $derived.by((): readonly DeletionOffset[] | null => {
+    if (mode !== 'time') return computeDeletionOffsets(chosenPartitions, mode === 'all' ? null : offset);
     if (Number.isNaN(wallMs)) return null;
-    return found.value?.filter((cut) => partition === null || cut.partition === partition) ?? null;
+    return offsetLookup.value?.filter((cut) => partition === null || cut.partition === partition) ?? null;
   });
-  const recordCount = $derived(countRecordsToDelete(before ?? [], partitions));
+  const recordCount = $derived(countRecordsToDelete(deletionOffsets ?? [], partitions));
 
   async function remove(): Promise<void> {
-    if (before === null) return;
+    if (deletionOffsets === null) return;
     // Capture the count now, because it drops to zero once the records are deleted.
     const count = recordCount;
     const { results } = await cluster.bridge.request('topic.deleteRecords', {
       topic,
-      before: before.map((one) => ({ partition: one.partition, offset: mode === 'all' ? -1 : one.offset })),
+      before: deletionOffsets.map((one) => ({ partition: one.partition, offset: mode === 'all' ? -1 : one.offset })),
     });
     const refusals = results.filter((result) => result.code !== 'NONE');
     const [refused] = refusals;
@@ -92,8 +92,8 @@
     submit="Delete records"
     close="Keep them"
     danger
-    disabled={before === null || recordCount === 0}
-    bind:refusal={found.refusal}
+    disabled={deletionOffsets === null || recordCount === 0}
+    bind:refusal={offsetLookup.refusal}
   >
     <Field label="Partition">
       {#snippet control(props)}
@@ -124,13 +124,13 @@
     {/if}
     <ul class="consequences">
       <li>
-        {before === null
+        {deletionOffsets === null
           ? Number.isNaN(wallMs)
             ? 'Choose a time.'
-            : found.loading
+            : offsetLookup.loading
               ? 'Looking up the offsets for that time…'
               : 'The number of older records is unknown.'
-          : `${formatEstimatedCount(recordCount, 'record')} will be deleted from ${plural(chosen.length, 'partition')}.`}
+          : `${formatEstimatedCount(recordCount, 'record')} will be deleted from ${plural(chosenPartitions.length, 'partition')}.`}
       </li>
       <li>
         Groups with offsets before the new log start continue according to their auto.offset.reset. This can't be

@@ -18,7 +18,7 @@
       .filter((group) => group.partitions.some((partition) => topicsToDelete.has(partition.topic)))
       .map((group) => group.groupId);
   });
-  const few = (names: readonly string[]): string =>
+  const formatShortList = (names: readonly string[]): string =>
     names.length <= namesMax
       ? formatList(names)
       : `${names.slice(0, namesMax).join(', ')} and ${names.length - namesMax} more`;
@@ -46,7 +46,7 @@
     danger
   >
     <ul class="consequences">
-      {#if topics.length > 1}<li>{few(topics)}.</li>{/if}
+      {#if topics.length > 1}<li>{formatShortList(topics)}.</li>{/if}
       <li>
         {plural(partitions.length, 'partition')} on {plural(
           new Set(replicas.map(({ brokerId }) => brokerId)).size,
@@ -56,7 +56,7 @@
       <li>
         {groups.length === 0
           ? `No group has offsets in ${topics.length === 1 ? 'it' : 'them'}.`
-          : `Groups with offsets in ${topics.length === 1 ? 'it' : 'them'}: ${few(groups)}.`}
+          : `Groups with offsets in ${topics.length === 1 ? 'it' : 'them'}: ${formatShortList(groups)}.`}
       </li>
       <li>This can’t be undone.</li>
     </ul>

@@ -48,9 +48,9 @@
   const brokers = $derived(model.current.brokers.map((broker) => broker.id));
 
   let plan = $state.raw<ReassignmentPlan>(new Map());
-  let stuck = $state.raw<readonly string[]>([]);
+  let unmovablePartitions = $state.raw<readonly string[]>([]);
   /** The last plan that was submitted. Its moves may still be in progress. */
-  let sent = $state.raw<ReassignmentPlan>(new Map());
+  let submittedPlan = $state.raw<ReassignmentPlan>(new Map());
   let factor = $state<number | null>(null);
   let throttle = $state(0);
   let refusal = $state.raw<ErrorResponse | null>(null);
@@ -58,20 +58,20 @@
 
   const cost = $derived(estimateReassignmentCost(plan, rows));
   const moving = $derived(rows.filter(({ move }) => move !== undefined));
-  const hasArrived = $derived(
-    sent.size > 0 &&
+  const isMoveComplete = $derived(
+    submittedPlan.size > 0 &&
       rows.every((each) => {
-        const wanted = sent.get(topicPartitionNameOf(each));
+        const wanted = submittedPlan.get(topicPartitionNameOf(each));
         return wanted === undefined || (each.move === undefined && replicaBrokerIds(each).join() === wanted.join());
       }),
   );
-  const tooFew = $derived([...plan.values()].some((wanted) => wanted.length < 2) && brokers.length > 1);
+  const hasSingleReplica = $derived([...plan.values()].some((wanted) => wanted.length < 2) && brokers.length > 1);
 
   $effect(() => {
     const request = moveTarget;
     // Reset the form only when the dialog opens, not on every model update.
     untrack(() => {
-      [plan, stuck, sent, refusal, note] = [new Map(), [], new Map(), null, ''];
+      [plan, unmovablePartitions, submittedPlan, refusal, note] = [new Map(), [], new Map(), null, ''];
       factor = null;
       if (request === null) return;
       if ('offBroker' in request) generatePlan({ kind: 'empty', brokerId: request.offBroker });
@@ -80,10 +80,10 @@
   });
 
   /** Generates a plan, leaving out partitions that are already being reassigned. */
-  function generatePlan(what: ReassignmentGoal): void {
-    const still = rows.filter(({ move }) => move === undefined);
-    ({ plan, stuck } = planReassignments(what, still, model.current.brokers));
-    note = plan.size === 0 && stuck.length === 0 ? 'No replica has to move.' : '';
+  function generatePlan(goal: ReassignmentGoal): void {
+    const idlePartitions = rows.filter(({ move }) => move === undefined);
+    ({ plan, stuck: unmovablePartitions } = planReassignments(goal, idlePartitions, model.current.brokers));
+    note = plan.size === 0 && unmovablePartitions.length === 0 ? 'No replica has to move.' : '';
   }
 
   async function send(moves: { topic: string; partition: number; replicas: number[] | null }[]): Promise<boolean> {
@@ -113,14 +113,16 @@
       return replicas === undefined ? [] : [{ topic: each.topic, partition: each.partition, replicas: [...replicas] }];
     });
     if (!(await send(moves))) return;
-    sent = wanted;
+    submittedPlan = wanted;
     plan = new Map();
   }
 
-  async function cancel(some: readonly PartitionView[]): Promise<void> {
-    if (!(await send(some.map(({ topic, partition }) => ({ topic, partition, replicas: null }))))) return;
-    sent = new Map([...sent].filter(([name]) => !some.some((each) => topicPartitionNameOf(each) === name)));
-    note = `${some.length === 1 && some[0] ? topicPartitionNameOf(some[0]) : plural(some.length, 'partition')}: cancelled. The original replicas are kept.`;
+  async function cancel(partitionsToCancel: readonly PartitionView[]): Promise<void> {
+    if (!(await send(partitionsToCancel.map(({ topic, partition }) => ({ topic, partition, replicas: null }))))) return;
+    submittedPlan = new Map(
+      [...submittedPlan].filter(([name]) => !partitionsToCancel.some((each) => topicPartitionNameOf(each) === name)),
+    );
+    note = `${partitionsToCancel.length === 1 && partitionsToCancel[0] ? topicPartitionNameOf(partitionsToCancel[0]) : plural(partitionsToCancel.length, 'partition')}: cancelled. The original replicas are kept.`;
   }
 
   const columns = $derived<readonly Column<PartitionView>[]>([
@@ -233,10 +235,10 @@
       {:else}{plural(plan.size, 'partition')}
         {plan.size === 1 ? 'changes' : 'change'}: {cost.isPartial ? 'at least ' : ''}{formatBytes(cost.bytes)} are copied,
         {[...cost.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.{/if}
-      {#if tooFew}<span class="degraded">With one replica, losing its broker loses the data.</span>{/if}
-      {#if stuck.length > 0}<span class="degraded"
-          >{plural(stuck.length, 'partition')} can’t be moved, such as {stuck[0]}: every other broker already has a
-          replica.</span
+      {#if hasSingleReplica}<span class="degraded">With one replica, losing its broker loses the data.</span>{/if}
+      {#if unmovablePartitions.length > 0}<span class="degraded"
+          >{plural(unmovablePartitions.length, 'partition')} can’t be moved, such as {unmovablePartitions[0]}: every
+          other broker already has a replica.</span
         >{/if}
     </p>
     {#snippet before()}
@@ -252,7 +254,7 @@
       {:else}
         <NumberField label="Throttle, MB/s" hint="0: none" inline min={0} max={10_000} required bind:value={throttle} />
         <span class="ok" role="status"
-          >{hasArrived ? 'All replicas have moved.' : sent.size > 0 ? 'Starting…' : ''}</span
+          >{isMoveComplete ? 'All replicas have moved.' : submittedPlan.size > 0 ? 'Starting…' : ''}</span
         >
       {/if}
     {/snippet}

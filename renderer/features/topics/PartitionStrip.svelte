@@ -11,7 +11,7 @@
 
   const start = $derived(partition.logStartOffset ?? 0);
   const end = $derived(Math.max(start + 1, partition.logEndOffset ?? start + 1));
-  const share = (offset: number): number => Math.max(0, Math.min(1, (offset - start) / (end - start))) * 100;
+  const percentOf = (offset: number): number => Math.max(0, Math.min(1, (offset - start) / (end - start))) * 100;
   const tip = $derived(
     [
       `Log start ${formatCount(partition.logStartOffset)}`,
@@ -26,14 +26,14 @@
 <div class="strip" data-tip={tip}>
   <div class="line" class:bare={partition.logEndOffset === null}></div>
   {#if partition.highWatermark !== null}
-    <div class="committed" style:width="{share(partition.highWatermark)}%"></div>
+    <div class="committed" style:width="{percentOf(partition.highWatermark)}%"></div>
   {/if}
   {#each partition.replicas as replica (replica.brokerId)}
     {#if replica.logEndOffset !== null && replica.brokerId !== partition.leader}
-      <i class="replica {replica.state}" style:left="{share(replica.logEndOffset)}%"></i>
+      <i class="replica {replica.state}" style:left="{percentOf(replica.logEndOffset)}%"></i>
     {/if}
   {/each}
-  {#each groups as group (group.groupId)}<i class="group" style:left="{share(group.offset)}%"></i>{/each}
+  {#each groups as group (group.groupId)}<i class="group" style:left="{percentOf(group.offset)}%"></i>{/each}
 </div>
 
 <style>

@@ -11,10 +11,13 @@
   const { topic, groups }: { topic: string; groups: readonly GroupView[] } = $props();
   const { router } = getPage();
 
-  const own = (group: GroupView) => group.partitions.filter((partition) => partition.topic === topic);
-  const lagOf = (group: GroupView): number | null => sumKnownLag({ partitions: own(group) });
+  const topicPartitionsOf = (group: GroupView) => group.partitions.filter((partition) => partition.topic === topic);
+  const lagOf = (group: GroupView): number | null => sumKnownLag({ partitions: topicPartitionsOf(group) });
   const lagTextOf = (group: GroupView): string =>
-    lagText({ partitions: own(group), totalLag: own(group).some(hasUnknownLag) ? null : lagOf(group) });
+    lagText({
+      partitions: topicPartitionsOf(group),
+      totalLag: topicPartitionsOf(group).some(hasUnknownLag) ? null : lagOf(group),
+    });
 
   const columns: readonly Column<GroupView>[] = [
     {
@@ -45,7 +48,8 @@
       label: 'Partitions read',
       width: 120,
       align: 'end',
-      text: (group) => formatCount(own(group).filter((partition) => getGroupPosition(partition) !== null).length),
+      text: (group) =>
+        formatCount(topicPartitionsOf(group).filter((partition) => getGroupPosition(partition) !== null).length),
     },
     {
       id: 'lag',

@@ -27,28 +27,28 @@
   const { screen, preferences, router } = getPage();
   const model = getModel();
 
-  const sums = new TopicRowCache();
-  const rows = $derived(sums.of(model.current.topics, model.current.partitions));
+  const rowCache = new TopicRowCache();
+  const rows = $derived(rowCache.of(model.current.topics, model.current.partitions));
   const filter = $derived(router.query('filter'));
   const condition = $derived(parseHealthFilter(router.query('show')));
   const words = $derived(filter.toLowerCase().split(/\s+/).filter(Boolean));
   const matching = $derived(rows.filter((row) => words.every((word) => row.topic.toLowerCase().includes(word))));
-  const named = $derived(
+  const listedRows = $derived(
     // A search includes internal topics even if the "Internal" switch is off.
     matching.filter((row) => preferences.showInternal || !row.internal || words.length > 0),
   );
   // The "Under-replicated" and "No leader" filters include internal topics even if the "Internal" switch is off.
   const underReplicated = $derived(matching.filter((row) => row.underReplicated > 0));
   const offline = $derived(matching.filter((row) => row.offline > 0));
-  const shown = $derived(condition === 'all' ? named : condition === 'offline' ? offline : underReplicated);
-  const hiddenInternal = $derived(preferences.showInternal ? 0 : rows.filter((row) => row.internal).length);
-  const total = $derived(rows.length - hiddenInternal);
+  const shown = $derived(condition === 'all' ? listedRows : condition === 'offline' ? offline : underReplicated);
+  const hiddenInternalCount = $derived(preferences.showInternal ? 0 : rows.filter((row) => row.internal).length);
+  const total = $derived(rows.length - hiddenInternalCount);
   const partitionCount = $derived(shown.reduce((sum, row) => sum + row.partitionCount, 0));
 
   let sort = $state<TableSortOrder | null>({ column: 'topic', descending: false });
 
   const choices = $derived<readonly SegmentedControlOption<HealthFilter>[]>([
-    { value: 'all', label: 'All', count: formatCount(named.length) },
+    { value: 'all', label: 'All', count: formatCount(listedRows.length) },
     {
       value: 'under-replicated',
       label: 'Under-replicated',
@@ -65,9 +65,9 @@
 
   /** Topics selected for a bulk action. */
   let marked = $state.raw<ReadonlySet<string>>(new Set());
-  const chosen = $derived(rows.filter((row) => marked.has(row.topic)).map((row) => row.topic));
+  const markedTopics = $derived(rows.filter((row) => marked.has(row.topic)).map((row) => row.topic));
   const deletable = $derived(rows.filter((row) => marked.has(row.topic) && !row.internal).map((row) => row.topic));
-  function mark({ topic }: TopicRow): void {
+  function toggleMark({ topic }: TopicRow): void {
     marked = withItemToggled(marked, topic);
   }
 
@@ -154,7 +154,7 @@
       tabindex="-1"
       aria-label="Select {row.topic}"
       checked={marked.has(row.topic)}
-      onchange={() => mark(row)}
+      onchange={() => toggleMark(row)}
     /></span
   >
 {/snippet}
@@ -186,8 +186,8 @@
       )}
       {partitionCount === 1 ? 'partition' : 'partitions'}</span
     >
-    {#if hiddenInternal > 0 && condition === 'all' && words.length === 0}<span class="caption"
-        >{hiddenInternal} internal hidden</span
+    {#if hiddenInternalCount > 0 && condition === 'all' && words.length === 0}<span class="caption"
+        >{hiddenInternalCount} internal hidden</span
       >{/if}
   {/snippet}
   {#snippet actions()}
@@ -196,10 +196,10 @@
     >
   {/snippet}
 </PageHead>
-{#if chosen.length > 0}
+{#if markedTopics.length > 0}
   <Toolbar label="Selected topics">
-    <span class="selected" role="status">{plural(chosen.length, 'topic')} selected</span>
-    <Button size="small" onclick={() => (screen.move = { topics: chosen })}>Move replicas…</Button>
+    <span class="selected" role="status">{plural(markedTopics.length, 'topic')} selected</span>
+    <Button size="small" onclick={() => (screen.move = { topics: markedTopics })}>Move replicas…</Button>
     <Button
       size="small"
       look="danger"
@@ -234,7 +234,7 @@
   bind:sort
   keyOf={(row) => row.topic}
   label="Topics"
-  onmark={mark}
+  onmark={toggleMark}
   menu={({ topic, internal }) => [
     { kind: 'action', label: 'Browse messages', run: () => router.go('messages', [topic]) },
     { kind: 'action', label: 'Edit configs', run: () => router.go('topics', [topic], { tab: 'configs' }) },

@@ -26,14 +26,14 @@
    * transaction.max.timeout.ms, as in `kafka-transactions find-hanging`.
    */
   let minutes = $state(15);
-  const found = new RequestState<HangingTransactionSearchResult>();
+  const search = new RequestState<HangingTransactionSearchResult>();
   const reload = (): Promise<void> =>
-    found.load(cluster.bridge.request('transactions.hanging', { openForMs: Math.round(minutes * minuteMs) }));
+    search.load(cluster.bridge.request('transactions.hanging', { openForMs: Math.round(minutes * minuteMs) }));
   $effect(() => {
     if (open && minutes >= 0) void reload();
   });
 
-  const unseen = $derived(found.value?.unseen ?? []);
+  const uncheckedByReason = $derived(search.value?.unseen ?? []);
 
   let aborting = $state.raw<HangingTransaction | null>(null);
 
@@ -46,7 +46,7 @@
       notices.done(`The transaction of producer ${producerId} on ${topic}-${partition} was aborted.`);
       await reload();
     } catch (error) {
-      if (open) found.refusal = toDisplayableError(error);
+      if (open) search.refusal = toDisplayableError(error);
       else notices.refused(`The transaction on ${topic}-${partition} was not aborted`, toDisplayableError(error));
     } finally {
       aborting = null;
@@ -69,14 +69,14 @@
   description="Open on a partition but unknown to every coordinator. Nothing ends them, and consumers with read_committed wait forever."
   width={720}
 >
-  <DialogForm onclose={() => (open = false)} close="Close" refusal={found.refusal}>
+  <DialogForm onclose={() => (open = false)} close="Close" refusal={search.refusal}>
     <div class="since">
       <NumberField label="Open for at least" hint="minutes" inline min={0} required bind:value={minutes} />
     </div>
     <div class="found">
       <DataTable
         label="Hanging transactions"
-        rows={found.value?.found ?? []}
+        rows={search.value?.found ?? []}
         keyOf={(row) => `${row.topic}-${row.partition}-${row.producerId}`}
         rowHeight={34}
         columns={[
@@ -94,17 +94,17 @@
         ] satisfies Column<HangingTransaction>[]}
       >
         {#snippet empty()}<p class="none">
-            {#if found.loading}Checking every leader…
-            {:else if found.refusal === null}{unseen.length > 0
+            {#if search.loading}Checking every leader…
+            {:else if search.refusal === null}{uncheckedByReason.length > 0
                 ? 'None in the partitions that could be checked.'
                 : 'None: every open transaction is known to its coordinator.'}{/if}
           </p>{/snippet}
       </DataTable>
     </div>
-    {#each new Set(found.value?.found.flatMap(({ doubt }) => doubt ?? [])) as doubt (doubt)}
+    {#each new Set(search.value?.found.flatMap(({ doubt }) => doubt ?? [])) as doubt (doubt)}
       <p class="missing">Some might not be hanging, and can’t be aborted here: {doubt}.</p>
     {/each}
-    {#each unseen as { reason, partitions } (reason)}
+    {#each uncheckedByReason as { reason, partitions } (reason)}
       <p class="missing">Without {plural(partitions, 'partition')}: {reason}.</p>
     {/each}
   </DialogForm>

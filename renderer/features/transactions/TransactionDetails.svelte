@@ -51,8 +51,8 @@
    */
   const heldBackSum = $derived(
     rows.reduce<number | null>((sum, row) => {
-      const own = heldBack(row);
-      return sum === null || own === null ? null : sum + own;
+      const partitionHeldBack = heldBack(row);
+      return sum === null || partitionHeldBack === null ? null : sum + partitionHeldBack;
     }, 0),
   );
   const events = $derived(

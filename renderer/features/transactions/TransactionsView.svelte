@@ -42,17 +42,18 @@
     return () => clearInterval(timer);
   });
 
-  const shown = $derived(router.query('show') === 'open' ? 'open' : 'all');
+  const stateFilter = $derived(router.query('show') === 'open' ? 'open' : 'all');
   const text = $derived(router.query('q').toLowerCase());
-  const all = $derived(list.value?.transactions ?? []);
-  const openCount = $derived(all.filter(({ state }) => isOpenTransactionState(state)).length);
+  const allTransactions = $derived(list.value?.transactions ?? []);
+  const openCount = $derived(allTransactions.filter(({ state }) => isOpenTransactionState(state)).length);
   const rows = $derived(
-    all.filter(
+    allTransactions.filter(
       (each) =>
-        each.transactionalId.toLowerCase().includes(text) && (shown === 'all' || isOpenTransactionState(each.state)),
+        each.transactionalId.toLowerCase().includes(text) &&
+        (stateFilter === 'all' || isOpenTransactionState(each.state)),
     ),
   );
-  const selected = $derived(all.find((each) => each.transactionalId === router.query('id')) ?? null);
+  const selected = $derived(allTransactions.find((each) => each.transactionalId === router.query('id')) ?? null);
   // Sort the longest-open transactions first, because they block consumers.
   let sort = $state<TableSortOrder | null>({ column: 'age', descending: true });
   let detailsWidth = $state(420);
@@ -65,7 +66,7 @@
   const lanes = $derived.by((): readonly TimelineLane[] => {
     const beginMs = model.current.facts.wallMs - windowMs;
     const events = model.current.events.map((event) => ({ ...event, atMs: event.wallMs - beginMs }));
-    const open = all
+    const open = allTransactions
       .filter(({ state }) => isOpenTransactionState(state))
       .flatMap(({ transactionalId, startedWallMs }) =>
         startedWallMs === null ? [] : [{ transactionalId, fromMs: startedWallMs - beginMs }],
@@ -105,14 +106,16 @@
   <Segmented
     label="Transactions shown"
     choices={[
-      { value: 'all', label: 'All', ...(list.value ? { count: formatCount(all.length) } : {}) },
+      { value: 'all', label: 'All', ...(list.value ? { count: formatCount(allTransactions.length) } : {}) },
       { value: 'open', label: 'Open', ...(list.value ? { count: formatCount(openCount) } : {}) },
     ]}
-    value={shown}
+    value={stateFilter}
     onchange={(value) => router.setQuery({ show: value === 'open' ? 'open' : null })}
   />
-  {#if list.value && list.value.total > all.length}
-    <span class="caption">{formatCount(all.length)} of {formatCount(list.value.total)}, open ones first</span>
+  {#if list.value && list.value.total > allTransactions.length}
+    <span class="caption"
+      >{formatCount(allTransactions.length)} of {formatCount(list.value.total)}, open ones first</span
+    >
   {/if}
   {#if list.value && list.value.silentBrokers.length > 0}
     <span class="silent"
@@ -223,8 +226,10 @@
       ] satisfies Column<TransactionView>[]}
     >
       {#snippet empty()}
-        {#if all.length > 0}
-          <EmptyState title={shown === 'open' && text === '' ? 'No open transactions' : 'No transactional id matches'}>
+        {#if allTransactions.length > 0}
+          <EmptyState
+            title={stateFilter === 'open' && text === '' ? 'No open transactions' : 'No transactional id matches'}
+          >
             {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>Show all</Button
               >{/snippet}
           </EmptyState>

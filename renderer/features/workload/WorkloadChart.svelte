@@ -20,7 +20,7 @@
     findWriteOutagesSince(model.current.events, model.current.facts.workload, model.current.facts.wallMs, sinceMs),
   );
 
-  const look = $derived.by((): ChartTheme => {
+  const chartTheme = $derived.by((): ChartTheme => {
     void preferences.resolvedTheme;
     // Read the colors from the root element. Reading them from the new canvas would force a restyle of the whole page.
     const style = getComputedStyle(document.documentElement);
@@ -52,7 +52,7 @@
       marks,
       nowMs: cluster.engineNowMs,
       spanMs: workloadHistorySpanMs,
-      look,
+      look: chartTheme,
     });
   });
 

@@ -17,7 +17,7 @@
   $effect(() => {
     if (workload.running) chosenRate = workload.targetPerSecond;
   });
-  const offered = $derived(rates.includes(chosenRate) ? rates : [...rates, chosenRate].sort((a, b) => a - b));
+  const rateOptions = $derived(rates.includes(chosenRate) ? rates : [...rates, chosenRate].sort((a, b) => a - b));
 
   const unavailableForMs = $derived(
     workload.unavailableForMs === null ? null : workload.unavailableForMs + cluster.extrapolatedMs,
@@ -51,7 +51,7 @@
     <label class="rate">
       <span class="visually-hidden">Messages per second</span>
       <select value={chosenRate} onchange={setRate}>
-        {#each offered as rate (rate)}<option value={rate}>{formatCount(rate)}/s</option>{/each}
+        {#each rateOptions as rate (rate)}<option value={rate}>{formatCount(rate)}/s</option>{/each}
       </select>
     </label>
     {#if workload.running}

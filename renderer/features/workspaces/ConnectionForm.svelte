@@ -36,14 +36,14 @@
   // svelte-ignore state_referenced_locally
   const draft = new ConnectionDraft(workspace, (endpoint, input) => workspaceActions.request(endpoint, input));
   const { settings, secrets, withoutTls } = $derived(draft);
-  let connectAtOnce = $state(true);
+  let connectImmediately = $state(true);
   let refusal = $state.raw<ErrorResponse | null>(null);
   let picker = $state<HTMLInputElement | null>(null);
-  const testing = new ConnectionTestRunner((endpoint, input) => workspaceActions.request(endpoint, input));
-  $effect(() => () => testing.end());
+  const testRunner = new ConnectionTestRunner((endpoint, input) => workspaceActions.request(endpoint, input));
+  $effect(() => () => testRunner.end());
 
   // Remember the input only for a new connection. The password, token, key and certificate fields are left out.
-  const memory =
+  const savedForm =
     draft.before !== null
       ? null
       : rememberForm(appPreferences, 'connect', {
@@ -66,7 +66,7 @@
         });
 
   function close(): void {
-    memory?.discard();
+    savedForm?.discard();
     workspaceActions.close();
   }
 
@@ -74,8 +74,8 @@
    * Scrolls to the end of the form as the connection test progresses, so that its latest step and the form's buttons
    * stay visible.
    */
-  function inView(element: HTMLElement): void {
-    void [testing.steps, testing.report];
+  function scrollToFormEnd(element: HTMLElement): void {
+    void [testRunner.steps, testRunner.report];
     element.closest('form')?.lastElementChild?.scrollIntoView({ block: 'end' });
   }
 
@@ -83,7 +83,7 @@
    * Handles a paste into the bootstrap field. Text that contains a client configuration is imported into the form.
    * Other text is inserted as addresses, with its line breaks replaced by commas.
    */
-  async function paste(event: ClipboardEvent & { currentTarget: HTMLInputElement }): Promise<void> {
+  async function handlePaste(event: ClipboardEvent & { currentTarget: HTMLInputElement }): Promise<void> {
     // Keep the untrimmed text for parsing, because YAML depends on the indentation of its first line.
     const text = event.clipboardData?.getData('text') ?? '';
     const pasted = text.trim();
@@ -96,7 +96,7 @@
     draft.bootstrap = field.value;
   }
 
-  function drop(event: DragEvent): void {
+  function handleDrop(event: DragEvent): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     const text = event.dataTransfer?.getData('text') ?? '';
     if (files.length === 0 && text === '') return;
@@ -113,13 +113,13 @@
       const { id } = await workspaceActions.request('workspaces.create', { name, settings, secrets });
       router.setQuery({ selected: id });
       workspaceActions.notify(`${name} was added.`);
-      if (connectAtOnce) void workspaceActions.startById(id, name);
+      if (connectImmediately) void workspaceActions.startById(id, name);
     }
     close();
   }
 </script>
 
-<svelte:window ondragover={(event) => event.preventDefault()} ondrop={drop} />
+<svelte:window ondragover={(event) => event.preventDefault()} ondrop={handleDrop} />
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title={workspace === null ? 'Connect to a cluster' : `Connection to ${workspace.name}`}
@@ -160,7 +160,7 @@
           class="mono"
           type="text"
           bind:value={draft.bootstrap}
-          onpaste={(event) => void paste(event)}
+          onpaste={(event) => void handlePaste(event)}
           placeholder="kafka-1.example.com:9092"
           spellcheck="false"
           autocomplete="off"
@@ -229,13 +229,13 @@
         onchange={(checked) => (draft.readOnly = checked)}
       />
     </div>
-    {#if testing.hasBegun}
-      <div class="wide test" {@attach inView}>
+    {#if testRunner.hasBegun}
+      <div class="wide test" {@attach scrollToFormEnd}>
         <ConnectionTest
-          steps={testing.steps}
-          report={testing.report}
-          running={testing.running}
-          refusal={testing.refusal}
+          steps={testRunner.steps}
+          report={testRunner.report}
+          running={testRunner.running}
+          refusal={testRunner.refusal}
         />
       </div>
     {/if}
@@ -251,11 +251,15 @@
         >From a file…</Button
       >
       <Button
-        disabled={!draft.canConnect || testing.running}
-        onclick={() => void testing.run({ id: workspace?.id ?? null, settings, secrets, withoutTls })}>Test</Button
+        disabled={!draft.canConnect || testRunner.running}
+        onclick={() => void testRunner.run({ id: workspace?.id ?? null, settings, secrets, withoutTls })}>Test</Button
       >
       {#if workspace === null}
-        <Switch label="Connect now" checked={connectAtOnce} onchange={(checked) => (connectAtOnce = checked)} />
+        <Switch
+          label="Connect now"
+          checked={connectImmediately}
+          onchange={(checked) => (connectImmediately = checked)}
+        />
       {/if}
     {/snippet}
   </DialogForm>

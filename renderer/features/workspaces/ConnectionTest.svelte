@@ -20,7 +20,7 @@
   };
   const { steps, report, running, refusal }: Props = $props();
 
-  const stageWords: Readonly<Record<ConnectionStep['stage'], string>> = {
+  const stageLabels: Readonly<Record<ConnectionStep['stage'], string>> = {
     resolve: 'Name',
     tcp: 'Connection',
     tls: 'TLS',
@@ -32,9 +32,11 @@
     registry: 'Registry',
     'registry-login': 'Registry login',
   };
-  const lost = $derived(report?.brokers.filter(({ reachable }) => !reachable).map(({ id }) => id) ?? []);
+  const unreachableBrokerIds = $derived(
+    report?.brokers.filter(({ reachable }) => !reachable).map(({ id }) => id) ?? [],
+  );
   /** Whether every schema registry address failed the connection test. */
-  const isRegistryLost = $derived.by(() => {
+  const isRegistryUnreachable = $derived.by(() => {
     const ofRegistry = steps.filter(({ stage }) => stage.startsWith('registry'));
     const lostAt = ofRegistry.filter(({ outcome }) => outcome === 'failed').map(({ target }) => target);
     return (
@@ -44,11 +46,11 @@
   const verdict = $derived.by(() => {
     if (report === null) return running ? 'Testing…' : '';
     if (report.ok) {
-      const registryCaveat = isRegistryLost ? ', but not the schema registry' : '';
+      const registryCaveat = isRegistryUnreachable ? ', but not the schema registry' : '';
       return `Clients with these settings can use cluster ${report.clusterId ?? 'without an id'}${registryCaveat}.`;
     }
     if (report.brokers.length === 0) return explainNoBrokersFound(report.steps);
-    return `Clients connect and then hang. Not reachable from here: broker ${lost.join(', ')}.`;
+    return `Clients connect and then hang. Not reachable from here: broker ${unreachableBrokerIds.join(', ')}.`;
   });
 </script>
 
@@ -62,7 +64,7 @@
           tone={step.outcome === 'ok' ? 'ok' : 'lost'}
           size={10}
         />
-        <b>{stageWords[step.stage]}</b>
+        <b>{stageLabels[step.stage]}</b>
         <div class="said">
           <span>{step.message}</span>
           {#if step.advice}<span class="advice">{step.advice}</span>{/if}
@@ -79,8 +81,8 @@
   </ol>
   <p
     role="status"
-    class:good={report?.ok === true && !isRegistryLost}
-    class:bad={report?.ok === false || (report?.ok === true && isRegistryLost)}
+    class:good={report?.ok === true && !isRegistryUnreachable}
+    class:bad={report?.ok === false || (report?.ok === true && isRegistryUnreachable)}
   >
     {verdict}
   </p>

@@ -25,7 +25,7 @@
   $effect(() => {
     void size.load(workspaceActions.request('workspaces.dataSize', { id: workspace.id }));
   });
-  const runs = $derived(workspace.figures !== null);
+  const isRunning = $derived(workspace.figures !== null);
 
   async function duplicate(): Promise<void> {
     const { id } = await workspaceActions.request('workspaces.duplicate', { id: workspace.id, name, withData });
@@ -59,7 +59,7 @@
     </Field>
     {#if workspace.settings.kind === 'external'}
       <p class="note">Login and certificates are copied with it.</p>
-    {:else if runs}
+    {:else if isRunning}
       <p class="note">Its data can be copied while it is stopped.</p>
     {:else}
       <Switch

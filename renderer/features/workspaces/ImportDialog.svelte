@@ -12,7 +12,7 @@
   let name = $state('');
   let refusal = $state.raw<ErrorResponse | null>(null);
 
-  async function take(files: FileList | null): Promise<void> {
+  async function loadFile(files: FileList | null): Promise<void> {
     const file = files?.[0];
     if (file) text = await readFileAsText(file);
   }
@@ -40,7 +40,7 @@
   >
     <Field label="File">
       {#snippet control(props)}
-        <input {...props} type="file" accept=".json" onchange={(event) => void take(event.currentTarget.files)} />
+        <input {...props} type="file" accept=".json" onchange={(event) => void loadFile(event.currentTarget.files)} />
       {/snippet}
     </Field>
     <Field label="Content" hint="or paste it here">

@@ -38,16 +38,16 @@
   let refusal = $state.raw<ErrorResponse | null>(null);
 
   const test = new RequestState<readonly ConnectWorkerTestResult[]>();
-  let tested = $state.raw<unknown>(null);
+  let testedInput = $state.raw<unknown>(null);
   const input = $derived(settings && { id, settings, secrets });
-  const checks = $derived(tested === input ? (test.value ?? []) : []);
+  const checks = $derived(testedInput === input ? (test.value ?? []) : []);
   const isOtherCluster = $derived(
     figures !== null &&
       checks.some(({ kafkaClusterId }) => kafkaClusterId !== null && kafkaClusterId !== figures.clusterId),
   );
 
   function runTest(): void {
-    tested = input;
+    testedInput = input;
     if (input !== null) void test.load(workspaceActions.request('workspaces.testConnect', input), { forget: true });
   }
 
@@ -112,7 +112,7 @@
       </p>
     {/each}
     {#if isOtherCluster}<FormWarning>These workers use another Kafka cluster than {name}.</FormWarning>{/if}
-    {#if test.refusal && tested === input}<RefusalBox refusal={test.refusal} />{/if}
+    {#if test.refusal && testedInput === input}<RefusalBox refusal={test.refusal} />{/if}
     {#snippet before()}
       <Button disabled={input === null || !service.isWhole || test.loading} onclick={runTest}>
         {test.loading ? 'Testing…' : 'Test'}

@@ -7,7 +7,7 @@
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
 
   const { draft }: { draft: ConnectionDraft } = $props();
-  const words = $derived(mechanismLabels[draft.mechanism]);
+  const labels = $derived(mechanismLabels[draft.mechanism]);
   const isAws = $derived(draft.mechanism === 'AWS_MSK_IAM');
   const isToken = $derived(draft.mechanism === 'OAUTHBEARER');
   const secretHint = $derived(
@@ -25,7 +25,7 @@
     choices={saslMechanisms.map((value) => ({ value, label: mechanismLabels[value].label }))}
     value={draft.mechanism}
     onchange={(value) => (draft.mechanism = value)}
-    meaning={words.meaning}
+    meaning={labels.meaning}
   />
 </div>
 {#if isToken}
@@ -57,14 +57,14 @@
   />
 </div>
 {#if !draft.isFixedToken && !(isAws && draft.source !== 'form')}
-  <Field label={words.user}>
+  <Field label={labels.user}>
     {#snippet control(props)}
       <input {...props} type="text" bind:value={draft.user} spellcheck="false" autocomplete="off" />
     {/snippet}
   </Field>
 {/if}
 {#if draft.source === 'form'}
-  <Field label={draft.isFixedToken ? 'Token' : words.secret} hint={secretHint} wide={draft.isFixedToken}>
+  <Field label={draft.isFixedToken ? 'Token' : labels.secret} hint={secretHint} wide={draft.isFixedToken}>
     {#snippet control(props)}
       <input {...props} type="password" bind:value={draft.password} autocomplete="new-password" />
     {/snippet}
@@ -135,7 +135,7 @@
 {/if}
 {#if sendsSecretInPlaintext(draft)}
   <p class="note warning wide">
-    This sends the {words.secret.toLowerCase()} unencrypted. Use SASL_SSL, or a SCRAM mechanism.
+    This sends the {labels.secret.toLowerCase()} unencrypted. Use SASL_SSL, or a SCRAM mechanism.
   </p>
 {/if}
 

@@ -14,8 +14,8 @@
     void size.load(workspaceActions.request('workspaces.dataSize', { id: workspace.id }));
   });
 
-  const words = { stop: 'Stop', reset: 'Reset', delete: 'Delete' } as const;
-  const acts = {
+  const verbLabels = { stop: 'Stop', reset: 'Reset', delete: 'Delete' } as const;
+  const actionsByVerb = {
     stop: (each: WorkspaceView) => workspaceActions.stopAndDeleteData(each),
     reset: (each: WorkspaceView) => workspaceActions.reset(each),
     delete: (each: WorkspaceView) => workspaceActions.delete(each),
@@ -37,18 +37,18 @@
     return [...lines[verb], 'This can’t be undone.'];
   });
 
-  async function act(): Promise<void> {
-    await acts[verb](workspace);
+  async function runAction(): Promise<void> {
+    await actionsByVerb[verb](workspace);
     if (verb === 'delete') router.setQuery({ selected: null });
     workspaceActions.close();
   }
 </script>
 
-<Dialog bind:open={() => true, () => workspaceActions.close()} title="{words[verb]} {workspace.name}?" width={460}>
+<Dialog bind:open={() => true, () => workspaceActions.close()} title="{verbLabels[verb]} {workspace.name}?" width={460}>
   <DialogForm
-    onsubmit={act}
+    onsubmit={runAction}
     onclose={() => workspaceActions.close()}
-    submit="{words[verb]} {workspace.settings.kind === 'external' ? 'connection' : 'cluster'}"
+    submit="{verbLabels[verb]} {workspace.settings.kind === 'external' ? 'connection' : 'cluster'}"
     close="Keep it"
     danger
   >

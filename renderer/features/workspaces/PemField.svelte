@@ -10,19 +10,19 @@
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
 
-  type Opened = Awaited<ReturnType<ConnectionDraft['openStore']>>;
+  type OpenedStore = Awaited<ReturnType<ConnectionDraft['openStore']>>;
   type Props = {
     label: string;
     hint: string;
     value: string;
     draft: ConnectionDraft;
     /** Called with the contents of a key store after it has been opened. */
-    onstore: (opened: Opened) => void;
+    onstore: (opened: OpenedStore) => void;
   };
   let { label, hint, value = $bindable(), draft, onstore }: Props = $props();
   let picker = $state<HTMLInputElement | null>(null);
 
-  async function take(files: FileList | null): Promise<void> {
+  async function loadFiles(files: FileList | null): Promise<void> {
     const file = files?.[0];
     if (!file) return;
     const bytes = new Uint8Array(await file.slice(0, importedFileBytesMax).arrayBuffer());
@@ -36,7 +36,7 @@
       return;
     }
     value = fileToPem(bytes) ?? decodeTextFile(bytes);
-    unreadable = fileToPem(bytes) === null ? file.name : null;
+    unreadableFileName = fileToPem(bytes) === null ? file.name : null;
   }
 
   /**
@@ -62,18 +62,18 @@
         refusal = 'The key store has no matching certificate or key.';
         return;
       }
-      [store, refusal, unreadable] = [null, null, null];
+      [store, refusal, unreadableFileName] = [null, null, null];
     } catch (error) {
       const { message, advice } = toDisplayableError(error);
       refusal = advice === null ? message : `${message}: ${advice}`;
     }
   }
   /** Name of the last chosen file, if it contained no usable certificate or key. */
-  let unreadable = $state<string | null>(null);
+  let unreadableFileName = $state<string | null>(null);
   const problem = $derived.by(() => {
-    if (value.trim() === '' && unreadable === null) return null;
+    if (value.trim() === '' && unreadableFileName === null) return null;
     if (normalizePemText(value) !== null) return null;
-    return `No certificate or key can be read in ${unreadable ?? 'this text'}.`;
+    return `No certificate or key can be read in ${unreadableFileName ?? 'this text'}.`;
   });
 </script>
 
@@ -85,7 +85,7 @@
         class="mono"
         rows="2"
         bind:value
-        oninput={() => (unreadable = null)}
+        oninput={() => (unreadableFileName = null)}
         spellcheck="false"
         placeholder="-----BEGIN …"></textarea>
     {/snippet}
@@ -96,7 +96,7 @@
     type="file"
     accept=".pem,.crt,.cer,.der,.key,.txt,.p12,.pfx,.jks"
     hidden
-    onchange={(event) => void take(event.currentTarget.files)}
+    onchange={(event) => void loadFiles(event.currentTarget.files)}
   />
   <Button size="small" look="quiet" onclick={() => picker?.click()}>Choose file…</Button>
   {#if store !== null}

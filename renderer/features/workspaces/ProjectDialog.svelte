@@ -19,7 +19,7 @@
   const { router, workspaceActions } = getPage();
   let summary = $state.raw<ProjectSummary | null>(null);
   let name = $state('');
-  let chosen = $state.raw<Readonly<Record<string, File | undefined>>>({});
+  let chosenFiles = $state.raw<Readonly<Record<string, File | undefined>>>({});
   let refusal = $state.raw<ErrorResponse | null>(null);
 
   const paths = $derived(summary?.files ?? []);
@@ -50,7 +50,7 @@
   }
 
   function fileFor(path: string): File | undefined {
-    return chosen[path] ?? droppedFor(path);
+    return chosenFiles[path] ?? droppedFor(path);
   }
 
   async function create(): Promise<void> {
@@ -100,7 +100,7 @@
             <input
               {...props}
               type="file"
-              onchange={(event) => (chosen = { ...chosen, [path]: event.currentTarget.files?.[0] })}
+              onchange={(event) => (chosenFiles = { ...chosenFiles, [path]: event.currentTarget.files?.[0] })}
             />
           {/snippet}
         </Field>

@@ -16,13 +16,13 @@
   };
   const { draft, shared, refusal }: Props = $props();
   const { registry } = $derived(draft);
-  const chosen = $derived(
+  const sharedRegistry = $derived(
     registry.joined ?? shared.find(({ settings }) => registry.isShared && settings.name === registry.name) ?? null,
   );
-  const refused = (code: string): string | null => (refusal?.code === code ? refusal.message : null);
+  const errorFor = (code: string): string | null => (refusal?.code === code ? refusal.message : null);
 
   /** A client configuration can also be pasted into this field. */
-  async function paste(event: ClipboardEvent): Promise<void> {
+  async function handlePaste(event: ClipboardEvent): Promise<void> {
     const pasted = event.clipboardData?.getData('text').trim() ?? '';
     if (!/[\r\n=]/.test(pasted)) return;
     event.preventDefault();
@@ -33,13 +33,13 @@
 {#if shared.length > 0}
   <Field
     label="Shared registry"
-    hint={chosen === null ? 'of another connection' : `used by ${formatList(chosen.usedBy)}`}
+    hint={sharedRegistry === null ? 'of another connection' : `used by ${formatList(sharedRegistry.usedBy)}`}
     wide
   >
     {#snippet control(props)}
       <select
         {...props}
-        value={chosen?.settings.name ?? ''}
+        value={sharedRegistry?.settings.name ?? ''}
         onchange={({ currentTarget: { value } }) =>
           registry.choose(shared.find(({ settings }) => settings.name === value) ?? null)}
       >
@@ -55,7 +55,7 @@
   <Field
     label="Schema registry"
     hint="optional; separate several addresses with commas"
-    error={refused('BAD_REGISTRY_ADDRESS')}
+    error={errorFor('BAD_REGISTRY_ADDRESS')}
     wide
   >
     {#snippet control(props)}
@@ -64,7 +64,7 @@
         class="mono"
         type="text"
         bind:value={registry.url}
-        onpaste={(event) => void paste(event)}
+        onpaste={(event) => void handlePaste(event)}
         onchange={() => registry.setAddress(registry.url)}
         placeholder="https://registry.example.com"
         spellcheck="false"
@@ -84,11 +84,11 @@
       />
     </div>
   {/if}
-  {#if chosen === null}
+  {#if sharedRegistry === null}
     <Field
       label="Share it as"
       hint="optional: a name, so that other connections can use this registry"
-      error={refused('REGISTRY_NAME_TAKEN')}
+      error={errorFor('REGISTRY_NAME_TAKEN')}
       wide
     >
       {#snippet control(props)}
@@ -96,6 +96,6 @@
       {/snippet}
     </Field>
   {:else}
-    <p class="note wide">Changes to this registry apply to {formatList(chosen.usedBy)}, too.</p>
+    <p class="note wide">Changes to this registry apply to {formatList(sharedRegistry.usedBy)}, too.</p>
   {/if}
 {/if}

@@ -20,8 +20,8 @@
   const { service, noun, draft, hasCloudIds = false }: Props = $props();
   const isEncrypted = $derived(/\bhttps:/i.test(service.url));
   const sendsToken = $derived(service.login === 'bearer' || service.login === 'oauth');
-  const kept = $derived(service.kept.includes('registryPassword') ? 'empty: unchanged' : undefined);
-  const secretWords = { none: '', basic: 'password', bearer: 'token', oauth: 'client secret' };
+  const savedSecretHint = $derived(service.kept.includes('registryPassword') ? 'empty: unchanged' : undefined);
+  const secretLabels = { none: '', basic: 'password', bearer: 'token', oauth: 'client secret' };
 </script>
 
 {#snippet text(
@@ -59,7 +59,7 @@
 {#if service.login === 'basic'}{@render text('user', `${noun} user`, 'or API key')}{/if}
 {#if service.login === 'oauth'}{@render text('user', `${noun} client id`)}{/if}
 {#if service.login !== 'none'}
-  <Field label="{noun} {secretWords[service.login]}" hint={kept} wide={service.login === 'bearer'}>
+  <Field label="{noun} {secretLabels[service.login]}" hint={savedSecretHint} wide={service.login === 'bearer'}>
     {#snippet control(props)}
       <input {...props} type="password" bind:value={service.password} autocomplete="new-password" />
     {/snippet}

@@ -48,7 +48,7 @@
     ];
   }
 
-  const now = $derived.by<KeyValue[]>(() => {
+  const statusRows = $derived.by<KeyValue[]>(() => {
     if (figures === null) return [];
     const { brokersUp, brokerCount, topicCount, messagesInPerSecond, bytesInPerSecond, residentBytes } = figures;
     const rates: KeyValue[] =
@@ -110,7 +110,7 @@
     ];
   });
   const configs = $derived(workspace.settings.kind === 'local' ? Object.entries(workspace.settings.configs) : []);
-  const connect = $derived<KeyValue[]>(
+  const connectRows = $derived<KeyValue[]>(
     workspace.connect ? [{ key: 'Kafka Connect', value: workspace.connect.settings.url, mono: true }] : [],
   );
 </script>
@@ -166,15 +166,15 @@
         <CopyButton text={bootstrap} label="Copy bootstrap address of {workspace.name}" />
       </div>
     {/if}
-    {#if now.length > 0}
+    {#if statusRows.length > 0}
       <div>
         <h3>Status</h3>
-        <KeyValueList entries={now} keyWidth={110} />
+        <KeyValueList entries={statusRows} keyWidth={110} />
       </div>
     {/if}
     <div>
       <h3>Settings</h3>
-      <KeyValueList entries={[...settingRows, ...connect]} keyWidth={110} />
+      <KeyValueList entries={[...settingRows, ...connectRows]} keyWidth={110} />
     </div>
     {#if configs.length > 0}
       <div>

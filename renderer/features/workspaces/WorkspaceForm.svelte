@@ -41,7 +41,7 @@
   const advertiseProblem = $derived(
     advertise.trim() === '' || isHostName(advertise.trim()) ? null : 'a host name or an address, without a port',
   );
-  let startAtOnce = $state(true);
+  let startImmediately = $state(true);
   /**
    * Set once the cluster has been created. If its start then fails, resubmitting updates it instead of creating
    * another.
@@ -51,7 +51,7 @@
   let problems = $state.raw<readonly { name: string; message: string; severity: 'error' | 'warning' }[]>([]);
 
   // Only a new cluster's input is remembered. An existing cluster's form starts from its stored settings.
-  const memory =
+  const savedForm =
     before !== null
       ? null
       : rememberForm(appPreferences, 'createCluster', {
@@ -70,7 +70,7 @@
         });
 
   function close(): void {
-    memory?.discard();
+    savedForm?.discard();
     workspaceActions.close();
   }
 
@@ -86,18 +86,18 @@
       rackProblem === null &&
       advertiseProblem === null,
   );
-  const clamped = $derived(
+  const replicationWarning = $derived(
     brokers >= 1 && brokers < 3
       ? `Internal topics will have replication factor ${brokers}: fewer brokers can't hold three copies.`
       : null,
   );
 
-  const checkAfterMs = 250;
+  const checkDebounceMs = 250;
   $effect(() => {
     const requested = configs.values;
     if (configs.problem !== null) return;
     return sendDebouncedRequest(
-      checkAfterMs,
+      checkDebounceMs,
       () => workspaceActions.request('workspaces.checkConfigs', { configs: requested }),
       (response) => (problems = response.problems),
     );
@@ -122,7 +122,7 @@
       else await workspaceActions.request('workspaces.update', { id: createdId, name, settings });
       const id = createdId;
       router.setQuery({ selected: id });
-      if (startAtOnce) await workspaceActions.request('workspaces.start', { id });
+      if (startImmediately) await workspaceActions.request('workspaces.start', { id });
       workspaceActions.notify(`${name} was created.`);
     }
     close();
@@ -230,13 +230,13 @@
       />
     </div>
     {#each warnings as warning (warning.name)}<p class="note warning">{warning.message}.</p>{/each}
-    {#if clamped}<p class="note warning">{clamped}</p>{/if}
+    {#if replicationWarning}<p class="note warning">{replicationWarning}</p>{/if}
     {#if createdId !== null && refusal !== null}
       <p class="note warning">The cluster was created, but did not start.</p>
     {/if}
     {#snippet before()}
       {#if workspace === null}
-        <Switch label="Start now" checked={startAtOnce} onchange={(checked) => (startAtOnce = checked)} />
+        <Switch label="Start now" checked={startImmediately} onchange={(checked) => (startImmediately = checked)} />
       {/if}
     {/snippet}
   </DialogForm>

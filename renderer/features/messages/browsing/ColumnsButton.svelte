@@ -11,30 +11,30 @@
   import { parseFieldPath, suggestFields } from './field-columns.ts';
 
   const { topic, messages }: { topic: string; messages: readonly MessageView[] } = $props();
-  const memory = new BrowsingPreferences(getPage().clusterPreferences);
+  const browsingPreferences = new BrowsingPreferences(getPage().clusterPreferences);
   const columnsMax = 12;
 
   let open = $state(false);
-  let offered = $state.raw<readonly string[]>([]);
+  let suggestedFields = $state.raw<readonly string[]>([]);
   let checked = $state<string[]>([]);
-  let typed = $state('');
+  let fieldInput = $state('');
   let error = $state<string | null>(null);
-  const fields = $derived([...new Set([...checked, typed.trim()])].filter((field) => field !== ''));
+  const fields = $derived([...new Set([...checked, fieldInput.trim()])].filter((field) => field !== ''));
 
   function show(): void {
-    checked = [...memory.columns(topic)];
-    offered = [...new Set([...checked, ...suggestFields(messages)])];
-    typed = '';
+    checked = [...browsingPreferences.columns(topic)];
+    suggestedFields = [...new Set([...checked, ...suggestFields(messages)])];
+    fieldInput = '';
     error = null;
     open = true;
   }
 
   function apply(): void {
-    if (typed.trim() !== '' && parseFieldPath(typed.trim()) === null) {
+    if (fieldInput.trim() !== '' && parseFieldPath(fieldInput.trim()) === null) {
       error = 'Enter a path that starts with key, value or headers, such as value.customer.id.';
       return;
     }
-    memory.setColumns(topic, fields);
+    browsingPreferences.setColumns(topic, fields);
     open = false;
   }
 </script>
@@ -47,9 +47,9 @@
     onsubmit={apply}
     onclose={() => (open = false)}
   >
-    {#if offered.length > 0}
+    {#if suggestedFields.length > 0}
       <div class="fields" role="group" aria-label="Fields of the loaded messages">
-        {#each offered as field (field)}
+        {#each suggestedFields as field (field)}
           <label
             ><input type="checkbox" value={field} bind:group={checked} /><span class="mono truncate">{field}</span
             ></label
@@ -66,7 +66,7 @@
           maxlength="300"
           spellcheck="false"
           autocomplete="off"
-          bind:value={typed}
+          bind:value={fieldInput}
         />
       {/snippet}
     </Field>

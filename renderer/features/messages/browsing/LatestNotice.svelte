@@ -8,16 +8,17 @@
 
   /** `newer` is the number of offsets beyond the end of the scanned range. */
   const { feed, newer }: { feed: MessageFeed; newer: number } = $props();
-  const missing = $derived(feed.latest.unfinished + feed.unanswered.length);
+  const incompletePartitionCount = $derived(feed.latest.unfinished + feed.unanswered.length);
   const isScanning = $derived(feed.loading || feed.question?.from.kind !== 'latest');
-  const isIncomplete = $derived(!isScanning && (missing > 0 || !feed.atEnd));
+  const isIncomplete = $derived(!isScanning && (incompletePartitionCount > 0 || !feed.atEnd));
 </script>
 
 <p class:warning={isIncomplete || feed.latest.isLimited} role="status" aria-live={isScanning ? 'off' : 'polite'}>
   {#if isScanning}
     Scanning: {plural(feed.scanned, 'record')} so far. A partition’s keys appear once it is read to its end.
   {:else if isIncomplete}
-    Incomplete: {missing > 0 ? plural(missing, 'partition') : 'the topic'} not read to the end, so those keys are not shown.
+    Incomplete: {incompletePartitionCount > 0 ? plural(incompletePartitionCount, 'partition') : 'the topic'} not read to the
+    end, so those keys are not shown.
     {feed.refusal?.message ?? ''}
   {:else}
     The latest committed value of each key, per partition. Deleted keys are hidden.

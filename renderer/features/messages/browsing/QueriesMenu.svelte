@@ -14,9 +14,9 @@
 
   const { topic }: { topic: string } = $props();
   const { router, clusterPreferences, notices } = getPage();
-  const memory = new BrowsingPreferences(clusterPreferences);
+  const browsingPreferences = new BrowsingPreferences(clusterPreferences);
   const current = $derived(withoutSelectedMessage(router.route.query));
-  const saved = $derived(memory.savedQueries(topic));
+  const saved = $derived(browsingPreferences.savedQueries(topic));
   let isSaving = $state(false);
   let name = $state('');
   const isNameTaken = $derived(saved.some((other) => other.name === name.trim()));
@@ -29,15 +29,15 @@
   function remove(entry: SavedQuery): void {
     // Capture `topic` in a local, because the user can click Undo after this component is destroyed.
     const owner = topic;
-    memory.saveQuery(owner, entry.name, null);
+    browsingPreferences.saveQuery(owner, entry.name, null);
     notices.done(`Deleted the query “${entry.name}”`, {
       label: 'Undo',
-      run: () => memory.saveQuery(owner, entry.name, entry.query),
+      run: () => browsingPreferences.saveQuery(owner, entry.name, entry.query),
     });
   }
 
   const items = $derived.by((): readonly MenuItem[] => {
-    const { recent } = memory.visitOf(topic);
+    const { recent } = browsingPreferences.visitOf(topic);
     const entry = (label: string, query: RouteQuery, icon: typeof Bookmark): MenuItem => ({
       kind: 'action',
       label,
@@ -60,7 +60,11 @@
         .map((one): MenuItem => ({ kind: 'action', label: `Delete “${one.name}”`, run: () => remove(one) })),
     ];
     if (recent.length > 0) {
-      commands.push({ kind: 'action', label: 'Clear recent queries', run: () => memory.clearRecent(topic) });
+      commands.push({
+        kind: 'action',
+        label: 'Clear recent queries',
+        run: () => browsingPreferences.clearRecent(topic),
+      });
     }
     return [
       saved.map((one) => entry(one.name, one.query, Bookmark)),
@@ -85,7 +89,7 @@
     disabled={name.trim() === ''}
     onclose={() => (isSaving = false)}
     onsubmit={() => {
-      memory.saveQuery(topic, name.trim(), current);
+      browsingPreferences.saveQuery(topic, name.trim(), current);
       isSaving = false;
     }}
   >

@@ -10,14 +10,14 @@
   const { topic, partition }: { topic: string; partition: number | null } = $props();
   const { router, clusterPreferences } = getPage();
   const model = getModel();
-  const memory = new BrowsingPreferences(clusterPreferences);
+  const browsingPreferences = new BrowsingPreferences(clusterPreferences);
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
-  const favorites = $derived(memory.favorites);
+  const favorites = $derived(browsingPreferences.favorites);
   const isFavorite = $derived(favorites.has(topic));
 
   async function openTopic(name: string): Promise<void> {
     router.go('messages', [name]);
-    router.setQuery(memory.visitOf(name).query);
+    router.setQuery(browsingPreferences.visitOf(name).query);
     // Changing the topic recreates the screen. Wait for the new topic picker, then focus it.
     await tick();
     document.querySelector<HTMLElement>('[data-topic-picker]')?.focus();
@@ -29,7 +29,7 @@
   label="Favorite topic"
   tip="Favorites are listed first"
   aria-pressed={isFavorite}
-  onclick={() => memory.setFavorite(topic, !isFavorite)}
+  onclick={() => browsingPreferences.setFavorite(topic, !isFavorite)}
 >
   <span class="star" class:filled={isFavorite}><Star size={14} /></span>
 </IconButton>

@@ -21,15 +21,15 @@
 
   let open = $state(false);
   let text = $state('');
-  let active = $state(0);
+  let activeIndex = $state(0);
   let scrollTop = $state(0);
   let list = $state<HTMLElement>();
   /** A snapshot of the topics, taken when the list opens, so that options do not move under the pointer. */
   let topics = $state.raw<typeof model.current.topics>([]);
-  const found = $derived(
+  const matchingTopics = $derived(
     searchTopics(topics, { text, favorites, current: topic, showInternal: preferences.showInternal }),
   );
-  const visible = $derived(visibleRowWindow(scrollTop, listHeight, rowHeight, found.length));
+  const visible = $derived(visibleRowWindow(scrollTop, listHeight, rowHeight, matchingTopics.length));
 
   function search(typed: string): void {
     text = typed;
@@ -37,8 +37,8 @@
   }
 
   function activate(index: number): void {
-    active = Math.max(0, Math.min(found.length - 1, index));
-    const top = computeScrollTopForRow(active, scrollTop, listHeight, rowHeight, 0);
+    activeIndex = Math.max(0, Math.min(matchingTopics.length - 1, index));
+    const top = computeScrollTopForRow(activeIndex, scrollTop, listHeight, rowHeight, 0);
     if (top === null) return;
     scrollTop = top;
     void tick().then(() => list?.scrollTo({ top }));
@@ -52,11 +52,11 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const actions: Readonly<Record<string, () => void>> = {
-      ArrowDown: () => activate(active + 1),
-      ArrowUp: () => activate(active - 1),
-      PageDown: () => activate(active + rowsShown),
-      PageUp: () => activate(active - rowsShown),
-      Enter: () => choose(found[active]),
+      ArrowDown: () => activate(activeIndex + 1),
+      ArrowUp: () => activate(activeIndex - 1),
+      PageDown: () => activate(activeIndex + rowsShown),
+      PageUp: () => activate(activeIndex - rowsShown),
+      Enter: () => choose(matchingTopics[activeIndex]),
     };
     const action = actions[event.key];
     if (action === undefined || event.isComposing) return;
@@ -88,9 +88,11 @@
           role="combobox"
           aria-label="Find a topic"
           aria-autocomplete="list"
-          aria-expanded={found.length > 0}
+          aria-expanded={matchingTopics.length > 0}
           aria-controls="{uid}-list"
-          aria-activedescendant={active >= visible.first && active < visible.end ? `${uid}-${active}` : undefined}
+          aria-activedescendant={activeIndex >= visible.first && activeIndex < visible.end
+            ? `${uid}-${activeIndex}`
+            : undefined}
           placeholder="Find a topic"
           autocomplete="off"
           spellcheck="false"
@@ -105,13 +107,13 @@
           role="listbox"
           aria-label="Topics"
           tabindex="-1"
-          hidden={found.length === 0}
-          style:height="{Math.min(listHeight, found.length * rowHeight)}px"
+          hidden={matchingTopics.length === 0}
+          style:height="{Math.min(listHeight, matchingTopics.length * rowHeight)}px"
           onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
           onmousedown={(event) => event.preventDefault()}
         >
-          <div style:height="{found.length * rowHeight}px"></div>
-          {#each found.slice(visible.first, visible.end) as name, offset (name)}
+          <div style:height="{matchingTopics.length * rowHeight}px"></div>
+          {#each matchingTopics.slice(visible.first, visible.end) as name, offset (name)}
             {@const index = visible.first + offset}
             <!-- The search field keeps the focus and handles the keyboard for all options. -->
             <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
@@ -120,12 +122,12 @@
               class="option"
               class:current={name === topic}
               role="option"
-              aria-selected={index === active}
+              aria-selected={index === activeIndex}
               aria-posinset={index + 1}
-              aria-setsize={found.length}
+              aria-setsize={matchingTopics.length}
               style:top="{index * rowHeight}px"
               style:height="{rowHeight}px"
-              onpointermove={() => (active = index)}
+              onpointermove={() => (activeIndex = index)}
               onclick={() => choose(name)}
             >
               <span class="truncate"><ColoredText text={name} search={text.trim()} isJson={false} /></span>
@@ -134,7 +136,7 @@
           {/each}
         </div>
         <p class="caption truncate" role="status">
-          {found.length === 0 ? `No topic matches “${text}”` : plural(found.length, 'topic')}
+          {matchingTopics.length === 0 ? `No topic matches “${text}”` : plural(matchingTopics.length, 'topic')}
         </p>
       </div>
     </Popover.Content>

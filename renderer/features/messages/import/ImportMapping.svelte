@@ -13,7 +13,7 @@
   const { found, isFile, onchange }: Props = $props();
   const { form, mapping, columns, encoding, packaging } = $derived(found.view);
 
-  const kinds: Readonly<Record<ImportFormatKind, string>> = {
+  const formatLabels: Readonly<Record<ImportFormatKind, string>> = {
     json: 'JSON',
     table: 'Table (CSV)',
     keyed: 'Key, then value',
@@ -36,7 +36,7 @@
         value={form.kind}
         onchange={(event) => onchange({ kind: event.currentTarget.value as ImportFormatKind })}
       >
-        {#each Object.entries(kinds) as [kind, label] (kind)}<option value={kind}>{label}</option>{/each}
+        {#each Object.entries(formatLabels) as [kind, label] (kind)}<option value={kind}>{label}</option>{/each}
       </select>
     {/snippet}
   </Field>

@@ -27,7 +27,7 @@
   };
   const { workspace, topics, places, rules, onsuggestion }: Props = $props();
   const { cluster, link } = getPage();
-  const typingMs = 250;
+  const debounceMs = 250;
 
   let chosenTopic = $state('');
   const topic = $derived(topics.includes(chosenTopic) ? chosenTopic : (topics[0] ?? null));
@@ -42,7 +42,7 @@
   const inputsKey = $derived(JSON.stringify([workspace, topic, sample, rules]));
   $effect(() => {
     void inputsKey;
-    const timer = setTimeout(load, typingMs);
+    const timer = setTimeout(load, debounceMs);
     return () => clearTimeout(timer);
   });
 

@@ -25,36 +25,43 @@
   let { part = $bindable(), subjects, onschema, own, onown, onpaste, onplain, control, label }: Props = $props();
 
   const schemaPrefix = 'schema:';
-  const ownPrefix = 'own:';
-  const another = 'another';
-  const offered = $derived([...(subjects.topicSubject === null ? [] : [subjects.topicSubject]), ...subjects.others]);
+  const savedSchemaPrefix = 'own:';
+  const pasteOptionValue = 'another';
+  const offeredSubjects = $derived([
+    ...(subjects.topicSubject === null ? [] : [subjects.topicSubject]),
+    ...subjects.others,
+  ]);
   /**
    * The selected schema. It may not be among the `offered` subjects, for example when the form was filled from an
    * existing message that uses another topic's schema.
    */
   const current = $derived(part.schema?.schema ?? null);
   const chosen = $derived(
-    current === null ? part.encoder : `${isOwn(current.subject) ? ownPrefix : schemaPrefix}${current.subject}`,
+    current === null
+      ? part.encoder
+      : `${isSavedSchema(current.subject) ? savedSchemaPrefix : schemaPrefix}${current.subject}`,
   );
   const isOffered = $derived(
-    current === null || isOwn(current.subject) || offered.some(({ subject }) => subject === current.subject),
+    current === null ||
+      isSavedSchema(current.subject) ||
+      offeredSubjects.some(({ subject }) => subject === current.subject),
   );
   /**
    * Whether the selected schema, called `name`, is one saved in the app. A registry subject may have the same name, so
    * the version is checked too: saved schemas have version 0.
    */
-  function isOwn(name: string): boolean {
+  function isSavedSchema(name: string): boolean {
     return current?.version === 0 && own.some((schema) => schema.name === name);
   }
 
   function choose(select: HTMLSelectElement): void {
     const { value } = select;
-    if (value === another || value.startsWith(schemaPrefix) || value.startsWith(ownPrefix)) {
+    if (value === pasteOptionValue || value.startsWith(schemaPrefix) || value.startsWith(savedSchemaPrefix)) {
       // Keep showing the current format until the chosen schema has loaded, because loading can fail.
       select.value = chosen;
     }
-    if (value === another) return onpaste();
-    const pasted = own.find((schema) => value === `${ownPrefix}${schema.name}`);
+    if (value === pasteOptionValue) return onpaste();
+    const pasted = own.find((schema) => value === `${savedSchemaPrefix}${schema.name}`);
     if (pasted !== undefined) return onown(pasted);
     if (value.startsWith(schemaPrefix)) return onschema(value.slice(schemaPrefix.length));
     onplain();
@@ -65,10 +72,10 @@
 
 <select {...control} aria-label={label} value={chosen} onchange={({ currentTarget }) => choose(currentTarget)}>
   {#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}
-  {#if offered.length > 0 || !isOffered}
+  {#if offeredSubjects.length > 0 || !isOffered}
     <optgroup label="Schemas">
       {#if !isOffered}<option value={chosen}>{current?.subject}</option>{/if}
-      {#each offered as { subject, latest } (subject)}
+      {#each offeredSubjects as { subject, latest } (subject)}
         <option value="{schemaPrefix}{subject}"
           >{subject}{latest === null ? '' : ` (${schemaKindLabels[latest.kind]})`}</option
         >
@@ -76,8 +83,9 @@
     </optgroup>
   {/if}
   <optgroup label="Saved schemas (no schema id)">
-    {#each own as { name, kind } (name)}<option value="{ownPrefix}{name}">{name} ({savedSchemaKindLabels[kind]})</option
+    {#each own as { name, kind } (name)}<option value="{savedSchemaPrefix}{name}"
+        >{name} ({savedSchemaKindLabels[kind]})</option
       >{/each}
-    <option value={another}>Paste a schema…</option>
+    <option value={pasteOptionValue}>Paste a schema…</option>
   </optgroup>
 </select>

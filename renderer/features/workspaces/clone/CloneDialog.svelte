@@ -20,7 +20,7 @@
 
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { workspaceActions } = getPage();
-  const typingMs = 400;
+  const debounceMs = 400;
   const hourMs = 3_600_000;
   const slices = [
     { value: 'none', label: 'None' },
@@ -51,16 +51,16 @@
   const isProduction = $derived(settings.kind === 'external' && settings.environment === 'production');
   const selection = $derived({ source: workspace.id, topics, withSchemas, withRecords });
   const preview = new RequestState<CloneSummary>();
-  let previewed = $state.raw<typeof selection | null>(null);
-  const isPreviewCurrent = $derived(previewed === selection && !preview.loading && preview.refusal === null);
+  let previewedSelection = $state.raw<typeof selection | null>(null);
+  const isPreviewCurrent = $derived(previewedSelection === selection && !preview.loading && preview.refusal === null);
 
   function loadPreview(): void {
-    previewed = selection;
+    previewedSelection = selection;
     void preview.load(workspaceActions.request('clone.preview', selection));
   }
   $effect(() => {
     void selection;
-    const timer = setTimeout(loadPreview, typingMs);
+    const timer = setTimeout(loadPreview, debounceMs);
     return () => clearTimeout(timer);
   });
 
@@ -104,7 +104,7 @@
         <input {...props} type="text" bind:value={topics} placeholder="all" spellcheck="false" autocomplete="off" />
       {/snippet}
     </Field>
-    {#if preview.refusal !== null && previewed === selection}
+    {#if preview.refusal !== null && previewedSelection === selection}
       <RefusalBox refusal={preview.refusal} onretry={loadPreview} />
     {:else}
       <p class="wide" role="status">

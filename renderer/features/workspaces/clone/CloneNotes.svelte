@@ -4,7 +4,7 @@
   import type { CloneDifference } from '../../../../main/contract/clone-views.ts';
 
   const { notes }: { notes: readonly CloneDifference[] } = $props();
-  const shownSubjects = 5;
+  const shownSubjectsMax = 5;
 </script>
 
 {#each Object.entries(cloneDifferenceHeadings) as [kind, heading] (kind)}
@@ -15,10 +15,10 @@
       <ul aria-label={heading}>
         {#each some as note (note.text)}
           <li>
-            {#if note.subjects.length > shownSubjects}
+            {#if note.subjects.length > shownSubjectsMax}
               <details>
-                <summary>{describeCloneDifference(note, shownSubjects)}</summary>
-                {note.subjects.slice(shownSubjects).join(', ')}
+                <summary>{describeCloneDifference(note, shownSubjectsMax)}</summary>
+                {note.subjects.slice(shownSubjectsMax).join(', ')}
               </details>
             {:else}{describeCloneDifference(note)}{/if}
           </li>

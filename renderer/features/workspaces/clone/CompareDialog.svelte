@@ -13,12 +13,12 @@
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { workspaces, workspaceActions } = getPage();
 
-  const others = $derived(
+  const otherWorkspaces = $derived(
     (workspaces.list?.workspaces ?? []).filter(({ id, state }) => id !== workspace.id && state === 'running'),
   );
   let chosenId = $state('');
   let topics = $state('');
-  const other = $derived(others.find(({ id }) => id === chosenId) ?? others[0] ?? null);
+  const otherWorkspace = $derived(otherWorkspaces.find(({ id }) => id === chosenId) ?? otherWorkspaces[0] ?? null);
   /**
    * The comparison, with the names of both clusters. The names are stored because the user can change the form
    * afterwards.
@@ -34,10 +34,10 @@
   ]);
 
   async function compare(): Promise<void> {
-    if (other === null) return;
-    const names = { first: workspace.name, second: other.name };
+    if (otherWorkspace === null) return;
+    const names = { first: workspace.name, second: otherWorkspace.name };
     result = null;
-    const input = { first: workspace.id, second: other.id, topics };
+    const input = { first: workspace.id, second: otherWorkspace.id, topics };
     result = { ...names, ...(await workspaceActions.request('clone.compare', input)) };
   }
 </script>
@@ -55,15 +55,15 @@
     submitting="Reading…"
     close="Close"
     columns={2}
-    disabled={other === null}
+    disabled={otherWorkspace === null}
   >
-    {#if other === null}
+    {#if otherWorkspace === null}
       <p class="wide">No other cluster is running or connected. Start or connect one on the Clusters screen.</p>
     {:else}
       <Field label="Other cluster">
         {#snippet control(props)}
-          <select {...props} value={other.id} onchange={(event) => (chosenId = event.currentTarget.value)}>
-            {#each others as { id, name } (id)}<option value={id}>{name}</option>{/each}
+          <select {...props} value={otherWorkspace.id} onchange={(event) => (chosenId = event.currentTarget.value)}>
+            {#each otherWorkspaces as { id, name } (id)}<option value={id}>{name}</option>{/each}
           </select>
         {/snippet}
       </Field>

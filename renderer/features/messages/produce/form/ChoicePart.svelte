@@ -23,13 +23,13 @@
    * The index of the union's first non-null type, or -1 if that type is neither text nor a number. While the value is
    * null or unset, the form shows a text box for this type, so that the user can type without choosing a type first.
    */
-  const first = $derived.by(() => {
-    const place = options.findIndex(({ kind }) => kind !== 'null');
-    const kind = options[place]?.kind;
-    return kind === 'text' || kind === 'number' ? place : -1;
+  const defaultIndex = $derived.by(() => {
+    const nonNullIndex = options.findIndex(({ kind }) => kind !== 'null');
+    const kind = options[nonNullIndex]?.kind;
+    return kind === 'text' || kind === 'number' ? nonNullIndex : -1;
   });
-  const shown = $derived(options[index]?.kind === 'null' || index < 0 ? first : index);
-  const option = $derived(options[shown]);
+  const shownIndex = $derived(options[index]?.kind === 'null' || index < 0 ? defaultIndex : index);
+  const option = $derived(options[shownIndex]);
   /**
    * The location of the validation error within the chosen type's value, or null. For a wrapped value such as
    * `{"string": "x"}`, the leading type name is removed from the path.
@@ -40,12 +40,12 @@
   });
 
   /** Remembers the input for each type, to restore it when the user switches back. */
-  const typed = new Map<number, Json>();
+  const inputsByType = new Map<number, Json>();
   function choose(next: number): void {
     const blank = options[next];
-    if (chosen !== null) typed.set(chosen.index, chosen.value);
+    if (chosen !== null) inputsByType.set(chosen.index, chosen.value);
     if (blank === undefined) return onchange(undefined);
-    onchange(type.written(next, typed.get(next) ?? initialFormValue(blank)));
+    onchange(type.written(next, inputsByType.get(next) ?? initialFormValue(blank)));
   }
 </script>
 
@@ -58,16 +58,16 @@
   >
     {#if index < 0}<option value="-1" disabled>{value === undefined ? (absent ?? 'Choose') : 'none of these'}</option
       >{/if}
-    {#each options as each, place (place)}<option value={`${place}`}>{each.words}</option>{/each}
+    {#each options as each, position (position)}<option value={`${position}`}>{each.words}</option>{/each}
   </select>
   {#if option !== undefined}
     {@render inner({
       type: option,
-      value: index === shown ? chosen?.value : undefined,
+      value: index === shownIndex ? chosen?.value : undefined,
       label,
       absent: value === undefined ? absent : 'null',
       problem: innerProblem,
-      onchange: (next) => onchange(next === undefined ? undefined : type.written(shown, next)),
+      onchange: (next) => onchange(next === undefined ? undefined : type.written(shownIndex, next)),
     })}
   {/if}
 </div>

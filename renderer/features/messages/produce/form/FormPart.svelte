@@ -18,10 +18,10 @@
     onchange,
     inner,
   }: FormFieldProps & { readonly inner: NestedFieldSnippet } = $props();
-  const isWrong = $derived(problem?.length === 0);
+  const isInvalid = $derived(problem?.length === 0);
 
   /** The text for the input, or null if the value cannot be edited as text. */
-  const typed = $derived.by((): string | null => {
+  const inputText = $derived.by((): string | null => {
     if (value === undefined) return '';
     if (type.kind === 'any') return printJson(value);
     if (value instanceof JsonNumber) return value.text;
@@ -60,7 +60,7 @@
 {:else if type.kind === 'truth' || type.kind === 'enum'}
   <select
     aria-label={label}
-    aria-invalid={isWrong}
+    aria-invalid={isInvalid}
     value={value !== undefined && chosen < 0 ? 'other' : `${chosen}`}
     onchange={({ currentTarget }) => onchange(choices[Number(currentTarget.value)])}
   >
@@ -71,15 +71,15 @@
 {:else if type.kind === 'null'}
   <span class="quiet">null</span>
 {:else if type.kind === 'number' || type.kind === 'text' || type.kind === 'any'}
-  {#if typed === null}
+  {#if inputText === null}
     {@render other()}
-  {:else if typed.includes('\n')}
+  {:else if inputText.includes('\n')}
     <textarea
-      rows={Math.min(8, typed.split('\n').length)}
+      rows={Math.min(8, inputText.split('\n').length)}
       spellcheck="false"
       aria-label={label}
-      aria-invalid={isWrong}
-      value={typed}
+      aria-invalid={isInvalid}
+      value={inputText}
       oninput={({ currentTarget }) => handleInput(currentTarget.value)}></textarea>
   {:else}
     <input
@@ -88,9 +88,9 @@
       autocomplete="off"
       inputmode={type.kind === 'number' ? 'decimal' : undefined}
       aria-label={label}
-      aria-invalid={isWrong}
+      aria-invalid={isInvalid}
       {placeholder}
-      value={typed}
+      value={inputText}
       oninput={({ currentTarget }) => handleInput(currentTarget.value)}
     />
   {/if}

@@ -29,7 +29,7 @@
     onchange(new Map([...value, [name, initialFormValue(type)]]));
   }
 
-  function rename(input: HTMLInputElement, old: string): void {
+  function duplicateKey(input: HTMLInputElement, old: string): void {
     const name = input.value;
     taken = name !== old && value.has(name) ? name : null;
     if (taken !== null) {
@@ -50,7 +50,7 @@
         aria-label="Name in {label}"
         placeholder="empty"
         value={name}
-        onchange={({ currentTarget }) => rename(currentTarget, name)}
+        onchange={({ currentTarget }) => duplicateKey(currentTarget, name)}
       />
       <div class="part">
         {@render inner({

@@ -30,22 +30,24 @@
   const unknownMembers = $derived(findUnknownProperties(value, fields));
 
   const set = (field: FormField, next: Json | undefined): void => onchange(withFieldValue(value, fields, field, next));
-  const without = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
+  const withoutProperty = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
   /** Returns a field's label. It includes the parent's path, except for top-level fields. */
-  const nameIn = (name: string): string => (/^(?:Key|Value)$/.test(label) ? name : `${label}.${name}`);
+  const qualifiedName = (name: string): string => (/^(?:Key|Value)$/.test(label) ? name : `${label}.${name}`);
 </script>
 
 {#snippet end(field: FormField, member: Json | undefined)}
   <div class="end">
     {#if member !== undefined && field.absent !== null}
       <IconButton
-        label="Omit {nameIn(field.name)}"
+        label="Omit {qualifiedName(field.name)}"
         tip="Omit this field: {field.absent}"
         onclick={() => set(field, undefined)}><X size={13} /></IconButton
       >
     {:else if member === undefined && field.type.kind === 'text' && field.type.isFree}
-      <IconButton label="Set {nameIn(field.name)} to an empty string" tip="Empty string" onclick={() => set(field, '')}
-        ><span class="mono">""</span></IconButton
+      <IconButton
+        label="Set {qualifiedName(field.name)} to an empty string"
+        tip="Empty string"
+        onclick={() => set(field, '')}><span class="mono">""</span></IconButton
       >
     {/if}
   </div>
@@ -66,7 +68,7 @@
       {@render inner({
         type: field.type,
         value: member,
-        label: nameIn(field.name),
+        label: qualifiedName(field.name),
         absent: field.absent,
         problem: narrowErrorPathToField(problem, field.name, field.alias),
         onchange: (next) => set(field, next),
@@ -80,7 +82,9 @@
       <span class="words lost">not in the schema</span>
     </div>
     <code>{printJson(each)}</code>
-    <IconButton label="Remove {nameIn(name)}" onclick={() => onchange(without(name))}><X size={13} /></IconButton>
+    <IconButton label="Remove {qualifiedName(name)}" onclick={() => onchange(withoutProperty(name))}
+      ><X size={13} /></IconButton
+    >
   {/each}
   {#if fields.length === 0 && unknownMembers.length === 0}<span class="words">no fields</span>{/if}
 </div>

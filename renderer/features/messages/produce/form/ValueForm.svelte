@@ -26,9 +26,9 @@
    * Set while a raw JSON field in the form has a syntax error. The generated `text` cannot be parsed then, so the form
    * renders `value` instead.
    */
-  let unfinished = $state.raw<{ readonly text: string; readonly value: Json } | null>(null);
-  const shown = $derived.by((): { readonly value: Json } | { readonly why: string } => {
-    if (unfinished?.text === text) return unfinished;
+  let incompleteInput = $state.raw<{ readonly text: string; readonly value: Json } | null>(null);
+  const parseResult = $derived.by((): { readonly value: Json } | { readonly why: string } => {
+    if (incompleteInput?.text === text) return incompleteInput;
     if (text.trim() === '') return { value: initialFormValue(type) };
     try {
       return { value: parseJson(text) };
@@ -40,7 +40,7 @@
 
   function write(value: Json): void {
     const next = indentJson(printJson(value));
-    unfinished = isJson(next) ? null : { text: next, value };
+    incompleteInput = isJson(next) ? null : { text: next, value };
     text = next;
   }
 
@@ -66,8 +66,8 @@
 
 {#snippet inner(props: FormFieldProps)}<FormPart {...props} {inner} />{/snippet}
 
-{#if 'why' in shown}
-  <p class="why">The form needs JSON. {shown.why}</p>
+{#if 'why' in parseResult}
+  <p class="why">The form needs JSON. {parseResult.why}</p>
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <div
@@ -79,7 +79,7 @@
   >
     <FormPart
       {type}
-      value={shown.value}
+      value={parseResult.value}
       {label}
       {problem}
       absent={null}
