@@ -341,8 +341,8 @@ export const mutations: readonly SourceMutation[] = [
     name: 'removal-answered-early',
     bug: 'the removal of a voter is confirmed before it is committed',
     file: 'main/broker/raft/voter-changes.ts',
-    from: 'lastOffset: this.#append(role, without),\n    };',
-    to: "lastOffset: this.#append(role, without),\n    };\n    this.#core.finishChange(role, 'NONE', null);",
+    from: 'lastOffset: this.#append(role, remainingVoters),\n    };',
+    to: "lastOffset: this.#append(role, remainingVoters),\n    };\n    this.#core.finishChange(role, 'NONE', null);",
   },
   {
     name: 'accepted-record-shared-again',

@@ -56,7 +56,10 @@ const ledger: OptionalTopic = {
   isMovedBetweenDirectories: true,
 };
 
-/** Picks the optional topics of a run: all those named in `wanted`, plus each topic in `usual` with probability 1/3. */
+/**
+ * Picks the optional topics of a run: all those named in `wanted`, plus each topic in `candidateTopics` with
+ * probability 1/3.
+ */
 export function pickOptionalTopics(random: Random, wanted: readonly string[]): OptionalTopic[] {
   const drawn = candidateTopics.filter(() => random.below(3) === 0);
   return [

@@ -15,8 +15,8 @@ export type SimulatedBrokersOptions = {
   readonly brokerCount: number;
   readonly properties: Readonly<Record<string, string>>;
   /**
-   * Called with each telemetry report of a broker. `life` identifies the broker's incarnation and increases with every
-   * start.
+   * Called with each telemetry report of a broker. `incarnation` identifies the broker's incarnation and increases with
+   * every start.
    */
   readonly onTelemetry: (broker: number, incarnation: number, report: Telemetry) => void;
   /** Called when the broker reports that it is registered with the controller. */

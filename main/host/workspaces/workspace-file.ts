@@ -68,7 +68,7 @@ export function parseWorkspaceFile(text: string, sourceName: string): WorkspaceF
 /** Windows reserves these names for devices, so they cannot be used as folder names. */
 const deviceName = /^(con|prn|aux|nul|com\d|lpt\d)$/;
 
-/** Derives a directory name from a workspace name. The result differs from all of `taken`, ignoring case. */
+/** Derives a directory name from a workspace name. The result differs from all of `existingIds`, ignoring case. */
 export function deriveUniqueWorkspaceId(name: string, existingIds: ReadonlySet<string>): string {
   const lower = new Set([...existingIds].map((each) => each.toLowerCase()));
   const plain = name.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase();

@@ -8,8 +8,8 @@ import { statfsSync } from 'node:fs';
 const kinds = { ext4: 0xef53, xfs: 0x58465342, btrfs: 0x9123683e, f2fs: 0xf2f52010, tmpfs: 0x01021994 };
 const zfs = 0x2fc12fc1;
 /**
- * OverlayFS, which containers use. It is left out of `onDevice` because syncing a whole OverlayFS mount may not report
- * write errors from the file system beneath it.
+ * OverlayFS, which containers use. It is left out of `directStorageTypes` because syncing a whole OverlayFS mount may
+ * not report write errors from the file system beneath it.
  */
 const overlay = 0x794c7630;
 

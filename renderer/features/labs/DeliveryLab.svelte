@@ -49,7 +49,8 @@
   const isRunning = ({ name }: DeliveryLabFault): boolean => activeRun?.drill === deliveryDrillName(name);
 
   $effect(() => {
-    // Faults are tested one at a time. When no test is running, reload the results and start the next one in `waiting`.
+    // Faults are tested one at a time. When no test is running, reload the results and start the next one in
+    // `queuedFaults`.
     if (activeRun !== null) return;
     void runs.load(cluster.bridge.request('drill.runs', {}).then((response) => response.runs));
     const [next, ...others] = untrack(() => queuedFaults);

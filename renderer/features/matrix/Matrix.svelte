@@ -39,7 +39,7 @@
   const filtered = $derived(condition !== 'all');
   const rows = $derived.by(() => {
     // Avoid rebuilding thousands of rows on every cluster update. Unless a health filter is active, the rows depend on
-    // the cluster model only through `shape`, which changes with the topics, their partition counts and their
+    // the cluster model only through `layoutKey`, which changes with the topics, their partition counts and their
     // replication factors.
     void layoutKey;
     const source = filtered ? model.current : untrack(() => model.current);

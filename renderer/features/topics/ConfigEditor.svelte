@@ -23,7 +23,7 @@
   const checkDebounceMs = 250;
   let text = $state(untrack(() => config.value ?? ''));
   /**
-   * `validationError` is the error from validating while the user types. `refused` is the error from the last attempt
+   * `validationError` is the error from validating while the user types. `saveError` is the error from the last attempt
    * to save.
    */
   let validationError = $state.raw<ErrorResponse | null>(null);

@@ -2,7 +2,7 @@
 
 import type { ConfigType } from './config-definition.ts';
 
-/** Java prints a double without an exponent if its magnitude is in [plainFrom, plainBelow). */
+/** Java prints a double without an exponent if its magnitude is in [plainNotationMin, plainNotationLimit). */
 const plainNotationLimit = 1e7;
 const plainNotationMin = 1e-3;
 
