@@ -33,7 +33,7 @@ export class InteractiveIncidentPrompt {
   #lines: Interface | null = null;
   #sample: DrillSample | null = null;
   #marks: readonly ClientTimelineEvent[] = [];
-  #hasBegun = false;
+  #hasStarted = false;
   /** A promise chain that runs the typed commands one at a time, in input order. */
   #work: Promise<void> = Promise.resolve();
 
@@ -72,8 +72,8 @@ ${help}
   onProgress({ samples, marks, state }: DrillProgress): void {
     this.#sample = samples.at(-1) ?? this.#sample;
     this.#marks = mergeClientTimelineEvents(this.#marks, marks).slice(-marksShown);
-    if (state === 'running' && !this.#hasBegun) {
-      this.#hasBegun = true;
+    if (state === 'running' && !this.#hasStarted) {
+      this.#hasStarted = true;
       this.#print('The clients are running.');
     }
   }
@@ -127,9 +127,9 @@ ${help}
 }
 
 function choicesText(
-  choices: Readonly<Record<string, { readonly say: string; readonly at: IncidentTargetKind }>>,
+  choices: Readonly<Record<string, { readonly label: string; readonly at: IncidentTargetKind }>>,
   targets: IncidentTargets,
 ): string {
-  const rows = Object.entries(choices).map(([kind, { say, at }]) => [kind, say, targets[at].join(', ')]);
+  const rows = Object.entries(choices).map(([kind, { label, at }]) => [kind, label, targets[at].join(', ')]);
   return formatTable(['kind', 'what', 'where'], rows);
 }

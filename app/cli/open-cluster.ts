@@ -12,7 +12,7 @@ import { sendRequestToRunningCluster } from './running.ts';
 import { resolveTargetConnection, type ClusterTarget } from './target/select-target.ts';
 
 export type CliClusterConnection = {
-  readonly cluster: Pick<ExternalCluster, 'look' | 'stop'>;
+  readonly cluster: Pick<ExternalCluster, 'refresh' | 'stop'>;
   readonly client: EngineTransport;
   readonly target: ClusterTarget;
   readonly bootstrap: string;

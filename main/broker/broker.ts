@@ -195,7 +195,7 @@ class BrokerNode implements RunningBroker {
       security: this.#security,
       controllerRoutes: this.#controllerRoutes(),
       clientRoutes: this.#clientRoutes(),
-      answers: this.#services.responseMemory,
+      responseMemory: this.#services.responseMemory,
       mutedUntilMs: (connectionId) => this.#services.mutedUntilMs(connectionId),
       onConnectionClosed: (connectionId) => this.#services.connectionClosed(connectionId),
       onProblem: (listener, problem) => this.#onProblem(listener, problem),

@@ -9,7 +9,7 @@ export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 
 type Choice = {
   /** The text that the user sees for this cause or repair in a selection list. */
-  readonly say: string;
+  readonly label: string;
   /**
    * A sentence template for the cause or repair, such as "The disk of {target} is slow". `{target}` is replaced with a
    * broker, topic or client.
@@ -19,50 +19,58 @@ type Choice = {
 };
 
 export const incidentCauses = {
-  'broker-gone': { say: 'A broker process has exited', sentence: 'The process of {target} has exited', at: 'broker' },
+  'broker-gone': { label: 'A broker process has exited', sentence: 'The process of {target} has exited', at: 'broker' },
   'broker-hangs': {
-    say: 'A broker is hung: its process is running but not responding',
+    label: 'A broker is hung: its process is running but not responding',
     sentence: '{target} is hung',
     at: 'broker',
   },
   'clients-cut-off': {
-    say: 'Clients can’t reach a broker, but other brokers can',
+    label: 'Clients can’t reach a broker, but other brokers can',
     sentence: 'Clients can’t reach {target}, but other brokers can',
     at: 'broker',
   },
   'brokers-cut-off': {
-    say: 'Two brokers can’t reach each other, in one or both directions',
+    label: 'Two brokers can’t reach each other, in one or both directions',
     sentence: '{target} is cut off from another broker',
     at: 'broker',
   },
-  'slow-network': { say: 'The network of a broker is slow', sentence: 'The network of {target} is slow', at: 'broker' },
-  'slow-disk': { say: 'The disk of a broker is slow', sentence: 'The disk of {target} is slow', at: 'broker' },
-  'full-disk': { say: 'The disk of a broker is full', sentence: 'The disk of {target} is full', at: 'broker' },
-  'wrong-clock': { say: 'The clock of a broker is wrong', sentence: 'The clock of {target} is wrong', at: 'broker' },
-  'topic-setting': { say: 'A topic setting was changed', sentence: 'A setting of {target} was changed', at: 'topic' },
-  quota: { say: 'A client is throttled by a quota', sentence: 'Client {target} is throttled by a quota', at: 'client' },
+  'slow-network': {
+    label: 'The network of a broker is slow',
+    sentence: 'The network of {target} is slow',
+    at: 'broker',
+  },
+  'slow-disk': { label: 'The disk of a broker is slow', sentence: 'The disk of {target} is slow', at: 'broker' },
+  'full-disk': { label: 'The disk of a broker is full', sentence: 'The disk of {target} is full', at: 'broker' },
+  'wrong-clock': { label: 'The clock of a broker is wrong', sentence: 'The clock of {target} is wrong', at: 'broker' },
+  'topic-setting': { label: 'A topic setting was changed', sentence: 'A setting of {target} was changed', at: 'topic' },
+  quota: {
+    label: 'A client is throttled by a quota',
+    sentence: 'Client {target} is throttled by a quota',
+    at: 'client',
+  },
   'hot-key': {
-    say: 'Most records of a producer have the same few keys',
+    label: 'Most records of a producer have the same few keys',
     sentence: 'Most records of {target} have the same few keys',
     at: 'client',
   },
   'more-load': {
-    say: 'A producer is sending far more than usual',
+    label: 'A producer is sending far more than usual',
     sentence: 'Producer {target} is sending far more than usual',
     at: 'client',
   },
   'consumer-hangs': {
-    say: 'A consumer is hung: it stays in its group but reads nothing',
+    label: 'A consumer is hung: it stays in its group but reads nothing',
     sentence: 'A consumer of {target} is hung',
     at: 'client',
   },
   'slow-consumer': {
-    say: 'Consumers are processing records more slowly than before',
+    label: 'Consumers are processing records more slowly than before',
     sentence: 'The consumers of {target} are slower than before',
     at: 'client',
   },
   'open-transaction': {
-    say: 'An open transaction blocks read_committed consumers',
+    label: 'An open transaction blocks read_committed consumers',
     sentence: 'An open transaction of {target} blocks read_committed consumers',
     at: 'client',
   },
@@ -94,21 +102,25 @@ export const incidentCauseKinds = Object.keys(incidentCauses) as readonly Incide
  * APIs.
  */
 export const incidentRepairs = {
-  'restart-broker': { say: 'Restart a broker, or start one that is down', sentence: 'Restart {target}', at: 'broker' },
-  network: { say: 'Repair the network of a broker', sentence: 'Repair the network of {target}', at: 'broker' },
+  'restart-broker': {
+    label: 'Restart a broker, or start one that is down',
+    sentence: 'Restart {target}',
+    at: 'broker',
+  },
+  network: { label: 'Repair the network of a broker', sentence: 'Repair the network of {target}', at: 'broker' },
   disk: {
-    say: 'Replace the disk of a broker with a larger, faster one',
+    label: 'Replace the disk of a broker with a larger, faster one',
     sentence: 'Replace the disk of {target}',
     at: 'broker',
   },
-  clock: { say: 'Correct the clock of a broker', sentence: 'Correct the clock of {target}', at: 'broker' },
+  clock: { label: 'Correct the clock of a broker', sentence: 'Correct the clock of {target}', at: 'broker' },
   'restart-client': {
-    say: 'Restart the processes of a client',
+    label: 'Restart the processes of a client',
     sentence: 'Restart the processes of {target}',
     at: 'client',
   },
   'roll-back-client': {
-    say: 'Roll a client back to its previous release',
+    label: 'Roll a client back to its previous release',
     sentence: 'Roll {target} back to its previous release',
     at: 'client',
   },

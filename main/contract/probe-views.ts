@@ -84,7 +84,7 @@ export type LostRecordHistory = {
   readonly disturbedAfterMs: number;
 };
 
-export type ProbeMomentResult = {
+export type ProbeFaultResult = {
   readonly moment: ProbeMoment;
   /**
    * The result of injecting one fault into the program under test:
@@ -167,7 +167,7 @@ export type ProbeReport = {
   readonly startedWallMs: number;
   readonly elapsedMs: number;
   readonly conversation: readonly ApiUsageSummary[];
-  readonly moments: readonly ProbeMomentResult[];
+  readonly moments: readonly ProbeFaultResult[];
   /** The planned fault injections that were skipped because the run ended first, for example at its time limit. */
   readonly notTried: readonly ProbeMoment[];
   readonly findings: readonly ProbeFinding[];
@@ -185,7 +185,7 @@ export type ProbeView = {
   readonly startedWallMs: number;
   /** Null until the cluster has started. */
   readonly progress: ProbeProgress | null;
-  readonly moments: readonly ProbeMomentResult[];
+  readonly moments: readonly ProbeFaultResult[];
   /** The program's most recent output lines. */
   readonly output: readonly string[];
   readonly isOver: boolean;

@@ -308,7 +308,7 @@ export type ClusterView = {
   /** The injected faults that are currently active, oldest first. */
   readonly faults: readonly ActiveFault[];
   /** The broker addition or removal in progress. Null or absent if there is none. */
-  readonly fleet?: BrokerChangeProgress | null;
+  readonly fleet?: ClusterResizeProgress | null;
   /** The most recent `maxRetainedJournalEvents` events, oldest first. */
   readonly events: readonly JournalEvent[];
   /**
@@ -322,7 +322,7 @@ export type ClusterView = {
 export const maxRetainedJournalEvents = 2000;
 
 /** Progress of the reassignments for adding or removing a broker. */
-export type BrokerChangeProgress = {
+export type ClusterResizeProgress = {
   readonly brokerId: number;
   readonly isLeaving: boolean;
   /**

@@ -49,7 +49,7 @@ export type ExternalClusterOptions = {
    * history of a running app.
    */
   readonly keepsLagHistory?: boolean;
-  /** If false, the initial poll of the cluster is skipped, so the view starts out empty. Call `look()` to fill it. */
+  /** If false, the initial poll of the cluster is skipped, so the view starts out empty. Call `refresh()` to fill it. */
   readonly needsView?: boolean | undefined;
   /** If given, these handlers serve the `schemas.*` endpoints, and the registry in `settings` is not used. */
   readonly schemas?: SchemaHandlers | undefined;
@@ -197,7 +197,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
    * Polls the cluster now to update its `ClusterView`. Returns false if that fails, for example because no broker
    * responds or the cluster id has changed.
    */
-  async look(): Promise<boolean> {
+  async refresh(): Promise<boolean> {
     await this.#watcher.pollNow(refreshTimeoutMs);
     return this.#watcher.view.facts.problem === null;
   }

@@ -34,7 +34,7 @@ test('a long task yields to other callbacks and alternates with other long tasks
   expect(done).toEqual(['a1', 'a2', 'b1', 'a3', 'a4', 'somebody else', 'b2', 'b3', 'a5']);
 });
 
-test('a time slice ends after stepsPerTurn steps if the clock does not advance', async () => {
+test('a time slice ends after stepsPerSlice steps if the clock does not advance', async () => {
   const { world, clock, done, work } = setUp(0);
   const rest = runInTimeSlices(clock, work('a', 5), 2);
   expect(done).toEqual(['a1', 'a2']);

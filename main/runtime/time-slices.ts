@@ -10,7 +10,7 @@ const contendedSliceMs = 2;
 
 type Task = {
   readonly steps: Iterator<unknown>;
-  readonly stepsPerTurn: number;
+  readonly stepsPerSlice: number;
   resolve(): void;
   reject(error: unknown): void;
 };
@@ -33,9 +33,7 @@ export function runInTimeSlices(
   const isContended = (queueByClock.get(clock)?.length ?? 0) > 0;
   const endMs = clock.monotonicMs() + (isContended ? contendedSliceMs : sliceMs);
   if (runSlice(clock, left, stepsPerSlice, endMs)) return undefined;
-  return new Promise((resolve, reject) =>
-    enqueue(clock, { steps: left, stepsPerTurn: stepsPerSlice, resolve, reject }),
-  );
+  return new Promise((resolve, reject) => enqueue(clock, { steps: left, stepsPerSlice, resolve, reject }));
 }
 
 function enqueue(clock: Clock, work: Task): void {
@@ -56,7 +54,7 @@ function runQueuedTasks(clock: Clock): void {
     const work = waiting.shift();
     if (work === undefined) break;
     try {
-      if (runSlice(clock, work.steps, work.stepsPerTurn, endMs)) work.resolve();
+      if (runSlice(clock, work.steps, work.stepsPerSlice, endMs)) work.resolve();
       else waiting.push(work);
     } catch (error) {
       work.reject(error);

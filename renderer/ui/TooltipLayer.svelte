@@ -79,12 +79,14 @@
    * that would only repeat the visible text.
    */
   function tipOf(element: Element): string | null {
-    const own = element.textContent.trim();
-    const given = element.getAttribute('data-tip') ?? own;
-    const isOwn = given === own && ![element, ...element.querySelectorAll('.truncate')].some(isTruncated);
+    const visibleText = element.textContent.trim();
+    const given = element.getAttribute('data-tip') ?? visibleText;
+    const isRedundant = given === visibleText && ![element, ...element.querySelectorAll('.truncate')].some(isTruncated);
     const fullText =
       truncatable !== null && element.contains(truncatable) && isTruncated(truncatable) ? textOf(truncatable) : '';
-    const tip = [given.includes(fullText) ? '' : fullText, isOwn ? '' : given].filter((each) => each !== '').join('\n');
+    const tip = [given.includes(fullText) ? '' : fullText, isRedundant ? '' : given]
+      .filter((each) => each !== '')
+      .join('\n');
     if (tip === '') return null;
     return tip.length > charactersMax ? `${tip.slice(0, charactersMax)}…` : tip;
   }
@@ -103,10 +105,10 @@
     const word = explanation?.box;
     const at = text === null ? word : target?.getBoundingClientRect();
     if (!at || !box) return;
-    const own = box.getBoundingClientRect();
-    const below = at.bottom + 6 + own.height + margin < innerHeight;
-    left = Math.max(margin, Math.min(at.left + at.width / 2 - own.width / 2, innerWidth - own.width - margin));
-    top = below ? at.bottom + 6 : at.top - own.height - 6;
+    const tipRect = box.getBoundingClientRect();
+    const below = at.bottom + 6 + tipRect.height + margin < innerHeight;
+    left = Math.max(margin, Math.min(at.left + at.width / 2 - tipRect.width / 2, innerWidth - tipRect.width - margin));
+    top = below ? at.bottom + 6 : at.top - tipRect.height - 6;
   });
 </script>
 

@@ -81,7 +81,7 @@ class Campaign {
   readonly #clients: FaultCampaignClients;
   readonly #injector: FaultInjector;
   readonly #violations: string[] = [];
-  readonly #deaths: { readonly pid: number; readonly what: string }[] = [];
+  readonly #deaths: { readonly pid: number; readonly description: string }[] = [];
   #watchedSequence = 0;
 
   constructor(supervisor: Supervisor, seed: number, note: (text: string) => void) {
@@ -122,7 +122,7 @@ class Campaign {
       const { entry } = event;
       if (entry.kind !== 'process.exited' || entry.wanted) continue;
       const description = `broker ${entry.brokerId}, code ${entry.code ?? '–'}, signal ${entry.signal ?? '–'}`;
-      this.#deaths.push({ pid: entry.pid, what: description });
+      this.#deaths.push({ pid: entry.pid, description });
     }
     this.#watchedSequence = events.findLast((event) => event.source === 'supervisor')?.sequence ?? 0;
   }
@@ -159,8 +159,8 @@ class Campaign {
 
   outcome(directory: string): FaultCampaignOutcome {
     for (const failure of this.#injector.failures) this.#addViolation('a fault injection failed', failure);
-    for (const { pid, what } of this.#deaths)
-      if (!this.#injector.pidsAllowedToExit.has(pid)) this.#addViolation('crashed', what);
+    for (const { pid, description } of this.#deaths)
+      if (!this.#injector.pidsAllowedToExit.has(pid)) this.#addViolation('crashed', description);
     for (const each of this.#history.lostPositions.map(({ message }) => message))
       this.#addViolation('a position is gone', each);
     const refusedSequences = this.#history.refusedSequences.length;

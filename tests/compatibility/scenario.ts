@@ -70,7 +70,7 @@ export async function runClientCompatibilitySteps(
       if (!client.codecs.includes(codec)) outcomes[codec] = { is: 'without' };
       else await attempt(codec, () => journey.produce(codec));
     }
-    const isRead = await attempt('read', () => journey.readAlone());
+    const isRead = await attempt('read', () => journey.readWithOneMember());
     const hasJoined = isRead && (await attempt('join', () => journey.addSecondMember()));
     if (isRead) await attempt('commit', () => journey.untilCommitted());
     if (hasJoined) await attempt('resume', () => journey.resume());
@@ -134,7 +134,7 @@ class ClientScenario {
     for (let n = first; n < this.#nextNumber; n++) this.#written.set(n, codec);
   }
 
-  async readAlone(): Promise<void> {
+  async readWithOneMember(): Promise<void> {
     if (this.#written.size === 0) throw new Error('nothing was produced');
     const member = this.#start();
     await this.#untilRead([member]);

@@ -12,8 +12,8 @@ import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const password = 'pa,ss=w"ord';
 
-const test = base.extend<{ url: string; theirs: TestCluster }>({
-  theirs: async ({}, use) => {
+const test = base.extend<{ url: string; externalCluster: TestCluster }>({
+  externalCluster: async ({}, use) => {
     const options = ['--ephemeral', '--brokers', '1', '--tls', '--schema-registry', '--user', `alice:${password}`];
     const cluster = await TestCluster.up(...options);
     await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'invoices', 2, 1);
@@ -29,7 +29,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
 
 test('deleting a topic needs confirmation on a production connection, and is refused on a read-only connection', async ({
   url,
-  theirs,
+  externalCluster,
   page,
 }) => {
   const clusters = new WorkspacesPage(page);
@@ -41,7 +41,7 @@ test('deleting a topic needs confirmation on a production connection, and is ref
   await expect(form.getByRole('switch', { name: /^Read-only/ })).toBeChecked();
   await form.getByRole('switch', { name: /^Read-only/ }).click();
   // The field accepts a line pasted from a client's configuration.
-  await form.getByLabel('Bootstrap').fill(`bootstrap.servers=${theirs.ready.securedBootstrap ?? ''}`);
+  await form.getByLabel('Bootstrap').fill(`bootstrap.servers=${externalCluster.ready.securedBootstrap ?? ''}`);
 
   // The connection test first fails, and reports that the broker requires TLS. With SASL_SSL it passes.
   await form.getByRole('button', { name: 'Test', exact: true }).click();
@@ -50,10 +50,10 @@ test('deleting a topic needs confirmation on a production connection, and is ref
   await form.getByRole('button', { name: 'SASL_SSL' }).click();
   await form.getByLabel('User').fill('alice');
   await form.getByLabel('Password').fill(password);
-  const authority = readFileSync(join(theirs.ready.dataDir, 'highwater', 'tls', 'ca.pem'), 'utf8');
+  const authority = readFileSync(join(externalCluster.ready.dataDir, 'highwater', 'tls', 'ca.pem'), 'utf8');
   await form.getByRole('textbox', { name: 'CA certificate' }).fill(authority.replaceAll('\n', ' '));
   await form.getByRole('button', { name: 'Test', exact: true }).click();
-  await expect(form.getByRole('status')).toContainText(`can use cluster ${theirs.ready.clusterId}`);
+  await expect(form.getByRole('status')).toContainText(`can use cluster ${externalCluster.ready.clusterId}`);
   await expectAccessibleInBothThemes(page);
   await form.getByRole('button', { name: 'Add cluster' }).click();
   await expect(clusters.row('Shop')).toContainText('Connected');
@@ -112,7 +112,7 @@ test('deleting a topic needs confirmation on a production connection, and is ref
   await expect(generate).toContainText(/This writes to the external cluster Shop at .*:\d+\./);
   await generate.getByRole('button', { name: 'Start' }).click();
   await expect(generate).toContainText('this connection is read-only: nothing was changed');
-  const admin = createKafkaJsClient(theirs.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(externalCluster.ready.bootstrap).admin();
   await admin.connect();
   expect(await admin.listTopics()).toContain('invoices');
   await admin.disconnect();
@@ -120,10 +120,10 @@ test('deleting a topic needs confirmation on a production connection, and is ref
 
 test('fills in the connection form, including the CA certificate and schema registry, from a client.properties file', async ({
   url,
-  theirs,
+  externalCluster,
   page,
 }) => {
-  const { securedBootstrap, securedSchemaRegistryUrl, dataDir } = theirs.ready;
+  const { securedBootstrap, securedSchemaRegistryUrl, dataDir } = externalCluster.ready;
   const registryUrl = securedSchemaRegistryUrl ?? '';
   const jaas = `org.apache.kafka.common.security.scram.ScramLoginModule required username="alice" password="${password.replace('"', String.raw`\\"`)}";`;
   const settings = [
@@ -163,7 +163,7 @@ test('fills in the connection form, including the CA certificate and schema regi
   await expect(form).toContainText(`the registry is reachable at ${registryUrl}`);
   await form.getByRole('button', { name: 'Add cluster' }).click();
   await expect(clusters.row('Pasted')).toContainText('Connected');
-  await fetch(`${theirs.ready.schemaRegistryUrl ?? ''}/subjects/invoices-value/versions`, {
+  await fetch(`${externalCluster.ready.schemaRegistryUrl ?? ''}/subjects/invoices-value/versions`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ schema: '"long"' }),
@@ -176,7 +176,7 @@ test('fills in the connection form, including the CA certificate and schema regi
   await clusters.open(url);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   await form.getByLabel('Name', { exact: true }).fill('Second');
-  await form.getByLabel('Bootstrap').fill(theirs.ready.bootstrap);
+  await form.getByLabel('Bootstrap').fill(externalCluster.ready.bootstrap);
   await form.getByLabel('Shared registry').selectOption({ label: `payments: ${registryUrl}` });
   await form.getByRole('button', { name: 'Test', exact: true }).click();
   await expect(form).toContainText(`the registry is reachable at ${registryUrl}`);

@@ -8,8 +8,8 @@ import { assertDefined } from '../../main/core/assert.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
-const test = base.extend<{ url: string; theirs: TestCluster }>({
-  theirs: async ({}, use) => {
+const test = base.extend<{ url: string; externalCluster: TestCluster }>({
+  externalCluster: async ({}, use) => {
     const cluster = await TestCluster.up('--ephemeral', '--profile', 'kafka');
     await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'invoices', 3);
     await use(cluster);
@@ -24,7 +24,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
 
 test('shows a frozen broker as unreachable, and keeps the last known state when all brokers die', async ({
   url,
-  theirs,
+  externalCluster,
   page,
 }) => {
   const clusters = new WorkspacesPage(page);
@@ -32,7 +32,7 @@ test('shows a frozen broker as unreachable, and keeps the last known state when 
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   const form = clusters.dialog();
   await form.getByLabel('Name').fill('Shop');
-  await form.getByLabel('Bootstrap').fill(theirs.ready.bootstrap);
+  await form.getByLabel('Bootstrap').fill(externalCluster.ready.bootstrap);
   await form.getByRole('switch', { name: /^Read-only/ }).click();
   await form.getByRole('button', { name: 'Add cluster' }).click();
   await expect(clusters.row('Shop')).toContainText('Connected');
@@ -54,7 +54,7 @@ test('shows a frozen broker as unreachable, and keeps the last known state when 
   await expect(page.getByRole('columnheader', { name: 'Local size' })).toBeVisible();
   await page.goBack();
 
-  const pids = theirs.ready.brokers.map(({ pid }) => pid);
+  const pids = externalCluster.ready.brokers.map(({ pid }) => pid);
   process.kill(assertDefined(pids[1], 'the pid of broker 2'), 'SIGSTOP');
   await expect(head(2)).toContainText('Unreachable');
   await expect(head(2)).toContainText(/Last seen \d\d:\d\d:\d\d/);

@@ -47,7 +47,7 @@ class RegistryProxy {
 
 const order = { type: 'record', name: 'Order', fields: [{ name: 'city', type: 'string' }] };
 
-const test = base.extend<{ cluster: TestCluster; door: RegistryProxy }>({
+const test = base.extend<{ cluster: TestCluster; registryProxy: RegistryProxy }>({
   cluster: async ({}, use) => {
     const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'orders-value', { schema: JSON.stringify(order) });
@@ -55,7 +55,7 @@ const test = base.extend<{ cluster: TestCluster; door: RegistryProxy }>({
     await use(cluster);
     await cluster.down();
   },
-  door: async ({ cluster }, use) => {
+  registryProxy: async ({ cluster }, use) => {
     const proxy = new RegistryProxy(cluster.ready.schemaRegistryUrl ?? '');
     await proxy.open();
     await use(proxy);
@@ -72,7 +72,7 @@ async function produce(page: Page, value: string): Promise<void> {
 
 test('reports decoding and encoding failures during a schema registry outage, and recovers afterwards', async ({
   cluster,
-  door,
+  registryProxy,
   page,
 }) => {
   const ui = cluster.ready.uiUrl ?? '';
@@ -82,7 +82,7 @@ test('reports decoding and encoding failures during a schema registry outage, an
   const form = clusters.dialog();
   await form.getByLabel('Name').fill('Shop');
   await form.getByLabel('Bootstrap').fill(cluster.ready.bootstrap);
-  await form.getByLabel('Schema registry').fill(door.url);
+  await form.getByLabel('Schema registry').fill(registryProxy.url);
   await form.getByRole('button', { name: 'Add cluster' }).click();
   await expect(clusters.row('Shop')).toContainText('Connected');
 
@@ -92,26 +92,26 @@ test('reports decoding and encoding failures during a schema registry outage, an
   await produce(page, '{"city": "Oslo"}');
   await page.keyboard.press('Escape');
 
-  await door.close();
+  await registryProxy.close();
   await page.goto(`${ui}#/@shop/messages/orders`);
   const decodeError = page.getByText('1 record could not be decoded. Value: schema 1 could not be loaded');
   await expect(decodeError).toBeVisible();
-  await door.open();
+  await registryProxy.open();
   await expect(decodeError).toBeHidden();
   await expect(page.getByRole('row', { name: '{"city":"Oslo"}' })).toBeVisible();
 
-  await door.close();
+  await registryProxy.close();
   await page.getByRole('button', { name: 'Produce' }).first().click();
   const refusal = page.getByRole('dialog').getByRole('alert');
   await expect(refusal).toBeVisible();
   await page.getByRole('dialog').getByRole('button', { name: 'Produce', exact: true }).click();
   await expect(page.getByText('Nothing was written. Check the box to confirm.')).toBeVisible();
-  await door.open();
+  await registryProxy.open();
   await refusal.getByRole('button', { name: 'Try again' }).click();
   await expect(refusal).toBeHidden();
   await expect(page.getByLabel('Value as')).toHaveValue('schema:orders-value');
   // Close the proxy in front of the registry. The schema is already loaded, so producing must still work.
-  await door.close();
+  await registryProxy.close();
   await produce(page, '{"city": "Rome"}');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('row', { name: '{"city":"Rome"}' })).toBeVisible();

@@ -158,7 +158,7 @@ export function overwriteFile(disk: Disk, path: string, bytes: Uint8Array): void
   file.close();
 }
 
-export type FileCorruption = { readonly path: string; readonly how: string };
+export type FileCorruption = { readonly path: string; readonly mutation: string };
 
 /** Corrupts or removes one file, or swaps it with another. */
 export function corruptFile(disk: Disk, path: string, random: Random): FileCorruption {
@@ -167,24 +167,24 @@ export function corruptFile(disk: Disk, path: string, random: Random): FileCorru
   switch (random.below(12)) {
     case 0:
       disk.remove(target);
-      return { path: target, how: 'removed' };
+      return { path: target, mutation: 'removed' };
     case 1: {
       const other = pickRandom(random, files);
       const [a, b] = [disk.readFile(target), disk.readFile(other)];
       overwriteFile(disk, target, b);
       overwriteFile(disk, other, a);
-      return { path: target, how: `swapped with ${other}` };
+      return { path: target, mutation: `swapped with ${other}` };
     }
     default: {
-      const { how, bytes } = mutateBytesOnce(Buffer.from(disk.readFile(target)), random);
+      const { mutation, bytes } = mutateBytesOnce(Buffer.from(disk.readFile(target)), random);
       overwriteFile(disk, target, bytes);
-      return { path: target, how };
+      return { path: target, mutation };
     }
   }
 }
 
-function isLogDamage({ path, how }: FileCorruption): boolean {
-  return path.endsWith('.log') || /swapped with .*\.log$/.test(how);
+function isLogDamage({ path, mutation }: FileCorruption): boolean {
+  return path.endsWith('.log') || /swapped with .*\.log$/.test(mutation);
 }
 
 function isExpected(error: unknown): boolean {
@@ -208,7 +208,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
       const body = bodyOf(bytes);
       const at = known?.get(body);
       // If the corruption swapped two files, this log may hold valid batches of another log. That is not a failure.
-      if (at === undefined && corruption.how.startsWith('swapped')) return;
+      if (at === undefined && corruption.mutation.startsWith('swapped')) return;
       if (at === undefined)
         throw new FuzzFinding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
       if (at !== baseOffset && !isLogDamage(corruption)) {
@@ -222,7 +222,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
     if (!isExpected(error)) throw error;
     if (!isLogDamage(corruption)) throw error;
   }
-  const isWhole = !isLogDamage(corruption) && !/checkpoint/.test(`${corruption.path}${corruption.how}`);
+  const isWhole = !isLogDamage(corruption) && !/checkpoint/.test(`${corruption.path}${corruption.mutation}`);
   const lost = (written.order.get(log.topic) ?? []).filter(
     (body) => !served.has(body) && (known?.get(body) ?? 0) >= log.logStartOffset,
   );
@@ -306,7 +306,7 @@ function runOnce(random: Random): number {
   try {
     openAndExamine(runtime, segmentBytes, written, corruption, random);
   } catch (error) {
-    if (error instanceof Error) error.message += ` [${corruption.path} ${corruption.how}]`;
+    if (error instanceof Error) error.message += ` [${corruption.path} ${corruption.mutation}]`;
     throw error;
   }
   return 1;

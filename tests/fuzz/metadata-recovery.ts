@@ -87,8 +87,8 @@ async function runOnce(random: Random): Promise<number> {
   try {
     await startAndExamine(group, committed, errors);
   } catch (error) {
-    const { path, how } = corruption ?? { path: '', how: '' };
-    if (error instanceof Error) error.message += ` [${path} ${how}]`;
+    const { path, mutation } = corruption ?? { path: '', mutation: '' };
+    if (error instanceof Error) error.message += ` [${path} ${mutation}]`;
     throw error;
   }
   return 1;

@@ -65,7 +65,7 @@ export function mutateBytes(bytes: Buffer, random: Random, donor: Buffer = bytes
 }
 
 /** Applies one random mutation, and returns the result together with the mutation's name. */
-export function mutateBytesOnce(bytes: Buffer, random: Random): { readonly how: string; readonly bytes: Buffer } {
+export function mutateBytesOnce(bytes: Buffer, random: Random): { readonly mutation: string; readonly bytes: Buffer } {
   const mutationName = pickRandom(random, names);
-  return { how: mutationName, bytes: mutations[mutationName]?.(bytes, random, bytes) ?? bytes };
+  return { mutation: mutationName, bytes: mutations[mutationName]?.(bytes, random, bytes) ?? bytes };
 }

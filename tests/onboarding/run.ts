@@ -19,14 +19,14 @@ const drillMsMax = 60_000;
 const readingMs = 2_500;
 
 const startedMs = performance.now();
-const steps: { readonly what: string; readonly atMs: number; readonly readingMs: number }[] = [];
+const steps: { readonly description: string; readonly atMs: number; readonly readingMs: number }[] = [];
 let totalReadingMs = 0;
 const rows = ['| # | step | app | with reading |', '| - | - | -: | -: |'];
 
 function recordStep(description: string, sentences = 0): void {
   totalReadingMs += sentences * readingMs;
   const atMs = performance.now() - startedMs;
-  steps.push({ what: description, atMs, readingMs: totalReadingMs });
+  steps.push({ description, atMs, readingMs: totalReadingMs });
   rows.push(`| ${steps.length} | ${description} | ${seconds(atMs)} | ${seconds(atMs + totalReadingMs)} |`);
   console.log(rows.at(-1));
 }

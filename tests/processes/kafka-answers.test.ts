@@ -14,7 +14,7 @@ import { ScenarioClient, type RequestScenario } from '../compatibility/answers/s
 
 const recording = readRecording(resolveRecordingPath());
 
-const setupOf = ({ place }: RequestScenario): ClusterSetup => place ?? 'one node';
+const setupOf = ({ setup }: RequestScenario): ClusterSetup => setup ?? 'one node';
 const usedSetups = clusterSetups.filter((setup) => scenarios.some((scenario) => setupOf(scenario) === setup));
 
 describe.each(usedSetups)('a cluster with the setup "%s"', (setup) => {

@@ -124,7 +124,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
     }
 
     const ends = [0, 0, 0];
-    const written: (RecordToWrite & { readonly place: string; readonly ranks: Ranks })[] = [];
+    const written: (RecordToWrite & { readonly position: string; readonly ranks: Ranks })[] = [];
     for (let count = 0; count < 90; count++) {
       const { own, write } = pick(random, versions);
       const values = own.map((field) => ({ field, rank: random.below(ranks) }));
@@ -133,7 +133,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
       ends[partition] = offset + 1;
       written.push({
         partition,
-        place: `${partition}-${offset}`,
+        position: `${partition}-${offset}`,
         ranks: new Map(values.map(({ field, rank }) => [field.name, rank])),
         value: write(Object.fromEntries(values.map(({ field, rank }) => [field.name, field.type.json(rank)]))),
       });
@@ -142,7 +142,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
 
     for (let count = 0; count < 8; count++) {
       const filter = randomFilter(random, fields);
-      const expected = written.filter((record) => filter.holds(record.ranks)).map(({ place }) => place);
+      const expected = written.filter((record) => filter.holds(record.ranks)).map(({ position }) => position);
       const found = await readers.search(topic, filter.text);
       expect(collectFoundOffsetsPerClient(found), filter.text).toEqual(buildExpectedOffsetsPerClient(expected));
       expect([found.feed.undecoded, found.exported.undecoded, found.mcp.undecoded.reasons]).toEqual([[], [], []]);

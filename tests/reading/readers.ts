@@ -97,7 +97,7 @@ export async function startMessageSearchHarness() {
       decoders: { key: auto, value: auto },
       ...overrides,
     };
-    await feed.ask(query);
+    await feed.runQuery(query);
     if (feed.refusal !== null) throw new Error(feed.refusal.message);
     return { feed, query };
   }
@@ -110,7 +110,7 @@ export async function startMessageSearchHarness() {
     const options = {
       form: createExportEncoder('json', true),
       signal: new AbortController().signal,
-      told: () => undefined,
+      onProgress: () => undefined,
     };
     const exported = await exportRange(bridge, { ...query, positions, until }, options);
     const lines = JSON.parse(await exported.blob.text()) as readonly ExportedLine[];

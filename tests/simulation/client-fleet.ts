@@ -38,7 +38,7 @@ export type ClientFleetOptions = {
   /** The log directories that replicas can move between. Empty if each broker has only one. */
   readonly directories: readonly string[];
   readonly voters: QuorumMembershipMode;
-  readonly isVoterAdminPatient: boolean;
+  readonly pausesAfterSlowRemoval: boolean;
   /** Names of optional test topics (see side-topics.ts) to always create. The seed may add others at random. */
   readonly sideTopics: readonly string[];
   /** Returns the highest epoch that any node of the metadata quorum has reported. */
@@ -210,11 +210,11 @@ export class ClientFleet {
   }
 
   async #startVoterAdmin(): Promise<void> {
-    const { voters, note, quorumEpoch, onVoterLeaving, isVoterAdminPatient: pausesAfterSlowRemoval } = this.#options;
+    const { voters, note, quorumEpoch, onVoterLeaving, pausesAfterSlowRemoval } = this.#options;
     if (voters === 'fixed') return;
     const client = this.#client('voter-admin');
     this.#readerClients.push(client);
-    const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, isPatient: pausesAfterSlowRemoval };
+    const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, pausesAfterSlowRemoval };
     this.#voterAdmin = new VoterAdmin(client, world, (text) => note(client.name, text));
     this.waitingFor = 'kraft.version 1';
     // Most runs with voter changes upgrade kraft.version before the faults start. The others upgrade it during the

@@ -102,7 +102,7 @@ export type FaultPlan = {
    * If true, voter changes pause after a slow RemoveRaftVoter request until the cluster has recovered. This keeps later
    * changes from masking a bug in that removal.
    */
-  readonly isVoterAdminPatient: boolean;
+  readonly pausesAfterSlowRemoval: boolean;
   /** The optional topics (see side-topics.ts) that the planned faults need. The run may add others at random. */
   readonly sideTopics: readonly string[];
   /** Faults that run last, one at a time. The cluster recovers fully before each one. */
@@ -221,14 +221,22 @@ export function planFaults(seed: number): FaultPlan {
   const voters: QuorumMembershipMode = !isDynamic ? 'fixed' : ofVoters.below(2) === 0 ? 'changing' : 'joining';
   for (const fault of planVoterChangeFaults(ofVoters, brokerCount, voters, episodes[0] ?? [])) add(fault);
   const hasSlowMoves = hasTwoDirectories && ofDirectories.below(2) === 0;
-  const isVoterAdminPatient = voters === 'changing' && seededRandom(seed, 'patience').below(2) === 0;
+  const pausesAfterSlowRemoval = voters === 'changing' && seededRandom(seed, 'patience').below(2) === 0;
   const hasLedger =
     hasTwoDirectories && brokerCount >= 3 && seededRandom(seed, ledgerTopicName).below(ledgerOneIn) === 0;
   const can = { hasTwoDirectories, hasLedger, voters };
   const exercises = planExercises(seededRandom(seed, 'exercises'), brokerCount, can);
   const isStopped = exercises.some(({ kind }) => kind === 'stop-all');
   const sideTopics = [...(hasLedger ? [ledgerTopicName] : []), ...(isStopped ? [deleteRecordsTopicName] : [])];
-  const setting = { hasBlackout, hasTwoDirectories, hasSlowMoves, voters, isVoterAdminPatient, sideTopics, exercises };
+  const setting = {
+    hasBlackout,
+    hasTwoDirectories,
+    hasSlowMoves,
+    voters,
+    pausesAfterSlowRemoval,
+    sideTopics,
+    exercises,
+  };
   return { brokerCount, clockRates, episodes, ...setting };
 }
 

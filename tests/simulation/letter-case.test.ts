@@ -23,7 +23,7 @@ const clientNode = 50;
 const timeoutMs = 10_000;
 
 class CaseInsensitiveCluster {
-  readonly troubles: string[] = [];
+  readonly errors: string[] = [];
   readonly #world = new SimulatedWorld({ seed: 18, onFailure: (failure) => this.#brokers.onNodeFailure(failure) });
   readonly #brokers: SimulatedBrokers;
   readonly #client: NodeConnections;
@@ -38,7 +38,7 @@ class CaseInsensitiveCluster {
       onRegistered: noop,
       onStart: noop,
       note: noop,
-      onBrokenBroker: (id, error) => this.troubles.push(`broker ${id}: ${String(error)}`),
+      onBrokenBroker: (id, error) => this.errors.push(`broker ${id}: ${String(error)}`),
     });
     for (const id of this.#brokers.ids) this.#world.disk(id).ignoresCase = true;
     const { clock, network, random } = this.#world.runtimeFor(clientNode);
@@ -112,7 +112,7 @@ it(
     await cluster.killAll();
     await cluster.start();
     expect(await cluster.read('orders')).toEqual(['first of orders', 'second of orders']);
-    expect(cluster.troubles).toEqual([]);
+    expect(cluster.errors).toEqual([]);
   },
   simulationTimeoutMs,
 );

@@ -205,9 +205,9 @@ class SeedRun {
     this.#history.onEndTxn = (coordinator) => this.#faults.onTrigger(coordinator, 'transaction.ending');
     this.#history.onRecordsDeleted = (leader) => this.#faults.onTrigger(leader, 'records.deleted');
     const directories = plan.hasTwoDirectories ? [primaryLogDirectory, secondaryLogDirectory] : [];
-    const { voters, isVoterAdminPatient, sideTopics } = plan;
+    const { voters, pausesAfterSlowRemoval, sideTopics } = plan;
     const onVoterLeaving = (leader: number): void => this.#faults.onTrigger(leader, 'voter.leaving');
-    const quorumOptions = { voters, isVoterAdminPatient, quorumEpoch: () => this.#quorum.epoch, onVoterLeaving };
+    const quorumOptions = { voters, pausesAfterSlowRemoval, quorumEpoch: () => this.#quorum.epoch, onVoterLeaving };
     const clientOptions = { random, history: this.#history, note, directories, sideTopics, ...quorumOptions };
     this.#clients = new ClientFleet({ world, brokerIds: this.#brokers.ids, ...clientOptions });
     this.#faults = new FaultApplier({

@@ -14,7 +14,7 @@ export type TestCertificates = {
   readonly expiredBroker: CertificateWithKey;
   readonly client: CertificateWithKey;
   /** A client certificate issued by a different CA. */
-  readonly stranger: CertificateWithKey;
+  readonly untrustedClient: CertificateWithKey;
 };
 
 let cached: Promise<TestCertificates> | null = null;
@@ -40,6 +40,6 @@ async function createCertificates(): Promise<TestCertificates> {
       endsMs: startsMs,
     }),
     client: await issueCertificate(authority, { ...ofClient, ...valid }),
-    stranger: await issueCertificate(other, { ...ofClient, ...valid }),
+    untrustedClient: await issueCertificate(other, { ...ofClient, ...valid }),
   };
 }

@@ -56,7 +56,7 @@ async function open(target: ClusterTarget, readOnly: boolean): Promise<McpCluste
   return {
     bootstrap,
     request: client.request,
-    refresh: () => cluster.look(),
+    refresh: () => cluster.refresh(),
     recordToolCall: async (tool, subject) => {
       if (target.kind === 'local')
         await sendRequestToRunningCluster(target.dataDir, 'assistant.record', { tool, subject });

@@ -116,7 +116,7 @@ async function create(opened: CliClusterConnection, parsed: ParsedArguments, io:
   if (created) {
     await pollUntil(
       nodeRuntime().clock,
-      async () => (await isReady()) || ((await cluster.look()) && isReady()),
+      async () => (await isReady()) || ((await cluster.refresh()) && isReady()),
       leadersTimeoutMs,
     );
   }

@@ -49,9 +49,9 @@ it('a request waits until the ACLs are loaded, unless it comes from a super user
 });
 
 it('requests between nodes require CLUSTER_ACTION', async () => {
-  const { served, answer } = await sendAsAlice({}, voteApi, 1, {}, undefined, 'controller');
+  const { served, response } = await sendAsAlice({}, voteApi, 1, {}, undefined, 'controller');
   expect(served).toBeNull();
-  expect(answer.errorCode).toBe(clusterDenied);
+  expect(response.errorCode).toBe(clusterDenied);
   const acls = ['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'];
   expect((await sendAsAlice({ acls }, voteApi, 1, {}, undefined, 'controller')).served).not.toBeNull();
 });

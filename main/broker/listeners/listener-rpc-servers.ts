@@ -16,7 +16,10 @@ import type { ResolvedListeners, NodeListener, SecurityProtocol } from './listen
 import type { NodeSecurity } from './node-security.ts';
 import { StartupError } from '../startup-error.ts';
 
-export type ListenerRpcServersOptions = Pick<ServerOptions, 'mutedUntilMs' | 'onConnectionClosed' | 'answers'> & {
+export type ListenerRpcServersOptions = Pick<
+  ServerOptions,
+  'mutedUntilMs' | 'onConnectionClosed' | 'responseMemory'
+> & {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly nodeId: BrokerId;
   readonly settings: BrokerSettings;
@@ -35,7 +38,7 @@ export class ListenerRpcServers {
   /** Creates the servers without opening their ports. Throws StartupError if a listener's settings are invalid. */
   constructor(options: ListenerRpcServersOptions) {
     this.#options = options;
-    const { runtime, settings, listeners, mutedUntilMs, onConnectionClosed, answers } = options;
+    const { runtime, settings, listeners, mutedUntilMs, onConnectionClosed, responseMemory } = options;
     const { controller, clients, interBroker } = listeners;
     this.controller = new RpcServer({
       ...this.#commonServerOptions(controller),
@@ -47,7 +50,7 @@ export class ListenerRpcServers {
       listener: 'client' as const,
       routes: options.clientRoutes,
       quotas: new ConnectionQuotas(runtime.clock, limits),
-      ...(answers && { answers }),
+      ...(responseMemory && { responseMemory }),
       ...(mutedUntilMs && { mutedUntilMs }),
       ...(onConnectionClosed && { onConnectionClosed }),
     };

@@ -100,15 +100,15 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
   transactions.add(log.abortedTransactions(start, end));
   for (const [index, segment] of dirty.entries()) {
     let isFull = false;
-    for (const piece of chunksOf(segment, segment.findBatch(start)?.position ?? segment.sizeBytes)) {
+    for (const chunk of chunksOf(segment, segment.findBatch(start)?.position ?? segment.sizeBytes)) {
       if (log.isStale()) return;
-      visitChunk(segment, piece, (batch) => {
+      visitChunk(segment, chunk, (batch) => {
         if (isFull) return;
         isFull = !mapBatch(batch, transactions, map, start);
         if (!isFull && batch.lastOffset >= start) map.latestOffset = Math.max(map.latestOffset, batch.lastOffset);
       });
       if (isFull) return;
-      yield piece.end - piece.start;
+      yield chunk.end - chunk.start;
     }
     // The map now covers this whole segment, including any offset gap between its last batch and the next segment.
     map.latestOffset = Math.max(map.latestOffset, (dirty[index + 1]?.baseOffset ?? end) - 1);
@@ -154,11 +154,11 @@ function* cleanGroup(
     transactionTracker.add(
       log.abortedTransactions(segment.baseOffset, group[index + 1]?.baseOffset ?? segment.nextOffset()),
     );
-    for (const piece of chunksOf(segment, 0)) {
+    for (const chunk of chunksOf(segment, 0)) {
       if (log.isStale()) return false;
       const kept: Buffer[] = [];
       let lastOffset = -1;
-      visitChunk(segment, piece, (batch) => {
+      visitChunk(segment, chunk, (batch) => {
         const bytes = batch.isLegacy ? batch.bytes : filterBatch(batch, filter).bytes;
         if (bytes === null) return;
         // If the filter returned the original bytes, copy them, because the next disk read reuses their buffer.
@@ -167,7 +167,7 @@ function* cleanGroup(
       });
       const written = Buffer.concat(kept);
       if (written.length > 0) cleaned.append(written, lastOffset);
-      yield piece.end - piece.start + written.length;
+      yield chunk.end - chunk.start + written.length;
     }
   }
   cleaned.seal();
@@ -275,17 +275,17 @@ type Chunk = { readonly start: number; end: number };
 function* chunksOf(segment: Segment, start: number): Generator<Chunk, void, undefined> {
   let position = start;
   while (position < segment.sizeBytes) {
-    const piece = { start: position, end: position };
-    yield piece;
-    if (piece.end === position)
+    const chunk = { start: position, end: position };
+    yield chunk;
+    if (chunk.end === position)
       throw createCorruptRecordError(`${segment.log.path} has no complete batch at position ${position}`);
-    position = piece.end;
+    position = chunk.end;
   }
 }
 
-function visitChunk(segment: Segment, piece: Chunk, visit: (batch: RecordBatch) => void): void {
-  piece.end = forEachStoredBatch(segment.log, piece.start, segment.sizeBytes, (batch, position) => {
+function visitChunk(segment: Segment, chunk: Chunk, visit: (batch: RecordBatch) => void): void {
+  chunk.end = forEachStoredBatch(segment.log, chunk.start, segment.sizeBytes, (batch, position) => {
     visit(batch);
-    return position + batch.sizeInBytes - piece.start < chunkBytes;
+    return position + batch.sizeInBytes - chunk.start < chunkBytes;
   });
 }

@@ -110,7 +110,7 @@ export class LogCleaner {
     const { log, steps, state } = work;
     let bytes = 0;
     try {
-      for (let piece = 0; piece < chunksPerStepMax; piece++) {
+      for (let chunkCount = 0; chunkCount < chunksPerStepMax; chunkCount++) {
         const step = typeof state === 'object' ? steps.throw(state.failure) : steps.next();
         if (step.done !== true) {
           if (typeof step.value === 'number') {

@@ -27,7 +27,7 @@ async function startTestServer() {
   const connect = (controlPort = listener.port) =>
     world.settle(connectToControlServer(runtime, { controlPort, token, dataDir: 'DIR' }));
   /** Opens a raw connection to the control port, and records everything that it receives. */
-  const connectRaw = async (): Promise<{ connection: Connection; heard: unknown[] }> => {
+  const connectRaw = async (): Promise<{ connection: Connection; received: unknown[] }> => {
     const address = { host: '127.0.0.1', port: listener.port, timeoutMs: 1000 };
     const connection = await world.settle(runtime.network.connect(address));
     const received: unknown[] = [];
@@ -36,7 +36,7 @@ async function startTestServer() {
       onValue: (value) => received.push(value),
       onClose: () => received.push('closed'),
     });
-    return { connection, heard: received };
+    return { connection, received };
   };
   return { world, runtime, listener, pushes, killed, connect, connectRaw };
 }
@@ -80,11 +80,11 @@ test.each([
   ['a request of protocol 1', { token, request: { verb: 'kill', brokerId: 1 } }, 'VERSION_MISMATCH'],
 ])('a client that sends %s is refused, and its later lines are ignored', async (_name, hello, code) => {
   const { world, killed, connectRaw } = await startTestServer();
-  const { connection, heard } = await connectRaw();
+  const { connection, received } = await connectRaw();
   const kill = { type: 'request', id: 1, endpoint: 'broker.kill', input: { brokerId: 1 } };
   for (const line of [hello, { token, protocol: 2 }, kill]) writeJsonLine(connection, line);
-  await world.runUntil(() => heard.includes('closed'));
-  expect(heard).toMatchObject([{ ok: false, code }, 'closed']);
+  await world.runUntil(() => received.includes('closed'));
+  expect(received).toMatchObject([{ ok: false, code }, 'closed']);
   expect(killed).toEqual([]);
 });
 
@@ -93,10 +93,10 @@ test('the control server disconnects an unauthenticated client that stays silent
   const silent = await connectRaw();
   const endless = await connectRaw();
   endless.connection.write([Buffer.alloc(65 * 1024, 'x')]);
-  await world.runUntil(() => endless.heard.includes('closed'));
-  expect(silent.heard).toEqual([]);
-  await world.runUntil(() => silent.heard.length > 0);
-  expect(silent.heard).toEqual(['closed']);
+  await world.runUntil(() => endless.received.includes('closed'));
+  expect(silent.received).toEqual([]);
+  await world.runUntil(() => silent.received.length > 0);
+  expect(silent.received).toEqual(['closed']);
   expect(Math.round(runtime.clock.monotonicMs() / 1000)).toBe(5);
 });
 

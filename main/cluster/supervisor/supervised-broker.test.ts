@@ -8,9 +8,9 @@ import { SupervisedBroker, type ForwardedBrokerReport } from './supervised-broke
 /** A fake child process whose reports and exit are triggered by the test. */
 type Child = {
   readonly pid: number;
-  readonly told: BrokerCommand['type'][];
+  readonly commands: BrokerCommand['type'][];
   readonly signals: string[];
-  say(report: BrokerReport): void;
+  sendReport(report: BrokerReport): void;
   exit(status: ExitStatus): void;
 };
 
@@ -26,14 +26,14 @@ const processes: Pick<Processes, 'spawn'> = {
   spawn: () => {
     let receive = (_: unknown): void => undefined;
     let exit = (_: ExitStatus): void => undefined;
-    const sentCommands: Child['told'] = [];
+    const sentCommands: Child['commands'] = [];
     const signals: string[] = [];
     const pid = 100 + children.length;
     children.push({
       pid,
-      told: sentCommands,
+      commands: sentCommands,
       signals,
-      say: (report) => receive(report),
+      sendReport: (report) => receive(report),
       exit: (status) => exit(status),
     });
     return {
@@ -84,10 +84,10 @@ test('serving() resolves once the process reports the running phase', async () =
   const child = start();
   let isServing = false;
   const serving = broker.waitUntilUnfenced(60_000).then(() => (isServing = true));
-  child.say({ type: 'phase', phase: 'fenced', brokerEpoch: 7 });
+  child.sendReport({ type: 'phase', phase: 'fenced', brokerEpoch: 7 });
   await Promise.resolve();
   expect(isServing).toBe(false);
-  child.say(running);
+  child.sendReport(running);
   await serving;
   expect(broker.status).toMatchObject({ process: 'running', pid: child.pid, problem: null });
 });
@@ -95,14 +95,14 @@ test('serving() resolves once the process reports the running phase', async () =
 test('serving() rejects with the failure that the process reported before exiting', async () => {
   const child = start();
   const serving = broker.waitUntilUnfenced(60_000);
-  child.say({ type: 'failed', message: 'port 9092 is taken', advice: 'choose another' });
+  child.sendReport({ type: 'failed', message: 'port 9092 is taken', advice: 'choose another' });
   child.exit({ code: 1, signal: null });
   await expect(serving).rejects.toMatchObject({ message: 'port 9092 is taken', advice: 'choose another' });
 });
 
 test('a start timeout reports the startup phase in which the broker is stuck', async () => {
   const child = start();
-  child.say({ type: 'phase', phase: 'registering', brokerEpoch: null });
+  child.sendReport({ type: 'phase', phase: 'registering', brokerEpoch: null });
   const refused = expect(broker.waitUntilUnfenced(60_000)).rejects.toThrow('within 60 s (it is registering)');
   await world.runFor(60_000);
   await refused;
@@ -123,7 +123,7 @@ test('an unexpected exit is a failure unless the cluster is stopping', () => {
 test('a broker that does not stop in time is killed, and the forced stop is reported', async () => {
   const child = start();
   const stopped = broker.stop(null).catch((error: unknown) => error);
-  expect(child.told).toEqual(['shutdown']);
+  expect(child.commands).toEqual(['shutdown']);
   await world.runFor(29_999);
   expect(child.signals).toEqual([]);
   await world.runFor(1);
@@ -138,7 +138,7 @@ test('a stopping broker is not killed while it reports progress in closing its l
   const stopped = broker.stop(null);
   for (let round = 0; round < 10; round++) {
     await world.runFor(29_000);
-    child.say({ type: 'closing-logs' });
+    child.sendReport({ type: 'closing-logs' });
   }
   child.exit({ code: 0, signal: null });
   await stopped;
@@ -150,19 +150,19 @@ test('late reports from a previous process are ignored', () => {
   const former = start();
   former.exit({ code: 0, signal: null });
   const child = start();
-  former.say(running);
+  former.sendReport(running);
   former.exit({ code: 0, signal: null });
   expect(broker.status).toMatchObject({ process: 'starting', pid: child.pid });
 });
 
 test('a faultsApplied report is forwarded to the supervisor', () => {
-  start().say({ type: 'faultsApplied', number: 3 });
+  start().sendReport({ type: 'faultsApplied', number: 3 });
   expect(forwarded).toEqual(['faultsApplied']);
 });
 
 test('losePower() fails for a paused broker, and stop() fails for a broker that has exited', async () => {
   const child = start();
-  child.say(running);
+  child.sendReport(running);
   broker.pause();
   await expect(broker.losePower({ torn: false })).rejects.toMatchObject({ code: 'BROKER_PAUSED' });
   await broker.kill();

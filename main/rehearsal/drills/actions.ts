@@ -37,7 +37,7 @@ export async function performDrillAction(
   const { world, resolve } = context;
   switch (action.kind) {
     case 'broker': {
-      const brokerId = resolve(action.who);
+      const brokerId = resolve(action.target);
       await actOnBroker(action.verb, brokerId, world);
       return { detail: `broker ${brokerId}`, brokerId };
     }
@@ -56,7 +56,7 @@ export async function performDrillAction(
       return { detail: `${holdingFaults.length} dropped`, brokerId: null };
     }
     case 'heal':
-      return heal(action.who === null ? null : resolve(action.who), world);
+      return heal(action.target === null ? null : resolve(action.target), world);
     default:
       return actOnLoad(action, context);
   }
@@ -88,11 +88,11 @@ async function actOnBroker(
 
 async function heal(
   brokerId: number | null,
-  { control, own }: DrillEnvironmentWithChangeTracker,
+  { control, changeTracker }: DrillEnvironmentWithChangeTracker,
 ): Promise<DrillActionResult> {
   const faults = control.listFaults().filter((each) => brokerId === null || each.fault.brokerId === brokerId);
   for (const { id } of faults) await control.clearFault(id);
-  const frozen = own.frozen.filter((id) => (brokerId ?? id) === id);
+  const frozen = changeTracker.frozen.filter((id) => (brokerId ?? id) === id);
   for (const id of frozen) await control.resume(id);
   return { detail: `${faults.length + frozen.length} ended`, brokerId };
 }
@@ -145,7 +145,7 @@ async function actOnLoad(
       clients.rollBack(action.client);
       return resultWithDetail('initial settings restored');
     case 'quota':
-      await world.own.setQuota(client, action.producer, action.bytesPerSecond);
+      await world.changeTracker.setQuota(client, action.producer, action.bytesPerSecond);
       return resultWithDetail(action.bytesPerSecond === null ? 'no limit' : `${action.bytesPerSecond} bytes/s`);
     case 'startCopier':
       return resultWithDetail(clients.startCopier(action.copier));
@@ -214,7 +214,7 @@ export async function createDrillTopics(
     const first = topic.leadBy === null ? null : resolve(topic.leadBy);
     const excludedBroker = topic.without === null ? null : resolve(topic.without);
     const isPlaced = first !== null || excludedBroker !== null || topic.rotateLeaders === true;
-    const rest = world.own.brokerIds.filter((id) => id !== first && id !== excludedBroker);
+    const rest = world.changeTracker.brokerIds.filter((id) => id !== first && id !== excludedBroker);
     const replicas = [...(first === null ? [] : [first]), ...rest].slice(0, topic.replicationFactor);
     const name = world.prefix + topic.name;
     await removeLeftoverDrillTopic(client, world.runtime.clock, name);

@@ -236,10 +236,10 @@ function checkInSync(
 }
 
 function checkBroker(
-  wait: { kind: 'fenced' | 'unfenced' | 'ended'; who: BrokerRole },
+  wait: { kind: 'fenced' | 'unfenced' | 'ended'; target: BrokerRole },
   { view, roles }: DrillObservations,
 ): ConditionResult {
-  const id = resolveRoleToBrokerId(wait.who, roles);
+  const id = resolveRoleToBrokerId(wait.target, roles);
   const broker = view.brokers.find((each) => each.id === id);
   if (broker === undefined) return { isMet: false, seen: String(id) };
   const { registration, process } = broker;

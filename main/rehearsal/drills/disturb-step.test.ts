@@ -8,9 +8,9 @@ function disturbCommit(apis: readonly string[], tries = 1, faultsMax = Infinity)
   let faults = 0;
   // The trial is a stand-in, because a real one waits more than 12 s for a request that never arrives.
   const runTrial: typeof runFaultTrial = (_, { api }) => {
-    const struckMs = apis.includes(api) && faults++ < faultsMax ? 1 : null;
+    const injectedMs = apis.includes(api) && faults++ < faultsMax ? 1 : null;
     const count = () => ({ records: 10, lost: [], twice: [] });
-    return Promise.resolve({ struckMs, isHealthy: true, doubt: null, count } as unknown as FaultTrialResult);
+    return Promise.resolve({ injectedMs, isHealthy: true, doubt: null, count } as unknown as FaultTrialResult);
   };
   const requestLog = { hasSent: (api: string) => apis.includes(api) };
   const program = { drain: () => Promise.resolve(true), standstills: 0, requestLog } as unknown as ProgramUnderTest;

@@ -24,7 +24,7 @@ export async function injectFaultWhenProgramSends(
   let tried = 0;
   let hasMissed = false;
   while (tried < tries && (until === null || total[until] === 0)) {
-    const { count, struckMs, stoodStill, isHealthy, doubt } = await runTrial(program, moment, isAtStart);
+    const { count, injectedMs, stoodStill, isHealthy, doubt } = await runTrial(program, moment, isAtStart);
     const { records, lost, twice } = count();
     const stalls = stoodStill || !isHealthy ? 1 : 0;
     program.standstills += stalls;
@@ -33,7 +33,7 @@ export async function injectFaultWhenProgramSends(
     total.recordsTwice += twice.length;
     total.standstills += stalls;
     if (isHealthy && doubt !== null) throw new ClusterError('TRIAL_UNDECIDED', doubt);
-    hasMissed = struckMs === null;
+    hasMissed = injectedMs === null;
     if (!hasMissed) tried += 1;
     if (hasMissed || !isHealthy) break;
   }

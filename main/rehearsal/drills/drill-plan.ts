@@ -31,7 +31,7 @@ export type WaitCondition =
   | { readonly kind: 'leader'; readonly of: DrillTopicPartition; readonly is: BrokerRole }
   | { readonly kind: 'newController' }
   | { readonly kind: 'inSync'; readonly topic: string; readonly partition: number | null; readonly size: number }
-  | { readonly kind: 'fenced' | 'unfenced' | 'ended'; readonly who: BrokerRole }
+  | { readonly kind: 'fenced' | 'unfenced' | 'ended'; readonly target: BrokerRole }
   | { readonly kind: 'lag'; readonly of: string; readonly atLeast: number | null; readonly atMost: number | null }
   | { readonly kind: 'groupStable'; readonly of: string; readonly members: number }
   | { readonly kind: 'copied' | 'registered'; readonly by: string; readonly more: number }
@@ -48,7 +48,7 @@ export type NetworkFaultPeer = BrokerRole | 'clients' | 'brokers';
 export type DrillAction =
   | (WaitConditionWithTimeout & { readonly kind: 'wait' })
   | { readonly kind: 'pause'; readonly forMs: number }
-  | { readonly kind: 'broker'; readonly verb: BrokerActionKind; readonly who: BrokerRole }
+  | { readonly kind: 'broker'; readonly verb: BrokerActionKind; readonly target: BrokerRole }
   | { readonly kind: 'rollingRestart'; readonly between: WaitConditionWithTimeout | null }
   | {
       readonly kind: 'fault';
@@ -69,7 +69,7 @@ export type DrillAction =
    */
   | { readonly kind: 'measure'; readonly text: string; run(): Promise<string> }
   | { readonly kind: 'dropMessages' }
-  | { readonly kind: 'heal'; readonly who: BrokerRole | null }
+  | { readonly kind: 'heal'; readonly target: BrokerRole | null }
   | { readonly kind: 'startProducer' | 'stopProducer'; readonly producer: string }
   | { readonly kind: 'rate'; readonly producer: string; readonly perSecond: number }
   | { readonly kind: 'keys'; readonly producer: string; readonly keys: ProducerKeyPlan }

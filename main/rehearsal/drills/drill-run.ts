@@ -116,7 +116,7 @@ export class DrillRun {
   constructor(options: DrillRunOptions) {
     const { seed, plan } = options;
     const changeTracker = new DrillChangeTracker(options.world, options.quotas);
-    const world = { ...options.world, control: changeTracker.control, own: changeTracker };
+    const world = { ...options.world, control: changeTracker.control, changeTracker };
     this.#options = { ...options, world };
     this.#startedWallMs = world.runtime.clock.wallMs();
     this.#clock = new DrillClock(world.runtime.clock, () => this.#poll());
@@ -246,7 +246,7 @@ export class DrillRun {
     const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name);
     return new OnCallSession({
       level: plan.level,
-      places: {
+      targets: {
         broker: world.view().brokers.map(({ id }) => String(id)),
         topic: names(plan.topics).map((name) => world.prefix + name),
         client: [
@@ -299,7 +299,7 @@ export class DrillRun {
     const { plan, world } = this.#options;
     const { producers, groups, copiers } = this.#clients;
     return isCauseRemoved(plan.steps, cure, {
-      brokers: world.view().brokers.filter(({ id }) => world.own.brokerIds.includes(id)),
+      brokers: world.view().brokers.filter(({ id }) => world.changeTracker.brokerIds.includes(id)),
       faultCount: world.control.listFaults().length,
       events: this.#recording.events,
       topicPrefix: world.prefix,

@@ -108,23 +108,23 @@ function votersUnderControl() {
     control,
     view: () => ({ brokers: [...processes].map(([id, process]) => ({ id, process })) }),
   });
-  return { processes, own: tracker, endNow: () => waiting.splice(0).forEach((end) => end()) };
+  return { processes, tracker, endNow: () => waiting.splice(0).forEach((end) => end()) };
 }
 
 test('heal() restarts a broker that was still stopping, and blocks any further changes by the drill', async () => {
-  const { processes, own, endNow } = votersUnderControl();
-  const restart = own.control.stop(2).then(() => own.control.start(2));
-  const healed = own.heal();
+  const { processes, tracker, endNow } = votersUnderControl();
+  const restart = tracker.control.stop(2).then(() => tracker.control.start(2));
+  const healed = tracker.heal();
   setTimeout(endNow);
   await expect(restart).rejects.toThrow('the run is over');
   await healed;
   expect(processes.get(2)).toBe('starting');
-  expect(() => own.control.addFault(slowDisk(1, 10))).toThrow('the run is over');
+  expect(() => tracker.control.addFault(slowDisk(1, 10))).toThrow('the run is over');
 });
 
 test('heal() starts all brokers concurrently, because each start waits for a quorum majority', async () => {
-  const { processes, own } = votersUnderControl();
-  for (const id of [1, 2, 3]) await own.control.kill(id);
-  await own.heal();
+  const { processes, tracker } = votersUnderControl();
+  for (const id of [1, 2, 3]) await tracker.control.kill(id);
+  await tracker.heal();
   expect([...processes.values()]).toEqual(['starting', 'starting', 'starting']);
 });

@@ -160,10 +160,10 @@ export class DrillChangeTracker {
 }
 
 /**
- * The environment in which a drill runs, extended with `own`, which tracks the drill's own changes to the cluster so
- * that they can be undone.
+ * The environment in which a drill runs, extended with `changeTracker`, which tracks the drill's own changes to the
+ * cluster so that they can be undone.
  */
-export type DrillEnvironmentWithChangeTracker = DrillEnvironment & { readonly own: DrillChangeTracker };
+export type DrillEnvironmentWithChangeTracker = DrillEnvironment & { readonly changeTracker: DrillChangeTracker };
 
 function isDown(process: Broker['process']): boolean {
   return process === 'stopped' || process === 'killed' || process === 'crashed';

@@ -28,7 +28,7 @@ export const telemetryDelayMs = 300;
 export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   clients.stopSending();
-  await clock.pollWhile(world.own.restore(client));
+  await clock.pollWhile(world.changeTracker.restore(client));
   await clock.pollWhile(clients.recover());
   await clock.pollWhile(clients.closeProducers());
   await clock.pollWhile(clients.stopRegistrars());

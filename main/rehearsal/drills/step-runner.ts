@@ -80,7 +80,7 @@ export class StepRunner {
 
   async #rollingRestart(between: WaitConditionWithTimeout | null): Promise<DrillActionResult> {
     const { world, clock } = this.#options;
-    const ids = world.own.brokerIds;
+    const ids = world.changeTracker.brokerIds;
     for (const brokerId of ids) {
       this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
       await clock.pollWhile(world.control.stop(brokerId));

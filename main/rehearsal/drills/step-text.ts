@@ -22,7 +22,7 @@ export function describeStep(action: DrillAction, copiers: CopierModes = {}): st
     case 'measure':
       return action.text;
     case 'broker':
-      return `${brokerVerbs[action.verb]} ${roleText(action.who)}`;
+      return `${brokerVerbs[action.verb]} ${roleText(action.target)}`;
     case 'rollingRestart':
       return 'Restart the brokers one at a time';
     case 'fault':
@@ -30,7 +30,7 @@ export function describeStep(action: DrillAction, copiers: CopierModes = {}): st
     case 'dropMessages':
       return 'Drop the held messages';
     case 'heal':
-      return action.who === null ? 'End all faults' : `End the faults of ${roleText(action.who)}`;
+      return action.target === null ? 'End all faults' : `End the faults of ${roleText(action.target)}`;
     default:
       return loadText(action, copiers);
   }
@@ -168,11 +168,11 @@ function conditionText(wait: WaitCondition): string {
     case 'inSync':
       return `${wait.topic}${wait.partition === null ? '' : `-${wait.partition}`} has ${plural(wait.size, 'in-sync replica')}`;
     case 'fenced':
-      return `${roleText(wait.who)} is fenced`;
+      return `${roleText(wait.target)} is fenced`;
     case 'unfenced':
-      return `${roleText(wait.who)} is unfenced`;
+      return `${roleText(wait.target)} is unfenced`;
     case 'ended':
-      return `the process of ${roleText(wait.who)} has ended`;
+      return `the process of ${roleText(wait.target)} has ended`;
     case 'lag':
       return wait.atLeast !== null
         ? `the lag of ${wait.of} is ${formatCount(wait.atLeast)} or more`

@@ -6,7 +6,7 @@ test('an on-call exercise accepts at most 100 diagnosis attempts and 100 repair 
   const targets = { broker: ['1'] };
   const session = new OnCallSession({
     level: 'basic',
-    places: targets as unknown as IncidentTargets,
+    targets: targets as unknown as IncidentTargets,
     nowMs: () => 0,
     addNote: () => undefined,
     repair: () => Promise.resolve(),

@@ -18,7 +18,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 
 export type OnCallSessionOptions = {
   readonly level: OnCallView['level'];
-  readonly places: IncidentTargets;
+  readonly targets: IncidentTargets;
   /** Returns the time since the start of the run. */
   nowMs(): number;
   /** Adds a note about the user's action to the run's timeline. */
@@ -50,10 +50,10 @@ export class OnCallSession {
   }
 
   view(): OnCallView {
-    const { level, places } = this.#options;
+    const { level, targets } = this.#options;
     return {
       level,
-      places,
+      places: targets,
       noticedAtMs: this.#noticedAtMs,
       diagnoses: [...this.#diagnoses],
       repairs: [...this.#repairs],
@@ -112,7 +112,7 @@ export class OnCallSession {
 
   #requireTarget(kind: IncidentTargetKind, target: string): void {
     this.#requireOpen();
-    const known = this.#options.places[kind];
+    const known = this.#options.targets[kind];
     if (known.includes(target)) return;
     throw new ClusterError('UNKNOWN_PLACE', `there is no ${kind} "${target}"`, `valid values: ${known.join(', ')}`);
   }

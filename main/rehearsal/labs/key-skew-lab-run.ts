@@ -51,7 +51,7 @@ export class KeySkewLabRun {
   readonly #client: ClusterClient;
   readonly #group: ConsumerGroupWorkload;
   readonly #history: HistoryEvent[] = [];
-  readonly #beganMs: number;
+  readonly #startedMs: number;
   readonly #acknowledged = new Map<number, number>();
   readonly #logEnds = new Map<number, number>();
   /** The number of processed records per member. */
@@ -82,7 +82,7 @@ export class KeySkewLabRun {
     const { runtime, bootstrap, setup } = options;
     this.#layout = setup.layout;
     this.#links = new BrokerBandwidthLimiter(options.control);
-    this.#beganMs = runtime.clock.monotonicMs();
+    this.#startedMs = runtime.clock.monotonicMs();
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-lab' });
     this.#group = new ConsumerGroupWorkload({
       runtime,
@@ -256,7 +256,7 @@ export class KeySkewLabRun {
   }
 
   get #elapsedMs(): number {
-    return Math.round(this.#options.runtime.clock.monotonicMs() - this.#beganMs);
+    return Math.round(this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
   async #sample(): Promise<void> {

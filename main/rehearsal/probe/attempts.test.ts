@@ -16,7 +16,7 @@ const context: FaultAttemptContext = {
 };
 const counts = { records: 9, lost: [], twice: [], waiting: 0, outOfOrder: 0, slowestMs: 5 };
 const passed: FaultTrialResult = {
-  struckMs: 1,
+  injectedMs: 1,
   lastMs: 1,
   stoodStill: false,
   isHealthy: true,

@@ -1,7 +1,7 @@
 // Decides how many times a fault is injected into the program under test, and combines the results of those attempts
 // into one.
 
-import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeMoment, ProbeFaultResult } from '../../contract/probe-views.ts';
 import { meetsGuarantee } from '../program/judge.ts';
 import type { FaultTrialResult } from '../program/trial.ts';
 import { diagnoseCause, type ProgramFailureEvidence } from './explain.ts';
@@ -69,11 +69,11 @@ export function combineFaultAttempts(
   attempts: readonly FaultTrialResult[],
   context: FaultAttemptContext,
   elapsedMs: number,
-): ProbeMomentResult {
+): ProbeFaultResult {
   const { promise } = context;
   const counts = attempts.map((attempt) => attempt.count());
   const [lost, duplicated] = [counts.flatMap((each) => each.lost), counts.flatMap((each) => each.twice)];
-  const injectedAttempts = attempts.filter(({ struckMs }) => struckMs !== null);
+  const injectedAttempts = attempts.filter(({ injectedMs }) => injectedMs !== null);
   const stalls = attempts.filter(({ stoodStill }) => stoodStill);
   // A stall is detected only by a timeout, so it must happen twice to count as a bug. In contrast, one record that
   // violates the delivery guarantee is enough.

@@ -1,7 +1,7 @@
 // Determines why a program violated its delivery guarantee, from the times of its commits and writes as the brokers saw
 // them. A loss that the evidence does not explain is reported as unknown.
 
-import type { ProbeFinding, ProbeMoment, ProbeMomentResult, RecordOutcome } from '../../contract/probe-views.ts';
+import type { ProbeFinding, ProbeMoment, ProbeFaultResult, RecordOutcome } from '../../contract/probe-views.ts';
 import { findFirstCommit, type ObservedCommit } from '../program/observed-commits.ts';
 import type { ProducerSettings } from '../program/request-log.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
@@ -23,7 +23,7 @@ export type ProgramFailureEvidence = {
   readonly lastMs: number;
 };
 
-type FailedTrial = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
+type FailedTrial = Pick<ProbeFaultResult, 'moment' | 'stoodStill'> & {
   /** The records that were lost. Empty under at-most-once, which allows losses. */
   readonly lost: readonly RecordOutcome[];
 };
@@ -82,7 +82,7 @@ function hasDied({ disturbance }: ProbeMoment): boolean {
  * lost.
  */
 export function buildFindings(
-  moments: readonly ProbeMomentResult[],
+  moments: readonly ProbeFaultResult[],
   traits: TestedProgramTraits,
   hasUnsafeOrder: boolean,
 ): readonly ProbeFinding[] {
@@ -114,6 +114,6 @@ export function buildFindings(
 export function estimateFailureRate({
   attempts = 1,
   failedAttempts = 1,
-}: Pick<ProbeMomentResult, 'attempts' | 'failedAttempts'>): number {
+}: Pick<ProbeFaultResult, 'attempts' | 'failedAttempts'>): number {
   return failedAttempts / (attempts + 2);
 }

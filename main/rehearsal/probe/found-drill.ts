@@ -2,7 +2,7 @@
 // can keep as a regression test.
 
 import { stringify } from 'yaml';
-import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeFaultResult, ProbeReport } from '../../contract/probe-views.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { capitalize } from '../timeline/format.ts';
 import { estimateFailureRate } from './explain.ts';
@@ -84,14 +84,14 @@ function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...
  * Returns the settings that make a regression test repeat its fault. For example, `{ tries: 10, until: 'recordsLost' }`
  * injects it up to 10 times and stops once a record is lost. Rarer bugs get more tries.
  */
-function repetitionOf(found: ProbeMomentResult, promise: DeliveryGuarantee) {
+function repetitionOf(found: ProbeFaultResult, promise: DeliveryGuarantee) {
   if (found.outcome !== 'broken') return {};
   const tries = Math.min(triesMax, Math.ceil(Math.log(missRate) / Math.log(1 - estimateFailureRate(found))));
   if (found.lost > 0 && promise !== 'at-most-once') return { tries, until: 'recordsLost' };
   return { tries, until: found.stoodStill ? 'standstills' : 'recordsTwice' };
 }
 
-function faultStep(program: string, { moment }: ProbeMomentResult, { conversation }: ProbeReport) {
+function faultStep(program: string, { moment }: ProbeFaultResult, { conversation }: ProbeReport) {
   const { disturbance, when, api } = moment;
   const isAtStart = conversation.find((step) => step.api === api)?.phase === 'start';
   return { program, by: disturbance, when, request: api, ...(isAtStart ? { atStart: true } : {}) };

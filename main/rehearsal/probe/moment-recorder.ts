@@ -10,7 +10,7 @@ import type {
   ExpectationResult,
   ClientOutage,
 } from '../../contract/drill-views.ts';
-import type { DeliveryGuarantee, ProbeMomentResult } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeFaultResult } from '../../contract/probe-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { ClusterRecording } from '../drills/cluster-recording.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
@@ -98,7 +98,7 @@ export class FaultTestRecorder implements ProbeRunListener {
     recording.marks.push({ atMs, client, kind: markKind, text, count: 1, untilMs: atMs });
   }
 
-  onTrialEnd(result: ProbeMomentResult, injectedMs: number | null): void {
+  onTrialEnd(result: ProbeFaultResult, injectedMs: number | null): void {
     const recording = this.#recording;
     if (recording === null) return;
     recording.end();
@@ -138,7 +138,7 @@ export class FaultTestRecorder implements ProbeRunListener {
   }
 
   #computeVerdict(
-    result: ProbeMomentResult,
+    result: ProbeFaultResult,
     run: { recording: Recording; steps: readonly DrillStepRecord[]; topics: readonly string[] },
   ): DrillVerdict {
     const { plan, promise } = this.#options;
@@ -191,7 +191,7 @@ export class FaultTestRecorder implements ProbeRunListener {
   }
 }
 
-function stepsOf(result: ProbeMomentResult, injectedAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
+function stepsOf(result: ProbeFaultResult, injectedAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
   const disturbance: DrillStepRecord = {
     index: 0,
     text: capitalize(describeInjectedFault(result.moment)),

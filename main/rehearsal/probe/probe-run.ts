@@ -6,7 +6,7 @@ import type {
   ApiUsageSummary,
   DeliveryGuarantee,
   ProbeMoment,
-  ProbeMomentResult,
+  ProbeFaultResult,
   ProbeProgress,
   ProbeReport,
 } from '../../contract/probe-views.ts';
@@ -37,7 +37,7 @@ export type ProbeRunOptions = {
   /** Selects the faults whose description contains this text. Null selects all faults. */
   readonly only: string | null;
   readonly onProgress?: (progress: ProbeProgress) => void;
-  readonly onResult?: (result: ProbeMomentResult) => void;
+  readonly onResult?: (result: ProbeFaultResult) => void;
   readonly onOutput?: (instance: string, text: string, kind: 'output' | 'life') => void;
   readonly observer?: ProbeRunListener;
 };
@@ -51,10 +51,10 @@ export type ProbeRunListener = {
    * Called when the testing of one fault has finished. `injectedMs` is the wall-clock time at which that fault was first
    * injected, or null if it never was.
    */
-  onTrialEnd(result: ProbeMomentResult, injectedMs: number | null): void;
+  onTrialEnd(result: ProbeFaultResult, injectedMs: number | null): void;
 };
 
-type Trial = { readonly attempts: readonly FaultTrialResult[]; readonly result: ProbeMomentResult };
+type Trial = { readonly attempts: readonly FaultTrialResult[]; readonly result: ProbeFaultResult };
 
 /**
  * The number of initial output lines that are searched for the name of a framework. Frameworks usually print their name
@@ -180,7 +180,10 @@ export class ProbeRun {
       this.#recoversCommitted ||= attempt.hasRecoveredCommitted;
     }
     const result = combineFaultAttempts(moment, attempts, this.#context, this.#elapsedMs - startMs);
-    this.#options.observer?.onTrialEnd(result, attempts.find(({ struckMs }) => struckMs !== null)?.struckMs ?? null);
+    this.#options.observer?.onTrialEnd(
+      result,
+      attempts.find(({ injectedMs }) => injectedMs !== null)?.injectedMs ?? null,
+    );
     return { attempts, result };
   }
 
@@ -247,7 +250,10 @@ export class ProbeRun {
     const moments = this.#trials.map(({ attempts, result }) =>
       result.lost === 0
         ? result
-        : { ...combineFaultAttempts(result.moment, attempts, context, result.elapsedMs), ...this.#storyOf(attempts) },
+        : {
+            ...combineFaultAttempts(result.moment, attempts, context, result.elapsedMs),
+            ...this.#lostRecordHistoryOf(attempts),
+          },
     );
     const clients = clientsOf(conversation.clients, plan.command);
     const traits: TestedProgramTraits = {
@@ -260,7 +266,7 @@ export class ProbeRun {
     // program can show that, so do not report early commits as a bug until that test has run.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
     const coverage = { results: moments, left: this.#remainingTrials, isAborted: this.#isAborted };
-    const failure = error ?? explainWhyNoFaultInjected({ ...coverage, only, heard: this.#possibleMoments });
+    const failure = error ?? explainWhyNoFaultInjected({ ...coverage, only, applicable: this.#possibleMoments });
     const gap = explainInconclusiveProbe({ ...coverage, promise, isSelection: only !== null });
     const undecided = failure === null ? (gap ?? this.#backwardCommitsReason) : null;
     const outcome = findings.length > 0 ? 'broken' : failure === null && undecided === null ? 'passed' : 'undecided';
@@ -286,7 +292,7 @@ export class ProbeRun {
     };
   }
 
-  #storyOf(attempts: readonly FaultTrialResult[]): Pick<ProbeMomentResult, 'story'> {
+  #lostRecordHistoryOf(attempts: readonly FaultTrialResult[]): Pick<ProbeFaultResult, 'story'> {
     const { feed, requestLog: conversation } = this.#program;
     const [history] = attempts.flatMap(
       ({ count, lastMs }) =>

@@ -1,6 +1,6 @@
 // Renders the report of a probe (fault tests of a user's program) as a self-contained HTML file without scripts.
 
-import type { ApiUsageSummary, ProbeFinding, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { ApiUsageSummary, ProbeFinding, ProbeFaultResult, ProbeReport } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
 import { renderReportPage, formatReportTime } from '../report-page.ts';
 import { describeInputRecord, describeProgramTopics } from '../timeline/probe-topic-words.ts';
@@ -85,7 +85,7 @@ ${part('at startup', rows('start'))}${part('while processing', rows('work'))}</t
 
 const arrows = `<svg viewBox="0 0 150 56" preserveAspectRatio="none" aria-hidden="true"><path d="M0 16H142"/><path class="head" d="M150 16l-9-4v8z"/><path stroke-dasharray="4 3" d="M8 40H150"/><path class="head" d="M0 40l9-4v8z"/></svg>`;
 
-function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeMomentResult[]): string {
+function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeFaultResult[]): string {
   const marks = (when: 'before' | 'after'): string =>
     results
       .filter(({ moment }) => moment.when === when)

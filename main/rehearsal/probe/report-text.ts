@@ -1,6 +1,6 @@
 // Renders a probe's report as terminal text.
 
-import type { ApiUsageSummary, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { ApiUsageSummary, ProbeFaultResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from '../timeline/format.ts';
 import {
   describeOutputRecordCount,
@@ -26,7 +26,7 @@ export function probeReportText(report: ProbeReport): string {
   return parts.join('\n\n');
 }
 
-export function formatFaultResultLine(result: ProbeMomentResult): string {
+export function formatFaultResultLine(result: ProbeFaultResult): string {
   const at = formatDuration(result.elapsedMs).padStart(6);
   return `${marks[result.outcome]} ${at}  ${describeInjectedFault(result.moment).padEnd(56)} ${describeFaultImpact(result)}`.trimEnd();
 }

@@ -8,7 +8,7 @@ import {
 } from './untried.ts';
 
 const moment: ProbeMoment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
-const emptyCoverage: ProbeCoverage = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
+const emptyCoverage: ProbeCoverage = { results: [], left: [], only: null, isAborted: false, applicable: [moment] };
 
 test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
   ['a moment that was tried', { results: [{ outcome: 'sound' }], isAborted: true }, null],
@@ -24,7 +24,7 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
     { results: [{ outcome: 'not reached' }] },
     /the program repeated none of its requests/,
   ],
-  ['a program that only reads files', { heard: [] }, /sent no request/],
+  ['a program that only reads files', { applicable: [] }, /sent no request/],
 ])('explains why no fault was injected, or returns null if one was: %s', (_what, change, reason) => {
   const explanation = explainWhyNoFaultInjected({ ...emptyCoverage, ...change });
   if (reason === null) expect(explanation).toBeNull();

@@ -1,34 +1,40 @@
 // Checks whether enough faults were injected to report that the tested program passed, and if not, explains what is
 // missing.
 
-import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeMoment, ProbeFaultResult } from '../../contract/probe-views.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { isMandatoryFault } from './moments.ts';
 
 export type ProbeCoverage = {
-  readonly results: readonly Pick<ProbeMomentResult, 'outcome'>[];
+  readonly results: readonly Pick<ProbeFaultResult, 'outcome'>[];
   readonly left: readonly ProbeMoment[];
   readonly only: string | null;
   readonly isAborted: boolean;
   /**
    * All fault tests that apply to the program under test, given the requests that it sent. `only` selects among them.
    */
-  readonly heard: readonly ProbeMoment[];
+  readonly applicable: readonly ProbeMoment[];
 };
 
 /** Returns the reason why no fault was injected into the program under test, or null if at least one was. */
-export function explainWhyNoFaultInjected({ results, left, only, isAborted, heard }: ProbeCoverage): string | null {
+export function explainWhyNoFaultInjected({
+  results,
+  left,
+  only,
+  isAborted,
+  applicable,
+}: ProbeCoverage): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';
   if (results.length > 0) return 'the program repeated none of its requests, so it was not disturbed';
   if (left.length > 0) return 'time ran out before the program was disturbed: increase --for';
-  if (only === null || heard.length === 0) return 'the program sent no request at which it could be disturbed';
-  const known = heard.map((moment) => `  ${describeInjectedFault(moment)}`).join('\n');
+  if (only === null || applicable.length === 0) return 'the program sent no request at which it could be disturbed';
+  const known = applicable.map((moment) => `  ${describeInjectedFault(moment)}`).join('\n');
   return `no moment matches "${only}"; there are:\n${known}`;
 }
 
 export type ProbeCompletenessInput = {
-  readonly results: readonly Pick<ProbeMomentResult, 'moment' | 'outcome' | 'note'>[];
+  readonly results: readonly Pick<ProbeFaultResult, 'moment' | 'outcome' | 'note'>[];
   readonly left: readonly ProbeMoment[];
   readonly promise: DeliveryGuarantee;
   /**

@@ -91,7 +91,7 @@ export class InputRecordFeed {
   #idOf: RecordIdGenerator = String;
   #count = 0;
   #timer: Timer | null = null;
-  #turn = 0;
+  #roundRobinCounter = 0;
   #failure: unknown = null;
 
   constructor(options: InputRecordFeedOptions) {
@@ -199,7 +199,7 @@ export class InputRecordFeed {
   }
 
   #produceNext(): void {
-    const inputPartition = this.partitions[this.#turn++ % this.partitions.length];
+    const inputPartition = this.partitions[this.#roundRobinCounter++ % this.partitions.length];
     if (inputPartition === undefined) return;
     const { plan, countToWrite } = this.#options;
     const count = countToWrite(inputPartition);

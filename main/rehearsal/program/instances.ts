@@ -27,8 +27,8 @@ type Instance = {
   readonly number: number;
   readonly program: RunningProgram;
   readonly startedMs: number;
-  readonly gone: Promise<void>;
-  isGone: boolean;
+  readonly exited: Promise<void>;
+  hasExited: boolean;
   /** Whether the process was deliberately killed or terminated. */
   isUnwanted: boolean;
 };
@@ -68,7 +68,7 @@ export class ProgramInstances {
   }
 
   get running(): number {
-    return this.#all.filter(({ isGone }) => !isGone).length;
+    return this.#all.filter(({ hasExited }) => !hasExited).length;
   }
 
   /** Whether the program keeps exiting soon after it starts. */
@@ -78,7 +78,7 @@ export class ProgramInstances {
 
   /** The number of the running instance that started last, or 1 if none is running. */
   get newestNumber(): number {
-    return this.#all.findLast(({ isGone }) => !isGone)?.number ?? 1;
+    return this.#all.findLast(({ hasExited }) => !hasExited)?.number ?? 1;
   }
 
   start(): void {
@@ -86,7 +86,7 @@ export class ProgramInstances {
     if (this.#isOver) return;
     const { clock, programs, plan, valuesOf, onOutput } = this.#options;
     const name = `${plan.name}-${this.#all.length + 1}`;
-    const usedNumbers = new Set(this.#all.flatMap(({ isGone, number }) => (isGone ? [] : [number])));
+    const usedNumbers = new Set(this.#all.flatMap(({ hasExited, number }) => (hasExited ? [] : [number])));
     let number = 1;
     while (usedNumbers.has(number)) number += 1;
     const program = programs.start(buildCommand(plan.command, plan, valuesOf(number)));
@@ -97,8 +97,8 @@ export class ProgramInstances {
       number,
       program,
       startedMs: clock.monotonicMs(),
-      gone: exited,
-      isGone: false,
+      exited,
+      hasExited: false,
       isUnwanted: false,
     };
     this.#all.push(instance);
@@ -111,7 +111,7 @@ export class ProgramInstances {
       onOutput(name, line, 'output');
     });
     program.onExit((exit) => {
-      instance.isGone = true;
+      instance.hasExited = true;
       resolveExited();
       this.#onExit(instance, exit);
     });
@@ -121,18 +121,18 @@ export class ProgramInstances {
   async kill(): Promise<void> {
     this.#kills += 1;
     this.#quickExits = 0;
-    const liveInstances = this.#all.filter(({ isGone }) => !isGone);
+    const liveInstances = this.#all.filter(({ hasExited }) => !hasExited);
     for (const instance of liveInstances) {
       instance.isUnwanted = true;
       instance.program.signal('SIGKILL');
     }
-    await Promise.all(liveInstances.map(({ gone }) => gone));
+    await Promise.all(liveInstances.map(({ exited }) => exited));
     this.killedMs = this.#options.clock.wallMs();
   }
 
   /** Sends SIGTERM to all processes. They are not restarted when they exit. */
   terminate(): void {
-    for (const instance of this.#all.filter(({ isGone }) => !isGone)) {
+    for (const instance of this.#all.filter(({ hasExited }) => !hasExited)) {
       instance.isUnwanted = true;
       instance.program.signal('SIGTERM');
     }
@@ -165,7 +165,7 @@ export class ProgramInstances {
   }
 
   #signalAll(name: 'SIGSTOP' | 'SIGCONT'): boolean {
-    const liveInstances = this.#all.filter(({ isGone }) => !isGone);
+    const liveInstances = this.#all.filter(({ hasExited }) => !hasExited);
     return liveInstances.map(({ program }) => program.signal(name)).every((isDone) => isDone);
   }
 

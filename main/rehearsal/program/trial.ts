@@ -9,7 +9,7 @@ import type { ProgramOutputRecord } from './results.ts';
 
 export type FaultTrialResult = {
   /** The wall-clock time at which the fault began, or null if it could not be injected. */
-  readonly struckMs: number | null;
+  readonly injectedMs: number | null;
   /**
    * The wall-clock time at which the fault began. For a kill or SIGTERM fault, it is the time of the program's last
    * kill if that is later. Not meaningful (possibly 0) if no fault was injected.
@@ -90,7 +90,7 @@ export async function runFaultTrial(
     (record) => !ledger.wasForwarded(record) && ledger.resultsOf(record).some(isFromNewProcess),
   );
   return {
-    struckMs: injectedMs,
+    injectedMs,
     lastMs,
     stoodStill: isStalled,
     isHealthy,

@@ -16,7 +16,7 @@ export type CourseStep =
       readonly id: string;
       readonly title: string;
       readonly task: string;
-      readonly place: ScreenRoute;
+      readonly route: ScreenRoute;
     };
 
 export type Lesson = {
@@ -37,7 +37,7 @@ export type Lesson = {
 
 const drill = (id: string): CourseStep => ({ kind: 'drill', id });
 const exercise = (id: string, title: string, route: ScreenRoute, task: string): CourseStep => {
-  return { kind: 'exercise', id, title, task, place: route };
+  return { kind: 'exercise', id, title, task, route };
 };
 
 export const lessons: readonly Lesson[] = [

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { ProbeFaultResult, ProbeReport } from '../../contract/probe-views.ts';
 import { probeOutcome, formatProbeVerdict, formatProbeReportTitle } from './probe-words.ts';
 
-const report = (change: Partial<ProbeReport>, ...outcomes: ProbeMomentResult['outcome'][]): ProbeReport =>
+const report = (change: Partial<ProbeReport>, ...outcomes: ProbeFaultResult['outcome'][]): ProbeReport =>
   ({
     moments: outcomes.map((outcome) => ({ outcome })),
     notTried: [],

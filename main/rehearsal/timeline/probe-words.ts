@@ -3,7 +3,7 @@
 
 import type {
   ProbeMoment,
-  ProbeMomentResult,
+  ProbeFaultResult,
   ProbeOutcome,
   ProbeReport,
   RecordOutcome,
@@ -118,7 +118,7 @@ export function describeFaultImpact({
   note = '',
   attempts = 1,
   failedAttempts = 0,
-}: ProbeMomentResult): string {
+}: ProbeFaultResult): string {
   if (outcome === 'not reached') return 'not reached';
   if (outcome === 'undecided') return `undecided: ${note}`;
   const costs = [
@@ -156,7 +156,7 @@ export function formatProbeReportTitle(report: ProbeReport): string {
 
 export function formatProbeVerdict(report: ProbeReport): string {
   const { moments, notTried, promise, undecided, only } = report;
-  const count = (outcome: ProbeMomentResult['outcome']): number =>
+  const count = (outcome: ProbeFaultResult['outcome']): number =>
     moments.filter((each) => each.outcome === outcome).length;
   const remainderText = (number: number, state: string): string =>
     number === 0 ? '' : ` ${number} more ${number === 1 ? 'was' : 'were'} ${state}.`;

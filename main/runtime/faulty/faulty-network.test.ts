@@ -32,7 +32,7 @@ class TestPeer {
       onDrain: () => this.drains++,
     });
   }
-  say(text: string): boolean {
+  send(text: string): boolean {
     return this.connection.write([Buffer.from(text)]);
   }
 }
@@ -97,12 +97,12 @@ describe('a cut link', () => {
   it('holds back outgoing data without a reset, and delivers it in order when the link heals', async () => {
     const side = await connect();
     link({ out: { isCut: true } });
-    side.say('one ');
-    side.say('two');
+    side.send('one ');
+    side.send('two');
     await sleep(quietMs);
     expect(side).toMatchObject({ text: '', isClosed: false });
     link({});
-    side.say(' three');
+    side.send(' three');
     await until(() => side.text === 'ONE TWO THREE');
   });
 
@@ -148,7 +148,7 @@ describe('a cut link', () => {
       onDrain: () => undefined,
     });
     link({ in: { isCut: true } });
-    side.say('question');
+    side.send('question');
     await until(() => receivedText === 'question');
     await sleep(quietMs);
     expect(side.text).toBe('');
@@ -177,7 +177,7 @@ describe('a cut link', () => {
       onDrain: () => undefined,
     });
     link({ out: { isCut: true } });
-    side.say('never');
+    side.send('never');
     side.connection.destroy();
     await until(() => side.isClosed);
     await sleep(quietMs);
@@ -201,8 +201,8 @@ describe('a cut link', () => {
   it('applies backpressure when too much data is held, and signals drain when the link heals', async () => {
     const side = await connect();
     link({ out: { isCut: true } });
-    expect(side.say('x'.repeat(1000))).toBe(true);
-    expect(side.say('x'.repeat(70_000))).toBe(false);
+    expect(side.send('x'.repeat(1000))).toBe(true);
+    expect(side.send('x'.repeat(70_000))).toBe(false);
     expect(side.connection.bufferedBytes).toBe(71_000);
     link({});
     await until(() => side.drains > 0 && side.text.length === 71_000);
@@ -216,13 +216,13 @@ describe('a cut link', () => {
     // The link goes up and down on a virtual clock that only the test advances, so a slow machine cannot miss a period
     // in which the link is down.
     link({ out: { flapping: [{ everyMs: 200, sinceMonotonicMs: virtual.monotonicMs() - 100 }] } });
-    side.say('one');
+    side.send('one');
     await sleep(quietMs);
     expect(side.text).toBe('');
     await world.runFor(110);
     await until(() => side.text === 'ONE');
     await world.runFor(200);
-    side.say(' two');
+    side.send(' two');
     await sleep(quietMs);
     expect(side.text).toBe('ONE');
     link({});
@@ -233,7 +233,7 @@ describe('a cut link', () => {
   it('does not affect the connections of other links', async () => {
     const side = await connect();
     link({ out: { isCut: true } }, 'clients');
-    side.say('hello');
+    side.send('hello');
     await until(() => side.text === 'HELLO');
   });
 });
@@ -245,7 +245,7 @@ describe('a slow link', () => {
     const side = await connect();
     expect(clock.monotonicMs() - beginMs).toBeGreaterThanOrEqual(49);
     const sentMs = clock.monotonicMs();
-    for (let index = 0; index < 9; index++) side.say(String(index));
+    for (let index = 0; index < 9; index++) side.send(String(index));
     await until(() => side.text.length === 9);
     expect(clock.monotonicMs() - sentMs).toBeGreaterThanOrEqual(49);
     expect(side.text).toBe('012345678');
@@ -255,7 +255,7 @@ describe('a slow link', () => {
     link({ out: { bytesPerSecond: 1_000_000 } });
     const sides = [await connect(), await connect()];
     const beginMs = clock.monotonicMs();
-    for (const side of sides) side.say('x'.repeat(100_000));
+    for (const side of sides) side.send('x'.repeat(100_000));
     await until(() => sides.every((side) => side.text.length === 100_000));
     expect(clock.monotonicMs() - beginMs).toBeGreaterThanOrEqual(199);
   });
@@ -266,12 +266,12 @@ describe('a slow link', () => {
     const side = await connect();
     link({ out: { loss: 0.9 } });
     // Send ten TCP segments' worth of data, so that at least one segment is almost certainly lost.
-    side.say('x'.repeat(14_600));
+    side.send('x'.repeat(14_600));
     await world.runFor(150);
     await sleep(quietMs);
     expect(side.text).toBe('');
     link({});
-    side.say('!');
+    side.send('!');
     await world.runFor(120_000);
     await until(() => side.text.endsWith('!'));
     expect(side.text.length).toBe(14_601);
@@ -292,12 +292,12 @@ describe('a link fault for clients', () => {
     };
     link({ in: { isCut: true }, out: { isCut: true } }, 'clients');
     const [broker, client] = [await dial(), await dial()];
-    broker.say('broker-2');
-    client.say('kcat');
+    broker.send('broker-2');
+    client.send('kcat');
     await until(() => served.some((side) => side.text === 'broker-2'));
     await sleep(quietMs);
     expect(served.map((side) => side.text).sort()).toEqual(['', 'broker-2']);
-    for (const side of served) side.say('answer');
+    for (const side of served) side.send('answer');
     await until(() => broker.text === 'answer');
     await sleep(quietMs);
     expect(client.text).toBe('');

@@ -65,7 +65,7 @@ function serve(connection: Connection): void {
 
 class TestClient {
   /** The correlation ids of the responses received. */
-  answers: number[] = [];
+  responses: number[] = [];
   isClosed = false;
   readonly connection: Connection;
   readonly #name: string;
@@ -74,13 +74,13 @@ class TestClient {
     this.#name = name;
     connection.handle({
       onData: (chunk) => {
-        for (let at = 0; at < chunk.length; at += 8) this.answers.push(chunk.readInt32BE(at + 4));
+        for (let at = 0; at < chunk.length; at += 8) this.responses.push(chunk.readInt32BE(at + 4));
       },
       onClose: () => (this.isClosed = true),
       onDrain: () => undefined,
     });
   }
-  ask(apiKey: number, correlationId: number, bytesAtOnce = Infinity): void {
+  sendRequest(apiKey: number, correlationId: number, bytesAtOnce = Infinity): void {
     const name = Buffer.from(this.#name);
     const frame = Buffer.alloc(14 + name.length + 5);
     frame.writeInt32BE(frame.length - 4);
@@ -119,9 +119,9 @@ const holdFault = (change: Partial<BrokerMessageHoldFault> = {}): BrokerMessageH
 test('a held request delays later requests on its connection, but not those on other connections', async () => {
   const [shop, billing] = [await dial('shop'), await dial('billing')];
   gate.apply([holdFault()]);
-  shop.ask(metadataApiKey, 1);
-  shop.ask(fetchApiKey, 2);
-  shop.ask(metadataApiKey, 3);
+  shop.sendRequest(metadataApiKey, 1);
+  shop.sendRequest(fetchApiKey, 2);
+  shop.sendRequest(metadataApiKey, 3);
   await until(() => intercepted.length === 1 && received.length === 1);
   expect(intercepted[0]).toMatchObject({
     holdId: 'one',
@@ -130,56 +130,56 @@ test('a held request delays later requests on its connection, but not those on o
   });
   expect(intercepted[0]?.frame.length).toBe(intercepted[0]?.frameBytes);
   // Each `hold` fault intercepts only one message, so this request passes.
-  billing.ask(fetchApiKey, 4);
-  await until(() => billing.answers.length === 1);
+  billing.sendRequest(fetchApiKey, 4);
+  await until(() => billing.responses.length === 1);
   expect(received).toEqual(['shop:1', 'billing:4']);
   gate.apply([]);
-  await until(() => shop.answers.length === 3);
-  expect(shop.answers).toEqual([1, 2, 3]);
+  await until(() => shop.responses.length === 3);
+  expect(shop.responses).toEqual([1, 2, 3]);
 });
 
 test('intercepts a request even if it arrives one byte at a time', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault()]);
-  shop.ask(metadataApiKey, 1, 1);
-  shop.ask(fetchApiKey, 2, 1);
+  shop.sendRequest(metadataApiKey, 1, 1);
+  shop.sendRequest(fetchApiKey, 2, 1);
   await until(() => intercepted.length === 1 && received.length === 1);
   gate.apply([]);
-  await until(() => shop.answers.length === 2);
+  await until(() => shop.responses.length === 2);
   expect(received).toEqual(['shop:1', 'shop:2']);
 });
 
 test('holds a response after its request was handled, and queues later responses behind it', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault({ message: 'answer' })]);
-  shop.ask(metadataApiKey, 1);
-  shop.ask(fetchApiKey, 2);
-  shop.ask(metadataApiKey, 3);
-  await until(() => received.length === 3 && shop.answers.length === 1);
+  shop.sendRequest(metadataApiKey, 1);
+  shop.sendRequest(fetchApiKey, 2);
+  shop.sendRequest(metadataApiKey, 3);
+  await until(() => received.length === 3 && shop.responses.length === 1);
   expect(intercepted[0]?.frame).toEqual(Buffer.from([0, 0, 0, 2]));
-  expect(shop.answers).toEqual([1]);
+  expect(shop.responses).toEqual([1]);
   gate.apply([]);
-  await until(() => shop.answers.length === 3);
+  await until(() => shop.responses.length === 3);
 });
 
 test('dropping a held request discards the request and closes its connection', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault()]);
-  shop.ask(fetchApiKey, 1);
+  shop.sendRequest(fetchApiKey, 1);
   await until(() => intercepted.length === 1);
   gate.drop('one');
   await until(() => shop.isClosed && received.length === 1);
   expect(received).toEqual([' left']);
   // The injected fault intercepts only one message, so the next request passes.
   const secondClient = await dial('shop');
-  secondClient.ask(fetchApiKey, 2);
-  await until(() => secondClient.answers.length === 1);
+  secondClient.sendRequest(fetchApiKey, 2);
+  await until(() => secondClient.responses.length === 1);
 });
 
 test('a held request is still delivered after its sender has disconnected', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault()]);
-  shop.ask(fetchApiKey, 1);
+  shop.sendRequest(fetchApiKey, 1);
   await until(() => intercepted.length === 1);
   shop.connection.destroy();
   await until(() => abandoned.length === 1);
@@ -191,14 +191,14 @@ test('a held request is still delivered after its sender has disconnected', asyn
 test("a fault intercepts requests from Highwater's own clients only if it names their client id", async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([holdFault({ holdId: 'broker', peer: 2 }), holdFault({ holdId: 'shop', clientId: 'shop' })]);
-  app.ask(fetchApiKey, 1);
-  await until(() => app.answers.length === 1);
-  shop.ask(fetchApiKey, 2);
+  app.sendRequest(fetchApiKey, 1);
+  await until(() => app.responses.length === 1);
+  shop.sendRequest(fetchApiKey, 2);
   await until(() => intercepted.length === 1);
-  broker.ask(fetchApiKey, 3);
+  broker.sendRequest(fetchApiKey, 3);
   await until(() => intercepted.length === 2);
   expect(intercepted.map(({ holdId }) => holdId)).toEqual(['shop', 'broker']);
   gate.apply([holdFault({ holdId: 'app', clientId: 'app' })]);
-  app.ask(fetchApiKey, 4);
+  app.sendRequest(fetchApiKey, 4);
   await until(() => intercepted.length === 3);
 });

@@ -9,8 +9,8 @@ const periodMs = 30_000;
 
 export class EventLoopMonitor {
   #isTiming = false;
-  #beganMs = 0;
-  #periodBeganMs = 0;
+  #startedMs = 0;
+  #periodStartedMs = 0;
   #longestMs = 0;
   #previousLongestMs = 0;
 
@@ -21,7 +21,7 @@ export class EventLoopMonitor {
   begin(): void {
     if (this.#isTiming) return;
     this.#isTiming = true;
-    this.#beganMs = performance.now();
+    this.#startedMs = performance.now();
     setImmediate(this.#end);
   }
 
@@ -38,9 +38,9 @@ export class EventLoopMonitor {
       // `setImmediate` would include the next event-loop iteration.
       soon: (action) =>
         clock.soon(() => {
-          const beganMs = performance.now();
+          const startedMs = performance.now();
           action();
-          this.#recordDuration(performance.now() - beganMs);
+          this.#recordDuration(performance.now() - startedMs);
         }),
     };
   }
@@ -52,7 +52,7 @@ export class EventLoopMonitor {
 
   readonly #end = (): void => {
     this.#isTiming = false;
-    this.#recordDuration(performance.now() - this.#beganMs);
+    this.#recordDuration(performance.now() - this.#startedMs);
   };
 
   #recordDuration(tookMs: number): void {
@@ -61,10 +61,10 @@ export class EventLoopMonitor {
   }
 
   #rotatePeriod(nowMs: number): void {
-    const periods = Math.floor((nowMs - this.#periodBeganMs) / periodMs);
+    const periods = Math.floor((nowMs - this.#periodStartedMs) / periodMs);
     if (periods < 1) return;
     this.#previousLongestMs = periods === 1 ? this.#longestMs : 0;
     this.#longestMs = 0;
-    this.#periodBeganMs = nowMs;
+    this.#periodStartedMs = nowMs;
   }
 }

@@ -121,9 +121,9 @@ describe('an outgoing TLS connection', () => {
   });
 
   it('reports a handshake error if the server rejects the client certificate', async () => {
-    const { stranger } = await getTestCertificates();
+    const { untrustedClient } = await getTestCertificates();
     const port = await startEchoServer({ clientAuth: 'required' });
-    const refused = open(port, { identity: identityOf(stranger) }).then((connection) =>
+    const refused = open(port, { identity: identityOf(untrustedClient) }).then((connection) =>
       sendAndReceive(connection, 'hello'),
     );
     await expect(refused).rejects.toMatchObject({ code: 'handshake' });

@@ -36,27 +36,27 @@ function setUp() {
       await nextIteration();
     }
   };
-  return { alone: individualSyncs, systems, safe, sync, endAll };
+  return { individualSyncs, systems, safe, sync, endAll };
 }
 
 const numbers = (from: number, count: number): number[] => Array.from({ length: count }, (_, index) => from + index);
 
 test('syncs a small number of files individually', async () => {
-  const { alone, systems, safe, sync, endAll } = setUp();
+  const { individualSyncs, systems, safe, sync, endAll } = setUp();
   for (const file of numbers(0, 20)) sync(file);
   await nextIteration();
   await endAll();
   expect(systems).toEqual([]);
-  expect(alone).toEqual(numbers(0, 20));
+  expect(individualSyncs).toEqual(numbers(0, 20));
   expect(safe).toEqual([...numbers(0, 13), -13, ...numbers(14, 6)]);
 });
 
 test('syncs a large batch with one call per file system, and puts later files in the next batch', async () => {
-  const { alone, systems, safe, sync, endAll } = setUp();
+  const { individualSyncs, systems, safe, sync, endAll } = setUp();
   for (const file of [...numbers(0, 300), ...numbers(1000, 300)]) sync(file);
   await nextIteration();
   await endAll();
-  expect(alone).toEqual([0, 1, 2, 3]);
+  expect(individualSyncs).toEqual([0, 1, 2, 3]);
   for (const file of numbers(2000, 250)) sync(file);
   await nextIteration();
   expect(systems.map(({ device }) => device)).toEqual([0]);

@@ -12,7 +12,7 @@ export type SyncOneFile = (descriptor: number, done: (error: Error | null) => vo
 
 type QueuedSync = {
   readonly descriptor: number;
-  readonly alone: SyncOneFile;
+  readonly syncOneFile: SyncOneFile;
   resolve(): void;
   reject(error: Error): void;
 };
@@ -47,7 +47,7 @@ export class SyncBatcher {
   /** Syncs a file. The descriptor must stay open until the promise settles. */
   sync(descriptor: number, syncOneFile: SyncOneFile): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ descriptor, alone: syncOneFile, resolve, reject });
+      this.#waiting.push({ descriptor, syncOneFile, resolve, reject });
       if (this.#runningCount < concurrentSyncsMax) this.#startNext();
       // Start the batch later, so that it includes every sync requested in this event-loop iteration.
       else if (this.#waiting.length === fileSystemSyncThreshold) setImmediate(() => this.#startNext());
@@ -67,9 +67,9 @@ export class SyncBatcher {
     }
   }
 
-  #syncOne({ descriptor, alone, resolve, reject }: QueuedSync): void {
+  #syncOne({ descriptor, syncOneFile, resolve, reject }: QueuedSync): void {
     this.#runningCount++;
-    alone(descriptor, (error) => {
+    syncOneFile(descriptor, (error) => {
       this.#runningCount--;
       if (error === null) resolve();
       else reject(error);

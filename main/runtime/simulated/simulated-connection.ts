@@ -25,7 +25,7 @@ export class SimulatedConnection implements Connection {
   readonly remoteAddress = '127.0.0.1';
   readonly localPort: number;
   readonly remotePort: number;
-  readonly life: NodeIncarnation;
+  readonly incarnation: NodeIncarnation;
   readonly #wire: SimulatedTcpNetwork;
   #peer: SimulatedConnection | null = null;
   #receivers: ConnectionCallbacks | null = null;
@@ -41,7 +41,7 @@ export class SimulatedConnection implements Connection {
   readonly heldSegments: TcpSegment[] = [];
 
   constructor(incarnation: NodeIncarnation, localPort: number, remotePort: number, wire: SimulatedTcpNetwork) {
-    this.life = incarnation;
+    this.incarnation = incarnation;
     this.localPort = localPort;
     this.remotePort = remotePort;
     this.#wire = wire;
@@ -66,11 +66,11 @@ export class SimulatedConnection implements Connection {
 
   handle(receivers: ConnectionCallbacks): void {
     this.#receivers = receivers;
-    if (this.#received.length > 0) this.life.scheduleNow(() => this.#deliver());
+    if (this.#received.length > 0) this.incarnation.scheduleNow(() => this.#deliver());
   }
 
   write(chunks: readonly Uint8Array[]): boolean {
-    if (this.#isClosed || this.#isEnding || !this.life.isAlive) return false;
+    if (this.#isClosed || this.#isEnding || !this.incarnation.isAlive) return false;
     // Copy the data, because both the sender and the receiver may modify their buffers in place.
     const bytes = Buffer.concat(chunks);
     if (bytes.length === 0) return true;
@@ -88,7 +88,7 @@ export class SimulatedConnection implements Connection {
   resume(): void {
     if (!this.#isPaused) return;
     this.#isPaused = false;
-    if (this.#received.length > 0) this.life.scheduleNow(() => this.#deliver());
+    if (this.#received.length > 0) this.incarnation.scheduleNow(() => this.#deliver());
   }
 
   end(): void {
@@ -97,13 +97,13 @@ export class SimulatedConnection implements Connection {
     this.#wire.send(this, { kind: 'end' });
     // If the peer has already read everything that was sent, close now. Otherwise `onPeerRead` closes the connection once
     // the peer has done so.
-    if (this.#bytesInFlight === 0) this.life.scheduleNow(() => this.#close(null));
+    if (this.#bytesInFlight === 0) this.incarnation.scheduleNow(() => this.#close(null));
   }
 
   destroy(): void {
     if (this.#isClosed) return;
     this.#wire.send(this, { kind: 'reset' });
-    this.life.scheduleNow(() => this.#report(null));
+    this.incarnation.scheduleNow(() => this.#report(null));
     this.#markClosed();
   }
 
@@ -119,7 +119,7 @@ export class SimulatedConnection implements Connection {
 
   receiveSegment(segment: TcpSegment): void {
     if (this.#isClosed) {
-      if (segment.kind === 'data' && this.life.isAlive) this.#wire.send(this, { kind: 'reset' });
+      if (segment.kind === 'data' && this.incarnation.isAlive) this.#wire.send(this, { kind: 'reset' });
       return;
     }
     if (segment.kind === 'reset') return this.#close(new NetworkError('closed', 'connection reset by peer'));
@@ -150,11 +150,11 @@ export class SimulatedConnection implements Connection {
    */
   onPeerRead(count: number): void {
     this.#bytesInFlight -= count;
-    if (this.#isClosed || !this.life.isAlive) return;
-    if (this.#isEnding && this.#bytesInFlight === 0) this.life.scheduleNow(() => this.#close(null));
+    if (this.#isClosed || !this.incarnation.isAlive) return;
+    if (this.#isEnding && this.#bytesInFlight === 0) this.incarnation.scheduleNow(() => this.#close(null));
     if (!this.#isDrainAwaited || this.bufferedBytes > 0) return;
     this.#isDrainAwaited = false;
-    this.life.scheduleNow(() => {
+    this.incarnation.scheduleNow(() => {
       if (!this.#isClosed) this.#receivers?.onDrain();
     });
   }
@@ -177,6 +177,6 @@ export class SimulatedConnection implements Connection {
   #report(reason: Error | null): void {
     const receivers = this.#receivers;
     this.#receivers = null;
-    if (this.life.isAlive) receivers?.onClose(reason);
+    if (this.incarnation.isAlive) receivers?.onClose(reason);
   }
 }

@@ -10,7 +10,7 @@ import { SimulatedConnection } from './simulated-connection.ts';
 
 export type LinkDelay = { readonly minMs: number; readonly maxMs: number };
 
-type BoundPort = { readonly life: NodeIncarnation; readonly onConnection: (connection: Connection) => void };
+type BoundPort = { readonly incarnation: NodeIncarnation; readonly onConnection: (connection: Connection) => void };
 
 const ephemeralPortFirst = 49152;
 const portMax = 65535;
@@ -90,9 +90,12 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
   /** Resets every connection between two nodes, and notifies both ends. */
   dropConnections(a: number, b: number): void {
     for (const connection of [...this.#connections]) {
-      const other = connection.peer?.life.nodeId;
-      if ((connection.life.nodeId === a && other === b) || (connection.life.nodeId === b && other === a)) {
-        connection.life.scheduleNow(() => connection.abort('connection dropped by the simulated network'));
+      const other = connection.peer?.incarnation.nodeId;
+      if (
+        (connection.incarnation.nodeId === a && other === b) ||
+        (connection.incarnation.nodeId === b && other === a)
+      ) {
+        connection.incarnation.scheduleNow(() => connection.abort('connection dropped by the simulated network'));
       }
     }
   }
@@ -103,10 +106,10 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
    */
   closeNode(incarnation: NodeIncarnation, silently: boolean): void {
     for (const [port, bound] of [...this.#ports]) {
-      if (bound.life === incarnation) this.#ports.delete(port);
+      if (bound.incarnation === incarnation) this.#ports.delete(port);
     }
     for (const connection of [...this.#connections]) {
-      if (connection.life !== incarnation) continue;
+      if (connection.incarnation !== incarnation) continue;
       if (!silently) this.send(connection, { kind: 'reset' });
       connection.abandon();
     }
@@ -116,7 +119,7 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
   resetOldConnections(nodeId: number): void {
     for (const connection of [...this.#connections]) {
       const peer = connection.peer;
-      if (peer === null || peer.life.nodeId !== nodeId || peer.life.isAlive) continue;
+      if (peer === null || peer.incarnation.nodeId !== nodeId || peer.incarnation.isAlive) continue;
       this.send(peer, { kind: 'reset' });
     }
   }
@@ -124,17 +127,20 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
   send(from: SimulatedConnection, segment: TcpSegment): void {
     const to = from.peer;
     if (to === null) return;
-    if (segment.kind === 'data') this.onData?.(from.life.nodeId, to.life.nodeId, segment.bytes);
-    const link = linkName(from.life.nodeId, to.life.nodeId);
+    if (segment.kind === 'data') this.onData?.(from.incarnation.nodeId, to.incarnation.nodeId, segment.bytes);
+    const link = linkName(from.incarnation.nodeId, to.incarnation.nodeId);
     if (this.#cutLinks.has(link)) {
       from.heldSegments.push(segment);
       const waiting = this.#held.get(link) ?? new Set();
       this.#held.set(link, waiting.add(from));
       return;
     }
-    const arrivalMs = Math.max(this.#nowMs() + this.#delayMs(from.life.nodeId, to.life.nodeId), from.lastArrivalMs);
+    const arrivalMs = Math.max(
+      this.#nowMs() + this.#delayMs(from.incarnation.nodeId, to.incarnation.nodeId),
+      from.lastArrivalMs,
+    );
     from.lastArrivalMs = arrivalMs;
-    to.life.at(arrivalMs, () => to.receiveSegment(segment));
+    to.incarnation.at(arrivalMs, () => to.receiveSegment(segment));
   }
 
   splitAt(bytes: Buffer): number {
@@ -170,7 +176,7 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
     if (this.#ports.has(port)) {
       throw new NetworkError('address-in-use', `${options.host}:${port} is in use by another listener`);
     }
-    const bound: BoundPort = { life: incarnation, onConnection };
+    const bound: BoundPort = { incarnation, onConnection };
     this.#ports.set(port, bound);
     const close = async (): Promise<void> => {
       if (this.#ports.get(port) === bound) this.#ports.delete(port);
@@ -202,20 +208,24 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
         return;
       }
       // A handshake over a cut link is lost, so the client times out.
-      if (this.isCut(incarnation.nodeId, target.life.nodeId) || this.isCut(target.life.nodeId, incarnation.nodeId))
+      if (
+        this.isCut(incarnation.nodeId, target.incarnation.nodeId) ||
+        this.isCut(target.incarnation.nodeId, incarnation.nodeId)
+      )
         return;
       const roundTripMs =
-        this.#delayMs(incarnation.nodeId, target.life.nodeId) + this.#delayMs(target.life.nodeId, incarnation.nodeId);
+        this.#delayMs(incarnation.nodeId, target.incarnation.nodeId) +
+        this.#delayMs(target.incarnation.nodeId, incarnation.nodeId);
       // Complete the handshake even if the target node is frozen, as its operating system would. The connection then
       // opens, but gets no responses.
       incarnation.at(this.#nowMs() + roundTripMs, () => {
         if (isSettled) return;
         if (this.#ports.get(options.port) !== target) return refuse();
         const local = new SimulatedConnection(incarnation, this.#freePort(), options.port, this);
-        const remote = new SimulatedConnection(target.life, options.port, local.localPort, this);
+        const remote = new SimulatedConnection(target.incarnation, options.port, local.localPort, this);
         SimulatedConnection.join(local, remote);
         this.#connections.add(local).add(remote);
-        target.life.scheduleNow(() => target.onConnection(remote));
+        target.incarnation.scheduleNow(() => target.onConnection(remote));
         settle(() => resolve(local));
       });
     });

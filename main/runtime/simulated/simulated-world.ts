@@ -29,7 +29,7 @@ export type SimulatedWorldOptions = {
   readonly afterEvent?: () => void;
 };
 
-type NodeState = { life: NodeIncarnation; runtime: Runtime; lifeCount: number; diedSilently: boolean };
+type NodeState = { incarnation: NodeIncarnation; runtime: Runtime; incarnationCount: number; diedSilently: boolean };
 
 const defaultWallStartMs = Date.UTC(2026, 0, 1);
 
@@ -78,8 +78,8 @@ export class SimulatedWorld {
    */
   runtimeFor(nodeId: number): Runtime {
     const known = this.#nodes.get(nodeId);
-    if (known?.life.isAlive === true) return known.runtime;
-    const incarnationCount = (known?.lifeCount ?? 0) + 1;
+    if (known?.incarnation.isAlive === true) return known.runtime;
+    const incarnationCount = (known?.incarnationCount ?? 0) + 1;
     const incarnation = new NodeIncarnation(nodeId, this.#queue, this.#time, this.#clockRates.get(nodeId) ?? 1);
     incarnation.wallSkewMs = this.#wallSkews.get(nodeId) ?? 0;
     const disk = this.disk(nodeId);
@@ -96,7 +96,7 @@ export class SimulatedWorld {
       usage: () => ({ residentBytes: 0, cpuMs: 0, longestTurnMs: 0 }),
       heapBytesMax: Infinity,
     };
-    this.#nodes.set(nodeId, { life: incarnation, runtime, lifeCount: incarnationCount, diedSilently: false });
+    this.#nodes.set(nodeId, { incarnation, runtime, incarnationCount, diedSilently: false });
     if (known?.diedSilently === true) this.network.resetOldConnections(nodeId);
     return runtime;
   }
@@ -111,15 +111,15 @@ export class SimulatedWorld {
   }
 
   isAlive(nodeId: number): boolean {
-    return this.#nodes.get(nodeId)?.life.isAlive === true;
+    return this.#nodes.get(nodeId)?.incarnation.isAlive === true;
   }
 
   /** Simulates SIGKILL. Timers and connections end, but written data survives in the operating system's cache. */
   kill(nodeId: number): void {
     const state = this.#nodes.get(nodeId);
-    if (state?.life.isAlive !== true) return;
-    state.life.end();
-    this.network.closeNode(state.life, false);
+    if (state?.incarnation.isAlive !== true) return;
+    state.incarnation.end();
+    this.network.closeNode(state.incarnation, false);
   }
 
   /**
@@ -128,27 +128,27 @@ export class SimulatedWorld {
    */
   crash(nodeId: number, options: { readonly torn?: boolean } = {}): void {
     const state = this.#nodes.get(nodeId);
-    if (state?.life.isAlive === true) {
-      state.life.end();
+    if (state?.incarnation.isAlive === true) {
+      state.incarnation.end();
       state.diedSilently = true;
-      this.network.closeNode(state.life, true);
+      this.network.closeNode(state.incarnation, true);
     }
     this.disk(nodeId).losePower(options.torn === true ? this.random : null);
   }
 
   /** Simulates SIGSTOP. The node's connections stay open, and its timers are delayed until `resume`. */
   pause(nodeId: number): void {
-    this.#nodes.get(nodeId)?.life.pause();
+    this.#nodes.get(nodeId)?.incarnation.pause();
   }
 
   resume(nodeId: number): void {
-    this.#nodes.get(nodeId)?.life.resume();
+    this.#nodes.get(nodeId)?.incarnation.resume();
   }
 
   setWallSkew(nodeId: number, skewMs: number): void {
     this.#wallSkews.set(nodeId, skewMs);
     const state = this.#nodes.get(nodeId);
-    if (state !== undefined) state.life.wallSkewMs = skewMs;
+    if (state !== undefined) state.incarnation.wallSkewMs = skewMs;
   }
 
   /**

@@ -9,14 +9,14 @@ export type AuthenticatorDecision =
   /** The frame is an ordinary request and goes to the router. */
   | { readonly kind: 'serve' }
   /** The frame was part of the authentication exchange. Send this response. */
-  | { readonly kind: 'answer'; readonly answer: EncodedChunks }
+  | { readonly kind: 'respond'; readonly response: EncodedChunks }
   /**
    * Send the response, if there is one, and close the connection. If `isDelayed` is set, first wait for
    * `connection.failed.authentication.delay.ms`, which slows down password guessing.
    */
   | {
       readonly kind: 'refuse';
-      readonly answer: EncodedChunks | null;
+      readonly response: EncodedChunks | null;
       readonly isDelayed: boolean;
       readonly message: string;
     };

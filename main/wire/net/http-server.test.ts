@@ -6,13 +6,13 @@ import { HttpServer } from './http-server.ts';
 
 const servers: HttpServer[] = [];
 
-async function start(): Promise<{ readonly server: HttpServer; readonly asked: () => number }> {
+async function start(): Promise<{ readonly server: HttpServer; readonly requestCount: () => number }> {
   let requestCount = 0;
   const page = () => ({ contentType: 'text/plain', body: `page ${++requestCount}, ä` });
   const server = new HttpServer({ clock: nodeClock(), network: nodeNetwork(), port: 0, pages: { '/page': page } });
   await server.listen();
   servers.push(server);
-  return { server, asked: () => requestCount };
+  return { server, requestCount: () => requestCount };
 }
 
 async function exchange(port: number, request: string): Promise<string> {
@@ -50,7 +50,7 @@ describe('HttpServer', () => {
   });
 
   it('returns 403 without rendering the page if the Host header is missing, repeated or not a loopback address', async () => {
-    const { server, asked } = await start();
+    const { server, requestCount } = await start();
     for (const hosts of [
       'Host: evil.example',
       'Host: 127.0.0.1.evil.example',
@@ -61,7 +61,7 @@ describe('HttpServer', () => {
       const responseText = await exchange(server.port, `${['GET /page HTTP/1.1', ...lines].join('\r\n')}\r\n\r\n`);
       expect(statusOf(responseText)).toBe('403');
     }
-    expect(asked()).toBe(0);
+    expect(requestCount()).toBe(0);
   });
 
   it('serves a request that arrives in pieces', async () => {

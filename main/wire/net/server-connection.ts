@@ -55,7 +55,7 @@ export type ServerConnectionDependencies = {
    * Limits the memory held by responses that clients have not read yet. All client listeners of a node share one
    * limiter, and the controller listener has its own.
    */
-  readonly answers: ResponseMemoryLimiter;
+  readonly responseMemory: ResponseMemoryLimiter;
   /** The listener's SASL authentication, or null if it does not use SASL. */
   readonly authentication: ListenerAuthentication | null;
   /** The listener's TLS configuration, or null if it does not use TLS. */
@@ -285,7 +285,7 @@ export class ServerConnection implements RequestSource {
   #authenticate(authenticator: Authenticator, frame: Buffer): boolean {
     const step = authenticator.handleFrame(frame, this);
     if (authenticator.isAuthenticated) this.#splitter.frameBytesMax = this.#environment.limits.requestBytesMax;
-    if (step.kind === 'answer') this.#outgoing.push(...step.answer.chunks);
+    if (step.kind === 'respond') this.#outgoing.push(...step.response.chunks);
     else if (step.kind === 'refuse') this.#refuse(step);
     return step.kind === 'serve';
   }
@@ -294,14 +294,14 @@ export class ServerConnection implements RequestSource {
    * Rejects a client that failed to authenticate. Reading stops immediately. If `isDelayed` is set, the error response
    * and the close are delayed to slow down password guessing.
    */
-  #refuse({ answer, isDelayed, message }: AuthenticatorDecision & { kind: 'refuse' }): void {
+  #refuse({ response, isDelayed, message }: AuthenticatorDecision & { kind: 'refuse' }): void {
     const { clock, authentication } = this.#environment;
     this.#flush();
     this.#connection.pause();
     this.#stop();
     this.#onAuthenticationFailed(message);
     const finish = (): void => {
-      if (answer !== null) this.#connection.write(answer.chunks);
+      if (response !== null) this.#connection.write(response.chunks);
       this.#connection.end();
     };
     const delayMs = isDelayed ? (authentication?.failureDelayMs ?? 0) : 0;
@@ -368,7 +368,7 @@ export class ServerConnection implements RequestSource {
     if (this.#isPeerClosed) return;
     for (const chunk of chunks) this.#environment.counters.bytesOut += chunk.length;
     this.#isDrained = this.#connection.write(chunks);
-    if (!this.#isDrained) this.#environment.answers.setUnreadBytes(this, this.#connection.bufferedBytes);
+    if (!this.#isDrained) this.#environment.responseMemory.setUnreadBytes(this, this.#connection.bufferedBytes);
     this.lastActiveMs = this.#environment.clock.monotonicMs();
   }
 
@@ -382,7 +382,7 @@ export class ServerConnection implements RequestSource {
 
   #onDrain(): void {
     this.#isDrained = true;
-    this.#environment.answers.setUnreadBytes(this, 0);
+    this.#environment.responseMemory.setUnreadBytes(this, 0);
     this.lastActiveMs = this.#environment.clock.monotonicMs();
     this.#processQueues();
   }
@@ -469,7 +469,7 @@ export class ServerConnection implements RequestSource {
     if (this.#isFullyClosed) return;
     this.#isFullyClosed = true;
     this.#refusal?.cancel();
-    this.#environment.answers.setUnreadBytes(this, 0);
+    this.#environment.responseMemory.setUnreadBytes(this, 0);
     this.#stop();
     this.#environment.onClosed(this);
   }

@@ -80,7 +80,7 @@ export type ServerOptions = {
    * Limits the memory held by responses that clients have not read yet. Pass one limiter to all listeners that share
    * the limit. If absent, the server creates its own.
    */
-  readonly answers?: ResponseMemoryLimiter;
+  readonly responseMemory?: ResponseMemoryLimiter;
   /**
    * If true, this listener is exempt from the node-wide connection count and rate limits. Set for a dedicated
    * inter-broker listener.
@@ -146,7 +146,7 @@ export class RpcServer {
       limits: this.#limits,
       counters: this.counters,
       memory: this.#memory,
-      answers: options.answers ?? new ResponseMemoryLimiter(),
+      responseMemory: options.responseMemory ?? new ResponseMemoryLimiter(),
       authentication: options.authentication ?? null,
       tls: options.tls ?? null,
       tap: null,

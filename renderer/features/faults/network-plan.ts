@@ -75,13 +75,13 @@ export function planFaults(
   const touched = faults.flatMap(({ id, fault }) =>
     isNetworkFault(fault) && changed.some(({ from, to }) => affectsLink(fault, from, to)) ? [{ id, fault }] : [],
   );
-  const wanted: { readonly link: NetworkLink; readonly what: LinkFaultParameters }[] = [];
+  const wanted: { readonly link: NetworkLink; readonly parameters: LinkFaultParameters }[] = [];
   for (const link of links) {
     if (changed.includes(link)) {
       wanted.push(
         ...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((parameters) => ({
           link,
-          what: parameters,
+          parameters,
         })),
       );
       continue;
@@ -90,8 +90,8 @@ export function planFaults(
     // add a copy for this link.
     for (const { fault } of touched) {
       if (!affectsLink(fault, link.from, link.to)) continue;
-      const { brokerId: _, peer: __, direction: ___, ...what } = fault;
-      wanted.push({ link, what });
+      const { brokerId: _, peer: __, direction: ___, ...parameters } = fault;
+      wanted.push({ link, parameters });
     }
   }
   return { clear: touched.map(({ id }) => id), add: mergeDirections(wanted) };
@@ -99,20 +99,20 @@ export function planFaults(
 
 /** Merges identical impairments in both directions of a link into one fault, to keep the fault list short. */
 function mergeDirections(
-  wanted: readonly { readonly link: NetworkLink; readonly what: LinkFaultParameters }[],
+  wanted: readonly { readonly link: NetworkLink; readonly parameters: LinkFaultParameters }[],
 ): Fault[] {
   const left = new Map(
-    wanted.map((each, index) => [`${linkKey(each.link)} ${JSON.stringify(each.what)} ${index}`, each]),
+    wanted.map((each, index) => [`${linkKey(each.link)} ${JSON.stringify(each.parameters)} ${index}`, each]),
   );
   const faults: Fault[] = [];
-  for (const [key, { link, what }] of left) {
+  for (const [key, { link, parameters }] of left) {
     left.delete(key);
     const reverseKey = linkKey({ from: link.to, to: link.from });
     const other = [...left].find(
-      ([, each]) => linkKey(each.link) === reverseKey && JSON.stringify(each.what) === JSON.stringify(what),
+      ([, each]) => linkKey(each.link) === reverseKey && JSON.stringify(each.parameters) === JSON.stringify(parameters),
     );
     if (other !== undefined) left.delete(other[0]);
-    faults.push({ ...what, ...faultEndpointsOf(link, other !== undefined) });
+    faults.push({ ...parameters, ...faultEndpointsOf(link, other !== undefined) });
   }
   return faults;
 }

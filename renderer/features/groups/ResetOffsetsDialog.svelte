@@ -42,7 +42,7 @@
   let minutes = $state(10);
   let topic = $state('');
   let partitions = $state('');
-  const plan = new RequestState<OffsetResetPlan & { readonly question: Input }>();
+  const plan = new RequestState<OffsetResetPlan & { readonly request: Input }>();
 
   // Each cluster update creates a new `group` object. The preview depends on these derived strings instead, so that it
   // does not reload on every update.
@@ -100,7 +100,7 @@
         void plan.load(
           cluster.bridge
             .request('groups.previewReset', requested)
-            .then((response) => ({ ...response, question: requested })),
+            .then((response) => ({ ...response, request: requested })),
         ),
       previewDebounceMs,
     );
@@ -114,7 +114,7 @@
    * Allow submitting only after the current input has been previewed. The user may press Enter before the preview
    * loads.
    */
-  const isPreviewed = $derived(input !== null && plan.value?.question === input && partitionsError === null);
+  const isPreviewed = $derived(input !== null && plan.value?.request === input && partitionsError === null);
 
   async function apply(): Promise<void> {
     const requested = input;

@@ -11,7 +11,7 @@
   type Props = {
     what: string;
     where: string;
-    choices: Readonly<Record<Kind, { readonly say: string; readonly at: IncidentTargetKind }>>;
+    choices: Readonly<Record<Kind, { readonly label: string; readonly at: IncidentTargetKind }>>;
     places: IncidentTargets;
     button: string;
     disabled: boolean;
@@ -36,7 +36,7 @@
   <Field label={what}>
     {#snippet control(props)}<select {...props} {disabled} bind:value={kind}>
         <option value="">Choose …</option>
-        {#each kinds as each (each)}<option value={each}>{choices[each].say}</option>{/each}
+        {#each kinds as each (each)}<option value={each}>{choices[each].label}</option>{/each}
       </select>{/snippet}
   </Field>
   <div class="row">

@@ -136,7 +136,7 @@
         <tr>
           <td></td>
           {#each deliveryFaults as fault (fault.name)}
-            <th scope="col" data-tip={fault.story}>
+            <th scope="col" data-tip={fault.description}>
               <span class="head"
                 >{fault.title}
                 <Button
@@ -183,7 +183,7 @@
     {#if activeRun}<b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>
       {activeRun.narration}
     {:else if cellParts[0] === ''}Run a fault, then select a cell to see its records.
-    {:else}{chosenFault?.story ?? ''}{/if}
+    {:else}{chosenFault?.description ?? ''}{/if}
   </p>
   <SplitPane
     direction="below"

@@ -108,7 +108,7 @@
       choices={cleanupScenarios.map(({ name, title }) => ({ value: name, label: title }))}
       onchange={(name) => router.setQuery({ way: name })}
     />
-    <p>{scenario?.story}</p>
+    <p>{scenario?.description}</p>
   </Toolbar>
   {#if refusal}<RefusalBox {refusal} />{/if}
   {#if view}

@@ -83,12 +83,12 @@
     <Segmented
       label="Event"
       value={event?.name ?? 'joins'}
-      choices={rebalanceEvents.map(({ name, title, story }) => ({ value: name, label: title, tip: story }))}
+      choices={rebalanceEvents.map(({ name, title, description }) => ({ value: name, label: title, tip: description }))}
       onchange={(name) => router.setQuery({ event: name })}
     />
     <p role="status">
       {#if activeRun}<b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>
-        {activeRun.narration}{:else}{event?.story}{/if}
+        {activeRun.narration}{:else}{event?.description}{/if}
     </p>
   </Toolbar>
   {#if refusal}<RefusalBox {refusal} />{/if}

@@ -5,7 +5,7 @@ import type { InputOf } from '../../../main/contract/contract.ts';
 export type CleanupScenario = {
   readonly name: 'compaction' | 'retention';
   readonly title: string;
-  readonly story: string;
+  readonly description: string;
   readonly topic: string;
   readonly configs: Readonly<Record<string, string>>;
 };
@@ -19,7 +19,7 @@ export const cleanupScenarios: readonly CleanupScenario[] = [
   {
     name: 'compaction',
     title: 'Compaction',
-    story:
+    description:
       'Every record is an update of one of twenty keys. The cleaner runs every 15 s and keeps the last record of each key. It does not touch the active segment.',
     topic: 'lab-compaction',
     configs: {
@@ -32,7 +32,7 @@ export const cleanupScenarios: readonly CleanupScenario[] = [
   {
     name: 'retention',
     title: 'Retention',
-    story: `At least 2 MB are kept, regardless of keys. Whole segments are deleted, the oldest first. Kafka checks every five minutes; this lab checks its own topic every ${retentionCheckIntervalMs / 1000} s.`,
+    description: `At least 2 MB are kept, regardless of keys. Whole segments are deleted, the oldest first. Kafka checks every five minutes; this lab checks its own topic every ${retentionCheckIntervalMs / 1000} s.`,
     topic: 'lab-retention',
     configs: {
       'cleanup.policy': 'delete',

@@ -27,7 +27,7 @@
 </script>
 
 <dl data-no-terms>
-  {#each terms as { name, explanation, place: target } (name)}
+  {#each terms as { name, explanation, target } (name)}
     {@const { href, text } = linkTo(target)}
     <div>
       <dt>{name}</dt>

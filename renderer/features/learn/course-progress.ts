@@ -28,7 +28,7 @@ export function nextUnfinishedStep(
 }
 
 export function routeForCourseStep(step: CourseStep): ScreenRoute {
-  return step.kind === 'drill' ? { screen: 'drills', path: [step.id] } : step.place;
+  return step.kind === 'drill' ? { screen: 'drills', path: [step.id] } : step.route;
 }
 
 /**

@@ -28,8 +28,8 @@ test('every glossary definition is exactly one sentence', () => {
 
 test('every failure scenario that the glossary links to also appears in a lesson', () => {
   const drills = lessons.flatMap(({ steps, furtherDrills }) => [...steps.map(({ id }) => id), ...furtherDrills]);
-  const linked = glossary.flatMap(({ place }) =>
-    'screen' in place && place.screen === 'drills' ? (place.path ?? []) : [],
+  const linked = glossary.flatMap(({ target }) =>
+    'screen' in target && target.screen === 'drills' ? (target.path ?? []) : [],
   );
   expect(linked).not.toEqual([]);
   expect(drills).toEqual(expect.arrayContaining(linked));

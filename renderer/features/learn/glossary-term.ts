@@ -18,7 +18,7 @@ export type GlossaryTerm = {
   readonly aliases: readonly string[];
   /** A one-sentence explanation. Statements about Kafka must be true of Apache Kafka 4.3.1. */
   readonly explanation: string;
-  readonly place: GlossaryLinkTarget;
+  readonly target: GlossaryLinkTarget;
   /**
    * Whether the term is very common, like "topic". Such a term gets a tooltip only in labels and headings, and not in
    * running text.
@@ -29,7 +29,7 @@ export type GlossaryTerm = {
 /** `spellings` is the name, followed by any aliases, separated by `|`. */
 export function defineTerm(spellings: string, target: GlossaryLinkTarget, explanation: string): GlossaryTerm {
   const [name = '', ...aliases] = spellings.split('|');
-  return { name, aliases, explanation, place: target, isEveryday: false };
+  return { name, aliases, explanation, target, isEveryday: false };
 }
 
 export function defineEverydayTerm(spellings: string, target: GlossaryLinkTarget, explanation: string): GlossaryTerm {

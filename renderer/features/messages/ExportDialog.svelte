@@ -49,8 +49,8 @@
     if (open) [selectedScope, progress, resultText] = [null, null, null];
   });
 
-  const warningsText = $derived(progress === null ? '' : formatReadWarnings(progress.obstacles));
-  const query = $derived(feed.question);
+  const warningsText = $derived(progress === null ? '' : formatReadWarnings(progress.warnings));
+  const query = $derived(feed.query);
   const searching = $derived(query !== null && (query.text !== '' || query.expression !== ''));
   const clamp = (offset: number, low: number, high: number): number => Math.max(low, Math.min(high, offset));
 
@@ -85,7 +85,7 @@
       format,
       needsDecodedColumns(query, Boolean(model.current.facts.schemaRegistryUrl)),
     );
-    const exportOptions = { form, signal: controller.signal, told: (now: ExportProgress) => (progress = now) };
+    const exportOptions = { form, signal: controller.signal, onProgress: (now: ExportProgress) => (progress = now) };
     try {
       const isList = scope === 'chosen' || scope === 'shown';
       const result = isList

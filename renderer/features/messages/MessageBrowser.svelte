@@ -139,18 +139,18 @@
     const lastShown = lastSeen === undefined ? null : { partition: lastSeen.partition, offset: lastSeen.offset };
     // Save the scroll position, along with the query that it belongs to. Take the query from `feed`, because the URL
     // has already changed to the next screen.
-    topicUiState.scrolled = scrollAnchor && { query: JSON.stringify(feed.question), place: scrollAnchor, lastShown };
+    topicUiState.scrolled = scrollAnchor && { query: JSON.stringify(feed.query), anchor: scrollAnchor, lastShown };
   });
   $effect(() => {
     void [serializedQuery, reloadCount];
     const requested = untrack(() => feedQuery);
     // Debounce changes to the search text, but apply other changes immediately.
-    const typing = untrack(() => feed.question !== null && feed.question.text !== requested.text);
+    const typing = untrack(() => feed.query !== null && feed.query.text !== requested.text);
     const timer = setTimeout(
       () =>
-        void feed.ask(
+        void feed.runQuery(
           requested,
-          ...(feed.question === null ? [selectedPosition(), savedScroll?.lastShown ?? null] : []),
+          ...(feed.query === null ? [selectedPosition(), savedScroll?.lastShown ?? null] : []),
         ),
       typing ? queryDebounceMs : 0,
     );
@@ -337,7 +337,7 @@
       {newestFirst}
       onmark={toggleMark}
       onview={(shown) => ([firstSeen, lastSeen] = [shown[0], shown.at(-1)])}
-      returnTo={savedScroll?.query === serializedQuery ? savedScroll.place : null}
+      returnTo={savedScroll?.query === serializedQuery ? savedScroll.anchor : null}
       onplace={(scrolledTo) => (scrollAnchor = scrolledTo)}
     >
       {#snippet empty()}

@@ -44,7 +44,7 @@
    * True if the read failed and the list is empty. The footer then hides its counts, which may be from an earlier read.
    */
   const hasReadFailed = $derived(feed.refusal !== null && feed.messages.length === 0);
-  const isPerKey = $derived(feed.question?.from.kind === 'latest');
+  const isPerKey = $derived(feed.query?.from.kind === 'latest');
 </script>
 
 <div class="foot">

@@ -16,15 +16,15 @@
   const { feed, searching, onagain }: Props = $props();
   const { cluster } = getPage();
   const checkIntervalMs = 2000;
-  const warningsText = $derived(formatReadWarnings(feed.obstacles));
+  const warningsText = $derived(formatReadWarnings(feed.warnings));
 
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
   // A record whose schema lookup failed. The effect below fetches it periodically and reloads the list once the lookup
   // succeeds. Always undefined in a live view, where a reload would discard the rows received so far.
-  const messageAwaitingSchema = $derived(feed.question?.live ? undefined : feed.messages.find(awaitsRegistry));
+  const messageAwaitingSchema = $derived(feed.query?.live ? undefined : feed.messages.find(awaitsRegistry));
   $effect(() => {
-    if (messageAwaitingSchema === undefined || feed.question === null) return;
-    const { topic, decoders } = feed.question;
+    if (messageAwaitingSchema === undefined || feed.query === null) return;
+    const { topic, decoders } = feed.query;
     const input = { topic, partition: messageAwaitingSchema.partition, offset: messageAwaitingSchema.offset, decoders };
     let isActive = true;
     const check = async (): Promise<void> => {
@@ -43,15 +43,15 @@
 </script>
 
 {#if warningsText !== ''}
-  <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>{warningsText}</p>
+  <p class="notice" role="status" aria-live={feed.query?.live ? 'off' : 'polite'}>{warningsText}</p>
 {/if}
 {#if feed.failed > 0}
-  <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>
+  <p class="notice" role="status" aria-live={feed.query?.live ? 'off' : 'polite'}>
     {describeFilterFailures(feed.failed, feed.failedReason)}
   </p>
 {/if}
 {#if feed.undecoded.length > 0}
-  <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>
+  <p class="notice" role="status" aria-live={feed.query?.live ? 'off' : 'polite'}>
     <span
       >{describeUndecodedRecords(feed.undecoded)}{searching
         ? ' The search may have missed matches among them.'

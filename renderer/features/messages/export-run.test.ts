@@ -26,9 +26,9 @@ test('an export continues past deleted offsets, and reports the gap and any quot
   const exportOptions = {
     form: createExportEncoder('ndjson', false),
     signal: new AbortController().signal,
-    told: () => undefined,
+    onProgress: () => undefined,
   };
-  const { ended, obstacles } = await exportRange(bridge, range, exportOptions);
+  const { ended, warnings } = await exportRange(bridge, range, exportOptions);
   expect(ended).toBe('whole');
-  expect(formatReadWarnings(obstacles)).toMatch(/offsets 0 to 449 of partition 0.*quota.*2 s/);
+  expect(formatReadWarnings(warnings)).toMatch(/offsets 0 to 449 of partition 0.*quota.*2 s/);
 });

@@ -38,13 +38,13 @@ export type ExportProgress = {
   readonly undecoded: readonly DecodeFailureCount[];
   /** The number of exported records whose key or value was decoded to JSON with a guessed format. */
   readonly guessed: number;
-  readonly obstacles: TopicReadWarnings;
+  readonly warnings: TopicReadWarnings;
 };
 export type ExportResult = ExportProgress & { readonly blob: Blob; readonly ended: 'whole' | 'by hand' | 'too large' };
 type ExportOptions = {
   readonly form: ExportEncoder;
   readonly signal: AbortSignal;
-  readonly told: (progress: ExportProgress) => void;
+  readonly onProgress: (progress: ExportProgress) => void;
 };
 type ExportBatch = {
   readonly messages: readonly MessageView[];
@@ -91,7 +91,7 @@ async function exportAll(
   total: number,
   options: ExportOptions,
 ): Promise<ExportResult> {
-  const { form, signal, told } = options;
+  const { form, signal, onProgress } = options;
   const pieces: Blob[] = [];
   let parts: (string | Uint8Array<ArrayBuffer>)[] = [form.before];
   let partBytes = 0;
@@ -103,7 +103,7 @@ async function exportAll(
     failed: 0,
     undecoded: [],
     guessed: 0,
-    obstacles: noReadWarnings,
+    warnings: noReadWarnings,
   };
   let ended: ExportResult['ended'] = 'whole';
   for await (const { messages, scanned, failed, failedReason, undecoded, gaps, throttledMs } of batches) {
@@ -126,9 +126,9 @@ async function exportAll(
       failedReason: progress.failedReason ?? failedReason,
       undecoded: mergeDecodeFailureCounts(progress.undecoded, undecoded),
       guessed: progress.guessed + messages.filter(hasGuessedDecoding).length,
-      obstacles: accumulateTopicReadWarnings(progress.obstacles, { gaps, throttledMs }),
+      warnings: accumulateTopicReadWarnings(progress.warnings, { gaps, throttledMs }),
     };
-    told(progress);
+    onProgress(progress);
     if (signal.aborted) ended = 'by hand';
     else if (progress.bytes > exportBytesMax) ended = 'too large';
     if (ended !== 'whole') break;

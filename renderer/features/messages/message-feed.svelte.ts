@@ -78,7 +78,7 @@ export class MessageFeed {
   scannedBytes = $state(0);
   failed = $state(0);
   failedReason = $state<string | undefined>(undefined);
-  obstacles = $state.raw<TopicReadWarnings>(noReadWarnings);
+  warnings = $state.raw<TopicReadWarnings>(noReadWarnings);
   undecoded = $state.raw<readonly DecodeFailureCount[]>([]);
   /** Whether `stop` interrupted a read in progress. */
   stopped = $state(false);
@@ -92,7 +92,7 @@ export class MessageFeed {
    * The progress of the "Per key" view's scan. `unfinished` counts the partitions that have not been read to their end.
    */
   latest = $state.raw(noLatestScan);
-  question = $state.raw<MessageFeedQuery | null>(null);
+  query = $state.raw<MessageFeedQuery | null>(null);
   readonly #bridge: EngineTransport;
   readonly #responses: ResponseCache;
   #generation = 0;
@@ -108,15 +108,13 @@ export class MessageFeed {
   }
 
   /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
-  restoreFromCache(question: MessageFeedQuery): void {
-    const begin = isCacheable(question)
-      ? this.#responses.last('messages.positions', buildPositionsRequest(question))
-      : null;
-    const input = begin && buildReadRequest(question, begin.positions, endOf(question, begin.bounds));
-    const known = input && this.#responses.last('messages.read', { ...input, limit: limitOf(question), waitMs: 0 });
+  restoreFromCache(query: MessageFeedQuery): void {
+    const begin = isCacheable(query) ? this.#responses.last('messages.positions', buildPositionsRequest(query)) : null;
+    const input = begin && buildReadRequest(query, begin.positions, endOf(query, begin.bounds));
+    const known = input && this.#responses.last('messages.read', { ...input, limit: limitOf(query), waitMs: 0 });
     const messages = known?.messages ?? [];
     this.messages =
-      question.from.kind === 'last' ? messages.toSorted(compareByTimestamp).slice(-question.from.count) : messages;
+      query.from.kind === 'last' ? messages.toSorted(compareByTimestamp).slice(-query.from.count) : messages;
     this.#isFromCache = this.messages.length > 0;
     if (begin !== null) this.bounds = begin.bounds;
   }
@@ -127,23 +125,23 @@ export class MessageFeed {
    * `wanted` lists positions to load if they are beyond the first page, for example the position of the selected
    * message.
    */
-  async ask(question: MessageFeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
+  async runQuery(query: MessageFeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#generation;
-    const known = this.question !== null && extendsSearch(this.question, question) ? this.#newestState : null;
-    this.question = question;
+    const known = this.query !== null && extendsSearch(this.query, query) ? this.#newestState : null;
+    this.query = query;
     this.#newestState = null;
     this.stopped = false;
-    if (known !== null && question.from.kind === 'last') {
+    if (known !== null && query.from.kind === 'last') {
       this.loading = true;
-      return this.#readNewest(number, question, question.from, known);
+      return this.#readNewest(number, query, query.from, known);
     }
-    this.restoreFromCache(question);
+    this.restoreFromCache(query);
     this.scanned = 0;
     this.scannedBytes = 0;
     this.failed = 0;
     this.failedReason = undefined;
     this.undecoded = [];
-    this.obstacles = noReadWarnings;
+    this.warnings = noReadWarnings;
     this.dropped = 0;
     this.older = 0;
     this.latest = noLatestScan;
@@ -153,15 +151,15 @@ export class MessageFeed {
     this.unanswered = [];
     this.paused = false;
     this.loading = true;
-    if (question.from.kind === 'last') return this.#readNewest(number, question, question.from);
+    if (query.from.kind === 'last') return this.#readNewest(number, query, query.from);
     try {
-      const begin = await this.#responses.request('messages.positions', buildPositionsRequest(question));
+      const begin = await this.#responses.request('messages.positions', buildPositionsRequest(query));
       if (number !== this.#generation) return;
       this.positions = begin.positions;
       this.started = begin.positions;
       this.bounds = begin.bounds;
       this.unanswered = begin.unanswered;
-      this.#until = endOf(question, begin.bounds);
+      this.#until = endOf(query, begin.bounds);
     } catch (error) {
       if (number !== this.#generation) return;
       this.messages = [];
@@ -169,8 +167,8 @@ export class MessageFeed {
       this.loading = false;
       return;
     }
-    if (question.live) void this.#follow(number);
-    else if (question.from.kind === 'latest') await this.#scanLatest(number, question);
+    if (query.live) void this.#follow(number);
+    else if (query.from.kind === 'latest') await this.#scanLatest(number, query);
     else {
       await this.more();
       for (const position of wanted) {
@@ -199,7 +197,7 @@ export class MessageFeed {
         this.problems = step.problems;
         this.scanned += step.scanned;
         this.failed += step.failed;
-        this.obstacles = accumulateTopicReadWarnings(this.obstacles, step);
+        this.warnings = accumulateTopicReadWarnings(this.warnings, step);
         this.failedReason ??= step.failedReason;
         this.undecoded = mergeDecodeFailureCounts(this.undecoded, step.undecoded);
       }
@@ -212,20 +210,20 @@ export class MessageFeed {
 
   async #readNewest(
     number: number,
-    question: MessageFeedQuery,
+    query: MessageFeedQuery,
     from: MessageFeedStartPosition & { readonly kind: 'last' },
     known: NewestMessagesState | null = null,
   ): Promise<void> {
-    const sender: Pick<EngineTransport, 'request'> = isCacheable(question) ? this.#responses : this.#bridge;
+    const sender: Pick<EngineTransport, 'request'> = isCacheable(query) ? this.#responses : this.#bridge;
     const newest = {
       count: from.count,
       backMax: from.back ?? Infinity,
       positions: (count) =>
-        sender.request('messages.positions', { ...buildPositionsRequest(question), from: { kind: 'last', count } }),
+        sender.request('messages.positions', { ...buildPositionsRequest(query), from: { kind: 'last', count } }),
       read: (positions, until) =>
         sender.request('messages.read', {
-          ...buildReadRequest(question, positions, until),
-          limit: limitOf(question),
+          ...buildReadRequest(query, positions, until),
+          limit: limitOf(query),
           waitMs: 0,
         }),
     } satisfies NewestMessagesQuery;
@@ -233,7 +231,7 @@ export class MessageFeed {
       for await (const state of readNewestMessages(newest, known)) {
         if (number !== this.#generation) return;
         // Keep showing the cached messages until the new result is complete.
-        if (this.#isFromCache && isCacheable(question) && !state.isDone) continue;
+        if (this.#isFromCache && isCacheable(query) && !state.isDone) continue;
         this.#isFromCache = false;
         this.messages = state.messages;
         this.bounds = state.bounds;
@@ -247,7 +245,7 @@ export class MessageFeed {
         this.failed = state.failed;
         this.failedReason = state.failedReason;
         this.undecoded = state.undecoded;
-        this.obstacles = state.obstacles;
+        this.warnings = state.warnings;
         this.atEnd = true;
         if (state.isDone) this.#newestState = state;
       }
@@ -299,7 +297,7 @@ export class MessageFeed {
 
   togglePause(): void {
     this.paused = !this.paused;
-    if (!this.paused && this.question?.live) void this.#follow(++this.#generation);
+    if (!this.paused && this.query?.live) void this.#follow(++this.#generation);
   }
 
   /** Returns the number of unread offsets up to `ends`, summed over all partitions. */
@@ -324,9 +322,9 @@ export class MessageFeed {
    * added to the live view.
    */
   async #retryLeaderlessPartitions(number: number): Promise<void> {
-    const { question } = this;
-    if (question === null) return;
-    const input = { ...buildPositionsRequest(question), partitions: [...this.unanswered] };
+    const { query } = this;
+    if (query === null) return;
+    const input = { ...buildPositionsRequest(query), partitions: [...this.unanswered] };
     const found = await this.#bridge.request('messages.positions', input).catch(() => null);
     if (found === null || number !== this.#generation) return;
     this.positions = [...this.positions, ...found.positions];
@@ -339,13 +337,13 @@ export class MessageFeed {
    * tailing the topic, an empty response counts as success.
    */
   async #read(number: number, limit: number, waitMs: number): Promise<boolean> {
-    const { question } = this;
-    if (question === null) return false;
-    const input = { ...buildReadRequest(question, this.positions, this.#until), limit, waitMs };
+    const { query } = this;
+    if (query === null) return false;
+    const input = { ...buildReadRequest(query, this.positions, this.#until), limit, waitMs };
     try {
       // Cache only the first page of an unfiltered view. That page is shown immediately when the user returns to the
       // topic.
-      const isFirst = this.positions === this.started && isCacheable(question);
+      const isFirst = this.positions === this.started && isCacheable(query);
       const response = await (isFirst
         ? this.#responses.request('messages.read', input)
         : this.#bridge.request('messages.read', input));
@@ -360,14 +358,14 @@ export class MessageFeed {
       this.scannedBytes += response.scannedBytes;
       this.failed += response.failed;
       this.failedReason ??= response.failedReason;
-      this.obstacles = accumulateTopicReadWarnings(this.obstacles, response);
+      this.warnings = accumulateTopicReadWarnings(this.warnings, response);
       if (response.undecoded.length > 0) this.undecoded = mergeDecodeFailureCounts(this.undecoded, response.undecoded);
       this.atEnd = response.atEnd;
       this.refusal = null;
       if (this.#isFromCache) this.messages = [];
       this.#isFromCache = false;
       this.#add(response.messages);
-      return question.live || moved || response.atEnd;
+      return query.live || moved || response.atEnd;
     } catch (error) {
       if (number !== this.#generation) return false;
       if (this.#isFromCache) this.messages = [];
@@ -379,7 +377,7 @@ export class MessageFeed {
   #add(messages: readonly MessageView[]): void {
     if (messages.length === 0) return;
     const all = [...this.messages, ...messages];
-    const over = this.question?.live ? Math.max(0, all.length - retainedMessagesMax) : 0;
+    const over = this.query?.live ? Math.max(0, all.length - retainedMessagesMax) : 0;
     this.dropped += over;
     this.messages = over > 0 ? all.slice(over) : all;
   }
@@ -415,8 +413,8 @@ function buildPositionsRequest({
  * Returns the offsets at which a query stops: the partitions' end offsets when the query started. A live query does not
  * stop, so its list is empty.
  */
-function endOf(question: MessageFeedQuery, bounds: readonly PartitionBounds[]): readonly PartitionOffset[] {
-  return question.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
+function endOf(query: MessageFeedQuery, bounds: readonly PartitionBounds[]): readonly PartitionOffset[] {
+  return query.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 }
 
 function buildReadRequest(

@@ -17,7 +17,7 @@ const newest: MessageFeedQuery = {
 };
 
 /** A fake single-partition topic that contains `log`. */
-function topicOf(log: string[], obstacles = {}): { bridge: EngineTransport; refuse: (message: string) => void } {
+function topicOf(log: string[], warnings = {}): { bridge: EngineTransport; refuse: (message: string) => void } {
   let refused: string | null = null;
   const bounds = () => [{ partition: 0, logStartOffset: 0, endOffset: log.length }];
   const handlers: Record<string, () => unknown> = {
@@ -34,7 +34,7 @@ function topicOf(log: string[], obstacles = {}): { bridge: EngineTransport; refu
       atEnd: true,
       gaps: [],
       throttledMs: 0,
-      ...obstacles,
+      ...warnings,
     }),
   };
   handlers['messages.latest'] = () =>
@@ -50,11 +50,11 @@ test('shows the cached messages until the new response arrives', async () => {
   const log = ['a', 'b'];
   const { bridge } = topicOf(log);
   const cache = new ResponseCache(bridge);
-  await new MessageFeed(bridge, cache).ask(newest);
+  await new MessageFeed(bridge, cache).runQuery(newest);
 
   log.push('c');
   const feed = new MessageFeed(bridge, cache);
-  const pendingRead = feed.ask(newest);
+  const pendingRead = feed.runQuery(newest);
   expect(values(feed)).toEqual(['a', 'b']);
   await pendingRead;
   expect(values(feed)).toEqual(['a', 'b', 'c']);
@@ -63,12 +63,12 @@ test('shows the cached messages until the new response arrives', async () => {
 test('clears the listed messages when a search starts, and when a request fails', async () => {
   const { bridge, refuse } = topicOf(['a']);
   const feed = new MessageFeed(bridge, new ResponseCache(bridge));
-  await feed.ask(newest);
-  const searched = feed.ask({ ...newest, text: 'b' });
+  await feed.runQuery(newest);
+  const searched = feed.runQuery({ ...newest, text: 'b' });
   expect(values(feed)).toEqual([]);
   await searched;
   refuse('no broker answers');
-  await feed.ask(newest);
+  await feed.runQuery(newest);
   expect(values(feed)).toEqual([]);
   expect(feed.refusal?.message).toBe('no broker answers');
 });
@@ -107,7 +107,7 @@ test('starts tailing a partition once its leader responds', async () => {
   };
   const bridge = { request } as unknown as EngineTransport;
   const feed = new MessageFeed(bridge, new ResponseCache(bridge));
-  await feed.ask({ ...newest, from: { kind: 'newest' }, live: true });
+  await feed.runQuery({ ...newest, from: { kind: 'newest' }, live: true });
   await expect.poll(() => read).toEqual([[0], [0, 1]]);
   expect(feed.unanswered).toEqual([]);
 });
@@ -115,11 +115,11 @@ test('starts tailing a partition once its leader responds', async () => {
 test('a stopped search is marked as stopped, not as complete', async () => {
   const { bridge } = topicOf(['a']);
   const feed = new MessageFeed(bridge, new ResponseCache(bridge));
-  const searched = feed.ask({ ...newest, text: 'a' });
+  const searched = feed.runQuery({ ...newest, text: 'a' });
   feed.stop();
   await searched;
   expect([feed.stopped, feed.loading, feed.atEnd, feed.messages]).toEqual([true, false, false, []]);
-  await feed.ask({ ...newest, text: 'a' });
+  await feed.runQuery({ ...newest, text: 'a' });
   expect([feed.stopped, feed.atEnd]).toEqual([false, true]);
 });
 
@@ -134,7 +134,7 @@ test('loads further pages until the selected message is in the list', async () =
   };
   const bridge = { request } as unknown as EngineTransport;
   const feed = new MessageFeed(bridge, new ResponseCache(bridge));
-  await feed.ask({ ...newest, from: { kind: 'oldest' } }, { partition: 0, offset: 400 });
+  await feed.runQuery({ ...newest, from: { kind: 'oldest' } }, { partition: 0, offset: 400 });
   expect(feed.messages).toHaveLength(600);
 });
 
@@ -144,7 +144,7 @@ test.each<MessageFeedQuery['from']>([newest.from, { kind: 'oldest' }, { kind: 'l
     const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
     const { bridge } = topicOf(['a'], { gaps, throttledMs: 3000 });
     const feed = new MessageFeed(bridge, new ResponseCache(bridge));
-    await feed.ask({ ...newest, from });
-    expect(feed.obstacles).toMatchObject({ gaps, throttledMs: 3000 });
+    await feed.runQuery({ ...newest, from });
+    expect(feed.warnings).toMatchObject({ gaps, throttledMs: 3000 });
   },
 );

@@ -15,7 +15,7 @@ async function readNewest(
   const requestedDepths: number[] = [];
   const states: NewestMessagesState[] = [];
   const positionsAt = (offset: number) => [{ partition: 0, offset }];
-  const question = {
+  const query = {
     count,
     backMax,
     positions: (depth: number) => {
@@ -39,7 +39,7 @@ async function readNewest(
       });
     },
   };
-  for await (const state of readNewestMessages(question, known)) states.push(state);
+  for await (const state of readNewestMessages(query, known)) states.push(state);
   const last = states.at(-1);
   return {
     last,

@@ -44,7 +44,7 @@ export type NewestMessagesState = {
   readonly failed: number;
   readonly failedReason?: string | undefined;
   readonly undecoded: ReadResponse['undecoded'];
-  readonly obstacles: TopicReadWarnings;
+  readonly warnings: TopicReadWarnings;
   readonly isDone: boolean;
   /** The size of the range requested so far, in offsets counted back from the log end. */
   readonly back: number;
@@ -76,7 +76,7 @@ export async function* readNewestMessages(
     scannedBytes: 0,
     failed: 0,
     undecoded: [],
-    obstacles: noReadWarnings,
+    warnings: noReadWarnings,
     isDone: false,
     back: 0,
     bounds,
@@ -102,7 +102,7 @@ export async function* readNewestMessages(
         failed: state.failed + response.failed,
         failedReason: state.failedReason ?? response.failedReason,
         undecoded: mergeDecodeFailureCounts(state.undecoded, response.undecoded),
-        obstacles: accumulateTopicReadWarnings(state.obstacles, response),
+        warnings: accumulateTopicReadWarnings(state.warnings, response),
       };
       const isStuck = !response.positions.some((one, index) => one.offset !== positions[index]?.offset);
       positions = response.positions;

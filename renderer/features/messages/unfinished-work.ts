@@ -15,7 +15,7 @@ type UnfinishedWork = {
    */
   scrolled: {
     readonly query: string;
-    readonly place: TableScrollAnchor;
+    readonly anchor: TableScrollAnchor;
     readonly lastShown: PartitionOffset | null;
   } | null;
 };

@@ -75,15 +75,15 @@
   );
   /** Merge the labels of highlighted offsets that are too close together to be labeled separately. */
   const markLabels = $derived.by(() => {
-    const words: { label: string; tone: string; at: number }[] = [];
+    const labels: { label: string; tone: string; at: number }[] = [];
     for (const { label, tone, at } of shownMarks.toSorted((a, b) => a.at - b.at)) {
-      const last = words.at(-1);
+      const last = labels.at(-1);
       if (last !== undefined && at - last.at < labelGapMin) last.label += `, ${label}`;
-      else words.push({ label, tone, at });
+      else labels.push({ label, tone, at });
     }
-    return words;
+    return labels;
   });
-  const words = $derived(
+  const hoverText = $derived(
     hovered === null
       ? null
       : hovered.timestamp === null
@@ -186,7 +186,7 @@
     {/if}
   </svg>
   <figcaption>
-    {#if words}{words}
+    {#if hoverText}{hoverText}
     {:else if indexes}
       {formatBytes(segment.logBytes)} of log, {formatCount(indexes.entryCount)} index entries{indexes.entryCount > 0
         ? ` (one each ${formatBytes(segment.logBytes / indexes.entryCount)})`

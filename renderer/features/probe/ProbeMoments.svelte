@@ -3,7 +3,7 @@
   Each result links to a replay of that test run.
 -->
 <script lang="ts">
-  import type { ApiUsageSummary, ProbeMomentResult } from '../../../main/contract/probe-views.ts';
+  import type { ApiUsageSummary, ProbeFaultResult } from '../../../main/contract/probe-views.ts';
   import {
     describeFaultImpact,
     describeInjectedFault,
@@ -15,11 +15,11 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { faultOutcomeGlyphs } from './outcome-styles.ts';
 
-  type Props = { probeId: string; conversation: readonly ApiUsageSummary[]; moments: readonly ProbeMomentResult[] };
+  type Props = { probeId: string; conversation: readonly ApiUsageSummary[]; moments: readonly ProbeFaultResult[] };
   const { probeId, conversation, moments }: Props = $props();
   const { router } = getPage();
 
-  type ResultRow = { readonly index: number; readonly result: ProbeMomentResult };
+  type ResultRow = { readonly index: number; readonly result: ProbeFaultResult };
   const rows = $derived(moments.map((result, index): ResultRow => ({ index, result })));
   const phases = $derived(
     (['start', 'work'] as const).map((phase) => ({

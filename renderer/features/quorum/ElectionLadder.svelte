@@ -28,7 +28,7 @@
 
   const label = (shape: Extract<ElectionStep['shape'], { type: 'message' }>): string => {
     const vote = shape.preVote ? 'pre-vote' : 'vote';
-    return shape.look === 'ask' ? `${vote}?` : shape.look === 'grant' ? `${vote} granted` : `${vote} refused`;
+    return shape.kind === 'ask' ? `${vote}?` : shape.kind === 'grant' ? `${vote} granted` : `${vote} refused`;
   };
 </script>
 
@@ -57,14 +57,14 @@
             x2={to - direction * 9}
             y1={y}
             y2={y}
-            style:stroke={colours[step.shape.look]}
+            style:stroke={colours[step.shape.kind]}
             stroke-width="1.500"
             stroke-dasharray={step.shape.preVote ? '4 3' : undefined}
           />
-          {#if step.shape.look === 'refuse'}
+          {#if step.shape.kind === 'refuse'}
             <path d="M{to - direction * 10 - 4} {y - 4}l8 8m0 -8l-8 8" style:stroke={colours.refuse} stroke-width="2" />
           {:else}
-            <path d="M{to - direction * 4} {y}l{-direction * 7} -4v8z" style:fill={colours[step.shape.look]} />
+            <path d="M{to - direction * 4} {y}l{-direction * 7} -4v8z" style:fill={colours[step.shape.kind]} />
           {/if}
         {/if}
       {/each}
@@ -85,13 +85,13 @@
         data-tip={step.sentence}
         onclick={() => onpick(step.id)}
       >
-        <span class="time">+{formatDuration(Math.max(0, step.wallMs - election.beganMs))}</span>
+        <span class="time">+{formatDuration(Math.max(0, step.wallMs - election.startedMs))}</span>
         {#if step.shape.type === 'state'}
-          <span class="state {stateColours[step.shape.look]}" style:left="{xOf(step.shape.node)}px"
+          <span class="state {stateColours[step.shape.kind]}" style:left="{xOf(step.shape.node)}px"
             >{step.shape.word}</span
           >
         {:else}
-          <span class="label {step.shape.look}" style:left="{(xOf(step.shape.from) + xOf(step.shape.to)) / 2}px"
+          <span class="label {step.shape.kind}" style:left="{(xOf(step.shape.from) + xOf(step.shape.to)) / 2}px"
             >{label(step.shape)}{step.reason === null ? '' : `: ${step.reason}`}</span
           >
         {/if}

@@ -61,7 +61,7 @@
               size={9}
             /></span
           >
-          <small>{formatTimestamp(each.beganMs)} · {tookText(each)} · {plural(each.steps.length, 'step')}</small>
+          <small>{formatTimestamp(each.startedMs)} · {tookText(each)} · {plural(each.steps.length, 'step')}</small>
         </button>
       {/each}
     </nav>

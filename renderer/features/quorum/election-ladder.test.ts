@@ -96,5 +96,5 @@ it('keeps the reason of a denied vote', () => {
       },
     ]),
   );
-  expect(election?.steps[0]).toMatchObject({ reason: 'has a leader', shape: { from: 3, to: 2, look: 'refuse' } });
+  expect(election?.steps[0]).toMatchObject({ reason: 'has a leader', shape: { from: 3, to: 2, kind: 'refuse' } });
 });

@@ -14,13 +14,13 @@ export type ElectionStep = {
         readonly type: 'message';
         readonly from: number;
         readonly to: number;
-        readonly look: 'ask' | 'grant' | 'refuse';
+        readonly kind: 'ask' | 'grant' | 'refuse';
         readonly preVote: boolean;
       }
     | {
         readonly type: 'state';
         readonly node: number;
-        readonly look: 'stands' | 'wins' | 'follows' | 'resigns';
+        readonly kind: 'stands' | 'wins' | 'follows' | 'resigns';
         readonly word: string;
       };
   /** Why the node denied a vote, started a pre-vote or resigned. Null for any other kind of election step. */
@@ -37,7 +37,7 @@ export type Election = {
    * Otherwise null.
    */
   readonly kept: number | null;
-  readonly beganMs: number;
+  readonly startedMs: number;
   /** Time from the start of the election until a leader was elected, or null if none was. */
   readonly tookMs: number | null;
 };
@@ -50,7 +50,7 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
   const elections: {
     steps: ElectionStep[];
     epoch: number;
-    beganEpoch: number | null;
+    initialEpoch: number | null;
     winner: number | null;
     followed: number | null;
     wonMs: number | null;
@@ -62,20 +62,20 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     if (step === null) continue;
     const atMs = eventTimeMs(event);
     let current = elections.at(-1);
-    const isCandidacy = step.shape.type === 'state' && step.shape.look === 'stands';
+    const isCandidacy = step.shape.type === 'state' && step.shape.kind === 'stands';
     const isOver =
       current !== undefined && current.winner !== null && (isCandidacy || !belongsToElection(event, current.epoch));
     if (current === undefined || isOver || atMs - current.lastMs > electionGapMs) {
-      current = { steps: [], epoch: 0, beganEpoch: null, winner: null, followed: null, wonMs: null, lastMs: atMs };
+      current = { steps: [], epoch: 0, initialEpoch: null, winner: null, followed: null, wonMs: null, lastMs: atMs };
       elections.push(current);
     }
     current.steps.push(step);
     current.lastMs = atMs;
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
-    if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
+    if ('epoch' in entry) current.initialEpoch ??= entry.epoch;
     // Whether the node follows a leader that was already elected, as it does after losing a pre-vote.
-    const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
+    const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.initialEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (isCandidacy) current.followed = null;
     if (entry.kind === 'quorum.leaderElected') {
@@ -86,11 +86,11 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
   }
   // Drop the entries in which nodes only became followers, as happens after a restart. No election took place there.
   return elections
-    .filter(({ steps }) => steps.some(({ shape }) => shape.type === 'message' || shape.look !== 'follows'))
+    .filter(({ steps }) => steps.some(({ shape }) => shape.type === 'message' || shape.kind !== 'follows'))
     .map(({ steps, epoch, winner, followed, wonMs }) => {
-      const beganMs = steps[0]?.wallMs ?? 0;
-      const tookMs = wonMs === null ? null : Math.max(0, wonMs - beganMs);
-      return { epoch, steps, winner, kept: winner === null ? followed : null, beganMs, tookMs };
+      const startedMs = steps[0]?.wallMs ?? 0;
+      const tookMs = wonMs === null ? null : Math.max(0, wonMs - startedMs);
+      return { epoch, steps, winner, kept: winner === null ? followed : null, startedMs, tookMs };
     })
     .toReversed();
 }
@@ -110,7 +110,7 @@ function stepOf(event: JournalEvent): ElectionStep | null {
     case 'quorum.voteAsked':
       return {
         ...base,
-        shape: { type: 'message', from: entry.from, to: entry.to, look: 'ask', preVote: entry.preVote },
+        shape: { type: 'message', from: entry.from, to: entry.to, kind: 'ask', preVote: entry.preVote },
       };
     case 'quorum.voteAnswered': {
       const style = entry.granted ? ('grant' as const) : ('refuse' as const);
@@ -118,7 +118,7 @@ function stepOf(event: JournalEvent): ElectionStep | null {
         type: 'message' as const,
         from: entry.voter,
         to: entry.candidate,
-        look: style,
+        kind: style,
         preVote: entry.preVote,
       };
       return { ...base, shape, reason: entry.granted ? null : entry.reason };
@@ -126,20 +126,20 @@ function stepOf(event: JournalEvent): ElectionStep | null {
     case 'quorum.prospective':
       return {
         ...base,
-        shape: { type: 'state', node: self, look: 'stands', word: 'prospective' },
+        shape: { type: 'state', node: self, kind: 'stands', word: 'prospective' },
         reason: entry.reason,
       };
     case 'quorum.candidate':
-      return { ...base, shape: { type: 'state', node: self, look: 'stands', word: `candidate in ${entry.epoch}` } };
+      return { ...base, shape: { type: 'state', node: self, kind: 'stands', word: `candidate in ${entry.epoch}` } };
     case 'quorum.leaderElected':
       return {
         ...base,
-        shape: { type: 'state', node: entry.leader, look: 'wins', word: `leads epoch ${entry.epoch}` },
+        shape: { type: 'state', node: entry.leader, kind: 'wins', word: `leads epoch ${entry.epoch}` },
       };
     case 'quorum.following':
-      return { ...base, shape: { type: 'state', node: self, look: 'follows', word: `follows ${entry.leader}` } };
+      return { ...base, shape: { type: 'state', node: self, kind: 'follows', word: `follows ${entry.leader}` } };
     case 'quorum.resigned':
-      return { ...base, shape: { type: 'state', node: self, look: 'resigns', word: 'resigns' }, reason: entry.reason };
+      return { ...base, shape: { type: 'state', node: self, kind: 'resigns', word: 'resigns' }, reason: entry.reason };
     default:
       return null;
   }

@@ -193,11 +193,11 @@
 {/if}
 
 {#snippet meanwhile(hold: TriggeredHold)}
-  {@const { says, limit } = describeEffectOfHoldingMessage(hold.fault, hold.held)}
+  {@const { description, limit } = describeEffectOfHoldingMessage(hold.fault, hold.held)}
   {@const limitMs = limit === null ? undefined : limits.value?.get(limit)}
   <h2>Current effect</h2>
   {#if hold.held.givenUpAfterMs === null}
-    <p>{says}</p>
+    <p>{description}</p>
     {#if limitMs !== undefined}
       {@const leftMs = limitMs - heldMs(hold)}
       <p class="limit" class:over={leftMs <= 0}>

@@ -4,7 +4,7 @@
 import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
 export type EffectOfHoldingMessage = {
-  readonly says: string;
+  readonly description: string;
   /**
    * The broker config for the timeout that the delay can trigger, such as `replica.lag.time.max.ms`, or null if there
    * is none.
@@ -12,7 +12,7 @@ export type EffectOfHoldingMessage = {
   readonly limit: string | null;
 };
 
-type EffectsByApi = Readonly<Record<string, readonly [says: string, limit?: string]>>;
+type EffectsByApi = Readonly<Record<string, readonly [description: string, limit?: string]>>;
 
 /** The effect of delaying a request from a metadata quorum node, keyed by API name. */
 const voterEffects: EffectsByApi = {
@@ -84,7 +84,7 @@ export function describeEffectOfHoldingMessage(
     from === 'clients' ? clientEffects : clientId?.startsWith('raft-client-') === true ? voterEffects : brokerEffects;
   const [effect, limit = null] = effects[api] ?? defaultEffect;
   return {
-    says:
+    description:
       message === 'answer' ? `The broker has handled the request, but the response has not arrived. ${effect}` : effect,
     limit,
   };

@@ -52,7 +52,7 @@
       marks,
       nowMs: cluster.engineNowMs,
       spanMs: workloadHistorySpanMs,
-      look: chartTheme,
+      theme: chartTheme,
     });
   });
 

@@ -16,7 +16,7 @@ export type WorkloadChartData = {
   readonly marks: readonly ChartMarker[];
   readonly nowMs: number;
   readonly spanMs: number;
-  readonly look: ChartTheme;
+  readonly theme: ChartTheme;
 };
 
 const axisHeight = 14;
@@ -35,14 +35,14 @@ export function drawChart(
   const y = (value: number): number => plotHeight - (value / ceiling) * (plotHeight - 12);
 
   context.clearRect(0, 0, width, height);
-  context.font = chart.look.font;
+  context.font = chart.theme.font;
   drawAxis(context, width, plotHeight, y, ceiling, chart);
   for (const gap of chart.gaps)
-    drawGap(context, Math.max(0, x(gap.fromMs)), x(gap.untilMs ?? chart.nowMs), plotHeight, chart.look);
+    drawGap(context, Math.max(0, x(gap.fromMs)), x(gap.untilMs ?? chart.nowMs), plotHeight, chart.theme);
   drawArea(context, plotHeight, x, y, chart);
-  drawLine(context, x, y, chart, (index) => chart.history.consumed(index), chart.look.consumed, 1, [3, 3]);
-  drawLine(context, x, y, chart, (index) => chart.history.acknowledged(index), chart.look.acknowledged, 1.5, []);
-  for (const mark of chart.marks) drawMark(context, x(mark.atMs), plotHeight, mark, chart.look);
+  drawLine(context, x, y, chart, (index) => chart.history.consumed(index), chart.theme.consumed, 1, [3, 3]);
+  drawLine(context, x, y, chart, (index) => chart.history.acknowledged(index), chart.theme.acknowledged, 1.5, []);
+  for (const mark of chart.marks) drawMark(context, x(mark.atMs), plotHeight, mark, chart.theme);
 }
 
 function highestValue({ history }: WorkloadChartData): number {
@@ -68,7 +68,7 @@ function drawAxis(
   ceiling: number,
   chart: WorkloadChartData,
 ): void {
-  context.strokeStyle = chart.look.line;
+  context.strokeStyle = chart.theme.line;
   context.lineWidth = 1;
   context.beginPath();
   for (const value of [0, ceiling / 2, ceiling]) {
@@ -77,7 +77,7 @@ function drawAxis(
     context.lineTo(width, line);
   }
   context.stroke();
-  context.fillStyle = chart.look.text;
+  context.fillStyle = chart.theme.text;
   context.textBaseline = 'top';
   context.textAlign = 'left';
   context.fillText(formatCompactNumber(ceiling), 0, 0);
@@ -122,10 +122,10 @@ function drawArea(
   plotHeight: number,
   x: (atMs: number) => number,
   y: (value: number) => number,
-  { history, look }: WorkloadChartData,
+  { history, theme }: WorkloadChartData,
 ): void {
   if (history.count === 0) return;
-  context.fillStyle = look.fill;
+  context.fillStyle = theme.fill;
   context.beginPath();
   let last: number | null = null;
   for (let index = 0; index < history.count; index++) {

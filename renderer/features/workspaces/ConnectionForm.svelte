@@ -229,7 +229,7 @@
         onchange={(checked) => (draft.readOnly = checked)}
       />
     </div>
-    {#if testRunner.hasBegun}
+    {#if testRunner.hasStarted}
       <div class="wide test" {@attach scrollToFormEnd}>
         <ConnectionTest
           steps={testRunner.steps}

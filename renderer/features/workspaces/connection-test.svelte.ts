@@ -17,7 +17,7 @@ export class ConnectionTestRunner {
     this.#request = request;
   }
 
-  get hasBegun(): boolean {
+  get hasStarted(): boolean {
     return this.running || this.report !== null || this.refusal !== null;
   }
 

@@ -48,7 +48,7 @@ async function measureCpuCost(limiter: ResponseMemoryLimiter): Promise<number> {
     host: '127.0.0.1',
     port: 0,
     listener: 'client',
-    answers: limiter,
+    responseMemory: limiter,
     onProblem: ({ message }) => {
       throw new Error(message);
     },

@@ -81,7 +81,7 @@ type Start = (setup: ClusterSetup) => Promise<BenchmarkCluster>;
 async function recordScenarios(start: Start, chosen: readonly RequestScenario[]): Promise<RecordedStepsByScenario> {
   const recording = new Map<string, readonly RecordedStep[]>();
   for (const setup of clusterSetups) {
-    const scenariosForSetup = chosen.filter((scenario) => (scenario.place ?? 'one node') === setup);
+    const scenariosForSetup = chosen.filter((scenario) => (scenario.setup ?? 'one node') === setup);
     if (scenariosForSetup.length > 0) await runScenariosOnCluster(await start(setup), scenariosForSetup, recording);
   }
   return recording;

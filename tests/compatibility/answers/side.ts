@@ -24,12 +24,12 @@ export type RecordedStep = { readonly step: string; readonly answer: unknown };
 export type RequestScenario = {
   readonly name: string;
   /** The cluster setup to run on. Defaults to one node. */
-  readonly place?: ClusterSetup;
+  readonly setup?: ClusterSetup;
   /**
    * The default user for requests sent with `ScenarioClient.request` or `requestEachVersion`. If unset, they are sent
    * as the super user.
    */
-  readonly asker?: 'guest';
+  readonly defaultUser?: 'guest';
   run(side: ScenarioClient): Promise<void>;
 };
 
@@ -63,7 +63,7 @@ export class ScenarioClient {
   }
 
   static async runScenario(scenario: RequestScenario, nodes: readonly NodeAddress[]): Promise<readonly RecordedStep[]> {
-    const side = new ScenarioClient(nodes, scenario.asker);
+    const side = new ScenarioClient(nodes, scenario.defaultUser);
     try {
       await scenario.run(side);
     } catch (error) {

@@ -15,7 +15,7 @@ const problemPattern =
 
 const zeros = ' (zeros kept ahead)';
 
-export type DumpLogSegmentsResult = { readonly files: number; readonly complaints: readonly string[] };
+export type DumpLogSegmentsResult = { readonly files: number; readonly problems: readonly string[] };
 
 /**
  * Runs DumpLogSegments on a node's log directory.
@@ -55,7 +55,7 @@ export async function runDumpLogSegments(
     ...(await run(jars, outputDirectory, 'transactions', files.transactions, ['--transaction-log-decoder'])),
   ];
   const problems = isKilled ? all.filter((line) => !line.endsWith(zeros)) : all;
-  return { files: Object.values(files).flat().length, complaints: problems };
+  return { files: Object.values(files).flat().length, problems };
 }
 
 async function run(

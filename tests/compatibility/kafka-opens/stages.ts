@@ -144,7 +144,7 @@ async function checkWithOfflineTools(
   for (const id of nodeIds) {
     const dumped = await runDumpLogSegments(jars, join(cluster, `node-${id}`), directory, isKilled);
     files += dumped.files;
-    problems.push(...dumped.complaints.map((line) => `DumpLogSegments, node ${id}: ${line}`));
+    problems.push(...dumped.problems.map((line) => `DumpLogSegments, node ${id}: ${line}`));
   }
   log(`DumpLogSegments read ${files} files of ${nodeIds.length} nodes`);
   if (!hasMetadataShell(jars)) {

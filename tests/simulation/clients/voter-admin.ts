@@ -36,7 +36,10 @@ const retryMs = 50;
  */
 const describeTimeoutMs = 150;
 const upgradeType = 1;
-/** If a voter removal takes longer than this and the option `isPatient` is set, the client pauses its voter changes. */
+/**
+ * If a voter removal takes longer than this and the option `pausesAfterSlowRemoval` is set, the client pauses its voter
+ * changes.
+ */
 const slowRemovalMs = 300;
 
 export type VoterAdminOptions = {
@@ -50,7 +53,7 @@ export type VoterAdminOptions = {
    * If true, pause voter changes after a removal that takes longer than `slowRemovalMs`, until the cluster has
    * recovered. This keeps later changes from masking a bug in that removal.
    */
-  readonly isPatient: boolean;
+  readonly pausesAfterSlowRemoval: boolean;
 };
 
 export class VoterAdmin {
@@ -121,7 +124,7 @@ export class VoterAdmin {
     const removed = random.below(2) === 0 ? voters.filter(({ id }) => id !== leaderId) : one === undefined ? [] : [one];
     if (broker === leaderId && voters.length > 2) this.#world.onLeaving(leaderId);
     await Promise.all(removed.map((each) => this.#remove(broker, each)));
-    this.isPaused ||= this.#world.isPatient && this.#client.nowMs > requestedAtMs + slowRemovalMs;
+    this.isPaused ||= this.#world.pausesAfterSlowRemoval && this.#client.nowMs > requestedAtMs + slowRemovalMs;
   }
 
   async #add(broker: number, { id: voterId, directoryId: voterDirectoryId }: Replica): Promise<void> {

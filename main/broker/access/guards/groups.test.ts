@@ -15,7 +15,7 @@ describe('group guards', () => {
       const keyOf = (key: string) => (version >= 4 ? { coordinatorKeys: [key] } : { key });
       const group = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
       const id = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 1, ...keyOf('tx') });
-      const codeOf = ({ answer: response }: typeof group) => response.coordinators[0]?.errorCode ?? response.errorCode;
+      const codeOf = ({ response }: typeof group) => response.coordinators[0]?.errorCode ?? response.errorCode;
       expect([codeOf(group), codeOf(id)]).toEqual([groupDenied, transactionalIdDenied]);
       const acls = ['ALLOW User:alice READ on GROUP g'];
       const allowed = await sendAsAlice({ acls }, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
@@ -25,7 +25,7 @@ describe('group guards', () => {
 
   it.each([5, 9])('an unauthorized JoinGroup v%i returns no member id or protocol name', async (version) => {
     const request = { groupId: 'g', memberId: 'm', protocolType: 'consumer', protocols: [] };
-    const { served, answer: response } = await sendAsAlice({}, joinGroupApi, version, request);
+    const { served, response } = await sendAsAlice({}, joinGroupApi, version, request);
     expect(served).toBeNull();
     expect(response).toMatchObject({ errorCode: groupDenied, memberId: '', protocolName: version >= 7 ? null : '' });
   });
@@ -33,16 +33,16 @@ describe('group guards', () => {
   it('ListGroups omits groups that the client cannot describe, unless the client has DESCRIBE on the cluster', async () => {
     const handler = () => ({ groups: ['a', 'b'].map((groupId) => ({ groupId })) });
     const filtered = await sendAsAlice({ acls: ['ALLOW User:alice READ on GROUP a'] }, listGroupsApi, 4, {}, handler);
-    expect(filtered.answer.groups.map(({ groupId }) => groupId)).toEqual(['a']);
+    expect(filtered.response.groups.map(({ groupId }) => groupId)).toEqual(['a']);
     const acls = ['ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'];
     const all = await sendAsAlice({ acls }, listGroupsApi, 4, {}, handler);
-    expect(all.answer.groups).toHaveLength(2);
+    expect(all.response.groups).toHaveLength(2);
   });
 
   it('DescribeGroups authorizes each group and reports its authorized operations', async () => {
     const given = { acls: ['ALLOW User:alice READ on GROUP a'] };
     const request = { groups: ['a', 'b'], includeAuthorizedOperations: true };
-    const { answer: response } = await sendAsAlice(given, describeGroupsApi, 5, request, ({ groups }) => ({
+    const { response } = await sendAsAlice(given, describeGroupsApi, 5, request, ({ groups }) => ({
       groups: groups.map((groupId) => ({ groupId, groupState: 'Stable' })),
     }));
     expect(response.groups).toMatchObject([
@@ -54,7 +54,7 @@ describe('group guards', () => {
   it('ConsumerGroupHeartbeat requires access to the group and to every subscribed topic', async () => {
     const request = { groupId: 'g', subscribedTopicNames: ['a', 'b'] };
     const codeWith = async (...acls: string[]) =>
-      (await sendAsAlice({ acls }, consumerGroupHeartbeatApi, 1, request)).answer.errorCode;
+      (await sendAsAlice({ acls }, consumerGroupHeartbeatApi, 1, request)).response.errorCode;
     const group = 'ALLOW User:alice READ on GROUP g';
     expect(await codeWith()).toBe(groupDenied);
     expect(await codeWith(group, 'ALLOW User:alice READ on TOPIC a')).toBe(topicDenied);
@@ -73,7 +73,7 @@ describe('group guards', () => {
     });
     const acls = ['ALLOW User:alice DESCRIBE on GROUP *', 'ALLOW User:alice READ on TOPIC a'];
     const request = { groupIds: ['g', 'h'] };
-    const { answer: response } = await sendAsAlice({ acls }, consumerGroupDescribeApi, 1, request, handler);
+    const { response } = await sendAsAlice({ acls }, consumerGroupDescribeApi, 1, request, handler);
     expect(response.groups.map(({ groupId, errorCode, members }) => [groupId, errorCode, members.length])).toEqual([
       ['g', 0, 1],
       ['h', topicDenied, 0],

@@ -14,7 +14,7 @@ export const operationBitsOf = (...operations: (keyof typeof AclOperation)[]): n
   operations.reduce((sum, operation) => sum | (1 << AclOperation[operation]), 0);
 
 /** `served` is the request that reached the handler, or null if the handler was not called. */
-type Outcome<Q, P> = { readonly served: Q | null; readonly answer: P };
+type Outcome<Q, P> = { readonly served: Q | null; readonly response: P };
 
 export async function sendAsAlice<Q, P>(
   given: TestAccessControlOptions,
@@ -39,7 +39,7 @@ export async function sendAsAlice<Q, P>(
     },
   );
   const encoded = api.response.encodeToBuffer(apiVersion, response as Encodable<P>);
-  return { served, answer: api.response.decodeFrom(encoded, apiVersion) };
+  return { served, response: api.response.decodeFrom(encoded, apiVersion) };
 }
 
 export const topicDenied = ErrorCode.TOPIC_AUTHORIZATION_FAILED;

@@ -14,29 +14,23 @@ describe('Metadata guard', () => {
   const all = (names: readonly string[]) => ({ topics: names.map((name) => ({ name, topicId: topicIdOf(name) })) });
 
   it('a request for all topics returns only the topics that the client can describe', async () => {
-    const { answer: response } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: null }, () =>
-      all(topics),
-    );
+    const { response } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: null }, () => all(topics));
     expect(response.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
   it('a v0 request whose topics are all denied is not treated as a request for all topics', async () => {
     const everything = await sendAsAlice({ acls, topics }, metadataApi, 0, { topics: [] }, () => all(topics));
-    expect(everything.answer.topics.map(({ name }) => name)).toEqual(['mine']);
+    expect(everything.response.topics.map(({ name }) => name)).toEqual(['mine']);
     const other = await sendAsAlice({ acls, topics }, metadataApi, 0, { topics: [{ name: 'other' }] }, () =>
       all(topics),
     );
-    expect(other.answer.topics).toMatchObject([{ name: 'other', errorCode: topicDenied }]);
+    expect(other.response.topics).toMatchObject([{ name: 'other', errorCode: topicDenied }]);
   });
 
   it('does not reveal whether an unauthorized topic exists', async () => {
     const requested = [{ name: 'other' }, { name: 'nowhere' }, { name: 'mine' }];
-    const { served, answer: response } = await sendAsAlice(
-      { acls, topics },
-      metadataApi,
-      12,
-      { topics: requested },
-      () => all(['mine']),
+    const { served, response } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: requested }, () =>
+      all(['mine']),
     );
     expect(served?.topics?.map(({ name }) => name)).toEqual(['mine']);
     expect(response.topics.slice(1)).toMatchObject([
@@ -47,7 +41,7 @@ describe('Metadata guard', () => {
 
   it('does not reveal the name of an unauthorized topic requested by id', async () => {
     const requested = [{ name: null, topicId: topicIdOf('other') }];
-    const { answer: response } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: requested });
+    const { response } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: requested });
     expect(response.topics).toMatchObject([{ name: null, topicId: topicIdOf('other'), errorCode: topicDenied }]);
   });
 
@@ -58,7 +52,7 @@ describe('Metadata guard', () => {
   ])('auto-creating a missing topic requires CREATE permission (ACLs: %j)', async (rights, mayCreate) => {
     const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC *', ...rights], topics };
     const request = { topics: [{ name: 'new' }], allowAutoTopicCreation: true };
-    const { served, answer: response } = await sendAsAlice(given, metadataApi, 12, request, () => all(['new']));
+    const { served, response } = await sendAsAlice(given, metadataApi, 12, request, () => all(['new']));
     expect(served?.topics?.length).toBe(mayCreate ? 1 : 0);
     if (!mayCreate) expect(response.topics.at(-1)).toMatchObject({ name: 'new', errorCode: topicDenied });
   });
@@ -67,11 +61,11 @@ describe('Metadata guard', () => {
     const request = { topics: null, includeTopicAuthorizedOperations: true, includeClusterAuthorizedOperations: true };
     const handler = () => ({ ...all(['mine']), clusterAuthorizedOperations: operationBitsOf('ALTER') });
     const withoutPermission = await sendAsAlice({ acls, topics }, metadataApi, 9, request, handler);
-    expect(withoutPermission.answer.topics[0]?.topicAuthorizedOperations).toBe(operationBitsOf('READ', 'DESCRIBE'));
-    expect(withoutPermission.answer.clusterAuthorizedOperations).toBe(0);
+    expect(withoutPermission.response.topics[0]?.topicAuthorizedOperations).toBe(operationBitsOf('READ', 'DESCRIBE'));
+    expect(withoutPermission.response.clusterAuthorizedOperations).toBe(0);
     const describes = [...acls, 'ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'];
     const withPermission = await sendAsAlice({ acls: describes, topics }, metadataApi, 9, request, handler);
-    expect(withPermission.answer.clusterAuthorizedOperations).toBe(operationBitsOf('DESCRIBE'));
+    expect(withPermission.response.clusterAuthorizedOperations).toBe(operationBitsOf('DESCRIBE'));
   });
 });
 
@@ -83,26 +77,20 @@ describe('DescribeTopicPartitions guard', () => {
 
   it('a request for all topics returns only the topics that the client can describe', async () => {
     const given = { acls: ['ALLOW User:alice READ on TOPIC mine'], topics };
-    const { answer: response } = await sendAsAlice(given, describeTopicPartitionsApi, 0, { topics: [] }, handler);
+    const { response } = await sendAsAlice(given, describeTopicPartitionsApi, 0, { topics: [] }, handler);
     expect(response.topics).toMatchObject([
       { name: 'mine', topicAuthorizedOperations: operationBitsOf('READ', 'DESCRIBE') },
     ]);
   });
 
   it('a request for all topics returns nothing if the client can describe none', async () => {
-    const { served, answer: response } = await sendAsAlice(
-      { topics },
-      describeTopicPartitionsApi,
-      0,
-      { topics: [] },
-      handler,
-    );
+    const { served, response } = await sendAsAlice({ topics }, describeTopicPartitionsApi, 0, { topics: [] }, handler);
     expect(served).toBeNull();
     expect(response).toMatchObject({ topics: [], nextCursor: null });
   });
 
   it('denies an unauthorized topic requested by name', async () => {
-    const { answer: response } = await sendAsAlice(
+    const { response } = await sendAsAlice(
       { topics },
       describeTopicPartitionsApi,
       0,
@@ -121,7 +109,7 @@ describe('DescribeCluster guard', () => {
   ] as const)('on the %s listener, cluster permissions %j give error code %i', async (listener, rights, code, bits) => {
     const acls = rights.map((operation) => `ALLOW User:alice ${operation} on CLUSTER kafka-cluster`);
     const request = { includeClusterAuthorizedOperations: true };
-    const { answer: response } = await sendAsAlice({ acls }, describeClusterApi, 2, request, undefined, listener);
+    const { response } = await sendAsAlice({ acls }, describeClusterApi, 2, request, undefined, listener);
     expect(response).toMatchObject({ errorCode: code, clusterAuthorizedOperations: bits });
   });
 });
@@ -137,13 +125,13 @@ describe('config guards', () => {
     async (resourceType, resourceName, code, aclResource) => {
       const described = { resources: [{ resourceType, resourceName }] };
       const altered = { resources: [{ resourceType, resourceName, configs: [] }] };
-      const { answer: response } = await sendAsAlice({}, describeConfigsApi, 4, described);
+      const { response } = await sendAsAlice({}, describeConfigsApi, 4, described);
       expect(response.results).toMatchObject([{ errorCode: code, resourceType, resourceName, configs: [] }]);
       const alterer = { acls: [`ALLOW User:alice ALTER_CONFIGS on ${aclResource}`] };
       const describer = { acls: [`ALLOW User:alice DESCRIBE_CONFIGS on ${aclResource}`] };
       const alter = async (given: TestAccessControlOptions) =>
-        (await sendAsAlice(given, incrementalAlterConfigsApi, 1, altered, undefined, 'controller')).answer.responses;
-      expect((await sendAsAlice(alterer, describeConfigsApi, 4, described)).answer.results).toEqual([]);
+        (await sendAsAlice(given, incrementalAlterConfigsApi, 1, altered, undefined, 'controller')).response.responses;
+      expect((await sendAsAlice(alterer, describeConfigsApi, 4, described)).response.results).toEqual([]);
       expect(await alter(alterer)).toEqual([]);
       expect(await alter(describer)).toMatchObject([{ errorCode: code, resourceType, resourceName }]);
     },

@@ -16,7 +16,7 @@ describe('offset guards', () => {
       partitions: [{ partitionIndex: 0, committedOffset: 1 }],
     }));
     const request = { groupId: 'g', topics: requested };
-    const { served, answer } = await sendAsAlice({ acls, topics }, offsetCommitApi, version, request, (allowed) => ({
+    const { served, response } = await sendAsAlice({ acls, topics }, offsetCommitApi, version, request, (allowed) => ({
       topics: allowed.topics.map(({ name, topicId }) => ({
         name,
         topicId,
@@ -24,10 +24,13 @@ describe('offset guards', () => {
       })),
     }));
     expect(served?.topics).toHaveLength(1);
-    expect(answer.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([topicDenied, 0]);
+    expect(response.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([topicDenied, 0]);
     const denied = await sendAsAlice({ topics }, offsetCommitApi, version, request);
     expect(denied.served).toBeNull();
-    expect(denied.answer.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([groupDenied, groupDenied]);
+    expect(denied.response.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([
+      groupDenied,
+      groupDenied,
+    ]);
   });
 
   it.each([1, 7, 8, 10])(
@@ -49,36 +52,36 @@ describe('offset guards', () => {
           ...(topicId === undefined ? {} : { topicId }),
           partitions: [{ partitionIndex: 0, committedOffset: 3, metadata: '', errorCode: 0 }],
         }));
-      const { answer } = await sendAsAlice({ acls, topics }, offsetFetchApi, version, request, (allowed) =>
+      const { response } = await sendAsAlice({ acls, topics }, offsetFetchApi, version, request, (allowed) =>
         version >= 8
           ? { groups: allowed.groups.map(({ groupId, topics: list }) => ({ groupId, topics: rows(list) })) }
           : { topics: rows(allowed.topics) },
       );
-      const returned = version >= 8 ? answer.groups.find(({ groupId }) => groupId === 'g')?.topics : answer.topics;
+      const returned = version >= 8 ? response.groups.find(({ groupId }) => groupId === 'g')?.topics : response.topics;
       expect(returned?.map(({ partitions }) => [partitions[0]?.errorCode, partitions[0]?.committedOffset])).toEqual([
         [0, 3],
         [topicDenied, -1],
       ]);
-      if (version >= 8) expect(answer.groups[0]).toMatchObject({ groupId: 'h', errorCode: groupDenied, topics: [] });
+      if (version >= 8) expect(response.groups[0]).toMatchObject({ groupId: 'h', errorCode: groupDenied, topics: [] });
     },
   );
 
   it('OffsetFetch for all topics omits the topics that the client cannot describe', async () => {
     const rows = topics.map((name) => ({ name, partitions: [] }));
     const request = { groups: [{ groupId: 'g', topics: null }] };
-    const { answer } = await sendAsAlice({ acls, topics }, offsetFetchApi, 8, request, () => ({
+    const { response } = await sendAsAlice({ acls, topics }, offsetFetchApi, 8, request, () => ({
       groups: [{ groupId: 'g', topics: rows }],
     }));
-    expect(answer.groups[0]?.topics.map(({ name }) => name)).toEqual(['mine']);
+    expect(response.groups[0]?.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
   it('OffsetFetch v10 for all topics authorizes the offsets of a deleted topic by its name', async () => {
     const rows = topics.map((name) => ({ name, topicId: topicIdOf(name), partitions: [] }));
     const request = { groups: [{ groupId: 'g', topics: null }] };
-    const { answer } = await sendAsAlice({ acls, topics: [] }, offsetFetchApi, 10, request, () => ({
+    const { response } = await sendAsAlice({ acls, topics: [] }, offsetFetchApi, 10, request, () => ({
       groups: [{ groupId: 'g', topics: rows }],
     }));
-    expect(answer.groups[0]?.topics.map(({ topicId }) => topicId)).toEqual([topicIdOf('mine')]);
+    expect(response.groups[0]?.topics.map(({ topicId }) => topicId)).toEqual([topicIdOf('mine')]);
   });
 
   it('TxnOffsetCommit requires access to the transactional id, the group and each topic', async () => {
@@ -88,7 +91,7 @@ describe('offset guards', () => {
       topics: topics.map((name) => ({ name, partitions: [{ partitionIndex: 0, committedOffset: 1 }] })),
     };
     const codes = async (rights: readonly string[]) =>
-      (await sendAsAlice({ acls: rights, topics }, txnOffsetCommitApi, 3, request)).answer.topics.map(
+      (await sendAsAlice({ acls: rights, topics }, txnOffsetCommitApi, 3, request)).response.topics.map(
         ({ partitions }) => partitions[0]?.errorCode,
       );
     expect(await codes(acls)).toEqual([transactionalIdDenied, transactionalIdDenied]);

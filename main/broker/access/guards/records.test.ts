@@ -24,19 +24,13 @@ describe('Produce guard', () => {
 
   it.each([7, 13])('v%i passes the authorized topics to the handler and denies the other topics', async (version) => {
     const topicData = [topic('other', version), topic('mine', version)];
-    const { served, answer: response } = await sendAsAlice(
-      given,
-      produceApi,
-      version,
-      { acks: -1, topicData },
-      (request) => ({
-        responses: request.topicData.map(({ name, topicId }) => ({
-          name,
-          topicId,
-          partitionResponses: [{ index: 0, errorCode: 0, baseOffset: 5 }],
-        })),
-      }),
-    );
+    const { served, response } = await sendAsAlice(given, produceApi, version, { acks: -1, topicData }, (request) => ({
+      responses: request.topicData.map(({ name, topicId }) => ({
+        name,
+        topicId,
+        partitionResponses: [{ index: 0, errorCode: 0, baseOffset: 5 }],
+      })),
+    }));
     expect(served?.topicData).toHaveLength(1);
     expect(response.responses.map(({ partitionResponses }) => partitionResponses[0])).toMatchObject([
       { errorCode: 0, baseOffset: 5 },
@@ -46,7 +40,7 @@ describe('Produce guard', () => {
 
   it('rejects an unknown topic id without passing it to the handler', async () => {
     const topicData = [topic('deleted', 13), topic('other', 13), topic('mine', 13)];
-    const { served, answer: response } = await sendAsAlice(given, produceApi, 13, { acks: -1, topicData });
+    const { served, response } = await sendAsAlice(given, produceApi, 13, { acks: -1, topicData });
     expect(served?.topicData.map(({ topicId }) => topicId)).toEqual([topicIdOf('mine')]);
     expect(response.responses).toMatchObject([
       { topicId: topicIdOf('deleted'), partitionResponses: [{ errorCode: ErrorCode.UNKNOWN_TOPIC_ID }] },
@@ -95,7 +89,7 @@ describe('Produce guard', () => {
     const request = { transactionalId: 'tx', acks: -1, topicData: [topic('mine', 7, transactional)] };
     const refused = await sendAsAlice(given, produceApi, 7, request);
     expect(refused.served).toBeNull();
-    expect(refused.answer.responses[0]?.partitionResponses[0]?.errorCode).toBe(transactionalIdDenied);
+    expect(refused.response.responses[0]?.partitionResponses[0]?.errorCode).toBe(transactionalIdDenied);
     const acls = [...given.acls, 'ALLOW User:alice WRITE on TRANSACTIONAL_ID tx'];
     expect((await sendAsAlice({ ...given, acls }, produceApi, 7, request)).served).not.toBeNull();
   });
@@ -131,7 +125,7 @@ describe('OffsetForLeaderEpoch guard', () => {
     [['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'], true],
   ])('given the ACLs %j, passes the topic to the handler: %s', async (acls, isServed) => {
     const topics = [{ topic: 'foo', partitions: [{ partition: 0, leaderEpoch: 1 }] }];
-    const { served, answer: response } = await sendAsAlice({ acls }, offsetForLeaderEpochApi, 4, { topics });
+    const { served, response } = await sendAsAlice({ acls }, offsetForLeaderEpochApi, 4, { topics });
     expect(served?.topics.length).toBe(isServed ? 1 : 0);
     if (!isServed) expect(response.topics[0]?.partitions[0]?.errorCode).toBe(topicDenied);
   });

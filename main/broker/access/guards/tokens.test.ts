@@ -18,8 +18,10 @@ describe('delegation token guards', () => {
     token('carol', 'far'),
   ];
   const shown = async (acls: readonly string[]): Promise<string[]> => {
-    const { answer } = await sendAsAlice({ acls }, describeDelegationTokenApi, 3, { owners: null }, () => ({ tokens }));
-    return answer.tokens.map(({ tokenId }) => tokenId);
+    const { response } = await sendAsAlice({ acls }, describeDelegationTokenApi, 3, { owners: null }, () => ({
+      tokens,
+    }));
+    return response.tokens.map(({ tokenId }) => tokenId);
   };
 
   it('DescribeDelegationToken returns a token only to its owner, its renewers and principals authorized by an ACL', async () => {
@@ -33,16 +35,16 @@ describe('delegation token guards', () => {
       const request = { ownerPrincipalType: 'User', ownerPrincipalName: owner, renewers: [], maxLifetimeMs: -1 };
       return sendAsAlice({ acls }, createDelegationTokenApi, 3, request, () => ({ tokenId: 'made' }), 'controller');
     };
-    expect((await create([], null)).answer.tokenId).toBe('made');
-    expect((await create([], 'alice')).answer.tokenId).toBe('made');
+    expect((await create([], null)).response.tokenId).toBe('made');
+    expect((await create([], 'alice')).response.tokenId).toBe('made');
     const refused = await create([], 'bob');
     expect(refused.served).toBeNull();
-    expect(refused.answer).toMatchObject({
+    expect(refused.response).toMatchObject({
       errorCode: ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
       principalName: 'bob',
       tokenRequesterPrincipalName: 'alice',
       issueTimestampMs: -1,
     });
-    expect((await create(['ALLOW User:alice CREATE_TOKENS on USER User:bob'], 'bob')).answer.tokenId).toBe('made');
+    expect((await create(['ALLOW User:alice CREATE_TOKENS on USER User:bob'], 'bob')).response.tokenId).toBe('made');
   });
 });

@@ -23,9 +23,9 @@ describe('topic guards on the controller listener', () => {
     [['ALLOW User:alice CREATE on CLUSTER kafka-cluster'], ['a1', 'b1']],
   ])('CreateTopics creates only the authorized topics (ACLs: %j, created: %j)', async (acls, expected) => {
     const request = { topics: [created('a1'), created('b1')] };
-    const { served, answer } = await sendAsAlice({ acls }, createTopicsApi, 7, request, handler, 'controller');
+    const { served, response } = await sendAsAlice({ acls }, createTopicsApi, 7, request, handler, 'controller');
     expect(served?.topics.map(({ name }) => name)).toEqual(expected);
-    const refused = answer.topics.filter(({ errorCode }) => errorCode !== 0);
+    const refused = response.topics.filter(({ errorCode }) => errorCode !== 0);
     expect(refused).toMatchObject(
       ['a1', 'b1']
         .filter((name) => !expected.includes(name as never))
@@ -37,12 +37,12 @@ describe('topic guards on the controller listener', () => {
     const create = 'ALLOW User:alice CREATE on TOPIC a';
     const request = { topics: [created('a')] };
     const hidden = await sendAsAlice({ acls: [create] }, createTopicsApi, 7, request, handler, 'controller');
-    expect(hidden.answer.topics).toMatchObject([
+    expect(hidden.response.topics).toMatchObject([
       { errorCode: 0, topicConfigErrorCode: topicDenied, numPartitions: -1, replicationFactor: -1, configs: [] },
     ]);
     const acls = [create, 'ALLOW User:alice DESCRIBE_CONFIGS on TOPIC a'];
     const shown = await sendAsAlice({ acls }, createTopicsApi, 7, request, handler, 'controller');
-    expect(shown.answer.topics).toMatchObject([{ topicConfigErrorCode: 0, numPartitions: 1 }]);
+    expect(shown.response.topics).toMatchObject([{ topicConfigErrorCode: 0, numPartitions: 1 }]);
   });
 
   it('CreateTopics leaves duplicate topic names for the handler to reject', async () => {
@@ -58,9 +58,9 @@ describe('topic guards on the controller listener', () => {
     };
     const byId = (name: string) => ({ name: null, topicId: topicIdOf(name) });
     const request = { topics: ['hidden', 'seen', 'mine'].map(byId) };
-    const { served, answer } = await sendAsAlice(given, deleteTopicsApi, 6, request, undefined, 'controller');
+    const { served, response } = await sendAsAlice(given, deleteTopicsApi, 6, request, undefined, 'controller');
     expect(served?.topics.map(({ topicId }) => topicId)).toEqual([topicIdOf('mine')]);
-    expect(answer.responses).toMatchObject([
+    expect(response.responses).toMatchObject([
       { name: null, topicId: topicIdOf('hidden'), errorCode: topicDenied },
       { name: 'seen', topicId: topicIdOf('seen'), errorCode: topicDenied },
     ]);
@@ -68,9 +68,9 @@ describe('topic guards on the controller listener', () => {
 
   it('DeleteTopics by id cannot remove a topic whose creation is not committed yet', async () => {
     const request = { topics: [{ name: null, topicId: topicIdOf('new') }] };
-    const { served, answer } = await sendAsAlice({}, deleteTopicsApi, 6, request, undefined, 'controller');
+    const { served, response } = await sendAsAlice({}, deleteTopicsApi, 6, request, undefined, 'controller');
     expect(served?.topics).toEqual([]);
-    expect(answer.responses).toMatchObject([{ ...request.topics[0], errorCode: ErrorCode.UNKNOWN_TOPIC_ID }]);
+    expect(response.responses).toMatchObject([{ ...request.topics[0], errorCode: ErrorCode.UNKNOWN_TOPIC_ID }]);
   });
 
   it('DeleteTopics leaves duplicate and missing topic ids for the handler to reject', async () => {
@@ -81,7 +81,7 @@ describe('topic guards on the controller listener', () => {
 
   it('DeleteTopics by name does not reveal whether the topic exists', async () => {
     const request = { topics: ['hidden', 'nowhere'].map((name) => ({ name, topicId: zeroUuid })) };
-    const { served, answer } = await sendAsAlice(
+    const { served, response } = await sendAsAlice(
       { topics: ['hidden'] },
       deleteTopicsApi,
       6,
@@ -90,7 +90,7 @@ describe('topic guards on the controller listener', () => {
       'controller',
     );
     expect(served?.topics).toEqual([]);
-    expect(answer.responses.map(({ name, errorCode }) => [name, errorCode])).toEqual([
+    expect(response.responses.map(({ name, errorCode }) => [name, errorCode])).toEqual([
       ['hidden', topicDenied],
       ['nowhere', topicDenied],
     ]);
@@ -107,8 +107,8 @@ describe('topic guards on the controller listener', () => {
   it('DeleteTopics from a client without the DELETE permission does not reach the handler for an unknown topic', async () => {
     const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC new'] };
     const request = { topicNames: ['new'] };
-    const { served, answer } = await sendAsAlice(given, deleteTopicsApi, 5, request, undefined, 'controller');
+    const { served, response } = await sendAsAlice(given, deleteTopicsApi, 5, request, undefined, 'controller');
     expect(served?.topicNames).toEqual([]);
-    expect(answer.responses).toMatchObject([{ name: 'new', errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION }]);
+    expect(response.responses).toMatchObject([{ name: 'new', errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION }]);
   });
 });

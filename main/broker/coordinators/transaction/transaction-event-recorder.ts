@@ -30,7 +30,7 @@ export class TransactionEventRecorder {
    */
   readonly #ids = new Map<string, SamplingState>();
   #secondMs = -Infinity;
-  #begunInSecond = 0;
+  #startedThisSecond = 0;
 
   constructor(journal: Journal, clock: Pick<Clock, 'monotonicMs'>) {
     this.#journal = journal;
@@ -112,10 +112,10 @@ export class TransactionEventRecorder {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#secondMs >= 1000) {
       this.#secondMs = nowMs;
-      this.#begunInSecond = 0;
+      this.#startedThisSecond = 0;
     }
-    this.#begunInSecond += 1;
-    return this.#begunInSecond <= sampledPerSecond;
+    this.#startedThisSecond += 1;
+    return this.#startedThisSecond <= sampledPerSecond;
   }
 
   #samplingStateOf(transactionalId: string): SamplingState {

@@ -91,12 +91,13 @@ function rangeError(definition: ConfigDefinition, value: string): string | null 
   }
   const range = /^\[(-?\d+),\.\.\.(?:,(-?\d+))?\]$/.exec(rule);
   if (range === null) return null;
-  const [, least, most] = range;
+  const [, lowerBound, upperBound] = range;
   const shown =
     definition.type === 'DOUBLE' && Number.isInteger(Number(value)) ? `${Number(value)}.0` : String(Number(value));
-  if (Number(value) < Number(least)) return invalidValueMessage(definition, shown, `Value must be at least ${least}`);
-  if (most !== undefined && Number(value) > Number(most))
-    return invalidValueMessage(definition, shown, `Value must be no more than ${most}`);
+  if (Number(value) < Number(lowerBound))
+    return invalidValueMessage(definition, shown, `Value must be at least ${lowerBound}`);
+  if (upperBound !== undefined && Number(value) > Number(upperBound))
+    return invalidValueMessage(definition, shown, `Value must be no more than ${upperBound}`);
   return null;
 }
 

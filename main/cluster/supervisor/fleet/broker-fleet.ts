@@ -5,7 +5,7 @@
 import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterEndpointOutputs } from '../../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../../contract/host.ts';
-import type { BrokerChangeProgress } from '../../../contract/views.ts';
+import type { ClusterResizeProgress } from '../../../contract/views.ts';
 import type { BrokerWithRack } from '../../../core/replica-spread.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../../wire/protocol/messages/describe-cluster.ts';
@@ -42,7 +42,7 @@ export type BrokerFleetOptions = {
   readonly cordons: SavedCordonSettingsStore;
   /** Called when a broker process was started or removed. */
   readonly onProcessChange: () => void;
-  readonly onChange: (change: BrokerChangeProgress | null) => void;
+  readonly onChange: (change: ClusterResizeProgress | null) => void;
 };
 
 export class BrokerFleet {
@@ -302,7 +302,7 @@ export class BrokerFleet {
 
   #reportProgress(
     { brokerId, isLeaving }: Move,
-    progress: Pick<BrokerChangeProgress, 'done' | 'of'>,
+    progress: Pick<ClusterResizeProgress, 'done' | 'of'>,
     error?: unknown,
   ): void {
     const problem = error === undefined ? null : errorMessage(error);

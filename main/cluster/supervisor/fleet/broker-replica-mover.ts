@@ -1,7 +1,7 @@
 // Moves replicas onto a joining broker and off a leaving one. These moves do not change a partition's intended
 // replication factor, even if another client reassigns it concurrently.
 
-import type { BrokerChangeProgress } from '../../../contract/views.ts';
+import type { ClusterResizeProgress } from '../../../contract/views.ts';
 import { partitionName } from '../../../core/ids.ts';
 import {
   planBrokerAddition,
@@ -39,7 +39,7 @@ const stalePlanErrors: readonly number[] = [
 
 export type ReplicaMoveCallbacks = {
   isCancelled(): boolean;
-  onProgress(progress: Pick<BrokerChangeProgress, 'done' | 'of'>): void;
+  onProgress(progress: Pick<ClusterResizeProgress, 'done' | 'of'>): void;
 };
 
 /**
@@ -151,7 +151,7 @@ export class BrokerReplicaMover {
   async #waitForMoves(
     moves: readonly PartitionPlacement[],
     callbacks: ReplicaMoveCallbacks,
-    progressOf: (done: number) => Pick<BrokerChangeProgress, 'done' | 'of'>,
+    progressOf: (done: number) => Pick<ClusterResizeProgress, 'done' | 'of'>,
   ): Promise<void> {
     for (;;) {
       const moving = await this.#listActiveReassignments();

@@ -141,17 +141,17 @@ class Comparison {
     writer: FieldDeclaration,
     location: SchemaLocation,
   ): readonly Incompatibility[] {
-    const [isMap, writerMap] = [
+    const [readerMap, writerMap] = [
       this.#reader.mapType(reader.type, location.reader),
       this.#writer.mapType(writer.type, location.writer),
     ];
-    if (isMap !== null && writerMap !== null) {
+    if (readerMap !== null && writerMap !== null) {
       return [
-        ...this.#compareValueTypes(isMap.key, writerMap.key, reader.name, location),
-        ...this.#compareValueTypes(isMap.value, writerMap.value, reader.name, location),
+        ...this.#compareValueTypes(readerMap.key, writerMap.key, reader.name, location),
+        ...this.#compareValueTypes(readerMap.value, writerMap.value, reader.name, location),
       ];
     }
-    if (isMap !== null || writerMap !== null) return [kindChanged(reader.name, location)];
+    if (readerMap !== null || writerMap !== null) return [kindChanged(reader.name, location)];
     const found = this.#compareValueTypes(reader.type, writer.type, reader.name, location);
     if (found.length > 0 || reader.label === null || writer.label === null || reader.label === writer.label)
       return found;
@@ -169,10 +169,10 @@ class Comparison {
   ): readonly Incompatibility[] {
     const readerType = scalarTypes.has(reader) ? null : this.#reader.find(reader, location.reader);
     const writerType = scalarTypes.has(writer) ? null : this.#writer.find(writer, location.writer);
-    const [isGroup, writerGroup] = [groupOf(reader, readerType), groupOf(writer, writerType)];
-    if ((isGroup === null) !== (writerGroup === null)) return [kindChanged(field, location)];
-    if (isGroup !== null || readerType === null || writerType === null) {
-      if (isGroup === writerGroup) return [];
+    const [readerGroup, writerGroup] = [groupOf(reader, readerType), groupOf(writer, writerType)];
+    if ((readerGroup === null) !== (writerGroup === null)) return [kindChanged(field, location)];
+    if (readerGroup !== null || readerType === null || writerType === null) {
+      if (readerGroup === writerGroup) return [];
       const message = `field "${field}" changed from ${writer} to ${reader}, which is not wire-compatible`;
       return [problem('FIELD_SCALAR_KIND_CHANGED', location.path, message)];
     }

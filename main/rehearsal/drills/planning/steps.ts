@@ -47,7 +47,7 @@ function planAction(step: DrillFileStep, path: DrillFileValuePath, planning: Dri
     const roleText = step[verb];
     if (roleText === undefined) continue;
     const role = planning.names.parseRole(roleText, path);
-    return role === null ? null : { kind: 'broker', verb, who: role };
+    return role === null ? null : { kind: 'broker', verb, target: role };
   }
   return (
     faultAction(step, path, planning) ?? waitOrClusterAction(step, path, planning) ?? loadAction(step, path, planning)
@@ -112,9 +112,9 @@ function waitOrClusterAction(
     };
   }
   if ('heal' in step) {
-    if (step.heal === null || step.heal === undefined) return { kind: 'heal', who: null };
+    if (step.heal === null || step.heal === undefined) return { kind: 'heal', target: null };
     const role = planning.names.parseRole(step.heal, path);
-    return role === null ? null : { kind: 'heal', who: role };
+    return role === null ? null : { kind: 'heal', target: role };
   }
   return null;
 }

@@ -102,7 +102,7 @@ function stateWait(
     const value = wait[kind];
     if (value === undefined) continue;
     const role = names.parseRole(value, path);
-    return role === null ? null : { kind, who: role };
+    return role === null ? null : { kind, target: role };
   }
   return wait.event === undefined ? null : { kind: 'event', fields: wait.event };
 }

@@ -28,30 +28,30 @@ export const deliveryLabConsumers: readonly DeliveryLabClient[] = [
 export type DeliveryLabFault = {
   readonly name: 'none' | 'leader-killed' | 'leader-frozen' | 'answers-lost' | 'consumer-killed';
   readonly title: string;
-  readonly story: string;
+  readonly description: string;
 };
 
 export const deliveryFaults: readonly DeliveryLabFault[] = [
-  { name: 'none', title: 'No fault', story: 'Nothing happens.' },
+  { name: 'none', title: 'No fault', description: 'Nothing happens.' },
   {
     name: 'leader-killed',
     title: 'Leader killed',
-    story: 'The leader dies while its followers are slightly behind. One of them takes over.',
+    description: 'The leader dies while its followers are slightly behind. One of them takes over.',
   },
   {
     name: 'leader-frozen',
     title: 'Leader frozen',
-    story: 'The leader freezes, is replaced, and resumes with its old epoch.',
+    description: 'The leader freezes, is replaced, and resumes with its old epoch.',
   },
   {
     name: 'answers-lost',
     title: 'Responses lost',
-    story: 'The leader writes everything, but for a while its responses do not reach the clients.',
+    description: 'The leader writes everything, but for a while its responses do not reach the clients.',
   },
   {
     name: 'consumer-killed',
     title: 'Consumer killed',
-    story: 'Each copying program crashes between its write and its commit, and is restarted.',
+    description: 'Each copying program crashes between its write and its commit, and is restarted.',
   },
 ];
 
@@ -98,7 +98,7 @@ const faultSteps: Readonly<Record<DeliveryLabFault['name'], string>> = {
 ${copied(100)}`,
 };
 
-export function generateDeliverySemanticsDrill({ name, title, story }: DeliveryLabFault): string {
+export function generateDeliverySemanticsDrill({ name, title, description }: DeliveryLabFault): string {
   const topic = '{ configs: { min.insync.replicas: 2 } }';
   const producer = (preset: string): string =>
     `{ topic: payments, preset: ${preset}, rate: 60, settings: { compression.type: none } }`;
@@ -106,7 +106,7 @@ export function generateDeliverySemanticsDrill({ name, title, story }: DeliveryL
 title: Delivery semantics - ${title.toLowerCase()}
 teaches: How each producer and copier setting handles the same fault.
 story: |
-  Four producers send to one partition, three programs copy it, a group reads it. ${story}
+  Four producers send to one partition, three programs copy it, a group reads it. ${description}
   At the end every record is looked up in the log.
 level: advanced
 tags: [delivery, acks, idempotence, transactions]

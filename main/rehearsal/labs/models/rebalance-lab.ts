@@ -16,16 +16,16 @@ export const rebalanceLabGroups: readonly RebalanceLabGroup[] = [
 export type RebalanceEvent = {
   readonly name: 'joins' | 'leaves' | 'dies';
   readonly title: string;
-  readonly story: string;
+  readonly description: string;
 };
 
 export const rebalanceEvents: readonly RebalanceEvent[] = [
-  { name: 'joins', title: 'A member joins', story: 'A fourth member joins each group.' },
-  { name: 'leaves', title: 'A member leaves', story: 'One of three members shuts down, as in a deployment.' },
+  { name: 'joins', title: 'A member joins', description: 'A fourth member joins each group.' },
+  { name: 'leaves', title: 'A member leaves', description: 'One of three members shuts down, as in a deployment.' },
   {
     name: 'dies',
     title: 'A member dies',
-    story: 'One of three members crashes. The rebalance starts only when its session times out.',
+    description: 'One of three members crashes. The rebalance starts only when its session times out.',
   },
 ];
 
@@ -37,7 +37,7 @@ const membersAfter = { joins: 4, leaves: 2, dies: 2 } as const;
  */
 export const rebalanceDrillName = (event: RebalanceEvent['name']): string => `rebalance-member-${event}`;
 
-export function generateRebalanceComparisonDrill({ name, title, story }: RebalanceEvent): string {
+export function generateRebalanceComparisonDrill({ name, title, description }: RebalanceEvent): string {
   const all = (line: (group: string) => string): string =>
     rebalanceLabGroups.map(({ group }) => line(group)).join('\n');
   const stable = (members: number): string =>
@@ -46,7 +46,7 @@ export function generateRebalanceComparisonDrill({ name, title, story }: Rebalan
 title: Rebalance - ${title.toLowerCase()}
 teaches: Depending on its protocol, the same event stops all, some or no members of a group.
 story: |
-  Three groups of three members read the same twelve partitions, each with a different protocol. ${story}
+  Three groups of three members read the same twelve partitions, each with a different protocol. ${description}
 level: advanced
 tags: [consumer, rebalance]
 topics:

@@ -72,7 +72,7 @@ class Client {
   send<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): { step: AuthenticatorDecision; response: P | null } {
     const frame = encodeRequest(api, version, { correlationId: 7, clientId: 'c' }, body).chunks;
     const step = this.authenticator.handleFrame(Buffer.concat(frame).subarray(4), this.source);
-    const encodedResponse = step.kind === 'serve' ? null : step.answer;
+    const encodedResponse = step.kind === 'serve' ? null : step.response;
     if (encodedResponse === null) return { step, response: null };
     const reader = new WireReader(Buffer.concat(encodedResponse.chunks).subarray(4));
     expect(readResponseHeader(reader, api as Api, version).correlationId).toBe(7);
@@ -153,13 +153,13 @@ describe('SaslAuthenticator states', () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256', 0);
     const text = (step: AuthenticatorDecision) =>
-      step.kind === 'answer' ? Buffer.concat(step.answer.chunks).subarray(4).toString() : step;
+      step.kind === 'respond' ? Buffer.concat(step.response.chunks).subarray(4).toString() : step;
     expect(text(client.bare(rfc.clientFirst))).toBe(rfc.serverFirst);
     expect(text(client.bare(rfc.clientFinal))).toBe(rfc.serverFinal);
     expect(client.source.principal).toBe('User:user');
     const other = new Client();
     other.handshake('PLAIN', 0);
-    expect(other.bare('\0alice\0wrong')).toMatchObject({ kind: 'refuse', answer: null });
+    expect(other.bare('\0alice\0wrong')).toMatchObject({ kind: 'refuse', response: null });
   });
 });
 
@@ -255,7 +255,7 @@ describe('re-authentication (KIP-368)', () => {
 
   it('keeps serving a client that re-authenticates before its session expires', async () => {
     const client = await loggedInClient();
-    expect(client.handshake('PLAIN').step.kind).toBe('answer');
+    expect(client.handshake('PLAIN').step.kind).toBe('respond');
     expect(client.token('\0alice\0secret').response).toMatchObject({ errorCode: 0, sessionLifetimeMs: 5000 });
     await client.world.runFor(4000);
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
@@ -282,7 +282,7 @@ describe('re-authentication (KIP-368)', () => {
     expect(client.handshake('SCRAM-SHA-256').response?.errorCode).toBe(ErrorCode.NONE);
     expect(client.token(rfc.clientFirst).step).toMatchObject({
       kind: 'refuse',
-      answer: null,
+      response: null,
       message:
         "SASL mechanism 'SCRAM-SHA-256' requested by client is not supported for re-authentication of mechanism 'PLAIN'",
     });
@@ -294,6 +294,6 @@ describe('re-authentication (KIP-368)', () => {
     client.token('\0alice\0secret');
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
     await client.world.runFor(1000);
-    expect(client.handshake('PLAIN').step.kind).toBe('answer');
+    expect(client.handshake('PLAIN').step.kind).toBe('respond');
   });
 });

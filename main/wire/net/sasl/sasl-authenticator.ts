@@ -111,7 +111,7 @@ export class SaslAuthenticator implements Authenticator {
     if (mechanism === undefined) {
       return refuse(`Unsupported SASL mechanism ${requested}`, {
         isDelayed: true,
-        answer: respond(ErrorCode.UNSUPPORTED_SASL_MECHANISM),
+        response: respond(ErrorCode.UNSUPPORTED_SASL_MECHANISM),
       });
     }
     if (before !== null && before.mechanism !== requested) {
@@ -123,7 +123,7 @@ export class SaslAuthenticator implements Authenticator {
       const isFramed = header.apiVersion >= 1;
       this.#state = { kind: 'exchanging', mechanism, exchange: mechanism.begin(), isFramed, before };
     }
-    return { kind: 'answer', answer: respond(ErrorCode.NONE) };
+    return { kind: 'respond', response: respond(ErrorCode.NONE) };
   }
 
   #handleAuthenticateRequest(
@@ -135,7 +135,7 @@ export class SaslAuthenticator implements Authenticator {
     if (header.api.key !== ApiKey.SaslAuthenticate) {
       return refuse(`Unexpected Kafka request of type ${header.api.name} during SASL authentication.`, {
         isDelayed: true,
-        answer: illegalStateResponse(header),
+        response: illegalStateResponse(header),
       });
     }
     const { authBytes } = saslAuthenticateApi.request.decode(reader, header.apiVersion);
@@ -144,7 +144,7 @@ export class SaslAuthenticator implements Authenticator {
     try {
       const step = this.#evaluate(authBytes, state);
       const sessionLifetimeMs = step.user === null ? 0 : this.#finish(step.user, step, source, state);
-      return { kind: 'answer', answer: respond({ authBytes: step.token, sessionLifetimeMs }) };
+      return { kind: 'respond', response: respond({ authBytes: step.token, sessionLifetimeMs }) };
     } catch (error) {
       if (!(error instanceof SaslError)) throw error;
       const attempt = state.before === null ? 'authentication' : 're-authentication';
@@ -152,7 +152,7 @@ export class SaslAuthenticator implements Authenticator {
       const errorMessage = error.isForClient ? error.message : generic;
       return refuse(error.message, {
         isDelayed: true,
-        answer: respond({ errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage }),
+        response: respond({ errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage }),
       });
     }
   }
@@ -168,7 +168,7 @@ export class SaslAuthenticator implements Authenticator {
       if (user !== null) this.#finish(user, step, source, state);
       const length = Buffer.alloc(4);
       length.writeInt32BE(token.length);
-      return { kind: 'answer', answer: { chunks: [length, token], size: length.length + token.length } };
+      return { kind: 'respond', response: { chunks: [length, token], size: length.length + token.length } };
     } catch (error) {
       if (!(error instanceof SaslError)) throw error;
       return refuse(error.message, { isDelayed: true });
@@ -243,7 +243,7 @@ function illegalStateResponse({ api, apiVersion, correlationId }: RequestHeader)
 
 function refuse(
   message: string,
-  { isDelayed, answer = null }: { readonly isDelayed: boolean; readonly answer?: EncodedChunks | null },
+  { isDelayed, response = null }: { readonly isDelayed: boolean; readonly response?: EncodedChunks | null },
 ): AuthenticatorDecision {
-  return { kind: 'refuse', answer, isDelayed, message };
+  return { kind: 'refuse', response, isDelayed, message };
 }

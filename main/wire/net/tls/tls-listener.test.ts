@@ -164,7 +164,7 @@ describe('TLS listener', () => {
     'rejects a certificate from an untrusted authority when client auth is %s',
     async (clientAuth) => {
       const { server, principals, problem } = await start({ clientAuth });
-      await expect(sendHeartbeat(server, asClient((await getTestCertificates()).stranger))).rejects.toThrow();
+      await expect(sendHeartbeat(server, asClient((await getTestCertificates()).untrustedClient))).rejects.toThrow();
       expect(await problem()).toMatch(/the client's certificate is not trusted: /);
       expect(principals).toEqual([]);
       expect(server.counters.authenticationsFailed).toBe(1);
@@ -180,8 +180,8 @@ describe('TLS listener', () => {
 
   it("a client that trusts a different authority rejects the server's certificate", async () => {
     const { server } = await start();
-    const { stranger } = await getTestCertificates();
-    await expect(sendHeartbeat(server, { ca: stranger.certificate })).rejects.toThrow(
+    const { untrustedClient } = await getTestCertificates();
+    await expect(sendHeartbeat(server, { ca: untrustedClient.certificate })).rejects.toThrow(
       /unable to verify the first certificate/,
     );
   });

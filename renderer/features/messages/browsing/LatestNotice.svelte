@@ -9,7 +9,7 @@
   /** `newer` is the number of offsets beyond the end of the scanned range. */
   const { feed, newer }: { feed: MessageFeed; newer: number } = $props();
   const incompletePartitionCount = $derived(feed.latest.unfinished + feed.unanswered.length);
-  const isScanning = $derived(feed.loading || feed.question?.from.kind !== 'latest');
+  const isScanning = $derived(feed.loading || feed.query?.from.kind !== 'latest');
   const isIncomplete = $derived(!isScanning && (incompletePartitionCount > 0 || !feed.atEnd));
 </script>
 

@@ -44,8 +44,8 @@ const directoryId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 
 const guestScenario: RequestScenario = {
   name: 'Guests: the cluster',
-  place: 'one node with guests',
-  asker: 'guest',
+  setup: 'one node with guests',
+  defaultUser: 'guest',
   async run(side) {
     const topicId = await side.createTopic('of-the-cluster');
     await probeInterBrokerApis(side, topicId);

@@ -98,8 +98,8 @@ async function createTopics(side: ScenarioClient): Promise<readonly Topic[]> {
 
 const guestScenario: RequestScenario = {
   name: 'Guests: what belongs to others',
-  place: 'one node with guests',
-  asker: 'guest',
+  setup: 'one node with guests',
+  defaultUser: 'guest',
   async run(side) {
     const topics = await createTopics(side);
     await createStableGroup(side, 'others-group');

@@ -57,7 +57,7 @@ async function untilInSync(side: ScenarioClient, name: string): Promise<void> {
 
 const notLeaderScenario: RequestScenario = {
   name: 'Three nodes: not the leader',
-  place: 'three nodes',
+  setup: 'three nodes',
   async run(side) {
     const spread = { name: 'spread', topicId: await createAssignedTopic(side, 'spread', [[1, 2]]) };
     const single = { name: 'single', topicId: await createAssignedTopic(side, 'single', [[1]]) };
@@ -118,7 +118,7 @@ const notLeaderScenario: RequestScenario = {
 
 const coordinators: RequestScenario = {
   name: 'Three nodes: not the coordinator',
-  place: 'three nodes',
+  setup: 'three nodes',
   async run(side) {
     const groupId = 'elsewhere';
     const node = (await side.coordinator(groupId)) === 1 ? 2 : 1;
@@ -219,7 +219,7 @@ async function probeTransactions(side: ScenarioClient): Promise<void> {
 
 const reassignments: RequestScenario = {
   name: 'Three nodes: reassignments and elections',
-  place: 'three nodes',
+  setup: 'three nodes',
   async run(side) {
     await createAssignedTopic(side, 'moving', [
       [1, 2],

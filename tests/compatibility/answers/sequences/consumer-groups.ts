@@ -40,7 +40,7 @@ class Group {
   #partitions = initialPartitionCount;
   readonly #members: Member[] = [];
   /** Static members that have left temporarily. */
-  readonly #away: Member[] = [];
+  readonly #temporarilyLeft: Member[] = [];
   #count = 0;
 
   constructor(walk: RandomRequestSequence, topicId: string) {
@@ -112,13 +112,13 @@ class Group {
       { memberEpoch: isTemporaryLeave ? -2 : -1 },
       false,
     );
-    if (isTemporaryLeave) this.#away.push(member);
+    if (isTemporaryLeave) this.#temporarilyLeft.push(member);
     return true;
   }
 
   /** A static member returns as a new process with a new member id. */
   async rejoinStaticMember(): Promise<boolean> {
-    const before = this.#away.pop();
+    const before = this.#temporarilyLeft.pop();
     if (before === undefined) return false;
     this.#count += 1;
     await this.#join({ ...before, memberId: idOf(this.#count), epoch: 0, owned: [] }, 'comes back');

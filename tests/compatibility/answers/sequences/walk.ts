@@ -64,7 +64,7 @@ export function defineRandomRequestSequence(
 ): SeededScenarioFactory {
   return (seed) => ({
     name: `${name}, seed ${seed}`,
-    place: setup,
+    setup,
     run: (side) => run(new RandomRequestSequence(side, name.toLowerCase().replaceAll(/\W+/g, '-'), seed)),
   });
 }

@@ -84,7 +84,7 @@ class Member {
     return this.#take((await this.send({ ...first, ...request })).response);
   }
 
-  async beat(request: Request = {}): Promise<Response> {
+  async heartbeat(request: Request = {}): Promise<Response> {
     const activeTasks = this.tasks.length === 0 ? [] : [{ subtopologyId: '0', partitions: [...this.tasks] }];
     const owned = { activeTasks, standbyTasks: [], warmupTasks: [] };
     return this.#take((await this.send({ ...owned, ...request })).response);
@@ -128,7 +128,7 @@ describe('a joining member', () => {
       'StreamsGroupCurrentMemberAssignment',
     ]);
     expect(await stateOf(harness)).toBe('Stable');
-    await a.beat();
+    await a.heartbeat();
     expect(harness.log.records()).toHaveLength(6);
   });
 
@@ -138,13 +138,13 @@ describe('a joining member', () => {
     await a.join();
     await b.join();
     expect(b.tasks).toEqual([]);
-    await a.beat();
+    await a.heartbeat();
     expect(a.tasks).toHaveLength(2);
     // `a` has not reported the revocation yet.
-    await b.beat();
+    await b.heartbeat();
     expect(b.tasks).toEqual([]);
-    await a.beat();
-    await b.beat();
+    await a.heartbeat();
+    await b.heartbeat();
     expect([...a.tasks, ...b.tasks].sort()).toEqual([0, 1, 2, 3]);
     expect(await stateOf(harness)).toBe('Stable');
   });
@@ -155,9 +155,9 @@ describe('a joining member', () => {
     await a.join();
     await b.join();
     // The first heartbeat after joining still writes a record, because it changes the member's `previousMemberEpoch`.
-    await b.beat();
+    await b.heartbeat();
     const recordCount = harness.log.records().length;
-    await b.beat();
+    await b.heartbeat();
     expect(harness.log.records()).toHaveLength(recordCount);
   });
 
@@ -176,8 +176,8 @@ describe('a joining member', () => {
     expect(await a.join()).toMatchObject({ memberEpoch: 1, activeTasks: [], status: [delayed] });
     expect(await b.join()).toMatchObject({ memberEpoch: 1, activeTasks: [], status: [delayed] });
     await harness.world.runFor(3000);
-    await a.beat();
-    await b.beat();
+    await a.heartbeat();
+    await b.heartbeat();
     expect([a.tasks.length, b.tasks.length]).toEqual([2, 2]);
   });
 });
@@ -197,7 +197,7 @@ describe('topologies', () => {
     }
     a.epoch = response.memberEpoch ?? 0;
     harness.createTopics({ 'app-changelog': 2 });
-    expect(await a.beat()).toMatchObject({ status: [] });
+    expect(await a.heartbeat()).toMatchObject({ status: [] });
     expect(a.tasks).toEqual([0, 1]);
     expect(await stateOf(harness)).toBe('Stable');
   });
@@ -216,7 +216,7 @@ describe('topologies', () => {
     const a = new Member(harness, 'a');
     await a.join();
     harness.createTopics({ words: 5 });
-    await a.beat();
+    await a.heartbeat();
     expect(a.tasks).toEqual([0, 1, 2, 3, 4]);
   });
 });
@@ -225,7 +225,7 @@ it('a restarted application sees partitions that were added while it was stopped
   const harness = await harnessWithWordsTopic(2);
   const a = new Member(harness, 'a');
   await a.join();
-  for (let heartbeatCount = 0; heartbeatCount < 3; heartbeatCount++) await a.beat();
+  for (let heartbeatCount = 0; heartbeatCount < 3; heartbeatCount++) await a.heartbeat();
   expect(a.tasks).toEqual([0, 1]);
   await a.send({ memberEpoch: -1 });
   harness.createTopics({ words: 4 });
@@ -239,9 +239,9 @@ it('retries assigning tasks for new partitions on the next heartbeat if the log 
   await a.join();
   harness.createTopics({ words: 5 });
   harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
-  expect((await a.beat()).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+  expect((await a.heartbeat()).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
   harness.log.appendError = null;
-  await a.beat();
+  await a.heartbeat();
   expect(a.tasks).toEqual([0, 1, 2, 3, 4]);
 });
 
@@ -252,7 +252,7 @@ describe('a departing member', () => {
     await a.join();
     await b.join();
     expect((await b.send({ memberEpoch: -1 })).response).toEqual({ memberId: 'b', memberEpoch: -1, status: [] });
-    await a.beat();
+    await a.heartbeat();
     expect(a.tasks).toEqual([0, 1, 2, 3]);
   });
 
@@ -262,7 +262,7 @@ describe('a departing member', () => {
     await a.join();
     await harness.world.runFor(45_001);
     expect(await stateOf(harness)).toBe('Empty');
-    expect(await a.beat()).toMatchObject({ errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
+    expect(await a.heartbeat()).toMatchObject({ errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
   });
 
   it('is removed if it does not revoke its tasks within the rebalance timeout', async () => {
@@ -271,11 +271,11 @@ describe('a departing member', () => {
     await a.join({ rebalanceTimeoutMs: 1000 });
     await b.join();
     const kept = [{ subtopologyId: '0', partitions: [0, 1, 2, 3] }];
-    await a.beat();
-    await a.beat({ activeTasks: kept });
+    await a.heartbeat();
+    await a.heartbeat({ activeTasks: kept });
     await harness.world.runFor(1001);
-    expect(await a.beat()).toMatchObject({ errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
-    await b.beat();
+    expect(await a.heartbeat()).toMatchObject({ errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
+    await b.heartbeat();
     expect(b.tasks).toEqual([0, 1, 2, 3]);
   });
 
@@ -285,7 +285,7 @@ describe('a departing member', () => {
     await a.join();
     await b.join();
     await b.send({ memberEpoch: -1, shutdownApplication: true });
-    expect((await a.beat()).status).toEqual([
+    expect((await a.heartbeat()).status).toEqual([
       {
         statusCode: 4,
         statusDetail:
@@ -300,13 +300,13 @@ describe('heartbeat validation', () => {
     const harness = await harnessWithWordsTopic(4);
     const a = new Member(harness, 'a');
     await a.join();
-    expect(await a.beat({ memberEpoch: 9 })).toEqual({
+    expect(await a.heartbeat({ memberEpoch: 9 })).toEqual({
       errorCode: ErrorCode.FENCED_MEMBER_EPOCH,
       errorMessage:
         'The streams group member has a greater member epoch (9) than the one known by the group coordinator (2). The member must abandon all its partitions and rejoin.',
     });
-    expect(await a.beat({ memberEpoch: 1 })).toMatchObject({ errorCode: ErrorCode.FENCED_MEMBER_EPOCH });
-    expect(await new Member(harness, 'b').beat({ memberEpoch: 2 })).toMatchObject({
+    expect(await a.heartbeat({ memberEpoch: 1 })).toMatchObject({ errorCode: ErrorCode.FENCED_MEMBER_EPOCH });
+    expect(await new Member(harness, 'b').heartbeat({ memberEpoch: 2 })).toMatchObject({
       errorCode: ErrorCode.UNKNOWN_MEMBER_ID,
       errorMessage: 'Member b is not a member of group app.',
     });
@@ -317,12 +317,12 @@ describe('heartbeat validation', () => {
     const a = new Member(harness, 'a');
     await a.join();
     harness.createTopics({ words: 5 });
-    await a.beat();
+    await a.heartbeat();
     expect(a.epoch).toBe(3);
     const assignedTasks = [{ subtopologyId: '0', partitions: [0, 1, 2, 3] }];
-    expect(await a.beat({ memberEpoch: 2, activeTasks: assignedTasks })).toMatchObject({ memberEpoch: 3 });
+    expect(await a.heartbeat({ memberEpoch: 2, activeTasks: assignedTasks })).toMatchObject({ memberEpoch: 3 });
     const never = [{ subtopologyId: '0', partitions: [9] }];
-    expect(await a.beat({ memberEpoch: 2, activeTasks: never })).toMatchObject({
+    expect(await a.heartbeat({ memberEpoch: 2, activeTasks: never })).toMatchObject({
       errorCode: ErrorCode.FENCED_MEMBER_EPOCH,
     });
   });
@@ -331,7 +331,7 @@ describe('heartbeat validation', () => {
     const harness = await harnessWithWordsTopic(4);
     const a = new Member(harness, 'a');
     await a.join();
-    expect(await a.beat({ activeTasks: [{ subtopologyId: '9', partitions: [0] }] })).toEqual({
+    expect(await a.heartbeat({ activeTasks: [{ subtopologyId: '9', partitions: [0] }] })).toEqual({
       errorCode: ErrorCode.INVALID_REQUEST,
       errorMessage: 'Subtopology 9 does not exist in the topology.',
     });
@@ -353,10 +353,10 @@ it('a new coordinator restores members, tasks and topology from the log', async 
   const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
   await a.join({ userEndpoint: { host: 'here', port: 7070 } });
   await b.join();
-  for (const member of [a, a, b]) await member.beat();
+  for (const member of [a, a, b]) await member.heartbeat();
   await harness.failOver();
   const tasks = [...a.tasks];
-  expect(await a.beat()).toMatchObject({ memberEpoch: 3, status: [] });
+  expect(await a.heartbeat()).toMatchObject({ memberEpoch: 3, status: [] });
   expect(a.tasks).toEqual(tasks);
   const group = await harness.settle(harness.coordinator.streams?.describe('app') ?? null);
   expect(group).toMatchObject({ groupState: 'Stable', groupEpoch: 3, assignmentEpoch: 3 });
@@ -397,14 +397,14 @@ it.each(Array.from({ length: 20 }, (_, seed) => seed))(
         alive.delete(member.memberId);
       } else if (roll < 0.25) await harness.failOver();
       else {
-        await member.beat();
+        await member.heartbeat();
         expect(member.last.errorCode).toBeUndefined();
       }
       assertDisjointTasks();
     }
     for (let round = 0; round < 6; round++) {
       for (const member of alive.values()) {
-        await member.beat();
+        await member.heartbeat();
         assertDisjointTasks();
       }
     }
