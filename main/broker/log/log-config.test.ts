@@ -15,3 +15,8 @@ test.each([
     transactionPartitionVerificationEnable: expected,
   });
 });
+
+test('ignores whitespace around a string setting value, as validation does', () => {
+  const config = logConfigFromSettings({ 'compression.type': 'gzip ', 'message.timestamp.type': ' LogAppendTime' });
+  expect(config).toMatchObject({ compressionType: 'gzip', messageTimestampType: 'LogAppendTime' });
+});

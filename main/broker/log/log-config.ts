@@ -129,13 +129,14 @@ export function logConfigFromSettings(
     config.isCompacted = policies.includes('compact');
     config.hasDeletePolicy = policies.includes('delete');
   }
-  const target = settings['compression.type'];
+  // Settings are stored exactly as the client sent them, so trim them here, as config validation does.
+  const target = settings['compression.type']?.trim();
   if (target !== undefined) {
     const found = compressionTargets.find((candidate) => candidate === (target === 'uncompressed' ? 'none' : target));
     if (found === undefined) throw new AssertionFailure(`unknown compression.type: ${target}`);
     config.compressionType = found;
   }
-  const timestampType = settings['message.timestamp.type'];
+  const timestampType = settings['message.timestamp.type']?.trim();
   if (timestampType === 'CreateTime' || timestampType === 'LogAppendTime') config.messageTimestampType = timestampType;
   const unclean = settings['unclean.leader.election.enable'];
   if (unclean !== undefined) config.uncleanLeaderElectionEnable = isBooleanSettingTrue(unclean);
