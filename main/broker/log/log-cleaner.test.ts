@@ -134,3 +134,14 @@ test('a cleaner checkpoint beyond the end of a recovered log is lowered at start
   open();
   expect(checkpointedOffset(disk)).toBe(activeBaseOffset);
 });
+
+test('a log created after a restart does not inherit the cleaner checkpoint of a deleted log with its name', () => {
+  const { disk, open, directory } = openWith(() => cleanerDefaults, { 'cleanup.policy': 'compact' });
+  directory.deleteLog('t', toPartitionId(0));
+  directory.abandon();
+  disk.writeFileAtomic(checkpointPath, Buffer.from('0\n1\nt 0 300\n'));
+  const restarted = open();
+  restarted.createLog('t', toPartitionId(0), toTopicId('EEEEEEEEEEEEEEEEEEEEEE'));
+  restarted.checkpointNow();
+  expect(Buffer.from(disk.readFile(checkpointPath)).toString()).toBe('0\n0\n');
+});

@@ -79,10 +79,10 @@ export class LogCleaner {
   }
 
   /** Drops all state about a deleted log, including a pass in progress. */
-  forget(log: PartitionLog): void {
-    this.#cleanedTo.delete(log.name);
-    this.#uncleanable.delete(log.name);
-    if (this.#work?.log === log) this.#work = null;
+  forget(name: string): void {
+    this.#cleanedTo.delete(name);
+    this.#uncleanable.delete(name);
+    if (this.#work?.log.name === name) this.#work = null;
   }
 
   /** Performs one step of work, if any is due. Returns the time at which to call again. */

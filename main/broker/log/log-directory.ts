@@ -321,10 +321,11 @@ export class LogDirectory {
 
   /**
    * Removes the checkpoint entries left by a deleted log with the same name. Otherwise a restart would apply the old
-   * recovery point and log start offset to the new log.
+   * recovery point, log start offset and cleaner offset to the new log.
    */
   #purgeCheckpointEntries(name: string): void {
     this.#highWatermarks.delete(name);
+    this.#cleaner.forget(name);
     for (const checkpoint of this.#checkpoints) if (checkpoint.mayContain(name)) checkpoint.writeNow();
   }
 
@@ -337,7 +338,7 @@ export class LogDirectory {
   deleteLog(topic: string, partition: PartitionId): void {
     const log = this.getLog(topic, partition);
     if (log === null) return;
-    this.#cleaner.forget(log);
+    this.#cleaner.forget(log.name);
     this.#logs.delete(log.name);
     this.#renameToDelete(log);
   }
