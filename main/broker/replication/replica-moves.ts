@@ -121,7 +121,9 @@ export class ReplicaLogMover {
   #step(move: Move): void {
     const { partition, future } = move;
     const { log } = partition;
-    if (!move.isAligned) truncateFutureLog(future, log);
+    // Retention or DeleteRecords may have removed the next records to copy. The future log then restarts at the current
+    // log's start offset.
+    if (!move.isAligned || future.logEndOffset < log.logStartOffset) truncateFutureLog(future, log);
     move.isAligned = true;
     this.#copy(future, log);
     if (future.logEndOffset < log.logEndOffset) return this.#scheduleStep(move);

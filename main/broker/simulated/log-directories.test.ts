@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../wire/protocol/messages/alter-replica-log-dirs.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
+import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
@@ -262,6 +263,30 @@ describe('dynamic log directory configs', () => {
     expect(locations.some(({ isFuture }) => isFuture)).toBe(true);
     await setBrokerConfig(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100000000');
     expect(indexesIn((await untilMoved(cluster, 1))[second])).toEqual([0, 1]);
+  });
+
+  it('a throttled move completes after DeleteRecords removes records that were not copied yet', async () => {
+    const cluster = await start(8, 1, 1, 1);
+    const { topicId } = await cluster.metadata(1, topic);
+    // Each batch holds two records, and is large enough that the move copies only one batch per step.
+    const record = { key: null, value: Buffer.alloc(300_000), timestamp: 1 };
+    for (let batch = 0; batch < 4; batch++) {
+      const topicData = [{ topicId, partitionData: [{ index: 0, records: buildBatch({}, [record, record]) }] }];
+      await cluster.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData });
+    }
+    const destination = (await describeLocations(cluster, 1))[first]?.length === 1 ? second : first;
+    await setBrokerConfig(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100');
+    expect(await alter(cluster, 1, destination, [0])).toEqual([0]);
+    await cluster.world.runFor(100);
+    expect((await describeLocations(cluster, 1))[destination]).toEqual([{ partition: 0, isFuture: true, lag: 6 }]);
+    const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset: 5 }] }];
+    const deleted = await cluster.send(1, deleteRecordsApi, { topics, timeoutMs: 1000 });
+    expect(deleted.topics[0]?.partitions[0]?.lowWatermark).toBe(5);
+    await setBrokerConfig(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100000000');
+    expect(indexesIn((await untilMoved(cluster, 1))[destination])).toEqual([0]);
+    const topicData = [{ topicId, partitionData: [{ index: 0, records: buildBatch({}, [record]) }] }];
+    const produced = await cluster.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData });
+    expect(produced.responses[0]?.partitionResponses[0]).toMatchObject({ baseOffset: 8, logStartOffset: 5 });
   });
 
   it('a cordoned directory receives no new replicas and keeps its existing ones', async () => {
