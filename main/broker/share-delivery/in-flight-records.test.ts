@@ -130,6 +130,17 @@ describe('acquiring records', () => {
     acknowledgeAndPersist('a', 7, 9, 'accept');
     expect(records.startOffset).toBe(10);
   });
+
+  it('delivers newer records after compaction removes all in-flight records of a partition at its limit', () => {
+    acquire('a', { count: 20, recordsMax: 200 });
+    acknowledgeAndPersist('a', 0, 199, 'release');
+    const batches = [{ firstOffset: 200, lastOffset: 209 }];
+    const wanted = { memberId: 'a', lockedUntilMs, fetchOffset: 0, batches, recordsMax: 100, recordsPerRange: 100 };
+    expect(records.acquire({ ...wanted, isStrict: false }, limits)).toEqual([
+      { firstOffset: 200, lastOffset: 209, deliveryCount: 1 },
+    ]);
+    expect(records.canAcquire(limits)).toBe(true);
+  });
 });
 
 describe('acknowledgements', () => {

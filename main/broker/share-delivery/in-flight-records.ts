@@ -166,6 +166,12 @@ export class InFlightRecords {
     const firstRead = batches[0]?.firstOffset;
     const lastRead = batches.at(-1)?.lastOffset;
     if (firstRead === undefined || lastRead === undefined || lastRead < this.startOffset) return [];
+    if (fetchOffset < firstRead) {
+      // Archive the offsets that compaction has removed, since they cannot be delivered. No consumer will acknowledge
+      // them, so advance the start offset now, or they could fill the limit on in-flight records permanently.
+      this.#archiveAvailable(fetchOffset, firstRead - 1);
+      this.advance();
+    }
     let capacity = Math.min(wanted.recordsMax, limits.recordLocksMax - this.#inFlightCount);
     let last = lastRead;
     if (capacity <= 0) {
@@ -176,8 +182,6 @@ export class InFlightRecords {
       last = Math.min(lastRead, this.nextOffset - 1);
     }
     if (capacity <= 0) return [];
-    // Archive offsets that compaction has removed from the log, since they cannot be delivered.
-    this.#archiveAvailable(fetchOffset, firstRead - 1);
     const acquiredRanges: DeliveredOffsetRange[] = [];
     const isThrottled = this.#acquireInFlight(
       wanted,
