@@ -262,6 +262,17 @@ describe('timeouts, expiry and write failures', () => {
     expect(harness.list().ids?.sort()).toEqual(['id', 'open']);
   });
 
+  it('expires transactional ids whose tombstones do not fit into one batch', async () => {
+    const harness = await TransactionHarness.create({
+      'transactional.id.expiration.ms': '5000',
+      'transaction.remove.expired.transaction.cleanup.interval.ms': '10000',
+    });
+    for (let index = 0; index < 40; index++) await harness.init(null, 60_000, String(index).padEnd(30_000, 'x'));
+    expect(harness.list().ids?.length).toBe(40);
+    await harness.world.runFor(11_000);
+    expect(harness.list().ids?.length).toBe(0);
+  });
+
   it('rolls back a state change whose append fails', async () => {
     const { harness, producer } = await withOpenTransaction();
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;

@@ -1,6 +1,7 @@
 // Tests the journal events of transactions through the coordinator's public interface.
 
 import { expect, it } from 'vitest';
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { TransactionHarness } from './transactions.test-kit.ts';
 
 const shortWaitMs = 200;
@@ -46,6 +47,25 @@ it('emits an abort event when a transaction times out', async () => {
   expect(await journaledEvents(harness)).toContainEqual(
     expect.objectContaining({ kind: 'transaction.completed', decision: 'abort', by: 'timeout' }),
   );
+});
+
+it('attributes the abort of an empty transaction to the client after an earlier timeout', async () => {
+  const harness = await TransactionHarness.create();
+  await harness.add(await harness.init(null, 500), 'orders', 0);
+  await harness.world.runFor(5000);
+  await harness.end(await harness.init(), false);
+  expect((await journaledEvents(harness)).at(-1)).toMatchObject({ kind: 'transaction.completed', by: 'client' });
+});
+
+it('attributes a commit to the client after the append of a timeout abort has failed', async () => {
+  const harness = await TransactionHarness.create();
+  const producer = await harness.init(null, 500);
+  await harness.add(producer, 'orders', 0);
+  harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
+  await harness.world.runFor(2500);
+  harness.log.appendError = null;
+  await harness.end(producer, true);
+  expect((await journaledEvents(harness)).at(-1)).toMatchObject({ decision: 'commit', by: 'client' });
 });
 
 it('emits events for only a sample of frequent commits, but for every abort', async () => {

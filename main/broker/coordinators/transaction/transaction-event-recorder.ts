@@ -38,10 +38,10 @@ export class TransactionEventRecorder {
   }
 
   /**
-   * Sets the cause to report in the transaction's abort events: a timeout or a new producer instance. The default cause
-   * is the client.
+   * Sets the cause to report in the transaction's prepared and completed events: the client, a timeout or a new
+   * producer instance. Call it for every decision to end a transaction, or the previous cause is reported.
    */
-  setAbortCause(transactionalId: string, cause: EndedBy): void {
+  setEndCause(transactionalId: string, cause: EndedBy): void {
     this.#samplingStateOf(transactionalId).by = cause;
   }
 
@@ -72,7 +72,7 @@ export class TransactionEventRecorder {
   #recordOngoing(before: TransactionMetadata | null, after: TransactionMetadata): void {
     const isNewTransaction = before?.state !== 'Ongoing';
     const sampling = this.#samplingStateOf(after.transactionalId);
-    if (isNewTransaction) Object.assign(sampling, { isSampled: this.#shouldSample(), by: 'client' });
+    if (isNewTransaction) sampling.isSampled = this.#shouldSample();
     if (!sampling.isSampled) return;
     const kind = isNewTransaction ? 'transaction.began' : 'transaction.partitionsAdded';
     const partitions = toJournalPartitions(after.partitions, isNewTransaction ? null : (before?.partitions ?? null));

@@ -75,7 +75,7 @@ type Entry = {
 };
 
 const noProducer = { producerId: -1, producerEpoch: noProducerEpoch };
-/** The maximum number of transactional ids that one operation expires. All their tombstones must fit into one batch. */
+/** The maximum number of transactional ids that one operation expires. */
 const expirationsPerOperationMax = 1000;
 
 export class TransactionStateMachine implements StateMachine<TransactionCoordinatorRecord> {
@@ -212,7 +212,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     }
     if (known.state === 'Ongoing') {
       // Abort the old transaction first. The producer retries after CONCURRENT_TRANSACTIONS.
-      this.#journal.setAbortCause(transactionalId, 'successor');
+      this.#journal.setEndCause(transactionalId, 'successor');
       const next = decideAbortAndFenceProducer(known, this.#options.transactionVersion(), freshId, nowMs);
       return this.#transitionResult(next, { ...noProducer, errorCode: ErrorCode.CONCURRENT_TRANSACTIONS });
     }
@@ -283,6 +283,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     // The producer id and epoch that the client must use for its next transaction.
     const { producerId, producerEpoch } = next === null ? current : transitionToCompleted(next, nowMs);
     if (next === null) return { records: [], response: { producerId, producerEpoch } };
+    this.#journal.setEndCause(transactionalId, 'client');
     return this.#transitionResult(next, { producerId, producerEpoch });
   }
 
@@ -303,7 +304,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     const entry = this.#entries.get(seen.transactionalId);
     if (entry?.committed !== seen || entry.pending !== null) return { records: [], response: false };
     const version = this.#options.transactionVersion();
-    this.#journal.setAbortCause(seen.transactionalId, 'timeout');
+    this.#journal.setEndCause(seen.transactionalId, 'timeout');
     return this.#transitionResult(
       decideAbortAndFenceProducer(seen, version, freshId, this.#options.clock.wallMs()),
       true,
@@ -327,14 +328,16 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   expire(): TransactionCoordinatorResult<boolean> {
     const before = this.#options.clock.wallMs() - this.#options.config.transactionalIdExpirationMs;
     const expired: string[] = [];
+    let hasMore = false;
     for (const { transactionalId, state, lastUpdateMs } of this.#all()) {
       const isExpirable = state === 'Empty' || state === 'CompleteCommit' || state === 'CompleteAbort';
       if (!isExpirable || lastUpdateMs > before || this.#isPending(transactionalId)) continue;
-      if (expired.length === expirationsPerOperationMax)
-        return { records: expired.map(transactionTombstone), response: true };
+      hasMore = expired.length === expirationsPerOperationMax;
+      if (hasMore) break;
       expired.push(transactionalId);
     }
-    return { records: expired.map(transactionTombstone), response: false };
+    // The tombstones of long ids may not fit into one batch. They are independent, so the write may be split.
+    return { records: expired.map(transactionTombstone), response: hasMore, isAtomic: false };
   }
 
   // ── administration ──
