@@ -102,6 +102,19 @@ function journalTopics(journal: Journal, { delta, cause }: CommittedMetadataChan
   }
 }
 
+/**
+ * Whether cancelling a reassignment removed every in-sync replica and elected a leader that may lack acknowledged
+ * records. As in Kafka, the controller first puts that replica in the ISR, so the leader recovery state is unchanged.
+ */
+function isUncleanCancellation(before: PartitionRegistration, now: PartitionRegistration): boolean {
+  const cancelled = before.addingReplicas.filter((id) => !now.replicas.includes(id));
+  return (
+    cancelled.length > 0 &&
+    before.inSyncReplicas.every((id) => cancelled.includes(id)) &&
+    !before.eligibleLeaderReplicas.includes(now.leader)
+  );
+}
+
 function journalPartition(
   journal: Journal,
   topic: string,
@@ -114,7 +127,8 @@ function journalPartition(
   let partitionCause = cause;
   if (now.leaderEpoch !== before.leaderEpoch) {
     const { leader } = now;
-    const unclean = leader >= 0 && now.leaderRecoveryState === 1 && before.leaderRecoveryState === 0;
+    const startsRecovery = now.leaderRecoveryState === 1 && before.leaderRecoveryState === 0;
+    const unclean = leader >= 0 && (startsRecovery || isUncleanCancellation(before, now));
     const entry = {
       kind: 'partition.leaderElected',
       topic,

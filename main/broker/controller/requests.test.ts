@@ -1,6 +1,8 @@
 // Tests that the decision functions return Kafka's error codes and messages, using a metadata image with three brokers.
 
 import { describe, expect, it } from 'vitest';
+import { assertDefined } from '../../core/assert.ts';
+import type { JournalEntry } from '../../core/journal.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { supportedFeatures, bootstrapRecords } from '../metadata/features.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
@@ -13,9 +15,11 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { controllerView } from './decision.test-kit.ts';
 import { alterConfigs, incrementalAlterConfigs } from './configuration-control.ts';
 import { registerBroker } from './cluster-control.ts';
+import { addMetadataChangeToJournal } from './controller-journal.ts';
 import type { ControllerDecisionContext, ControllerResult } from './decision.ts';
 import { updateFeatures } from './feature-control.ts';
-import { electLeaders } from './leadership-control.ts';
+import { basePartitionChangeOptions, electLeaders } from './leadership-control.ts';
+import { buildPartitionChangeRecord } from './partition-change.ts';
 import { alterPartitionReassignments, listPartitionReassignments } from './reassignment-control.ts';
 import { allocateProducerIds } from './producer-id-control.ts';
 import { createPartitions, createTopics, deleteTopics } from './topic-control.ts';
@@ -413,6 +417,31 @@ describe('other requests', () => {
       replicas: [1, 2],
       addingReplicas: [],
     });
+  });
+
+  it.each([
+    { inSyncReplicas: [3], unclean: true },
+    { inSyncReplicas: [3, 1], unclean: false },
+  ])('cancelling a reassignment with ISR $inSyncReplicas journals unclean: $unclean', ({ inSyncReplicas, unclean }) => {
+    const cluster = new Cluster([1, 2, 3, 4]);
+    const configs = [{ name: 'unclean.leader.election.enable', value: 'true' }];
+    cluster.create({ name: 'a', assignments: [{ partitionIndex: 0, brokerIds: [2, 1] }], configs });
+    const reassign = (replicas: number[] | null) => {
+      const topics = [{ name: 'a', partitions: [{ partitionIndex: 0, replicas }] }];
+      const request = { timeoutMs: 1, allowReplicationFactorChange: true, topics };
+      return alterPartitionReassignments(cluster.view, request).records;
+    };
+    cluster.replay(reassign([3, 4]));
+    const topic = assertDefined(cluster.image.topics.byName.get('a'), 'topic');
+    const options = basePartitionChangeOptions(cluster.view, topic, 0, assertDefined(topic.partitions.get(0), 'a-0'));
+    cluster.replay([assertDefined(buildPartitionChangeRecord({ ...options, inSyncReplicas }), 'ISR change')]);
+    const records = reassign(null);
+    const delta = new MetadataDelta(cluster.image).replayAll(records);
+    cluster.replay(records);
+    const events: JournalEntry[] = [];
+    const journal = { record: (entry: JournalEntry) => `broker-1:${events.push(entry)}` };
+    addMetadataChangeToJournal(journal, { delta, after: cluster.image, cause: 'cancellation' });
+    expect(events[0]).toMatchObject({ kind: 'partition.leaderElected', previousLeader: 3, unclean });
   });
 
   it('UpdateFeatures rejects unsupported levels, unknown features, and a downgrade requested as an upgrade', () => {
