@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import { isDrillFile } from '../../main/contract/drill-source.ts';
 import { parseRouteHash } from '../../renderer/state/route.ts';
-import { findDeepLink, buildRouteForDrillFile, parseDeepLink, buildRouteForProjectFile } from './deep-links.ts';
+import {
+  findDeepLink,
+  findFileArgument,
+  buildRouteForDrillFile,
+  parseDeepLink,
+  buildRouteForProjectFile,
+} from './deep-links.ts';
 
 test.each([
   ['highwater://cluster', null, '#/cluster'],
@@ -48,4 +54,14 @@ test('parseDeepLink rejects a link that embeds a project file', () => {
   const hash = buildRouteForProjectFile('highwater.yaml', 'topics:\n');
   expect(parseRouteHash(hash)).toMatchObject({ screen: 'workspaces', query: { source: 'topics:\n' } });
   expect(parseDeepLink(`highwater://cluster${hash.slice(1)}`)).toBeNull();
+});
+
+test.each([
+  [['--flag', 'drill.yaml'], 'drill.yaml'],
+  [['C:\\drills\\drill.yml'], 'C:\\drills\\drill.yml'],
+  [['--file', 'project.yaml'], null],
+  [['highwater://cluster/topics/config.yaml'], null],
+  [['HIGHWATER://invalid?x=/../../drill.yaml'], null],
+])('the file to open in the arguments %j is %s', (args, file) => {
+  expect(findFileArgument(args)).toBe(file);
 });

@@ -1,6 +1,7 @@
 // Converts deep links (`highwater://cluster/NAME/topics/orders?tab=configs`) and opened files into routes of the page.
 // A link may only navigate and must never trigger an action, because any web page can get the user to click one.
 
+import { isDrillFile } from '../../main/contract/drill-source.ts';
 import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 
 export const deepLinkScheme = 'highwater';
@@ -47,6 +48,16 @@ export function findDeepLink(args: readonly string[]): DeepLink | null {
     if (link !== null) return link;
   }
   return null;
+}
+
+/**
+ * Finds the YAML file to open among command-line arguments. A deep link can also end in `.yaml`, but it is never
+ * treated as a path, even if it is invalid. Otherwise a web page could make the app open a local file.
+ */
+export function findFileArgument(args: readonly string[]): string | null {
+  const isLink = (arg: string): boolean => arg.toLowerCase().startsWith(`${deepLinkScheme}:`);
+  const isFile = (arg: string): boolean => !arg.startsWith('-') && !isLink(arg) && isDrillFile(arg);
+  return args.find((arg, index) => isFile(arg) && args[index - 1] !== '--file') ?? null;
 }
 
 /**

@@ -16,7 +16,13 @@ import { lastRoutePreferenceName, lastRouteSchema, routeToReopen } from '../../r
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
 import { countRunningBrokers, ClusterStatusTracker, formatClusterStatus } from './cluster-watch.ts';
-import { findDeepLink, buildRouteForDrillFile, buildRouteForProjectFile, type DeepLink } from './deep-links.ts';
+import {
+  findDeepLink,
+  findFileArgument,
+  buildRouteForDrillFile,
+  buildRouteForProjectFile,
+  type DeepLink,
+} from './deep-links.ts';
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
@@ -86,8 +92,8 @@ export class DesktopIntegration {
    * current window.
    */
   openArguments(args: readonly string[], directory: string): void {
-    const file = args.find((arg, index) => !arg.startsWith('-') && isDrillFile(arg) && args[index - 1] !== '--file');
-    if (file === undefined) this.openLink(findDeepLink(args));
+    const file = findFileArgument(args);
+    if (file === null) this.openLink(findDeepLink(args));
     else this.openFile(resolve(directory, file));
   }
 
