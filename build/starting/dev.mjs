@@ -55,7 +55,7 @@ async function start() {
 async function stop() {
   const child = engine;
   engine = null;
-  if (child === null || child.exitCode !== null) return;
+  if (child === null || child.exitCode !== null || child.signalCode !== null) return;
   await new Promise((resolve) => {
     child.on('exit', resolve);
     child.kill('SIGTERM');

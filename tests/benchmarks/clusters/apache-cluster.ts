@@ -164,7 +164,7 @@ function startMember(jars: string, heap: readonly string[], member: Member): voi
 
 async function killMember(member: Member): Promise<void> {
   const child = member.process;
-  if (child?.pid === undefined || child.exitCode !== null) return;
+  if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   const exited = new Promise((resolve) => child.once('exit', resolve));
   await killAndWait(child.pid);
   await exited;

@@ -92,7 +92,7 @@ export async function startHighwater(
     },
     stop: async () => {
       process.off('exit', onExit);
-      if (supervisor.exitCode !== null) return;
+      if (supervisor.exitCode !== null || supervisor.signalCode !== null) return;
       const exited = new Promise((resolve) => supervisor.once('exit', resolve));
       supervisor.kill('SIGTERM');
       await exited;
