@@ -4,8 +4,8 @@ import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata/metadata-image.ts';
 import type { AclsImage } from '../metadata/settings-image.ts';
-import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { AccessControl, standardAuthorizerClassName } from './access.ts';
+import type { DelegationTokenRecord, MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
+import { AccessControl, standardAuthorizerClassName, type AccessControlOptions } from './access.ts';
 import { AclOperation, PatternType, PermissionType, ResourceType, type Acl } from './acl.ts';
 
 /**
@@ -51,6 +51,8 @@ function imageWith(topics: readonly string[], acls: readonly string[]): Metadata
 export type TestAccessControlOptions = {
   readonly acls?: readonly string[];
   readonly topics?: readonly string[];
+  readonly tokens?: readonly DelegationTokenRecord[];
+  readonly log?: AccessControlOptions['log'];
   readonly superUsers?: string;
   readonly whenReady?: Promise<void>;
 };
@@ -60,13 +62,19 @@ export type TestAccessControlOptions = {
  * its own `whenReady`.
  */
 export async function createTestAccessControl(given: TestAccessControlOptions = {}): Promise<AccessControl> {
-  const image = imageWith(given.topics ?? [], given.acls ?? []);
+  const delegationTokens = new Map(given.tokens?.map((token) => [token.tokenId, token]));
+  const image = { ...imageWith(given.topics ?? [], given.acls ?? []), delegationTokens };
   const settings = new BrokerSettings({
     'node.id': '1',
     'authorizer.class.name': standardAuthorizerClassName,
     'super.users': given.superUsers ?? 'User:root',
   });
-  const access = new AccessControl({ settings, image: () => image, whenReady: given.whenReady ?? Promise.resolve() });
+  const access = new AccessControl({
+    settings,
+    image: () => image,
+    whenReady: given.whenReady ?? Promise.resolve(),
+    ...(given.log && { log: given.log }),
+  });
   if (given.whenReady === undefined) await access.whenReady;
   return access;
 }

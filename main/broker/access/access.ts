@@ -112,6 +112,11 @@ export class AccessControl {
     return this.#options.image().topics.byName.has(name);
   }
 
+  /** Returns the principal that requested the delegation token, or null if the token does not exist. */
+  tokenRequester(tokenId: string): string | null {
+    return this.#options.image().delegationTokens.get(tokenId)?.requester ?? null;
+  }
+
   get autoCreatesTopics(): boolean {
     return this.#options.settings.boolean('auto.create.topics.enable', this.#options.image());
   }
@@ -129,8 +134,12 @@ function formatDecision(
   isAllowed: boolean,
 ): string {
   const result = isAllowed ? 'Allowed' : 'Denied';
-  const resource = `${nameOf(ResourceType, type)}:LITERAL:${name}`;
+  const resource = `${toPascalCase(nameOf(ResourceType, type))}:LITERAL:${name}`;
   return `Principal = ${principal} is ${result} operation = ${nameOf(AclOperation, operation)} from host = ${clientAddress} on resource = ${resource}`;
+}
+
+function toPascalCase(constantName: string): string {
+  return constantName.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
 }
 
 function nameOf(names: Readonly<Record<string, number>>, number: number): string {

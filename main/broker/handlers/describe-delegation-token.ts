@@ -33,7 +33,8 @@ export function createDescribeDelegationTokenHandler({ settings, image }: Depend
     // A null `owners` list selects all tokens, and an empty list selects none.
     const requested = owners?.map((owner) => `${owner.principalType}:${owner.principalName}`) ?? null;
     const found = [...image().delegationTokens.values()].filter(
-      (token) => requested === null || requested.some((owner) => isOwnerOrRenewer(token, owner)),
+      (token) =>
+        requested === null || requested.some((owner) => isOwnerOrRenewer(token, owner) || token.requester === owner),
     );
     const tokens = found.map((token) => ({
       principalType: principalType(token.owner),

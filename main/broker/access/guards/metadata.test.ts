@@ -89,6 +89,18 @@ describe('DescribeTopicPartitions guard', () => {
     expect(response).toMatchObject({ topics: [], nextCursor: null });
   });
 
+  it.each([
+    ['deleted', 'gone', []],
+    ['unauthorized', 'hidden', []],
+    ['unauthorized', 'hidden', ['early', 'hidden', 'mine']],
+  ])('continues after the %s cursor topic %s in a request for %j', async (_, topicName, names) => {
+    const acls = ['early', 'mine'].map((name) => `ALLOW User:alice READ on TOPIC ${name}`);
+    const given = { acls, topics: ['early', 'hidden', 'mine'] };
+    const request = { topics: names.map((name) => ({ name })), cursor: { topicName, partitionIndex: 1 } };
+    const { served } = await sendAsAlice(given, describeTopicPartitionsApi, 0, request, handler);
+    expect(served).toMatchObject({ topics: [{ name: 'mine' }], cursor: null });
+  });
+
   it('denies an unauthorized topic requested by name', async () => {
     const { response } = await sendAsAlice(
       { topics },

@@ -11,7 +11,10 @@ import {
 } from '../../../wire/protocol/messages/describe-cluster.ts';
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { describeQuorumApi } from '../../../wire/protocol/messages/describe-quorum.ts';
-import { describeTopicPartitionsApi } from '../../../wire/protocol/messages/describe-topic-partitions.ts';
+import {
+  describeTopicPartitionsApi,
+  type DescribeTopicPartitionsRequest,
+} from '../../../wire/protocol/messages/describe-topic-partitions.ts';
 import { describeUserScramCredentialsApi } from '../../../wire/protocol/messages/describe-user-scram-credentials.ts';
 import { listConfigResourcesApi } from '../../../wire/protocol/messages/list-config-resources.ts';
 import { metadataApi, type MetadataRequest, type MetadataResponse } from '../../../wire/protocol/messages/metadata.ts';
@@ -208,10 +211,10 @@ export const metadataGuards: readonly ApiWithAuthorizationGuard[] = [
       access.topic(context, AclOperation.DESCRIBE, name),
     );
     const failed = wantsAllTopics ? [] : refused.map(({ name }) => ({ errorCode, name }));
-    // If no topic is authorized, do not call the handler, because it treats an empty topic list as a request for all
-    // topics.
-    if (allowed.length === 0) return { topics: failed, nextCursor: null };
-    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
+    const narrowed = narrowTopicPartitionsRequest(request, allowed);
+    // If no topic is left, do not call the handler, because it treats an empty topic list as a request for all topics.
+    if (narrowed.topics.length === 0) return { topics: failed, nextCursor: null };
+    return mapResponse(serve(narrowed), (response) => ({
       ...response,
       topics: [...(response.topics ?? []).map((topic) => withOperations(access, context, topic)), ...failed],
     }));
@@ -225,3 +228,20 @@ export const metadataGuards: readonly ApiWithAuthorizationGuard[] = [
     errorCode: refusal.errorCode,
   })),
 ];
+
+/**
+ * Limits a DescribeTopicPartitions request to the allowed topics. The handler rejects a cursor whose topic is not in
+ * the list, so if that topic is deleted or unauthorized, the new request starts at the next allowed topic instead. An
+ * invalid cursor is kept for the handler to reject.
+ */
+function narrowTopicPartitionsRequest(
+  request: DescribeTopicPartitionsRequest,
+  allowed: DescribeTopicPartitionsRequest['topics'],
+): DescribeTopicPartitionsRequest {
+  const { cursor, topics } = request;
+  if (cursor === null) return { ...request, topics: allowed };
+  const isCursorTopic = ({ name }: { readonly name: string }): boolean => name === cursor.topicName;
+  const isValid = cursor.partitionIndex >= 0 && (topics.length === 0 || topics.some(isCursorTopic));
+  if (!isValid || allowed.some(isCursorTopic)) return { ...request, topics: allowed };
+  return { ...request, topics: allowed.filter(({ name }) => name > cursor.topicName), cursor: null };
+}

@@ -24,10 +24,21 @@ describe('delegation token guards', () => {
     return response.tokens.map(({ tokenId }) => tokenId);
   };
 
-  it('DescribeDelegationToken returns a token only to its owner, its renewers and principals authorized by an ACL', async () => {
+  it('DescribeDelegationToken returns a token to its owner, its renewers and principals authorized by an ACL', async () => {
     expect(await shown([])).toEqual(['own', 'renewed']);
     expect(await shown(['ALLOW User:alice DESCRIBE_TOKENS on USER User:bob'])).toEqual(['own', 'renewed', 'other']);
     expect(await shown(['ALLOW User:alice DESCRIBE on DELEGATION_TOKEN far'])).toEqual(['own', 'renewed', 'far']);
+  });
+
+  it.each([2, 3])('DescribeDelegationToken v%i returns a token to the principal that requested it', async (version) => {
+    const times = { issueTimestamp: 0, maxTimestamp: 1, expirationTimestamp: 1 };
+    const given = {
+      tokens: [{ ...times, tokenId: 'other', owner: 'User:bob', requester: 'User:alice', renewers: [] }],
+    };
+    const { response } = await sendAsAlice(given, describeDelegationTokenApi, version, { owners: null }, () => ({
+      tokens,
+    }));
+    expect(response.tokens.map(({ tokenId }) => tokenId)).toEqual(['own', 'renewed', 'other']);
   });
 
   it('creating a token for another user requires CREATE_TOKENS', async () => {

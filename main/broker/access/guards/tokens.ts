@@ -1,6 +1,6 @@
 // Guards for delegation tokens (KIP-373). A principal needs no ACL to create its own tokens, or to describe those that
-// it owns or may renew. Creating a token for another user requires CREATE_TOKENS on that user. Describing any other
-// token requires DESCRIBE_TOKENS on its owner or DESCRIBE on the token.
+// it owns, requested or may renew. Creating a token for another user requires CREATE_TOKENS on that user. Describing
+// any other token requires DESCRIBE_TOKENS on its owner or DESCRIBE on the token.
 
 import { mayUseTokenApis, principalName, principalType } from '../../metadata/delegation-tokens.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -49,6 +49,8 @@ export const delegationTokenGuards: readonly ApiWithAuthorizationGuard[] = [
           (token.renewers ?? []).some((each) => formatPrincipal(each) === context.principal);
         return (
           isOwnerOrRenewer ||
+          // The requester is read from the metadata, because responses before version 3 do not include it.
+          access.tokenRequester(token.tokenId ?? '') === context.principal ||
           access.delegationToken(context, AclOperation.DESCRIBE, token.tokenId ?? '') ||
           access.user(context, AclOperation.DESCRIBE_TOKENS, owner)
         );
