@@ -354,6 +354,16 @@ describe('persistence', () => {
     expect(assignedPartitionsOf(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
   });
 
+  it('a new coordinator does not journal the end of a rebalance that ended before the failover', async () => {
+    const harness = await harnessWithTopic(4);
+    await harness.joinConsumerGroup('a');
+    await harness.failOver();
+    const eventCount = harness.events.length;
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'payments'] });
+    const stable = harness.events.slice(eventCount).filter(({ kind }) => kind === 'group.stable');
+    expect(stable).toMatchObject([{ generation: 3 }]);
+  });
+
   it('changes that could not be written are rolled back', async () => {
     const harness = await createTwoMemberGroup();
     const before = await harness.settle(harness.coordinator.describeConsumerGroup('group'));

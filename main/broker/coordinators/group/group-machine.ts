@@ -326,6 +326,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     this.store.isTracking = true;
     for (const group of this.groups.values()) {
       this.#context.ownership.onGroupLoaded(group);
+      // Start from the loaded state, so that the next record does not journal the end of an earlier rebalance again.
+      if (group instanceof ConsumerGroup || group instanceof StreamsGroup) group.reportedState = group.state;
       if (group instanceof ClassicGroup) this.#rebalance.onGroupLoaded(group);
       else if (group instanceof ConsumerGroup) this.#consumerMembership.startMemberTimers(group);
       else if (group instanceof ShareGroup) this.#shareMembership.startMemberTimers(group);
