@@ -89,12 +89,18 @@ export class GroupAdmin {
   }
 
   async delete(groupId: string): Promise<void> {
-    const change = this.#undo.recordChange(groupId, 'deletion', await this.#fetchCommittedOrEmpty(groupId));
+    const committed = await this.#fetchCommittedOrEmpty(groupId);
+    const change = this.#undo.recordChange(groupId, 'deletion', committed);
     const body = { groupsNames: [groupId] };
     const response = await this.#coordinator.send(groupId, deleteGroupsApi, body, (each) => each.results[0]);
     const errorCode = response.results[0]?.errorCode;
-    if (errorCode !== ErrorCode.NONE) this.#undo.removeChange(change);
-    requireGroupOk(errorCode);
+    // If a response is lost, the retry finds the group already deleted. The offsets prove that the group existed just
+    // before the request, so the deletion succeeded and its undo entry must be kept.
+    const isAlreadyDeleted = errorCode === ErrorCode.GROUP_ID_NOT_FOUND && committed.size > 0;
+    if (errorCode !== ErrorCode.NONE && !isAlreadyDeleted) {
+      this.#undo.removeChange(change);
+      requireGroupOk(errorCode);
+    }
     this.#client.forgetCoordinator(groupId);
   }
 

@@ -1,7 +1,8 @@
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
-import { DiskError } from '../../runtime/runtime.ts';
+import { DiskError, NetworkError } from '../../runtime/runtime.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
+import { deleteGroupsApi } from '../../wire/protocol/messages/delete-groups.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
@@ -99,6 +100,22 @@ test('undo restores deleted offsets and the offsets of a deleted group', async (
   expect(await fetchCommitted()).toEqual(before);
   await settle(admin['groups.delete']({ groupId }));
   expect(await fetchCommitted()).toEqual([]);
+  await undo();
+  expect(await fetchCommitted()).toEqual(before);
+});
+
+test('a group deletion whose response is lost succeeds and can be undone', async () => {
+  const send = client.send.bind(client);
+  let deletionCount = 0;
+  vi.spyOn(client, 'send').mockImplementation(async (nodeId, api, body, options) => {
+    const response = await send(nodeId, api, body, options);
+    if (api.key === deleteGroupsApi.key && ++deletionCount === 1)
+      throw new NetworkError('unreachable', 'response lost');
+    return response;
+  });
+  await settle(admin['groups.delete']({ groupId }));
+  expect(deletionCount).toBe(2);
+  await expect(settle(admin['groups.delete']({ groupId }))).rejects.toMatchObject({ code: 'GROUP_ID_NOT_FOUND' });
   await undo();
   expect(await fetchCommitted()).toEqual(before);
 });
