@@ -107,6 +107,19 @@ test('prototype properties are not accessible, and nesting depth is limited', ()
   expect(() => compileFilter('('.repeat(100))).toThrow('too deeply');
 });
 
+test.each([
+  [String.raw`"^\d+$"`, '123', 'ddd'],
+  [String.raw`"^\\d+$"`, '123', 'ddd'],
+  [String.raw`'a\.b'`, 'a.b', 'axb'],
+  [String.raw`"a\\.b"`, 'a.b', 'axb'],
+  [String.raw`"a\\\.b"`, 'a.b', 'axb'],
+  [String.raw`"^a\\\\\d$"`, 'a\\1', 'a1'],
+  [String.raw`"\"a\"\n\é"`, '"a"\né', '"a"né'],
+])('the pattern %s matches %j but not %j', (pattern, matching, other) => {
+  const filter = compileFilter(`value MATCHES ${pattern}`);
+  expect([matching, other].map((value) => filter({ ...scope, value }))).toEqual([true, false]);
+});
+
 test('a regular expression prone to catastrophic backtracking finishes quickly', () => {
   const evil = compileFilter('value matches "^(a+)+$"');
   expect(evil({ ...scope, value: `${'a'.repeat(4000)}!` })).toBe(false);

@@ -334,7 +334,7 @@ function isWord(token: FilterToken | null, word: string): boolean {
 /** Compiles the pattern with RE2, which matches in linear time. JavaScript's RegExp can take exponential time. */
 function compilePattern(token: FilterToken): TopicRegex {
   try {
-    return compileTopicRegex(token.text);
+    return compileTopicRegex(token.pattern ?? token.text);
   } catch (error) {
     if (!(error instanceof InvalidRegex)) throw error;
     throw new FilterError(`Invalid regular expression: ${error.message}`, token.at);

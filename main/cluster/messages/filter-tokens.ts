@@ -14,6 +14,8 @@ export type FilterToken = {
   readonly kind: 'number' | 'string' | 'word' | 'sign' | 'end';
   readonly text: string;
   readonly at: number;
+  /** A string token's text when it is used as a regular expression. Unlike `text`, it keeps escapes such as `\d`. */
+  readonly pattern?: string;
 };
 
 const tokenPattern =
@@ -42,7 +44,8 @@ export function tokenizeFilter(text: string): readonly FilterToken[] {
     if (match === null) throw invalidTokenError(text, start);
     const [, number, string, word, sign = ''] = match;
     if (number !== undefined) tokens.push({ kind: 'number', text: number, at: start });
-    else if (string !== undefined) tokens.push({ kind: 'string', text: unquote(string), at: start });
+    else if (string !== undefined)
+      tokens.push({ kind: 'string', text: unquote(string), pattern: unquotePattern(string), at: start });
     else if (word !== undefined) tokens.push({ kind: 'word', text: word, at: start });
     else tokens.push({ kind: 'sign', text: otherSpellings[sign] ?? sign, at: start });
     at = tokenPattern.lastIndex;
@@ -63,4 +66,17 @@ const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
 
 function unquote(text: string): string {
   return text.slice(1, -1).replace(/\\(.)/g, (_, character: string) => escapes[character] ?? character);
+}
+
+/**
+ * Like `unquote`, but leaves the escapes of a regular expression intact, so that `"\d"` and `"\\d"` both mean a digit.
+ * A doubled backslash escapes the next character even if that has a backslash of its own: `"\\\."` is a literal dot.
+ */
+function unquotePattern(text: string): string {
+  return text.slice(1, -1).replace(/(\\\\)?\\(.)/g, (escape, doubled: string | undefined, character: string) => {
+    const unescaped = escapes[character] ?? character;
+    if (doubled !== undefined) return `\\${unescaped}`;
+    // RE2 rejects a backslash before a non-ASCII character.
+    return /[\\"'ntr]|\P{ASCII}/u.test(character) ? unescaped : escape;
+  });
 }
