@@ -11,16 +11,18 @@ const probeTimeoutMs = 1000;
 const pollMs = 10;
 
 /**
- * Resolves when every broker's Metadata response lists all brokers. Throws ClusterError if the deadline passes first.
+ * Resolves when the Metadata response of each given broker lists all the given brokers. Throws ClusterError if the
+ * deadline passes first.
  */
 export async function waitUntilBrokersListEachOther(
   { clock, network }: Pick<Runtime, 'clock' | 'network'>,
   { host, brokers }: Pick<Topology, 'host' | 'brokers'>,
   deadlineMs: number,
 ): Promise<void> {
+  const brokerIds = brokers.map(({ id }) => id);
   await Promise.all(
     brokers.map(async ({ port, id }) => {
-      while (!(await listsAllBrokers(network, clock, { host, port }, brokers.length))) {
+      while (!(await listsAllBrokers(network, clock, { host, port }, brokerIds))) {
         if (clock.monotonicMs() >= deadlineMs) {
           throw new ClusterError('BROKER_NOT_READY', `broker ${id} does not see all brokers`);
         }
@@ -30,12 +32,12 @@ export async function waitUntilBrokersListEachOther(
   );
 }
 
-/** Whether the broker at `address` responds and lists `count` brokers. Never throws. */
+/** Whether the broker at `address` responds and lists every broker in `brokerIds`. Never throws. */
 async function listsAllBrokers(
   network: Network,
   clock: Clock,
   address: { readonly host: string; readonly port: number },
-  count: number,
+  brokerIds: readonly number[],
 ): Promise<boolean> {
   let client: RpcClient | null = null;
   try {
@@ -48,7 +50,7 @@ async function listsAllBrokers(
       requestTimeoutMs: probeTimeoutMs,
     });
     const response = await client.send(metadataApi, { topics: [] });
-    return response.brokers.length === count;
+    return brokerIds.every((id) => response.brokers.some(({ nodeId }) => nodeId === id));
   } catch {
     return false;
   } finally {

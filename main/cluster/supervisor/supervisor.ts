@@ -143,7 +143,7 @@ export class Supervisor implements ClusterControlOperations {
     try {
       const deadlineMs = startedMs + this.#startTimeoutMs;
       await Promise.all([...this.#brokers.values()].map((broker) => broker.waitUntilUnfenced(deadlineMs)));
-      await this.#waitUntilAllVisible(deadlineMs);
+      await waitUntilBrokersListEachOther(this.#options.runtime, this.#topology, deadlineMs);
     } catch (error) {
       this.view.setFacts({ state: 'failed', problem: errorMessage(error) });
       this.#notifyChange();
@@ -210,7 +210,9 @@ export class Supervisor implements ClusterControlOperations {
     this.#changeTopology([...this.#topology.brokers, topologyEntry]);
     const deadlineMs = runtime.clock.monotonicMs() + this.#startTimeoutMs;
     this.#start(broker, 'broker.add');
-    const serving = broker.waitUntilUnfenced(deadlineMs).then(() => this.#waitUntilAllVisible(deadlineMs));
+    const serving = broker
+      .waitUntilUnfenced(deadlineMs)
+      .then(() => this.#waitUntilVisible(topologyEntry.id, deadlineMs));
     return { brokerId: topologyEntry.id, serving };
   }
 
@@ -475,8 +477,11 @@ export class Supervisor implements ClusterControlOperations {
     }
   }
 
-  #waitUntilAllVisible(deadlineMs: number): Promise<void> {
-    return waitUntilBrokersListEachOther(this.#options.runtime, this.#topology, deadlineMs);
+  /** Waits until a new broker and the running brokers list each other. A stopped or paused broker cannot respond. */
+  #waitUntilVisible(newBrokerId: number, deadlineMs: number): Promise<void> {
+    const { host, brokers } = this.#topology;
+    const running = brokers.filter(({ id }) => id === newBrokerId || this.#broker(id).process?.state === 'running');
+    return waitUntilBrokersListEachOther(this.#options.runtime, { host, brokers: running }, deadlineMs);
   }
 
   /**
