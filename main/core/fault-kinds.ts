@@ -333,9 +333,13 @@ export function findFaultParameterError(fault: Fault): string | null {
     if (amount.unit === 'count' && !Number.isInteger(value))
       return `${amount.name} must be a whole number, not ${String(value)}`;
     const { least, most } = amount;
+    const format = (stored: unknown): string =>
+      amount.unit === 'percent' && typeof stored === 'number'
+        ? String(Number((stored * 100).toPrecision(12)))
+        : String(stored);
     // The range check is negated as a whole, so that it also rejects NaN and undefined.
     if (!((value as number) >= least && (value as number) <= most))
-      return `${amount.name} must be ${least} to ${most}, not ${String(value)}`;
+      return `${amount.name} must be ${format(least)} to ${format(most)}, not ${format(value)}`;
   }
   return null;
 }

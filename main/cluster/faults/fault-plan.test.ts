@@ -102,7 +102,7 @@ test.each([
   [{ kind: 'cut', brokerId: 9, peer: 1, direction: 'both' }, 'there is no broker 9: this cluster has 1, 2, 3'],
   [{ kind: 'cut', brokerId: 1, peer: 9, direction: 'both' }, 'there is no broker 9'],
   [{ kind: 'cut', brokerId: 1, peer: 1, direction: 'both' }, 'no link to itself'],
-  [{ kind: 'loss', brokerId: 1, peer: 2, direction: 'both', share: 1 }, '0 to 0.99, not 1'],
+  [{ kind: 'loss', brokerId: 1, peer: 2, direction: 'both', share: 1 }, '0 to 99, not 100'],
   [{ kind: 'delay', brokerId: 1, peer: 2, direction: 'both', delayMs: -1, jitterMs: 0 }, 'not -1'],
   [{ kind: 'disk-error', brokerId: 1, operations: [], path: null }, 'at least one of read, write, sync'],
 ] as const satisfies readonly (readonly [Fault, string])[])('the invalid fault %j is rejected', (fault, message) => {
