@@ -148,3 +148,14 @@ test.each([
   expect(() => check(parseJson('{"price":{"cents":5}}'))).not.toThrow();
   expect(() => check(parseJson('{"price":{"cents":"x"}}'))).toThrow('price.cents: "integer" is needed');
 });
+
+test.each([
+  ['0.00000001', '0.00000001', []],
+  ['0.3', '0.1', []],
+  ['0.0000003', '1.5e-7', []],
+  ['1e-8', '1e-7', ['MULTIPLE_OF_EXPANDED #/multipleOf']],
+  ['2e-8', '3e-8', ['MULTIPLE_OF_CHANGED #/multipleOf']],
+])('compares multipleOf %s with multipleOf %s exactly', (old, next, expected) => {
+  const multiplesOf = (divisor: string) => parse(`{"type":"number","multipleOf":${divisor}}`);
+  expect(incompatibilitiesOf(multiplesOf(next), multiplesOf(old))).toEqual(expected);
+});

@@ -1,6 +1,7 @@
 // Detects where a new JSON Schema is stricter than the old one in simple keywords, such as `maxLength`, `pattern` and
 // `enum`. The module does no I/O.
 
+import { parseDecimal, rescaleDecimal } from '../../../serde/schemas/decimals.ts';
 import type { Incompatibility } from '../parsed-schema.ts';
 import type { LimitsByKeyword, NumberNode } from './schema-node.ts';
 
@@ -62,9 +63,10 @@ function checkMultipleOf(oldDivisor: string | null, newDivisor: string | null, p
  * multiple of 0.1.
  */
 function isMultiple(number: string, divisor: string): boolean {
-  const digits = Math.max(...[number, divisor].map((each) => each.split('.')[1]?.length ?? 0));
-  const scaleToInteger = (text: string) => Math.round(Number(text) * 10 ** digits);
-  return scaleToInteger(divisor) !== 0 && scaleToInteger(number) % scaleToInteger(divisor) === 0;
+  const [parsedNumber, parsedDivisor] = [parseDecimal(number), parseDecimal(divisor)];
+  if (parsedNumber === null || parsedDivisor === null) return number === divisor;
+  const scaledNumber = rescaleDecimal(parsedNumber, parsedDivisor.scale);
+  return scaledNumber !== null && parsedDivisor.unscaled !== 0n && scaledNumber % parsedDivisor.unscaled === 0n;
 }
 
 export function findRemovedEnumValues(
