@@ -6,6 +6,7 @@ import { getProduceErrorCode, TransactionalProducer } from '../../wire/net/trans
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { trackTransactions } from '../../cluster/messages/transactions.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { ErrorCode, errorName, isRetriable } from '../../wire/protocol/errors.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
@@ -222,7 +223,7 @@ export class Copier {
     return ErrorCode.NONE;
   }
 
-  /** Copies one batch from each partition. Returns false if there was nothing to copy. */
+  /** Copies one batch from each partition. Returns false if there was nothing to read. */
   async #copyOneRound(): Promise<boolean> {
     let any = false;
     for (const partition of [...this.#positions.keys()]) {
@@ -233,13 +234,17 @@ export class Copier {
         continue;
       }
       any = true;
-      await this.#copy(copyBatch);
+      if (copyBatch.offsets.length > 0) await this.#copy(copyBatch);
       this.#positions.set(partition, copyBatch.next);
       this.#options.copied(copyBatch.offsets.length);
     }
     return any;
   }
 
+  /**
+   * Reads the next committed records, or returns null at the end of the partition. If the fetch contains only
+   * transaction markers and aborted records, the result has no offsets, and its `next` skips past them.
+   */
   async #read(partition: number): Promise<CopyBatch | null> {
     const { from, plan } = this.#options;
     const fetchOffset = this.#positions.get(partition) ?? 0;
@@ -255,13 +260,18 @@ export class Copier {
     const code = part?.errorCode ?? response.errorCode;
     if (code !== ErrorCode.NONE) throw new Error(`${errorName(code)} from ${from}-${partition}`);
     const offsets: number[] = [];
+    const transactions = trackTransactions(part);
+    let fetchedEndOffset = fetchOffset;
     for (const batch of iterateBatches(part?.records ?? Buffer.alloc(0))) {
+      fetchedEndOffset = batch.nextOffset;
+      if (transactions.stateOf(batch, batch.baseOffset) === 'aborted' || batch.isControl) continue;
       const cursor = new RecordCursor(batch);
       while (cursor.next() && offsets.length < plan.batch)
         if (cursor.offset >= fetchOffset) offsets.push(cursor.offset);
     }
     const last = offsets.at(-1);
-    return last === undefined ? null : { partition, offsets, next: last + 1 };
+    const next = last === undefined ? fetchedEndOffset : last + 1;
+    return next > fetchOffset ? { partition, offsets, next } : null;
   }
 
   async #copy(copyBatch: CopyBatch): Promise<void> {

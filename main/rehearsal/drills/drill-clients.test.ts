@@ -14,12 +14,14 @@ const plan = planDrill(
 title: Loads
 teaches: Nothing.
 story: Nothing happens.
-topics: { orders: { partitions: 1 }, copies: { partitions: 1 } }
+topics: { orders: { partitions: 1 }, copies: { partitions: 1 }, archive: { partitions: 1 } }
 producers: { shop: { topic: orders, rate: 20, preset: kafka-defaults } }
 groups: { mailer: { topic: orders, members: 1, background: true } }
 copiers:
   ledger: { from: orders, to: copies, mode: at-least-once }
   eager: { from: orders, to: copies, mode: at-most-once }
+  exact: { from: orders, to: copies, mode: exactly-once }
+  archiver: { from: copies, to: archive, mode: at-least-once }
 steps:
   - poison: mailer
   - crashCopier: ledger
@@ -101,3 +103,20 @@ test.each(['crash', 'freeze'] as const)(
     expect(isInjected).toBe(false);
   },
 );
+
+test('a copier skips the transaction markers and aborted records in its input', async () => {
+  const { world, clients } = await start(['orders', 'copies', 'archive']);
+  clients.startCopier('exact');
+  const exact = clients.copiers.get('exact') ?? expect.fail('the copier is not running');
+  // The crash leaves a transaction open, and the next process aborts it.
+  await world.settle(exact.activeProcess?.crash() ?? expect.fail('the copier has no process'));
+  clients.startCopier('exact');
+  await world.runUntil(() => exact.copied >= 5, 20_000);
+  await world.settle(exact.stop());
+  clients.startCopier('archiver');
+  const archiver = clients.copiers.get('archiver') ?? expect.fail('the copier is not running');
+  await world.runUntil(() => archiver.copied >= exact.copied, 20_000);
+  archiver.beginDrain();
+  await world.runUntil(() => archiver.isDrained, 20_000);
+  expect(archiver.copied).toBe(exact.copied);
+});
