@@ -1,6 +1,8 @@
 import { expect, test, vi } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
+import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
+import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
@@ -132,4 +134,23 @@ test('without a quorum majority, writes time out and queued writes are dropped, 
   // Subject b exists because its write was already in flight when it timed out. Subject c is missing because its write
   // was still queued.
   expect(logged.registry.state.subjects('all')).toEqual(['a', 'b', 'd']);
+});
+
+test('replays from the log start offset after records were deleted from the schemas topic', async () => {
+  const cluster = new SimulatedCluster(1);
+  const { world } = cluster;
+  await cluster.startAll();
+  const logged = await world.settle(openRegistry(cluster), 30_000);
+  await world.settle(register(logged, 'deleted', 1), 30_000);
+  const configs = [{ name: 'cleanup.policy', configOperation: 0, value: 'delete' }];
+  const resources = [{ resourceType: 2, resourceName: schemasTopic, configs }];
+  await cluster.sendWithRetry(1, incrementalAlterConfigsApi, { resources });
+  await world.runFor(1000);
+  // Offset -1 deletes all records. Only the partition's leader accepts the request.
+  const topics = [{ name: schemasTopic, partitions: [{ partitionIndex: 0, offset: -1 }] }];
+  for (const id of cluster.ids) await cluster.sendWithRetry(id, deleteRecordsApi, { topics, timeoutMs: 5000 });
+  await world.settle(register(logged, 'kept', 2), 30_000);
+
+  const reopened = await world.settle(openRegistry(cluster), 30_000);
+  expect(reopened.registry.state.subjects('all')).toEqual(['kept']);
 });

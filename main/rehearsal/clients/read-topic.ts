@@ -11,9 +11,11 @@ import { RecordCursor } from '../../wire/records/record.ts';
 import { forEachBatch } from '../../wire/records/record-batch.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import { listOffsetForTimestamp } from './read-back.ts';
 
 export type TopicRecordVisitor = (partition: number, record: RecordCursor) => void;
 
+const earliestTimestamp = -2;
 const fetchBytesMax = 4 * 1_048_576;
 const maxWaitMs = 500;
 const retryMs = 100;
@@ -50,14 +52,24 @@ async function readPartition(
   let offset = 0;
   let giveUpMs = clock.monotonicMs() + progressTimeoutMs;
   let lastError = 'no leader';
+  const recordError = (error: unknown): null => {
+    lastError = errorMessage(error);
+    return null;
+  };
   while (clock.monotonicMs() < giveUpMs) {
-    const fetched = await fetchOnce(client, topic, partition, offset).catch((error: unknown) => {
-      lastError = errorMessage(error);
-      return null;
-    });
-    if (fetched?.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && fetched.logStartOffset > offset) {
-      offset = fetched.logStartOffset;
-      continue;
+    const fetched = await fetchOnce(client, topic, partition, offset).catch(recordError);
+    if (fetched?.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) {
+      // Kafka omits the log start offset from this response, so it takes a separate request.
+      const leader = client.leaderOf(topic, partition);
+      const logStartOffset = await listOffsetForTimestamp(
+        { client, topic, partition },
+        leader,
+        earliestTimestamp,
+      ).catch(recordError);
+      if (logStartOffset !== null && logStartOffset > offset) {
+        offset = logStartOffset;
+        continue;
+      }
     }
     if (fetched?.errorCode === ErrorCode.NONE) {
       const next = visitRecords(fetched.records, offset, visit);

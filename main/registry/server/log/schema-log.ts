@@ -35,6 +35,7 @@ export type SchemaLogStateMachine = {
 };
 
 const acksAll = -1;
+const earliestTimestamp = -2;
 const latestTimestamp = -1;
 const requestTimeoutMs = 5000;
 const retryMs = 50;
@@ -187,11 +188,17 @@ export class SchemaLog {
    * Until then, a fetch omits some acknowledged records. A replay would miss those schemas and reuse their ids.
    */
   async #isHighWatermarkCurrent(): Promise<boolean> {
+    return (await this.#listOffset(latestTimestamp)) !== null;
+  }
+
+  /** Sends a ListOffsets request to the leader. Returns null if it failed and should be retried. */
+  async #listOffset(timestamp: number): Promise<number | null> {
     const leader = this.#client.leaderOf(schemasTopic, 0);
-    if (leader < 0) return false;
-    const topics = [{ name: schemasTopic, partitions: [{ partitionIndex: 0, timestamp: latestTimestamp }] }];
+    if (leader < 0) return null;
+    const topics = [{ name: schemasTopic, partitions: [{ partitionIndex: 0, timestamp }] }];
     const response = await this.#client.send(leader, listOffsetsApi, { replicaId: -1, topics }).catch(() => null);
-    return response?.topics[0]?.partitions[0]?.errorCode === ErrorCode.NONE;
+    const found = response?.topics[0]?.partitions[0];
+    return found?.errorCode === ErrorCode.NONE ? found.offset : null;
   }
 
   /** Fetches records from `fetchOffset`. Returns null if the fetch failed and should be retried. */
@@ -204,8 +211,12 @@ export class SchemaLog {
     const request = { maxWaitMs: 0, minBytes: 0, maxBytes: fetchBytesMax, isolationLevel: 0, topics };
     const response = await this.#client.send(leader, fetchApi, request).catch(() => null);
     const found = response?.responses[0]?.partitions[0];
-    if (found?.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && found.logStartOffset > fetchOffset) {
-      return { records: [], nextOffset: found.logStartOffset, endOffset: found.highWatermark };
+    if (found?.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) {
+      // Kafka omits the log start offset and the high watermark from this response. The next fetch provides the end
+      // offset.
+      const logStartOffset = await this.#listOffset(earliestTimestamp);
+      if (logStartOffset === null || logStartOffset <= fetchOffset) return null;
+      return { records: [], nextOffset: logStartOffset, endOffset: Infinity };
     }
     if (found?.errorCode !== ErrorCode.NONE) return null;
     const bytes = Array.isArray(found.records)
