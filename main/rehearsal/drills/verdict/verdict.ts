@@ -27,7 +27,8 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   const evidence = { ...all, logs: withoutDeadLetters(all) };
   const { plan, clients, failure, incident, prefix, originMs } = evidence;
   const stored = buildOffsetsByRecord(evidence.logs);
-  const isRead = evidence.logs.length > 0;
+  // An empty list of logs means that they could not be read back, unless the drill has no topics.
+  const isRead = evidence.logs.length > 0 || plan.topics.length === 0;
   const brokenMs = firstFaultAtMs(evidence);
   const gaps = findClientOutages(evidence, brokenMs);
   const lostRecords: LostRecord[] = [];
