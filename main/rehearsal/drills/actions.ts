@@ -9,6 +9,7 @@ import type { FaultPeer } from '../../core/faults.ts';
 import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillAction, BrokerActionKind, DrillPlan, NetworkFaultPeer } from './drill-plan.ts';
+import { prefixedTopicName } from './drill-topics.ts';
 import { removeLeftoverDrillTopic } from './earlier-run.ts';
 import type { DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import type { BrokerRole } from './roles.ts';
@@ -161,7 +162,12 @@ async function actOnLoad(
       await setTopicConfigs(client, world.prefix + action.topic, action.set);
       return resultWithDetail(world.prefix + action.topic);
     case 'elect':
-      await electLeader(client, world.prefix + action.of.topic, action.of.partition, action.isUnclean);
+      await electLeader(
+        client,
+        prefixedTopicName(world.prefix, action.of.topic),
+        action.of.partition,
+        action.isUnclean,
+      );
       return resultWithDetail('election requested');
   }
 }

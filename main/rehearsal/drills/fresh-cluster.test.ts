@@ -23,3 +23,21 @@ test('a drill that requires a schema registry does not run on a cluster without 
   expect(needsTemporaryCluster({ ...plan, schemaRegistry: true }, cluster('laptop'))).toBe(true);
   expect(needsTemporaryCluster({ ...plan, schemaRegistry: true }, withRegistry)).toBe(false);
 });
+
+test.each([
+  ['config: { topic: _schemas, set: { min.insync.replicas: 3 } }', true],
+  ['electUnclean: _schemas-0', true],
+  ['electPreferred: _schemas-0', false],
+])('a drill with the step "%s" needs a temporary cluster: %s', (step, isNeeded) => {
+  const text = `name: schemas
+title: Schemas
+teaches: Nothing.
+story: Nothing happens.
+topics: {}
+registrars: { releases: { subject: orders-value, rate: 10 } }
+steps:
+  - ${step}
+`;
+  const withRegistry = { ...cluster('laptop'), schemaRegistryUrl: 'http://127.0.0.1:18081' };
+  expect(needsTemporaryCluster(planDrill(text, 'schemas.yaml'), withRegistry)).toBe(isNeeded);
+});

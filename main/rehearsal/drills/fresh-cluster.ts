@@ -3,7 +3,8 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterView } from '../../contract/views.ts';
-import type { DrillPlan } from './drill-plan.ts';
+import { schemasTopic } from '../../core/internal-topics.ts';
+import type { DrillPlan, PlannedStep } from './drill-plan.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 
 export type ClusterRequirements = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry' | 'port'>;
@@ -28,6 +29,7 @@ export function needsTemporaryCluster(plan: DrillPlan, { brokers, profile, schem
     // A user's program needs a temporary cluster, because it expects its exact topic names. On the current cluster,
     // those names would get a prefix.
     plan.programs.length > 0 ||
+    [...plan.steps, ...(plan.incident?.cure ?? [])].some(canLoseSchemas) ||
     plan.port !== undefined ||
     Object.keys(plan.configs).length > 0 ||
     brokers.length < plan.brokers
@@ -40,4 +42,13 @@ export function needsTemporaryCluster(plan: DrillPlan, { brokers, profile, schem
     `this drill needs ${plan.brokers} running brokers, the cluster has ${running}`,
     'start the brokers that are down',
   );
+}
+
+/**
+ * Whether the step changes the configs of `_schemas` or requests an unclean leader election for it. On the current
+ * cluster, that topic holds the user's own schemas, and a drill undoes neither action.
+ */
+function canLoseSchemas({ action }: PlannedStep): boolean {
+  if (action.kind === 'config') return action.topic === schemasTopic;
+  return action.kind === 'elect' && action.isUnclean && action.of.topic === schemasTopic;
 }
