@@ -257,3 +257,12 @@ test('reads several settings on one line, even if a password contains commas and
   'sasl.mechanism': 'PLAIN', 'sasl.username': 'ann', 'sasl.password': 'a, "b": c'}`;
   expect(readClientConfig(program)).toMatchObject(wanted);
 });
+
+test('the credentials in a registry URL end at the last "@" before the path', () => {
+  const config = readClientConfig('schema.registry.url=https://eve@example.com:p@ss@one.example.com/a@b');
+  expect(config?.registry).toMatchObject({
+    url: 'https://one.example.com/a@b',
+    user: 'eve@example.com',
+    password: 'p@ss',
+  });
+});

@@ -89,7 +89,8 @@ export function splitUrlCredentials(text: string): {
 } {
   const login = { user: '', password: '' };
   const urls = text.split(',').map((each) => {
-    const found = /^(\s*https?:\/\/)([^:@/]*)(?::([^@/]*))?@(.*)$/i.exec(each);
+    // The credentials end at the last "@" before the path, so the user name and the password can contain one.
+    const found = /^(\s*https?:\/\/)([^:/]*)(?::([^/]*))?@(.*)$/i.exec(each);
     if (found === null) return each;
     const [, protocol = '', user = '', password = '', rest = ''] = found;
     Object.assign(login, { user: percentDecode(user), password: percentDecode(password) });
