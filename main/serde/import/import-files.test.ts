@@ -410,3 +410,21 @@ test.each([
 ])('reports whether any key or value in the file lacks a schema id (case: %s)', async (_, text, unframed) => {
   expect((await scanToEnd(pastedSource(text))).unframed).toEqual(unframed);
 });
+
+test.each([
+  ['(whole line)', 'ada,36'],
+  ['(row as JSON)', '{"name":"ada","age":36}'],
+])('imports %s as the key', async (column, key) => {
+  const mapping = { key: column, value: 'age' };
+  expect(await importedTextRecords(pastedSource('name,age\nada,36\n'), { mapping })).toEqual([{ key, value: '36' }]);
+});
+
+test('imports the headers of console consumer output only if a NO_HEADERS line shows that they were printed', async () => {
+  const line = 'CreateTime:1767225600000\ttrace:abc,app:shop\tk\tv\n';
+  const lineWithoutHeaders = 'CreateTime:1767225600000\tNO_HEADERS\tuser:1\tv\tw\n';
+  expect(await importedTextRecords(pastedSource(line + lineWithoutHeaders))).toEqual([
+    { key: 'k', value: 'v', headers: { trace: 'abc', app: 'shop' }, at },
+    { key: 'user:1', value: 'v\tw', at },
+  ]);
+  expect(await importedTextRecords(pastedSource(line))).toEqual([{ key: 'trace:abc,app:shop', value: 'k\tv', at }]);
+});

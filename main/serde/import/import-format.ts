@@ -28,6 +28,11 @@ export type FileLayout = {
   readonly table: CsvTableLayout;
   /** Whether the table is a CSV file exported by Highwater, whose cells must be unescaped. */
   readonly isExport: boolean;
+  /**
+   * Whether the file is kafka-console-consumer output with print.headers=true. Only a `NO_HEADERS` field proves that,
+   * because a header such as `trace:abc` looks like a key.
+   */
+  readonly hasConsoleHeaders: boolean;
 };
 
 /** Pseudo-column that holds the unmodified line. */
@@ -115,7 +120,8 @@ export function detectLineAndColumnLayout(form: ImportFormat, beginning: string)
     hasHead,
     isSpaced: following.length > 0 && following.every((cell) => cell === null || cell.startsWith(' ')),
   };
-  return { lineEnd, table, isExport: isExportCsvHeader(columns) };
+  const hasConsoleHeaders = form.kind === 'keyed' && noHeadersPattern.test(beginning);
+  return { lineEnd, table, isExport: isExportCsvHeader(columns), hasConsoleHeaders };
 }
 
 export function createRowReader(form: ImportFormat, layout: FileLayout): RowReader {
@@ -125,7 +131,9 @@ export function createRowReader(form: ImportFormat, layout: FileLayout): RowRead
     case 'lines':
       return new LineReader(layout.lineEnd, (line, text) => ({ line, text, cells: emptyCells, problem: null }));
     case 'keyed':
-      return new LineReader(layout.lineEnd, (line, text) => keyedRow(line, text, form.separator));
+      return new LineReader(layout.lineEnd, (line, text) =>
+        keyedRow(line, text, form.separator, layout.hasConsoleHeaders),
+      );
     case 'table':
       return new TableRowReader(form.separator, layout.lineEnd, layout.table);
   }
@@ -158,13 +166,16 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
 const consoleMetadataPattern =
   /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimestampType|NO_HEADERS)(?:\t|$)/;
 
+/** Matches a line in which `NO_HEADERS` comes first or directly after the other metadata. */
+const noHeadersPattern = /^(?:(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimestampType)\t)*NO_HEADERS\t/m;
+
 function hasJsonAfterSeparator(line: string, separator: string): boolean {
   const at = line.indexOf(separator);
   const rest = line.slice(at + 1);
   return at >= 0 && /^[{[].*[}\]]$/.test(rest) && jsonToRow(0, rest).problem === null;
 }
 
-function keyedRow(line: number, text: string, separator: string): ImportRow {
+function keyedRow(line: number, text: string, separator: string, hasConsoleHeaders: boolean): ImportRow {
   const cells = new Map<string, string | null>();
   let rest = text;
   let isStamped = false;
@@ -173,8 +184,15 @@ function keyedRow(line: number, text: string, separator: string): ImportRow {
       /^(CreateTime|LogAppendTime|Partition|Offset|NoTimestampType|NO_HEADERS)(?::(-?\d+))?\t/.exec(rest) ?? [];
     if (word === '') break;
     isStamped = true;
+    if (word === 'NO_HEADERS') cells.set('headers', null);
     if (number !== undefined) cells.set(word.endsWith('Time') ? 'timestamp' : word.toLowerCase(), number);
     rest = rest.slice(rest.indexOf('\t') + 1);
+  }
+  const headers = hasConsoleHeaders && !cells.has('headers') ? /^([^:,"\t]+:[^\t]*)\t/.exec(rest)?.[1] : undefined;
+  if (headers !== undefined) {
+    isStamped = true;
+    cells.set('headers', headers);
+    rest = rest.slice(headers.length + 1);
   }
   const at = rest.indexOf(separator);
   // kafka-console-consumer prints "null" for a null key or value. Convert that text to null only if the line has the

@@ -136,7 +136,7 @@ export function rowToRecord(
   const isJsonText = form.kind === 'json';
   const bytes = (column: string | null, isSkipped: boolean): Uint8Array | null => {
     if (column === null) return null;
-    if (isSkipped && (column === wholeLineColumn || column === rowAsJsonColumn)) return placeholder;
+    if (isSkipped && isPseudoColumn(column)) return placeholder;
     if (column === wholeLineColumn) return encodeUtf8(isJsonText ? onOneLine(row.text) : row.text);
     if (column === rowAsJsonColumn) return encodeUtf8(rowAsJson(row));
     const cell = row.cells.get(column);
@@ -155,10 +155,11 @@ export function rowToRecord(
     if (cell === null || !isJsonText) return cell;
     return cell === 'null' ? null : cell.startsWith('"') ? (JSON.parse(cell) as string) : cell;
   };
+  const hasKey = mapping.key !== null && (isPseudoColumn(mapping.key) || row.cells.has(mapping.key));
   try {
     return {
       line,
-      key: mapping.key !== null && !row.cells.has(mapping.key) ? null : bytes(mapping.key, skipped.key),
+      key: hasKey ? bytes(mapping.key, skipped.key) : null,
       value: bytes(mapping.value, skipped.value),
       headers: headersOf(mapping.headers === null ? null : (row.cells.get(mapping.headers) ?? null)),
       partition: partitionOf(plain(mapping.partition)),
@@ -170,6 +171,8 @@ export function rowToRecord(
     return failed(error.message);
   }
 }
+
+const isPseudoColumn = (column: string): boolean => column === wholeLineColumn || column === rowAsJsonColumn;
 
 const emptyRecord = { key: null, value: null, headers: [], partition: null, timestamp: null } as const;
 
