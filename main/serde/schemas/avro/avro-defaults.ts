@@ -32,7 +32,9 @@ export function isValidAvroDefault(type: AvroType, value: Json | undefined): boo
     case 'record':
       return (
         isObject(value) &&
-        resolved.fields.every((field) => isValidAvroDefault(field.type, value.get(field.name) ?? field.default))
+        resolved.fields.every((field) =>
+          isValidAvroDefault(field.type, value.has(field.name) ? value.get(field.name) : field.default),
+        )
       );
   }
 }

@@ -6,13 +6,14 @@ import { parseJson } from '../../json/json-tree.ts';
 import { SchemaDecodeError } from '../byte-reader.ts';
 import { printDecodedValue } from '../value-json.ts';
 import { SchemaValueError } from '../value-problem.ts';
-import { createAvroReader } from './avro-reader.ts';
+import { createAvroReader, createAvroReaderForAmbiguousUnions } from './avro-reader.ts';
 import type { AvroType } from './avro-types.ts';
 import { createAvroWriter } from './avro-writer.ts';
 
 /**
  * Returns a function that decodes Avro bytes to JSON, or to null if the bytes do not match the schema. Encoding that
- * JSON gives the same Avro value again.
+ * JSON gives the same Avro value again, except in a union whose map or record branch also accepts a required branch
+ * name: in ["string", enum, map<string>], the encoder treats {"string": "A"} as a map.
  */
 export function createAvroToEditableJsonConverter(type: AvroType): (bytes: Uint8Array) => string | null {
   const [plain, readWithBranchNames, write] = [
@@ -20,6 +21,7 @@ export function createAvroToEditableJsonConverter(type: AvroType): (bytes: Uint8
     createAvroReader(type, { namesBranches: true }),
     createAvroWriter(type),
   ];
+  const readWithAmbiguousNames = createAvroReaderForAmbiguousUnions(type) ?? readWithBranchNames;
   const isWrittenAs = (json: string, value: string): boolean => {
     try {
       return printDecodedValue(readWithBranchNames(write(parseJson(json)), 0)) === value;
@@ -34,7 +36,12 @@ export function createAvroToEditableJsonConverter(type: AvroType): (bytes: Uint8
         printDecodedValue(plain(bytes, 0)),
         printDecodedValue(readWithBranchNames(bytes, 0)),
       ];
-      return withoutNames === withNames || isWrittenAs(withoutNames, withNames) ? withoutNames : withNames;
+      if (withoutNames === withNames || isWrittenAs(withoutNames, withNames)) return withoutNames;
+      if (isWrittenAs(withNames, withNames)) return withNames;
+      // A branch name can select the wrong branch too: in ["string", map<string>], {"string": "A"} is a valid map. In
+      // that case, name only the branches that look the same in JSON.
+      const withAmbiguousNames = printDecodedValue(readWithAmbiguousNames(bytes, 0));
+      return isWrittenAs(withAmbiguousNames, withNames) ? withAmbiguousNames : withNames;
     } catch (error) {
       if (error instanceof SchemaDecodeError) return null;
       throw error;

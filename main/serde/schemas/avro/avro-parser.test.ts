@@ -18,3 +18,13 @@ test('rejects the union ["R", "shop.R"] as a duplicate in a new schema, but not 
   expect(() => parseUnion(['R', 'shop.R'], true)).toThrow('shop.R is in a union twice');
   expect(() => parseUnion(['R', 'shop.R'], false)).not.toThrow();
 });
+
+test('checks an explicit null in a record default against the type of its field', () => {
+  const parseWithNullDefault = (innerField: object) => {
+    const inner = { type: 'record', name: 'I', fields: [{ name: 'a', ...innerField }] };
+    const fields = [{ name: 'f', type: inner, default: { a: null } }];
+    new AvroParser({ isNew: true }).parse(JSON.stringify({ type: 'record', name: 'R', fields }));
+  };
+  expect(() => parseWithNullDefault({ type: ['null', 'string'] })).not.toThrow();
+  expect(() => parseWithNullDefault({ type: 'string', default: 'x' })).toThrow('does not fit its type');
+});

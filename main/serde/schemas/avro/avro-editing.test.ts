@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { parseJson } from '../../json/json-tree.ts';
+import { parseAvroDocument } from './avro-document.ts';
+import { createAvroToEditableJsonConverter } from './avro-editing.ts';
+import { createAvroWriter } from './avro-writer.ts';
+
+test('a string in a union with a map stays a string when another union needs its branch name', () => {
+  const fields = [
+    { name: 'count', type: ['int', 'long'] },
+    { name: 'note', type: ['string', { type: 'map', values: 'string' }] },
+  ];
+  const type = parseAvroDocument(JSON.stringify({ type: 'record', name: 'R', fields }));
+  const write = (json: string) => createAvroWriter(type)(parseJson(json));
+  const bytes = write('{"count":{"long":1},"note":"A"}');
+  expect(write(createAvroToEditableJsonConverter(type)(bytes) ?? '')).toEqual(bytes);
+});
