@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { plotMarginLeft, plotMarginRight, type TimeWindow, zoomTimeWindow } from './time-axis.ts';
+  import { plotMarginLeft, plotMarginRight, type TimeWindow, widenTimeWindow, zoomTimeWindow } from './time-axis.ts';
 
   type Props = {
     window: TimeWindow;
@@ -40,7 +40,7 @@
       const [fromMs, toMs] = [from, to]
         .sort((one, other) => one - other)
         .map((offsetPx) => Math.round(timeAt(offsetPx)));
-      if (fromMs !== undefined && toMs !== undefined) onzoom({ fromMs, toMs });
+      if (fromMs !== undefined && toMs !== undefined) onzoom(widenTimeWindow({ fromMs, toMs }, lengthMs));
       // Releasing the pointer also fires a click, which would move the replay cursor, so intercept that click. Remove
       // the listener with a timer, because a drag that ends outside the page fires no click.
       const swallow = (event: Event): void => event.stopPropagation();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { panTimeWindow, parseTimeWindow, zoomTimeWindow } from './time-axis.ts';
+import { panTimeWindow, parseTimeWindow, widenTimeWindow, zoomTimeWindow } from './time-axis.ts';
 
 const fullWindow = { fromMs: 0, toMs: 10_000 };
 
@@ -33,4 +33,11 @@ test('pans the window to reveal a time that is out of view', () => {
   expect(panTimeWindow(part, 2500, 10_000)).toEqual(part);
   expect(panTimeWindow(part, 3000, 10_000)).toEqual({ fromMs: 2300, toMs: 3100 });
   expect(panTimeWindow(part, 50, 10_000)).toEqual({ fromMs: 0, toMs: 800 });
+});
+
+test('widens a dragged range to 20 ms, because a shorter one is parsed as the whole run', () => {
+  expect(parseTimeWindow('2000', '2010', 10_000)).toEqual(fullWindow);
+  expect(widenTimeWindow({ fromMs: 2000, toMs: 2010 }, 10_000)).toEqual({ fromMs: 1995, toMs: 2015 });
+  expect(widenTimeWindow({ fromMs: 10_000, toMs: 10_000 }, 10_000)).toEqual({ fromMs: 9980, toMs: 10_000 });
+  expect(widenTimeWindow({ fromMs: 2000, toMs: 2100 }, 10_000)).toEqual({ fromMs: 2000, toMs: 2100 });
 });

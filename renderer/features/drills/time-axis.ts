@@ -36,6 +36,12 @@ export function zoomTimeWindow(
   return clampWindow(aroundMs - share * widthMs, widthMs, lengthMs);
 }
 
+/** Widens a window around its center if it is shorter than the shortest range that the user can zoom in to. */
+export function widenTimeWindow({ fromMs, toMs }: TimeWindow, lengthMs: number): TimeWindow {
+  if (toMs - fromMs >= narrowestMs) return { fromMs, toMs };
+  return clampWindow((fromMs + toMs - narrowestMs) / 2, narrowestMs, lengthMs);
+}
+
 /** Pans the window to show `atMs` with a small margin. The window stays unchanged if it already contains that time. */
 export function panTimeWindow({ fromMs, toMs }: TimeWindow, atMs: number, lengthMs: number): TimeWindow {
   const widthMs = toMs - fromMs;
