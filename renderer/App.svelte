@@ -1,6 +1,6 @@
 <!--
-  The root component. It holds the state that survives a switch between workspaces (the user's clusters and
-  connections).
+  The root component. It receives the app-wide state from main.ts and shows the current workspace (a local cluster or a
+  connection).
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';

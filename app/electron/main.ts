@@ -80,8 +80,8 @@ async function start(): Promise<void> {
 }
 
 /**
- * Starts the default cluster and, if `demo` is set, the demo workload. A failure shows an error dialog but does not
- * exit the app, and quitting later stops any brokers that did start.
+ * Starts the default cluster and, if `demo` is set, the demo workload. If the cluster fails to start, shows an error
+ * dialog but does not exit the app. Quitting later stops any brokers that did start.
  */
 async function startHomeCluster(workspaces: WorkspaceManager, engine: Engine, demo: boolean): Promise<void> {
   try {

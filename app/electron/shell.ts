@@ -88,8 +88,8 @@ export class DesktopIntegration {
   }
 
   /**
-   * Opens the YAML file or deep link in the command-line arguments. If the arguments contain neither, shows the
-   * current window.
+   * Opens the YAML file or deep link in the command-line arguments, ignoring the value of --file. If there is neither,
+   * shows the current window.
    */
   openArguments(args: readonly string[], directory: string): void {
     const file = findFileArgument(args);

@@ -37,8 +37,8 @@ export function areDependenciesInstalled(root) {
 /**
  * Installs missing or outdated dependencies. Exits the process if Node.js is too old or npm fails.
  *
- * Pass `isQuiet` when calling from an npm lifecycle script such as `prepare`. It has two effects: npm's output goes to
- * stderr, and dev dependencies are installed even if the outer npm command has `--omit=dev`.
+ * Pass `isQuiet` when calling from an npm lifecycle script such as `prepare`. It sends npm's output to stderr, and
+ * overrides options of the outer npm command, such as `--omit=dev` and `--dry-run`.
  */
 export function installDependenciesIfNeeded(root, { isQuiet = false } = {}) {
   const problem = checkNodeVersion();

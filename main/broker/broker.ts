@@ -2,7 +2,7 @@
 // because all nondeterminism comes from the Runtime.
 //
 // Startup opens the log directories, joins the quorum, registers with the active controller, catches up on the metadata
-// log, and loads the replicas and groups. Then the broker asks to be unfenced.
+// log and loads the replicas. Then the broker asks to be unfenced.
 
 import type { AccessControl } from './access/access.ts';
 import { wrapRoutesWithAuthorization } from './access/guarded-routes.ts';

@@ -68,15 +68,15 @@ export type HealthFindingFix = {
   /** Shell commands that apply the fix, in order. They read the cluster's address from `$BOOTSTRAP`. */
   readonly commands: readonly string[];
   /**
-   * The steps that Highwater performs, in order, to apply the fix itself. A reassignment must finish before the next
-   * step starts. Empty if the fix cannot be applied automatically.
+   * The fix as structured steps, in order. The UI links to the dialogs that perform them, and a rehearsal can apply
+   * them to its clone. Empty if the fix has no such steps.
    */
   readonly actions: readonly HealthFixAction[];
 };
 
 export type ReplicaMove = { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] };
 
-/** One step that Highwater can perform to fix a problem that the health check found. */
+/** One step of the fix for a problem that the health check found. */
 export type HealthFixAction =
   /** Reassigns partitions, through the `partitions.move` endpoint. */
   | { readonly kind: 'move-replicas'; readonly moves: readonly ReplicaMove[] }

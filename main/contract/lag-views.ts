@@ -85,8 +85,8 @@ export function sumKnownLag({ partitions }: Pick<GroupView, 'partitions'>): numb
 
 /**
  * Returns the log end offset to show next to the group's position. The coordinator and the leader report separately, so
- * the reported log end can be older than the position, and below it. If the lag is known in that case, the position is
- * returned as a lower bound. If the lag is unknown, so is the log end.
+ * the reported log end can be out of date and below the position. In that case, returns the position as a lower bound,
+ * or a null offset if the lag is unknown.
  */
 export function getDisplayedLogEnd(partition: GroupPartitionView): { offset: number | null; isLowerBound: boolean } {
   const { logEndOffset, lag, isBeyondEnd = false } = partition;

@@ -412,8 +412,8 @@ export class Engine implements LocalOrExternalCluster {
   }
 
   /**
-   * Runs a drill (a scripted failure scenario) on this cluster, given the name of a built-in drill or the path of a
-   * drill file.
+   * Runs a drill (a scripted failure scenario), given the name of a built-in drill or the path of a drill file. Uses a
+   * temporary cluster if this one does not meet the drill's requirements.
    */
   runDrill(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     return this.#drills.run(nameOrFile, seed);

@@ -49,7 +49,9 @@ export type ExternalClusterOptions = {
    * history of a running app.
    */
   readonly keepsLagHistory?: boolean;
-  /** If false, the initial poll of the cluster is skipped, so the view starts out empty. Call `refresh()` to fill it. */
+  /**
+   * If false, the initial poll of the cluster is skipped, so the view starts out empty. Call `refresh()` to fill it.
+   */
   readonly needsView?: boolean | undefined;
   /** If given, these handlers serve the `schemas.*` endpoints, and the registry in `settings` is not used. */
   readonly schemas?: SchemaHandlers | undefined;

@@ -1,4 +1,5 @@
-// Runs a drill on a cluster that is created for it and removed afterwards. For the CLI and the embedded API.
+// Runs a drill on a cluster that is created for it and removed afterwards. The CLI and the embedded API call this
+// module.
 
 import type { DrillProgress, DrillRunRecord } from '../contract/drill-views.ts';
 import type { DrillPlan } from '../rehearsal/drills/drill-plan.ts';

@@ -21,8 +21,8 @@ const queueByClock = new WeakMap<Clock, Task[]>();
  * Runs an iterator's steps in time slices. Other code runs between slices, and may change any state that the steps
  * read. Returns undefined instead of a promise if the first slice finishes the work.
  *
- * `stepsPerSlice` also ends a slice after that many steps. Simulated tests need this limit, because their clock does not
- * advance while code runs.
+ * `stepsPerSlice` also ends a slice after that many steps. Simulated tests need this limit, because their clock does
+ * not advance while code runs.
  */
 export function runInTimeSlices(
   clock: Clock,

@@ -17,8 +17,8 @@ export function timeZoneLabel(): string {
 }
 
 /**
- * Returns the IANA name of the selected time zone. Requests include it, because the engine may run on a machine in
- * another zone.
+ * Returns the IANA name of the selected time zone. It is sent with a message filter expression, because the engine may
+ * run on a machine in another zone.
  */
 export function selectedTimeZoneName(): string {
   return getTimeZone() === 'utc' ? 'UTC' : Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -296,7 +296,7 @@
     {/each}
     {#if note !== null}<span class="note">{note}</span>{/if}
   </figcaption>
-  <!-- Clicking is only a shortcut. The same selection is available by keyboard in lists and tables. -->
+  <!-- Clicking is only a shortcut. Keyboard users select a time with the replay's slider. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
   <div
     class="canvas"

@@ -32,7 +32,7 @@
   onMount(() => {
     void library.load(cluster.responses.request('drill.list', {}));
   });
-  // The page cannot read files, so the desktop shell passes an opened file's content in the URL.
+  // The page cannot open a file by its path, so the desktop shell passes an opened file's content in the URL.
   $effect(() => {
     const source = router.query('source');
     if (source === '') return;

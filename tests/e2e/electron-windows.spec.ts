@@ -117,8 +117,8 @@ test('restores the window’s bounds and maximized state, and quits on SIGTERM w
   const isMaximized = () =>
     app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().map((window) => window.isMaximized()));
   await expect.poll(isMaximized).toEqual([true]);
-  // Wait until the UI has stored the current route, which it does after a short delay. The next start reopens that
-  // route.
+  // Wait until the UI has stored the current route. That write is asynchronous and may be throttled. The next start
+  // reopens the stored route.
   const preferences = () => readFileSync(join(userData, 'clusters', 'preferences.json'), 'utf8');
   await expect.poll(preferences).toContain('#/cluster');
   await quit();

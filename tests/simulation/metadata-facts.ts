@@ -60,7 +60,8 @@ export class PartitionStateHistory {
    * Replays the collected records in log order, and assigns each one the time at which it was committed. Returns:
    * - `inSync`: a partition's leader and ISR after each of its changes. The ISR here also includes the ELR.
    * - `registrations`: the broker registrations.
-   * - `completedEarly`: the reassignments that completed before the required replicas were in sync (see `canCompleteReassignment`).
+   * - `completedEarly`: the reassignments that completed before the required replicas were in sync (see
+   *   `canCompleteReassignment`).
    */
   read(): {
     readonly inSync: IsrSnapshot[];

@@ -14,10 +14,7 @@ export type SimulatedBrokersOptions = {
   readonly world: SimulatedWorld;
   readonly brokerCount: number;
   readonly properties: Readonly<Record<string, string>>;
-  /**
-   * Called with each telemetry report of a broker. `incarnation` identifies the broker's incarnation and increases with
-   * every start.
-   */
+  /** Called with each telemetry report of a broker. `incarnation` increases with every start of the broker. */
   readonly onTelemetry: (broker: number, incarnation: number, report: Telemetry) => void;
   /** Called when the broker reports that it is registered with the controller. */
   readonly onRegistered: (broker: number) => void;

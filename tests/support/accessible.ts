@@ -60,8 +60,8 @@ async function findViolations(page: Page, context: ElementContext, options: RunO
 }
 
 /**
- * Expects no axe violations. `label` describes the page's state in the failure message. `selector` is the selector of the
- * part to check, or null for the whole document. If `rules` is not empty, only those rules run.
+ * Expects no axe violations. `label` describes the page's state in the failure message. `selector` is the selector of
+ * the part to check, or null for the whole document. If `rules` is not empty, only those rules run.
  */
 export async function expectAccessible(
   page: Page,

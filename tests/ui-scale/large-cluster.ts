@@ -44,7 +44,7 @@ export async function createTopics(client: WebSocketApiClient, size: ClusterSize
           configs: {},
         })
         .catch((error: unknown) => {
-          // On a busy machine the request may be retried after a timeout and find that the topic already exists.
+          // Ignore a topic that already exists.
           if (!String(error).includes('TOPIC_ALREADY_EXISTS')) throw error;
         });
     }

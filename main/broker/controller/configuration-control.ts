@@ -470,8 +470,8 @@ function applyOperation(
 }
 
 /**
- * Returns the config value that an APPEND or SUBTRACT operation modifies: the resource's own value if set, otherwise
- * the inherited or default value.
+ * Returns the config value that an APPEND or SUBTRACT operation modifies: the resource's own value if set. Otherwise a
+ * topic config uses its inherited value, and any other config its default.
  */
 function currentConfigValue(
   view: ControllerDecisionContext,

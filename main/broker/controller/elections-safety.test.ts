@@ -2,7 +2,7 @@
 //
 // Each seed produces a random sequence of events: brokers crash, lose unflushed writes, restart and fall behind, while
 // replicas are reassigned and configs change. A model tracks the replicas that still hold every acknowledged record. At
-// the end all brokers restart, and every partition must have a leader.
+// the end the fenced brokers restart, and every partition must have a leader.
 
 import { expect, it } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';

@@ -101,7 +101,7 @@ function nameOf(reference: TopicReference, topicName: ErrorInjectionOptions['top
 
 /**
  * Removes the response fields that do not exist in the given API version. The error rules fill in the fields of all
- * versions, and the encoder would reject a field that the version lacks.
+ * versions, and the encoder may reject a field that the version lacks.
  */
 function keepFieldsOfVersion(fields: Fields, value: unknown, version: number): unknown {
   if (value === null || typeof value !== 'object') return value;

@@ -20,8 +20,8 @@ import { ControllerUnavailableError, type ControllerChannel } from '../registrat
 type ForwardedApi = Pick<ControllerApi, 'api' | 'failed'>;
 
 /**
- * The maximum time that a broker waits for the controller's response to a forwarded request, even if the client's
- * request has a longer timeout.
+ * The maximum time for which a broker retries a forwarded request, even if the request has a longer timeout. An attempt
+ * that is in flight may end later, because each attempt waits up to `controller.socket.timeout.ms`.
  */
 const forwardTimeoutMsMax = 60_000;
 const defaultForwardTimeoutMs = 30_000;

@@ -58,8 +58,8 @@ export function choosePartitionDirectoryName(disk: Disk, parent: string, topic: 
   if (!disk.exists(joinPath(parent, plain))) return plain;
   const existingNames = new Set(disk.list(parent));
   for (let name = plain, digits = String(partition).length; ;) {
-    // On a case-insensitive file system, `exists('orders-3')` is also true if only `Orders-3` exists, so check `existingNames`
-    // for the exact spelling. An exact match is this log's own leftover directory and can be reused.
+    // On a case-insensitive file system, `exists('orders-3')` is also true if only `Orders-3` exists, so check
+    // `existingNames` for the exact spelling. An exact match is this log's own leftover directory and can be reused.
     if (existingNames.has(name) || !disk.exists(joinPath(parent, name))) return name;
     digits += 1;
     name = `${topic}-${String(partition).padStart(digits, '0')}`;

@@ -22,8 +22,8 @@ export class IndexFile {
   #blockCount = 0;
   #isPreallocated = false;
   /**
-   * True if `resetLazily` has discarded the entries but the file still holds them. The file must be truncated before the
-   * next write.
+   * True if `resetLazily` has discarded the entries but the file still holds them. The file must be truncated before
+   * the next write.
    */
   #isOutdated = false;
 

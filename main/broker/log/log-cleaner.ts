@@ -14,7 +14,7 @@ const chunksPerStepMax = 8;
 /** How often the cleaner polls while a compaction pass waits for a disk sync. */
 const syncPollMs = 20;
 
-/** The cleaner's dynamic settings, which are read again on every step. */
+/** The cleaner's settings, which are read again on every step. */
 export type CleanerSettings = {
   /** `log.cleaner.enable`. If false, compacted logs get neither compaction nor retention. */
   readonly isEnabled: boolean;

@@ -57,8 +57,8 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
     if (lastOffset < nextOffset || !segment.canHold(lastOffset)) {
       throw createCorruptRecordError(`a batch ends at offset ${lastOffset}, expected ${nextOffset} or higher`);
     }
-    // Check that leader epochs never decrease. After a power loss, truncated batches can reappear after the newer
-    // batches that replaced them. Their lower epoch is the only way to detect them.
+    // Leader epochs never decrease in a valid log. A batch with a lower epoch is stale or corrupted, so the log ends
+    // before it.
     const epoch = batch.partitionLeaderEpoch;
     if (epoch >= 0 && epoch < leaderEpoch)
       throw createCorruptRecordError(`a batch of epoch ${epoch} follows epoch ${leaderEpoch}`);

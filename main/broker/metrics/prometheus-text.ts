@@ -6,8 +6,8 @@ export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8';
 const samplesPerStep = 256;
 
 /**
- * Appends the formatted samples to `output`. The generator yields after each chunk, so that the caller can let other work
- * run.
+ * Appends the formatted samples to `output`. The generator yields after each chunk, so that the caller can let other
+ * work run.
  */
 export function* formatPrometheusText(families: Iterable<PrometheusMetricFamily>, output: string[]): Generator<void> {
   for (const { name, help, type, samples } of families) {

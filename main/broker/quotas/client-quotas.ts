@@ -64,7 +64,10 @@ export class ClientQuotas {
     return kind === 'request_percentage' ? Math.min(throttleMs, this.#sampleCount * this.#sampleMs) : throttleMs;
   }
 
-  /** Reverses a call to `recordAndGetThrottleMs`. Called when the records of a throttled Fetch response are dropped instead of sent. */
+  /**
+   * Reverses a call to `recordAndGetThrottleMs`. Called when the records of a throttled Fetch response are dropped
+   * instead of sent.
+   */
   unrecord(kind: QuotaKind, client: QuotaClientIdentity, amount: number): void {
     const limit = this.#limit(kind, client);
     if (limit === null) return;

@@ -1,5 +1,5 @@
 // The public interface of the raft module: RaftNode's options, its dependencies and the types that it shares with
-// callers. The transport and listener interfaces are implemented in main/broker, main/broker/metadata and
+// callers. The transport and listener interfaces are implemented in main/broker/registration, main/broker/metadata and
 // main/broker/controller.
 
 import type { BrokerId, LeaderEpoch, Offset } from '../../core/ids.ts';

@@ -280,7 +280,7 @@ export class QuorumStateMachine {
       case 'fetchSnapshot':
         return this.#followerReplication.onFetchSnapshotResponse(from, response);
       case 'updateVoter':
-        // As in Kafka, a successful UpdateRaftVoter response from the leader resets the fetch timeout.
+        // A successful UpdateRaftVoter response shows that the leader is alive, so it resets the fetch timeout.
         if (core.role.name !== 'follower' || from !== core.role.leader) return;
         core.role.hasUpdatedLeader = true;
         return core.role.onSuccessfulFetch(core.nowMs);

@@ -41,7 +41,8 @@ export class RaftResponseValidator {
 
   /**
    * Returns a description of the conflict if the response names a different leader for the current epoch than the one
-   * this node knows. Returns null if there is no conflict, or if this node resolves it by following the named leader.
+   * this node knows. Returns null if there is no conflict, if the named leader cannot be followed, or if this node
+   * resolves the conflict by following it.
    */
   #findLeaderConflict(from: number, epoch: number, leader: number | null): string | null {
     const { role } = this.#core;

@@ -26,8 +26,8 @@ const suffix = '.checkpoint';
 const partSuffix = '.checkpoint.part';
 const pattern = /^(\d{20})-(\d{10})\.checkpoint$/;
 /**
- * Matches the leftovers of a crash: partially written snapshots, and snapshots that Apache Kafka had marked for
- * deletion.
+ * Matches the leftovers of a crash: partially downloaded snapshots, and snapshots that Apache Kafka had partially
+ * written or marked for deletion.
  */
 const leftoverPattern = /\.checkpoint\.(part|deleted)$/;
 

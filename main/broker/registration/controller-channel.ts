@@ -71,7 +71,7 @@ const principalVersion = 0;
 const clientLanesMax = 16;
 /**
  * The maximum number of concurrent requests that the broker sends on its own behalf, such as heartbeats and ISR
- * changes. The limit exceeds the number of request types, so that they do not block each other.
+ * changes.
  */
 const brokerLanesMax = 16;
 

@@ -11,8 +11,8 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { AssignmentChanges } from './contract.ts';
 
 /**
- * The number of replica changes applied in one go, without yielding to the event loop. It is small because each change
- * may create several files.
+ * The maximum number of queued replica changes per `apply` call. It is small because each change may create several
+ * files, and the queue can yield to the event loop only between calls.
  */
 export const replicaChangesPerChunk = 4;
 /**

@@ -431,7 +431,10 @@ export class ReplicaFetcher {
     if (records !== null) this.throttleEntry(entry, records.length);
   }
 
-  /** Charges the bytes to the follower quota, and pauses a throttled replica while the quota is exceeded. */
+  /**
+   * If the replica is throttled, charges the bytes to the follower quota and pauses the replica while the quota is
+   * exceeded.
+   */
   private throttleEntry(entry: FollowedPartition, bytes: number): void {
     const { throttle, nodeId } = this.options;
     const { topic, partition } = entry.partition;

@@ -90,7 +90,9 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     replicationBytesOut: 0,
   };
   readonly isrCounters: IsrCounters = { expands: 0, shrinks: 0, failedUpdates: 0 };
-  /** The counters of the hosted topics. `removedTopicCounters` sums the counters of topics that are no longer hosted. */
+  /**
+   * The counters of the hosted topics. `removedTopicCounters` sums the counters of topics that are no longer hosted.
+   */
   readonly topicCounters = new Map<string, TopicCounters>();
   private readonly removedTopicCounters = newTopicCounters();
   readonly metadata: ClusterMetadata;
@@ -575,7 +577,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     if (this.inSyncTimer === null) this.armInSyncCheck(this.options.config.replicaLagTimeMaxMs / 2);
   }
 
-  /** Handles a disk error from background work: a flush, a checkpoint or maintenance. */
+  /** Handles a disk error that occurred outside a request, for example during log maintenance. */
   handleDirectoryFailure(error: DiskError): void {
     this.handleDiskError(error, null);
   }

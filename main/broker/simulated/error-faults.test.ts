@@ -102,7 +102,7 @@ test('error faults can be injected into every advertised API except the SASL and
   ).toEqual([]);
 });
 
-// Per-topic faults are not tested for these APIs, because that would need a share session or an existing group.
+// The test below skips per-topic faults for these APIs, because they would need a share session or an existing group.
 const needsSession = /^Share(Fetch|Acknowledge)$/;
 const needsGroup = /^(OffsetFetch|DescribeShareGroupOffsets)$/;
 

@@ -157,8 +157,8 @@ export class ClusterClient {
   }
 
   /**
-   * Refreshes the metadata of the given topics. Returns whether it found a new partition or leader epoch. If `names` is
-   * null, it refreshes all topics and drops those that no longer exist.
+   * Refreshes the metadata of the given topics. Returns whether it found a new partition or a newer leader epoch. If
+   * `names` is null, it refreshes all topics and drops those that no longer exist.
    */
   async refresh(names: readonly string[] | null): Promise<boolean> {
     const topics = names?.map((name) => ({ name })) ?? null;

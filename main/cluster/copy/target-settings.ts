@@ -27,7 +27,7 @@ const unlimitedMs = '9223372036854775807';
 const remainingRetentionMsMin = 30 * 60_000;
 /**
  * A safety margin for the checks against `message.timestamp.before.max.ms` and `message.timestamp.after.max.ms`,
- * because the write reaches the broker a little later.
+ * because the broker checks the timestamps a little later and against its own clock.
  */
 const marginMs = 60_000;
 

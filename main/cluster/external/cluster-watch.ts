@@ -203,8 +203,8 @@ export class ClusterWatcher {
       if (this.#isStopped) return;
       this.#applyObservation(observation);
       this.#failures = 0;
-      // The polling interval grows with `#lastPollDurationMs`, so record only a typical poll's duration. Skip the first poll, which
-      // also opens the connections, and any poll that may have waited for a timeout.
+      // The polling interval grows with `#lastPollDurationMs`, so record only a typical poll's duration. Skip the first
+      // poll, which also opens the connections, and any poll that may have waited for a timeout.
       const isRepresentative =
         this.#pollCount > 1 &&
         brokerFailureCount === this.#brokerFailureCount &&

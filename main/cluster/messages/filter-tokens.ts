@@ -1,5 +1,5 @@
 // Splits a filter expression into words, numbers, strings and operators. It also accepts spellings that users type from
-// habit or paste from documents: `=`, `<>`, `AND` and curly quotes. The module does no I/O.
+// habit or paste from documents, such as `=`, `<>`, `&&` and curly quotes. The module does no I/O.
 
 export class FilterError extends Error {
   override readonly name = 'FilterError';

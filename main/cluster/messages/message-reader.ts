@@ -67,8 +67,8 @@ export type RecordSelector = {
    */
   evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
   /**
-   * Returns whether the read should include this data record, or null if `evaluateFilter` has not evaluated the filter for it
-   * yet.
+   * Returns whether the read should include this data record, or null if `evaluateFilter` has not evaluated the filter
+   * for it yet.
    */
   selects(partition: number, offset: number, record: StoredRecord): boolean | null;
   onCollected(view: RawMessageView, record: StoredRecord): void;

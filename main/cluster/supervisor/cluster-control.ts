@@ -19,7 +19,7 @@ export type ClusterControlOperations = {
    * applied it, or after a short timeout. An active fault is applied again when a broker restarts.
    */
   addFault(fault: Fault): Promise<ActiveFault>;
-  /** Clears one fault, and resolves when the affected brokers have applied the change. */
+  /** Clears one fault. Resolves when every affected running broker has applied the change, or after a short timeout. */
   clearFault(faultId: string): Promise<void>;
   /** Clears all faults, and resolves with the number of faults cleared. */
   clearFaults(): Promise<number>;

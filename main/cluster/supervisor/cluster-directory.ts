@@ -104,8 +104,8 @@ export class ClusterDirectory {
   readonly #disk: Disk;
   #lock: { release(): void } | null = null;
   /**
-   * The outermost directory that `acquire()` had to create, or null. After a failed launch, `abandon()` removes it if it
-   * is empty.
+   * The outermost directory that `acquire()` had to create, or null. After a failed launch, `abandon()` removes it if
+   * it is empty.
    */
   #createdRoot: string | null = null;
 

@@ -20,8 +20,8 @@ export type SupervisorCallbacks = {
   /** Adds an event to the journal (the cluster's event log). */
   recordEvent(entry: JournalEntry, cause: string | null): void;
   /**
-   * Called when the broker's status has changed. Not called for a change that `recordEvent` already adds to the cluster's
-   * event log.
+   * Called when the broker's status has changed. Not called for a change that `recordEvent` already adds to the
+   * cluster's event log.
    */
   onStatusChange(): void;
   onReport(report: ForwardedBrokerReport): void;

@@ -34,7 +34,7 @@ export const copyEndpointInputs = {
   /** Reads the records at the given offsets. */
   'copy.readSelected': v.object({ topic, places: selectedPositions, masking: maskingOptionsSchema }),
   /**
-   * Shows how the masking rules would change sample records, and suggests fields to mask. `selectedPositions` gives the partition
+   * Shows how the masking rules would change sample records, and suggests fields to mask. `places` gives the partition
    * and offset of each sample record, or is null to use the topic's newest records. The preview uses a throwaway
    * masking secret.
    */

@@ -18,7 +18,7 @@ const noteKind = v.picklist(['left-out', 'changed', 'not-read']);
 const unfinishedCloneSchema = v.object({
   sourceClusterId: v.nullable(v.string()),
   topicPattern: v.string(),
-  /** True if Highwater generated the masking secret. Such a secret is lost when the process ends. */
+  /** True if the command line generated the masking secret. Such a secret is lost when the process ends. */
   isSecretTemporary: v.boolean(),
   plan: v.object({
     brokers: v.array(v.object({ id: v.number(), rack: v.nullable(v.string()), isVoter: v.boolean() })),

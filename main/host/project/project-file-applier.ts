@@ -77,7 +77,7 @@ export class ProjectFileApplier {
     return this.#report;
   }
 
-  /** Stops writing seed records. Seeding resumes at the cluster's next start. */
+  /** Stops writing seed records. Seeding resumes the next time the project file is applied. */
   stop(): void {
     this.#isStopped = true;
     this.#client.close();

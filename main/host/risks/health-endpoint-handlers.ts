@@ -19,10 +19,7 @@ export class HealthEndpointHandlers {
   readonly #clients = new Set<ClusterClient>();
   readonly #pauses = new Set<() => void>();
   #isClosed = false;
-  /**
-   * The result of the latest check, which the HTML export reuses. It may differ from the findings on screen, because an
-   * outage rehearsal also runs a check.
-   */
+  /** The result of the latest check, which the HTML export reuses. Checks with `observeMs: 0` are not stored. */
   #latestReport: HealthCheckReport | null = null;
 
   /** `connect` creates a new client for each health request, so that the large responses do not delay other screens. */

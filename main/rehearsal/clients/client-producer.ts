@@ -85,7 +85,8 @@ export class BatchingProducer {
 
   /**
    * Queues a record, and later calls `settled` exactly once with its offset or error. Returns false without queuing the
-   * record if the producer is closed or buffer.memory is full. In the latter case, await `waitForBufferSpace()` and try again.
+   * record if the producer is closed or buffer.memory is full. In the latter case, await `waitForBufferSpace()` and try
+   * again.
    */
   send(record: ProducerRecord, settled: SendCallback | null = null): boolean {
     if (this.#sender.isClosed || !this.#accumulator.hasRoom) return false;

@@ -165,7 +165,8 @@ export class ConsumerGroupWorkload {
   }
 
   /**
-   * Whether the processing time per record equals its initial value. `setProcessingTime` changes it to simulate slow consumers.
+   * Whether the processing time per record equals its initial value. `setProcessingTime` changes it to simulate slow
+   * consumers.
    */
   get hasInitialSettings(): boolean {
     return this.#workPerRecordMs === this.plan.workPerRecordMs;

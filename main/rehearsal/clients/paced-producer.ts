@@ -42,7 +42,10 @@ export type PacedProducerOptions = {
 
 const tickMs = 10;
 const restartMs = 1000;
-/** The health check in `isAcknowledgedWithin` covers the records sent in the last `withinMs + responseWindowMs` milliseconds. */
+/**
+ * The health check in `isAcknowledgedWithin` covers the records sent in the last `withinMs + responseWindowMs`
+ * milliseconds.
+ */
 const responseWindowMs = 1000;
 /** The producer stops sending after this many records in one run. */
 const recordsMax = 200_000;

@@ -182,7 +182,10 @@ export type IsrSnapshot = TopicPartition & {
    * capture the assignment.
    */
   readonly replicas?: readonly number[];
-  /** The leader was elected from outside the ISR, so acknowledged records may be lost. */
+  /**
+   * The leader was elected from outside both the ISR and the eligible leader replicas, so acknowledged records may be
+   * lost.
+   */
   readonly isUnclean?: boolean;
 };
 

@@ -301,8 +301,8 @@ export const drillFileSchema = v.pipe(
         profile: v.optional(v.picklist(['laptop', 'kafka']), 'laptop'),
         configs: v.optional(configsSchema, {}),
         /**
-         * Whether the drill's temporary cluster gets a schema registry. It always gets one if the file defines clients
-         * that register schemas (`registrars`). This setting has no effect if the drill runs on the current cluster.
+         * Whether the drill needs a schema registry. It always does if the file defines `registrars`. If the current
+         * cluster has no registry that the drill can use, the drill runs on a temporary cluster.
          */
         schemaRegistry: v.optional(v.boolean(), false),
         /**

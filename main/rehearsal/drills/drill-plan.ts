@@ -156,7 +156,7 @@ export type DrillPlan = {
   readonly tags: readonly string[];
   readonly brokers: number;
   readonly profile: 'laptop' | 'kafka';
-  /** Whether the drill's temporary cluster needs a schema registry. */
+  /** Whether the drill needs a schema registry. */
   readonly schemaRegistry: boolean;
   /** The first broker's port in the temporary cluster. By default, a free port is used. */
   readonly port?: number | undefined;

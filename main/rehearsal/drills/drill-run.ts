@@ -1,6 +1,5 @@
 // One run of a drill: creates topics and clients, performs the steps in order, ends all faults, reads the logs and
-// computes the verdict. It accesses the cluster only through DrillEnvironment, and records everything needed for a
-// replay.
+// computes the verdict. It controls the brokers through DrillEnvironment, and records everything needed for a replay.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillVerdict, DrillRunState } from '../../contract/drill-views.ts';

@@ -180,7 +180,10 @@ export class DrillService {
     return this.#starting;
   }
 
-  /** Starts running the drill. `temporaryCluster` is a temporary cluster opened for it, or null to use the current cluster. */
+  /**
+   * Starts running the drill. `temporaryCluster` is a temporary cluster opened for it, or null to use the current
+   * cluster.
+   */
   #begin(
     plan: DrillPlan,
     seed: number | null,

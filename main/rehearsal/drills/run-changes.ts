@@ -22,8 +22,8 @@ export class DrillChangeTracker {
   readonly #cluster: ClusterControlOperations;
   readonly #view: Cluster['view'];
   /**
-   * The brokers that were not running when the drill began. The drill does not use them, and its cleanup does not start
-   * them.
+   * The brokers that were not running when the drill began. They are left out of `brokerIds`, and cleanup does not
+   * start them.
    */
   readonly #initiallyDown: ReadonlySet<number>;
   /**

@@ -9,8 +9,8 @@ import { explainProgramFailure, type ProgramFailureCause, type TestedProgramTrai
 
 export type ProgramFailureEvidence = {
   /**
-   * Whether the program under test was seen committing input offsets before writing the corresponding output, before
-   * any fault was injected.
+   * Whether the program was seen committing input offsets before writing their output, before any fault was injected.
+   * Becomes false once the program has recovered a committed record after a crash.
    */
   readonly commitsEarly: boolean;
   readonly commits: readonly ObservedCommit[];

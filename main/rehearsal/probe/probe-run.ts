@@ -48,8 +48,8 @@ export type ProbeRunListener = {
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
   /**
-   * Called when the testing of one fault has finished. `injectedMs` is the wall-clock time at which that fault was first
-   * injected, or null if it never was.
+   * Called when the testing of one fault has finished. `injectedMs` is the wall-clock time at which that fault was
+   * first injected, or null if it never was.
    */
   onTrialEnd(result: ProbeFaultResult, injectedMs: number | null): void;
 };

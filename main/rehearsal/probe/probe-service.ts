@@ -154,8 +154,8 @@ export class ProbeService {
   }
 
   /**
-   * Updates the state shown in the UI. The UI is notified at most every `publishIntervalMs` until the probe ends, because a
-   * program may print thousands of lines per second.
+   * Updates the state shown in the UI. The UI is notified at most every `publishIntervalMs` until the probe ends,
+   * because a program may print thousands of lines per second.
    */
   #updateView(changes: Partial<ProbeView>): void {
     if (this.#view === null) return;

@@ -182,7 +182,8 @@ async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
 }
 
 /**
- * Makes the tested program's writes fail for `produceDropMs`, by dropping each of its Produce requests, including retries.
+ * Makes the tested program's writes fail for `produceDropMs`, by dropping each of its Produce requests, including
+ * retries.
  */
 async function dropProduceRequests(program: ProgramUnderTest, holds: BrokerFaultSet): Promise<void> {
   await program.pollUntil(async () => {

@@ -10,7 +10,10 @@ export type InputPacingState = {
   readonly nowMs: number;
   /** The wall-clock time at which the tested program's newest output record was read. */
   readonly progressMs: number;
-  /** False while a new process has not sent a request yet. */
+  /**
+   * False while a new process has not sent a request yet. Always true for a program that gets its input from the `send`
+   * command.
+   */
   readonly isConnected: boolean;
   readonly paceMs: number;
   readonly idleMs: number;

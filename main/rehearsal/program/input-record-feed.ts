@@ -104,8 +104,8 @@ export class InputRecordFeed {
   }
 
   /**
-   * Prepares to write input records. `schemas` has the schemas of the input topics. `earlierIds` has the ids that
-   * earlier test runs gave their records, which must not be reused. Throws ClusterError if the records do not fit a
+   * Prepares to write input records. `schemas` has the schemas of the input topics. `earlierIds` has the ids that are
+   * already in the program's external sink, which must not be reused. Throws ClusterError if the records do not fit a
    * schema.
    */
   async open(schemas: ReadonlyMap<string, InputSchemas>, earlierIds: Iterable<string>): Promise<void> {

@@ -91,6 +91,7 @@ export class InputRecordLedger {
 
   /**
    * Whether the program under test has forwarded the record to a topic that it consumes itself, such as a retry topic.
+   * Dead-letter topics do not count.
    */
   wasForwarded({ id }: InputRecord): boolean {
     return (this.#options.results.copies.get(id) ?? []).some(({ topic }) => topic !== null && this.#isReadAgain(topic));

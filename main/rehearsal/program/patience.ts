@@ -38,7 +38,7 @@ export const autoCommitDelayThresholdMs = 400;
 const usualCommitIntervalMs = 5000;
 /**
  * The upper limit for `overtakeMs`, the time for which brokers hold back Produce requests to see whether the tested
- * program commits offsets ahead of its writes. The hold must end before the program's client times out.
+ * program commits offsets ahead of its writes.
  */
 const overtakeMsMax = 45_000;
 

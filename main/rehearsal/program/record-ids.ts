@@ -22,9 +22,9 @@ const blockCount = 7000;
 export type RecordIdGenerator = (position: number, repeatedNumber: number | null) => string;
 
 /**
- * Returns a generator of record ids of the given kind. `earlier` holds the ids or keys that earlier test runs left in
- * the output, which must not be reused. The `sequential` kind yields the same ids in every run, so it throws on a
- * conflict.
+ * Returns a generator of record ids of the given kind. `earlier` holds the ids or keys that the `check` command lists
+ * from earlier runs, which must not be reused. The `sequential` kind yields the same ids in every run, so it throws on
+ * a conflict.
  */
 export function createRecordIdGenerator(
   kind: RecordIdKind,

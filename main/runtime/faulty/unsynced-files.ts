@@ -1,6 +1,6 @@
 // Tracks the files that a simulated power loss would affect, by path. A broker with many partitions can have tens of
-// thousands of idle files that were never synced. To save memory, such a file is stored as just its number of written
-// bytes once it is closed, instead of as an `UnsyncedFile`.
+// thousands of closed files that were never synced. To save memory, `#prune` stores such a file as just its number of
+// written bytes, instead of as an `UnsyncedFile`.
 
 import { PathTree } from './path-tree.ts';
 import { UnsyncedFile } from './unsynced-file.ts';

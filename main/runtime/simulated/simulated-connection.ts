@@ -95,8 +95,8 @@ export class SimulatedConnection implements Connection {
     if (this.#isClosed || this.#isEnding) return;
     this.#isEnding = true;
     this.#wire.send(this, { kind: 'end' });
-    // If the peer has already read everything that was sent, close now. Otherwise `onPeerRead` closes the connection once
-    // the peer has done so.
+    // If the peer has already read everything that was sent, close now. Otherwise `onPeerRead` closes the connection
+    // once the peer has done so.
     if (this.#bytesInFlight === 0) this.incarnation.scheduleNow(() => this.#close(null));
   }
 

@@ -24,7 +24,10 @@ type GenerationHooks = {
   readonly nowMs: () => number;
   readonly pause: (ms: number) => Promise<void>;
   readonly isRunning: () => boolean;
-  /** Produces one batch of generated messages. Rejects if the batch fails. */
+  /**
+   * Produces one batch of generated messages. Rejects if the request fails, but not if only its messages could not be
+   * written.
+   */
   readonly produceBatch: (batch: GeneratedMessageBatch) => Promise<void>;
   readonly onBatchFailed: (batch: GeneratedMessageBatch, error: unknown) => void;
   readonly onBatchSettled: (tookMs: number) => void;
@@ -37,7 +40,8 @@ const batchIntervalMs = 500;
  */
 const catchUpMsMax = 1000;
 /**
- * A run ends once no batch has succeeded for this long. Shorter outages are tolerated, since brokers may be restarting.
+ * A run ends once `produceBatch` has kept rejecting for this long. Shorter outages are tolerated, since brokers may be
+ * restarting.
  */
 const failureTimeoutMs = 60_000;
 export const batchSizeMax = 20_000;

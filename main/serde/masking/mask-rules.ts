@@ -44,8 +44,8 @@ const roots: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Returns the parsed path, or the reason why it is invalid. A path that does not start with `key`, `value` or `headers`
- * is relative to `value`.
+ * Returns the parsed path, or the reason why it is invalid. A path that does not start with a name in `roots` is
+ * relative to `value`.
  */
 function parseMaskPath(text: string): MaskPath | string {
   const [prefix = '', topic] = topicPrefix.exec(text) ?? [];

@@ -1,4 +1,4 @@
-// Masks the key, value and headers of one topic's records. Pure: the caller looks the schemas up.
+// Masks the key, value and headers of one topic's records. The caller looks up the schemas, so the module does no I/O.
 //
 // Masking fails closed: a record is skipped if it may contain a field to mask but cannot be decoded. A decoder's error
 // can quote record data, so it is replaced with a fixed phrase and never attached as a cause.

@@ -32,8 +32,8 @@ function documentsOf(text: string): readonly string[] {
     while (/[\s,;]/.test(text[at] ?? '')) at += 1;
     if (at >= text.length) return documents;
     const extent = findJsonValueEnd(text, at, true);
-    // If the remaining text is not valid JSON, return all of it as one schema. The schema parser then reports the
-    // error.
+    // If a bracket or quote is not closed correctly, return all of the remaining text as one schema. The schema parser
+    // then reports the error.
     const end = typeof extent === 'object' ? extent.end : text.length;
     documents.push(text.slice(at, end));
     at = end;

@@ -21,7 +21,10 @@ export function isUuid(text: string): boolean {
   return /^[A-Za-z0-9_-]{22}$/.test(text);
 }
 
-/** Whether the UUID is one of the 100 lowest values, which Kafka reserves for special meanings. */
+/**
+ * Whether the UUID is one of the 100 lowest values. Kafka reserves 0 and 1 for all ids, and the rest only for directory
+ * ids.
+ */
 export function isReservedUuid(text: string): boolean {
   const bytes = uuidToBytes(text);
   return (

@@ -1,6 +1,6 @@
 // CRC-32C (Castagnoli), the checksum of format 2 record batches. Short ranges are computed in JavaScript, because a
-// native call has about 0.45 µs of overhead. Ranges of at least `nativeThresholdBytes` use a native library once it has been
-// loaded.
+// native call has about 0.45 µs of overhead. Ranges of at least `nativeThresholdBytes` use a native library once it has
+// been loaded.
 
 import { createNativeLibraryLoader } from './native-library.ts';
 

@@ -1,4 +1,4 @@
-// Describes the predicted impact of losing a broker, most severe effect first.
+// Describes the predicted impact of losing a broker, with one sentence per effect.
 
 import type { BrokerLossImpact } from './blast-radius.ts';
 import { plural } from '../../text/format.ts';

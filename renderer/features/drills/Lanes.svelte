@@ -40,7 +40,7 @@
   const colour = (tone: TimelineColor): string => (tone === 'muted' ? 'var(--text-3)' : `var(--${tone})`);
   const letterWidth = 6;
   const labelMax = Math.floor(labelWidth / letterWidth);
-  /** Shortens a long label in the middle, as in `drill-…ents-12`, because the suffix distinguishes similar names. */
+  /** Shortens a long label in the middle, as in `drill-i…entory-12`, because the suffix distinguishes similar names. */
   const truncateLabel = (label: string): string =>
     label.length <= labelMax ? label : `${label.slice(0, labelMax - 10)}…${label.slice(-9)}`;
 

@@ -18,8 +18,8 @@ export type ClusterStatusSummary = {
   readonly sentence: string;
   readonly tone: EventTone;
   /**
-   * Alternative text for screen readers. It is set when `sentence` contains a changing number, which a screen reader
-   * would announce at every change.
+   * Alternative text for screen readers. It is set when `sentence` contains a constantly changing number, such as a
+   * duration, which a screen reader would announce at every change.
    */
   readonly screenReaderText?: string;
 };

@@ -1,5 +1,5 @@
-// Lists the topics, partitions, groups and brokers that are affected by a failed health check or a predicted outage, as
-// table rows.
+// Lists the topics, partitions, groups and brokers that are affected by a health check finding or a predicted outage,
+// as table rows.
 
 import type { HealthFinding } from '../../../main/contract/findings.ts';
 import type { StoppedGroup } from '../../../main/contract/outage/group-outcome.ts';

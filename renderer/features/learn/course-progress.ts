@@ -48,7 +48,7 @@ export function beginCourseStep(
 ): void {
   const { screen, path, query } = routeForCourseStep(step);
   preferences.courseStep = step.id;
-  // Dismiss the first-run welcome message, because the user has already started the tutorial.
+  // Dismiss the first-run welcome message, because the user has already started the course.
   preferences.welcomed = true;
   router.go(screen, path, query);
 }

@@ -169,8 +169,9 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const highWatermarks = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // Estimates how many newer messages have not been loaded yet. Skip the estimate when a read_committed consumer has
-  // caught up, because the remaining offsets may belong to open transactions.
+  // Estimates how many newer messages have not been loaded yet, once the list is paused or has reached its end. A
+  // read_committed view that has reached its end reports 0, because the remaining offsets may belong to open
+  // transactions.
   const unloadedCount = $derived(feed.paused || (feed.atEnd && !isReadCommitted) ? feed.behind(highWatermarks) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function reloadUnlessLive(): void {

@@ -30,9 +30,7 @@
 
   type Props = {
     view: PartitionView;
-    /**
-     * Whether to refresh the forecast periodically. The Labs screen sets this while the user waits for the log cleaner.
-     */
+    /** Whether to refresh the forecast periodically. The retention and compaction lab sets this. */
     isFollowed?: boolean;
   };
   const { view, isFollowed = false }: Props = $props();

@@ -51,8 +51,8 @@ const clientHeights = { producers: 112, groups: 94, least: 46 } as const;
 const clamp = (value: number, min: number, max: number): number => Math.round(Math.max(min, Math.min(max, value)));
 
 /**
- * Computes the positions of the brokers and clients in the diagram. `availableHeight` is the available height. The layout exceeds
- * it only if the broker cards would otherwise be too small to read.
+ * Computes the positions of the brokers and clients in the diagram. The layout exceeds `availableHeight` only if the
+ * broker cards would otherwise be too small to read.
  */
 export function computeDiagramLayout(
   stage: ClusterDiagramState,

@@ -1,6 +1,6 @@
 // Measures throughput. It writes 1 KB records in 64 KB batches to 12 partitions with three replicas as fast as
-// possible, and then reads them back. Sizes count record values before compression. Broker CPU is counted until every
-// replica has caught up.
+// possible, and then reads them back. Sizes count record values before compression. CPU time covers all of the
+// cluster's processes, and for writes it is counted until every replica has caught up.
 
 import { pollUntil } from '../clusters/cluster.ts';
 import { consumeAllPartitions } from '../load/consume-load.ts';

@@ -98,7 +98,8 @@ class Writer {
   begin(): void {
     this.#isEnding = false;
     this.#writing = this.#write();
-    // Avoid an unhandled rejection. A write error is not lost, because `waitForBatches()` and `end()` also await this promise.
+    // Avoid an unhandled rejection. A write error is not lost, because `waitForBatches()` and `end()` also await this
+    // promise.
     this.#writing.catch(() => undefined);
   }
 

@@ -20,7 +20,8 @@ export type KafkaTestOutcome = {
   /**
    * The status of the test. Three of the values need explanation:
    * - `differs`: the test failed because of a known difference from Kafka.
-   * - `inside`: the test was skipped because it needs Kafka's internal classes.
+   * - `inside`: the test was skipped, usually because it needs Kafka's internal classes or an unsupported cluster
+   *   setup.
    * - `repeated`: the test's variant with separate controllers was skipped, because its variant with combined
    *   broker-controller nodes runs instead.
    */

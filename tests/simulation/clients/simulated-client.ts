@@ -89,8 +89,7 @@ export class SimulatedClient {
       if (throttleMs > 0) this.#throttledUntilMs.set(broker, this.clock.monotonicMs() + throttleMs);
       return response;
     } catch (error) {
-      // Also treat a ProtocolError as no response. It can occur when a broker that is shutting down no longer serves
-      // the API.
+      // Also treat a ProtocolError as no response. It occurs, for example, if the broker does not advertise the API.
       if (error instanceof NetworkError || error instanceof ProtocolError) return null;
       throw error;
     }

@@ -100,8 +100,8 @@ export class ConsumerHeartbeatHandler {
   }
 
   /**
-   * Returns the consumer group or throws GROUP_ID_NOT_FOUND. `groupLabel` is the first part of the "not found" message, which
-   * Kafka words differently for a leaving member.
+   * Returns the consumer group or throws GROUP_ID_NOT_FOUND. `groupLabel` is the first part of the "not found" message,
+   * which Kafka words differently for a leaving member.
    */
   #requireGroup(groupId: string, groupLabel: 'Consumer group' | 'Group' = 'Consumer group'): ConsumerGroup {
     const group = this.#context.groups.get(groupId);

@@ -71,8 +71,8 @@ export type GroupCoordinatorOptions = {
    */
   readonly isLeadershipCertain?: () => boolean;
   /**
-   * Called when a `__consumer_offsets` partition fails to load for a reason other than lost leadership. Its groups have
-   * no coordinator until the partition's next leader election.
+   * Called when a `__consumer_offsets` partition fails to load for a reason other than lost leadership or an offline
+   * log. Its groups have no coordinator until the partition's next leader election.
    */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
@@ -117,7 +117,7 @@ export class GroupCoordinator {
 
   /**
    * Applies a metadata delta: loads and unloads offsets partitions, and updates the groups for changed and deleted
-   * topics. Call it after the local replicas have applied the delta.
+   * topics. Call it after the local replicas of the offsets topic have applied the delta.
    */
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
     if (delta.topics === null || !this.#isActive) return;

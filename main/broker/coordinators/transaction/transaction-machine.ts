@@ -297,8 +297,8 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   }
 
   /**
-   * Aborts a timed-out transaction. `seen` is the state that `timedOutTransactions` returned. Does nothing if the state has changed
-   * since then.
+   * Aborts a timed-out transaction. `seen` is the state that `timedOutTransactions` returned. Does nothing if the state
+   * has changed since then.
    */
   abortTimedOut(seen: TransactionMetadata, freshId: number | null): TransactionCoordinatorResult<boolean> {
     const entry = this.#entries.get(seen.transactionalId);
@@ -322,8 +322,8 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   // ── expiry of transactional ids ──
 
   /**
-   * Removes up to `expirationsPerOperationMax` idle transactional ids. The operation's `response` is true if more ids are due to
-   * expire.
+   * Removes up to `expirationsPerOperationMax` idle transactional ids. The operation's `response` is true if more ids
+   * are due to expire.
    */
   expire(): TransactionCoordinatorResult<boolean> {
     const before = this.#options.clock.wallMs() - this.#options.config.transactionalIdExpirationMs;

@@ -216,7 +216,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits up to `fencingTimeoutMs` for the broker to be fenced, or to be unregistered if `includeFencedBrokers` is true.
+   * Waits up to `fencingTimeoutMs` for the broker to be fenced, or to be unregistered if `includeFencedBrokers` is
+   * true.
    *
    * Metadata records are applied in order, so the broker that answers DescribeCluster has by then also seen all earlier
    * replica assignments.

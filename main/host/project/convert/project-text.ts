@@ -1,5 +1,5 @@
 // Renders the text of highwater.yaml: either a template for a new project, or a project converted from Docker Compose
-// or Strimzi files, with a list of what was skipped.
+// files, Strimzi files or a clone's plan, with a list of what was skipped.
 
 import { Document, isScalar, visit } from 'yaml';
 import type { ProjectFile } from '../project-file.ts';

@@ -69,8 +69,8 @@ class CompatibilityMemo {
   }
 
   /**
-   * `isCompatible` assumes that a new pair of subschemas is compatible. This method verifies those assumptions until no result
-   * changes. Returns true if anything changed, in which case the caller must repeat its comparison.
+   * `isCompatible` assumes that a new pair of subschemas is compatible. This method verifies those assumptions until no
+   * result changes. Returns true if anything changed, in which case the caller must repeat its comparison.
    */
   settle(): boolean {
     let hasChanged = false;

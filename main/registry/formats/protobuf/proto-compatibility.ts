@@ -188,7 +188,7 @@ class Comparison {
 
   /**
    * Compares the message types of two fields if either is imported from another .proto file. Types that are not
-   * imported are skipped, because the `types` method already compares them.
+   * imported are skipped, because `compareTypes` already compares them.
    */
   #compareImported(reader: ResolvedProtoType, writer: ResolvedProtoType): readonly Incompatibility[] {
     const pair = `${reader.fullName} ${writer.fullName}`;

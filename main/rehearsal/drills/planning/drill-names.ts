@@ -113,8 +113,8 @@ export class DrillReferenceValidator {
   }
 
   /**
-   * Whether `topic` is the Schema Registry's internal topic, which a drill file may use without listing it under
-   * `topics`.
+   * Whether `topic` is `_schemas` and the drill has a schema registry. Such a drill may use that topic without listing
+   * it under `topics`.
    */
   #isSchemas(topic: string): boolean {
     return this.hasRegistry && topic === schemasTopic;

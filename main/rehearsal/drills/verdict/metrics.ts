@@ -35,8 +35,8 @@ const logDerivedMeasures: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns a copy in which every metric listed in `logDerivedMeasures` is null (unknown). Use it when the partitions could not be
- * read back after the run.
+ * Returns a copy in which every metric listed in `logDerivedMeasures` is null (unknown). Use it when the partitions
+ * could not be read back after the run.
  */
 export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(

@@ -11,8 +11,8 @@ const encoder = new TextEncoder();
 const ascii = new Uint8Array(64);
 
 /**
- * Returns a key's murmur2 hash. Short ASCII keys are encoded into a shared buffer, because every redraw hashes
- * thousands of keys.
+ * Returns a key's murmur2 hash. Short ASCII keys are encoded into a shared buffer, because every change of the key
+ * distribution hashes thousands of keys.
  */
 export function hashKey(key: string): number {
   if (key.length > ascii.length) return murmur2(encoder.encode(key));

@@ -32,8 +32,8 @@
     ...subjects.others,
   ]);
   /**
-   * The selected schema. It may not be among the `offeredSubjects` subjects, for example when the form was filled from
-   * an existing message that uses another topic's schema.
+   * The selected schema. Its subject may not be in `offeredSubjects`, for example when the form was filled from an
+   * existing message that uses another topic's schema.
    */
   const current = $derived(part.schema?.schema ?? null);
   const chosen = $derived(

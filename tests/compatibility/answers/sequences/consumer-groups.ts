@@ -2,7 +2,7 @@
 // leave temporarily. The members reconcile their assignments as real clients would.
 //
 // Which partitions a member gets depends on hash table order, so only partition counts are compared. The topic's
-// partitions divide evenly among up to four members, which makes the final counts deterministic.
+// partitions divide evenly among up to four members, so subscribed members usually end up with equal counts.
 
 import { consumerGroupDescribeApi } from '../../../../main/wire/protocol/messages/consumer-group-describe.ts';
 import {

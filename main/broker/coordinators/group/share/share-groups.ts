@@ -60,7 +60,7 @@ type OperationResult<T> =
   | { readonly errorCode: number; readonly errorMessage: string; readonly value: null };
 
 const invalidGroupId = { errorCode: ErrorCode.INVALID_GROUP_ID, errorMessage: 'The group id is invalid.' };
-/** The result for a partition whose share state is missing or cannot be read. */
+/** The result for a partition whose topic does not exist or whose share state cannot be read. */
 const noOffsets = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 
 /**

@@ -127,8 +127,8 @@ export class ShareHeartbeatHandler {
   }
 
   /**
-   * Returns the share group or throws GROUP_ID_NOT_FOUND. `groupLabel` is the first part of the "not found" message, which
-   * Kafka words differently for a leaving member.
+   * Returns the share group or throws GROUP_ID_NOT_FOUND. `groupLabel` is the first part of the "not found" message,
+   * which Kafka words differently for a leaving member.
    */
   #requireGroup(groupId: string, groupLabel: 'Share group' | 'Group' = 'Share group'): ShareGroup {
     const group = this.#context.groups.get(groupId);
