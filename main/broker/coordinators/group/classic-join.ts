@@ -57,7 +57,8 @@ export class ClassicJoinHandler {
     const known = groups.get(groupId);
     if (known instanceof ConsumerGroup && !known.isEmpty)
       return this.#classicMemberAdapter.join(known, client, request, reply);
-    if (known !== null && known.type !== 'classic' && known.type !== 'consumer') {
+    // An empty streams group can be replaced by a classic group, which is the offline migration of KIP-1071.
+    if (known !== null && (known.type === 'share' || (known.type === 'streams' && !known.isEmpty))) {
       reply({ memberId, errorCode: ErrorCode.INCONSISTENT_GROUP_PROTOCOL });
       return noOpResult;
     }
@@ -71,8 +72,8 @@ export class ClassicJoinHandler {
     groups.put(group, nextOffset());
     this.#joinGroup(join, group);
     changed(groupId);
-    // Persist the new group immediately, after the tombstones of an empty consumer group with the same id, if there is
-    // one. If the write fails, the new group is removed and pending joins get an error.
+    // Persist the new group immediately, after the tombstones of an empty consumer or streams group with the same id,
+    // if there is one. If the write fails, the new group is removed and pending joins get an error.
     const tombstones = known === null ? [] : known.tombstones();
     return { records: [...tombstones, emptyGroupRecord(group)], response: null, isReplayed: false };
   }

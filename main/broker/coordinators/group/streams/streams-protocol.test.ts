@@ -348,6 +348,23 @@ describe('heartbeat validation', () => {
   });
 });
 
+it('a classic member can take over a streams group and its offsets once the group is empty', async () => {
+  const harness = await harnessWithWordsTopic(4);
+  harness.createTopics({ orders: 1 });
+  const member = new Member(harness, 'a');
+  await member.join();
+  const rejected = await harness.settle(harness.join({ groupId: 'app' }));
+  expect(rejected.errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+  await member.send({ memberEpoch: -1 });
+  expect(await harness.settle(harness.commit(7, { groupId: 'app' }))).toBe(ErrorCode.NONE);
+  const { memberId, joined } = await harness.joinAsNew({ groupId: 'app' });
+  expect(await harness.settle(joined)).toMatchObject({ leader: memberId, generationId: 1 });
+  await harness.failOver();
+  const { groups } = harness.coordinator.listGroups({ statesFilter: [], typesFilter: [] });
+  expect(groups).toMatchObject([{ groupId: 'app', groupType: 'classic' }]);
+  expect((await harness.settle(harness.fetch(false, 'app'))).topics[0]?.partitions[0]?.committedOffset).toBe(7);
+});
+
 it('a new coordinator restores members, tasks and topology from the log', async () => {
   const harness = await harnessWithWordsTopic(4);
   const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
