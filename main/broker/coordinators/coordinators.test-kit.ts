@@ -176,6 +176,7 @@ export class GroupHarness {
   readonly host = new InMemoryPartitionAccess();
   readonly events: JournalEntry[] = [];
   readonly loadErrors: unknown[] = [];
+  readonly shareState: ShareStateStore = { ...noShareState };
   isLeadershipCertain = true;
   image: MetadataImage = emptyMetadataImage;
   readonly clock: Clock;
@@ -219,7 +220,7 @@ export class GroupHarness {
       random,
       journal: { record: (entry) => `broker-1:${this.events.push(entry)}` },
       image: () => this.image,
-      shares: { state: noShareState, endOffsets: () => Promise.resolve([]) },
+      shares: { state: this.shareState, endOffsets: () => Promise.resolve([]) },
       isLeadershipCertain: () => this.isLeadershipCertain,
       onLoadFailed: (_partition, error) => this.loadErrors.push(error),
     });
@@ -296,6 +297,13 @@ export class GroupHarness {
   /** Deletes a topic and recreates it with a new id and one partition, within a single metadata delta. */
   deleteAndCreateTopic(name: string): void {
     const delta = withoutTopic(new MetadataDelta(this.image), name);
+    addPartitions(delta, name, topicIdOf(`new ${name}`), 0, 1);
+    this.#publish(delta);
+  }
+
+  /** Recreates a deleted topic with a new id and one partition. */
+  createTopicWithNewId(name: string): void {
+    const delta = new MetadataDelta(this.image);
     addPartitions(delta, name, topicIdOf(`new ${name}`), 0, 1);
     this.#publish(delta);
   }

@@ -214,9 +214,15 @@ export class ShareGroupService {
         partitions: [...byPartition].map(([partition, startOffset]) => ({ partition, stateEpoch, startOffset })),
       })),
     });
-    // Mark the partitions as initialized only if every one succeeded. After a partial failure, a retry initializes all
-    // of them again.
-    if (splitByOutcome(results).failed.size === 0) await this.#recordInitializationResults(groupId, results);
+    // Unlike Kafka, acknowledge a partition only after it is recorded as initialized. Otherwise a later heartbeat would
+    // initialize it again and discard the new start offset.
+    const { done } = splitByOutcome(results);
+    if (done.size > 0) {
+      const recorded = await this.#write(groupId, (machine) =>
+        machine.shareOffsets.completeInitialization(groupId, done),
+      );
+      if (recorded.errorCode !== ErrorCode.NONE) return errorOf(recorded);
+    }
     const { byName } = this.#options.image().topics;
     return {
       responses: topics.map(({ topicName, partitions }) => {
