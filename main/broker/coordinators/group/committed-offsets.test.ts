@@ -213,6 +213,21 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(3);
   });
 
+  it.each(['before', 'after'])('are not reported for a topic that is recreated %s the group loads', async (order) => {
+    const harness = await GroupHarness.create();
+    harness.createTopics({ orders: 1 });
+    await harness.settle(harness.commit(7));
+    harness.resign();
+    if (order === 'before') harness.deleteAndCreateTopic('orders');
+    else harness.deleteTopic('orders');
+    await harness.failOver();
+    if (order === 'after') {
+      harness.coordinator.takeReports();
+      harness.createTopicWithNewId('orders');
+    }
+    expect(harness.coordinator.takeReports().changed).toMatchObject([{ groupId: 'group', offsets: [] }]);
+  });
+
   it('are removed with their topic even if the tombstones need several batches', async () => {
     const harness = await GroupHarness.create({ 'message.max.bytes': '1000' });
     harness.createTopics({ orders: 1 });

@@ -285,6 +285,22 @@ describe('subscribed topics', () => {
     );
   });
 
+  it('a regex matches a topic that was created while the group had no coordinator', async () => {
+    const harness = await GroupHarness.create(noAssignmentDelay);
+    harness.createTopics({ 'logs-eu': 1 });
+    await harness.joinConsumerGroup('a', { subscribedTopicRegex: 'logs-.*' });
+    await harness.world.runFor(1);
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 1 });
+    harness.resign();
+    harness.createTopics({ 'logs-us': 1 });
+    await harness.failOver();
+    await harness.world.runFor(11_000);
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
+    await harness.world.runFor(1);
+    const { assignment } = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
+    expect(assignment?.topicPartitions).toHaveLength(2);
+  });
+
   it('a topic created during regex resolution is matched by the next resolution', async () => {
     const harness = await GroupHarness.create(noAssignmentDelay);
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1, 'logs-asia': 1 });
@@ -479,6 +495,14 @@ describe('protocol migration', () => {
     await harness.joinConsumerGroup('c', { groupId: 'other' });
     const classic = await harness.settle(harness.join({ groupId: 'other' }));
     expect(classic.errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+  });
+
+  it('classic sessions still expire after the heartbeat that would upgrade the group is rejected', async () => {
+    const { harness } = await createClassicGroup();
+    const rejected = await harness.joinConsumerGroup('new', { subscribedTopicRegex: '(' });
+    expect(rejected.errorCode).toBe(ErrorCode.INVALID_REGULAR_EXPRESSION);
+    await harness.world.runFor(11_000);
+    expect(await harness.state()).toBe('Empty');
   });
 
   it('an upgrade that cannot be written leaves the classic group unchanged', async () => {

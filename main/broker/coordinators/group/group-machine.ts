@@ -232,11 +232,14 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
 
   /**
    * Flags each non-classic group that uses one of the named topics, so that its next heartbeat refreshes the topic
-   * metadata. If `hasNewTopics` is set, also marks the results of regex subscriptions as stale.
+   * metadata. If `hasNewTopics` is set, also marks the results of regex subscriptions as stale, and reports the groups
+   * with offsets for the named topics again, because a report includes only offsets that match the current topic id.
    */
   onTopicsChanged(names: ReadonlySet<string>, hasNewTopics: boolean, version: number): void {
     if (hasNewTopics) this.#regexes.onNewTopics(version);
     for (const group of this.groups.values()) {
+      const { groupId } = group;
+      if (hasNewTopics && [...names].some((name) => this.store.hasTopic(groupId, name))) this.#context.changed(groupId);
       if (group instanceof ClassicGroup) continue;
       const isAffected = (name: string): boolean =>
         group instanceof StreamsGroup ? group.requires(name) : group.isSubscribedTo(name);
@@ -324,6 +327,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   onLoaded(): void {
     this.groups.isTracking = true;
     this.store.isTracking = true;
+    // Topics may have been created since the stored regex subscriptions were resolved.
+    this.#regexes.onNewTopics(this.#context.image().provenance.lastContainedOffset);
     for (const group of this.groups.values()) {
       this.#context.ownership.onGroupLoaded(group);
       // Start from the loaded state, so that the next record does not journal the end of an earlier rebalance again.

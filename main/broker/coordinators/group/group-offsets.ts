@@ -18,7 +18,7 @@ import {
 } from './group-records.ts';
 import type { ClassicRebalancer } from './group-rebalance.ts';
 import type { Group } from './group-registry.ts';
-import type { OffsetStoreLayer, OffsetStore } from './offset-store.ts';
+import { isMismatch, type OffsetStoreLayer, type OffsetStore } from './offset-store.ts';
 import { ShareGroup } from './share/share-group.ts';
 
 /** The offsets requested for one group in an OffsetFetch, in the same form for all request versions. */
@@ -305,8 +305,4 @@ function validateClassicCommit(group: ClassicGroup, request: OffsetCommitRequest
   // Reject commits while the group waits for the leader's assignment, because that assignment may move the member's
   // partitions to another member.
   if (group.state === 'CompletingRebalance') throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
-}
-
-function isMismatch(a: string, b: string): boolean {
-  return a !== zeroUuid && b !== zeroUuid && a !== b;
 }

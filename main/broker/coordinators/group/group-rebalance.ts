@@ -300,7 +300,9 @@ export class ClassicRebalancer {
 
 // Separate the parts with NUL, which ids do not contain in practice, so that keys do not collide.
 function sessionKey(groupId: string, memberId: string): string {
-  return `session\0${groupId}\0${memberId}`;
+  // The prefix must differ from the one in consumer-timers.ts. An upgrade starts consumer group timers for the same
+  // members, and the classic timers must keep running in case the upgrade is rejected.
+  return `classic-session\0${groupId}\0${memberId}`;
 }
 
 function joinKey(groupId: string): string {

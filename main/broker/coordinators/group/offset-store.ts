@@ -4,6 +4,7 @@
 //   OffsetFetch uses it.
 
 import { assert } from '../../../core/assert.ts';
+import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import type { OffsetAndMetadata } from './group-records.ts';
 
 type Entry = {
@@ -63,6 +64,11 @@ export class OffsetStore {
         if (value !== null) yield [topic, partition, value];
       }
     }
+  }
+
+  /** Whether the group has an offset for the topic in either layer. */
+  hasTopic(groupId: string, topic: string): boolean {
+    return this.#groups.get(groupId)?.has(topic) ?? false;
   }
 
   count(): number {
@@ -232,4 +238,9 @@ function getOrCreateMap<K, V extends Map<unknown, unknown>>(map: Map<K, V>, key:
     map.set(key, value);
   }
   return value;
+}
+
+/** Whether two topic ids belong to different topics. The zero UUID means "unknown" and matches any id. */
+export function isMismatch(a: string, b: string): boolean {
+  return a !== zeroUuid && b !== zeroUuid && a !== b;
 }

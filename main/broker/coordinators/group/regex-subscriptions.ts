@@ -47,7 +47,10 @@ export class RegexSubscriptions {
   readonly #context: GroupContext;
   readonly #membership: ConsumerMembership;
   readonly #hashes: TopicMetadataHasher;
-  /** The offset of the latest metadata image that added a topic, or 0 if none has since this partition was loaded. */
+  /**
+   * The offset of the latest metadata image that added a topic. If none has since this partition was loaded, it is the
+   * offset of the image at that time.
+   */
   #newTopicsVersion = 0;
 
   constructor(context: GroupContext, membership: ConsumerMembership, hashes: TopicMetadataHasher) {
