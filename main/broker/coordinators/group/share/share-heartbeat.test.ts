@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../../../core/assert.ts';
+import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { GroupHarness } from '../../coordinators.test-kit.ts';
 
 it('a topic recreated during a coordinator outage does not make the group epoch increase forever', async () => {
@@ -28,4 +29,18 @@ it('a topic recreated during a coordinator outage does not make the group epoch 
   harness.deleteAndCreateTopic('jobs');
   await harness.failOver();
   await rest();
+});
+
+it('a share consumer cannot take over an empty classic group', async () => {
+  const harness = await GroupHarness.create();
+  harness.createTopics({ orders: 1 });
+  await harness.settle(harness.commit(7));
+  const response = await harness.settle(
+    assertDefined(harness.coordinator.shares, 'share groups').heartbeat(
+      { clientId: 'client', clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: null },
+      { groupId: 'group', memberId: 'a', memberEpoch: 0, rackId: null, subscribedTopicNames: ['orders'] },
+    ),
+  );
+  expect(await harness.committedOffset()).toBe(7);
+  expect(response.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
 });

@@ -22,8 +22,7 @@ import {
 } from '../consumer-group-member.ts';
 import { isBlank } from '../heartbeat-validation.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
-import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
-import { ClassicGroup } from '../classic-group.ts';
+import type { GroupCoordinatorResult } from '../group-records.ts';
 import {
   metadataRefreshIntervalMs,
   type TopicMetadataHasher,
@@ -137,13 +136,9 @@ export class ShareHeartbeatHandler {
     throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, message);
   }
 
-  #getOrCreateGroup(groupId: string, records: GroupCoordinatorRecord[]): ShareGroup {
-    const known = this.#context.groups.get(groupId);
-    if (known === null) return new ShareGroup(groupId);
-    if (!(known instanceof ClassicGroup) || !known.isEmpty) return this.#requireGroup(groupId);
-    // An empty classic group is replaced by the new share group.
-    records.push(groupTombstone(groupId));
-    return new ShareGroup(groupId);
+  /** Never replaces a group of another type, even an empty one, because its committed offsets would be unreadable. */
+  #getOrCreateGroup(groupId: string): ShareGroup {
+    return this.#context.groups.get(groupId) === null ? new ShareGroup(groupId) : this.#requireGroup(groupId);
   }
 
   #handleHeartbeat(
@@ -154,7 +149,7 @@ export class ShareHeartbeatHandler {
     const { config } = this.#context;
     const records: GroupCoordinatorRecord[] = [];
     const isNew = memberEpoch === 0;
-    const group = isNew ? this.#getOrCreateGroup(groupId, records) : this.#requireGroup(groupId);
+    const group = isNew ? this.#getOrCreateGroup(groupId) : this.#requireGroup(groupId);
     this.#membership.throwIfGroupFull(group, memberId);
     const before = isNew ? (group.members.get(memberId) ?? newShareGroupMember(memberId)) : group.member(memberId);
     rejectWrongEpoch(before, memberEpoch);
