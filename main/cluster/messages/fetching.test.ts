@@ -7,8 +7,10 @@ import type { InputOf } from '../../contract/contract.ts';
 import type { MessageEndpointOutputs, MessageView, PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { pause } from '../../runtime/pause.ts';
+import { NetworkError } from '../../runtime/runtime.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { RequestBody, SendOptions } from '../../wire/net/rpc-client.ts';
+import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { accumulateTopicReadWarnings, noReadWarnings } from '../../contract/read-obstacles.ts';
 import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-quotas.ts';
@@ -315,6 +317,26 @@ test('a seek by timestamp reports a partition as unanswered if its ListOffsets r
       ? Promise.reject(new Error('the connection was closed'))
       : send();
   expect(await locate()).toEqual({ positions: [], bounds: [], unanswered: [0] });
+});
+
+test('a login failure during a retry leaves the batch unconfirmed, and the next batch is still stored', async () => {
+  const { client, handlers, settle, read } = await setUp({ batches: 0 });
+  const importValue = (value: string) => {
+    const packer = new RecordPacker();
+    packer.add({ key: null, value: Buffer.from(value), headers: [], timestamp: 1, partition: 0 });
+    return settle(handlers['messages.import']({ topic, records: encodeBase64(packer.take()), firstTold: 1 }));
+  };
+  let attempts = 0;
+  client.intercept = async (api, _request, send) => {
+    if (api !== produceApi || ++attempts > 2) return send();
+    if (attempts === 2) throw new LoginError('transient', 'the token endpoint is down');
+    await send();
+    throw new NetworkError('closed', 'the response was lost');
+  };
+  const first = await importValue('a');
+  expect(await importValue('b')).toMatchObject({ written: 1 });
+  expect((await read()).messages).toHaveLength(2);
+  expect(first).toMatchObject({ written: 0, refused: 0, unconfirmed: 1 });
 });
 
 test('a read interleaves partitions by timestamp, and keeps offset order when timestamps decrease', async () => {

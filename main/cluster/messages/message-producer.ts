@@ -75,7 +75,9 @@ type ProduceAttempt =
   /** The request was sent but no response arrived. Only the log shows whether the batch was written. */
   | { readonly kind: 'lost' }
   /** The request was never sent. */
-  | { readonly kind: 'unsent'; readonly reason: string };
+  | { readonly kind: 'unsent'; readonly reason: string }
+  /** The attempt failed for a reason other than the network, such as a failed login. It is not retried. */
+  | { readonly kind: 'failed'; readonly error: unknown };
 
 export class MessageProducer {
   readonly #client: ClusterClient;
@@ -195,6 +197,7 @@ export class MessageProducer {
       const { topicId, options } = chooseTopicIdOrName(this.#client, topic);
       const topicData = [{ name: topic, topicId, partitionData: [{ index: partition, records }] }];
       const attempt = await this.#attemptProduce(leader, { acks, timeoutMs, topicData }, options);
+      if (attempt.kind === 'failed' && !mayBeWritten) throw attempt.error;
       if (attempt.kind === 'completed' && attempt.response === null) return null;
       const result = attempt.kind === 'completed' ? attempt.response?.responses[0]?.partitionResponses[0] : undefined;
       if (result?.errorCode === ErrorCode.NONE) {
@@ -209,7 +212,7 @@ export class MessageProducer {
       // deduplicate it. A batch that was definitely not written is retried only if the leader has changed or is
       // unavailable.
       const mayRetry = mayBeWritten
-        ? identity !== null && !isProducerIdUnknown && !isRecordError
+        ? identity !== null && !isProducerIdUnknown && !isRecordError && attempt.kind !== 'failed'
         : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
       if (!mayRetry || clock.monotonicMs() - startedMs > (mayBeWritten ? ambiguousRetryTimeoutMs : timeoutMs)) {
         const isUnknown = mayBeWritten && !isRecordError;
@@ -258,7 +261,7 @@ export class MessageProducer {
         ? { kind: 'completed', response: null }
         : { kind: 'unsent', reason: 'the connection to its leader closed' };
     } catch (error) {
-      if (!(error instanceof NetworkError)) throw error;
+      if (!(error instanceof NetworkError)) return { kind: 'failed', error };
       return body.isSent ? { kind: 'lost' } : { kind: 'unsent', reason: error.message };
     }
   }
