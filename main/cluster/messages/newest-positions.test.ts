@@ -60,3 +60,17 @@ test('selects at most `count` records per partition when timestamps are equal, m
   expect(positions.every(({ partition, offset }) => (logs[partition]?.length ?? 0) - offset <= 100)).toBe(true);
   expect(shown.length).toBeGreaterThanOrEqual(100);
 });
+
+test.each([0, 1, 2])(
+  'a partition starts `count` offsets before its end if it fails after %i lookups',
+  async (successes) => {
+    const bounds = [0, 1].map((partition) => ({ partition, logStartOffset: 0, endOffset: 100 }));
+    let lookups = 0;
+    const positions = await findNewestRecordPositions(10, bounds, nowMs, (wallMs) => {
+      const offset = wallMs > nowMs - 500 ? -1 : 0;
+      const responding = lookups++ < successes ? [0, 1] : [0];
+      return Promise.resolve(new Map(responding.map((partition) => [partition, offset])));
+    });
+    expect(positions.map(({ offset }) => offset)).toEqual([90, 90]);
+  },
+);

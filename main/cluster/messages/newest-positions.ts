@@ -5,7 +5,7 @@ import type { PartitionBounds, PartitionOffset } from '../../contract/endpoints/
 
 /**
  * Returns each partition's first offset with a timestamp at or after `wallMs`. If there is no such offset, the
- * partition is omitted or maps to −1.
+ * partition maps to −1. A partition is omitted if its lookup failed.
  */
 type OffsetLookup = (wallMs: number) => Promise<ReadonlyMap<number, number>>;
 
@@ -30,10 +30,11 @@ export async function findNewestRecordPositions(
   nowMs: number,
   offsetsAt: OffsetLookup,
 ): Promise<readonly PartitionOffset[]> {
-  const futureDated = new Set<number>();
+  /** Partitions whose lookups by timestamp are unreliable. Their offsets do not count toward `count`. */
+  const unsearchable = new Set<number>();
   const sizeOf = (positions: readonly PartitionOffset[]): number =>
     bounds.reduce((sum, { partition, endOffset }, index) => {
-      return futureDated.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
+      return unsearchable.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
     }, 0);
   // Never start more than `count` offsets before a partition's end. If timestamps are out of order, a search by
   // timestamp could otherwise select the entire log.
@@ -45,7 +46,9 @@ export async function findNewestRecordPositions(
   const positionsAt = async (wallMs: number): Promise<readonly PartitionOffset[]> => {
     const found = await offsetsAt(wallMs);
     return bounds.map(({ partition, endOffset }, index) => {
-      const offset = found.get(partition) ?? -1;
+      // If the lookup failed, any of the partition's last `count` offsets may be among the newest, so take them all.
+      if (!found.has(partition)) unsearchable.add(partition);
+      const offset = found.get(partition) ?? 0;
       return { partition, offset: Math.max(lowest[index]?.offset ?? 0, offset < 0 ? endOffset : offset) };
     });
   };
@@ -54,9 +57,9 @@ export async function findNewestRecordPositions(
   // partition with such a record, take the last `count` offsets instead of searching by time.
   let late: Cutoff = { wallMs: nowMs + aheadMsMax, positions: await positionsAt(nowMs + aheadMsMax) };
   for (const [index, { partition, endOffset }] of bounds.entries()) {
-    if ((late.positions[index]?.offset ?? endOffset) < endOffset) futureDated.add(partition);
+    if ((late.positions[index]?.offset ?? endOffset) < endOffset) unsearchable.add(partition);
   }
-  if (futureDated.size === bounds.length) return lowest;
+  if (unsearchable.size === bounds.length) return lowest;
 
   // Find a time from which the topic has at least `count` offsets: step back in growing intervals, then bisect. The
   // search bounds are `early` (enough offsets) and `late` (too few).
