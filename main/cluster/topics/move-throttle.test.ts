@@ -51,3 +51,18 @@ test('rates that were left in place for another tool’s reassignment are remove
   // `set` returns the rates that it finds on the brokers, so an empty result shows that they were removed.
   expect(await settle(otherTool.set(['payments'], 5000))).toEqual(new Map());
 });
+
+test('releasing a topic that was never throttled keeps the throttle that another tool set', async () => {
+  const { client, throttle, settle } = await setUp();
+  const otherTool = new ReassignmentThrottle(client, { read: () => ({ topics: {} }), write: () => undefined });
+  await settle(throttle.set(['orders'], 1000));
+  await settle(otherTool.release('orders', new Set()));
+  expect([...(await settle(otherTool.set(['payments'], 5000))).values()]).toEqual([1000, 1000, 1000]);
+});
+
+test('a throttle that is set while another is being released keeps its rates and is saved', async () => {
+  const { throttle, settle, readSaved } = await setUp();
+  await settle(throttle.set(['orders'], 1000));
+  await settle(Promise.all([throttle.release('orders', new Set()), throttle.set(['payments'], 1000)]));
+  expect(readSaved()).toEqual({ topics: { payments: [null, null] }, rates: { 1: '1000', 2: '1000', 3: '1000' } });
+});

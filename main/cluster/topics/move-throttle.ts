@@ -48,6 +48,7 @@ export class ReassignmentThrottle {
   readonly #client: ClusterClient;
   readonly #store: ThrottleStore;
   #record: SavedReassignmentThrottles;
+  #lastChange: Promise<unknown> = Promise.resolve();
 
   constructor(client: ClusterClient, store: ThrottleStore) {
     this.#client = client;
@@ -63,7 +64,29 @@ export class ReassignmentThrottle {
    * Throttles the replication of these topics. A broker that already has a rate from another tool keeps that rate.
    * Returns those existing rates by broker id. Throws ClusterError.
    */
-  async set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
+  set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
+    return this.#serialize(() => this.#set(topics, bytesPerSecond));
+  }
+
+  /**
+   * Removes a topic's throttle, if Highwater set one. `moving` lists the other topics that still have reassignments.
+   * Throws ClusterError.
+   */
+  release(topic: string, moving: ReadonlySet<string>): Promise<void> {
+    return this.#serialize(() => this.#release(topic, moving));
+  }
+
+  /**
+   * Runs one change at a time. All topics share the brokers' rates and the saved record, so a release that overlapped
+   * with a new throttle could remove that throttle's rates and discard its saved values.
+   */
+  #serialize<T>(change: () => Promise<T>): Promise<T> {
+    const result = this.#lastChange.then(change);
+    this.#lastChange = Promise.allSettled([result]);
+    return result;
+  }
+
+  async #set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
     await this.#client.refresh([...topics]);
     const rate = String(bytesPerSecond);
     const others = new Map<number, number>();
@@ -80,14 +103,15 @@ export class ReassignmentThrottle {
       rates[id] = rate;
       limited.push(id);
     }
-    const before: Record<string, readonly (string | null)[]> = { ...this.#record.topics };
+    const before = new Map(Object.entries(this.#record.topics));
     for (const topic of topics) {
-      if (before[topic] !== undefined) continue;
+      if (before.has(topic)) continue;
       const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
-      before[topic] = throttledReplicasConfigs.map((name) => now[name] ?? null);
+      const values = throttledReplicasConfigs.map((name) => now[name] ?? null);
+      before.set(topic, values);
     }
     // Save the previous config values before changing any, so that a partly applied throttle can still be removed.
-    this.#save({ topics: before, rates });
+    this.#save({ topics: Object.fromEntries(before), rates });
     for (const id of limited)
       await this.#alter(brokerOf(id), withSameValue(throttleRateConfigs, rate)).catch(ignoreNetworkError);
     // Configure the topics last, so that no replica is throttled before its rate is set.
@@ -95,8 +119,9 @@ export class ReassignmentThrottle {
     return others;
   }
 
-  /** Removes a topic's throttle. `moving` lists the other topics that still have reassignments. Throws ClusterError. */
-  async release(topic: string, moving: ReadonlySet<string>): Promise<void> {
+  async #release(topic: string, moving: ReadonlySet<string>): Promise<void> {
+    // If `set` failed before it saved the topic, it changed nothing, and any throttle on the topic is the user's own.
+    if (!Object.hasOwn(this.#record.topics, topic)) return;
     await this.#client.refresh([topic]);
     const before = this.#record.topics[topic] ?? [];
     const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
