@@ -3,7 +3,7 @@
 
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Processes } from '../../runtime/processes.ts';
-import type { Random, Runtime } from '../../runtime/runtime.ts';
+import type { Disk, Random, Runtime } from '../../runtime/runtime.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ProfileName } from './profiles.ts';
@@ -101,7 +101,9 @@ export async function prepareCluster(
   const freePorts = new FreePortAllocator(runtime);
   try {
     rejectManagedSettings(options.configs ?? {});
-    const topology = await decideTopology(runtime, freePorts, directory, options);
+    const stored = directory.readTopology();
+    rejectCommaInPath(runtime.disk, directory.path, stored);
+    const topology = await decideTopology(runtime, freePorts, directory, stored, options);
     directory.writeTopology(topology);
     const { disk, clock } = runtime;
     if (topology.secured?.isOnlyWay === true) disk.makeDirectory(options.socketDirectory);
@@ -113,6 +115,7 @@ export async function prepareCluster(
       processes,
       directory,
       topology,
+      previousConfigs: stored?.configs ?? {},
       freePorts,
       certificateEndsMs: material?.brokerEndsMs ?? null,
       ephemeral: directory.isEphemeral,
@@ -130,13 +133,29 @@ export async function prepareCluster(
   }
 }
 
+/**
+ * Throws if the data directory's path contains a comma. `log.dirs` is a comma-separated list without escaping, so the
+ * brokers would split the path and write their logs outside the data directory.
+ */
+function rejectCommaInPath(disk: Disk, path: string, stored: Topology | null): void {
+  const comma = path.indexOf(',');
+  if (comma < 0) return;
+  // Earlier versions could start a single broker with such a path. Allow it to resume, so that its data stays readable.
+  if (stored?.brokers.length === 1 && disk.exists(`${path.slice(0, comma)}/meta.properties`)) return;
+  throw new ClusterError(
+    'BAD_OPTION',
+    `data directory ${path} has a comma in its path, which Kafka's log.dirs treats as a separator`,
+    'specify a directory without a comma with --data',
+  );
+}
+
 async function decideTopology(
   runtime: Runtime,
   free: FreePortAllocator,
   directory: ClusterDirectory,
+  stored: Topology | null,
   options: LaunchOptions,
 ): Promise<Topology> {
-  const stored = directory.readTopology();
   const count = options.brokers ?? stored?.brokers.length ?? 3;
   if (!Number.isInteger(count) || count < 1 || count > brokersMax) {
     throw new ClusterError('BAD_OPTION', `--brokers must be 1 to ${brokersMax}, not ${count}`);

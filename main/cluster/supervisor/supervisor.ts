@@ -39,6 +39,8 @@ export type SupervisorOptions = {
   readonly processes: Processes;
   readonly directory: ClusterDirectory;
   readonly topology: Topology;
+  /** The configs that were stored before this launch. They are restored if a broker fails during `startAll`. */
+  readonly previousConfigs: Topology['configs'];
   /** The port reservations, which are released after all brokers have stopped. */
   readonly freePorts: FreePortAllocator;
   /** Expiry of the generated certificates. Null without TLS or with user-supplied certificates. */
@@ -147,6 +149,10 @@ export class Supervisor implements ClusterControlOperations {
     } catch (error) {
       this.view.setFacts({ state: 'failed', problem: errorMessage(error) });
       this.#notifyChange();
+      // The broker may have rejected a new config. If that config stayed in cluster.json, every later start would fail.
+      if (!this.#stopping && error instanceof ClusterError && error.code === 'BROKER_FAILED') {
+        this.#options.directory.writeTopology({ ...this.#topology, configs: this.#options.previousConfigs });
+      }
       throw error;
     }
     const readyMs = Math.round(clock.monotonicMs() - startedMs);
