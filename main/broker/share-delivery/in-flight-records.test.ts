@@ -47,7 +47,7 @@ function acknowledgeAndPersist(
 ): void {
   const { change, stored } = acknowledge(memberId, firstOffset, lastOffset, ...types);
   expect(stored).toBeInstanceOf(Array);
-  records.complete(change, true, 0, limits.deliveryCountLimit);
+  records.complete(change, true);
 }
 
 describe('acquiring records', () => {
@@ -194,7 +194,7 @@ describe('acknowledgements', () => {
     const { change } = acknowledge('a', 0, 9, 'accept');
     expect(acknowledge('a', 0, 9, 'accept').stored).toBe('in-change');
     expect(records.startOffset).toBe(0);
-    records.complete(change, false, 0, limits.deliveryCountLimit);
+    records.complete(change, false);
     acknowledgeAndPersist('a', 0, 9, 'accept');
     expect(records.startOffset).toBe(10);
   });
@@ -202,7 +202,8 @@ describe('acknowledgements', () => {
   it('releases records if their acknowledgement cannot be persisted and their lock has expired', () => {
     acquire('a');
     const { change } = acknowledge('a', 0, 9, 'accept');
-    records.complete(change, false, lockedUntilMs, limits.deliveryCountLimit);
+    records.complete(change, false);
+    records.expire(lockedUntilMs, limits.deliveryCountLimit);
     expect(acquire('b')).toEqual([{ firstOffset: 0, lastOffset: 9, deliveryCount: 2 }]);
   });
 
@@ -252,13 +253,21 @@ describe('acquisition locks', () => {
     acquire('b');
     const change: PendingShareStateWrite = { id: Symbol('gone') };
     expect(records.release('a', change, 5)).toHaveLength(1);
-    records.complete(change, true, 0, 5);
+    records.complete(change, true);
     expect(records.nextFetchOffset).toBe(0);
     acknowledgeAndPersist('b', 10, 19, 'accept');
   });
 });
 
 describe('loading state and log retention', () => {
+  it('advances past acknowledged records when retention removes the records before them', () => {
+    acquire('a');
+    acquire('b');
+    acknowledgeAndPersist('b', 10, 19, 'accept');
+    records.updateLogStartOffset(10);
+    expect(records.startOffset).toBe(20);
+  });
+
   it('loads persisted ranges, and treats offsets between them as never delivered', () => {
     records.load(5, [
       { firstOffset: 5, lastOffset: 7, deliveryState: 2, deliveryCount: 1 },

@@ -363,21 +363,14 @@ export class InFlightRecords {
 
   /**
    * Completes a pending write to the share coordinator. If the write failed, the records that it covered are rolled
-   * back to their previous state.
+   * back to their previous state. If their lock has expired in the meantime, the next call of `expire` releases them.
    */
-  complete(change: PendingShareStateWrite, isStored: boolean, nowMs: number, deliveryCountLimit: number): void {
+  complete(change: PendingShareStateWrite, isStored: boolean): void {
     this.#ranges = this.#ranges.map((range) => {
       if (range.change !== change) return range;
       const { before } = range;
       const settled = { ...range, change: null, before: null };
-      if (isStored || before === null) return settled;
-      // The write to the share coordinator failed, so roll the records back. If their acquisition lock has expired in
-      // the meantime, release them rather than return them to the member.
-      const isLockExpired = before.state === 'acquired' && before.lockedUntilMs <= nowMs;
-      return {
-        ...settled,
-        ...(isLockExpired ? stateAfterAcknowledgement('release', before, deliveryCountLimit) : before),
-      };
+      return isStored || before === null ? settled : { ...settled, ...before };
     });
     if (isStored) this.advance();
   }
@@ -387,6 +380,7 @@ export class InFlightRecords {
     if (logStartOffset <= this.startOffset) return;
     this.#dropBefore(logStartOffset);
     this.nextOffset = Math.max(this.nextOffset, logStartOffset);
+    this.advance();
   }
 
   /**

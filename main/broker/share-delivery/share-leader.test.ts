@@ -1,11 +1,12 @@
 // Tests SharePartitionManager on a real partition log, with a stub share coordinator that accepts every read and write.
 
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { ReplicationTestCluster, testTopicId } from '../../../tests/support/replication-test-cluster.ts';
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { buildEndTransactionMarker } from '../../wire/records/control-records.ts';
+import { LogError } from '../log/log-error.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { ConfigResourceType } from '../metadata/settings-image.ts';
 import { emptyMetadataImage } from '../metadata/metadata-image.ts';
@@ -56,16 +57,17 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
   });
   /**
    * Starts a share fetch. In the returned object, `offsets` is null while the fetch waits, and then lists the first
-   * offset of each acquired range.
+   * offset of each acquired range. `errorCodes` lists the error code of each partition in the response.
    */
   const fetch = (memberId: string, connectionId = memberId) => {
     const member = { groupId, memberId, epoch: 0, connectionId };
     leader.openSession({ ...member, added: [requested], forgotten: [], hasAcknowledgements: false });
-    const got: { offsets: number[] | null } = { offsets: null };
+    const got: { offsets: number[] | null; errorCodes: number[] } = { offsets: null, errorCodes: [] };
     const sizes = { minBytes: 1, maxBytes: 1_000_000, recordsMax: 100, recordsPerRange: 100, isStrict: false };
-    void leader
-      .read({ groupId, memberId, partitions: [requested], maxWaitMs: 5000, ...sizes })
-      .then(({ rows }) => (got.offsets = rows.flatMap(({ acquired }) => acquired.map((each) => each.firstOffset))));
+    void leader.read({ groupId, memberId, partitions: [requested], maxWaitMs: 5000, ...sizes }).then(({ rows }) => {
+      got.offsets = rows.flatMap(({ acquired }) => acquired.map((each) => each.firstOffset));
+      got.errorCodes = rows.map(({ errorCode }) => errorCode);
+    });
     return got;
   };
   return { cluster, world, leader, fetch };
@@ -128,4 +130,32 @@ it('a large aborted transaction does not delay the records after it', async () =
   const got = fetch('a');
   await world.runFor(100);
   expect(got.offsets?.at(-1)).toBe(5 * batchSize);
+});
+
+it('a fetch that reaches a corrupted batch returns a partition error', async () => {
+  const { cluster, world, fetch } = await start();
+  vi.spyOn(cluster.node(1).partition().log, 'read').mockImplementation(() => {
+    throw new LogError(ErrorCode.CORRUPT_MESSAGE, 'the segment is damaged');
+  });
+  const got = fetch('a');
+  await world.runFor(100);
+  expect(got).toEqual({ offsets: [], errorCodes: [ErrorCode.CORRUPT_MESSAGE] });
+});
+
+it('a read_committed fetch that reaches a corrupted transaction marker returns a partition error', async () => {
+  const { cluster, world, fetch } = await start({ 'share.isolation.level': 'read_committed' });
+  const { log } = cluster.node(1).partition();
+  const producer = { producerId: 1, producerEpoch: 0 };
+  const headerFields = { baseOffset: 0, partitionLeaderEpoch: 0, timestampMs: 1 };
+  const marker = buildEndTransactionMarker({ ...producer, ...headerFields, type: 'ABORT', coordinatorEpoch: 0 });
+  marker.fill(0x7f, marker.length - 12);
+  vi.spyOn(log, 'read').mockReturnValue({
+    ...log.read(0, 1000, 'last-stable', true),
+    records: [marker],
+    sizeBytes: marker.length,
+    abortedTransactions: [{ producerId: 1, firstOffset: 0, lastOffset: 0, lastStableOffset: 1 }],
+  });
+  const got = fetch('a');
+  await world.runFor(100);
+  expect(got).toEqual({ offsets: [], errorCodes: [ErrorCode.INVALID_RECORD] });
 });

@@ -186,9 +186,9 @@ export class SharePartition {
   async #store(change: PendingShareStateWrite, stored: readonly PersistedOffsetRange[]): Promise<SharePartitionError> {
     if (stored.length === 0) return noError;
     const failure = await this.#write(stored);
-    const { clock, onProgress, onUnusable } = this.#options;
+    const { onProgress, onUnusable } = this.#options;
     const isStored = failure.errorCode === ErrorCode.NONE;
-    this.#records.complete(change, isStored, clock.monotonicMs(), this.#limits.deliveryCountLimit);
+    this.#records.complete(change, isStored);
     // If this share partition was fenced during the write, do not report success. The new leader may have loaded the
     // state before the write arrived.
     if (this.#isFenced) return isStored ? clientError(ErrorCode.NOT_LEADER_OR_FOLLOWER, null) : failure;
@@ -250,7 +250,11 @@ export class SharePartition {
     if (stored.length === 0) return;
     // Persist the expired records' new state. A failed write is not rolled back: at worst, the next leader loads the
     // older state and delivers these records again.
-    void this.#write(stored).then(() => this.#records.advance());
+    void this.#write(stored).then(() => {
+      // Advancing past archived records makes room for new ones, so waiting fetches must retry.
+      this.#records.advance();
+      onProgress(this);
+    });
     onProgress(this);
   }
 }

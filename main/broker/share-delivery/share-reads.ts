@@ -2,7 +2,8 @@
 // available. Otherwise it waits until more records arrive, an error occurs or it times out.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { OffsetOutOfRangeError } from '../log/log-error.ts';
+import { RecordsError } from '../../wire/records/errors.ts';
+import { LogError, OffsetOutOfRangeError } from '../log/log-error.ts';
 import type { ReadUpperBound, ReadResult } from '../log/log-types.ts';
 import type { Partition } from '../replication/partition.ts';
 import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
@@ -46,8 +47,17 @@ type PendingRead = {
   deadline: Timer | null;
 };
 
+type PartitionRead = {
+  readonly partition: SharePartition;
+  readonly leaderPartition: Partition;
+  readonly fetchOffset: number;
+  readonly result: ReadResult;
+  readonly batches: readonly BatchOffsetRange[];
+  readonly abortedBatches: readonly BatchOffsetRange[];
+};
+
 type PartitionReadOutcome =
-  | { readonly partition: SharePartition; readonly offset: number; readonly result: ReadResult }
+  | PartitionRead
   | { readonly partition: SharePartition; readonly errorCode: number; readonly errorMessage: string | null };
 
 export type ShareFetchReaderOptions = {
@@ -149,7 +159,7 @@ export class ShareFetchReader {
     for (const each of found) {
       if (!('result' in each)) rows.push({ ...noRecords, ...each });
       else if (remainingRecords > 0) {
-        const row = this.#deliver(read, each.partition, each.offset, each.result, remainingRecords);
+        const row = this.#deliver(read, each, remainingRecords);
         if (row === null) {
           rows.push({ partition: each.partition, ...noRecords, errorCode: ErrorCode.NONE, errorMessage: null });
           continue;
@@ -170,9 +180,13 @@ export class ShareFetchReader {
     const limit: ReadUpperBound = isReadCommitted ? 'last-stable' : 'high-watermark';
     // Drop any in-flight records that retention or DeleteRecords has removed from the log.
     partition.updateLogStartOffset(leaderPartition.log.logStartOffset);
-    const offset = Math.max(partition.nextFetchOffset, leaderPartition.log.logStartOffset);
+    const fetchOffset = Math.max(partition.nextFetchOffset, leaderPartition.log.logStartOffset);
     try {
-      return { partition, offset, result: leaderPartition.log.read(offset, bytesMax, limit, true) };
+      const result = leaderPartition.log.read(fetchOffset, bytesMax, limit, true);
+      // Parse the batches before any record is acquired, because parsing fails if they are corrupted.
+      const batches = readBatchOffsetRanges(result.records);
+      const abortedBatches = findAbortedBatches(result.records, result.abortedTransactions ?? []);
+      return { partition, leaderPartition, fetchOffset, result, batches, abortedBatches };
     } catch (error) {
       if (error instanceof DiskError)
         return { partition, errorCode: ErrorCode.KAFKA_STORAGE_ERROR, errorMessage: null };
@@ -180,19 +194,20 @@ export class ShareFetchReader {
       if (error instanceof OffsetOutOfRangeError) {
         return { partition, errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, errorMessage: null };
       }
+      // This partition's log is corrupted. The other partitions of the request are still served.
+      if (error instanceof LogError || error instanceof RecordsError) {
+        return { partition, errorCode: error.errorCode, errorMessage: error.message };
+      }
       throw error;
     }
   }
 
   #deliver(
     read: ShareReadRequest,
-    partition: SharePartition,
-    fetchOffset: number,
-    { records, abortedTransactions }: ReadResult,
+    { partition, leaderPartition, fetchOffset, result, batches, abortedBatches }: PartitionRead,
     recordsMax: number,
   ): ShareReadResult | null {
     const { memberId, recordsPerRange, isStrict } = read;
-    const batches = readBatchOffsetRanges(records);
     if (batches.length === 0) return null;
     const given = partition.acquire({
       memberId,
@@ -203,7 +218,7 @@ export class ShareFetchReader {
       isStrict,
     });
     let acquired: readonly DeliveredOffsetRange[] = given;
-    for (const { firstOffset, lastOffset } of findAbortedBatches(records, abortedTransactions ?? [])) {
+    for (const { firstOffset, lastOffset } of abortedBatches) {
       partition.archiveAcquired(firstOffset, lastOffset);
       acquired = subtractRange(acquired, { firstOffset, lastOffset });
     }
@@ -215,8 +230,10 @@ export class ShareFetchReader {
       if (given.length > 0) this.#options.clock.soon(() => this.wake(partition));
       return null;
     }
-    const needed = selectBatchesInOffsetRange(records, first, last);
-    this.#options.onBytesOut(needed.reduce((sum, { length }) => sum + length, 0));
+    const needed = selectBatchesInOffsetRange(result.records, first, last);
+    const bytes = needed.reduce((sum, { length }) => sum + length, 0);
+    leaderPartition.counters.bytesOut += bytes;
+    this.#options.onBytesOut(bytes);
     return { partition, errorCode: ErrorCode.NONE, errorMessage: null, records: needed, acquired };
   }
 }

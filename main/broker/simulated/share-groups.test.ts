@@ -84,6 +84,18 @@ it('members share the records of a partition, and no record is redelivered after
   expect(ledger.deliveries).toBeGreaterThan(written.length);
 });
 
+it('records delivered to a share group count towards the topic’s BytesOutPerSec', async () => {
+  const cluster = await clusterWithJobs(1);
+  await runWorkload(cluster, null);
+  let bytesOut = 0;
+  for (const id of cluster.ids) {
+    const lines = (await cluster.scrape(id)).split('\n');
+    const line = lines.find((each) => /bytesout/i.test(each) && each.includes(`topic="${topic}"`));
+    bytesOut += Number(line?.split(' ').at(-1) ?? 0);
+  }
+  expect(bytesOut).toBeGreaterThan(0);
+});
+
 describe('share groups during broker crashes', () => {
   it.each([11, 12, 13, 14])(
     'lose no records and never redeliver a record after a confirmed ACCEPT (seed %i)',
