@@ -246,8 +246,12 @@ class BrokerNode implements RunningBroker {
     // Wait for the logs to open before unfencing, or the broker could be elected leader while it cannot serve.
     await this.#services.waitUntilReplicasApplied();
     if (this.#isStopping) return;
-    this.#maintenance = startMaintenance(this.#runtime.clock, this.#settings, this.#logs, (error) =>
-      this.#services.handleDirectoryFailure(error),
+    this.#maintenance = startMaintenance(
+      this.#runtime.clock,
+      this.#settings,
+      this.#logs,
+      (error) => this.#services.handleDirectoryFailure(error),
+      () => this.#services.onLogsMaintained(),
     );
     await this.#lifecycle.unfence();
   }

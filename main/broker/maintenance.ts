@@ -21,22 +21,24 @@ export type MaintenanceLoop = {
 
 /**
  * Starts the periodic tasks and returns a handle that stops them. `onFailure` is called, possibly more than once, when
- * a task hits a disk error.
+ * a task hits a disk error. `onLogsMaintained` is called after each run that may have deleted or compacted records.
  */
 export function startMaintenance(
   clock: Clock,
   settings: BrokerSettings,
   logs: LogDirectories,
   onFailure: (error: DiskError) => void,
+  onLogsMaintained: () => void,
 ): MaintenanceLoop {
   const timers: (Timer | null)[] = [];
-  const guarded = (action: () => void): void => {
+  const maintainLogs = (action: () => void): void => {
     try {
       action();
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
       onFailure(error);
     }
+    onLogsMaintained();
   };
   const every = (name: string, action: () => Promise<void> | void): void => {
     const periodMs = settings.number(name);
@@ -61,14 +63,14 @@ export function startMaintenance(
     timers[maintenance] = clock.at(clock.monotonicMs() + delayMs, () => {
       const nowMs = clock.wallMs();
       let nextMs = nowMs + maintenancePauseMsMax;
-      guarded(() => (nextMs = logs.maintain(nowMs)));
+      maintainLogs(() => (nextMs = logs.maintain(nowMs)));
       if (logs.failure !== null) onFailure(logs.failure);
       armMaintenance(Math.min(Math.max(nextMs - nowMs, maintenancePauseMsMin), maintenancePauseMsMax));
     });
   };
   armMaintenance(Math.min(maintenancePauseMsMax, settings.number('log.cleaner.backoff.ms')));
   return {
-    checkRetention: (topic) => guarded(() => logs.checkRetention(topic, clock.wallMs())),
+    checkRetention: (topic) => maintainLogs(() => logs.checkRetention(topic, clock.wallMs())),
     stop() {
       for (const timer of timers) timer?.cancel();
     },

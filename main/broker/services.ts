@@ -194,6 +194,10 @@ export class BrokerServices {
         moves: new LogDirMoveThrottle(ofThrottles),
       },
       onDirectoryFailed: options.onDirectoryFailed,
+      onMoveStalled: ({ name }, { message }) =>
+        options.loggers
+          .of('logs')
+          .log('ERROR', `Cannot copy ${name} to its new log directory, and will retry: ${message}`),
       onStorageError: options.onStorageError,
     });
   }
@@ -330,6 +334,10 @@ export class BrokerServices {
 
   takeReplicaReports(max: number): { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] } {
     return this.#replicas.takeReports(max);
+  }
+
+  onLogsMaintained(): void {
+    this.#replicas.onLogsMaintained();
   }
 
   watchReplicaReports(listener: () => void): void {

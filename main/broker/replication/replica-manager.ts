@@ -77,6 +77,8 @@ export type ReplicaManagerOptions = {
   readonly throttles?: ReplicationThrottles;
   /** Called when a log directory has failed and the broker continues with the others. */
   readonly onDirectoryFailed?: (directory: LogDirectory, error: DiskError) => void;
+  /** Called when a move between log directories stalls at a corrupted batch. */
+  readonly onMoveStalled?: (partition: Partition, error: Error) => void;
   /** Called on a disk error that the broker cannot survive, such as one in the metadata directory. */
   readonly onStorageError: (topic: string, partition: number, error: DiskError) => void;
 };
@@ -152,6 +154,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       partitions: () => this.partitions(),
       takeOffline: (partition) => this.takeOffline(partition),
       onDirectoryFailed: options.onDirectoryFailed ?? (() => undefined),
+      onMoveStalled: options.onMoveStalled ?? (() => undefined),
       onDiskError: (error) => this.handleDiskError(error, null),
     });
     const onStorageError = (partition: Partition, error: DiskError): void => this.handleDiskError(error, partition);
@@ -604,6 +607,11 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       for (const fetcher of this.fetchers.values()) fetcher.fetchIfNeeded();
       this.completeDelayedActions();
     });
+  }
+
+  /** Marks the replicas that retention or compaction has changed, so that `takeReports` returns them. */
+  onLogsMaintained(): void {
+    for (const partition of this.partitions()) this.reports.addIfLogChanged(partition);
   }
 
   /** Returns up to `max` replicas that changed since they were last reported, and the removed ones. */

@@ -10,7 +10,9 @@
 
 import { toLeaderEpoch, toOffset, type PartitionId, type TopicId } from '../../core/ids.ts';
 import { assertDefined } from '../../core/assert.ts';
+import { RecordsError } from '../../wire/records/errors.ts';
 import type { LogDirectories } from '../log/log-directories.ts';
+import { LogError, UnexpectedAppendOffsetError } from '../log/log-error.ts';
 import type { PartitionLog } from '../log/partition-log.ts';
 import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import type { ReplicationThrottle } from './contract.ts';
@@ -26,12 +28,16 @@ export type DirectoryAssignmentReporter = {
 
 /** The maximum number of bytes that one move copies per event-loop iteration, unless a single batch is larger. */
 const chunkBytesMax = 1024 * 1024;
+/** The delay before a move tries again to copy a batch that could not be read or appended. */
+const copyRetryMs = 5000;
 
 type Move = {
   readonly partition: Partition;
   readonly future: PartitionLog;
   state: 'copying' | 'assigning' | 'accepted';
   isAligned: boolean;
+  /** The offset at which copying last failed, or null. Repeated failures at one offset are reported only once. */
+  failedOffset: number | null;
   timer: Timer | null;
 };
 
@@ -42,6 +48,8 @@ export type ReplicaLogMoverOptions = {
   /** The throttle that enforces `replica.alter.log.dirs.io.max.bytes.per.second`, or null for no limit. */
   readonly throttle: Pick<ReplicationThrottle, 'record' | 'waitMs'> | null;
   readonly onDiskError: (error: DiskError) => void;
+  /** Called when a move stalls at a corrupted batch. */
+  readonly onMoveStalled: (partition: Partition, error: Error) => void;
 };
 
 export class ReplicaLogMover {
@@ -61,7 +69,7 @@ export class ReplicaLogMover {
   }
 
   begin(partition: Partition, future: PartitionLog): void {
-    const move: Move = { partition, future, state: 'copying', isAligned: false, timer: null };
+    const move: Move = { partition, future, state: 'copying', isAligned: false, failedOffset: null, timer: null };
     this.#moves.set(partition, move);
     this.#scheduleStep(move);
   }
@@ -125,7 +133,15 @@ export class ReplicaLogMover {
     // log's start offset.
     if (!move.isAligned || future.logEndOffset < log.logStartOffset) truncateFutureLog(future, log);
     move.isAligned = true;
-    this.#copy(future, log);
+    try {
+      this.#copy(future, log);
+    } catch (error) {
+      if (!isCorruptionError(error)) throw error;
+      // The current log keeps serving. The move continues if retention or DeleteRecords removes the corrupted batch.
+      if (move.failedOffset !== future.logEndOffset) this.#options.onMoveStalled(partition, error);
+      move.failedOffset = future.logEndOffset;
+      return this.#scheduleStep(move, copyRetryMs);
+    }
     if (future.logEndOffset < log.logEndOffset) return this.#scheduleStep(move);
     if (move.state === 'accepted') return this.#finish(move);
     if (move.state === 'assigning') return;
@@ -163,6 +179,10 @@ export class ReplicaLogMover {
     }
     partition.replaceLog(log);
   }
+}
+
+function isCorruptionError(error: unknown): error is Error {
+  return error instanceof LogError || error instanceof RecordsError || error instanceof UnexpectedAppendOffsetError;
 }
 
 /** Truncates the future log where it diverges from the current log, by comparing leader epochs as a follower does. */

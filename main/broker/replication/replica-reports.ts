@@ -8,6 +8,7 @@ export type ReplicaChangeReport = { readonly changed: readonly ReplicaReport[]; 
 export class ReplicaChangeTracker {
   /** The partitions that changed since the last report. */
   private readonly changed = new Set<Partition>();
+  private readonly lastReports = new WeakMap<Partition, ReplicaReport>();
   private onFirstChange: (() => void) | null = null;
   private readonly removedNames = new Set<string>();
 
@@ -20,6 +21,13 @@ export class ReplicaChangeTracker {
     const isFirst = this.changed.size === 0;
     this.changed.add(partition);
     if (isFirst) this.onFirstChange?.();
+  }
+
+  /** Adds the partition if its log's start offset or size differs from the last report. */
+  addIfLogChanged(partition: Partition): void {
+    const last = this.lastReports.get(partition);
+    const { log } = partition;
+    if (last?.logStartOffset !== log.logStartOffset || last.sizeBytes !== log.sizeBytes) this.add(partition);
   }
 
   delete(partition: Partition): void {
@@ -37,7 +45,9 @@ export class ReplicaChangeTracker {
       this.changed.delete(partition);
       if (partition.isClosed) continue;
       this.removedNames.delete(partition.name);
-      changed.push(reportOf(partition));
+      const report = reportOf(partition);
+      this.lastReports.set(partition, report);
+      changed.push(report);
     }
     const removed = [...this.removedNames];
     this.removedNames.clear();

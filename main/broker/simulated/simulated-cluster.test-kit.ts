@@ -9,7 +9,7 @@ import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { startBroker, type RunningBroker } from '../broker.ts';
-import type { BrokerReport } from '../contract.ts';
+import type { BrokerReport, ReplicaReport } from '../contract.ts';
 import type { InjectedErrorRegistry } from '../error-faults/error-faults.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import {
@@ -39,6 +39,8 @@ const timeouts = {
 export class SimulatedCluster {
   readonly world: SimulatedWorld;
   readonly events: JournalEvent[] = [];
+  /** The replica telemetry of all brokers, oldest first. */
+  readonly replicaReports: ReplicaReport[] = [];
   /** The log lines of all brokers. */
   readonly logs: string[] = [];
   readonly #ids: readonly number[];
@@ -129,7 +131,10 @@ export class SimulatedCluster {
     };
     const channel = {
       send: (report: BrokerReport) => {
-        if (report.type === 'telemetry') this.events.push(...report.events);
+        if (report.type === 'telemetry') {
+          this.events.push(...report.events);
+          this.replicaReports.push(...report.replicas);
+        }
         if (report.type === 'failed') throw new Error(`broker ${id}: ${report.message}`);
       },
       onCommand: () => undefined,
