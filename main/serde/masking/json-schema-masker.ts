@@ -27,6 +27,8 @@ export class JsonSchemaMasker {
   readonly #masks: ScalarMasker;
   readonly #root: AnySchema;
   readonly #lookup: Record<string, AnySchema>;
+  /** Caches whether a schema accepts a symbol, because checking every symbol against a `oneOf` takes quadratic time. */
+  readonly #acceptedSymbols = new Map<AnySchema, Map<string, boolean>>();
 
   /** Throws InvalidSchema if `schemaText` cannot be parsed as a JSON Schema. */
   constructor(masks: ScalarMasker, schemaText: string) {
@@ -51,6 +53,13 @@ export class JsonSchemaMasker {
     return validate(value, schema, detectSchemaDraft(this.#root), this.#lookup).valid;
   }
 
+  #acceptsSymbol(schema: AnySchema, symbol: string): boolean {
+    const known = this.#acceptedSymbols.get(schema) ?? new Map<string, boolean>();
+    const isAccepted = known.get(symbol) ?? this.#accepts(schema, JSON.parse(symbol));
+    this.#acceptedSymbols.set(schema, known.set(symbol, isAccepted));
+    return isAccepted;
+  }
+
   #constraints(declared: readonly AnySchema[], value: unknown): JsonConstraints {
     const schemas = new Set<Schema>();
     for (const schema of declared) this.#collect(schema, value, schemas);
@@ -59,7 +68,10 @@ export class JsonSchemaMasker {
         const inner = [...schemas].flatMap((schema) => childSchemas(schema, name));
         return this.#constraints(inner, typeof value === 'object' && value !== null ? Reflect.get(value, name) : null);
       },
-      mask: (scalar) => this.#maskScalar([...schemas], scalar),
+      mask: (scalar) =>
+        [...schemas].some((schema) => listedValues(schema).length > 0)
+          ? this.#maskListedValue(declared, schemas, scalar)
+          : (this.#findValidMask([...schemas], [...schemas], scalar) ?? maskJsonScalar(this.#masks, scalar)),
     };
   }
 
@@ -76,24 +88,53 @@ export class JsonSchemaMasker {
     for (const part of [referenced, ...(schema.allOf ?? []), ...chosen, branch]) this.#collect(part, value, schemas);
   }
 
-  #maskScalar(schemas: readonly Schema[], scalar: string): string {
-    const masks = this.#masks;
-    const fits = (json: string): boolean => schemas.every((schema) => this.#accepts(schema, JSON.parse(json)));
-    // Do not mask a `const` value. The schema already reveals it, and it may be the discriminator of a `oneOf`.
-    if (schemas.some((schema) => 'const' in schema) && fits(scalar)) return scalar;
-    const symbols = schemas
-      .find((schema) => schema.enum !== undefined)
-      ?.enum?.map((symbol) => JSON.stringify(symbol))
-      .filter((symbol) => symbol !== 'null' && fits(symbol));
-    if (symbols !== undefined && symbols.length > 0) return masks.symbol(JSON.stringify(JSON.parse(scalar)), symbols);
-    const usual = maskJsonScalar(masks, scalar);
+  /** Like `#collect`, but adds every branch, whether or not the value matches it. */
+  #collectAllBranches(schema: AnySchema | undefined, schemas: Set<Schema>): void {
+    if (typeof schema !== 'object' || schemas.has(schema)) return;
+    schemas.add(schema);
+    const { allOf = [], anyOf = [], oneOf = [] } = schema;
+    const referenced = this.#lookup[schema.__absolute_ref__ ?? ''];
+    for (const part of [referenced, ...allOf, ...anyOf, ...oneOf, schema.then, schema.else])
+      this.#collectAllBranches(part, schemas);
+  }
+
+  /**
+   * Masks a scalar that an `enum` or a `const` restricts. The replacement can come from any branch of the field's
+   * schemas, because staying in the `matched` branch of a `oneOf` of constants would copy the real value.
+   */
+  #maskListedValue(declared: readonly AnySchema[], matched: ReadonlySet<Schema>, scalar: string): string {
+    const branches = new Set<Schema>();
+    for (const schema of declared) this.#collectAllBranches(schema, branches);
+    const listed = new Set([...branches].flatMap(listedValues).map((value) => JSON.stringify(value)));
+    const symbols = [...listed].filter(
+      (symbol) => symbol !== 'null' && declared.every((schema) => this.#acceptsSymbol(schema, symbol)),
+    );
+    const original = JSON.stringify(JSON.parse(scalar));
+    if (symbols.length > 1) return this.#masks.symbol(original, symbols);
+    const hasAlternative = [...branches].some((schema) => !matched.has(schema) && schema.type !== 'null');
+    const masked = hasAlternative ? this.#findValidMask(declared, [...branches], scalar) : null;
+    // Keep the only listed value if there is no valid replacement. It may be the discriminator of a `oneOf` of objects.
+    return masked ?? (symbols[0] === original ? scalar : (symbols[0] ?? maskJsonScalar(this.#masks, scalar)));
+  }
+
+  /**
+   * Returns a masked value that all `required` schemas accept, or null if none is found. If they reject the default
+   * masked value, the candidates include values from the ranges, patterns and formats of `sources`.
+   */
+  #findValidMask(required: readonly AnySchema[], sources: readonly Schema[], scalar: string): string | null {
+    const fits = (json: string): boolean => required.every((schema) => this.#accepts(schema, JSON.parse(json)));
+    const usual = maskJsonScalar(this.#masks, scalar);
     if (fits(usual)) return usual;
     const original: unknown = JSON.parse(scalar);
-    for (const candidate of candidatesFor(masks, schemas, usual)) {
+    for (const candidate of candidatesFor(this.#masks, sources, usual)) {
       if (JSON.parse(candidate) !== original && fits(candidate)) return candidate;
     }
-    return usual;
+    return null;
   }
+}
+
+function listedValues(schema: Schema): readonly unknown[] {
+  return 'const' in schema ? [schema.const] : (schema.enum ?? []);
 }
 
 function childSchemas(schema: Schema, name: string | number): readonly AnySchema[] {

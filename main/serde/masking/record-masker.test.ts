@@ -324,3 +324,39 @@ test('suggests fields to mask based on their names and values', () => {
     'headers["auth.header"]',
   ]);
 });
+
+describe('JSON Schema constants in the branches of a field', () => {
+  const names = ['HIV', 'flu', 'none'];
+  const constants = names.map((name) => ({ const: name }));
+  const maskAs = (diagnosis: object, name: string): string => {
+    const schema = schemaOf('JSON', { properties: { diagnosis }, $defs: { hiv: { const: 'HIV' } } });
+    const masked = maskWithSchema(maskerOf(only('value.diagnosis')), schema, JSON.stringify({ diagnosis: name }));
+    return scalarsOf(masked).get('/diagnosis') ?? '';
+  };
+
+  test.each([
+    { oneOf: constants },
+    { anyOf: [...constants, { type: 'null' }] },
+    { oneOf: [{ enum: ['HIV'] }, { enum: ['flu', 'none'] }] },
+    { oneOf: [{ $ref: '#/$defs/hiv' }, { anyOf: constants.slice(1) }] },
+  ])('masks %j like an enum', (field) => {
+    expect(names.map((name) => maskAs(field, name))).toEqual(names.map((name) => maskAs({ enum: names }, name)));
+    expect(maskAs(field, 'HIV')).not.toBe('"HIV"');
+  });
+
+  test('masks a single constant if another branch allows other text', () => {
+    expect(maskAs({ anyOf: [{ const: 'HIV' }, { type: 'string' }] }, 'HIV')).toBe(maskAs({}, 'HIV'));
+    expect(maskAs({ anyOf: [{ const: 'HIV' }, { pattern: '^x\\d$' }] }, 'HIV')).toMatch(/^"x\d"$/);
+  });
+
+  test('keeps a constant that is the only value other than null', () => {
+    expect(maskAs({ anyOf: [{ const: 'HIV' }, { type: 'null' }] }, 'HIV')).toBe('"HIV"');
+  });
+});
+
+test.each([
+  ['http://1', /^http:\/\/[02-9]$/],
+  ['https://1.5', /^https:\/\/(?!1\.5)\d\.\d$/],
+])('masks %s, in which a number follows the URL scheme', (url, expected) => {
+  expect(maskPlain(maskerOf(allExcept()), JSON.stringify({ url })).slice('{"url":"'.length, -2)).toMatch(expected);
+});

@@ -35,7 +35,7 @@ export function maskText(masks: ScalarMasker, text: string): string {
   // Non-numeric text must not be masked to a valid number, because it could collide with the masked value of a real
   // number. Repeat until the result is non-numeric.
   do masked = maskCharacters(masks, masked);
-  while (numberPattern.test(masked));
+  while (numberPattern.test(scheme + masked));
   return scheme + masked;
 }
 
