@@ -428,3 +428,34 @@ test('imports the headers of console consumer output only if a NO_HEADERS line s
   ]);
   expect(await importedTextRecords(pastedSource(line))).toEqual([{ key: 'trace:abc,app:shop', value: 'k\tv', at }]);
 });
+
+test.each([
+  'NO_TIMESTAMP',
+  'Epoch:0',
+  'Offset:5\tDelivery:1\tEpoch:0',
+  'NO_TIMESTAMP\tPartition:0\tDelivery:NOT_PRESENT\tEpoch:NOT_PRESENT',
+])('skips the console consumer metadata %j', async (metadata) => {
+  expect(await importedTextRecords(pastedSource(`${metadata}\tk\tv\n`))).toEqual([{ key: 'k', value: 'v' }]);
+  const withHeaders = `${metadata}\th:1\tk\tv\n${metadata}\tNO_HEADERS\tEpoch:7\tnull\n`;
+  expect(await importedTextRecords(pastedSource(withHeaders))).toEqual([
+    { key: 'k', value: 'v', headers: { h: '1' } },
+    { key: 'Epoch:7', value: null },
+  ]);
+});
+
+test('imports Delivery:12 as the key if the line has only a value besides it', async () => {
+  expect(await importedTextRecords(pastedSource('Delivery:12\t{"n":1}\n'))).toEqual([
+    { key: 'Delivery:12', value: '{"n":1}' },
+  ]);
+});
+
+test('reports a headers cell that starts with a quote but is not JSON, and imports the other rows', async () => {
+  const source = pastedSource('key,value,headers\na,1,"""trace"":""1"""\nb,2,\n');
+  expect(await collectRowErrors(source)).toEqual([expect.stringMatching(/^2: the headers start with a quote/)]);
+  expect(await importedTextRecords(source)).toEqual([{ key: 'b', value: '2' }]);
+});
+
+test('imports a null header value from kcat -J output', async () => {
+  const records = await importedRecords(pastedSource('{"headers":["h",null],"key":"a","payload":"b"}\n'));
+  expect(records.map(({ headers }) => headers)).toEqual([[{ key: 'h', value: null }]]);
+});

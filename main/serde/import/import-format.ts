@@ -58,8 +58,7 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
   const lines = linesOf(beginning).slice(0, 200);
   const json = jsonForm(beginning, isWhole, lines);
   if (json !== null) return json;
-  if (lines.every((line) => consoleMetadataPattern.test(line)) && lines.length > 0)
-    return { kind: 'keyed', separator: '\t' };
+  if (lines.every(startsWithConsoleMetadata) && lines.length > 0) return { kind: 'keyed', separator: '\t' };
   const keyed = separators.find(
     (separator) => lines.length > 0 && lines.every((line) => hasJsonAfterSeparator(line, separator)),
   );
@@ -160,14 +159,24 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
   return isJson ? { kind: 'json', byLine: false } : null;
 }
 
-/**
- * Matches a line that starts with kafka-console-consumer's optional metadata, such as `CreateTime:…` or `Partition:…`.
- */
-const consoleMetadataPattern =
-  /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimestampType|NO_HEADERS)(?:\t|$)/;
+/** The fields that kafka-console-consumer can print before the headers, as the source of a regular expression. */
+const consoleField = [
+  '(?:CreateTime|LogAppendTime|Partition|Offset):-?\\d+',
+  '(?:Delivery|Epoch):(?:\\d+|NOT_PRESENT)',
+  'NO_TIMESTAMP|NoTimestampType',
+].join('|');
+const consoleMetadataPattern = new RegExp(`^(?:${consoleField}|NO_HEADERS)(?:\\t|$)`);
 
 /** Matches a line in which `NO_HEADERS` comes first or directly after the other metadata. */
-const noHeadersPattern = /^(?:(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimestampType)\t)*NO_HEADERS\t/m;
+const noHeadersPattern = new RegExp(`^(?:(?:${consoleField})\\t)*NO_HEADERS\\t`, 'm');
+
+/**
+ * Whether the line starts with kafka-console-consumer's optional metadata, such as `CreateTime:…` or `Partition:…`.
+ * `Delivery:12` and `Epoch:12` are also plausible keys, so they count only if at least two more fields follow.
+ */
+function startsWithConsoleMetadata(line: string): boolean {
+  return consoleMetadataPattern.test(line) && !/^(?:Delivery|Epoch):\d+(?:\t[^\t]*)?$/.test(line);
+}
 
 function hasJsonAfterSeparator(line: string, separator: string): boolean {
   const at = line.indexOf(separator);
@@ -179,14 +188,17 @@ function keyedRow(line: number, text: string, separator: string, hasConsoleHeade
   const cells = new Map<string, string | null>();
   let rest = text;
   let isStamped = false;
-  for (;;) {
-    const [, word = '', number] =
-      /^(CreateTime|LogAppendTime|Partition|Offset|NoTimestampType|NO_HEADERS)(?::(-?\d+))?\t/.exec(rest) ?? [];
-    if (word === '') break;
+  const hasMetadata = startsWithConsoleMetadata(text);
+  // `NO_HEADERS` is the last metadata field, so the next field is the key or the value even if it looks like metadata.
+  while (hasMetadata && !cells.has('headers')) {
+    const [field = ''] = consoleMetadataPattern.exec(rest) ?? [];
+    if (!field.endsWith('\t')) break;
     isStamped = true;
+    const [word = '', number = ''] = field.trimEnd().split(':');
     if (word === 'NO_HEADERS') cells.set('headers', null);
-    if (number !== undefined) cells.set(word.endsWith('Time') ? 'timestamp' : word.toLowerCase(), number);
-    rest = rest.slice(rest.indexOf('\t') + 1);
+    if (word.endsWith('Time')) cells.set('timestamp', number);
+    if (word === 'Partition' || word === 'Offset') cells.set(word.toLowerCase(), number);
+    rest = rest.slice(field.length);
   }
   const headers = hasConsoleHeaders && !cells.has('headers') ? /^([^:,"\t]+:[^\t]*)\t/.exec(rest)?.[1] : undefined;
   if (headers !== undefined) {

@@ -236,9 +236,14 @@ function parseTimestampCell(cell: string | null, order: DateOrder | null, isKafk
 /** Parses headers from exported JSON, the flat list of `kcat -J`, or the console consumer's `name:value,…`. */
 function headersOf(text: string | null): readonly RecordHeader[] {
   if (text === null || text === '' || text === 'NO_HEADERS') return [];
-  const json = text.startsWith('"') ? (JSON.parse(text) as string) : text;
+  const isQuoted = text.startsWith('"');
+  if (isQuoted && !isJson(text))
+    throw new RecordTextError(`the headers start with a quote but are not valid JSON: ${text.slice(0, 100)}`);
+  const json = isQuoted ? (JSON.parse(text) as string) : text;
   const items = jsonItems(json);
-  if (items !== null && items.length % 2 === 0 && items.every((item) => item.startsWith('"'))) {
+  const isNameOrValue = (item: string, index: number): boolean =>
+    item.startsWith('"') || (index % 2 === 1 && item === 'null');
+  if (items !== null && items.length % 2 === 0 && items.every(isNameOrValue)) {
     return items.flatMap((item, index) =>
       index % 2 === 0 ? [{ key: JSON.parse(item) as string, value: jsonFieldToBytes(items[index + 1] ?? 'null') }] : [],
     );
