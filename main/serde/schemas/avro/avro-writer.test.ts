@@ -99,3 +99,11 @@ test('accepts a quoted long, bytes given as a Latin-1 string, and a timestamp wi
   expect(hexOf(millis, '"1970-01-01T01:00:00.001+01:00"')).toBe('02');
   expect(hexOf(millis, '5')).toBe('0a');
 });
+
+test('applies logical types to later fields after a union branch fails on an invalid default', () => {
+  const id = { name: 'id', type: 'int' };
+  const invalid = { type: 'record', name: 'A', fields: [id, { name: 'note', type: 'string', default: null }] };
+  const valid = { type: 'record', name: 'B', fields: [id] };
+  const schema = record({ name: 'event', type: [invalid, valid] }, { name: 'price', type: decimal });
+  expect(hexOf(schema, '{"event":{"id":1},"price":"19.99"}')).toBe('02020407cf');
+});

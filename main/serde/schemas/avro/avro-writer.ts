@@ -130,8 +130,12 @@ class AvroWriter {
   #default(type: AvroType, value: Json): void {
     const wasDefault = this.#isDefault;
     this.#isDefault = true;
-    this.write(type, value);
-    this.#isDefault = wasDefault;
+    try {
+      this.write(type, value);
+    } finally {
+      // An invalid default throws, and an enclosing union then continues with its next branch.
+      this.#isDefault = wasDefault;
+    }
   }
 
   #union(branches: readonly AvroType[], value: Json): void {
