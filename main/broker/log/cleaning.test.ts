@@ -8,15 +8,19 @@ import { readBatchRecords } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import { PooledFile } from './file-pool.ts';
 import {
   append,
   batchOf,
   createManualClock,
+  createTestLogResources,
   openTestLog,
+  readLogContents,
   buildTestRecord,
   testStartTimeMs,
   type ManualClock,
 } from './log.test-kit.ts';
+import { OffsetIndex } from './offset-index.ts';
 import type { PartitionLog } from './partition-log.ts';
 
 const settings = {
@@ -252,4 +256,58 @@ test('a compacted log rejects a record without a key', () => {
   expect(() => log.appendAsLeader(batchOf(['no key']), { leaderEpoch: toLeaderEpoch(0), origin: 'client' })).toThrow(
     /key/,
   );
+});
+
+describe('a segment that needs more index entries than segment.index.bytes allows', () => {
+  const everyBatchIndexed = { 'cleanup.policy': 'compact', 'index.interval.bytes': '0' };
+  const smallIndex = { ...everyBatchIndexed, 'segment.index.bytes': '48' };
+  const batchCount = 40;
+
+  function writeWithLargeIndex(disk: Disk): PartitionLog {
+    const log = openTestLog({ disk, settings: everyBatchIndexed });
+    for (let index = 0; index < batchCount; index++)
+      append(log, [buildTestRecord('value', testStartTimeMs + index, `k${index}`)]);
+    return log;
+  }
+
+  test('is compacted', () => {
+    const disk = newDisk();
+    const written = writeWithLargeIndex(disk);
+    written.roll();
+    const before = values(written);
+    written.close();
+    const log = openTestLog({ disk, settings: smallIndex, recoveryPoint: batchCount });
+    log.updateHighWatermark(log.logEndOffset);
+    expect(cleanAll(log, testStartTimeMs + batchCount)).toBe(batchCount);
+    expect(values(log)).toEqual(before);
+  });
+
+  test('is recovered', () => {
+    const disk = newDisk();
+    writeWithLargeIndex(disk).close();
+    const log = openTestLog({ disk, settings: smallIndex, hadCleanShutdown: false });
+    expect(readLogContents(log)).toHaveLength(batchCount);
+  });
+
+  test('is replicated in one append, and rolls at the next', () => {
+    const leader = writeWithLargeIndex(newDisk());
+    const follower = openTestLog({ disk: newDisk(), settings: smallIndex });
+    const replicate = () =>
+      follower.appendAsFollower(Buffer.concat(leader.read(follower.logEndOffset, 1 << 20, 'log-end', true).records));
+    replicate();
+    append(leader, [buildTestRecord('value', testStartTimeMs, 'last')]);
+    replicate();
+    expect(follower.segments.map(({ baseOffset }) => baseOffset)).toEqual([0, batchCount]);
+    expect(readLogContents(follower)).toEqual(readLogContents(leader));
+  });
+
+  test('keeps the entries beyond the limit when its preallocated index is truncated', () => {
+    const { pool } = createTestLogResources({ disk: newDisk() });
+    const index = new OffsetIndex(new PooledFile(pool, '/data', '0.index'), 0, 48);
+    index.entries.preallocate();
+    for (let offset = 1; offset <= batchCount; offset++) index.append(offset, offset * 100);
+    index.entries.writePending();
+    index.truncateTo(30);
+    expect(index.positionBefore(35)).toBe(2900);
+  });
 });

@@ -11,6 +11,10 @@ const blockEntries = 256;
 export class IndexFile {
   readonly file: PooledFile;
   readonly entryBytes: number;
+  /**
+   * The number of entries that fit in `segment.index.bytes`. A full index makes the segment roll, but the index may
+   * grow beyond this number: a follower's append, compaction and recovery each index many batches without rolling.
+   */
   readonly maxEntries: number;
   /** The total number of entries, or -1 until the file has been read. */
   #count = -1;
@@ -62,7 +66,6 @@ export class IndexFile {
   /** Adds an empty entry and returns its buffer. The caller must fill in the entry at `entryPosition(count - 1)`. */
   push(): Buffer {
     if (this.#pendingCount === pendingEntriesMax) this.writePending();
-    assert(this.count <= this.maxEntries, `${this.file.path} is full`);
     this.#count = this.count + 1;
     this.#pendingCount++;
     return this.#pendingBuffer();
@@ -85,7 +88,7 @@ export class IndexFile {
       this.#pendingCount = 0;
       const file = this.#fileForWrite();
       file.truncate(count * this.entryBytes);
-      if (this.#isPreallocated) file.truncate(this.maxEntries * this.entryBytes);
+      if (this.#isPreallocated && count < this.maxEntries) file.truncate(this.maxEntries * this.entryBytes);
       this.#blockFirst = -1;
       this.#blockCount = 0;
     }
