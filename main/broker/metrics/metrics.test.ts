@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { parsePrometheusText, type ParsedMetricFamily } from '../../../tests/support/prometheus-text.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { alterPartitionReassignmentsApi } from '../../wire/protocol/messages/alter-partition-reassignments.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
@@ -142,6 +143,28 @@ describe('broker metrics', () => {
     );
     expect(await sumAcrossNodes(cluster, 'kafka_server_replicamanager_isrexpands_total')).toBe(3);
     expect(await sumAcrossNodes(cluster, 'kafka_server_replicamanager_underreplicatedpartitions')).toBe(0);
+  });
+
+  it('a replica that a reassignment is adding does not make the partition under-replicated', async () => {
+    const cluster = new SimulatedCluster(7);
+    await cluster.startAll();
+    const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+    const topics = [{ name: 'orders', numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
+    await cluster.send(1, createTopicsApi, { topics, timeoutMs: 5000 });
+    await cluster.stop(3);
+    await cluster.world.runFor(5000);
+    const { errorCode, responses } = await cluster.sendWithRetry(1, alterPartitionReassignmentsApi, {
+      timeoutMs: 5000,
+      topics: [{ name: 'orders', partitions: [{ partitionIndex: 0, replicas: [1, 3] }] }],
+    });
+    expect([errorCode, responses[0]?.partitions[0]?.errorMessage]).toEqual([ErrorCode.NONE, null]);
+    await cluster.waitForPartitions(1, 'orders', ([first]) => first?.replicaNodes.length === 3);
+    const metrics = await metricsOf(cluster, 1);
+    const labels = { topic: 'orders', partition: '0' };
+    expect(valueOf(metrics, 'kafka_server_replicamanager_reassigningpartitions')).toBe(1);
+    expect(valueOf(metrics, 'kafka_server_replicamanager_underreplicatedpartitions')).toBe(0);
+    expect(valueOf(metrics, 'kafka_cluster_partition_underreplicated', labels)).toBe(0);
+    expect(valueOf(metrics, 'kafka_cluster_partition_replicascount', labels)).toBe(2);
   });
 
   it('the group coordinator reports its number of groups and committed offsets', async () => {

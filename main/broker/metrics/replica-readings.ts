@@ -30,7 +30,7 @@ export function* collectReplicaMetrics(
   for (const [topic, counters] of replicas.topicCounters) readTopic(readings, counters, { topic });
   yield* readReplicaManager(readings, replicas, image);
   for (const partition of replicas.partitions()) {
-    readPartition(readings, partition);
+    readPartition(readings, partition, image);
     yield;
   }
   const { logs } = replicas.directories;
@@ -67,14 +67,13 @@ function* readReplicaManager(
     yield;
     counts.partitions++;
     producerIds += partition.log.activeProducers().length;
-    const isr = isrStatus(partition);
+    const isr = isrStatus(partition, image);
     if (isr === null) continue;
     counts.leaders++;
     if (isr.isUnderReplicated) counts.underReplicated++;
     if (isr.isUnderMinIsr) counts.underMinIsr++;
     if (isr.isAtMinIsr) counts.atMinIsr++;
-    const registration = image.topics.byId.get(partition.topicId)?.partitions.get(partition.partition);
-    if (registration !== undefined && isReassigning(registration)) counts.reassigning++;
+    if (isr.isReassigning) counts.reassigning++;
   }
   readings.gauge(replicaManagerBean, 'PartitionCount', counts.partitions);
   readings.gauge(replicaManagerBean, 'LeaderCount', counts.leaders);
@@ -89,10 +88,10 @@ function* readReplicaManager(
   readings.meter(replicaManagerBean, 'FailedIsrUpdatesPerSec', replicas.isrCounters.failedUpdates);
 }
 
-function readPartition(readings: MBeanSampleCollector, partition: Partition): void {
+function readPartition(readings: MBeanSampleCollector, partition: Partition, image: MetadataImage): void {
   const { log, topic } = partition;
   const keys = { topic, partition: String(partition.partition) };
-  const isr = isrStatus(partition);
+  const isr = isrStatus(partition, image);
   const flag = (value: boolean | undefined): number => (value === true ? 1 : 0);
   readings.gauge(partitionBean, 'UnderReplicated', flag(isr?.isUnderReplicated), keys);
   readings.gauge(partitionBean, 'UnderMinIsr', flag(isr?.isUnderMinIsr), keys);
@@ -109,11 +108,14 @@ function readPartition(readings: MBeanSampleCollector, partition: Partition): vo
 /**
  * Returns the ISR status of a partition that this broker leads. Returns null on followers, where Kafka reports zeros.
  */
-function isrStatus(partition: Partition) {
+function isrStatus(partition: Partition, image: MetadataImage) {
   const { role, replicas } = partition;
   if (role.kind !== 'leader') return null;
   const inSyncCount = role.inSync.inSync.length;
-  const replicaCount = replicas.length;
+  const registration = image.topics.byId.get(partition.topicId)?.partitions.get(partition.partition);
+  // Replicas that a reassignment is adding do not count toward the replication factor (KIP-352).
+  const adding = registration?.addingReplicas ?? [];
+  const replicaCount = replicas.filter((brokerId) => !adding.includes(brokerId)).length;
   const inSyncMin = partition.effectiveMinIsr(role);
   return {
     inSyncCount,
@@ -121,5 +123,6 @@ function isrStatus(partition: Partition) {
     isUnderReplicated: inSyncCount < replicaCount,
     isUnderMinIsr: inSyncCount < inSyncMin,
     isAtMinIsr: inSyncCount === inSyncMin,
+    isReassigning: registration !== undefined && isReassigning(registration),
   };
 }
