@@ -28,7 +28,7 @@ it('throttles only out-of-sync replicas that are listed in the topic config', as
   }
   const set = (resourceType: number, resourceName: string, name: string, value: string): void =>
     delta.replay({ name: 'ConfigRecord', version: 0, value: { resourceType, resourceName, name, value } });
-  set(ConfigResourceType.TOPIC, 't', 'leader.replication.throttled.replicas', '0:1,1:9');
+  set(ConfigResourceType.TOPIC, 't', 'leader.replication.throttled.replicas', '0:01, 1:9');
   set(ConfigResourceType.BROKER, '1', 'leader.replication.throttled.rate', '1000');
   const image = delta.apply({ lastContainedOffset: 1, lastContainedEpoch: 0, lastContainedLogTimeMs: 0 });
   const world = new SimulatedWorld({ seed: 1 });

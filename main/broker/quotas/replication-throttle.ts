@@ -77,7 +77,7 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
       const replicas = parseListSetting(listed).map((entry) => entry.split(':'));
       const isAll = replicas.some(([first]) => first === '*');
       const localPartitions = replicas
-        .filter(([, broker]) => broker === nodeId)
+        .filter(([, broker]) => Number(broker) === this.#settings.nodeId)
         .map(([partition]) => Number(partition));
       topics.set(resource.name, isAll ? null : new Set(localPartitions));
     }

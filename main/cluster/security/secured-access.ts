@@ -122,7 +122,9 @@ function defaultClientAuth({ users, tls, betweenNodes }: SecuredAccess): ClientA
 
 /** Returns the `ssl.client.auth` that the secured listener starts with. A listener-prefixed config takes precedence. */
 export function effectiveClientAuth(secured: SecuredAccess, configs: Readonly<Record<string, string>>): ClientAuth {
-  const value = configs[`listener.name.${securityProtocolOf(secured).toLowerCase()}.ssl.client.auth`]?.toLowerCase();
+  const value = configs[`listener.name.${securityProtocolOf(secured).toLowerCase()}.ssl.client.auth`]
+    ?.trim()
+    .toLowerCase();
   return value === 'none' || value === 'requested' || value === 'required' ? value : defaultClientAuth(secured);
 }
 

@@ -33,7 +33,7 @@ export function listOverriddenSettingWarnings(configs: Readonly<Record<string, s
   if ('broker.rack' in configs && topology.brokers.some(({ rack }) => rack !== null)) {
     warnings.push('broker.rack is ignored by brokers that have their own rack; set the racks with --racks');
   }
-  const clientAuth = configs['ssl.client.auth']?.toLowerCase();
+  const clientAuth = configs['ssl.client.auth']?.trim().toLowerCase();
   if (clientAuth !== undefined && topology.secured?.tls !== undefined) {
     const used = effectiveClientAuth(topology.secured, topology.configs);
     if (used !== clientAuth) {

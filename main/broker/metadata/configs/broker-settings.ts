@@ -5,8 +5,14 @@ import { isBooleanSettingTrue } from '../../../core/boolean-setting.ts';
 import { logConfigFromSettings, type LogConfig } from '../../log/log-config.ts';
 import type { MetadataImage } from '../metadata-image.ts';
 import { configValues, ConfigResourceType } from '../settings-image.ts';
-import { findConfigValueError, parseListSetting, parseNumberSetting } from './config-definition.ts';
-import { brokerConfigs, brokerConfigValue, effectiveTopicConfig, type BrokerConfigLayers } from './config-schema.ts';
+import { findConfigValueError, isSensitive, parseListSetting, parseNumberSetting } from './config-definition.ts';
+import {
+  brokerConfigs,
+  brokerConfigValue,
+  effectiveTopicConfig,
+  findBrokerConfig,
+  type BrokerConfigLayers,
+} from './config-schema.ts';
 
 export class InvalidSettingsError extends Error {
   override readonly name = 'InvalidSettingsError';
@@ -60,8 +66,16 @@ export class BrokerSettings {
     };
   }
 
+  /**
+   * Returns a setting's value, trimmed as in validation. Passwords, paths and unknown settings are returned unchanged,
+   * because their whitespace may be significant.
+   */
   text(name: string, image?: MetadataImage): string | null {
-    return brokerConfigValue(name, this.layers(image));
+    const value = brokerConfigValue(name, this.layers(image));
+    if (value === null || value === value.trim()) return value;
+    const definition = findBrokerConfig(name);
+    const isVerbatim = definition === undefined || isSensitive(definition) || /\.(?:dir|location)$/.test(name);
+    return isVerbatim ? value : value.trim();
   }
 
   number(name: string, image?: MetadataImage): number {

@@ -183,3 +183,16 @@ describe('DescribeConfigs entries', () => {
     expect(secret).toMatchObject({ value: null, isSensitive: true, source: 4 });
   });
 });
+
+describe('values that validation accepts in more than one spelling', () => {
+  it('reads broker settings without surrounding whitespace, except passwords', () => {
+    const settings = new BrokerSettings({
+      'security.inter.broker.protocol': 'SSL ',
+      'listener.name.tls.ssl.client.auth': ' required ',
+      'ssl.key.password': 'secret ',
+    });
+    expect(settings.text('security.inter.broker.protocol')).toBe('SSL');
+    expect(settings.text('listener.name.tls.ssl.client.auth')).toBe('required');
+    expect(settings.text('ssl.key.password')).toBe('secret ');
+  });
+});

@@ -6,11 +6,11 @@ import { emptyMetadataImage } from '../../../metadata/metadata-image.ts';
 import { ConfigResourceType } from '../../../metadata/settings-image.ts';
 import { readShareGroupConfig, resolveShareGroupSettings } from './share-group-config.ts';
 
-it('share group configs may have surrounding whitespace, and booleans may be uppercase', () => {
+it('share group configs may have surrounding whitespace, and booleans and the offset reset may be uppercase', () => {
   const records = Object.entries({
     'share.renew.acknowledge.enable': ' FALSE',
     'share.isolation.level': 'read_committed ',
-    'share.auto.offset.reset': ' earliest',
+    'share.auto.offset.reset': ' EARLIEST',
   }).map(([name, value]): MetadataRecord => ({
     name: 'ConfigRecord',
     version: 0,

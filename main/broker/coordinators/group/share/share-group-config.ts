@@ -69,6 +69,6 @@ export function resolveShareGroupSettings(
     partitionMaxRecordLocks: readSetting('partition.max.record.locks', config.partitionMaxRecordLocks),
     isRenewAllowed: text('share.renew.acknowledge.enable')?.toLowerCase() !== 'false',
     isReadCommitted: text('share.isolation.level') === 'read_committed',
-    autoOffsetReset: text('share.auto.offset.reset') ?? 'latest',
+    autoOffsetReset: text('share.auto.offset.reset')?.toLowerCase() ?? 'latest',
   };
 }
