@@ -13,6 +13,9 @@ import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
  */
 const writeIntervalMs = 300;
 
+/** The most updates that are kept while the stored preferences are unread. Beyond that, the oldest are dropped. */
+const earlyUpdatesMax = 200;
+
 /**
  * Preference values from another source, such as localStorage. A value is imported only if the store has no entry of
  * that name.
@@ -47,10 +50,11 @@ export class PreferenceStore {
    * values.
    */
   readonly #changed = new Set<string>();
+  /** The `update` calls made before the stored preferences were read. They are repeated on the stored values. */
+  #earlyUpdates: readonly { readonly name: string; readonly repeat: () => void }[] = [];
   #isConnected = false;
   /**
-   * Whether the stored preferences were read successfully. Nothing is written before that. Otherwise, adding one item
-   * to a list that has not loaded would overwrite the stored list.
+   * Whether the stored preferences were read successfully. Nothing is written before that.
    */
   #wasRead = false;
   #resolveLoaded = (): void => undefined;
@@ -92,6 +96,7 @@ export class PreferenceStore {
 
   /** A null value removes the entry. */
   set(name: string, value: unknown): void {
+    this.#earlyUpdates = this.#earlyUpdates.filter((update) => update.name !== name);
     const text = value === null ? undefined : JSON.stringify(value);
     if (untrack(() => this.#entries.get(name)) === text) return;
     if (text === undefined) this.#entries.delete(name);
@@ -99,6 +104,23 @@ export class PreferenceStore {
     this.#changed.add(name);
     this.#unsent.add(name);
     if (this.#timer === null) this.#flushAndPause();
+  }
+
+  /**
+   * Changes an entry based on its current value, for example to add an item to a list. Use this instead of `get` and
+   * `set`, which would overwrite the stored list if it has not been read yet.
+   */
+  update<Value>(
+    name: string,
+    schema: v.GenericSchema<unknown, Value>,
+    fallback: Value,
+    change: (value: Value) => Value,
+  ): void {
+    const value = change(untrack(() => this.get(name, schema, fallback)));
+    if (this.#wasRead || this.#changed.has(name)) return this.set(name, value);
+    this.#entries.set(name, JSON.stringify(value));
+    const repeat = (): void => this.update(name, schema, fallback, change);
+    this.#earlyUpdates = [...this.#earlyUpdates, { name, repeat }].slice(-earlyUpdatesMax);
   }
 
   /** Sends the pending changes now. Resolves to whether all of them were stored. */
@@ -138,6 +160,7 @@ export class PreferenceStore {
     if ('code' in stored && stored.code === 'DISCONNECTED') return;
     // Do not report UNKNOWN_WORKSPACE, because the screen already shows that the cluster does not exist.
     if ('code' in stored && stored.code !== 'UNKNOWN_WORKSPACE') this.#report('Preferences were not loaded', stored);
+    if (!('code' in stored)) for (const { name } of this.#earlyUpdates) this.#entries.delete(name);
     for (const [name, value] of 'code' in stored ? [] : stored.entries) {
       if (!this.#changed.has(name)) this.#entries.set(name, value);
     }
@@ -147,6 +170,9 @@ export class PreferenceStore {
     this.#resolveLoaded();
     if ('code' in stored) return;
     this.#wasRead = true;
+    const earlyUpdates = this.#earlyUpdates;
+    this.#earlyUpdates = [];
+    for (const { repeat } of earlyUpdates) repeat();
     let isStored = await this.flush();
     // Write the imported entries one at a time, to stay below the engine connection's limit on in-flight requests.
     for (const [name] of adopted) isStored = (await this.#write(name)) && isStored;

@@ -100,3 +100,18 @@ test('the migration from localStorage stays pending if the backend cannot save p
   expect(new Preferences(await fakeEngine(false).openPage(readBrowserPreferences(browser))).theme).toBe('dark');
   expect(readBrowserPreferences(browser)).not.toBeNull();
 });
+
+test('an item that is added to a list before the preferences are read joins the stored items', async () => {
+  const { openPage, state, stored, reconnect } = fakeEngine();
+  stored.set('messageFilters', '["a","b"]');
+  state.refusal = 'BUSY';
+  const preferences = new Preferences(await openPage());
+  preferences.rememberFilter('b');
+  preferences.rememberFilter('x');
+  expect(preferences.messageFilters).toEqual(['x', 'b']);
+  state.refusal = '';
+  reconnect();
+  await vi.runAllTimersAsync();
+  expect(preferences.messageFilters).toEqual(['x', 'b', 'a']);
+  expect(stored.get('messageFilters')).toBe('["x","b","a"]');
+});

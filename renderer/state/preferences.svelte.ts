@@ -12,6 +12,7 @@ export type ClusterScreenLayout = 'stage' | 'table';
 export type ValueEditorMode = 'json' | 'form';
 
 const messageFiltersMax = 30;
+const messageFiltersSchema = v.array(v.string());
 
 export class Preferences {
   /** Whether the operating system prefers a dark theme. */
@@ -109,7 +110,7 @@ export class Preferences {
 
   /** Recently used message filter expressions, newest first. */
   get messageFilters(): readonly string[] {
-    return this.#store.get('messageFilters', v.array(v.string()), []);
+    return this.#store.get('messageFilters', messageFiltersSchema, []);
   }
 
   get resolvedTheme(): 'dark' | 'light' {
@@ -134,8 +135,9 @@ export class Preferences {
   }
 
   rememberFilter(expression: string): void {
-    const others = this.messageFilters.filter((each) => each !== expression);
-    this.#store.set('messageFilters', [expression, ...others].slice(0, messageFiltersMax));
+    this.#store.update('messageFilters', messageFiltersSchema, [], (filters) =>
+      [expression, ...filters.filter((each) => each !== expression)].slice(0, messageFiltersMax),
+    );
   }
 
   nextTheme(): void {

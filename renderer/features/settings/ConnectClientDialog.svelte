@@ -9,14 +9,15 @@
 
   const { clusterPreferences, screen } = getPage();
   const entry = 'connectClient';
-  const choices = $derived(clusterPreferences.get<Record<string, string>>(entry, v.record(v.string(), v.string()), {}));
+  const schema = v.record(v.string(), v.string());
+  const choices = $derived(clusterPreferences.get(entry, schema, {}));
 </script>
 
 <Dialog bind:open={screen.connectClientOpen} title="Connect a client" width={880}>
   <div class="body">
     <Snippets
       chosen={(name) => choices[name] ?? ''}
-      onchoose={(changes) => clusterPreferences.set(entry, { ...choices, ...changes })}
+      onchoose={(changes) => clusterPreferences.update(entry, schema, {}, (stored) => ({ ...stored, ...changes }))}
     />
   </div>
 </Dialog>

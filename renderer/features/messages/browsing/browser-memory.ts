@@ -50,13 +50,16 @@ export class BrowsingPreferences {
    */
   recordVisit(topic: string, query: RouteQuery): void {
     if (JSON.stringify(query).length > queryLengthMax) return;
-    const visit = { topic, query, recent: withRecentQuery(this.visitOf(topic).recent, query) };
-    this.#store.set(visitsEntry, [visit, ...this.visits.filter((other) => other.topic !== topic)].slice(0, visitsMax));
+    this.#store.update<readonly TopicQueryHistory[]>(visitsEntry, visitsSchema, [], (visits) => {
+      const recent = withRecentQuery(visits.find((visit) => visit.topic === topic)?.recent ?? [], query);
+      return [{ topic, query, recent }, ...visits.filter((other) => other.topic !== topic)].slice(0, visitsMax);
+    });
   }
 
   clearRecent(topic: string): void {
-    const cleared = this.visits.map((visit) => (visit.topic === topic ? { ...visit, recent: [] } : visit));
-    this.#store.set(visitsEntry, cleared);
+    this.#store.update(visitsEntry, visitsSchema, [], (visits) =>
+      visits.map((visit) => (visit.topic === topic ? { ...visit, recent: [] } : visit)),
+    );
   }
 
   get favorites(): ReadonlySet<string> {
