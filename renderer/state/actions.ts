@@ -182,16 +182,30 @@ export class ClusterActions {
       );
   }
 
-  /** Runs preferred leader elections topic by topic, and stops at the first refused request. */
+  /**
+   * Runs preferred leader elections topic by topic, and stops at the first refused request. Partitions that the
+   * controller refuses individually do not stop it, and are reported at the end.
+   */
   async electAllPreferred(partitions: ReadonlyMap<string, readonly number[]>): Promise<void> {
     let elected = 0;
+    const refused: { readonly name: string; readonly code: string; readonly message: string }[] = [];
     for (const [topic, partitionNumbers] of partitions) {
       const input = { topic, partitions: [...partitionNumbers], unclean: false };
       const response = await this.#requestOrNotify('topic.electLeaders', input, `No election for ${topic}`);
       if (response === undefined) return;
-      elected += response.results.filter(({ code }) => code === 'NONE').length;
+      for (const { partition, code, message } of response.results) {
+        if (code === 'NONE') elected++;
+        else if (code !== 'ELECTION_NOT_NEEDED')
+          refused.push({ name: `${topic}-${partition}`, code, message: message ?? code });
+      }
     }
-    this.#notices.done(elected === 0 ? 'No election was needed.' : `${plural(elected, 'preferred leader')} elected.`);
+    if (elected > 0) this.#notices.done(`${plural(elected, 'preferred leader')} elected.`);
+    const [first] = refused;
+    if (first !== undefined) {
+      const others = refused.length === 1 ? '' : ` and ${refused.length - 1} more`;
+      const { name, code, message } = first;
+      this.#notices.refused(`No election for ${name}${others}`, { code, message, advice: null });
+    } else if (elected === 0) this.#notices.done('No election was needed.');
   }
 
   async deleteTopics(topics: readonly string[]): Promise<void> {

@@ -1,0 +1,20 @@
+import { expect, test, vi } from 'vitest';
+import type { EngineTransport } from '../../main/contract/contract.ts';
+import { ClusterActions } from './actions.ts';
+
+test('electing all preferred leaders reports the partitions that the controller refused', async () => {
+  const code = 'PREFERRED_LEADER_NOT_AVAILABLE';
+  const results = [
+    { partition: 0, code: 'NONE', message: null },
+    { partition: 1, code, message: null },
+    { partition: 2, code: 'ELECTION_NOT_NEEDED', message: null },
+  ];
+  const bridge = { request: () => Promise.resolve({ results }) } as unknown as EngineTransport;
+  const notices = { done: vi.fn(), warn: vi.fn(), refused: vi.fn() };
+  const candidates = new Map(['orders', 'payments'].map((topic) => [topic, [0, 1, 2]]));
+  await new ClusterActions(bridge, notices).electAllPreferred(candidates);
+  expect(notices.refused.mock.calls).toEqual([
+    ['No election for orders-1 and 1 more', { code, message: code, advice: null }],
+  ]);
+  expect(notices.done.mock.calls).toEqual([['2 preferred leaders elected.']]);
+});
