@@ -247,7 +247,7 @@ export class MessageFeed {
         this.undecoded = state.undecoded;
         this.warnings = state.warnings;
         this.atEnd = true;
-        if (state.isDone) this.#newestState = state;
+        if (state.isDone && !state.isStuck) this.#newestState = state;
       }
     } catch (error) {
       if (number !== this.#generation) return;

@@ -9,7 +9,7 @@ import { readNewestMessages, type NewestMessagesState } from './newest-messages.
 async function readNewest(
   end: number,
   left: readonly number[],
-  { count = 3, backMax = Infinity } = {},
+  { count = 3, backMax = Infinity, offsetsPerRead = Infinity } = {},
   known: NewestMessagesState | null = null,
 ) {
   const requestedDepths: number[] = [];
@@ -24,7 +24,8 @@ async function readNewest(
       return Promise.resolve({ positions: positionsAt(Math.max(0, end - depth)), bounds, unanswered: [] });
     },
     read: (positions: readonly { offset: number }[], until: readonly { offset: number }[]) => {
-      const [from = 0, to = 0] = [positions[0]?.offset, until[0]?.offset];
+      const [from = 0, limit = 0] = [positions[0]?.offset, until[0]?.offset];
+      const to = Math.min(limit, from + offsetsPerRead);
       const messages = left
         .filter((offset) => offset >= from && offset < to)
         .map((offset) => ({ partition: 0, offset, timestamp: offset }) as MessageView);
@@ -33,7 +34,7 @@ async function readNewest(
         ...figures,
         messages,
         positions: positionsAt(to),
-        atEnd: true,
+        atEnd: to === limit,
         gaps: [],
         throttledMs: 0,
       });
@@ -43,6 +44,7 @@ async function readNewest(
   const last = states.at(-1);
   return {
     last,
+    states,
     asked: requestedDepths,
     shown: last?.messages.map(({ offset }) => offset),
     older: last?.older,
@@ -72,4 +74,15 @@ test('extending a search adds to the earlier results without rereading offsets',
   const further = await readNewest(1000, left, { count: 10, backMax: 1000 }, first.last);
   expect(further).toMatchObject({ asked: [800, 1000], shown: [10, 300, 950, 960], from: 0 });
   expect(further.last?.scanned).toBe(4);
+});
+
+test('an extended search is not done until it has read its whole range', async () => {
+  const first = await readNewest(1000, [300], { backMax: 100 });
+  const { states } = await readNewest(1000, [300], { backMax: 800, offsetsPerRead: 400 }, first.last);
+  expect(states.map(({ isDone }) => isDone)).toEqual([false, true]);
+});
+
+test('a search whose read makes no progress ends as stuck', async () => {
+  const { last } = await readNewest(1000, [999], { offsetsPerRead: 0 });
+  expect(last).toMatchObject({ isDone: true, isStuck: true });
 });

@@ -46,6 +46,11 @@ export type NewestMessagesState = {
   readonly undecoded: ReadResponse['undecoded'];
   readonly warnings: TopicReadWarnings;
   readonly isDone: boolean;
+  /**
+   * True if the search ended because a read made no progress. `messages` may then include offsets below `started`, so
+   * continuing from this state would add them a second time.
+   */
+  readonly isStuck: boolean;
   /** The size of the range requested so far, in offsets counted back from the log end. */
   readonly back: number;
 };
@@ -78,6 +83,7 @@ export async function* readNewestMessages(
     undecoded: [],
     warnings: noReadWarnings,
     isDone: false,
+    isStuck: false,
     back: 0,
     bounds,
     unanswered,
@@ -108,7 +114,7 @@ export async function* readNewestMessages(
       positions = response.positions;
       ({ atEnd } = response);
       if (atEnd) break;
-      yield isStuck ? { ...state, isDone: true } : state;
+      yield { ...state, isDone: isStuck, isStuck };
       if (isStuck) return;
     }
     state = { ...state, started: from, back: depth };

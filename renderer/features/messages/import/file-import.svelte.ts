@@ -95,8 +95,9 @@ export class FileImport {
     Object.assign(this, { outcomes: new Map(), refusedRecords: [] });
     this.#resumeIndex = 0;
     this.isReading = source !== null && source.blob.size > 0;
+    const job = ++this.#job;
     if (source !== null && this.isReading) {
-      this.#postToWorker({ kind: 'examine', job: ++this.#job, source, choices: this.choices });
+      this.#postToWorker({ kind: 'examine', job, source, choices: this.choices });
     } else {
       this.found = null;
       this.#postToWorker({ kind: 'end' });
