@@ -80,12 +80,23 @@
     void reload();
   });
   $effect(() => {
+    void loadSegment(0);
+  });
+
+  /** Loads the selected segment's indexes, and the page of batches that starts at file position `from`. */
+  async function loadSegment(from: number): Promise<void> {
     if (baseOffset === null) return;
     const at = { ...replicaLocation, baseOffset };
     // Request the batch list before the indexes, so that drawing hundreds of index entries does not delay the list.
-    void loadBatches(0, true);
-    void indexes.load(cluster.bridge.request('segment.indexes', at));
-  });
+    await Promise.all([loadBatches(from, true), indexes.load(cluster.bridge.request('segment.indexes', at))]);
+  }
+
+  /** Reloads the segment list, the indexes and the listed batches, and keeps the selected batch in the list. */
+  async function refresh(): Promise<void> {
+    const wasSelected = selected !== null;
+    await Promise.all([reload(), loadSegment(batches[0]?.position ?? 0)]);
+    if (wasSelected && position !== null) await ensureBatchLoaded(position);
+  }
 
   async function loadBatches(from: number, fromStart: boolean): Promise<void> {
     if (baseOffset === null) return;
@@ -225,7 +236,7 @@
   <span class="space"></span>
   {#if segmentsResponse.value}<span class="caption mono truncate directory">{segmentsResponse.value.directory}</span
     ><CopyButton text={segmentsResponse.value.directory} label="Copy the directory's path" />{/if}
-  <Button size="small" tip="Refresh: the files change while a broker writes" onclick={() => void reload()}
+  <Button size="small" tip="Refresh: the files change while a broker writes" onclick={() => void refresh()}
     ><RefreshCw size={13} /> Refresh</Button
   >
 </Toolbar>
