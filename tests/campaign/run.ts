@@ -2,6 +2,7 @@
 // cluster under load, and prints the verdict. Run `npm run build` first.
 
 import { parseArgs } from 'node:util';
+import { requireInteger, requirePositiveNumber } from '../support/campaign-options.ts';
 import { runFaultCampaign } from './campaign.ts';
 
 const { values } = parseArgs({
@@ -14,9 +15,9 @@ const { values } = parseArgs({
 });
 
 const { counts, faultCounts, refusedSequences, violations, directory } = await runFaultCampaign({
-  seed: Number(values.seed),
-  durationMs: Number(values.minutes) * 60_000,
-  brokers: Number(values.brokers),
+  seed: requireInteger('--seed', values.seed),
+  durationMs: requirePositiveNumber('--minutes', values.minutes) * 60_000,
+  brokers: requireInteger('--brokers', values.brokers),
   note: (text) => (values.quiet ? undefined : console.log(text)),
   keepDirectory: true,
 });

@@ -4,6 +4,7 @@
 
 import { parseArgs } from 'node:util';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
+import { requirePositiveNumber, requireSeedRange } from '../support/campaign-options.ts';
 import { fuzzTargets } from './targets.ts';
 
 const progressIntervalMs = 10_000;
@@ -12,18 +13,17 @@ const findingsShownMax = 20;
 const { values } = parseArgs({
   options: { seeds: { type: 'string' }, target: { type: 'string' }, minutes: { type: 'string' } },
 });
-const range = /^(\d+)(?:\.\.(\d+))?$/.exec(values.seeds ?? '1..200');
+const range = requireSeedRange('--seeds', values.seeds ?? '1..200');
 const chosen = fuzzTargets.filter(({ name }) => name.startsWith(values.target ?? ''));
-if (range === null || chosen.length === 0) {
+if (chosen.length === 0) {
   console.error('usage: npm run fuzz -- [--seeds A..B] [--target NAME] [--minutes N]');
   console.error(`targets: ${fuzzTargets.map(({ name }) => name).join(', ')}`);
   process.exit(2);
 }
 
-const first = Number(range[1]);
-const minutes = Number(values.minutes ?? 'Infinity');
+const minutes = requirePositiveNumber('--minutes', values.minutes ?? 'Infinity');
 // With --minutes but no --seeds, keep going until the time is up.
-const last = values.seeds === undefined && Number.isFinite(minutes) ? Infinity : Number(range[2] ?? range[1]);
+const last = values.seeds === undefined && Number.isFinite(minutes) ? Infinity : range.last;
 const startedMs = performance.now();
 const deadlineMs = startedMs + minutes * 60_000;
 const counts = new Map<string, number>();
@@ -34,7 +34,7 @@ function total(): number {
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
 }
 
-for (let seed = first; seed <= last && performance.now() < deadlineMs; seed++) {
+for (let seed = range.first; seed <= last && performance.now() < deadlineMs; seed++) {
   for (const target of chosen) {
     try {
       const cases = await target.run(seededRandom(seed, target.name));

@@ -7,6 +7,7 @@
 
 import { parseArgs } from 'node:util';
 import { NodeStoppedError } from '../../main/runtime/simulated/node-life.ts';
+import { requireInteger, requireSeedRange } from '../support/campaign-options.ts';
 import { describeFault, planFaults, type FaultPlan } from './fault-plan.ts';
 import { regressionSeeds } from './found-seeds.ts';
 import { runSimulation, type SimulationOutcome } from './run-seed.ts';
@@ -68,8 +69,8 @@ function violatesAny(outcome: SimulationOutcome, rules: ReadonlySet<string>): bo
 
 function* seedsIn(text: string): Generator<number> {
   if (text === 'found') return yield* regressionSeeds.map(({ seed }) => seed);
-  for (const part of text.split(',')) {
-    const [first = 1, last = first] = part.split('..').map(Number);
+  const ranges = text.split(',').map((part) => requireSeedRange('--seeds', part));
+  for (const { first, last } of ranges) {
     for (let seed = first; seed <= last; seed++) yield seed;
   }
 }
@@ -143,5 +144,8 @@ function progress(
   process.stdout.write(process.stdout.isTTY ? `\r${line}` : `${line}\n`);
 }
 
-const failures = values.seed === undefined ? await runMany(seedsIn(values.seeds)) : await runOne(Number(values.seed));
+const failures =
+  values.seed === undefined
+    ? await runMany(seedsIn(values.seeds))
+    : await runOne(requireInteger('--seed', values.seed));
 process.exit(failures === 0 ? 0 : 1);

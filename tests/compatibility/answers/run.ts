@@ -7,6 +7,7 @@ import { resolve } from 'node:path';
 import { startApacheKafka } from '../../benchmarks/clusters/apache-cluster.ts';
 import type { BenchmarkCluster } from '../../benchmarks/clusters/cluster.ts';
 import { startHighwater } from '../../benchmarks/clusters/highwater-cluster.ts';
+import { requirePositiveNumber, requireSeedRange } from '../../support/campaign-options.ts';
 import { mergeDifferencesAcrossVersions, compareResponses, type ResponseDifference } from './differences.ts';
 import { findKnownDifferenceReason } from './reasons.ts';
 import { readRecording, resolveRecordingPath, writeRecording, type RecordedStepsByScenario } from './recording.ts';
@@ -65,14 +66,17 @@ async function main(): Promise<number> {
 type ScenarioSelection = { readonly seeds?: string; readonly count: string; readonly sequences?: string };
 
 function scenariosOf({ seeds, count, sequences: wanted }: ScenarioSelection): readonly RequestScenario[] {
-  if (wanted !== undefined) return seedsIn(wanted).flatMap((seed) => seededScenarioFactories.map((each) => each(seed)));
+  if (wanted !== undefined)
+    return seedsIn('--sequences', wanted).flatMap((seed) => seededScenarioFactories.map((each) => each(seed)));
   return seeds === undefined
     ? scenarios
-    : seedsIn(seeds).map((seed) => generateRandomRequestScenario(seed, Number(count)));
+    : seedsIn('--seeds', seeds).map((seed) =>
+        generateRandomRequestScenario(seed, requirePositiveNumber('--count', count)),
+      );
 }
 
-function seedsIn(range: string): number[] {
-  const [first = 1, last = first] = range.split('..').map(Number);
+function seedsIn(option: string, range: string): number[] {
+  const { first, last } = requireSeedRange(option, range);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
