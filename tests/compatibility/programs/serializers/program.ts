@@ -38,17 +38,14 @@ export const serializerTestProgram: ThirdPartyProgram = {
 };
 
 /**
- * Builds one test case per schema format. `given` is the URL of a schema registry. If it is null, the cases start a
- * separate cluster that has a registry.
+ * Builds one test case per schema format. `given` is the URL of a schema registry. If it is null, each case starts
+ * and stops its own cluster with a registry, so that any subset of the cases can run.
  */
 function casesOf(all: readonly Serializer[], given: string | null): readonly ProgramTestCase[] {
-  let registry: Promise<TestCluster> | null = null;
-  const last = formats.at(-1);
   return formats.map((format) => ({
     name: `${format}: each writes, all read`,
     run: async () => {
-      if (given === null) registry ??= TestCluster.up('--ephemeral', '--schema-registry');
-      const cluster = await registry;
+      const cluster = given === null ? await TestCluster.up('--ephemeral', '--schema-registry') : null;
       const url = given ?? String(cluster?.ready.schemaRegistryUrl);
       try {
         const able = all.filter(({ formats: supported }) => supported.includes(format));
@@ -61,7 +58,7 @@ function casesOf(all: readonly Serializer[], given: string | null): readonly Pro
         }
         return able.map(({ name }) => name).join(', ');
       } finally {
-        if (format === last) await cluster?.down();
+        await cluster?.down();
       }
     },
   }));
