@@ -226,8 +226,8 @@ test('the command palette opens a group’s offset reset dialog while that group
 test('keyboard navigation continues from the position of a deleted row @extended', async ({ page, open, server }) => {
   await open('#/topics');
   await page.getByRole('grid', { name: 'Topics' }).focus();
-  // The rows are inventory.changes, orders and payments, so this selects orders.
-  for (let row = 0; row < 2; row++) await page.keyboard.press('ArrowDown');
+  // The rows are highwater.demo, inventory.changes, orders and payments, so this selects orders.
+  for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');
   await server.cluster.request('topics.delete', { topics: ['orders'] });
   await expect(page.getByRole('row', { name: /^orders|Select orders/ })).toHaveCount(0);
   await page.keyboard.press('ArrowDown');
