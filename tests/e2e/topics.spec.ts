@@ -155,6 +155,22 @@ test('the partition page shows segments, index lookups, batches, and annotated b
   await expect(page.getByRole('grid', { name: /Producers of/ })).toContainText('1001');
 });
 
+test('Refresh in the Segments tab reloads the batches and indexes @extended', async ({ page, open }) => {
+  const sent: string[] = [];
+  page.on('websocket', (socket) => socket.on('framesent', ({ payload }) => sent.push(String(payload))));
+  await open('#/topics/orders/1');
+  await expect(
+    page
+      .getByRole('grid', { name: /Batches of segment/ })
+      .getByRole('row')
+      .nth(3),
+  ).toBeVisible();
+  sent.length = 0;
+  await page.getByRole('button', { name: /^Refresh/ }).click();
+  await expect.poll(() => sent.join()).toContain('segment.batches');
+  await expect.poll(() => sent.join()).toContain('segment.indexes');
+});
+
 test('a manual reassignment shows a preview, its progress and its completion @extended', async ({ page, open }) => {
   await open('#/topics/inventory.changes');
   await page.getByRole('button', { name: 'Actions for topic inventory.changes' }).click();
