@@ -1,7 +1,10 @@
 // Opens this node's log directories and formats new ones. The first directory holds the metadata log and must be
 // usable. Any other directory that cannot be read or written is marked offline.
 
+import { metadataTopicName } from '../core/ids.ts';
 import type { Journal } from '../core/journal.ts';
+import { parseVoters } from './broker-config.ts';
+import { parsePartitionDirectory } from './log/directory-names.ts';
 import type { CleanerSettings } from './log/log-cleaner.ts';
 import { LogDirectories } from './log/log-directories.ts';
 import { bootstrapCheckpointName, formatLogDirectory, LogDirectory, readMetaProperties } from './log/log-directory.ts';
@@ -31,6 +34,7 @@ export type LogDirectoriesOptions = {
 
 export function openLogDirectories(options: LogDirectoriesOptions): LogDirectories {
   const [mainPath = '', ...otherPaths] = logDirectoryPaths(options.settings);
+  rejectMissingMetadataLog(options, mainPath, otherPaths);
   const main = openDirectory(options, mainPath, null);
   const directories = [main];
   const offlinePaths: string[] = [];
@@ -56,6 +60,50 @@ function logDirectoryPaths(settings: BrokerSettings): string[] {
   const paths = [...new Set(settings.list('log.dirs'))];
   const metadata = settings.text('metadata.log.dir');
   return metadata === null || metadata === '' ? paths : [metadata, ...paths.filter((path) => path !== metadata)];
+}
+
+/**
+ * Throws StartupError if the node would start a new metadata log in place of an existing one. The new log would list no
+ * topics, so the broker would delete every partition log as a stray. A node that has lost its metadata log may start if
+ * there are other voters, because it fetches the log from them.
+ */
+function rejectMissingMetadataLog(
+  { runtime: { disk }, settings }: LogDirectoriesOptions,
+  mainPath: string,
+  otherPaths: readonly string[],
+): void {
+  const mainTopics = listStoredTopics(disk, mainPath);
+  // If the main directory is unreadable, opening it reports the disk error.
+  if (mainTopics === null || mainTopics.includes(metadataTopicName)) return;
+  const previousPath = otherPaths.find((path) => listStoredTopics(disk, path)?.includes(metadataTopicName) === true);
+  if (previousPath !== undefined) {
+    throw new StartupError(
+      `the metadata log is in ${previousPath}, but the settings place it in ${mainPath}`,
+      'restore the previous metadata.log.dir; an empty value selects the first log directory',
+    );
+  }
+  const voters = parseVoters(settings);
+  if (voters.length !== 1 || voters[0]?.id !== settings.nodeId) return;
+  const usedPath = [mainPath, ...otherPaths].find((path) => (listStoredTopics(disk, path) ?? []).length > 0);
+  if (usedPath === undefined) return;
+  throw new StartupError(
+    `${mainPath} has no metadata log, so starting would delete the partitions in ${usedPath}`,
+    `restore ${mainPath} or the previous metadata.log.dir, or pass a new directory to --data`,
+  );
+}
+
+/** Returns the topic of each live partition log in a directory, or null if the directory cannot be read. */
+function listStoredTopics(disk: Disk, path: string): string[] | null {
+  try {
+    if (!disk.isDirectory(path)) return [];
+    return disk.list(path).flatMap((name) => {
+      const parsed = parsePartitionDirectory(name);
+      return parsed?.state === 'live' ? [parsed.topic] : [];
+    });
+  } catch (error) {
+    if (error instanceof DiskError) return null;
+    throw error;
+  }
 }
 
 /** Opens one directory, formatting it first if necessary. Throws StartupError. */

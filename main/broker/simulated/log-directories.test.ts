@@ -319,6 +319,39 @@ describe('dynamic log directory configs', () => {
   });
 });
 
+describe('a missing metadata log', () => {
+  it('prevents startup after metadata.log.dir changes, and the old setting still finds the replicas', async () => {
+    const cluster = await start(11, 1, 2, 1);
+    const before = await describeLocations(cluster, 1);
+    await cluster.stop(1);
+    await expect(cluster.world.settle(cluster.launch(1, { 'metadata.log.dir': '/new' }), 30_000)).rejects.toThrow(
+      'the metadata log is in /data, but the settings place it in /new',
+    );
+    cluster.world.kill(1);
+    await cluster.start(1);
+    expect(await describeLocations(cluster, 1)).toEqual(before);
+  });
+
+  it.each([first, `${first}/__cluster_metadata-0`])(
+    'prevents startup of the only voter if %s is lost',
+    async (lost) => {
+      const cluster = await start(12, 1, 2, 1);
+      await cluster.stop(1);
+      cluster.world.runtimeFor(1).disk.removeTree(lost);
+      await expect(cluster.start(1)).rejects.toThrow('/data has no metadata log');
+      expect(cluster.world.runtimeFor(1).disk.list(second)).toContainEqual(expect.stringMatching(/^orders-\d$/));
+    },
+  );
+
+  it('is fetched from the other voters if there are any', async () => {
+    const cluster = await start(13, 3, 2, 3);
+    await cluster.stop(3);
+    cluster.world.runtimeFor(3).disk.removeTree(first);
+    await cluster.start(3);
+    expect(indexesIn((await describeLocations(cluster, 3))[second])).not.toEqual([]);
+  });
+});
+
 describe('a log directory failure', () => {
   it.each([1, 2, 3])(
     'takes only the failed directory’s replicas offline until the broker restarts (seed %i)',
