@@ -13,7 +13,7 @@ import type { ServerLimits } from '../wire/net/server.ts';
 import type { RaftConfig, Voter } from './raft/contract.ts';
 import { parseQuorumVoters } from './raft/voter-set.ts';
 import type { ReplicationConfig } from './replication/contract.ts';
-import { readListenerSetting, type ListenerAddress } from './listeners/listener-config.ts';
+import { readListenerNumber, type ListenerAddress } from './listeners/listener-config.ts';
 import { StartupError } from './startup-error.ts';
 
 /** Kafka also accepts its built-in share assignor by class name. */
@@ -119,7 +119,7 @@ export function readServerLimits(
   image?: MetadataImage,
 ): Partial<ServerLimits> {
   const ofListener = (name: string): number =>
-    Number(readListenerSetting({ text: (each) => settings.text(each, image) }, listener, name));
+    readListenerNumber({ text: (each) => settings.text(each, image) }, listener, name);
   return {
     listenerCountMax: ofListener('max.connections'),
     listenerRateMax: ofListener('max.connection.creation.rate'),

@@ -125,6 +125,28 @@ export function readListenerSetting(settings: SettingSource, listener: ListenerA
   return readListenerPrefixedSetting(settings, listener, name) ?? settings.text(name);
 }
 
+/**
+ * Reads a numeric setting for one listener, preferring the value for the SASL `mechanism` if one is given. Throws
+ * StartupError if the value is not a number. BrokerSettings does not validate listener-specific settings, and NaN would
+ * silently disable a limit or an expiry check.
+ */
+export function readListenerNumber(
+  settings: SettingSource,
+  listener: ListenerAddress,
+  name: string,
+  mechanism?: string,
+): number {
+  const ofMechanism =
+    mechanism === undefined ? null : readListenerSetting(settings, listener, `${mechanism.toLowerCase()}.${name}`);
+  const text = ofMechanism ?? readListenerSetting(settings, listener, name);
+  const value = Number(text);
+  if (!Number.isNaN(value)) return value;
+  throw new StartupError(
+    `Invalid value ${text} for configuration ${name}: Not a number`,
+    `set it to a whole number for listener ${listener.name}`,
+  );
+}
+
 /** Reads only the listener-specific form of a setting. Returns null if that form is not set. */
 export function readListenerPrefixedSetting(
   settings: SettingSource,

@@ -22,6 +22,8 @@ export type OauthbearerSetupOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'disk' | 'network'>;
   /** Reads a setting, preferring the mechanism-specific value, then the listener's, then the broker-wide one. */
   readonly setting: (name: string) => string | null;
+  /** Like `setting`, but for a numeric setting. Throws StartupError if the value is not a number. */
+  readonly numberSetting: (name: string) => number;
   /** The JAAS options of OAuthBearerLoginModule. */
   readonly options: ReadonlyMap<string, string>;
   readonly sessionMsMax: number;
@@ -64,13 +66,14 @@ function createUnsecuredValidator({ options, runtime }: OauthbearerSetupOptions)
   return (token) => readUnsecuredToken(token, rules, runtime.clock.wallMs());
 }
 
-function createSignedValidator({ setting, runtime, log }: OauthbearerSetupOptions): TokenValidator {
-  const keys = createJwksCache(setting, runtime, log);
+function createSignedValidator(startup: OauthbearerSetupOptions): TokenValidator {
+  const { setting, numberSetting, runtime } = startup;
+  const keys = createJwksCache(startup);
   const rules = {
     subjectClaim: setting('sasl.oauthbearer.sub.claim.name') ?? 'sub',
     audiences: parseListSetting(setting('sasl.oauthbearer.expected.audience') ?? ''),
     issuer: setting('sasl.oauthbearer.expected.issuer'),
-    clockSkewMs: Number(setting('sasl.oauthbearer.clock.skew.seconds')) * 1000,
+    clockSkewMs: numberSetting('sasl.oauthbearer.clock.skew.seconds') * 1000,
   };
   return (token) => {
     try {
@@ -82,11 +85,7 @@ function createSignedValidator({ setting, runtime, log }: OauthbearerSetupOption
   };
 }
 
-function createJwksCache(
-  setting: OauthbearerSetupOptions['setting'],
-  runtime: OauthbearerSetupOptions['runtime'],
-  log: (text: string) => void,
-): JwksCache {
+function createJwksCache({ setting, numberSetting, runtime, log }: OauthbearerSetupOptions): JwksCache {
   const name = 'sasl.oauthbearer.jwks.endpoint.url';
   const text = setting(name) ?? '';
   const url = URL.canParse(text) ? new URL(text) : null;
@@ -94,7 +93,7 @@ function createJwksCache(
     const advice = 'set it to the URL of the issuer’s key set: https://… or file:///…';
     throw new StartupError(`${name}: ${text === '' ? 'is missing' : `${text} is not a file or HTTP URL`}`, advice);
   }
-  const number = (last: string): number => Number(setting(`sasl.oauthbearer.jwks.endpoint.${last}`));
+  const number = (last: string): number => numberSetting(`sasl.oauthbearer.jwks.endpoint.${last}`);
   try {
     return new JwksCache({
       ...runtime,

@@ -20,7 +20,7 @@ import {
 import { createScramSaslMechanism, type DelegationTokenLogin } from '../../wire/net/sasl/scram-mechanism.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { JaasConfigError, parseJaasConfig } from './jaas-config.ts';
-import { readListenerSetting, type ListenerAddress } from './listener-config.ts';
+import { readListenerNumber, readListenerSetting, type ListenerAddress } from './listener-config.ts';
 import { createOauthbearerMechanism } from './oauthbearer-startup.ts';
 import { StartupError } from '../startup-error.ts';
 
@@ -49,16 +49,14 @@ export function createSaslAuthentication(startup: SaslSetupOptions): ListenerAut
   return {
     begin: () => new SaslAuthenticator({ clock, mechanisms }),
     failureDelayMs: settings.number('connection.failed.authentication.delay.ms'),
-    tokenBytesMax: Number(readListenerSetting(settings, listener, 'sasl.server.max.receive.size')),
+    tokenBytesMax: readListenerNumber(settings, listener, 'sasl.server.max.receive.size'),
   };
 }
 
 function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism {
   const { settings, listener, runtime, image, log } = startup;
-  const mechanismReauthMs = readListenerSetting(settings, listener, `${name.toLowerCase()}.connections.max.reauth.ms`);
-  const sessionMsMax = Number(
-    mechanismReauthMs ?? readListenerSetting(settings, listener, 'connections.max.reauth.ms'),
-  );
+  const numberSetting = (each: string): number => readListenerNumber(settings, listener, each, name);
+  const sessionMsMax = numberSetting('connections.max.reauth.ms');
   if (name === 'PLAIN') return createPlainSaslMechanism({ users: plainUsers(settings, listener), sessionMsMax });
   if (name === 'OAUTHBEARER') {
     const advice = `set it to: ${bearerLoginModule} required;`;
@@ -67,7 +65,7 @@ function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism 
     );
     const setting = (each: string): string | null =>
       readListenerSetting(settings, listener, `oauthbearer.${each}`) ?? readListenerSetting(settings, listener, each);
-    return createOauthbearerMechanism({ runtime, setting, options, sessionMsMax, log });
+    return createOauthbearerMechanism({ runtime, setting, numberSetting, options, sessionMsMax, log });
   }
   const mechanism = findScramMechanism(name);
   if (mechanism === null) {
