@@ -20,6 +20,8 @@ import type {
 } from '../../../wire/protocol/coordinator-record-frame.ts';
 import { BatchBuilder, type NewRecord } from '../../../wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
+import { CodecNotLoadedError } from '../../../wire/records/compression/codec-not-loaded.ts';
+import { loadCompressionCodec } from '../../../wire/records/compression/compression.ts';
 import { buildEndTransactionMarker } from '../../../wire/records/control-records.ts';
 import {
   ReplicationError,
@@ -51,8 +53,8 @@ export type CoordinatorPartitionOptions<R extends AnyCoordinatorRecord, M extend
    */
   readonly writeTimeoutMs: number;
   /**
-   * Called if loading fails with an error other than ReplicationError. The partition then has no coordinator until the
-   * next election.
+   * Called if loading the partition or its compression codec fails with an error other than ReplicationError. The
+   * partition then has no coordinator until the next election.
    */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
@@ -296,7 +298,7 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
         settle(errorCode, errorCode === ErrorCode.NONE ? response : null),
       );
     } catch (error) {
-      settle(error instanceof CoordinatorError ? error.code : appendErrorCode(error), null);
+      settle(error instanceof CoordinatorError ? error.code : this.#handleAppendError(error), null);
     }
   }
 
@@ -312,7 +314,7 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
       const batch = buildEndTransactionMarker({ ...rest, baseOffset: 0, partitionLeaderEpoch: -1, timestampMs });
       machine.replayEndTransactionMarker(marker.producerId, marker.type, this.#append(batch, { transactionVersion }));
     } catch (error) {
-      return settle(error instanceof CoordinatorError ? error.code : appendErrorCode(error));
+      return settle(error instanceof CoordinatorError ? error.code : this.#handleAppendError(error));
     }
     this.#settleWhenCommitted(machine, settle);
   }
@@ -455,11 +457,26 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
       if (appended.firstOffset !== batch.firstOffset) return this.#onForeignRecords();
       this.#batch = null;
     } catch (error) {
-      this.#onAppendFailed(batch, appendErrorCode(error));
+      this.#onAppendFailed(batch, this.#handleAppendError(error));
       return;
     }
     for (const wait of batch.waits) this.#awaitCommit(wait);
     this.#commits.release(this.#highWatermark);
+  }
+
+  /** Returns the error code for a failed append, and starts loading the compression codec if that was missing. */
+  #handleAppendError(error: unknown): number {
+    if (error instanceof ReplicationError) return error.code;
+    if (error instanceof LogError) return error.errorCode;
+    if (error instanceof DiskError) return ErrorCode.KAFKA_STORAGE_ERROR;
+    if (!(error instanceof CodecNotLoadedError)) throw error;
+    // The topic's `compression.type` can change to zstd at any time. An append cannot wait for the codec to load, so
+    // return an error that clients retry.
+    loadCompressionCodec(error.codec).catch((cause: unknown) => {
+      this.close();
+      this.#options.onLoadFailed?.(this.partition, cause);
+    });
+    return ErrorCode.COORDINATOR_NOT_AVAILABLE;
   }
 
   #onAppendFailed(batch: OpenBatch, errorCode: number): void {
@@ -511,11 +528,4 @@ function runQuery<M, Response>(
     return;
   }
   settle(ErrorCode.NONE, response);
-}
-
-function appendErrorCode(error: unknown): number {
-  if (error instanceof ReplicationError) return error.code;
-  if (error instanceof LogError) return error.errorCode;
-  if (error instanceof DiskError) return ErrorCode.KAFKA_STORAGE_ERROR;
-  throw error;
 }
