@@ -44,7 +44,7 @@ function deleteOne(
   if (isInternalTopic(topic)) return errorResult(ErrorCode.INVALID_TOPIC_EXCEPTION);
   if (!partition.isLeader) return errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   const { log } = partition;
-  if (!log.config.hasDeletePolicy) return errorResult(ErrorCode.POLICY_VIOLATION);
+  if (log.config.isCompacted && !log.config.hasDeletePolicy) return errorResult(ErrorCode.POLICY_VIOLATION);
   const target = offset === upToHighWatermark ? log.highWatermark : offset;
   if (target < 0) return errorResult(ErrorCode.OFFSET_OUT_OF_RANGE);
   return new Promise((resolve) => {

@@ -55,6 +55,6 @@ function describe(directory: LogDirectory, logs: readonly DescribedLog[]): Resul
 
 function filterOf({ topics }: DescribeLogDirsRequest): (described: DescribedLog) => boolean {
   if (topics === null) return () => true;
-  const wanted = new Map(topics.map(({ topic, partitions }) => [topic, new Set(partitions)]));
-  return ({ log }) => wanted.get(log.topic)?.has(log.partition) === true;
+  const wanted = new Set(topics.flatMap(({ topic, partitions }) => partitions.map((each) => `${topic}:${each}`)));
+  return ({ log }) => wanted.has(`${log.topic}:${log.partition}`);
 }

@@ -205,6 +205,17 @@ describe('DeleteRecords', () => {
     await one.createTopic();
     expect(await deleteRecords(one, 0)).toMatchObject({ errorCode: ErrorCode.POLICY_VIOLATION });
   });
+
+  test('deletes the records of a topic whose cleanup.policy is empty', async () => {
+    const one = new ReplicationTestCluster({
+      seed: 1,
+      nodeCount: 1,
+      logConfig: { hasDeletePolicy: false, isCompacted: false },
+    });
+    await one.createTopic();
+    await one.world.settle(one.produce(1, ['a', 'b']));
+    expect(await deleteRecords(one, 1)).toMatchObject({ errorCode: ErrorCode.NONE, lowWatermark: 1 });
+  });
 });
 
 describe('DescribeLogDirs and DescribeProducers', () => {
@@ -230,6 +241,13 @@ describe('DescribeLogDirs and DescribeProducers', () => {
       one.send(1, describeLogDirsApi, { topics: [{ topic: testTopic, partitions: [8] }] }),
     );
     expect(emptyResponse.results[0]?.topics).toEqual([]);
+  });
+
+  test('DescribeLogDirs combines several entries for one topic', async () => {
+    const one = await startCluster(1);
+    const topics = [0, 8].map((partition) => ({ topic: testTopic, partitions: [partition] }));
+    const response = await one.world.settle(one.send(1, describeLogDirsApi, { topics }));
+    expect(response.results[0]?.topics).toMatchObject([{ name: testTopic, partitions: [{ partitionIndex: 0 }] }]);
   });
 
   test('DescribeProducers lists idempotent producers with their last sequence', async () => {
