@@ -18,7 +18,7 @@ import {
 } from './group-records.ts';
 import type { ClassicRebalancer } from './group-rebalance.ts';
 import type { Group } from './group-registry.ts';
-import { isMismatch, type OffsetStoreLayer, type OffsetStore } from './offset-store.ts';
+import { areDifferentTopicIds, type OffsetStoreLayer, type OffsetStore } from './offset-store.ts';
 import { ShareGroup } from './share/share-group.ts';
 
 /** The offsets requested for one group in an OffsetFetch, in the same form for all request versions. */
@@ -136,7 +136,7 @@ export class GroupOffsetsHandler {
       const partitions = partitionIndexes.map((partition) => {
         const found = group === null ? null : this.#store.get(groupId, name, partition, layer);
         // Ignore an offset that was committed for an earlier topic with the same name.
-        const isOther = found !== null && isMismatch(found.topicId, expectedTopicId);
+        const isOther = found !== null && areDifferentTopicIds(found.topicId, expectedTopicId);
         return this.#fetchedPartition(groupId, name, partition, isOther ? null : found, requireStable);
       });
       return { name, topicId, partitions };
@@ -156,7 +156,7 @@ export class GroupOffsetsHandler {
   #fetchAll(groupId: string, layer: OffsetStoreLayer, requireStable: boolean): OffsetFetchTopicResult[] {
     const topics = new Map<string, { topicId: string; partitions: OffsetFetchPartitionResult[] }>();
     for (const [name, partition, committed] of this.#store.all(groupId, layer)) {
-      if (isMismatch(committed.topicId, this.#idOf(name))) continue;
+      if (areDifferentTopicIds(committed.topicId, this.#idOf(name))) continue;
       let topic = topics.get(name);
       if (topic === undefined) {
         topic = { topicId: committed.topicId, partitions: [] };

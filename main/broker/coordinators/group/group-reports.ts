@@ -8,7 +8,7 @@ import type { GroupReport } from '../../contract.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import { ConsumerGroup } from './consumer-group.ts';
 import type { PartitionAssignmentEpochs, PartitionsByTopicId } from './consumer-group-member.ts';
-import { isMismatch, type OffsetStore } from './offset-store.ts';
+import { areDifferentTopicIds, type OffsetStore } from './offset-store.ts';
 import type { Group, GroupRegistry } from './group-registry.ts';
 import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
@@ -57,7 +57,7 @@ function firstReport(machines: readonly Machine[], groupId: string, image: Metad
 function reportOf(group: Group, { store }: { readonly store: OffsetStore }, image: MetadataImage): GroupReport {
   // Like OffsetFetch, leave out offsets that were committed for an earlier topic with the same name.
   const current = [...store.all(group.groupId, 'committed')].filter(
-    ([topic, , { topicId }]) => !isMismatch(topicId, image.topics.byName.get(topic)?.id ?? zeroUuid),
+    ([topic, , { topicId }]) => !areDifferentTopicIds(topicId, image.topics.byName.get(topic)?.id ?? zeroUuid),
   );
   const offsets = current.map(([topic, partition, committed]) => ({
     topic,

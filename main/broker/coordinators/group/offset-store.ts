@@ -241,6 +241,6 @@ function getOrCreateMap<K, V extends Map<unknown, unknown>>(map: Map<K, V>, key:
 }
 
 /** Whether two topic ids belong to different topics. The zero UUID means "unknown" and matches any id. */
-export function isMismatch(a: string, b: string): boolean {
+export function areDifferentTopicIds(a: string, b: string): boolean {
   return a !== zeroUuid && b !== zeroUuid && a !== b;
 }
