@@ -1,7 +1,9 @@
 // Formats a plain-text table in which each column is as wide as its widest cell.
 
 export function formatTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const widths = head.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)));
+  const widths = head.map((title, column) =>
+    rows.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), title.length),
+  );
   return [head, ...rows]
     .map((row) =>
       row
