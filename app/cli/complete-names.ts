@@ -54,7 +54,7 @@ async function fetchCandidateNames([name, ...args]: string[]): Promise<readonly 
   const optionName = /^--([a-z-]+)=?$/.exec(args.at(-1) ?? '')?.[1] ?? '';
   const option = command.options[optionName];
   if (optionName === 'cluster') return listSavedClusters().clusters.map((each) => each.name);
-  const parsed = parseArguments(option?.type === 'string' ? args.slice(0, -1) : args, command);
+  const parsed = parseArguments(option?.type === 'string' ? args.slice(0, -1) : args, command, () => undefined);
   const kind = option?.type === 'string' ? option.placeholder : nextOperand(command, parsed);
   if (kind !== 'TOPIC' && kind !== 'GROUP' && kind !== 'SUBJECT') return [];
   const target = selectTarget(parsed, 'cert-key' in command.options ? 'cert-key' : 'key');

@@ -26,12 +26,17 @@ export function repeatableOption(placeholder: string, help: string): OptionDefin
 /**
  * Parses a command line and throws UsageError if it is invalid. It does its own validation instead of using the strict
  * mode of Node's `parseArgs`, whose error messages take up to three lines.
+ *
+ * If a single-value option is repeated with different values, the last value is used and `warn` is called. This is not
+ * an error, because a command line may override an option that an alias or npm script has set.
  */
 export function parseArguments(
   args: string[],
   { options, takesArguments = false }: { readonly options: OptionDefinitions; readonly takesArguments?: boolean },
+  warn: (text: string) => void = (text) => console.error(text),
 ): ParsedArguments {
   const { values, positionals, tokens } = parseArgs({ args, options, strict: false, tokens: true });
+  const overridden = new Set<string>();
   for (const token of tokens) {
     if (token.kind === 'positional' && !takesArguments) throw new UsageError(`unexpected argument "${token.value}"`);
     if (token.kind !== 'option') continue;
@@ -49,7 +54,13 @@ export function parseArguments(
       throw new UsageError(`${rawName} needs a value: ${rawName} ${option.placeholder}`);
     } else if (!token.inlineValue && /^-./s.test(given)) {
       throw new UsageError(`${rawName} needs a value; write ${rawName}=${given} if that is the value`);
+    } else if (!option.multiple && given !== values[token.name]) {
+      overridden.add(token.name);
     }
+  }
+  // The warning omits the values, because they may be passwords.
+  for (const name of overridden) {
+    warn(`highwater: --${name} takes one value but was given several; only the last one is used`);
   }
   return { values: values as ParsedArguments['values'], positionals };
 }

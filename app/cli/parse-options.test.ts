@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { flagOption, parseArguments, repeatableOption, valueOption } from './parse-options.ts';
+
+const options = { topic: valueOption('TOPIC', ''), operation: repeatableOption('NAME', ''), yes: flagOption('') };
+
+function parse(commandLine: string) {
+  const warnings: string[] = [];
+  const { values } = parseArguments(commandLine.split(' '), { options }, (text) => warnings.push(text));
+  return { topic: values['topic'], warnings };
+}
+
+test('a repeated single-value option uses its last value and warns once', () => {
+  expect(parse('--topic a --topic=b --topic c')).toEqual({
+    topic: 'c',
+    warnings: ['highwater: --topic takes one value but was given several; only the last one is used'],
+  });
+});
+
+test('repeating a flag, a repeatable option or the same value causes no warning', () => {
+  expect(parse('--topic a --topic a --operation Read --operation Write --yes --yes').warnings).toEqual([]);
+});
