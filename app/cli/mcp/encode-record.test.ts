@@ -46,3 +46,20 @@ test('sends plain text if the cluster has no registry, and fails if its registry
   const down = { 'schemas.list': () => Promise.reject(new Error('connection refused')) };
   await expect(encodeToHex(down, 'x')).rejects.toThrow('schemas are unknown: connection refused');
 });
+
+test.each([
+  ['AVRO', '"string"', '1001', '\x081001'],
+  ['AVRO', '"string"', 'true', '\x08true'],
+  ['AVRO', '"string"', '"1001"', '\x081001'],
+  ['AVRO', '["null","string"]', '1.50', '\x02\x081.50'],
+  ['AVRO', '["null","string"]', 'null', '\x00'],
+  ['AVRO', '["int","string"]', '1', '\x00\x02'],
+  ['JSON', '{"type":"string"}', '1001', '"1001"'],
+  ['JSON', '{"type":["integer","string"]}', '1001', '1001'],
+] as const)('the %s schema %s encodes the text %s with the type that it allows', async (kind, text, value, payload) => {
+  const handlers: Partial<EndpointHandlers> = {
+    'schemas.list': () => ({ level: null, subjects: [{ subject: 'orders-value', latest: null }] }),
+    'schemas.forWriting': ({ subject }) => ({ id: 7, kind, text, subject, version: 1, guid: null, fields: [] }),
+  };
+  expect(await encodeToHex(handlers, value)).toEqual(['61', `0000000007${Buffer.from(payload).toString('hex')}`]);
+});

@@ -14,8 +14,9 @@ import {
 import type { DecodedRecordJson } from '../../../main/serde/import/import-records.ts';
 import { isJson } from '../../../main/serde/json/exact-json.ts';
 import type { RecordToProduce } from '../../../main/serde/records/packed-records.ts';
+import { parseAvroDocument } from '../../../main/serde/schemas/avro/avro-document.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
-import { createMessageWriter, encodeJsonText } from '../../../main/serde/schemas/message-writer.ts';
+import { createMessageWriter, encodeJsonText, type WriterSchema } from '../../../main/serde/schemas/message-writer.ts';
 
 type SchemaEncoder = (text: string) => Uint8Array;
 
@@ -30,11 +31,29 @@ export async function loadSchemaEncoder(
 ): Promise<SchemaEncoder> {
   const schema = await request('schemas.forWriting', { subject });
   const writer = createMessageWriter(schema).writerFor(message);
+  const needsString = allowsOnlyStrings(schema);
   return (text) => {
-    // Encode text that does not look like JSON, such as the key `order-1`, as a JSON string.
-    const json = isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text);
+    // Encode text that does not look like JSON, such as the key `order-1`, as a JSON string. If the schema allows only
+    // strings, do the same for text that looks like a number or a boolean, such as the key `1001`.
+    const isPlainText = isJson(text) ? needsString && /^\s*(?:[-\d]|true|false)/.test(text) : !/^\s*[[{]/.test(text);
+    const json = isPlainText ? JSON.stringify(text) : text;
     return addConfluentFraming(schema.id, writer.messageIndexes, encodeJsonText(writer, json));
   };
+}
+
+/** Returns true if the schema's top-level type is a string or a nullable string. */
+function allowsOnlyStrings(schema: WriterSchema): boolean {
+  const types = listTopLevelTypes(schema);
+  return types.includes('string') && types.every((type) => type === 'string' || type === 'null');
+}
+
+function listTopLevelTypes({ kind, text }: WriterSchema): readonly unknown[] {
+  if (kind === 'AVRO') {
+    const type = parseAvroDocument(text);
+    return type.kind === 'union' ? type.branches.map((branch) => branch.kind) : [type.kind];
+  }
+  const document: unknown = kind === 'JSON' && isJson(text) ? JSON.parse(text) : null;
+  return typeof document === 'object' && document !== null && 'type' in document ? [document.type].flat() : [];
 }
 
 type EncodeOptions = {
