@@ -149,6 +149,12 @@ test('consume exits when a partition ends in a transaction marker, and --last co
   expect(await values('ledger')).toBe('a b');
   expect(await values('ledger --last 2')).toBe('a b');
   expect(await values('ledger --uncommitted')).toBe('a b aborted');
+  const { request } = connectInProcess({
+    handlers: direct.messages as EndpointHandlers,
+    subscribe: () => () => undefined,
+  });
+  const { records } = await readMessages(request, { topic: 'ledger', count: 1, expression: '' });
+  expect(records).toMatchObject([{ value: 'b' }]);
 });
 
 test('produce writes each input line immediately, and consume --follow prints the new records', async () => {

@@ -3,6 +3,14 @@
 import type { ClusterView } from '../../../main/contract/views.ts';
 import type { CommandConsole } from '../console.ts';
 
+export const isGroupGap = (gapLabel: string): boolean => /^(?:groups|offsets of group )/.test(gapLabel);
+
+/** Describes each kind of data that is missing from `view` and that `isRelevant` accepts, with the reason. */
+export function listMissingData(view: ClusterView, isRelevant: (gapLabel: string) => boolean): readonly string[] {
+  const gaps = view.external?.gaps.filter(({ what }) => isRelevant(what)) ?? [];
+  return gaps.map(({ what, reason }) => `${what} (${reason})`);
+}
+
 /**
  * Prints a note for each kind of data that is missing from `view` because it could not be fetched, skipping the kinds
  * that `isRelevant` rejects. Returns the exit code: 1 if a note was printed, and 0 otherwise.
@@ -12,8 +20,8 @@ export function reportMissingData(
   view: ClusterView,
   isRelevant: (gapLabel: string) => boolean,
 ): number {
-  const gaps = view.external?.gaps.filter(({ what }) => isRelevant(what)) ?? [];
-  for (const { what, reason } of gaps) io.note(`highwater: unknown: ${what} (${reason})`);
+  const gaps = listMissingData(view, isRelevant);
+  for (const gap of gaps) io.note(`highwater: unknown: ${gap}`);
   return gaps.length > 0 ? 1 : 0;
 }
 

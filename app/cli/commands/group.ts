@@ -10,7 +10,7 @@ import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
 import { requireTopic } from '../admin/describe-topic.ts';
 import { formatDurationCell, formatExpiryCell, formatLogEndCell } from '../admin/lag-cells.ts';
-import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
+import { formatCell, isGroupGap, reportMissingData } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
 import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
@@ -29,8 +29,6 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   const readOnly = subcommand === 'list' || subcommand === 'describe';
   return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
 }
-
-const isGroupGap = (gapLabel: string): boolean => /^(?:groups|offsets of group )/.test(gapLabel);
 
 /**
  * Returns the cluster view. For a local cluster, it adds each group's status, such as `stalled`, from the process that

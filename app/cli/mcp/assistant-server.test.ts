@@ -10,6 +10,7 @@ import { createMcpServer, type McpServerOptions } from './assistant-server.ts';
 const group = {
   groupId: 'billing',
   state: 'Empty',
+  coordinator: 1,
   members: [],
   partitions: [{ topic: 'orders', partition: 0, committedOffset: 0, logEndOffset: 7, lag: 7, memberId: null }],
   totalLag: 7,
@@ -37,7 +38,11 @@ const handlers = {
   'health.shape': () => shape,
   'health.check': () => runHealthChecks(shape),
   'schemas.list': () => ({ level: null, subjects: [] }),
-  'messages.positions': () => ({ positions: [{ partition: 0, offset: 6 }], unanswered: [1] }),
+  'messages.positions': () => ({
+    positions: [{ partition: 0, offset: 6 }],
+    bounds: [{ partition: 0, logStartOffset: 6, endOffset: 8 }],
+    unanswered: [1],
+  }),
   'messages.read': () => ({
     messages: [record, unusualRecord],
     positions: [],
@@ -74,7 +79,8 @@ async function connectAssistant(change: Partial<McpServerOptions> = {}) {
   await Promise.all([server.connect(far), client.connect(near)]);
   const call = async (name: string, args: Record<string, unknown> = {}) => {
     const { content, isError = false } = await client.callTool({ name, arguments: args });
-    return { text: (content as readonly { readonly text: string }[])[0]?.text ?? '', isError };
+    const [result, warning] = content as readonly { readonly text: string }[];
+    return { text: result?.text ?? '', warning: warning?.text, isError };
   };
   const tools = (await client.listTools()).tools.map(({ name }) => name);
   return { call, tools, noted };
@@ -164,4 +170,53 @@ test('every tool that takes arguments rejects an unknown argument and names it i
     });
   }
   expect(noted).toEqual([]);
+});
+
+/** Connects to a cluster whose polls cannot fetch the data named `missing`. */
+function connectWithGap(missing: string, { groups = [group], responds = true, finishesPolls = true } = {}) {
+  const gaps = [{ what: missing, reason: 'timed out' }];
+  let lookedWallMs = 0;
+  const snapshot = () => ({
+    number: 1,
+    view: { groups, topics: [], partitions: [], brokers: [], quorum: {}, external: { gaps, lookedWallMs } },
+  });
+  const { request } = connectInProcess({
+    handlers: { ...handlers, 'cluster.snapshot': snapshot } as unknown as EndpointHandlers,
+    subscribe: () => () => undefined,
+  });
+  const refresh = () => {
+    if (finishesPolls) lookedWallMs += 1;
+    return Promise.resolve(responds);
+  };
+  const done = () => Promise.resolve();
+  return connectAssistant({
+    cluster: () => Promise.resolve({ bootstrap: '', request, refresh, recordToolCall: done, stop: done }),
+  });
+}
+
+test('list_groups and describe_cluster report groups that could not be fetched', async () => {
+  const unknown = ['groups of broker 2 (timed out)'];
+  const { call } = await connectWithGap('groups of broker 2');
+  const { text, warning = '{}' } = await call('list_groups');
+  expect(JSON.parse(text)).toMatchObject([{ group: 'billing' }]);
+  expect(JSON.parse(warning)).toMatchObject({ unknown });
+  expect(JSON.parse((await call('describe_cluster')).text)).toMatchObject({ groups: 1, unknown });
+});
+
+test('list_groups and explain_lag do not report groups as absent if they could not be fetched', async () => {
+  const { call } = await connectWithGap('groups of broker 2', { groups: [] });
+  const failure = { isError: true, text: expect.stringContaining('groups of broker 2 (timed out)') as string };
+  expect(await call('list_groups')).toEqual(failure);
+  expect(await call('explain_lag', { group: 'billing' })).toEqual(failure);
+});
+
+test.each([
+  ['the coordinator does not respond', true, 'groups of broker 1', {}],
+  ['the offsets of the group are unknown', true, 'offsets of group billing', {}],
+  ['the second poll fails', true, 'the metadata quorum', { responds: false }],
+  ['the second poll does not finish', true, 'the metadata quorum', { finishesPolls: false }],
+  ['only another coordinator does not respond', false, 'groups of broker 2', {}],
+])('if %s, explain_lag returns isError: %s', async (_, isError, missing, cluster) => {
+  const { call } = await connectWithGap(missing, cluster);
+  expect(await call('explain_lag', { group: 'billing' })).toMatchObject({ isError });
 });

@@ -8,7 +8,7 @@ import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
-import type { ClusterView } from '../../../main/contract/views.ts';
+import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
@@ -16,6 +16,7 @@ import { DrillLibrary } from '../../../main/rehearsal/drills/drill-library.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { describeGroup, measureLag } from '../admin/describe-group.ts';
 import { describeTopic } from '../admin/describe-topic.ts';
+import { isGroupGap, listMissingData } from '../admin/view-gaps.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
 import { checkCluster } from './check-cluster.ts';
 import { encodeRecord } from './encode-record.ts';
@@ -80,8 +81,8 @@ export function createMcpServer(options: McpServerOptions): McpServer {
   return server;
 }
 
-function toolResult(result: unknown) {
-  return { content: [{ type: 'text' as const, text: JSON.stringify(result, null, 1) }] };
+function toolResult(...blocks: readonly unknown[]) {
+  return { content: blocks.map((block) => ({ type: 'text' as const, text: JSON.stringify(block, null, 1) })) };
 }
 
 /**
@@ -107,6 +108,21 @@ async function fetchView({ request }: McpClusterConnection): Promise<ClusterView
   return (await request('cluster.snapshot', {})).view;
 }
 
+/**
+ * Returns the group from the latest poll, or null if it does not exist. Throws if the poll reports that it could not
+ * fetch the group: the view then omits the group or keeps its earlier offsets, which would look like a hung consumer.
+ */
+function findPolledGroup(view: ClusterView, groupId: string): GroupView | null {
+  const group = view.groups.find((each) => each.groupId === groupId) ?? null;
+  const unknown = listMissingData(view, (gapLabel) =>
+    group === null
+      ? gapLabel.startsWith('groups')
+      : [`groups of broker ${group.coordinator}`, `offsets of group ${groupId}`].includes(gapLabel),
+  );
+  if (unknown.length > 0) throw new Error(`the lag of ${groupId} is unknown; could not fetch: ${unknown.join('; ')}`);
+  return group;
+}
+
 function addReadTools(server: McpServer, options: McpServerOptions): void {
   const { lagPollIntervalMs = lagPollIntervalMsDefault } = options;
   server.registerTool(
@@ -118,7 +134,9 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: clusterName }) => {
       const cluster = await clusterFor(options, clusterName, 'describe_cluster', '');
-      const { clusterId, brokers, quorum, partitions, topics, groups } = await fetchView(cluster);
+      const view = await fetchView(cluster);
+      const { clusterId, brokers, quorum, partitions, topics, groups } = view;
+      const unknown = listMissingData(view, () => true);
       const name = (each: (typeof partitions)[number]): string => `${each.topic}-${each.partition}`;
       return toolResult({
         clusterId,
@@ -138,6 +156,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
         underReplicated: partitions
           .filter(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length)
           .map(name),
+        ...(unknown.length === 0 ? {} : { unknown }),
       });
     },
   );
@@ -168,20 +187,25 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       annotations: readOnlyAnnotations,
     },
     async ({ cluster: clusterName }) => {
-      const { groups } = await fetchView(await clusterFor(options, clusterName, 'list_groups', ''));
-      return toolResult(
-        groups.map((group) => {
-          const { groupId, state, members, totalLag, status = null } = group;
-          return {
-            group: groupId,
-            state,
-            members: members.length,
-            lag: totalLag,
-            status,
-            warnings: listLagWarnings(group),
-          };
-        }),
-      );
+      const view = await fetchView(await clusterFor(options, clusterName, 'list_groups', ''));
+      const unknown = listMissingData(view, isGroupGap);
+      if (view.groups.length === 0 && unknown.length > 0) {
+        throw new Error(`the groups are unknown; could not fetch: ${unknown.join('; ')}`);
+      }
+      const groups = view.groups.map((group) => {
+        const { groupId, state, members, totalLag, status = null } = group;
+        return {
+          group: groupId,
+          state,
+          members: members.length,
+          lag: totalLag,
+          status,
+          warnings: listLagWarnings(group),
+        };
+      });
+      // The warning is a second content block, because callers expect the first block to be an array of groups.
+      const warning = { note: 'The list of groups may be incomplete or out of date.', unknown };
+      return unknown.length === 0 ? toolResult(groups) : toolResult(groups, warning);
     },
   );
   server.registerTool(
@@ -193,12 +217,18 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: clusterName, group }) => {
       const cluster = await clusterFor(options, clusterName, 'explain_lag', group);
-      const poll = async () => (await fetchView(cluster)).groups.find(({ groupId }) => groupId === group) ?? null;
-      const before = await poll();
+      const firstView = await fetchView(cluster);
+      const before = findPolledGroup(firstView, group);
       const startMs = performance.now();
       await pause(lagPollIntervalMs);
-      await cluster.refresh();
-      const now = await poll();
+      const isRefreshed = await cluster.refresh();
+      const secondView = await fetchView(cluster);
+      // `refresh` also returns true if it stops waiting for a slow poll, so check that the view has changed.
+      const firstPollWallMs = firstView.external?.lookedWallMs;
+      if (!isRefreshed || (firstPollWallMs !== undefined && firstPollWallMs === secondView.external?.lookedWallMs)) {
+        throw new Error(`the lag of ${group} is unknown, because the second poll failed or timed out; try again`);
+      }
+      const now = findPolledGroup(secondView, group);
       if (now === null) throw new Error(`there is no group ${group}; list_groups lists the groups`);
       const report = explainLag(before, now, performance.now() - startMs);
       const { status, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings } = await measureLag(

@@ -69,3 +69,58 @@ test('the result of readMessages warns about deleted offsets and about quota thr
     throttled: expect.stringContaining('quota') as string,
   });
 });
+
+/** Returns a request function that serves one partition of 100 offsets, with visible records only at `offsets`. */
+function fakeTransactionalTopic(offsets: readonly number[], obstacles = {}, unanswered: readonly number[] = []) {
+  const handlers = {
+    'messages.positions': ({ from, partitions }: { from: { count: number }; partitions: number[] | null }) => ({
+      positions: [{ partition: 0, offset: Math.max(0, 100 - from.count) }],
+      bounds: [{ partition: 0, logStartOffset: 0, endOffset: 100 }],
+      unanswered: partitions === null ? unanswered : [],
+    }),
+    'messages.read': ({ positions }: { positions: readonly { offset: number }[] }) => ({
+      messages: offsets
+        .filter((offset) => offset >= (positions[0]?.offset ?? 0))
+        .map((offset) => ({ partition: 0, offset, timestamp: offset })),
+      positions: [{ partition: 0, offset: 100 }],
+      scanned: 0,
+      atEnd: true,
+      problems: [],
+      gaps: [],
+      throttledMs: 0,
+      undecoded: [],
+      ...obstacles,
+    }),
+  } as unknown as EndpointHandlers;
+  return connectInProcess({ handlers, subscribe: () => () => undefined }).request;
+}
+
+const newest = { topic: 'orders', count: 2, expression: '' };
+
+test('finds the newest records before transaction markers and aborted records', async () => {
+  expect(await findRecords(fakeTransactionalTopic([10, 20, 30]), newest, 10)).toMatchObject({
+    messages: [{ offset: 20 }, { offset: 30 }],
+    unread: [],
+    atEnd: true,
+  });
+  expect(await findRecords(fakeTransactionalTopic([10, 20, 30], {}, [1]), newest, 10)).toMatchObject({
+    messages: [{ offset: 20 }, { offset: 30 }],
+    unread: ['Partition 1: its leader is not responding.'],
+    atEnd: false,
+  });
+});
+
+test('returns a partial result with the reason if the search for the newest records times out or fails', async () => {
+  let timeMs = 0;
+  expect(await findRecords(fakeTransactionalTopic([10, 99]), newest, 10, () => (timeMs += 6000))).toMatchObject({
+    messages: [{ offset: 99 }],
+    unread: [expect.stringContaining('took too long')],
+    atEnd: false,
+  });
+  const problems = [{ partition: 0, message: 'it has no leader' }];
+  expect(await findRecords(fakeTransactionalTopic([10, 99], { problems }), newest, 10)).toMatchObject({
+    messages: [{ offset: 99 }],
+    unread: expect.arrayContaining(['Partition 0: it has no leader.']) as string[],
+    atEnd: false,
+  });
+});

@@ -7,7 +7,7 @@ import {
   type MessageView,
   type PartitionOffset,
 } from '../../../main/contract/endpoints/messages.ts';
-import type { EngineTransport, InputOf } from '../../../main/contract/contract.ts';
+import type { EngineTransport, InputOf, OutputOf } from '../../../main/contract/contract.ts';
 import {
   accumulateTopicReadWarnings,
   describeMissingOffsets,
@@ -23,7 +23,9 @@ import { formatHeaderName } from '../../../main/core/header-name.ts';
 import { formatIsoTime } from '../../../main/core/iso-time.ts';
 import { decodeAs } from '../../../main/serde/decoders/decoders.ts';
 import { parseTime } from '../records/log-position.ts';
-import { requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { findRangeOfLastRecords } from '../../../main/cluster/messages/last-records.ts';
+import { offsetsByPartition, requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
 
 export type RecordSearchResult = {
   readonly messages: readonly MessageView[];
@@ -51,6 +53,7 @@ type RecordQuery = {
   readonly time?: string | undefined;
 };
 
+const isolation = 'read_committed';
 const valueBytesMax = 4096;
 const scanMax = 100_000;
 const searchMsMax = 15_000;
@@ -65,21 +68,24 @@ export async function findRecords(
   previewBytes: number,
   nowMs: () => number = () => performance.now(),
 ): Promise<RecordSearchResult> {
-  const isolation = 'read_committed';
   const { topic, count, expression, timeZone } = query;
   const from = startOf(query);
   const isSearch = from.kind !== 'last';
   const partitions = query.partition === undefined ? null : [query.partition];
   const begin = await request('messages.positions', { topic, partitions, isolation, from });
   requireStartInRange({ topic, partitions, from }, begin);
-  let positions: readonly PartitionOffset[] = begin.positions;
+  const endMs = nowMs() + searchMsMax;
+  const start = isSearch
+    ? { positions: begin.positions, problems: [] }
+    : await locateNewestRecords(request, query, begin, () => nowMs() >= endMs);
+  let { positions } = start;
   const messages: MessageView[] = [];
   let scanned = 0;
   let failed: RecordSearchResult['failed'];
   let undecoded: readonly DecodeFailureCount[] = [];
   const unread = begin.unanswered.map((partition) => `Partition ${partition}: its leader is not responding.`);
+  unread.push(...start.problems);
   let readWarnings = noReadWarnings;
-  const endMs = nowMs() + searchMsMax;
   for (;;) {
     const found = await request('messages.read', {
       topic,
@@ -108,7 +114,7 @@ export async function findRecords(
     positions = found.positions;
     const isEnough = isSearch && messages.length >= count;
     if (found.atEnd || isEnough || found.problems.length > 0 || nowMs() >= endMs) {
-      const atEnd = found.atEnd && begin.unanswered.length === 0;
+      const atEnd = found.atEnd && begin.unanswered.length === 0 && start.problems.length === 0;
       const wanted = isSearch ? messages.slice(0, count) : messages.slice(-count);
       unread.push(...describeMissingOffsets(readWarnings));
       return {
@@ -121,6 +127,33 @@ export async function findRecords(
         atEnd,
       };
     }
+  }
+}
+
+/**
+ * Returns the offsets at which the newest `count` records begin. `tail` covers the newest `count` offsets, which hold
+ * fewer records if they include transaction markers, aborted records or offsets removed by compaction. If the search
+ * fails or times out, returns the positions of `tail` and the reason, so that the caller can give a partial result.
+ */
+async function locateNewestRecords(
+  request: EngineTransport['request'],
+  { topic, count }: RecordQuery,
+  tail: OutputOf<'messages.positions'>,
+  isTimedOut: () => boolean,
+): Promise<{ readonly positions: readonly PartitionOffset[]; readonly problems: readonly string[] }> {
+  const starts = offsetsByPartition(tail.positions);
+  const coversWholeLog = tail.bounds.every(({ partition, logStartOffset }) => starts.get(partition) === logStartOffset);
+  if (coversWholeLog) return { positions: tail.positions, problems: [] };
+  const requestBeforeDeadline: EngineTransport['request'] = (...args) =>
+    isTimedOut() ? Promise.reject(new ClusterError('NOT_READ', 'the search took too long')) : request(...args);
+  const partitions = [...starts.keys()];
+  const query = { topic, partitions, isolation, expression: '', count } as const;
+  try {
+    const { positions } = await findRangeOfLastRecords({ request: requestBeforeDeadline }, query, () => undefined);
+    return { positions, problems: [] };
+  } catch (error) {
+    if (!(error instanceof ClusterError)) throw error;
+    return { positions: tail.positions, problems: [`Some of the newest records may be missing: ${error.message}.`] };
   }
 }
 
