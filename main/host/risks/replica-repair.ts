@@ -19,7 +19,13 @@ import {
   type ReassignmentOrConfigAction,
 } from './finding.ts';
 
-type TopicRepair = { readonly moves: readonly ReplicaMove[]; readonly settings: Record<string, string> };
+type TopicRepair = {
+  /** The value to which `min.insync.replicas` must be lowered before the reassignment, or null if it can stay. */
+  readonly loweredMinimum: number | null;
+  readonly moves: readonly ReplicaMove[];
+  /** The configs to set after the reassignment. */
+  readonly settings: Record<string, string>;
+};
 
 /** Returns the replicas without those that a reassignment is still adding. */
 export function replicasBeforeReassignment({ replicas, move }: ClusterShapePartition): readonly number[] {
@@ -60,13 +66,19 @@ export class ReplicationFixPlanner {
       return buildFix(`${advice} Start ${formatList(down)} first, and then check again to get the commands.`, []);
     }
     const changed = repairs.filter(({ settings }) => Object.keys(settings).length > 0);
+    const lowered = repairs.flatMap(({ topic, loweredMinimum }) =>
+      loweredMinimum === null ? [] : [{ topic, value: String(loweredMinimum) }],
+    );
     const actions: ReassignmentOrConfigAction[] = [
+      ...lowered.map(({ topic, value }) => buildTopicSettingsFixAction(topic, { 'min.insync.replicas': value })),
       ...(moves.length === 0 ? [] : [{ kind: 'move-replicas', moves } as const]),
       ...changed.map(({ topic, settings }) => buildTopicSettingsFixAction(topic, settings)),
     ];
     const sizes = distinct(moves.map(({ replicas }) => replicas.length)).sort((a, b) => a - b);
     const settings = distinct(changed.flatMap((each) => Object.entries(each.settings).map((pair) => pair.join('='))));
+    const loweredValues = distinct(lowered.map(({ value }) => value)).sort();
     const steps = [
+      ...(lowered.length === 0 ? [] : [`lowers min.insync.replicas to ${loweredValues.join(' or ')}`]),
       ...(moves.length === 0
         ? []
         : [
@@ -78,6 +90,9 @@ export class ReplicationFixPlanner {
     const sentences = [
       advice,
       ...(steps.length === 0 ? [] : [`The fix ${steps.join(', and then ')}.`]),
+      ...(lowered.length === 0
+        ? []
+        : ['Before you reassign, lower the minimum, or acks=all writes fail until a new replica has caught up.']),
       ...(this.#brokers.size < 3 ? ['Add a third broker to have two in-sync replicas and a spare.'] : []),
       ...(isMoving ? ['A reassignment is in progress. Check again when it has finished.'] : []),
     ];
@@ -99,7 +114,7 @@ export class ReplicationFixPlanner {
           ? this.#chooseAssignment(partition.replicas, wanted)
           : replicasBeforeReassignment(partition);
       const isMoved = partition.move === null && replicas.join() !== partition.replicas.join();
-      return { partition: partition.partition, replicas, isMoved };
+      return { partition: partition.partition, replicas, isMoved, countBefore: partition.replicas.length };
     });
     const moves = placed
       .filter(({ isMoved }) => isMoved)
@@ -108,10 +123,16 @@ export class ReplicationFixPlanner {
     // Otherwise restarting one broker would block writes.
     const hasSpare = placed.every(({ replicas }) => replicas.length > wanted);
     const minimum = hasSpare ? wanted : factor === 1 && moves.length > 0 ? 1 : minInSyncReplicas;
+    // Kafka caps `min.insync.replicas` at the number of replicas, and counts the replicas that are still being added.
+    // If a partition has fewer replicas than the configured minimum, a reassignment therefore raises its effective
+    // minimum above the size of its ISR, which blocks acks=all writes. Lowering the setting first prevents that.
+    const fewestMoved = placed.reduce((min, each) => (each.isMoved ? Math.min(min, each.countBefore) : min), Infinity);
+    const loweredMinimum = minInSyncReplicas !== null && fewestMoved < minInSyncReplicas ? fewestMoved : null;
     const settings: Record<string, string> = {};
-    if (minInSyncReplicas !== null && minimum !== minInSyncReplicas) settings['min.insync.replicas'] = String(minimum);
+    if (minimum !== (loweredMinimum ?? minInSyncReplicas) && minInSyncReplicas !== null)
+      settings['min.insync.replicas'] = String(minimum);
     if (allowsUncleanElection === true && minInSyncReplicas === 1) settings['unclean.leader.election.enable'] = 'false';
-    return { moves, settings };
+    return { loweredMinimum, moves, settings };
   }
 
   /**

@@ -22,7 +22,7 @@ function apply(shape: ClusterShape, actions: readonly HealthFixAction[]): Cluste
       ({ partition, replicas }) =>
         moves.find((move) => move.topic === name && move.partition === partition) ?? { replicas },
     );
-    return buildTestTopic(name, placement, { ...explicitSettings, ...changes[0]?.settings });
+    return buildTestTopic(name, placement, { ...explicitSettings, ...changes.at(-1)?.settings });
   });
   return { ...shape, topics };
 }
@@ -210,6 +210,24 @@ describe('fixes', () => {
       'kafka-configs.sh --bootstrap-server "$BOOTSTRAP" --alter --topic audit --add-config min.insync.replicas=2',
     ]);
   });
+
+  test.each([
+    { racks: 'abc', replicas: [2], configured: 2, steps: ['1', 'move-replicas', '2'] },
+    { racks: 'abc', replicas: [1, 2], configured: 3, steps: ['2', 'move-replicas'] },
+    { racks: 'ab', replicas: [2], configured: 2, steps: ['1', 'move-replicas'] },
+    { racks: 'abc', replicas: [1, 2], configured: 2, steps: ['move-replicas'] },
+  ])(
+    'adding replicas to $replicas with min.insync.replicas=$configured does not block writes (broker racks: $racks)',
+    ({ racks, replicas, configured, steps }) => {
+      const topics = [buildTestTopic('audit', [replicas], minimum(configured))];
+      const shape = buildTestClusterShape({ brokers: inRacks(racks), topics });
+      const { actions, text } = findingOf(shape, replicas.length === 1 ? 'single-replica' : 'restart-stops-writes').fix;
+      expect(
+        actions.map((each) => (each.kind === 'set-topic-settings' ? each.settings['min.insync.replicas'] : each.kind)),
+      ).toEqual(steps);
+      expect(text.includes('Before you reassign')).toBe(configured > replicas.length);
+    },
+  );
 
   test('the health check does not suggest lowering min.insync.replicas to 1 on a cluster with two brokers', () => {
     const offsets = buildTestTopic('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
