@@ -27,6 +27,8 @@ function topicsOfVariable({ environment }: ComposeService): RawTopicDefinition[]
 }
 
 const creationCommand = /(?:kafka-topics(?:\.sh)?|rpk\s+topic\s+create)\s/g;
+/** Matches a command separator, a comment, or a redirection together with its file descriptor, as in `2>`. */
+const endOfArguments = /[\n;&|<>]|\s#|\s\d+[<>]/;
 
 function topicsOfScript({ script, fields, skipAt }: ComposeService): RawTopicDefinition[] {
   const skip = skipAt(['command', 'entrypoint', 'post_start'].find((key) => key in fields) ?? 'command');
@@ -35,7 +37,7 @@ function topicsOfScript({ script, fields, skipAt }: ComposeService): RawTopicDef
   return starts.flatMap(({ index, 0: command }, position) => {
     // A folded YAML string can put several commands on one line without a separator, so the start of the next topic
     // command also ends this command's arguments.
-    const [line = ''] = text.slice(index + command.length, starts[position + 1]?.index).split(/[\n;&|>]|\s#/);
+    const [line = ''] = text.slice(index + command.length, starts[position + 1]?.index).split(endOfArguments);
     const words = line
       .split(/\s+/)
       .map((word) => word.replaceAll(/\\?["']/g, ''))

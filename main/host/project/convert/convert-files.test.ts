@@ -91,6 +91,20 @@ test('converts a Redpanda compose service and its rpk topic commands to a projec
   expect(topics.map(({ name, partitions }) => `${name}:${partitions}`)).toEqual(['a:4', 'b:4']);
 });
 
+test.each(['2>/dev/null', '2>&1', '1>>log 2>&1', '< answers', '&>log'])(
+  'the redirection %s is not read as a topic name',
+  (redirection) => {
+    const { topics } = convert(`services:
+  redpanda:
+    image: redpandadata/redpanda:latest
+  init:
+    image: redpandadata/redpanda:latest
+    entrypoint: sh -c "rpk topic create orders2 -p 4 ${redirection}; rpk topic create audit2>log"
+`);
+    expect(topics).toMatchObject([{ name: 'orders2', partitions: 4 }, { name: 'audit2' }]);
+  },
+);
+
 test('converts Strimzi KafkaTopic resources, and raises the broker count to their highest replication factor', () => {
   const { cluster, topics, skipped } = convert(`kind: KafkaTopic
 metadata: { name: orders-v1 }
