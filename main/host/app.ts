@@ -23,11 +23,21 @@ export type AppOptions = {
 export async function prepareApp(options: AppOptions): Promise<{ workspaces: WorkspaceManager; engine: Engine }> {
   const { engine: first, root, isRootEphemeral } = options;
   const { brokerScript, dataDir, ephemeral = false } = first;
-  const { advertise, onBrokerEnd, project } = first;
+  const { advertise: launchAdvertise, ...launchOptions } = first;
+  const { onBrokerEnd, project } = first;
   const retainedOptions = {
-    ...(advertise === undefined ? {} : { advertise }),
     ...(onBrokerEnd === undefined ? {} : { onBrokerEnd }),
     ...(project === undefined ? {} : { project: { project: project.project } }),
+  };
+  const reopen = async (): Promise<Engine> => {
+    // The engine does not read the advertised address from the directory, so pass the stored one. It is the address
+    // given at launch, unless the user has since changed it in the cluster's settings.
+    const stored = new ClusterDirectory(dataDir, nodeRuntime().disk).readTopology();
+    const advertise = stored === null ? launchAdvertise : stored.advertise;
+    // When restarting an ephemeral cluster, pass the original options again, because its directory has been deleted.
+    // A persistent cluster reads most of its options from its directory.
+    const restartOptions = ephemeral ? launchOptions : { ...retainedOptions, dataDir, brokerScript };
+    return Engine.prepare({ ...restartOptions, ...(advertise === undefined ? {} : { advertise }) });
   };
   const engine = await Engine.prepare(first).catch((error: unknown) => {
     if (isRootEphemeral) nodeRuntime().disk.removeTree(root);
@@ -43,9 +53,7 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
       dataDir,
       ephemeral,
       cluster: engine,
-      // When restarting an ephemeral cluster, pass the original options again, because its directory has been deleted.
-      // A persistent cluster reads most of its options from its directory.
-      reopen: () => Engine.prepare(ephemeral ? first : { ...retainedOptions, dataDir, brokerScript }),
+      reopen,
     },
     open: ({ path, settings }, secrets) =>
       settings.kind === 'external'
