@@ -61,6 +61,30 @@ test('fails over to the next address when one is down or its proxy returns 503',
   await expect(guessed['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_401' });
 });
 
+test.each(['the next address', 'a new connection'])(
+  'a deletion whose response is lost succeeds when it is repeated on %s',
+  async (target) => {
+    let isDeleted = false;
+    const startInstance = async () => {
+      const server = createServer((request, response) => {
+        if (request.method === 'GET') response.end('[]');
+        else if (isDeleted) response.writeHead(404).end('{"error_code":40404,"message":"soft deleted"}');
+        else {
+          isDeleted = true;
+          request.socket.destroy();
+        }
+      });
+      return `http://${await listenOnLoopback(server)}`;
+    };
+    const urls = [await startInstance(), await startInstance()];
+    const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(urls.join()));
+    // This request leaves a keep-alive connection for the deletion to reuse.
+    if (target === 'a new connection') await handlers['schemas.list']({});
+    await expect(handlers['schemas.delete']({ subject: 'orders' })).resolves.toBeNull();
+    await expect(handlers['schemas.delete']({ subject: 'orders' })).rejects.toMatchObject({ code: 'REGISTRY_40404' });
+  },
+);
+
 test('fetches an OAuth token and sends Confluent Cloud’s cluster and identity pool headers', async () => {
   const tokens = await serve(({ headers, body }) => {
     const isApp = headers['authorization'] === `Basic ${Buffer.from('app:s3cret').toString('base64')}`;

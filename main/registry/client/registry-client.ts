@@ -7,6 +7,7 @@ import type { RateLimit } from '../../runtime/rate-limiter.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import { registryErrorCodes } from '../registry-error.ts';
 import type { HttpAuthorization, RegistryEndpoint } from './registry-endpoint.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
@@ -57,6 +58,7 @@ export class RegistryClient {
   async request(method: Method, path: string, body?: Json): Promise<Json> {
     const { urls, clock } = this.#endpoint;
     let last: Error | null = null;
+    let mayHaveBeenApplied = false;
     for (let count = 0; count < urls.length; count++) {
       const index = (this.#preferredIndex + count) % urls.length;
       const url = urls[index];
@@ -66,10 +68,14 @@ export class RegistryClient {
         if (method === 'GET' && proxyUnavailableStatuses.includes(response.status) && count < urls.length - 1) continue;
         this.#preferredIndex = index;
         if (response.status === 429) throw throttledError(url, parseRetryAfterMs(response.retryAfter, clock.wallMs()));
+        mayHaveBeenApplied ||= response.isResent === true;
         return parseResponseBody(response, url);
       } catch (error) {
+        // An earlier attempt can have deleted the subject even though its response was lost.
+        if (method === 'DELETE' && mayHaveBeenApplied && isAlreadyDeleted(error)) return null;
         if (!(error instanceof NetworkError)) throw error;
         last = error;
+        mayHaveBeenApplied ||= error.code !== 'refused' && error.code !== 'handshake';
         // Do not retry a write that timed out, because it may have been applied.
         if (method !== 'GET' && error.code === 'timeout') break;
       }
@@ -119,6 +125,10 @@ export class RegistryClient {
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
   }
+}
+
+function isAlreadyDeleted(error: unknown): boolean {
+  return error instanceof RemoteRegistryError && error.errorCode === registryErrorCodes.subjectSoftDeleted;
 }
 
 function throttledError({ host }: URL, waitMs: number | null): RemoteRegistryError {

@@ -84,8 +84,8 @@ export class RemoteRegistry {
         return null;
       },
       'schemas.delete': async ({ subject }) => {
-        await this.#client.request('DELETE', pathOf(subject));
-        this.#clearCaches();
+        // Clear the caches after a failure too, because a request without a response may have been applied.
+        await this.#client.request('DELETE', pathOf(subject)).finally(() => this.#clearCaches());
         return null;
       },
       'schemas.byIds': async ({ ids }) => {

@@ -35,6 +35,8 @@ export type HttpResponse = {
   readonly body: string;
   /** The `Retry-After` header, or null if the response has none. */
   readonly retryAfter: string | null;
+  /** Set if the request was sent again after a connection reset. The server may have applied the earlier attempt. */
+  readonly isResent?: true;
 };
 
 const connectionsMax = 8;
@@ -106,9 +108,9 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
     if (isCloudMetadataAddress(proxy.hostname)) throw metadataAddressError(proxy.hostname);
     await rejectMetadataAlias(normalizeHostName(request.url));
   }
-  for (;;) {
+  for (let isResent = false; ; isResent = true) {
     const response = await sendOnce(request, proxy);
-    if (response !== null) return response;
+    if (response !== null) return isResent ? { ...response, isResent } : response;
   }
 }
 
