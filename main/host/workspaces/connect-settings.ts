@@ -12,10 +12,11 @@ import {
   writeConnectSettingsFile,
 } from '../../connect/connect-file.ts';
 import { checkConnectWorkerAddresses } from '../../connect/test-connect.ts';
-import type { Runtime } from '../../runtime/runtime.ts';
+import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import type { StoredWorkspace, WorkspaceStore } from './workspace-store.ts';
 
 const noSecrets = { password: null, privateKey: null };
+const blankSettings = { url: '', login: 'none', user: '', readOnly: false } as const;
 
 export class ConnectSettingsStore {
   readonly #store: WorkspaceStore;
@@ -27,10 +28,16 @@ export class ConnectSettingsStore {
   }
 
   view({ path }: StoredWorkspace): WorkspaceView['connect'] {
-    const saved = this.#read(path);
-    if (saved === null) return undefined;
-    const secrets = (['password', 'privateKey'] as const).filter((name) => saved.secrets[name] !== null);
-    return { settings: saved.settings, secrets };
+    try {
+      const saved = this.#read(path);
+      if (saved === null) return undefined;
+      const secrets = (['password', 'privateKey'] as const).filter((name) => saved.secrets[name] !== null);
+      return { settings: saved.settings, secrets };
+    } catch (error) {
+      // One unreadable file must not fail the whole workspace list. Using or saving the settings reports the error.
+      if (!(error instanceof DiskError)) throw error;
+      return { settings: blankSettings, secrets: [] };
+    }
   }
 
   save({ id, settings, secrets }: InputOf<'workspaces.setConnect'>): void {
@@ -74,7 +81,7 @@ export class ConnectSettingsStore {
       return readConnectSettingsFile(this.#runtime.disk, path);
     } catch (error) {
       if (!(error instanceof ClusterError)) throw error;
-      return { settings: { url: '', login: 'none', user: '', readOnly: false }, secrets: noSecrets };
+      return { settings: blankSettings, secrets: noSecrets };
     }
   }
 }

@@ -17,7 +17,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 
 const fileName = 'secrets.json';
-const noSecrets: ConnectionSecrets = { password: null, privateKey: null };
+export const noSecrets: ConnectionSecrets = { password: null, privateKey: null };
 
 export function readSecrets(disk: Disk, directory: ClusterDirectory): ConnectionSecrets {
   const path = directory.file(fileName);

@@ -68,6 +68,7 @@ export class SharedSchemaRegistrySettings {
     return joins ? file : { ...file, settings: { ...file.settings, registry: { ...registry, name: undefined } } };
   }
 
+  /** Returns the connections that use the named registry, without those whose secrets file is damaged. */
   #connectionsSharing(name: string, except: string | null): readonly SharingConnection[] {
     return this.#store
       .list()
@@ -75,13 +76,17 @@ export class SharedSchemaRegistrySettings {
         id !== except && settings.kind === 'external' && settings.registry?.name === name
           ? [{ id, name: title, settings }]
           : [],
-      );
+      )
+      .filter(({ id }) => this.#store.intactSecretsOf(id) !== null);
   }
 
   #savedRegistryOf(id: string): SavedRegistrySettings | null {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry === undefined) return null;
-    return { settings: settings.registry, secrets: this.#store.secretsOf(id) };
+    // A connection with a damaged secrets file counts as having no saved registry. When it is saved again, it then
+    // takes a shared registry's secrets from another connection, instead of replacing them with empty ones.
+    const secrets = this.#store.intactSecretsOf(id);
+    return secrets === null ? null : { settings: settings.registry, secrets };
   }
 }
 

@@ -456,3 +456,70 @@ test('a clone is resumed only if its source is still the same cluster', async ()
   await handlers['clone.resume']({ id });
   await vi.waitFor(() => expect(build).toHaveBeenCalledTimes(2), waitOptions);
 });
+
+test('a connection with a damaged secrets file does not start, but can be repaired or deleted', async () => {
+  const { app, handlers, store, runtime } = createManager();
+  const connection = { name: 'shop', settings: secured };
+  const { id } = await handlers['workspaces.create']({ ...connection, secrets: { password: 'saved' } });
+  const damage = () => runtime.disk.writeFileAtomic(`${store.pathOf(id)}/highwater/secrets.json`, Buffer.from('{'));
+  damage();
+  expect(app.list()).toMatchObject({ workspaces: [{ id, secrets: [] }], damaged: [{ path: store.pathOf(id) }] });
+  await expect(handlers['workspaces.start']({ id })).rejects.toMatchObject({ code: 'WORKSPACE_DAMAGED' });
+  await handlers['workspaces.update']({ id, ...connection, secrets: { password: 'again' } });
+  expect(store.secretsOf(id).password).toBe('again');
+  damage();
+  await handlers['workspaces.delete']({ id });
+  expect(app.list()).toMatchObject({ workspaces: [], damaged: [] });
+});
+
+test('a damaged secrets file neither blocks nor erases the password of a shared registry', async () => {
+  const { handlers, store, runtime } = createManager();
+  const shared = {
+    name: 'main',
+    url: 'https://registry.example',
+    login: 'basic',
+    user: 'ann',
+    readOnly: false,
+  } as const;
+  const settings = { ...secured, registry: shared };
+  const intact = await handlers['workspaces.create']({ name: 'a', settings, secrets: { registryPassword: 'old' } });
+  const damaged = await handlers['workspaces.create']({ name: 'b', settings });
+  runtime.disk.writeFileAtomic(`${store.pathOf(damaged.id)}/highwater/secrets.json`, Buffer.from('{'));
+  await handlers['workspaces.update']({ ...intact, name: 'a', settings, secrets: { registryPassword: 'new' } });
+  await handlers['workspaces.update']({ ...damaged, name: 'b', settings, secrets: { password: 'again' } });
+  expect([intact, damaged].map(({ id }) => store.secretsOf(id).registryPassword)).toEqual(['new', 'new']);
+});
+
+test.each([
+  ['workspace.json', ['good'], 1],
+  ['secrets.json', ['good'], 1],
+  ['connect.json', ['bad', 'good'], 0],
+])('an unreadable %s does not prevent listing or creating other workspaces', async (file, ids, damagedCount) => {
+  const { app, handlers, store, runtime } = createManager();
+  const { id } = await handlers['workspaces.create']({ name: 'bad', settings: secured });
+  const unreadable = `${store.pathOf(id)}/highwater/${file}`;
+  runtime.disk.writeFileAtomic(unreadable, Buffer.from('{}'));
+  const readFile = runtime.disk.readFile.bind(runtime.disk);
+  vi.spyOn(runtime.disk, 'readFile').mockImplementation((path) => {
+    if (path === unreadable) throw new DiskError('denied', path, `cannot read ${path}`);
+    return readFile(path);
+  });
+  await handlers['workspaces.create']({ name: 'good', settings: local });
+  expect(app.list().workspaces.map((each) => each.id)).toEqual(ids);
+  expect(app.list().damaged).toHaveLength(damagedCount);
+});
+
+test('the workspace list is published again after the root directory was temporarily unreadable', async () => {
+  const { app, handlers, runtime, world } = createManager();
+  await handlers['workspaces.create']({ name: 'orders', settings: local });
+  const receive = vi.fn<() => void>();
+  app.subscribe('workspaces.changed', null, receive);
+  const list = vi.spyOn(runtime.disk, 'list').mockImplementation((path) => {
+    throw new DiskError('exhausted', path, 'too many open files');
+  });
+  await world.runFor(2000);
+  expect(receive).not.toHaveBeenCalled();
+  list.mockRestore();
+  await world.runFor(2000);
+  expect(receive).toHaveBeenCalled();
+});

@@ -21,7 +21,7 @@ import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { CloneJobManager } from './clone-job-manager.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
-import { resolveConnectionSecrets } from './connection-secrets.ts';
+import { noSecrets, resolveConnectionSecrets } from './connection-secrets.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { WorkspaceLifecycle } from './workspace-lifecycle.ts';
 import { PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
@@ -353,7 +353,9 @@ export class WorkspaceManager implements AppApi {
   ): ConnectionSecrets {
     const before = id === null ? null : this.#store.get(id).settings;
     const kept =
-      id !== null && before?.kind === 'external' ? { settings: before, secrets: this.#store.secretsOf(id) } : null;
+      id !== null && before?.kind === 'external'
+        ? { settings: before, secrets: this.#store.intactSecretsOf(id) ?? noSecrets }
+        : null;
     const registry = this.#registries.savedRegistryFor(id, settings);
     return resolveConnectionSecrets(settings, given, { kept, registry }, hasAgreedToDisableTls);
   }
@@ -482,7 +484,14 @@ export class WorkspaceManager implements AppApi {
   }
 
   #publishList(): void {
-    if (this.#pushes.hasReceivers('workspaces.changed')) this.#pushes.push('workspaces.changed', this.list());
+    if (!this.#pushes.hasReceivers('workspaces.changed')) return;
+    try {
+      this.#pushes.push('workspaces.changed', this.list());
+    } catch (error) {
+      // This method runs in a timer, where an exception would end the process. If the root directory cannot be read,
+      // subscribers keep their previous list, and `workspaces.list` reports the error.
+      if (!(error instanceof DiskError)) throw error;
+    }
   }
 }
 

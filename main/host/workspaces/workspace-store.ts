@@ -20,10 +20,10 @@ import { formatBootstrapServers, parseBootstrap } from '../../cluster/external/c
 import { schemaRegistryPortOffset, type Topology } from '../../cluster/supervisor/topology.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Processes } from '../../runtime/processes.ts';
-import type { Runtime } from '../../runtime/runtime.ts';
+import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { workspacesMax } from '../../contract/workspace-views.ts';
 import { buildTopologyBrokers } from './topology-brokers.ts';
-import { readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
+import { noSecrets, readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
 import { copyDirectoryTree, directorySizeBytes } from './copy-tree.ts';
 import { findFreePortRange, listLocalClusterPorts } from './port-ranges.ts';
 import { preferencesFileName } from './preference-files.ts';
@@ -105,10 +105,15 @@ export class WorkspaceStore {
     for (const id of this.#ids()) {
       const path = this.pathOf(id);
       try {
-        workspaces.push(this.#read(id));
+        const workspace = this.#read(id);
+        workspaces.push(workspace);
+        // This throws if the secrets file is damaged. The connection stays in `workspaces` as well, so that the user
+        // can enter its secrets again or delete it.
+        if (workspace.settings.kind === 'external') this.secretsOf(id);
       } catch (error) {
-        if (!(error instanceof ClusterError)) throw error;
-        damaged.push({ path, problem: [error.message, error.advice ?? ''].join('. ') });
+        if (!(error instanceof ClusterError || error instanceof DiskError)) throw error;
+        const advice = error instanceof ClusterError ? error.advice : null;
+        damaged.push({ path, problem: [error.message, advice ?? ''].join('. ') });
       }
     }
     return { workspaces, damaged };
@@ -134,6 +139,16 @@ export class WorkspaceStore {
 
   secretsOf(id: string): ConnectionSecrets {
     return readSecrets(this.#runtime.disk, this.#directory(id));
+  }
+
+  /** Like `secretsOf`, but returns null instead of throwing if the content of the secrets file is invalid. */
+  intactSecretsOf(id: string): ConnectionSecrets | null {
+    try {
+      return this.secretsOf(id);
+    } catch (error) {
+      if (error instanceof ClusterError) return null;
+      throw error;
+    }
   }
 
   create(file: WorkspaceFile): Promise<string> {
@@ -335,7 +350,7 @@ export class WorkspaceStore {
     return {
       id,
       path: directory.path,
-      secrets: settings?.kind === 'external' ? secretNames(readSecrets(disk, directory)) : [],
+      secrets: settings?.kind === 'external' ? secretNames(this.intactSecretsOf(id) ?? noSecrets) : [],
       name: file?.name ?? this.#nameOf(directory.path),
       // A directory given on the command line has no stored settings until it is first started.
       settings: settings ?? { kind: 'local', brokers: 3, racks: [], profile: 'laptop', port: null, configs: {} },
@@ -351,7 +366,7 @@ export class WorkspaceStore {
   #writeConnection(id: string, file: WorkspaceFile & { readonly settings: ExternalWorkspace }): void {
     const { disk } = this.#runtime;
     const directory = this.#directory(id);
-    const secrets = file.secrets ?? { password: null, privateKey: null };
+    const secrets = file.secrets ?? noSecrets;
     const bootstrap = formatBootstrapServers(parseBootstrap(file.settings.bootstrap));
     disk.makeDirectory(`${directory.path}/highwater`);
     writeSecrets(disk, directory, secrets);
