@@ -84,3 +84,26 @@ test('a field whose name and alias match different writer fields is incompatible
   expect(schema(['a']).incompatibilities(schema([]), false)).toHaveLength(1);
   expect(schema(['old']).incompatibilities(schema([]), false)).toEqual([]);
 });
+
+const color = { type: 'enum', name: 'Color', doc: '', symbols: ['RED'] };
+const recordOf = (name: string, ...types: readonly unknown[]) =>
+  JSON.stringify({ type: 'record', name, fields: types.map((type, index) => ({ name: `f${index}`, type })) });
+const parseWithReference = (text: string, schema: string) =>
+  parseSchema('AVRO', text, { references: [{ name: 'A', schema }], isNew: true });
+
+test.each([
+  ['a record', recordOf('A', color)],
+  ['a list of types', JSON.stringify([color])],
+])('the stored text of a schema that uses a type nested in %s can be parsed again', (_, reference) => {
+  const schema = parseWithReference(recordOf('B', 'Color'), reference);
+  expect(schema.canonical).toBe(recordOf('B', color));
+  for (const stored of [schema.canonical, schema.normalized()]) {
+    expect(parseWithReference(stored, reference).comparisonKey()).toBe(schema.comparisonKey());
+  }
+});
+
+test('rejects a definition that differs from that of a reference, or that occurs twice in one schema', () => {
+  for (const text of [recordOf('B', { ...color, symbols: ['BLUE'] }), recordOf('B', color, color)]) {
+    expect(() => parseWithReference(text, recordOf('A', color))).toThrow('type Color is defined twice');
+  }
+});

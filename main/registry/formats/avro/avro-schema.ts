@@ -14,7 +14,12 @@ class AvroSchema implements ParsedSchema {
   readonly #referenced: readonly string[];
 
   constructor(text: string, { references, isNew }: ParseOptions) {
-    const parser = new AvroParser({ isNew });
+    // As in Confluent's registry, the canonical text prints only the top-level type of each reference by name. It
+    // repeats the definition of a type that is nested in a reference, so the parser must accept an equal definition.
+    const parser = new AvroParser({
+      isNew,
+      isSameDefinition: (earlier, repeated) => comparisonKeyOf(earlier) === comparisonKeyOf(repeated),
+    });
     this.#referenced = references.flatMap(({ schema }) => {
       const type = parser.parse(schema);
       return 'name' in type ? [fullName(type.name)] : [];
@@ -37,7 +42,7 @@ class AvroSchema implements ParsedSchema {
 
   /** Returns a key for comparing schemas, with references inlined and properties sorted. */
   comparisonKey(): string {
-    return printAvroSchema(this.#root, { known: [], isNormalized: true });
+    return comparisonKeyOf(this.#root);
   }
 
   outline(): ReturnType<ParsedSchema['outline']> {
@@ -48,6 +53,10 @@ class AvroSchema implements ParsedSchema {
     if (!(writer instanceof AvroSchema)) throw new InvalidSchema('only Avro schemas can be compared with this one');
     return findAvroIncompatibilities(this.#root, writer.#root);
   }
+}
+
+function comparisonKeyOf(type: AvroType): string {
+  return printAvroSchema(type, { known: [], isNormalized: true });
 }
 
 /** Parses an Avro schema. Throws InvalidSchema, or JsonParseError if the text is not JSON. */

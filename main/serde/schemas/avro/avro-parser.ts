@@ -59,6 +59,11 @@ export type AvroParserOptions = {
    * opposed to being checked by the registry.
    */
   readonly isLenient?: boolean;
+  /**
+   * Compares two definitions of a type. If set, a schema may repeat a definition from an earlier schema, provided that
+   * the two are equal.
+   */
+  readonly isSameDefinition?: (earlier: NamedAvroType, repeated: NamedAvroType) => boolean;
 };
 
 /** Parses Avro schemas one after another. A schema may use the types that earlier schemas defined. */
@@ -66,6 +71,10 @@ export class AvroParser {
   readonly #types = new Map<string, NamedAvroType>();
   readonly #rules: AvroParserOptions;
   #pending: { reference: AvroTypeReference; given: string; space: string; fieldPath: string }[] = [];
+  /** The full names of the types that the current schema has defined so far. */
+  readonly #namesInSchema = new Set<string>();
+  /** Definitions that repeat those of earlier schemas. They can be compared only after all names are resolved. */
+  #redefinitions: { earlier: NamedAvroType; repeated: NamedAvroType }[] = [];
   /** The field being parsed, for error messages. */
   #fieldPath = '';
 
@@ -92,6 +101,7 @@ export class AvroParser {
   }
 
   #read(text: string): AvroType {
+    this.#namesInSchema.clear();
     return this.#type(parseJson(text, { comments: true }), '');
   }
 
@@ -105,6 +115,11 @@ export class AvroParser {
       reference.target = found;
     }
     this.#pending = [];
+    for (const { earlier, repeated } of this.#redefinitions) {
+      if (this.#rules.isSameDefinition?.(earlier, repeated) !== true)
+        throw new InvalidSchema(`type ${fullName(repeated.name)} is defined twice`);
+    }
+    this.#redefinitions = [];
   }
 
   #type(schema: Json, space: string): AvroType {
@@ -226,8 +241,12 @@ export class AvroParser {
   #define(type: NamedAvroType): NamedAvroType {
     const name = fullName(type.name);
     if (isPrimitiveName(name)) throw new InvalidSchema(`a type can't be named "${name}" like a primitive type`);
-    if (this.#types.has(name) && this.#rules.isLenient !== true)
-      throw new InvalidSchema(`type ${name} is defined twice`);
+    const earlier = this.#types.get(name);
+    if (earlier !== undefined && this.#rules.isLenient !== true) {
+      if (this.#namesInSchema.has(name)) throw new InvalidSchema(`type ${name} is defined twice`);
+      this.#redefinitions.push({ earlier, repeated: type });
+    }
+    this.#namesInSchema.add(name);
     this.#types.set(name, type);
     return type;
   }
