@@ -29,3 +29,24 @@ test('rejects an imported schema whose references form a cycle', async () => {
   const handlers = handlersFor({ a: referenceTo('b'), b: referenceTo('a') });
   await expect(handlers['schemas.forWriting']({ subject: 'a' })).rejects.toThrow('form a cycle');
 });
+
+test('an imported version that cannot be parsed is still shown, and is used for decoding if it has no references', async () => {
+  const state = new RegistryState();
+  const subject = 'orders';
+  const duplicateUnion = '["int","int"]';
+  const versions = [
+    { schema: '"Money"', references: [{ name: 'Money', subject: 'missing', version: 1 }] },
+    { schema: duplicateUnion, references: [] },
+    { schema: '"long"', references: [] },
+  ];
+  for (const [index, text] of versions.entries()) {
+    const version = index + 1;
+    const schema = { ...text, schemaType: 'AVRO', metadata: null, ruleSet: null } as const;
+    const value = { ...schema, subject, version, id: version, deleted: false };
+    state.apply({ type: 'schema', subject, version, value }, 0);
+  }
+  const handlers = createLocalSchemaHandlers({ registry: new Registry(state) } as LogBackedRegistry);
+  expect(await handlers['schemas.subject']({ subject })).toMatchObject({ numbers: [3, 2, 1] });
+  expect(await handlers['schemas.resolve']({ subject, reference: 2 })).toMatchObject({ text: duplicateUnion });
+  await expect(handlers['schemas.resolve']({ subject, reference: 1 })).rejects.toThrow('does not exist');
+});

@@ -14,7 +14,7 @@ import { printJson } from '../../serde/json/json-tree.ts';
 import { exportSubjects } from '../export-subjects.ts';
 import { diffSchemaFields, listSchemaFields } from '../formats/outline.ts';
 import type { LogBackedRegistry } from './log-backed-registry.ts';
-import { toRegistryError } from '../registry-error.ts';
+import { registryErrorCodes, toRegistryError } from '../registry-error.ts';
 import { formatIncompatibility } from '../formats/incompatibilities.ts';
 import { deleteSubject } from './operations/deletion.ts';
 import type { SubmittedSchema } from './operations/registration.ts';
@@ -40,7 +40,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
         text: version.schema,
         references: version.references,
         registeredMs: version.writtenMs,
-        changes: diffVersions(versions[index - 1], version),
+        changes: nullIfInvalid(() => diffVersions(versions[index - 1], version)) ?? [],
         usedBy: state.referringTo(subject, version.version, 'live').map((each) => `${each.subject} v${each.version}`),
       }));
       views.reverse();
@@ -135,7 +135,24 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
 
   function toSchemaForDecoding(schema: SchemaVersion): SchemaForDecoding {
     const { id, schemaType: kind, subject, version } = schema;
-    return { id, kind, text: registry.parse(schema).standalone(), subject, version };
+    const standalone = (): string => registry.parse(schema).standalone();
+    // Return the raw text of an unparsable schema that has no references. The message decoders are more lenient than
+    // the registry's parser, and may still accept it.
+    const text = schema.references.length === 0 ? (nullIfInvalid(standalone) ?? schema.schema) : standalone();
+    return { id, kind, text, subject, version };
+  }
+}
+
+/**
+ * Returns the result of `read`, or null if it fails because a schema is invalid or has a missing reference. A stored
+ * schema can be invalid, because imported schemas are not validated.
+ */
+function nullIfInvalid<Result>(read: () => Result): Result | null {
+  try {
+    return read();
+  } catch (error) {
+    if (toRegistryError(error)?.code !== registryErrorCodes.invalidSchema) throw error;
+    return null;
   }
 }
 
