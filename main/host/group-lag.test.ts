@@ -9,6 +9,7 @@ import { alterShareGroupOffsetsApi } from '../wire/protocol/messages/alter-share
 import { consumerGroupHeartbeatApi } from '../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { createTopicsApi } from '../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../wire/protocol/messages/delete-records.ts';
+import { deleteTopicsApi } from '../wire/protocol/messages/delete-topics.ts';
 import { findCoordinatorApi } from '../wire/protocol/messages/find-coordinator.ts';
 import { offsetCommitApi } from '../wire/protocol/messages/offset-commit.ts';
 import { produceApi } from '../wire/protocol/messages/produce.ts';
@@ -154,6 +155,26 @@ test('a group’s lag in time is the age of the record at its committed offset, 
   expect(times?.partitions).toMatchObject([{ oldestUnread: { offset: 4 }, problem: null }]);
   expect((times?.timeBehindMs ?? 0) / hourMs).toBeCloseTo(1);
   expect(Number(times?.expiresInMs) / hourMs).toBeCloseTo(2);
+});
+
+test('after a topic is recreated, the lag in time no longer comes from a record of the deleted topic', async () => {
+  const { cluster, world, topic, commit, connect } = await startCluster(10);
+  await commit('billing', 0);
+  const { times } = await connect();
+  expect((await times('billing'))?.timeBehindMs).toBeGreaterThan(hourMs / 2);
+  await cluster.sendWithRetry(1, deleteTopicsApi, { topics: [{ name: 'orders' }], timeoutMs: 5000 });
+  const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 1 }];
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await world.runFor(2000);
+  topic.topicId = (await cluster.metadata(1, 'orders')).topicId;
+  const timestamp = Math.floor(world.runtimeFor(200).clock.wallMs());
+  const partitionData = [{ index: 0, records: buildBatch({}, [{ key: null, value: null, timestamp }]) }];
+  await cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
+  await commit('billing', 0);
+  await world.runFor(65_000);
+  const recreated = await times('billing');
+  expect(recreated?.group.totalLag).toBe(1);
+  expect(recreated?.timeBehindMs).toBeLessThan(hourMs / 2);
 });
 
 test('a share group’s lag is reported both in records and in time', async () => {

@@ -52,7 +52,9 @@ export class LagMonitor {
 
   constructor(options: LagMonitorOptions) {
     this.#options = options;
-    this.#oldestUnreadRecords = new OldestUnreadRecordCache(options.readingClient, options.clock);
+    this.#oldestUnreadRecords = new OldestUnreadRecordCache(options.readingClient, options.clock, (topic) =>
+      options.view.topicIdOf(topic),
+    );
     this.#retentions = new TopicRetentionCache(options.client, options.clock);
   }
 

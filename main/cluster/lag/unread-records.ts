@@ -43,15 +43,21 @@ type Search = { readonly key: string; readonly topic: string; readonly partition
 export class OldestUnreadRecordCache {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
+  readonly #topicIdOf: (topic: string) => string | null;
   /**
    * The oldest unread record by topic, partition and group position. Groups at the same position share one entry. The
    * map's insertion order is the eviction order.
    */
   readonly #results = new Map<string, { readonly result: UnreadRecordLookupResult; readonly expiresMs: number }>();
 
-  constructor(client: ClusterClient, clock: Clock) {
+  /**
+   * A long-lived cache needs `topicIdOf`, which returns a topic's current id, to notice that a topic was recreated. The
+   * client's own metadata is not enough, because a cache hit does not refresh it.
+   */
+  constructor(client: ClusterClient, clock: Clock, topicIdOf: (topic: string) => string | null = () => null) {
     this.#client = client;
     this.#clock = clock;
+    this.#topicIdOf = topicIdOf;
   }
 
   /**
@@ -131,7 +137,8 @@ export class OldestUnreadRecordCache {
   #buildSearch(view: GroupPartitionView): Search {
     const { topic, partition } = view;
     const offset = Math.max(getGroupPosition(view) ?? 0, view.logStartOffset ?? 0);
-    return { key: `${this.#client.topic(topic)?.topicId} ${topic} ${partition} ${offset}`, topic, partition, offset };
+    const topicId = this.#topicIdOf(topic) ?? this.#client.topic(topic)?.topicId;
+    return { key: `${topicId} ${topic} ${partition} ${offset}`, topic, partition, offset };
   }
 
   #cacheResult({ key }: Search, result: UnreadRecordLookupResult): void {

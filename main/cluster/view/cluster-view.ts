@@ -385,6 +385,10 @@ export class ClusterViewBuilder {
     return known === undefined ? null : lastKnownHighWatermark(known, this.#brokers);
   }
 
+  topicIdOf(topic: string): string | null {
+    return this.#topics.get(topic)?.topicId ?? null;
+  }
+
   /** Returns the brokers assigned to a partition, or an empty list if the partition is unknown. */
   replicasOf(topic: string, partition: number): readonly number[] {
     return this.#partitions.get(partitionName(topic, partition))?.report.replicas ?? [];
