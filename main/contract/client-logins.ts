@@ -98,9 +98,11 @@ export function describeLoginPrerequisites(login: ClientLogin, library: 'java' |
   if (library === 'java') {
     return 'Since Kafka 4.0 the JVM needs -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=URL of the token endpoint.';
   }
-  return (token?.url ?? '') === ''
-    ? 'Needs an oauth_cb callback that returns the token; kcat can’t log in this way.'
-    : null;
+  const { url = '', extensions = {} } = token ?? {};
+  if (url !== '') return null;
+  const returned =
+    Object.keys(extensions).length === 0 ? 'the token' : `the token and the extensions ${JSON.stringify(extensions)}`;
+  return `Needs an oauth_cb callback that returns ${returned}; kcat can’t log in this way.`;
 }
 
 /** Returns kafkajs code: the lines that precede the client's construction, and the value of its `sasl` option. */
@@ -108,8 +110,11 @@ export function kafkajsSaslOptions({ mechanism, user, token, awsRegion }: Client
   readonly before: readonly string[];
   readonly sasl: string;
 } {
-  const provider = (value: string): string =>
-    `{ mechanism: 'oauthbearer', oauthBearerProvider: async () => ({ value: ${value} }) }`;
+  const provider = (value: string, extensions: Readonly<Record<string, string>> = {}): string => {
+    const entries = Object.entries(extensions).map((pair) => pair.map(toJavaScriptStringLiteral).join(': '));
+    const extensionsField = entries.length === 0 ? '' : `, extensions: { ${entries.join(', ')} }`;
+    return `{ mechanism: 'oauthbearer', oauthBearerProvider: async () => ({ value: ${value}${extensionsField} }) }`;
+  };
   if (mechanism === 'AWS_MSK_IAM') {
     const region = toJavaScriptStringLiteral(awsRegion || 'REGION');
     return {
@@ -121,8 +126,8 @@ export function kafkajsSaslOptions({ mechanism, user, token, awsRegion }: Client
     const login = `username: ${toJavaScriptStringLiteral(user)}, password: '${passwordPlaceholder}'`;
     return { before: [], sasl: `{ mechanism: '${mechanism.toLowerCase()}', ${login} }` };
   }
-  const { url = '', scope = '' } = token ?? {};
-  if (url === '') return { before: [], sasl: provider("'TOKEN'") };
+  const { url = '', scope = '', extensions } = token ?? {};
+  if (url === '') return { before: [], sasl: provider("'TOKEN'", extensions) };
   const form = `grant_type: 'client_credentials'${scope === '' ? '' : `, scope: ${toJavaScriptStringLiteral(scope)}`}`;
   return {
     before: [
@@ -136,7 +141,7 @@ export function kafkajsSaslOptions({ mechanism, user, token, awsRegion }: Client
       '  return (await response.json()).access_token;',
       '}',
     ],
-    sasl: provider('await fetchToken()'),
+    sasl: provider('await fetchToken()', extensions),
   };
 }
 
@@ -146,10 +151,14 @@ export function franzGoSaslOption({ mechanism, user, token }: ClientLogin): stri
   switch (mechanism) {
     case 'AWS_MSK_IAM':
       return `kgo.SASL(aws.Auth{AccessKey: ${name}, SecretKey: ${secret}}.AsManagedStreamingIAMMechanism())`;
-    case 'OAUTHBEARER':
-      return (token?.url ?? '') === ''
-        ? 'kgo.SASL(oauth.Auth{Token: "TOKEN"}.AsMechanism())'
-        : 'kgo.SASL(oauth.Oauth(fetchToken)) // func(context.Context) (oauth.Auth, error), with golang.org/x/oauth2/clientcredentials';
+    case 'OAUTHBEARER': {
+      const { url = '', extensions = {} } = token ?? {};
+      const entries = Object.entries(extensions).map((pair) => pair.map((text) => JSON.stringify(text)).join(': '));
+      const extensionsField = entries.length === 0 ? '' : `, Extensions: map[string]string{${entries.join(', ')}}`;
+      if (url === '') return `kgo.SASL(oauth.Auth{Token: "TOKEN"${extensionsField}}.AsMechanism())`;
+      // The caller appends a comma, which a line comment would hide from the compiler.
+      return `kgo.SASL(oauth.Oauth(fetchToken /* func(context.Context) (oauth.Auth, error): get a token with golang.org/x/oauth2/clientcredentials and return oauth.Auth{Token: token${extensionsField}} */))`;
+    }
     case 'PLAIN':
       return `kgo.SASL(plain.Auth{User: ${name}, Pass: ${secret}}.AsMechanism())`;
     default:

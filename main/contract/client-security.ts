@@ -45,6 +45,17 @@ export function javaSecuritySettings({ protocol, authorityFile, clientFile, logi
   ];
 }
 
+/**
+ * Formats a setting as a line of a Java properties file. Backslashes are doubled. Characters outside printable ASCII
+ * become Unicode escapes, because Kafka's tools read the file as ISO 8859-1.
+ */
+export function formatJavaProperty([name, value]: Setting): string {
+  const escaped = value
+    .replaceAll('\\', '\\\\')
+    .replaceAll(/[^ -~]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return `${name}=${escaped}`;
+}
+
 function storeSettings(name: string, file: string | null): Setting[] {
   return file === null
     ? []

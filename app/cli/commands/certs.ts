@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import {
+  formatJavaProperty,
   franzGoSecuritySettings,
   javaSecuritySettings,
   kafkajsSecurityOptions,
@@ -84,8 +85,6 @@ function formatResult(directory: TlsDirectory, clients: readonly string[], isNew
   const [client = defaultClientCertificateName] = clients;
   const clientFile = directory.clientFile(client);
   const security = { protocol: 'SSL', authorityFile: directory.authorityFile, clientFile, login: null } as const;
-  const formatProperties = (settings: readonly (readonly [string, string])[]): string[] =>
-    settings.map(([name, value]) => `  ${name}=${value}`);
   const go = franzGoSecuritySettings(security);
   return [
     ...(isNew
@@ -96,10 +95,10 @@ function formatResult(directory: TlsDirectory, clients: readonly string[], isNew
     '`highwater up --tls --client-auth required` requires client certificates. Settings for clients:',
     '',
     'Java, Kafka’s tools (--command-config FILE)',
-    ...formatProperties(javaSecuritySettings(security)),
+    ...javaSecuritySettings(security).map((setting) => `  ${formatJavaProperty(setting)}`),
     '',
     'librdkafka, kcat (-X name=value), confluent-kafka',
-    ...formatProperties(librdkafkaSecuritySettings(security)),
+    ...librdkafkaSecuritySettings(security).map(([name, value]) => `  ${name}=${value}`),
     '',
     'kafkajs',
     ...kafkajsSecurityOptions(security).map((entry) => `  ${entry},`),

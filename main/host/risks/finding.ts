@@ -16,6 +16,7 @@ import type {
 } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
+import { quoteShellWord } from '../../core/quote-shell-word.ts';
 import { formatCount } from '../../rehearsal/timeline/format.ts';
 import { formatPartitionRanges } from '../../rehearsal/timeline/partitions-text.ts';
 
@@ -104,14 +105,9 @@ export function formatPartitionLines<Item extends PartitionWithTopic>(
   );
 }
 
-/** Quotes a word for a POSIX shell. Names come from the cluster, and a group id can contain any character. */
-function quote(word: string): string {
-  return /^[\w.,:=@/-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
-}
-
 /** Builds a command line for one of Apache Kafka's tools. */
 export function kafkaCommand(tool: string, ...args: readonly (string | number)[]): string {
-  return `kafka-${tool}.sh ${bootstrap} ${args.map((each) => quote(String(each))).join(' ')}`;
+  return `kafka-${tool}.sh ${bootstrap} ${args.map((each) => quoteShellWord(String(each))).join(' ')}`;
 }
 
 export type ReassignmentOrConfigAction = Exclude<HealthFixAction, { kind: 'abort-transaction' }>;
@@ -143,7 +139,7 @@ function commandsOf(action: ReassignmentOrConfigAction): string[] {
   const verify = `${reassign} --verify --preserve-throttles`;
   return [
     'reassignment=$(mktemp)',
-    `echo ${quote(JSON.stringify({ version: 1, partitions: action.moves }))} > "$reassignment"`,
+    `echo ${quoteShellWord(JSON.stringify({ version: 1, partitions: action.moves }))} > "$reassignment"`,
     `${reassign} --execute`,
     `while ${verify} | grep -q 'still in progress'; do sleep 10; done`,
     // Confirm that every partition has moved, because the preceding loop also ends if the tool fails or the

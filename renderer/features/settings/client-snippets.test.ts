@@ -169,7 +169,22 @@ it("uses the connection's OAuth token endpoint and SASL extensions", () => {
     'clientId="app" clientSecret="PASSWORD" scope="kafka" extension_logicalCluster="lkc-1"',
   );
   expect(code['kcat']).toContain('-X sasl.oauthbearer.extensions=logicalCluster=lkc-1');
-  expect(code['node']).toContain('oauthBearerProvider: async () => ({ value: await fetchToken() })');
+  expect(code['node']).toContain("({ value: await fetchToken(), extensions: { 'logicalCluster': 'lkc-1' } })");
+  const goExtensions = 'Extensions: map[string]string{"logicalCluster": "lkc-1"}';
+  expect(code['go']).toContain(goExtensions);
+  const staticToken = codeFor({ mechanism: 'OAUTHBEARER', user: '', token: { ...token, url: '' } });
+  expect(staticToken['go']).toContain(`oauth.Auth{Token: "TOKEN", ${goExtensions}}`);
+  for (const id of ['java', 'node', 'python']) expect(staticToken[id], id).toContain('lkc-1');
+});
+
+it('escapes values for a properties file and quotes them for the shell', () => {
+  const login = { mechanism: 'PLAIN', user: String.raw`CORP\ann` } as const;
+  const options = { ...subject, security: { ...security, authorityFile: String.raw`C:\José\ca.pem`, login } };
+  for (const generate of [generateProducerSnippet, generateConsumerSnippet]) {
+    expect(generate('properties', options)).toContain(String.raw`username="CORP\\\\ann"`);
+    expect(generate('properties', options)).toContain('ssl.truststore.location=C:\\\\Jos\\u00e9\\\\ca.pem');
+    expect(generate('kcat', options)).toContain(String.raw`-X 'sasl.username=CORP\ann'`);
+  }
 });
 
 it('snippets for AWS IAM authentication contain the library-specific setup', () => {

@@ -2,6 +2,7 @@
 // snippet uses its library's own setting names and units, and omits settings that the library lacks.
 
 import {
+  formatJavaProperty,
   franzGoSecuritySettings,
   javaSecuritySettings,
   kafkajsSecurityOptions,
@@ -10,6 +11,7 @@ import {
 } from '../../../main/contract/client-security.ts';
 import { kafkajsSaslOptions, describeLoginPrerequisites } from '../../../main/contract/client-logins.ts';
 import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
+import { quoteShellWord } from '../../../main/core/quote-shell-word.ts';
 import {
   franzGoRegistrySnippet,
   kafkajsRegistrySnippet,
@@ -98,9 +100,9 @@ function properties(subject: SnippetOptions): string {
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
     `bootstrap.servers=${bootstrap}`,
-    ...(security === null ? [] : javaSecuritySettings(security)).map(([name, value]) => `${name}=${value}`),
+    ...(security === null ? [] : javaSecuritySettings(security)).map(formatJavaProperty),
     ...preset.settings.map((setting) => `${setting.name}=${setting.value}`),
-    ...(registry === null ? [] : javaRegistrySettings(registry)).map(([name, value]) => `${name}=${value}`),
+    ...(registry === null ? [] : javaRegistrySettings(registry)).map(formatJavaProperty),
   ].join('\n');
 }
 
@@ -306,7 +308,9 @@ export function buildRegistrySnippetSection(
 function kcat(subject: SnippetOptions): string {
   const { bootstrap, topic, preset } = subject;
   const options = (settings: readonly (readonly [string, string])[]): string[] =>
-    settings.map(([name, value], index) => `  -X ${name}=${value}${index < settings.length - 1 ? ' \\' : ''}`);
+    settings.map(
+      (setting, index) => `  -X ${quoteShellWord(setting.join('='))}${index < settings.length - 1 ? ' \\' : ''}`,
+    );
   return [
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),

@@ -2,10 +2,12 @@
 // starting at the oldest one if the group has no committed offset. The `properties` snippet has only the settings.
 
 import {
+  formatJavaProperty,
   franzGoSecuritySettings,
   javaSecuritySettings,
   librdkafkaSecuritySettings,
 } from '../../../main/contract/client-security.ts';
+import { quoteShellWord } from '../../../main/core/quote-shell-word.ts';
 import {
   buildFranzGoOptionLines,
   buildKafkajsClientCode,
@@ -60,7 +62,7 @@ function javaSettings({ bootstrap, security, registry }: Options, language: Snip
 function properties(options: Options): readonly string[] {
   return [
     ...buildSaslPrerequisiteComments(options, 'java', '#'),
-    ...javaSettings(options, 'properties').map(([name, value]) => `${name}=${value}`),
+    ...javaSettings(options, 'properties').map(formatJavaProperty),
   ];
 }
 
@@ -163,7 +165,7 @@ function kcat(options: Options): readonly string[] {
     ...(registry === null ? [] : kcatRegistrySnippet(registry)),
     `kcat -b ${bootstrap} -f '%p@%o %k: %s\\n' \\`,
     ...(security === null ? [] : librdkafkaSecuritySettings(security)).map(
-      ([name, value]) => `  -X ${name}=${value} \\`,
+      (setting) => `  -X ${quoteShellWord(setting.join('='))} \\`,
     ),
     `  -X auto.offset.reset=earliest -G ${groupId('kcat')} ${topic}`,
   ];
