@@ -211,3 +211,16 @@ it("a share group's rebalance moves no partitions", () => {
     members: 2,
   });
 });
+
+it('movedPartitionCount counts a partition once if it changes owner twice in one rebalance', () => {
+  const events = journal(
+    [0, rebalancing(2)],
+    [5, holds('a', 'reconciled', 2, 0)],
+    [6, holds('a', 'reconciled', 3)],
+    [7, holds('b', 'reconciled', 3, 0)],
+    [8, stable(3, 2, 'consumer')],
+  );
+  const { rebalances } = buildGroupHistory(groupId, 'consumer', events);
+  expect(rebalances).toMatchObject([{ moves: [{ to: 'a' }, { to: 'b' }] }]);
+  expect(rebalances.map(movedPartitionCount)).toEqual([1]);
+});

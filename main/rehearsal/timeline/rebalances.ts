@@ -41,7 +41,8 @@ export type Rebalance = {
   readonly removed: readonly { readonly memberId: string; readonly reason: string }[];
   /**
    * The partitions assigned in this rebalance, even if they returned to their previous owner. Also includes partitions
-   * that were revoked in this rebalance and are still unassigned.
+   * that were revoked in this rebalance and are still unassigned. A partition has one entry per change of owner, so
+   * it can appear more than once.
    */
   readonly moves: readonly PartitionMove[];
   /**
@@ -89,7 +90,7 @@ export function longestPartitionUnassignedMs({ moves }: Pick<Rebalance, 'moves'>
 
 /** Counts the partitions whose owner changed, including those that had no owner before or have none afterwards. */
 export function movedPartitionCount({ moves }: Pick<Rebalance, 'moves'>): number {
-  return moves.filter(({ from, to }) => from !== to).length;
+  return new Set(moves.filter(({ from, to }) => from !== to).map(({ partition }) => partition)).size;
 }
 
 /** The wall-clock time at which each member crashed, by client id. The coordinator does not know these times. */

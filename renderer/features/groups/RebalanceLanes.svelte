@@ -61,7 +61,8 @@
       <li>
         <span class="name truncate" data-tip={lane.memberId}>{lane.name}</span>
         <span class="lane">
-          {#each lane.holdings.filter((each) => isSpanInTimeRange(picture, each)) as holding (holding.fromMs)}
+          <!-- The bars are not keyed by start time, because two can start in the same millisecond. -->
+          {#each lane.holdings.filter((each) => isSpanInTimeRange(picture, each)) as holding}
             <span
               class="bar"
               style:left="{axis.percentOf(holding.fromMs)}%"

@@ -28,6 +28,8 @@
   const longestUnassignedMs = $derived(longestPartitionUnassignedMs(rebalance));
   const nameOf = (memberId: string | null): string =>
     memberId === null ? 'unassigned' : (names.get(memberId) ?? memberId);
+  /** Rows are keyed by index, because a partition can change owner more than once in a rebalance. */
+  const rows = $derived(rebalance.moves.map((move, index) => ({ ...move, index })));
   let sort = $state<TableSortOrder | null>({ column: 'partition', descending: false });
   const gapOf = ({ lostMs, gainedMs }: PartitionMove): number | null =>
     lostMs === null || gainedMs === null ? null : gainedMs - lostMs;
@@ -61,9 +63,9 @@
   </div>
   <DataTable
     label="Moved partitions"
-    rows={rebalance.moves}
+    {rows}
     bind:sort
-    keyOf={(move) => move.partition}
+    keyOf={(move) => move.index}
     tone={(move) => (move.to === null ? 'lost' : null)}
     columns={[
       {
