@@ -30,6 +30,7 @@
   const nameProblem = $derived(
     name !== '' && !/^[\w.-]{1,80}$/.test(name) ? 'Letters, digits, dots, dashes and underscores; at most 80.' : null,
   );
+  const isNameTaken = $derived(schemas.list.some((schema) => schema.name === name));
   const sizeLimitText = `A saved schema can have at most ${schemaTextLengthMax / 1024 / 1024} MB.`;
   /** The name of the chosen file if it was too large to read. */
   let oversizedFileName = $state<string | null>(null);
@@ -48,9 +49,13 @@
   }
 
   function save(): void {
-    schemas.save({ name, kind, text, message: kind === 'protobuf' ? message : null });
+    // The message may have been chosen before the schema text changed.
+    const isMessageDefined = kind === 'protobuf' && validation.messages.some((one) => one === message);
+    schemas.save({ name, kind, text, message: isMessageDefined ? message : null });
     onsaved(name);
     open = false;
+    // The dialog stays mounted. Clear the form, so that the next schema is not saved under this schema's name.
+    [name, kind, text, message, oversizedFileName] = ['', 'avro', '', null, null];
   }
 </script>
 
@@ -63,7 +68,7 @@
   <DialogForm
     onsubmit={save}
     onclose={() => (open = false)}
-    submit="Save and use"
+    submit={isNameTaken ? 'Replace and use' : 'Save and use'}
     close="Close"
     disabled={name === '' || empty || tooLong || nameProblem !== null || validation.problem !== null}
   >
