@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { readNewestMessages, type NewestMessagesState } from './newest-messages.ts';
+import { readNewestMessages, type NewestMessagesQuery, type NewestMessagesState } from './newest-messages.ts';
 
 /**
  * Runs `readNewestMessages` on a fake partition that ends at offset `end` and has records only at the offsets in
@@ -85,4 +85,42 @@ test('an extended search is not done until it has read its whole range', async (
 test('a search whose read makes no progress ends as stuck', async () => {
   const { last } = await readNewest(1000, [999], { offsetsPerRead: 0 });
   expect(last).toMatchObject({ isDone: true, isStuck: true });
+});
+
+test('a partition that cannot be read does not end the search of the other partitions', async () => {
+  const problem = { partition: 1, message: 'a batch is corrupt' };
+  const match = { partition: 0, offset: 10, timestamp: 10 } as MessageView;
+  const bounds = [0, 1].map((partition) => ({ partition, logStartOffset: 0, endOffset: 1000 }));
+  const query: NewestMessagesQuery = {
+    count: 3,
+    backMax: Infinity,
+    positions: (depth) => {
+      const positions = bounds.map(({ partition }) => ({ partition, offset: Math.max(0, 1000 - depth) }));
+      return Promise.resolve({ positions, bounds, unanswered: [] });
+    },
+    read: (positions, until) => {
+      const [from = 0, to = 0] = [positions[0]?.offset, until[0]?.offset];
+      const hasFailed = positions.some(({ partition }) => partition === problem.partition);
+      const figures = { bounds: [], scanned: 0, scannedBytes: 0, failed: 0, undecoded: [], gaps: [], throttledMs: 0 };
+      return Promise.resolve({
+        ...figures,
+        messages: from <= match.offset && match.offset < to ? [match] : [],
+        positions: positions.map((one) => (one.partition === 0 ? { partition: 0, offset: to } : one)),
+        problems: hasFailed ? [problem] : [],
+        atEnd: !hasFailed,
+      });
+    },
+  };
+  const states: NewestMessagesState[] = [];
+  for await (const state of readNewestMessages(query)) states.push(state);
+  expect(states.at(-1)).toMatchObject({
+    messages: [match],
+    started: [
+      { partition: 0, offset: 0 },
+      { partition: 1, offset: 1000 },
+    ],
+    problems: [problem],
+    isDone: true,
+    isStuck: true,
+  });
 });

@@ -47,8 +47,8 @@ export type NewestMessagesState = {
   readonly warnings: TopicReadWarnings;
   readonly isDone: boolean;
   /**
-   * True if the search ended because a read made no progress. `messages` may then include offsets below `started`, so
-   * continuing from this state would add them a second time.
+   * True if the search gave up on a partition because a read made no progress. `messages` may then include offsets
+   * below `started`, so continuing from this state would add them a second time.
    */
   readonly isStuck: boolean;
   /** The size of the range requested so far, in offsets counted back from the log end. */
@@ -90,8 +90,11 @@ export async function* readNewestMessages(
     started: ends,
     ends,
   };
+  // A partition whose read makes no progress is left out of later rounds, but its problem is still reported.
+  const stuckPartitions = new Set<number>();
+  const isReadable = ({ partition }: { readonly partition: number }): boolean => !stuckPartitions.has(partition);
   for (;;) {
-    const until = state.started;
+    const until = state.started.filter(isReadable);
     const from = clampPositions(begin.positions, until);
     let positions = from;
     for (let atEnd = false; !atEnd;) {
@@ -102,7 +105,7 @@ export async function* readNewestMessages(
         ...state,
         messages: all.slice(over),
         older: state.older + over,
-        problems: response.problems,
+        problems: [...state.problems.filter((one) => !isReadable(one)), ...response.problems],
         scanned: state.scanned + response.scanned,
         scannedBytes: state.scannedBytes + response.scannedBytes,
         failed: state.failed + response.failed,
@@ -114,11 +117,19 @@ export async function* readNewestMessages(
       positions = response.positions;
       ({ atEnd } = response);
       if (atEnd) break;
-      yield { ...state, isDone: isStuck, isStuck };
-      if (isStuck) return;
+      if (isStuck) {
+        for (const { partition, offset } of positions) {
+          if (offset < offsetIn(until, partition)) stuckPartitions.add(partition);
+        }
+        break;
+      }
+      yield { ...state, isDone: false };
     }
-    state = { ...state, started: from, back: depth };
-    const isWhole = bounds.every(({ partition, logStartOffset }) => offsetIn(from, partition) <= logStartOffset);
+    const started = clampPositions(from.filter(isReadable), state.started);
+    state = { ...state, started, back: depth, isStuck: stuckPartitions.size > 0 };
+    const isWhole = bounds
+      .filter(isReadable)
+      .every(({ partition, logStartOffset }) => offsetIn(from, partition) <= logStartOffset);
     const isDone = isWhole || state.messages.length >= count || depth >= backMax;
     yield { ...state, isDone };
     if (isDone) return;
