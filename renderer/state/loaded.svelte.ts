@@ -1,6 +1,7 @@
 // Reactive state of a request: loading, loaded or failed. Only the latest request's result is used. The previous value,
 // which may come from the response cache, stays visible while the next request is in flight.
 
+import { untrack } from 'svelte';
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
 
@@ -32,5 +33,13 @@ export class RequestState<Value> {
     } finally {
       if (number === this.#latestRequest) this.loading = false;
     }
+  }
+
+  /**
+   * Sends a periodic request, unless a request is still in flight. `load` uses only the latest request's result, so
+   * polling with it would discard every response that takes longer than the poll interval.
+   */
+  poll(send: () => Promise<Value>): void {
+    if (!untrack(() => this.loading)) void this.load(send());
   }
 }

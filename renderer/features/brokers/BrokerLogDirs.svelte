@@ -14,10 +14,10 @@
   const refreshMs = 5000;
   const logDirsRequest = new RequestState<readonly LogDirView[]>();
   $effect(() => {
-    const reload = (): void => void logDirsRequest.load(cluster.bridge.request('broker.logDirs', { brokerId }));
-    reload();
+    const requestLogDirs = () => cluster.bridge.request('broker.logDirs', { brokerId });
+    void logDirsRequest.load(requestLogDirs());
     const timer = setInterval(() => {
-      if (!cluster.paused && !document.hidden) reload();
+      if (!cluster.paused && !document.hidden) logDirsRequest.poll(requestLogDirs);
     }, refreshMs);
     return () => clearInterval(timer);
   });

@@ -18,7 +18,7 @@
   const description = new RequestState<QuorumDescription>();
   $effect(() => {
     const reload = (): void => {
-      if (!cluster.paused && !document.hidden) void description.load(cluster.responses.request('quorum.describe', {}));
+      if (!cluster.paused && !document.hidden) description.poll(() => cluster.responses.request('quorum.describe', {}));
     };
     reload();
     const timer = setInterval(reload, refreshMs);

@@ -39,7 +39,7 @@
     // The effect reruns on every refresh of the transaction list, which keeps an open transaction's partitions up to
     // date.
     if (isOpenTransactionState(transaction.state))
-      void partitions.load(cluster.bridge.request('transactions.partitions', { transactionalId }));
+      partitions.poll(() => cluster.bridge.request('transactions.partitions', { transactionalId }));
     else partitions.value = null;
   });
   const rows = $derived(partitions.value ?? []);

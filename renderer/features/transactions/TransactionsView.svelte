@@ -33,11 +33,12 @@
   const lanesMax = 6;
 
   const list = new RequestState(cluster.responses.last('transactions.list', {}));
-  const reload = (): Promise<void> => list.load(cluster.responses.request('transactions.list', {}));
+  const requestList = () => cluster.responses.request('transactions.list', {});
+  const reload = (): Promise<void> => list.load(requestList());
   $effect(() => {
     void reload();
     const timer = setInterval(() => {
-      if (!cluster.paused && !document.hidden) void reload();
+      if (!cluster.paused && !document.hidden) list.poll(requestList);
     }, refreshMs);
     return () => clearInterval(timer);
   });
