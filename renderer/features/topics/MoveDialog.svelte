@@ -48,7 +48,8 @@
   const brokers = $derived(model.current.brokers.map((broker) => broker.id));
 
   let plan = $state.raw<ReassignmentPlan>(new Map());
-  let unmovablePartitions = $state.raw<readonly string[]>([]);
+  /** Explains why the generated plan misses its goal for some partitions. Empty if the plan reaches its goal. */
+  let planWarning = $state('');
   /** The last plan that was submitted. Its moves may still be in progress. */
   let submittedPlan = $state.raw<ReassignmentPlan>(new Map());
   let factor = $state<number | null>(null);
@@ -71,7 +72,7 @@
     const request = moveTarget;
     // Reset the form only when the dialog opens, not on every model update.
     untrack(() => {
-      [plan, unmovablePartitions, submittedPlan, refusal, note] = [new Map(), [], new Map(), null, ''];
+      [plan, planWarning, submittedPlan, refusal, note] = [new Map(), '', new Map(), null, ''];
       factor = null;
       if (request === null) return;
       if ('offBroker' in request) generatePlan({ kind: 'empty', brokerId: request.offBroker });
@@ -82,8 +83,18 @@
   /** Generates a plan, leaving out partitions that are already being reassigned. */
   function generatePlan(goal: ReassignmentGoal): void {
     const idlePartitions = rows.filter(({ move }) => move === undefined);
-    ({ plan, stuck: unmovablePartitions } = planReassignments(goal, idlePartitions, model.current.brokers));
-    note = plan.size === 0 && unmovablePartitions.length === 0 ? 'No replica has to move.' : '';
+    const generated = planReassignments(goal, idlePartitions, model.current.brokers);
+    plan = generated.plan;
+    planWarning = describeStuckPartitions(goal, generated.stuck);
+    note = plan.size === 0 && planWarning === '' ? 'No replica has to move.' : '';
+  }
+
+  function describeStuckPartitions(goal: ReassignmentGoal, stuck: readonly string[]): string {
+    if (stuck.length === 0) return '';
+    const count = plural(stuck.length, 'partition');
+    return goal.kind === 'factor'
+      ? `${count} can’t reach replication factor ${goal.factor}, such as ${stuck[0]}: too few brokers are running.`
+      : `${count} can’t be moved, such as ${stuck[0]}: every other running broker already has a replica.`;
   }
 
   async function send(moves: { topic: string; partition: number; replicas: number[] | null }[]): Promise<boolean> {
@@ -236,10 +247,7 @@
         {plan.size === 1 ? 'changes' : 'change'}: {cost.isPartial ? 'at least ' : ''}{formatBytes(cost.bytes)} are copied,
         {[...cost.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.{/if}
       {#if hasSingleReplica}<span class="degraded">With one replica, losing its broker loses the data.</span>{/if}
-      {#if unmovablePartitions.length > 0}<span class="degraded"
-          >{plural(unmovablePartitions.length, 'partition')} can’t be moved, such as {unmovablePartitions[0]}: every
-          other broker already has a replica.</span
-        >{/if}
+      {#if planWarning !== ''}<span class="degraded">{planWarning}</span>{/if}
     </p>
     {#snippet before()}
       {#if moving.length > 0}

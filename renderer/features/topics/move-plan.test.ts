@@ -60,3 +60,12 @@ test('a plan to move all replicas off a broker covers all topics and lists the p
   expect(plan.get('payments-3')).not.toContain(4);
   expect(stuck).toEqual(['audit-0']);
 });
+
+test('a plan to raise the replication factor lists the partitions that have too few running brokers to reach it', () => {
+  const single = buildTestPartitionView('payments', 0, { replicas: [replicaWithSize(1, 1)] });
+  const onStopped = buildTestPartitionView('audit', 0, { replicas: [replicaWithSize(1, 1), replicaWithSize(3, 1)] });
+  const brokers = [broker(1), broker(2), broker(3, 'unreachable')];
+  const { plan, stuck } = planReassignments({ kind: 'factor', factor: 3 }, [partition, single, onStopped], brokers);
+  expect(Object.fromEntries(plan)).toEqual({ 'payments-0': [1, 2], 'audit-0': [1, 3, 2] });
+  expect(stuck).toEqual(['orders-0', 'payments-0']);
+});

@@ -58,8 +58,8 @@ function withTargetReplicas(
 }
 
 /**
- * Generates a reassignment plan that places new replicas only on running brokers. When the goal is to move all replicas
- * off one broker, `stuck` lists the partitions that cannot move, because every other running broker already hosts them.
+ * Generates a reassignment plan that places new replicas only on running brokers. `stuck` lists the partitions that
+ * cannot leave the given broker or reach the given replication factor, because no running broker can take a replica.
  */
 export function planReassignments(
   goal: ReassignmentGoal,
@@ -77,8 +77,11 @@ export function planReassignments(
   switch (goal.kind) {
     case 'even':
       return { plan: asPlan(planBalancedReplicas(placed, liveBrokers)), stuck: [] };
-    case 'factor':
-      return { plan: asPlan(planReplicationFactorChange(placed, goal.factor, liveBrokers)), stuck: [] };
+    case 'factor': {
+      const plan = asPlan(planReplicationFactorChange(placed, goal.factor, liveBrokers));
+      const belowFactor = partitions.filter((each) => targetReplicas(plan, each).length < goal.factor);
+      return { plan, stuck: belowFactor.map(topicPartitionNameOf) };
+    }
     case 'empty': {
       const others = liveBrokers.filter(({ id }) => id !== goal.brokerId);
       const { moves, stuck } = planBrokerRemoval(placed, goal.brokerId, others);
