@@ -96,7 +96,7 @@
         {#if heading}<div class="menu-heading">{heading}</div>{/if}
         <!-- An ARIA menu may contain only items, so the notes have no role and serve as the menu's description. -->
         {#if notes}{@const lines = notes()}{#if lines.length > 0}<div class="menu-notes" id="{uid}-notes">
-              {#each lines as line (line)}<div>{line}</div>{/each}
+              {#each lines as line}<div>{line}</div>{/each}
             </div>{/if}{/if}
         {#each items as item, index (index)}
           {#if item.kind === 'separator'}

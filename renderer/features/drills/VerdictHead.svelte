@@ -29,7 +29,7 @@
             >{/each}</span
         >{/each}
     </p>
-    {#each unmet as text (text)}<p class="lost">{text}</p>{/each}
+    {#each unmet as text}<p class="lost">{text}</p>{/each}
     {#if lesson !== undefined}<p class="lesson">{lesson}</p>{/if}
   </div>
 </section>

@@ -40,7 +40,7 @@
     <details open={result.differences.length > 0 || result.isIncomplete === true}>
       <summary>Differences from the source ({notes.length})</summary>
       <ul>
-        {#each notes as note (note)}<li>{note}</li>{/each}
+        {#each notes as note}<li>{note}</li>{/each}
       </ul>
     </details>
   {/if}

@@ -166,7 +166,7 @@
       {:else if check?.conflict}
         <p class="lost">Not compatible with version {check.conflict.version}:</p>
         <ul>
-          {#each check.conflict.reasons as reason (reason)}<li>{reason}</li>{/each}
+          {#each check.conflict.reasons as reason}<li>{reason}</li>{/each}
         </ul>
       {:else if check?.known}
         <p>This is version {check.known} already.</p>

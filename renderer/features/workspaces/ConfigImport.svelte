@@ -32,7 +32,7 @@
       <p class="warning">Nothing is filled in until you choose a profile.</p>
     {/if}
     {#if result.filled !== ''}<p>{result.filled}</p>{/if}
-    {#each result.left as each (each)}<p class="warning">{each}</p>{/each}
+    {#each result.left as each}<p class="warning">{each}</p>{/each}
   </div>
   {#if result.unused.length > 0}
     <details class="notes">

@@ -64,7 +64,7 @@
         {describeCloneContents(job.report)}.
         {#if records !== null}{plural(records.copied, 'record')} copied, {formatCount(records.skipped)} skipped.{/if}
       </p>
-      {#each records?.warnings ?? [] as warning (warning)}<FormWarning>{warning}</FormWarning>{/each}
+      {#each records?.warnings ?? [] as warning}<FormWarning>{warning}</FormWarning>{/each}
       <CloneNotes {notes} />
     {/if}
   </DialogForm>
