@@ -57,7 +57,7 @@ const defaults = {
   connectTimeoutMs: 10_000,
   requestTimeoutMs: 30_000,
   inFlightMax: 1000,
-  software: { name: 'highwater', version: '0.3.0' },
+  software: { name: 'highwater', version: '0.3.1' },
 };
 
 /**
