@@ -63,8 +63,9 @@ export class ConnectClient {
   readonly endpoint: RegistryEndpoint;
   readonly #readClient: RateLimitedHttpClient;
   /**
-   * The HTTP client for requests that modify the Connect cluster. It never reuses a connection (`Connection: close`),
-   * because `sendHttp` repeats a request if a reused connection is reset, which could apply a change twice.
+   * The HTTP client for requests that modify the Connect cluster. It has its own connection pool, so that a change
+   * never uses an idle connection of a read. If the worker had just closed that connection, the outcome of the change
+   * would be unknown.
    */
   readonly #writeClient: RateLimitedHttpClient;
   #preferredUrl: URL | null = null;
@@ -174,10 +175,10 @@ export class ConnectClient {
       method,
       timeoutMs,
       bytesMax: responseBytesMax,
+      isSentAtMostOnce: isChange,
       headers: {
         accept: 'application/json',
         ...(method === 'GET' ? {} : { 'content-type': 'application/json' }),
-        ...(isChange ? { connection: 'close' } : {}),
         ...(authorization === null ? {} : { authorization }),
       },
       ...(body === undefined ? {} : { body }),

@@ -10,6 +10,7 @@ import {
 import { findRecordedExchange } from '../../tests/support/connect/recordings.ts';
 import type { ConnectSettingsWithSecrets, ConnectSettings } from '../contract/connect-views.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
+import { ConnectClient } from './connect-client.ts';
 import { createConnectHandlers } from './connect-handlers.ts';
 import { checkConnectWorkerAddresses } from './test-connect.ts';
 
@@ -141,6 +142,17 @@ describe('errors', () => {
     worker.override('POST /connectors', response, 1);
     await expect(create()).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
     expect([...worker.changes, ...otherWorker.changes]).toHaveLength(1);
+  });
+
+  test('a write request is not repeated after a reset, even if the server ignores Connection: close', async () => {
+    worker.ignoresConnectionClose = true;
+    const client = new ConnectClient({ ...accessTo(), ...environment });
+    const change = (path: string) =>
+      client.request({ method: 'PUT', path, isChange: true, deadlineMs: client.deadline() });
+    await change('/connectors/fw/pause');
+    worker.override('PUT /connectors/fw/resume', 'hang up', 1);
+    await expect(change('/connectors/fw/resume')).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+    expect(worker.changes).toHaveLength(2);
   });
 
   test.each([

@@ -28,6 +28,11 @@ export type HttpRequest = {
   readonly timeoutMs: number;
   readonly bytesMax: number;
   readonly connections: HttpConnectionPool;
+  /**
+   * If true, the request is not sent again after a connection reset, and its connection is closed after the response,
+   * even if the server offers to keep it open.
+   */
+  readonly isSentAtMostOnce?: boolean;
 };
 
 export type HttpResponse = {
@@ -116,13 +121,14 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
 
 /**
  * Sends the request once. Resolves to null if a reused keep-alive connection was reset, which usually means that the
- * server had just closed it. The caller then retries, until the pool has to open a new connection.
+ * server had just closed it. The caller then retries, until the pool has to open a new connection. A request with
+ * `isSentAtMostOnce` is rejected instead.
  */
 function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse | null> {
-  const { url, method, timeoutMs, bytesMax, body, connections } = request;
+  const { url, method, timeoutMs, bytesMax, body, connections, isSentAtMostOnce = false } = request;
   const signal = AbortSignal.timeout(timeoutMs);
   const length = body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) };
-  const headers = { ...request.headers, ...length };
+  const headers = { ...request.headers, ...length, ...(isSentAtMostOnce ? { connection: 'close' } : {}) };
   const agent = connections.agentFor(url, proxy);
   const options: RequestOptions = { method, headers, agent, lookup: checkedLookup, signal };
   // A plain HTTP request is sent to the proxy with its full URL. For HTTPS, the agent opens a tunnel instead.
@@ -139,6 +145,8 @@ function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse
             path: `${url.origin}${url.pathname}${url.search}`,
             headers: { ...headers, host: url.host },
           });
+    // Despite `Connection: close`, Node returns the socket to the pool unless the response has that header too.
+    if (isSentAtMostOnce) outgoing.shouldKeepAlive = false;
     // Reject on timeout directly instead of waiting for the request's error event. Node emits that event only once the
     // request has a socket, which can be much later if a proxy tunnel is still being opened.
     signal.addEventListener('abort', () => reject(timeoutError(url, timeoutMs)));
@@ -151,7 +159,7 @@ function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse
     });
     outgoing.on('error', (error) => {
       const code = systemErrorCode(error);
-      if (outgoing.reusedSocket && code === 'ECONNRESET') resolveResponse(null);
+      if (outgoing.reusedSocket && code === 'ECONNRESET' && !isSentAtMostOnce) resolveResponse(null);
       else if (forwarder !== null && (code === 'ECONNREFUSED' || code === 'ENOTFOUND'))
         reject(proxyUnreachableError(forwarder, error));
       else fail(error);

@@ -30,6 +30,8 @@ export const recordedConnectorPassword = 'made-up-secret';
 const ok = (body: unknown, status = 200): Response => ({ status, body });
 
 export class FakeConnectWorker {
+  /** Whether the worker keeps a connection open although the request has `Connection: close`, as a proxy may. */
+  ignoresConnectionClose = false;
   readonly connectors = new Map(
     Object.entries(findRecordedExchange<Record<string, Connector>>('Kafka is down', 'info').body),
   );
@@ -100,6 +102,7 @@ export class FakeConnectWorker {
         ? override.response
         : this.#respond(method, url, received.body);
     if (result === 'hang up') return void request.socket.destroy();
+    if (this.ignoresConnectionClose) response.setHeader('connection', 'keep-alive');
     response.writeHead(result.status).end(typeof result.body === 'string' ? result.body : JSON.stringify(result.body));
   }
 
