@@ -24,6 +24,8 @@ import type { ClusterObservation } from './observation.ts';
 /** The maximum number of groups that a poll describes, or fetches offsets for, in one request. */
 const groupsPerRequest = 50;
 
+const groupsGapLabel = (coordinator: number): string => `groups of broker ${coordinator}`;
+
 type ListedGroup = ListGroupsResponse['groups'][number];
 type GroupDescription = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
@@ -35,7 +37,8 @@ const orphanPollsMax = 15;
 
 /**
  * Polls the groups of an external cluster. If a coordinator does not respond, its groups keep their last known state,
- * so that they do not disappear from the view when a broker goes down.
+ * so that they do not disappear from the view when a broker goes down. Their coordinator is then recorded in `gaps`,
+ * so that the old offsets are not mistaken for those of a stalled consumer.
  */
 export class GroupObserver {
   #last: ClusterObservation['groups'] = new Map();
@@ -43,6 +46,12 @@ export class GroupObserver {
 
   async poll(client: ClusterClient, gaps: MissingDataReasons): Promise<ClusterObservation['groups']> {
     const { groups, respondedCoordinators, loading } = await observeGroups(client, gaps);
+    for (const [groupId, coordinator] of loading) {
+      if (groups.has(groupId)) continue;
+      // The view shows the group under its last known coordinator, so the gap must name that broker.
+      const shownCoordinator = this.#last.get(groupId)?.coordinator ?? coordinator;
+      gaps.set(groupsGapLabel(shownCoordinator), `the coordinator of group ${groupId} is loading or moving`);
+    }
     for (const [groupId, group] of this.#last) {
       const polls = (this.#orphanPolls.get(groupId) ?? 0) + 1;
       const isDeleted = respondedCoordinators.has(group.coordinator) && !loading.has(groupId);
@@ -53,7 +62,10 @@ export class GroupObserver {
       groups.set(groupId, group);
       // Count down to removing the group only if its coordinator has left the cluster metadata. If the coordinator is
       // merely unresponsive, the group stays listed.
-      if (!client.nodeIds.includes(group.coordinator)) this.#orphanPolls.set(groupId, polls);
+      if (!client.nodeIds.includes(group.coordinator)) {
+        this.#orphanPolls.set(groupId, polls);
+        gaps.set(groupsGapLabel(group.coordinator), 'the broker is no longer in the cluster metadata');
+      }
     }
     this.#last = groups;
     return groups;
@@ -67,22 +79,22 @@ type GroupPollResult = {
   readonly respondedCoordinators: ReadonlySet<number>;
   /**
    * The groups that were listed, but for which the coordinator then returned a transient error such as
-   * COORDINATOR_LOAD_IN_PROGRESS.
+   * COORDINATOR_LOAD_IN_PROGRESS. Maps each group id to that coordinator.
    */
-  readonly loading: ReadonlySet<string>;
+  readonly loading: ReadonlyMap<string, number>;
 };
 
 async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): Promise<GroupPollResult> {
   const nameOf = new Map(client.topics().map(({ topicId, name }) => [topicId, name]));
   const groups: ObservedGroups = new Map();
   const respondedCoordinators = new Set<number>();
-  const loading = new Set<string>();
+  const loading = new Map<string, number>();
   await Promise.all(
     client.nodeIds.map(async (coordinator) => {
       try {
         const response = await client.send(coordinator, listGroupsApi, {});
         if (response.errorCode !== ErrorCode.NONE) {
-          if (!isTransientCoordinatorError(response.errorCode)) gaps.set('groups', errorName(response.errorCode));
+          gaps.set(groupsGapLabel(coordinator), errorName(response.errorCode));
           return;
         }
         for (const chunkOfGroups of splitIntoChunks(response.groups, groupsPerRequest)) {
@@ -98,7 +110,7 @@ async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): P
               nameOf,
               gaps,
             );
-            if (observed === null) loading.add(groupId);
+            if (observed === null) loading.set(groupId, coordinator);
             else
               groups.set(groupId, {
                 coordinator,
@@ -108,7 +120,7 @@ async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): P
         }
         respondedCoordinators.add(coordinator);
       } catch (error) {
-        gaps.fail(`groups of broker ${coordinator}`, error);
+        gaps.fail(groupsGapLabel(coordinator), error);
       }
     }),
   );
