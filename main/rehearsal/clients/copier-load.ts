@@ -4,11 +4,16 @@
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { FinalLog } from '../delivery-checks/history.ts';
+import { parseRecordIdPrefix } from '../delivery-checks/history.ts';
 import type { CopierPlan } from './client-plans.ts';
 import { Copier, parseSourcePartitionAndOffset, type CopierOptions } from './copier.ts';
 
-export type CopierOutputCounts = { readonly copies: number; readonly lost: number; readonly duplicated: number };
+/** A count is null (unknown) instead of 0 if the input has records that none of the drill's producers or copiers wrote. */
+export type CopierOutputCounts = {
+  readonly copies: number | null;
+  readonly lost: number | null;
+  readonly duplicated: number | null;
+};
 
 /** An input record and the offsets of its copies in the output. */
 export type InputRecordWithOutputOffsets = {
@@ -127,42 +132,55 @@ export class CopierWorkload {
     await Promise.all(this.#processes.map((process) => process.stop()));
   }
 
-  /** Reads the output topic with isolation.level=read_committed, and counts the copies of each input record. */
-  async countCopies(client: ClusterClient, clock: Clock, inputs: readonly FinalLog[]): Promise<void> {
+  /** Reads the input and output topics with isolation.level=read_committed, and counts the copies of each input record. */
+  async countCopies(client: ClusterClient, clock: Clock): Promise<void> {
     const { from, to } = this.#options;
     const found = new Map<string, number[]>();
-    await client.refresh([to]);
-    const reader = new MessageReader(client, clock);
-    let positions = [...(client.topic(to)?.partitions.keys() ?? [])].map((partition) => ({ partition, offset: 0 }));
-    for (let atEnd = false; !atEnd;) {
-      const page = await reader.read({
-        topic: to,
-        positions,
-        until: [],
-        isolation: 'read_committed',
-        limit: readLimit,
-        scanMax,
-        waitMs: 0,
-        control: false,
-        previewBytes: valueBytes,
-      });
-      for (const { value, offset } of page.messages) {
-        const origin = parseSourcePartitionAndOffset(Buffer.from(value ?? '', 'base64').toString('utf8'));
-        if (origin !== null) found.set(origin, [...(found.get(origin) ?? []), offset]);
-      }
-      const [problem] = page.problems;
-      if (problem !== undefined) throw new Error(`${to}-${problem.partition} could not be read: ${problem.message}`);
-      positions = [...page.positions];
-      ({ atEnd } = page);
+    for await (const { text, offset } of readCommitted(client, clock, to)) {
+      // The output topic can also hold copies that another copier made of a different topic.
+      const origin = text.startsWith(`copy of ${from} `) ? parseSourcePartitionAndOffset(text) : null;
+      if (origin !== null) found.set(origin, [...(found.get(origin) ?? []), offset]);
     }
-    this.copiesByInput = inputs
-      .filter(({ topic }) => topic === from)
-      .flatMap(({ partition, records }) =>
-        records.map(({ offset }) => ({ partition, offset, copies: found.get(`${partition} ${offset}`) ?? [] })),
-      );
-    const copies = this.copiesByInput.reduce((sum, input) => sum + input.copies.length, 0);
-    const lost = this.copiesByInput.filter((input) => input.copies.length === 0).length;
-    const duplicated = copies - (this.copiesByInput.length - lost);
-    this.count = { copies, lost, duplicated };
+    const inputs: InputRecordWithOutputOffsets[] = [];
+    let hasUncountedInput = false;
+    for await (const { text, partition, offset } of readCommitted(client, clock, from)) {
+      // Count only the records of the drill's producers and copiers. Other clients, such as the user's program, may
+      // have written to the topic after this copier stopped.
+      if (parseRecordIdPrefix(text) === null && parseSourcePartitionAndOffset(text) === null) hasUncountedInput = true;
+      else inputs.push({ partition, offset, copies: found.get(`${partition} ${offset}`) ?? [] });
+    }
+    this.copiesByInput = inputs;
+    const copies = inputs.reduce((sum, input) => sum + input.copies.length, 0);
+    const lost = inputs.filter((input) => input.copies.length === 0).length;
+    const duplicated = copies - (inputs.length - lost);
+    const orUnknown = (count: number): number | null => (count === 0 && hasUncountedInput ? null : count);
+    this.count = { copies: orUnknown(copies), lost: orUnknown(lost), duplicated: orUnknown(duplicated) };
+  }
+}
+
+/** Yields the committed records of a topic, each with the start of its value. Throws if a partition cannot be read. */
+async function* readCommitted(client: ClusterClient, clock: Clock, topic: string) {
+  await client.refresh([topic]);
+  const reader = new MessageReader(client, clock);
+  let positions = [...(client.topic(topic)?.partitions.keys() ?? [])].map((partition) => ({ partition, offset: 0 }));
+  for (let atEnd = false; !atEnd;) {
+    const page = await reader.read({
+      topic,
+      positions,
+      until: [],
+      isolation: 'read_committed',
+      limit: readLimit,
+      scanMax,
+      waitMs: 0,
+      control: false,
+      previewBytes: valueBytes,
+    });
+    const [problem] = page.problems;
+    if (problem !== undefined) throw new Error(`${topic}-${problem.partition} could not be read: ${problem.message}`);
+    for (const { value, partition, offset } of page.messages) {
+      yield { text: Buffer.from(value ?? '', 'base64').toString('utf8'), partition, offset };
+    }
+    positions = [...page.positions];
+    ({ atEnd } = page);
   }
 }

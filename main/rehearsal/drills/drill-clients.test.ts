@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { singleBrokerSettings } from '../../../tests/fuzz/answers/single-broker.ts';
 import { clientPortOf } from '../../../tests/simulation/ports.ts';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
@@ -44,7 +45,7 @@ async function start(topicNames: readonly string[]) {
   };
   const clients = new DrillClients(plan, environment as DrillEnvironment, 1, 0);
   await world.settle(clients.startProducer('shop'));
-  return { world, clients };
+  return { world, clients, bootstrap: environment.bootstrap };
 }
 
 test('a read-process-write client can be stopped while its output topic is missing', async () => {
@@ -119,4 +120,19 @@ test('a copier skips the transaction markers and aborted records in its input', 
   archiver.beginDrain();
   await world.runUntil(() => archiver.isDrained, 20_000);
   expect(archiver.copied).toBe(exact.copied);
+});
+
+test('the counts of a copier include the input that another copier wrote', async () => {
+  const { world, clients, bootstrap } = await start(['orders', 'copies', 'archive']);
+  clients.startCopier('ledger');
+  clients.startCopier('archiver');
+  const ledger = clients.copiers.get('ledger') ?? expect.fail('the copier is not running');
+  const archiver = clients.copiers.get('archiver') ?? expect.fail('the copier is not running');
+  await world.runUntil(() => archiver.copied >= 5, 20_000);
+  await world.settle(archiver.stop());
+  await world.runUntil(() => ledger.copied >= archiver.copied + 5, 20_000);
+  await world.settle(ledger.stop());
+  const runtime = world.runtimeFor(51);
+  await world.settle(archiver.countCopies(new ClusterClient({ runtime, bootstrap, clientId: 'count' }), runtime.clock));
+  expect(archiver.count).toEqual({ copies: archiver.copied, lost: ledger.copied - archiver.copied, duplicated: 0 });
 });

@@ -17,6 +17,7 @@ export type FinishRunOptions = {
 };
 
 const drainMs = 30_000;
+const chainedDrainDelayMs = 500;
 const readBackMs = 30_000;
 /** How long to wait for a drill's last events, which the brokers report periodically rather than immediately. */
 export const telemetryDelayMs = 300;
@@ -40,7 +41,7 @@ export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<F
   const topics = plan.topics.map((topic) => world.prefix + topic.name);
   const logs = await clock.pollWhile(readFinalLogs(client, world.runtime.clock, topics, clock.nowMs + readBackMs));
   for (const copier of clients.copiers.values()) {
-    await clock.pollWhile(copier.countCopies(client, world.runtime.clock, logs));
+    await clock.pollWhile(copier.countCopies(client, world.runtime.clock));
   }
   await clock.pollWhile(readSchemas(options));
   return logs;
@@ -63,9 +64,15 @@ async function waitForGroupsToCatchUp({ clients, clock }: FinishRunOptions): Pro
  */
 async function drainCopiers({ clients, clock }: FinishRunOptions): Promise<void> {
   const copiers = [...clients.copiers.values()];
-  for (const copier of copiers) copier.beginDrain();
-  const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), drainMs);
-  if (!isDone) throw new Error('the copiers did not copy all of their input');
+  // A copier that reads another copier's output can reach the end of its input before the other has finished writing.
+  // Each such copier therefore adds a round. The pause gives the last transaction markers time to be written.
+  const chained = copiers.filter(({ plan }) => copiers.some((upstream) => upstream.plan.to === plan.from));
+  for (let round = 0; round <= chained.length; round++) {
+    if (round > 0) await clock.pause(chainedDrainDelayMs);
+    for (const copier of copiers) copier.beginDrain();
+    const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), drainMs);
+    if (!isDone) throw new Error('the copiers did not copy all of their input');
+  }
 }
 
 async function drainPrograms(clients: DrillClients): Promise<void> {
