@@ -53,6 +53,9 @@ export async function performDrillAction(
     }
     case 'dropMessages': {
       const holdingFaults = world.control.listFaults().filter((each) => each.held !== undefined);
+      if (holdingFaults.length === 0) {
+        throw new ClusterError('NO_MESSAGE', 'no message is held; wait for the message.held event after the hold step');
+      }
       for (const { id } of holdingFaults) await world.control.dropMessage(id);
       return { detail: `${holdingFaults.length} dropped`, brokerId: null };
     }
@@ -128,8 +131,11 @@ async function actOnLoad(
       else await member.stop();
       return resultWithDetail(member.name);
     }
-    case 'hangMember':
-      return resultWithDetail(clients.groups.get(action.group)?.hangFirst() ?? '');
+    case 'hangMember': {
+      const name = clients.groups.get(action.group)?.hangFirst() ?? null;
+      if (name === null) throw new ClusterError('NO_MEMBER', `group ${action.group} has no members left`);
+      return resultWithDetail(name);
+    }
     case 'poison':
       clients.groups.get(action.group)?.poison();
       return resultWithDetail('the next record');

@@ -28,7 +28,7 @@ import { DrillChangeTracker, type DrillEnvironmentWithChangeTracker } from './ru
 import { DrillClock } from './drill-clock.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
-import { stepKindOf, StepRunner } from './step-runner.ts';
+import { isDisturbance, stepKindOf, StepRunner } from './step-runner.ts';
 import { describeStep, defaultWaitTimeoutMs } from './step-text.ts';
 import { computeVerdict } from './verdict/verdict.ts';
 
@@ -223,7 +223,7 @@ export class DrillRun {
     const kind = stepKindOf(action);
     const index = this.#progress.beginStep({ text, kind, startMs: this.#clock.elapsedMs });
     if (kind !== 'wait' && this.onCall === null) this.#announce(text, index);
-    if (kind === 'fault' || 'group' in action || action.kind === 'restartClient') this.#clients.countRebalances();
+    if (isDisturbance(action)) this.#clients.countRebalances();
     try {
       const done = await this.#steps.act(action, as);
       this.#progress.endStep(index, { ...done, outcome: 'done', endMs: this.#clock.elapsedMs });

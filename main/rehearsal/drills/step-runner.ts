@@ -163,3 +163,16 @@ export function stepKindOf(action: DrillAction): DrillStepKind {
       return 'load';
   }
 }
+
+const clientDisruptions: ReadonlySet<DrillAction['kind']> = new Set([
+  'restartClient',
+  'disturb',
+  'killProgram',
+  'crashCopier',
+  'freezeCopier',
+]);
+
+/** Whether an action disturbs the cluster or a client. A drill counts rebalances from the first such action. */
+export function isDisturbance(action: DrillAction): boolean {
+  return stepKindOf(action) === 'fault' || 'group' in action || clientDisruptions.has(action.kind);
+}

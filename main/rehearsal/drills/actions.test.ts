@@ -1,0 +1,31 @@
+import { expect, test, vi } from 'vitest';
+import { performDrillAction, type DrillActionContext } from './actions.ts';
+import { isDisturbance } from './step-runner.ts';
+
+test('dropMessages drops the held messages, and fails if no message is held', async () => {
+  const dropMessage = vi.fn<(id: string) => Promise<void>>(() => Promise.resolve());
+  const drop = (faults: readonly object[]) => {
+    const context = { world: { control: { listFaults: () => faults, dropMessage } } };
+    return performDrillAction({ kind: 'dropMessages' }, context as unknown as DrillActionContext);
+  };
+  await expect(drop([{ id: 'waiting' }])).rejects.toThrow('no message is held');
+  expect(await drop([{ id: 'waiting' }, { id: 'holding', held: {} }])).toMatchObject({ detail: '1 dropped' });
+  expect(dropMessage.mock.calls).toEqual([['holding']]);
+});
+
+test('hangMember fails if the group has no members', async () => {
+  const context = { clients: { groups: new Map([['billing', { hangFirst: () => null }]]) } };
+  await expect(
+    performDrillAction({ kind: 'hangMember', group: 'billing' }, context as unknown as DrillActionContext),
+  ).rejects.toThrow('group billing has no members left');
+});
+
+test('a fault in a program or a copier is a disturbance, but waiting for a program is not', () => {
+  const moment = { disturbance: 'kill', when: 'before', api: 'OffsetCommit' } as const;
+  expect(isDisturbance({ kind: 'disturb', program: 'app', moment, isAtStart: false, tries: 1, until: null })).toBe(
+    true,
+  );
+  expect(isDisturbance({ kind: 'killProgram', program: 'app' })).toBe(true);
+  expect(isDisturbance({ kind: 'crashCopier', copier: 'ledger' })).toBe(true);
+  expect(isDisturbance({ kind: 'programWorks', program: 'app' })).toBe(false);
+});
