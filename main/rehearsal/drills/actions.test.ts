@@ -2,13 +2,13 @@ import { expect, test, vi } from 'vitest';
 import { performDrillAction, type DrillActionContext } from './actions.ts';
 import { isDisturbance } from './step-runner.ts';
 
-test('dropMessages drops the held messages, and fails if no message is held', async () => {
+test('dropMessages drops the held messages, and reports how many it dropped', async () => {
   const dropMessage = vi.fn<(id: string) => Promise<void>>(() => Promise.resolve());
   const drop = (faults: readonly object[]) => {
     const context = { world: { control: { listFaults: () => faults, dropMessage } } };
     return performDrillAction({ kind: 'dropMessages' }, context as unknown as DrillActionContext);
   };
-  await expect(drop([{ id: 'waiting' }])).rejects.toThrow('no message is held');
+  expect(await drop([{ id: 'waiting' }])).toMatchObject({ detail: '0 dropped' });
   expect(await drop([{ id: 'waiting' }, { id: 'holding', held: {} }])).toMatchObject({ detail: '1 dropped' });
   expect(dropMessage.mock.calls).toEqual([['holding']]);
 });

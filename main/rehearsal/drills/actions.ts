@@ -53,9 +53,6 @@ export async function performDrillAction(
     }
     case 'dropMessages': {
       const holdingFaults = world.control.listFaults().filter((each) => each.held !== undefined);
-      if (holdingFaults.length === 0) {
-        throw new ClusterError('NO_MESSAGE', 'no message is held; wait for the message.held event after the hold step');
-      }
       for (const { id } of holdingFaults) await world.control.dropMessage(id);
       return { detail: `${holdingFaults.length} dropped`, brokerId: null };
     }
