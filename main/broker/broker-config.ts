@@ -137,8 +137,8 @@ export function readServerLimits(
 }
 
 /**
- * Returns the parsed `max.connections.per.ip.overrides`. Like Kafka, falls back to the static setting if the dynamic
- * value cannot be parsed.
+ * Returns the parsed `max.connections.per.ip.overrides`. Falls back to the static setting if the dynamic value cannot
+ * be parsed.
  */
 function validOverrides(settings: BrokerSettings, image?: MetadataImage): Map<string, number> {
   try {
@@ -211,7 +211,7 @@ function checkPolicies(settings: BrokerSettings): void {
   }
 }
 
-/** Validates `cordoned.log.dirs`. Throws InvalidSettingsError with Kafka's messages. */
+/** Validates `cordoned.log.dirs`. Throws InvalidSettingsError if the value is invalid. */
 function checkCordonedDirectories(settings: BrokerSettings): void {
   const cordoned = settings.list('cordoned.log.dirs');
   if (cordoned.includes('*')) {

@@ -63,8 +63,8 @@ export class ConnectClient {
   readonly endpoint: RegistryEndpoint;
   readonly #readClient: RateLimitedHttpClient;
   /**
-   * The HTTP client for requests that modify the Connect cluster. It has its own connection pool, so that a change
-   * never uses an idle connection of a read. If the worker had just closed that connection, the outcome of the change
+   * The HTTP client for requests that modify the Connect cluster. It has its own connection pool, so that a write never
+   * reuses an idle connection left by a read. If the worker had just closed that connection, the outcome of the write
    * would be unknown.
    */
   readonly #writeClient: RateLimitedHttpClient;

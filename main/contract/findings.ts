@@ -68,8 +68,8 @@ export type HealthFindingFix = {
   /** Shell commands that apply the fix, in order. They read the cluster's address from `$BOOTSTRAP`. */
   readonly commands: readonly string[];
   /**
-   * The fix as structured steps, in order. The UI links to the dialogs that perform them, and a rehearsal can apply
-   * them to its clone. Empty if the fix has no such steps.
+   * The fix as structured steps, in order, or empty if it has none. The UI links to the dialogs that perform them. A
+   * rehearsal can apply them to its clone, unless one of them aborts a transaction.
    */
   readonly actions: readonly HealthFixAction[];
 };

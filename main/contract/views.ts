@@ -37,7 +37,7 @@ export type BrokerView = {
   readonly pid: number | null;
   readonly host: string;
   readonly port: number;
-  /** Null for an external broker, because Kafka does not report it to clients. */
+  /** Null for an external broker. */
   readonly controllerPort: number | null;
   /** Port of the `/metrics` endpoint on 127.0.0.1, or null if it is not being served. */
   readonly metricsPort: number | null;

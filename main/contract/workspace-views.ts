@@ -59,7 +59,7 @@ export type WorkspaceView = {
    * reset such a workspace, but cannot delete it.
    */
   readonly isAdopted: boolean;
-  /** True if the data is deleted when the workspace stops. */
+  /** True if the data is temporary: it is deleted when the workspace stops or the app exits. */
   readonly ephemeral: boolean;
   readonly dataDir: string | null;
   /** Pid of another Highwater process that is using this directory. */

@@ -197,7 +197,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
 
   /**
    * Polls the cluster now to update its `ClusterView`. Returns false if that fails, for example because no broker
-   * responds or the cluster id has changed.
+   * responds or the cluster id has changed. If the poll is slow, returns true without waiting for the new view.
    */
   async refresh(): Promise<boolean> {
     await this.#watcher.pollNow(refreshTimeoutMs);

@@ -13,7 +13,9 @@ import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
  */
 const writeIntervalMs = 300;
 
-/** The most updates that are kept while the stored preferences are unread. Beyond that, the oldest are dropped. */
+/**
+ * The maximum number of `update` calls kept until the stored preferences are read. Beyond that, the oldest are dropped.
+ */
 const earlyUpdatesMax = 200;
 
 /**
@@ -46,7 +48,7 @@ export class PreferenceStore {
   /** The names of the preferences that have changes not yet sent to the backend. */
   readonly #unsent = new Set<string>();
   /**
-   * The names of the preferences that this page has modified. Loading the stored preferences must not overwrite their
+   * The names of the preferences changed with `set`. Loading the stored preferences must not overwrite their
    * values.
    */
   readonly #changed = new Set<string>();

@@ -101,7 +101,7 @@ test('the migration from localStorage stays pending if the backend cannot save p
   expect(readBrowserPreferences(browser)).not.toBeNull();
 });
 
-test('an item that is added to a list before the preferences are read joins the stored items', async () => {
+test('an item added to a list before the preferences are read is merged with the stored items', async () => {
   const { openPage, state, stored, reconnect } = fakeEngine();
   stored.set('messageFilters', '["a","b"]');
   state.refusal = 'BUSY';

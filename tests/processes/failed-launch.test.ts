@@ -26,7 +26,7 @@ test('a data directory with a comma in its path is rejected, and nothing is crea
   expect(readdirSync(home)).toEqual([]);
 });
 
-test('a single broker that already ran with a comma in its path can still be resumed', async () => {
+test('an existing single-broker cluster with a comma in its data directory path can still be resumed', async () => {
   const home = createHome();
   const { supervisor, stop } = await prepare(join(home, 'new'));
   await stop();

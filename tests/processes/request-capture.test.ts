@@ -11,7 +11,9 @@ import { listGroupsApi } from '../../main/wire/protocol/messages/list-groups.ts'
 import { brokerScript, createTemporaryDirectory, eventually } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
 
-test('a restarted broker reports its first request without a renewal of the watch', async ({ onTestFinished }) => {
+test('a restarted broker reports its first request without another call to watchRequests', async ({
+  onTestFinished,
+}) => {
   const { path, remove } = createTemporaryDirectory();
   const { supervisor, directory } = await prepareCluster(nodeRuntime(), nodeProcesses(), {
     dataDir: path,

@@ -5,7 +5,10 @@ import type { CommandConsole } from '../console.ts';
 
 export const isGroupGap = (gapLabel: string): boolean => /^(?:groups|offsets of group )/.test(gapLabel);
 
-/** Describes each kind of data that is missing from `view` and that `isRelevant` accepts, with the reason. */
+/**
+ * Returns a description, with the reason, of each kind of data missing from `view`. Skips the kinds that `isRelevant`
+ * rejects.
+ */
 export function listMissingData(view: ClusterView, isRelevant: (gapLabel: string) => boolean): readonly string[] {
   const gaps = view.external?.gaps.filter(({ what }) => isRelevant(what)) ?? [];
   return gaps.map(({ what, reason }) => `${what} (${reason})`);

@@ -123,8 +123,8 @@ export class AccessControl {
 }
 
 /**
- * Formats an authorization decision as Kafka's authorizer log does, so that searches written for Kafka's log also work
- * here.
+ * Formats an authorization decision like the start of a line in Kafka's authorizer log. Kafka also appends the request
+ * type, the resource reference count and the matching rule.
  */
 function formatDecision(
   { principal, clientAddress }: Requester,

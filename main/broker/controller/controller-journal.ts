@@ -104,7 +104,8 @@ function journalTopics(journal: Journal, { delta, cause }: CommittedMetadataChan
 
 /**
  * Whether cancelling a reassignment removed every in-sync replica and elected a leader that may lack acknowledged
- * records. As in Kafka, the controller first puts that replica in the ISR, so the leader recovery state is unchanged.
+ * records. The leader recovery state does not reveal such an election, because the controller first adds the new leader
+ * to the ISR, as Kafka does.
  */
 function isUncleanCancellation(before: PartitionRegistration, now: PartitionRegistration): boolean {
   const cancelled = before.addingReplicas.filter((id) => !now.replicas.includes(id));

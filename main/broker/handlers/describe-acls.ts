@@ -31,7 +31,8 @@ export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAcl
         resources: [],
       };
     }
-    // Reject a filter that contains an unknown enum code with INVALID_REQUEST. Kafka closes the connection instead.
+    // Reject a filter that contains an unknown enum code with INVALID_REQUEST. Kafka closes the connection for code 0
+    // (UNKNOWN) and accepts other unknown codes.
     const isUnknown =
       !isKnownEnumCode(ResourceType, request.resourceTypeFilter) ||
       !isKnownEnumCode(PatternType, request.patternTypeFilter) ||

@@ -79,8 +79,8 @@ function decrementSequence(sequence: number, delta: number): number {
 }
 
 /**
- * Sorts the producers in the iteration order of Kafka's hash map. Any order is valid, but this one makes the snapshot
- * files byte-identical to Kafka's.
+ * Sorts the producers by their bucket in a Java HashMap, which is the order that Kafka writes. Any order is valid, but
+ * this one usually makes the snapshot files byte-identical to Kafka's.
  */
 function inHashOrder(entries: readonly ProducerEntry[]): ProducerEntry[] {
   let capacity = 16;

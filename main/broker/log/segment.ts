@@ -315,13 +315,13 @@ export class Segment {
   }
 
   /**
-   * Runs `rebuild`, which must rewrite the indexes and seal the segment, so that a crash cannot leave partial indexes
-   * in use.
+   * Runs `rebuild` in such a way that a crash cannot leave partial indexes in use. `rebuild` must rewrite the indexes
+   * and seal the segment.
    *
    * Recovery trusts the indexes of a segment below the recovery point, and cannot detect that they end early. With a
    * partial time index, retention could delete the segment too soon. With a partial transaction index, read_committed
-   * consumers would receive aborted records. Recovery does rebuild all indexes if the offset index is missing, so that
-   * file has a temporary name until all indexes are complete and synced.
+   * consumers would receive aborted records. However, recovery rebuilds all indexes if the offset index is missing. The
+   * offset index therefore has a temporary name until all indexes are complete and synced.
    */
   rebuildAtomically(rebuild: () => void): void {
     const { file } = this.offsetIndex.entries;

@@ -149,7 +149,7 @@ export function isReassigning(partition: PartitionRegistration): boolean {
   return partition.addingReplicas.length > 0 || partition.removingReplicas.length > 0;
 }
 
-/** The PartitionRecord that recreates this partition, as Kafka writes it from metadata.version 4.0 on. */
+/** The PartitionRecord that recreates this partition, as Kafka writes it from metadata.version 4.0-IV1 on. */
 export function partitionToRecord(topicId: TopicId, index: number, partition: PartitionRegistration): MetadataRecord {
   const elr = partition.eligibleLeaderReplicas;
   const lastKnown = partition.lastKnownEligibleLeaders;

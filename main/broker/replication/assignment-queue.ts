@@ -53,8 +53,9 @@ export class ReplicaAssignmentQueue {
   }
 
   /**
-   * Queues the replica changes of one metadata update. Urgent changes are applied synchronously instead. So is the
-   * whole update, if the queue is empty and there are at most `replicaChangesPerLoopIteration` changes.
+   * Queues the replica changes of one metadata update, except for urgent changes, which are applied synchronously. The
+   * whole update is applied synchronously if the queue is empty and the update has at most
+   * `replicaChangesPerLoopIteration` changes.
    */
   enqueue(changes: AssignmentChanges): void {
     const { apply, isUrgent } = this.#options;

@@ -1,5 +1,5 @@
-// Serves one partition of a Fetch: runs Kafka's checks in Kafka's order, updates a follower's progress and reads the
-// records.
+// Serves one partition of a Fetch: validates the leader epoch and fetch offset, updates a follower's progress and reads
+// the records.
 //
 // A follower's progress must be updated only after its leader epoch and last fetched epoch have been checked. A
 // diverged follower holds different records below its fetch offset, and counting that offset would commit records that

@@ -70,7 +70,7 @@ function unquote(text: string): string {
 
 /**
  * Like `unquote`, but leaves the escapes of a regular expression intact, so that `"\d"` and `"\\d"` both mean a digit.
- * A doubled backslash escapes the next character even if that has a backslash of its own: `"\\\."` is a literal dot.
+ * Three backslashes also count as one, so `"\\\."` matches a literal dot.
  */
 function unquotePattern(text: string): string {
   return text.slice(1, -1).replace(/(\\\\)?\\(.)/g, (escape, doubled: string | undefined, character: string) => {

@@ -42,7 +42,7 @@ export async function findRangeOfLastRecords(
       if (start <= logStartOffset) return true;
       if (newest.length < count) return false;
       // Stop searching this partition once its earlier records cannot be among the topic's newest `count` matches. If
-      // the scanned range is shorter than requested, the earlier records were already ruled out by their timestamps.
+      // fewer offsets were scanned than requested, the earlier records were already ruled out by their timestamps.
       const partitionMatches = found.get(partition) ?? [];
       return (
         endOffset - start < offsets ||

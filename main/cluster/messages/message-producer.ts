@@ -118,7 +118,8 @@ export class MessageProducer {
   ): Promise<readonly PerRecordProduceResult[]> {
     await loadCompressionCodec();
     const { clock, random } = this.#runtime;
-    // Records with neither a key nor a partition all go to the same partition, as with Kafka's sticky partitioner.
+    // Records with neither a key nor a partition all go to the same randomly chosen partition. Kafka's sticky
+    // partitioner instead switches partitions after about `batch.size` bytes.
     const sticky = random.below(partitions.length);
     const results: PerRecordProduceResult[] = [];
     const known = new Set(partitions);

@@ -160,8 +160,8 @@ class Search implements RecordSelector {
   /** The number of records that were left out because the filter expression threw or they could not be decoded. */
   unfiltered = 0;
   /**
-   * The numbers of records that the filter included and excluded although it could not decode the key or value that it
-   * read, because the schema lookup failed. These decisions may be wrong.
+   * Counts the records whose key or value the filter needed but could not decode, because the schema lookup failed. The
+   * filter may have included or excluded them wrongly.
    */
   readonly failedLookups = { included: 0, excluded: 0 };
   undecoded: readonly DecodeFailureCount[] = [];

@@ -210,7 +210,8 @@ export class RecordDecoder {
 
 /**
  * Whether the decoded text is simply the raw bytes shown as text, hex or Base64. The result is valid only for the
- * decoders that `isRawContentDecoder` accepts. When they interpret the bytes, they also set `value`, `note` or `guess`.
+ * decoders that `isRawContentDecoder` accepts, because those set `value`, `note` or `guess` whenever they interpret the
+ * bytes.
  */
 function isVerbatim({ value, note, guess }: DecodeResult): boolean {
   return value === undefined && (note ?? null) === null && guess === undefined;

@@ -1,5 +1,6 @@
 // Broker settings that Highwater derives from the options of a cluster. The derived value would silently replace one
-// passed with --config, so passing it is an error or, for a setting that earlier versions accepted, causes a warning.
+// passed with --config, so passing such a setting is an error. Settings that earlier versions accepted cause only a
+// warning.
 
 import { ClusterError } from '../cluster-error.ts';
 import { effectiveClientAuth } from '../security/secured-access.ts';

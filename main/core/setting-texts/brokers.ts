@@ -256,8 +256,8 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
 };
 
 /**
- * Matches the settings that Highwater accepts for compatibility but ignores, such as thread counts, plug-in
- * classes and JVM options.
+ * Matches the settings that Highwater accepts for compatibility but ignores, such as thread counts, socket buffer sizes
+ * and Java security providers.
  */
 export const ignoredSettingsPattern: RegExp =
   /threads|^num\.replica\.fetchers|^remote\.|purgatory|^sasl\.(kerberos|login|client)|^sasl\.oauthbearer\.(assertion|client|jwt|scope|token)|^ssl\.(provider|engine|keymanager|trustmanager|secure)|^(security|config)\.providers|^principal\.builder|^metrics\.|^kafka\.metrics|^socket\.(connection|listen|receive|send)|^replica\.socket\.receive|^early\.start|^queued\.max\.requests$|^local\.retention|^log\.local\.retention|append\.linger|cached\.buffer|^follower\.fetch\.last\.tiered|two\.phase|^log\.cleaner\.(io\.buffer|dedupe)|^(log\.)?preallocate$/;

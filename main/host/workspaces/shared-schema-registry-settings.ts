@@ -83,8 +83,8 @@ export class SharedSchemaRegistrySettings {
   #savedRegistryOf(id: string): SavedRegistrySettings | null {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry === undefined) return null;
-    // A connection with a damaged secrets file counts as having no saved registry. When it is saved again, it then
-    // takes a shared registry's secrets from another connection, instead of replacing them with empty ones.
+    // Treat a connection with a damaged secrets file as having no saved registry. Saving it again then copies a shared
+    // registry's secrets from another connection, instead of overwriting them with empty ones.
     const secrets = this.#store.intactSecretsOf(id);
     return secrets === null ? null : { settings: settings.registry, secrets };
   }

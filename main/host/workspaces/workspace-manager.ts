@@ -423,8 +423,8 @@ export class WorkspaceManager implements AppApi {
     this.#requireStopped(id, action);
     const workspace = this.#store.get(id);
     this.#requireNotBeingCopied(workspace);
-    // A clone reads its source over the Kafka protocol, so the source may be started, unlike the source of a duplicate.
-    // It must not be changed, though, or the rest of the clone could come from a different cluster.
+    // A clone reads its source over the Kafka protocol, so the source may be started while the clone runs. It must not
+    // be changed, though, or the rest of the clone could come from a different cluster.
     if (!this.#clones.isSourceOfRunningJob(id)) return;
     const advice = `wait until the clone is complete, or cancel it, before you ${action}`;
     throw new ClusterError('WORKSPACE_BUSY', `${workspace.name} is being cloned`, advice);

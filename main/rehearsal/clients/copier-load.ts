@@ -8,7 +8,10 @@ import { parseRecordIdPrefix } from '../delivery-checks/history.ts';
 import type { CopierPlan } from './client-plans.ts';
 import { Copier, parseSourcePartitionAndOffset, type CopierOptions } from './copier.ts';
 
-/** A count is null (unknown) instead of 0 if the input has records that none of the drill's producers or copiers wrote. */
+/**
+ * If the input topic has records that none of the drill's producers or copiers wrote, a count of 0 is reported as null
+ * (unknown).
+ */
 export type CopierOutputCounts = {
   readonly copies: number | null;
   readonly lost: number | null;
@@ -132,7 +135,9 @@ export class CopierWorkload {
     await Promise.all(this.#processes.map((process) => process.stop()));
   }
 
-  /** Reads the input and output topics with isolation.level=read_committed, and counts the copies of each input record. */
+  /**
+   * Reads the input and output topics with isolation.level=read_committed, and counts the copies of each input record.
+   */
   async countCopies(client: ClusterClient, clock: Clock): Promise<void> {
     const { from, to } = this.#options;
     const found = new Map<string, number[]>();

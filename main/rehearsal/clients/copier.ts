@@ -132,7 +132,8 @@ export class Copier {
 
   /**
    * Simulates a crash between the next batch's write and its commit, in whichever order the mode performs them.
-   * Resolves when the process has ended, with false if it ended for another reason first, such as being fenced.
+   * Resolves when the process has ended. The result is false if it ended for another reason first, such as being
+   * fenced.
    */
   async crash(): Promise<boolean> {
     this.#isCrashRequested = true;

@@ -318,8 +318,8 @@ export class ConsumerGroupWorkload {
   }
 
   /**
-   * Counts the time of the partitions that are still waiting for an owner. Partitions that the members release after
-   * this call do not count as unowned.
+   * Ends the unowned period of each partition that is still waiting for an owner. Partitions that the members release
+   * after this call do not count as unowned.
    */
   #markStopped(): void {
     this.#isStopped = true;

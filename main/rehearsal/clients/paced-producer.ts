@@ -78,8 +78,8 @@ export class PacedProducer {
   #sampledMs = 0;
   #sampledCount = 0;
   /**
-   * Counts, by error name, each time a batch is retried or fails. This includes network errors and batches that expire
-   * before they are sent.
+   * Counts batch retries and failures by error name, including requests lost on the network and batches that expire
+   * before they are sent. A failed attempt to connect to the leader is not counted.
    */
   readonly sendErrorCounts = new Map<string, number>();
 

@@ -59,7 +59,7 @@ async function readPartition(
   while (clock.monotonicMs() < giveUpMs) {
     const fetched = await fetchOnce(client, topic, partition, offset).catch(recordError);
     if (fetched?.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) {
-      // Kafka omits the log start offset from this response, so it takes a separate request.
+      // Kafka omits the log start offset from this response, so request it separately.
       const leader = client.leaderOf(topic, partition);
       const logStartOffset = await listOffsetForTimestamp(
         { client, topic, partition },

@@ -3,7 +3,10 @@ import type { ProgramUnderTest } from '../program/program-under-test.ts';
 import type { runFaultTrial, FaultTrialResult } from '../program/trial.ts';
 import { injectFaultWhenProgramSends } from './disturb-step.ts';
 
-/** Disturbs OffsetCommit in a program that sends the requests in `apis`. Only the first `faultsMax` faults succeed. */
+/**
+ * Runs a `disturb` step for OffsetCommit against a stub program that sends the requests in `apis`. At most `faultsMax`
+ * faults are injected.
+ */
 function disturbCommit(apis: readonly string[], tries = 1, faultsMax = Infinity): Promise<string> {
   let faults = 0;
   // The trial is a stand-in, because a real one waits more than 12 s for a request that never arrives.

@@ -93,8 +93,8 @@ function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly Ele
 
 /**
  * Finds the election related to an outage that lasted from `errorAtMs` to `recoveredAtMs`: the partition's last
- * election before the recovery. Returns null if there is none, or if it preceded the outage by more than
- * `electionLookbackMs`.
+ * election before the recovery, or null. An election is ignored if it, or the fault that triggered it, preceded the
+ * outage by more than `electionLookbackMs`.
  */
 function electionOf(
   partition: string,

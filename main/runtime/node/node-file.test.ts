@@ -4,7 +4,10 @@ import { openSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { NodeFile, PendingSyncTracker } from './node-file.ts';
 
-/** Opens a file that claims to be in `/orders-0`. A sync runs until the test calls its entry in `started`. */
+/**
+ * Opens a file that reports its path as `/orders-0/0.log`. Each sync that starts adds a callback to `started`, and the
+ * test calls it to finish that sync.
+ */
 function openFile() {
   const tracker = new PendingSyncTracker();
   const started: (() => void)[] = [];

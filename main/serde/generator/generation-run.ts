@@ -25,8 +25,8 @@ type GenerationHooks = {
   readonly pause: (ms: number) => Promise<void>;
   readonly isRunning: () => boolean;
   /**
-   * Produces one batch of generated messages. Rejects if the request fails, but not if only its messages could not be
-   * written.
+   * Produces one batch of generated messages. Rejects if the request itself fails. Resolves if the response reports
+   * failed messages.
    */
   readonly produceBatch: (batch: GeneratedMessageBatch) => Promise<void>;
   readonly onBatchFailed: (batch: GeneratedMessageBatch, error: unknown) => void;

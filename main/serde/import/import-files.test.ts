@@ -443,7 +443,7 @@ test.each([
   ]);
 });
 
-test('imports Delivery:12 as the key if the line has only a value besides it', async () => {
+test('imports Delivery:12 as the key if only one field follows it', async () => {
   expect(await importedTextRecords(pastedSource('Delivery:12\t{"n":1}\n'))).toEqual([
     { key: 'Delivery:12', value: '{"n":1}' },
   ]);

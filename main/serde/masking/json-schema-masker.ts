@@ -100,7 +100,7 @@ export class JsonSchemaMasker {
 
   /**
    * Masks a scalar that an `enum` or a `const` restricts. The replacement can come from any branch of the field's
-   * schemas, because staying in the `matched` branch of a `oneOf` of constants would copy the real value.
+   * schemas. In a `oneOf` of constants, the `matched` branch allows only the real value.
    */
   #maskListedValue(declared: readonly AnySchema[], matched: ReadonlySet<Schema>, scalar: string): string {
     const branches = new Set<Schema>();

@@ -38,7 +38,7 @@ function reconcilePartition(current: GroupPartitionView, measurement: Measuremen
   if ((current.lag ?? 0) === 0) return { ...unknown, timeBehindMs: 0, expiresInMs: 'never' };
   if (measurement?.offsets === undefined || measurement.offsets.lag === null) return unknown;
   const { times, offsets } = measurement;
-  // The finding that no record is unread holds only for the offsets at which it was made.
+  // A measurement that found no unread record is valid only until the offsets change.
   const foundNothingUnread = times.oldestUnread === null && times.problem === null;
   const hasMoved = offsets.lag !== current.lag || getGroupPosition(offsets) !== getGroupPosition(current);
   return foundNothingUnread && hasMoved ? unknown : times;

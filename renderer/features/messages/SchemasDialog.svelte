@@ -49,7 +49,7 @@
   }
 
   function save(): void {
-    // The message may have been chosen before the schema text changed.
+    // The selected Protobuf message type may no longer exist, because the schema text can change after it is chosen.
     const isMessageDefined = kind === 'protobuf' && validation.messages.some((one) => one === message);
     schemas.save({ name, kind, text, message: isMessageDefined ? message : null });
     onsaved(name);

@@ -273,7 +273,7 @@ export class ConnectionDraft {
     const from = profile === null ? 'the configuration' : `profile ${profile}`;
     const defaults = config.defaults.length === 0 ? '' : ` Defaults were used for ${formatList(config.defaults)}.`;
     const filled = filledValues.length === 0 ? '' : `Filled in from ${from}: ${formatList(filledValues)}.${defaults}`;
-    // Several stores can refer to the same file, which needs only one instruction.
+    // A keystore and a truststore can be the same file, so remove duplicate instructions.
     this.taken = { filled, left: [...new Set(left)], unused, profiles, profile };
   }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ConnectionDraft } from './connection-draft.svelte.ts';
 
-test('an import asks only once for a file that several stores refer to', async () => {
+test('an import asks only once for a file that is both the keystore and the truststore', async () => {
   const draft = new ConnectionDraft(null, () => Promise.reject(new Error('no request is expected')));
   const properties = [
     'bootstrap.servers=localhost:9093',

@@ -232,8 +232,11 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
 
   /**
    * Flags each non-classic group that uses one of the named topics, so that its next heartbeat refreshes the topic
-   * metadata. If `hasNewTopics` is set, also marks the results of regex subscriptions as stale, and reports the groups
-   * with offsets for the named topics again, because a report includes only offsets that match the current topic id.
+   * metadata.
+   *
+   * If `hasNewTopics` is set, also marks the resolved regex subscriptions as stale, and marks each group that has
+   * offsets for a named topic as changed. Such a group needs a new report, because reports omit the offsets of an
+   * earlier topic with the same name.
    */
   onTopicsChanged(names: ReadonlySet<string>, hasNewTopics: boolean, version: number): void {
     if (hasNewTopics) this.#regexes.onNewTopics(version);

@@ -146,8 +146,9 @@ export class GroupOffsetsHandler {
   /**
    * Returns the topic's current id, or the zero UUID if the topic does not exist.
    *
-   * Unlike Kafka, OffsetFetch uses this id to hide offsets that were committed for an earlier topic with the same name.
-   * Such offsets remain if the topic was deleted while the group's `__consumer_offsets` partition was not loaded.
+   * OffsetFetch uses this id to hide offsets that were committed for an earlier topic with the same name. Kafka hides
+   * them only if the request specifies a topic id. Such offsets remain if the topic was deleted while the group's
+   * `__consumer_offsets` partition was not loaded.
    */
   #idOf(topic: string): string {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;

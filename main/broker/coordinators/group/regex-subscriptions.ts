@@ -47,10 +47,7 @@ export class RegexSubscriptions {
   readonly #context: GroupContext;
   readonly #membership: ConsumerMembership;
   readonly #hashes: TopicMetadataHasher;
-  /**
-   * The offset of the latest metadata image that added a topic. If none has since this partition was loaded, it is the
-   * offset of the image at that time.
-   */
+  /** The metadata offset at which a topic was last created or this partition was loaded, whichever is later. */
   #newTopicsVersion = 0;
 
   constructor(context: GroupContext, membership: ConsumerMembership, hashes: TopicMetadataHasher) {

@@ -215,7 +215,7 @@ export class ShareCoordinator {
     ) => CoordinatorResult<ShareCoordinatorRecord, Outcome<Result>>,
     rowOf: (result: Result) => Row | null = () => null,
   ) {
-    // Like Kafka, return no results if the group id or a partition list is empty.
+    // Return no results if the group id is blank or a partition list is empty.
     if (groupId.trim() === '' || topics.some(({ partitions }) => partitions.length === 0)) return [];
     return Promise.all(
       topics.map(async ({ topicId, partitions }) => ({

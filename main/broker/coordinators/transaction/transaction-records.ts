@@ -54,8 +54,8 @@ export function transactionRecord(metadata: TransactionMetadata, transactionVers
 }
 
 /**
- * Sorts topics and partitions in the iteration order of Java's hash tables, so that the record is byte-identical to
- * Kafka's.
+ * Sorts topics and partitions by their Java hash table slot, as in Kafka's records. Entries that share a slot may be in
+ * a different order than in Kafka.
  */
 function sortInJavaHashOrder(partitions: TransactionPartitions): { topic: string; partitionIds: number[] }[] {
   let count = 0;

@@ -67,8 +67,8 @@ export class BrokerSettings {
   }
 
   /**
-   * Returns a setting's value, trimmed as in validation. Passwords, paths and unknown settings are returned unchanged,
-   * because their whitespace may be significant.
+   * Returns a setting's value, trimmed as in validation. Passwords, `*.dir` and `*.location` paths, and unknown
+   * settings are returned unchanged, because their whitespace may be significant.
    */
   text(name: string, image?: MetadataImage): string | null {
     const value = brokerConfigValue(name, this.layers(image));

@@ -1,4 +1,4 @@
-// Checks that OAUTHBEARER tokens are validated by the same rules as in Kafka's brokers.
+// Tests the validation of unsecured and signed OAUTHBEARER tokens.
 
 import { createSign, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
 import { describe, expect, it } from 'vitest';

@@ -1,5 +1,7 @@
-// Validates JSON web tokens as Kafka's brokers do. Unsecured tokens (KIP-255) have no signature and are meant for
-// development. Signed tokens (KIP-768) are verified with the issuer's keys. The caller supplies the time and the keys.
+// Validates JSON web tokens. Unsecured tokens (KIP-255) have no signature and are meant for development. Signed tokens
+// (KIP-768) are verified with the issuer's keys. The caller supplies the time and the keys.
+//
+// The scope claim of a signed token is ignored, whereas Kafka rejects blank or duplicate scopes.
 
 import { constants, createPublicKey, verify, type JsonWebKey, type KeyObject } from 'node:crypto';
 import { TokenRefused, type ValidatedBearerToken } from './oauthbearer-mechanism.ts';

@@ -1,5 +1,5 @@
-// Tests AlterShareGroupOffsets when one of its steps fails. A partition that is acknowledged must be recorded as
-// initialized, or a later heartbeat initializes it again and discards the new start offset.
+// Tests AlterShareGroupOffsets when one of its steps fails. The response may report success for a partition only if it
+// is recorded as initialized. Otherwise a later heartbeat would initialize it again and discard the new start offset.
 
 import { expect, it, vi } from 'vitest';
 import { assertDefined } from '../../../../core/assert.ts';

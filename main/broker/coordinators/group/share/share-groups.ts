@@ -214,8 +214,8 @@ export class ShareGroupService {
         partitions: [...byPartition].map(([partition, startOffset]) => ({ partition, stateEpoch, startOffset })),
       })),
     });
-    // Unlike Kafka, acknowledge a partition only after it is recorded as initialized. Otherwise a later heartbeat would
-    // initialize it again and discard the new start offset.
+    // Unlike Kafka, report success for a partition only after it is recorded as initialized. Otherwise a later
+    // heartbeat would initialize it again and discard the new start offset.
     const { done } = splitByOutcome(results);
     if (done.size > 0) {
       const recorded = await this.#write(groupId, (machine) =>
