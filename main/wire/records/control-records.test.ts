@@ -28,7 +28,7 @@ test.each([
 ])('readEndTransactionMarker rejects the control record key %s, using Kafka’s error message', (key, name) => {
   const record = { key: Buffer.from(key, 'hex'), value: Buffer.from('junk'), timestamp: 9 };
   const batch = new RecordBatch(buildBatch({ producerId: 77, isTransactional: true, isControl: true }, [record]));
-  const message = `Invalid control record type for end transaction marker${name}`;
+  const message = `Invalid control record type for end transaction marker ${name}`;
   expect(() => readEndTransactionMarker(batch)).toThrow(new RecordsError(ErrorCode.INVALID_RECORD, message));
 });
 

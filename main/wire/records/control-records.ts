@@ -106,8 +106,7 @@ export function readEndTransactionMarker(
     const type = markerTypes.find((each) => ControlRecordType[each] === id);
     if (type !== undefined) return { type, coordinatorEpoch: readEndMarker(record.value) };
     const [name = 'UNKNOWN'] = Object.entries(ControlRecordType).find(([, each]) => each === id) ?? [];
-    // The message has no space before the type name, because Kafka's message has none.
-    throw createInvalidRecordError(`Invalid control record type for end transaction marker${name}`);
+    throw createInvalidRecordError(`Invalid control record type for end transaction marker ${name}`);
   }
   return null;
 }
