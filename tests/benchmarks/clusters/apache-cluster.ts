@@ -108,13 +108,14 @@ function propertiesOf(
   { configs, users = {} }: ClusterOptions,
 ): string {
   const login = loginPort === undefined ? '' : `,SASL_PLAINTEXT://${host}:${loginPort}`;
+  const loginProtocol = loginPort === undefined ? '' : ',SASL_PLAINTEXT:SASL_PLAINTEXT';
   const properties: Record<string, string> = {
     'process.roles': 'broker,controller',
     'node.id': String(id),
     'controller.quorum.voters': controllerPorts.map((each, index) => `${index + 1}@${host}:${each}`).join(','),
     listeners: `PLAINTEXT://${host}:${port}${login},CONTROLLER://${host}:${controllerPort}`,
     'advertised.listeners': `PLAINTEXT://${host}:${port}${login}`,
-    'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
+    'listener.security.protocol.map': `PLAINTEXT:PLAINTEXT${loginProtocol},CONTROLLER:PLAINTEXT`,
     ...(login === '' ? {} : loginSettings(users)),
     'controller.listener.names': 'CONTROLLER',
     'inter.broker.listener.name': 'PLAINTEXT',
