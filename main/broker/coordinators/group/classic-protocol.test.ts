@@ -299,6 +299,16 @@ describe('group journal events', () => {
     ]);
   });
 
+  it('report that an eager member revoked its partitions in the first rebalance after a failover', async () => {
+    const harness = await GroupHarness.create();
+    const { a } = await harness.stableGroup((index) => assignmentOf('orders', [index]));
+    await harness.failOver();
+    void harness.join({ memberId: a, protocols: [{ name: 'range', metadata: encodeSubscription('orders') }] });
+    await harness.world.runFor(10);
+    const last = harness.events.findLast(({ kind }) => kind === 'group.memberHolds');
+    expect(last).toMatchObject({ memberId: a, told: 'rejoined', partitions: [] });
+  });
+
   it('end with group.empty when the last member leaves', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup();

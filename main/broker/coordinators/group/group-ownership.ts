@@ -20,6 +20,12 @@ type Partition = { readonly topic: string; readonly partition: number };
 type Member = { readonly memberId: string; readonly clientId: string };
 type ServerAssignedGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 
+/**
+ * Marks a member that was loaded from the log. It differs from every partition list, so the member's next report is
+ * always journaled. Otherwise a revocation of all partitions right after a coordinator failover would go unrecorded.
+ */
+const unknownPartitions = 'unknown';
+
 export class PartitionOwnershipTracker {
   readonly #journal: Journal;
   readonly #image: () => MetadataImage;
@@ -33,7 +39,8 @@ export class PartitionOwnershipTracker {
 
   /** Registers the members of a newly loaded group, so that no `group.memberJoined` event is logged for them later. */
   onGroupLoaded(group: Group): void {
-    for (const memberId of group.members.keys()) this.#journaledMembersOf(group.groupId).set(memberId, '');
+    for (const memberId of group.members.keys())
+      this.#journaledMembersOf(group.groupId).set(memberId, unknownPartitions);
   }
 
   onMemberJoined(group: Group, { memberId, clientId }: Member, replaces: string | null = null): void {
@@ -125,8 +132,8 @@ export class PartitionOwnershipTracker {
     const text = JSON.stringify(partitions);
     const known = this.#journaledMembersOf(group.groupId);
     const before = known.get(memberId);
-    // Skip the event if the member's partitions are unchanged. An empty `before` means that no partitions have been
-    // recorded for the member yet.
+    // Skip the event if the member's partitions are unchanged. An empty `before` means that the member is new and
+    // has never owned a partition.
     if (before === text || (before === '' && ownedPartitions.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;
