@@ -350,7 +350,7 @@
     {#snippet second()}{#if comparedWith === ''}{@render list()}{:else}
         <ClientComparison
           {clients}
-          requests={feed.requests}
+          requests={feed.continuousRequests}
           chosen={[filter.client, comparedWith]}
           onchoose={([client, other]) => router.setQuery({ client, with: other })}
           onclose={() => router.setQuery({ with: null })}

@@ -18,6 +18,8 @@ export class RequestFeed {
   #brokers = $state.raw(noClients);
   /** The highest request id when the user last cleared the list. Late updates to requests up to this id are ignored. */
   #clearedTo = 0;
+  /** The start time of the first request that the latest subscription delivered, or null until one arrives. */
+  #continuousFromMs = $state<number | null>(null);
   readonly #bridge: EngineTransport;
 
   constructor(bridge: EngineTransport) {
@@ -32,9 +34,20 @@ export class RequestFeed {
     return this.#own.clientCount + this.#brokers.clientCount;
   }
 
+  /**
+   * The requests since the screen was last opened or resumed. Brokers may have reported nothing for a while before
+   * that, and an analysis that included older requests would mistake this gap for an outage.
+   */
+  get continuousRequests(): readonly RequestView[] {
+    const fromMs = this.#continuousFromMs;
+    return fromMs === null ? [] : this.requests.filter(({ wallMs }) => wallMs >= fromMs);
+  }
+
   /** Subscribes to client requests. Returns an unsubscribe function. */
   follow(): () => void {
+    this.#continuousFromMs = null;
     const end = this.#bridge.subscribe('requests.clients', (push) => {
+      if (push.requests.length > 0) this.#continuousFromMs ??= Math.min(...push.requests.map(({ wallMs }) => wallMs));
       if (push.clients !== null) this.#own = { clients: push.clients, clientCount: push.clientCount };
       this.#add(push.requests);
     });
