@@ -147,7 +147,7 @@ test('describeLatestEvent describes the latest significant event and its delay a
     }),
   ];
   expect(describeLatestEvent(events)?.sentence).toBe(
-    'Broker 1 now leads 2 partitions more, which broker 2 led before, 1.0 s after broker 2 was killed.',
+    'Broker 1 now leads 2 more partitions, which broker 2 led before, 1.0 s after broker 2 was killed.',
   );
   expect(describeLatestEvent([])).toBeNull();
 });

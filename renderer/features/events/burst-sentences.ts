@@ -87,7 +87,7 @@ function describeNewLeaders(events: EventBurst['events'], partitions: string): s
   const [topLeader] = countsByLeader;
   const [previous = -1] = before;
   if (topLeader && countsByLeader.length === 1) {
-    return `Broker ${topLeader[0]} now leads ${partitions} more${before.size === 1 && previous >= 0 ? `, which broker ${previous} led before` : ''}.`;
+    return `Broker ${topLeader[0]} now leads ${plural(events.length, 'more partition')}${before.size === 1 && previous >= 0 ? `, which broker ${previous} led before` : ''}.`;
   }
   return `${partitions} have a new leader: ${formatList(countsByLeader.map(([id, count]) => `broker ${id} took ${count}`))}.`;
 }

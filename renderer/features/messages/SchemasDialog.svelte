@@ -124,7 +124,9 @@
         {oversizedFileName} is too large. {sizeLimitText}
       </p>{/if}
     {#if tooLong}<p class="problem" role="alert">{sizeLimitText}</p>
-    {:else if validation.problem}<p class="problem" role="alert">It can’t be used: {validation.problem}.</p>{/if}
+    {:else if validation.problem}<p class="problem" role="alert">
+        The schema can’t be used: {validation.problem}.
+      </p>{/if}
   </DialogForm>
 </Dialog>
 

@@ -13,7 +13,7 @@
 <Panel title="Connection" meta={external.isReadOnly ? 'read-only' : ''}>
   <div class="body">
     <p data-tip="Last poll at {formatTimeOfDayWithMillis(external.lookedWallMs)}">
-      Polled every {formatDuration(external.everyMs)}, last {formatAge(ageMs)}. Polling can’t detect causes or
+      Polled every {formatDuration(external.everyMs)} (last poll: {formatAge(ageMs)}). Polling can’t detect causes or
       shorter-lived changes.
     </p>
     {#if external.gaps.length > 0}
