@@ -77,6 +77,15 @@ test('the window shows the live cluster, and kills and restarts a broker over IP
   expect(refused).toMatchObject({ code: 'UNKNOWN_BROKER', message: 'there is no broker 77' });
 });
 
+test('a dialog shows the error message of a rejected request', async () => {
+  await page.getByRole('button', { name: 'Create topic' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Name', { exact: true }).fill('orders');
+  await dialog.getByRole('button', { name: 'Create topic' }).click();
+  await expect(dialog).toContainText("Topic 'orders' already exists.");
+  await page.keyboard.press('Escape');
+});
+
 test('the page has no access to Node.js or other origins, and the preload API exposes only request and subscribe', async () => {
   const [window] = await app.evaluate(({ BrowserWindow }) =>
     BrowserWindow.getAllWindows().map(({ webContents }) => ({
