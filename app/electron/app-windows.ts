@@ -39,7 +39,8 @@ export class AppWindows {
 
   /** Brings a workspace's window to the front, opening it if necessary. Navigates to `hash` unless it is null. */
   show(workspaceId: string, hash: string | null = null): void {
-    const window = [...this.#windows].find((each) => this.#workspaceOf(each) === workspaceId);
+    const windows = [...this.#windows].filter((each) => this.#workspaceOf(each) === workspaceId);
+    const window = windows.find(({ isFocused }) => isFocused) ?? windows[0];
     const address = hash === null ? null : this.#addressOf(workspaceId, hash);
     if (window !== undefined) return window.show(address);
     this.#open(workspaceId, address ?? this.#addressOf(workspaceId, '#/cluster'));

@@ -30,6 +30,8 @@ test.each([
   'highwater://cluster/%00',
   'highwater://cluster/%',
   `highwater://cluster/topics/${'a'.repeat(3000)}`,
+  'highwater://cluster/drills?file=mine.yaml&source=x',
+  'highwater://cluster/default/drills/runs?source=x',
   'not a link',
 ])('parseDeepLink rejects the invalid link %s', (link) => {
   expect(parseDeepLink(link)).toBeNull();

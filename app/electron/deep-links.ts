@@ -37,6 +37,8 @@ export function parseDeepLink(link: string): DeepLink | null {
   if (hasClusterName && !clusterPattern.test(first)) return null;
   const route = hasClusterName ? rest : segments;
   if (route.length > 0 && !isScreen(route[0])) return null;
+  // Reject links that embed a drill file, because the page saves it as a draft and would overwrite the user's own.
+  if (route[0] === 'drills' && url.searchParams.has('source')) return null;
   const path = route.length === 0 ? ['cluster'] : route;
   return { cluster: hasClusterName ? first : null, hash: `#/${path.map(encodeURIComponent).join('/')}${url.search}` };
 }

@@ -73,8 +73,15 @@ async function start(): Promise<void> {
   serveApiOverIpc(api, isAppUrl);
   shell = new DesktopIntegration({ engine, workspaces, distDir });
   for (const open of pendingOpens) open(shell);
-  // Make sure that a window opens, even if the file that launched the app could not be opened.
   if (BrowserWindow.getAllWindows().length === 0) shell.openArguments(args, process.cwd());
+  // Make sure that a window opens, even if the file that launched the app could not be opened.
+  if (BrowserWindow.getAllWindows().length === 0) shell.openLink(null);
+  if (!options.startsCluster) {
+    // Mark the default cluster as stopped and release the resources that were reserved for it.
+    await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
+    void workspaces.resume({ api, onlyExternal: true });
+    return;
+  }
   void workspaces.resume({ api });
   await startHomeCluster(workspaces, engine, options.demo);
 }

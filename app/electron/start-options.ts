@@ -8,7 +8,11 @@ import { resolveDataDir } from '../cli/options.ts';
 import type { ParsedArguments } from '../cli/parse-options.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 
-export type DesktopStartOptions = { readonly engine: Omit<EngineOptions, 'brokerScript'>; readonly demo: boolean };
+export type DesktopStartOptions = {
+  readonly engine: Omit<EngineOptions, 'brokerScript'>;
+  readonly demo: boolean;
+  readonly startsCluster: boolean;
+};
 
 export function parseStartOptions(args: readonly string[], defaultDataDir: string): DesktopStartOptions {
   const { values, positionals } = parseArgs({
@@ -21,5 +25,6 @@ export function parseStartOptions(args: readonly string[], defaultDataDir: strin
   return {
     engine: parseEngineOptions(parsed, resolveDataDir(parsed, defaultDataDir)),
     demo: values['no-demo'] !== true && values['file'] === undefined,
+    startsCluster: values['no-cluster'] !== true,
   };
 }
