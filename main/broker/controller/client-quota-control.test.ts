@@ -39,3 +39,9 @@ test('rejects an entity that lists the same type twice', () => {
   const refused = [ErrorCode.INVALID_REQUEST, 'Invalid client quota entity, duplicate entity entry user', 0];
   expect(alter({ key: 'producer_byte_rate', value: 1, remove: false }, [...alice, ...alice])).toEqual(refused);
 });
+
+test('rejects an entity that lists the same key twice', () => {
+  const ops = [200, 100].map((value) => ({ key: 'producer_byte_rate', value, remove: false }));
+  const { records, response } = alterClientQuotas(view, { entries: [{ entity: alice, ops }], validateOnly: false });
+  expect([response.entries[0]?.errorCode, records]).toEqual([ErrorCode.INVALID_REQUEST, []]);
+});

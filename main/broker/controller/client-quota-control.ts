@@ -54,6 +54,7 @@ export function alterClientQuotas(
 }
 
 function quotaChangeRecords({ entity, ops }: Entry, before: ReadonlyMap<string, number>): MetadataRecord[] {
+  if (new Set(ops.map(({ key }) => key)).size < ops.length) throw invalidRequest('Duplicate quota key in request');
   const types = quotaTypesFor(entity);
   return ops.flatMap(({ key, value, remove }): MetadataRecord[] => {
     // Removing a key that is not set is a no-op, even if the key is unknown.
