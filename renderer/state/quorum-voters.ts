@@ -10,5 +10,10 @@ export function quorumVoterIds({ brokers, facts }: Pick<ClusterModel, 'brokers' 
   // down are added below.
   if (facts.external !== null) return voting;
   const silent = brokers.filter(({ id, isAdded }) => isAdded !== true && !nodes.some((node) => node.id === id));
-  return [...voting, ...silent.map(({ id }) => id)];
+  // A frozen node has the role `unreachable` even if it is an observer. Like an added broker that is down, a frozen
+  // added broker is not counted.
+  const isFrozenAddition = (id: number): boolean =>
+    nodes.some((node) => node.id === id && node.role === 'unreachable') &&
+    brokers.some((broker) => broker.id === id && broker.isAdded === true);
+  return [...voting.filter((id) => !isFrozenAddition(id)), ...silent.map(({ id }) => id)];
 }

@@ -4,6 +4,7 @@ import { sumTotalRecordRates, sumKnownRates, formatRateSum } from './rate-sum.ts
 test.each([
   ['40', [30, 10]],
   ['≥ 30', [30, null]],
+  ['> 0', [0.01, null]],
   ['—', [null, null]],
   ['—', [0, null]],
   ['0', []],

@@ -29,5 +29,7 @@ export function sumTotalRecordRates(sums: readonly TotalRecordRate[]): TotalReco
  */
 export function formatRateSum({ perSecond, isPartial }: TotalRecordRate): string {
   if (!isPartial) return formatRate(perSecond);
-  return (perSecond ?? 0) === 0 ? unknownValueText : `≥ ${formatRate(perSecond)}`;
+  if ((perSecond ?? 0) === 0) return unknownValueText;
+  const text = formatRate(perSecond);
+  return text.startsWith('<') ? '> 0' : `≥ ${text}`;
 }

@@ -29,7 +29,7 @@
       return;
     event.preventDefault();
     const cells = [...row.children];
-    const texts = cells.map((cell) => cell.textContent.trim());
+    const texts = cells.map(cellText);
     const clicked = texts[cells.findIndex((cell) => event.target instanceof Node && cell.contains(event.target))];
     const items: readonly MenuItem[] = [
       ...rowItems,
@@ -58,6 +58,13 @@
   /** Returns the focus to the table, unless the chosen action has opened a dialog. */
   function restoreFocus(): void {
     if (document.querySelector('[role="dialog"]') === null) menuState?.grid?.focus({ preventScroll: true });
+  }
+
+  /** Returns a cell's text. CutText renders a long name twice, so its second copy is left out. */
+  function cellText(cell: Element): string {
+    const copy = document.importNode(cell, true);
+    for (const duplicate of copy.querySelectorAll('.cut[aria-hidden]')) duplicate.remove();
+    return copy.textContent.trim();
   }
 </script>
 

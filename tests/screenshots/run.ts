@@ -86,7 +86,7 @@ async function takeScreenshots(
   const page = await context.newPage();
   await page.goto(`${url}#/cluster`);
   await page.getByRole('contentinfo').waitFor();
-  await page.getByRole('button', { name: 'Not now' }).click();
+  await page.getByRole('button', { name: 'Don’t show again' }).click();
   for (const { name, show, after } of targets) {
     await show(page);
     await settlePage(page);

@@ -205,7 +205,11 @@ async function remove(
   const groups: GroupDescription[] = [];
   for (const name of new Set(parsed.positionals)) groups.push(await describeGroup(client.request, view, name));
   const lines = groups.map(({ groupId, members, partitions }) => {
-    const offsets = partitions === null ? 'unknown offsets' : `offsets of ${plural(partitions.length, 'partition')}`;
+    const gap = view.external?.gaps.find(({ what }) => what === `offsets of group ${groupId}`);
+    const offsets =
+      partitions === null || gap !== undefined
+        ? `unknown offsets${gap === undefined ? '' : ` (${gap.reason})`}`
+        : `offsets of ${plural(partitions.length, 'partition')}`;
     return `  ${groupId}: ${plural(members.length, 'member')}, ${offsets}`;
   });
   const preview = {

@@ -1,6 +1,7 @@
 // The lines that `up`, `app` and `status` print about the plaintext and secured listeners.
 
 import type { SecuredListenerView } from '../../../main/contract/views.ts';
+import { plural } from '../../../main/rehearsal/timeline/format.ts';
 
 const dayMs = 86_400_000;
 const soonDays = 30;
@@ -36,6 +37,6 @@ function expiryLines(endsMs: number | null): string[] {
   if (endsMs === null) return [];
   const days = Math.floor((endsMs - Date.now()) / dayMs);
   if (days >= soonDays) return [];
-  const expiryText = days < 0 ? 'has expired' : `expires in ${days} days`;
+  const expiryText = days < 0 ? 'has expired' : `expires in ${days === 0 ? 'less than a day' : plural(days, 'day')}`;
   return [`             the brokers' certificate ${expiryText}; the next start of the cluster renews it`];
 }

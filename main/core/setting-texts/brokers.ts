@@ -157,7 +157,7 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
     'The segment size of __consumer_offsets. Small segments are compacted sooner and load faster.',
   'process.roles': 'Whether the node is a broker, a controller, or both.',
   'producer.id.expiration.ms':
-    'How long a partition remembers an idle producer. After that a repeated batch is not recognised.',
+    'How long a partition remembers an idle producer. After that a repeated batch is not recognized.',
   'producer.purgatory.purge.interval.requests': 'The purge interval of the produce purgatory, in requests.',
   'queued.max.request.bytes': 'How many bytes of requests can be queued before the broker stops reading. -1: no limit.',
   'queued.max.requests': 'How many requests can be queued before the broker stops reading.',

@@ -153,7 +153,7 @@ export function explainSetting(name: ProducerSettingName, settings: ProducerSett
       if (settings.enableIdempotence)
         return 'Batches carry a producer id and sequence numbers, so the leader drops a repeated batch and rejects a gap. A program that sends its records again after a restart still writes duplicates.';
       if (settings.retries === 0) return 'Nothing is sent twice: there are no retries.';
-      return 'If the response to a batch is lost, its retry is appended a second time. The leader can’t recognise it.';
+      return 'If the response to a batch is lost, its retry is appended a second time. The leader can’t recognize it.';
     case 'retries':
       if (settings.retries === 0) return 'No retries: every error goes to the application.';
       return 'Retries until delivery.timeout.ms expires. A leader change usually takes seconds.';

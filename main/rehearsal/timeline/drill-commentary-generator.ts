@@ -88,7 +88,9 @@ export class DrillCommentaryGenerator {
         );
       case 'replica.truncated':
         return toCommentary(
-          `A replica of ${entry.topic}-${entry.partition} truncated its log from ${entry.from} to ${entry.to}: it had diverged`,
+          entry.to > entry.from
+            ? `A replica of ${entry.topic}-${entry.partition} restarted its log at ${entry.to}: it was behind the leader’s log start`
+            : `A replica of ${entry.topic}-${entry.partition} truncated its log from ${entry.from} to ${entry.to}: it had diverged`,
           3,
         );
       default:

@@ -66,3 +66,9 @@ test('falls back to a generic label for an unknown event kind', () => {
   expect(eventStyleOf({ kind: 'newer.kind' } as unknown as JournalEntry).label).toBe('Event');
   expect(sentenceFor({ kind: 'newer.kind' } as unknown as JournalEntry)).toBe('Event');
 });
+
+test('does not report divergence for a follower that restarts at the leader’s log start offset', () => {
+  expect(
+    sentenceFor({ kind: 'replica.truncated', topic: 'orders', partition: 3, from: 100, to: 500, leaderEpoch: 6 }),
+  ).toBe('orders-3 was emptied and restarts at offset 500: it ended at 100, before the leader’s log start.');
+});

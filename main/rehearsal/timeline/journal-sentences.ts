@@ -216,6 +216,8 @@ function otherSentence(entry: JournalEntry): string {
     case 'replica.following':
       return `Following broker ${entry.leader} for ${entry.topic}-${entry.partition} in epoch ${entry.leaderEpoch}.`;
     case 'replica.truncated':
+      if (entry.to > entry.from)
+        return `${entry.topic}-${entry.partition} was emptied and restarts at offset ${entry.to}: it ended at ${entry.from}, before the leader’s log start.`;
       return `${entry.topic}-${entry.partition} was truncated from ${entry.from} to ${entry.to}: the log had diverged before epoch ${entry.leaderEpoch}.`;
     case 'log.recovered':
       return `${entry.topic}-${entry.partition} was recovered${entry.truncatedBytes > 0 ? `, ${formatBytes(entry.truncatedBytes)} truncated` : ''}: ${entry.detail}.`;

@@ -47,6 +47,11 @@
     ),
   );
   const verdict = $derived(name === '' || operation === null ? null : evaluateAcls(queriedAccess));
+  const noAllowedPrincipalText = $derived(
+    list.value?.acls.some((acl) => matchesResource(acl, { type: kind, name }))
+      ? 'Only super users.'
+      : 'Only super users, unless allow.everyone.if.no.acl.found is true.',
+  );
   const rows = $derived(queriedAccess.filter((acl) => keyOf(acl).toLowerCase().includes(text)));
   let sort = $state<TableSortOrder | null>({ column: 'principal', descending: false });
   let open = $state(false);
@@ -131,7 +136,7 @@
     {/if}
     {#if verdict !== null}
       <span class="words" role="status"
-        >{verdict.allowed.length === 0 ? 'Only super users.' : `${formatList(verdict.allowed)}, and super users.`}
+        >{verdict.allowed.length === 0 ? noAllowedPrincipalText : `${formatList(verdict.allowed)}, and super users.`}
         {verdict.denied.length === 0 ? '' : `Denied: ${formatList(verdict.denied)}.`}</span
       >
     {:else if name !== ''}<span class="words"

@@ -130,7 +130,7 @@
         hint={quotaLabels[key].unit}
         min={0}
         step="any"
-        placeholder="no limit"
+        placeholder="not set"
         bind:value={values[key]}
       />
     {/each}

@@ -68,7 +68,7 @@
   {#snippet empty()}
     {#if quotas.value}
       <EmptyState title="No quotas">
-        A quota slows down clients that exceed it. No request is rejected.
+        A quota slows down clients that exceed it. A controller mutation quota can also reject requests.
         {#snippet actions()}<Button look="primary" onclick={() => edit(null)}>Add quota…</Button>{/snippet}
       </EmptyState>
     {/if}

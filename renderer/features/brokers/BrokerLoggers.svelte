@@ -23,11 +23,11 @@
   const isRoot = ({ name }: LoggerView): boolean => name.toLowerCase() === 'root';
   let sort = $state<TableSortOrder | null>(null);
 
-  /** Sets a logger's level. A null level resets it to the root logger's level. */
+  /** Sets a logger's level. A null level makes it inherit the level of its nearest configured ancestor. */
   async function setLevel(logger: LoggerView, level: LogLevel | null): Promise<void> {
     try {
       await cluster.bridge.request('broker.setLogLevel', { brokerId, logger: logger.name, level });
-      notices.done(`${logger.name} of broker ${brokerId} now logs at ${level ?? 'the root logger’s level'}.`);
+      notices.done(`${logger.name} of broker ${brokerId} now logs at ${level ?? 'its parent logger’s level'}.`);
     } catch (error) {
       notices.refused(`The level of ${logger.name} could not be changed`, toDisplayableError(error));
     }
@@ -50,7 +50,7 @@
       size="small"
       look="quiet"
       aria-label="Reset {logger.name}"
-      tip="Reset to the root logger’s level"
+      tip="Reset to the parent logger’s level"
       onclick={() => void setLevel(logger, null)}>Reset</Button
     >{/if}
 {/snippet}

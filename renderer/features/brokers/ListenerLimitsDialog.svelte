@@ -96,7 +96,7 @@
         label={listenerLimits[limit].label}
         hint="per broker"
         min={limit === 'connections' ? 0 : 1}
-        placeholder="no limit"
+        placeholder={forAll ? 'no limit' : 'cluster default'}
         bind:value={values[limit]}
       />
     {/each}

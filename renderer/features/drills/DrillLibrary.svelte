@@ -314,7 +314,8 @@
             >
           {:else}
             The drill runs on this cluster, uses its own topics (drill-…) and heals its faults afterwards. Other clients
-            are affected, too.
+            are affected, too. A drill that needs a different setup, such as more brokers, runs on a temporary cluster
+            instead.
           {/if}
           {#if model.current.facts.profile === 'laptop'}
             Timeouts are short here (profile laptop): what takes a second can take ten with Kafka’s defaults.

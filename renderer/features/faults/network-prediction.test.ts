@@ -5,6 +5,7 @@ import { buildClusterModel } from '../../state/cluster-model.ts';
 import { buildTestPartitionView, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 import { predictNetworkEffects } from './network-prediction.ts';
 import { linkKey, type NetworkLinkEdits } from './network-plan.ts';
+import { quorumVoterIds } from '../../state/quorum-voters.ts';
 import { buildNetworkPresets } from './network-presets.ts';
 
 const broker = (id: number) => ({ id, process: 'running', registration: 'active', leaderCount: 4 - id }) as BrokerView;
@@ -101,4 +102,16 @@ test('uses each topic’s own min.insync.replicas', () => {
 
 test('predicts that slow links add one round trip of delay to acks=all writes', () => {
   expect(predictForDraft(preset('Slow between brokers')).addedMs).toBe(200);
+});
+
+test('a frozen added broker does not count as a voter, but an added broker that became one does', () => {
+  const brokers = [broker(1), ...[2, 3].map((id) => ({ ...broker(id), isAdded: true }))];
+  const nodes = [node(1), node(2), { ...node(3), role: 'unreachable' }];
+  const quorum = { leaderId: 1, epoch: 1, highWatermark: 1, nodes };
+  expect(quorumVoterIds(buildClusterModel(buildTestClusterView({ brokers, quorum })))).toEqual([1, 2]);
+});
+
+test('the split preset separates the brokers of a two-broker cluster', () => {
+  const [split] = buildNetworkPresets(buildClusterModel(buildTestClusterView({ brokers: [1, 2].map(broker) })));
+  expect(split?.label).toBe('Split 1 | 2');
 });

@@ -25,7 +25,7 @@ export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset
   const leads = (id: number): number => model.brokers.find((broker) => broker.id === id)?.leaderCount ?? 0;
   const busiest = ids.reduce((busiestId, id) => (leads(id) > leads(busiestId) ? id : busiestId), first);
   const idsExcept = (...excluded: readonly number[]): number[] => ids.filter((id) => !excluded.includes(id));
-  const larger = ids.slice(0, Math.floor(ids.length / 2) + 1);
+  const larger = ids.slice(0, Math.min(Math.floor(ids.length / 2) + 1, ids.length - 1));
   const smaller = idsExcept(...larger);
   const middle = idsExcept(controller)[0] ?? controller;
   return [

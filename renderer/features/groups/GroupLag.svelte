@@ -11,7 +11,7 @@
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { MetricSamples } from '../../state/samples.svelte.ts';
-  import { formatCount, formatRate, formatCompactNumber, unknownValueText } from '../../text/format.ts';
+  import { formatCount, formatDuration, formatRate, formatCompactNumber, unknownValueText } from '../../text/format.ts';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import Sparkline from '../../ui/Sparkline.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -50,6 +50,9 @@
   const spanMs = maxRetainedMetricsSamples * sampleIntervalMs;
   /** The expected interval between samples. An external cluster is sampled once per poll. */
   const intervalMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
+  const samplingText = $derived(
+    `${formatDuration(maxRetainedMetricsSamples * intervalMs)}, sampled every ${formatDuration(intervalMs)}`,
+  );
   const times = $derived(samples.list.map((sample) => sample.wallMs));
   const rows = $derived(buildGroupPartitionRows(group));
   const highestLag = $derived(Math.max(1, ...rows.map((row) => row.lag ?? 0)));
@@ -170,7 +173,7 @@
       width: 130,
       cell: sparklineCell,
       hideable: true,
-      tip: 'The last five minutes, one scale for all partitions; sampled each second',
+      tip: `The last ${samplingText}; one scale for all partitions`,
     },
     { id: 'lag', label: 'Lag', width: 160, align: 'end', cell: lagCell, sortBy: (row) => row.lag },
     {
@@ -196,7 +199,7 @@
       label: 'Peak',
       width: 90,
       align: 'end',
-      tip: 'Maximum of the last five minutes; sampled each second',
+      tip: `Maximum of the last ${samplingText}`,
       text: (row) => formatCount(peakOf(row)),
       sortBy: peakOf,
     },

@@ -18,7 +18,15 @@
   const { cluster } = getPage();
   const detail = new RequestState<GroupDetail>();
   /** The members are reloaded when this string changes. It leaves out the offsets, which change constantly. */
-  const version = $derived(`${group.groupId} ${group.generation} ${group.state} ${group.members.length}`);
+  const version = $derived(
+    JSON.stringify([
+      group.groupId,
+      group.generation,
+      group.state,
+      group.members,
+      group.partitions.map(({ memberId }) => memberId),
+    ]),
+  );
   const groupId = $derived(group.groupId);
   $effect(() => {
     void version;

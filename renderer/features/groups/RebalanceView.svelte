@@ -96,7 +96,11 @@
       },
     ] satisfies Column<PartitionMove>[]}
   >
-    {#snippet empty()}<EmptyState title="No partition moved">Every member kept its partitions.</EmptyState>{/snippet}
+    {#snippet empty()}<EmptyState title="No partition moved"
+        >{rebalance.kind === 'share'
+          ? 'Members of a share group share partitions. The timeline shows their assignments.'
+          : 'Every member kept its partitions.'}</EmptyState
+      >{/snippet}
   </DataTable>
 </section>
 

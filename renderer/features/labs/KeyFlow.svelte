@@ -62,7 +62,7 @@
     return `${name}: ${share}, ${formatRate(perSecond)} records/s${isBrokerView ? ' written' : ''}`;
   }
   function tipOf(row: PartitionLoadRow): string {
-    const leader = row.leader === null ? '' : `, led by broker ${row.leader}`;
+    const leader = row.leader === null || row.leader < 0 ? '' : `, led by broker ${row.leader}`;
     return `Partition ${row.partition}${leader}: ${formatRate(row.perSecond)} records/s, ${formatByteRate(row.perSecond * recordBytes)}, ${formatPercent(row.share)} of all\n${isLive ? 'sampled: acknowledged in the last 2 s' : 'exact: computed from the shares of the keys'}`;
   }
 </script>

@@ -25,7 +25,7 @@
     {#snippet control(props)}<select
         {...props}
         value={chosen}
-        data-tip="Copies the partition count of a topic in this cluster, and the member count of its largest group"
+        data-tip="Copies the partition count of a topic in this cluster, and the number of members that read it in its largest group"
         onchange={(event) => choose(event.currentTarget.value)}
       >
         <option value="">no topic</option>

@@ -68,6 +68,8 @@
   let addsOriginHeaders = $state(true);
   let abortController = $state.raw<AbortController | null>(null);
   let results = $state.raw<readonly PerRecordProduceResult[]>([]);
+  /** The number of messages in the last send. */
+  let sendTotal = $state(0);
   /** The target topic and cluster of the last send. */
   let sentTo = $state.raw<{ topic: string; workspace: WorkspaceView | null }>({ topic: '', workspace: null });
   const sentName = $derived(sentTo.workspace === null ? sentTo.topic : `${sentTo.topic} on ${sentTo.workspace.name}`);
@@ -119,6 +121,7 @@
     });
     abortController = controller;
     results = [];
+    sendTotal = all.length;
     sentTo = { topic: target, workspace: otherWorkspace };
     try {
       for await (const portion of portions) {
@@ -255,8 +258,8 @@
         <ProgressBar
           label="Messages sent"
           done={results.length}
-          of={sendable.length}
-          text="{formatCount(results.length)} of {formatCount(sendable.length)}"
+          of={sendTotal}
+          text="{formatCount(results.length)} of {formatCount(sendTotal)}"
           oncancel={() => abortController?.abort()}
         />
       {:else if results.length > 0}

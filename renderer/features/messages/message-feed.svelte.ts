@@ -385,7 +385,7 @@ export class MessageFeed {
 
 /** Whether `now` is the same search as `before`, extended further back. */
 function extendsSearch(before: MessageFeedQuery, now: MessageFeedQuery): boolean {
-  if (before.from.kind !== 'last' || now.from.kind !== 'last') return false;
+  if (before.from.kind !== 'last' || now.from.kind !== 'last' || before.from.count !== now.from.count) return false;
   const isFurther = (now.from.back ?? Infinity) > (before.from.back ?? Infinity);
   return isFurther && JSON.stringify({ ...before, from: now.from }) === JSON.stringify({ ...now, from: now.from });
 }

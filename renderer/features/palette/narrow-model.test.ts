@@ -39,3 +39,15 @@ test('finds a topic whose name contains a palette command word, such as "topic" 
     'topic-0',
   ]);
 });
+
+test('lists the matching topic’s partitions first if the topics fit in the palette but their partitions do not', () => {
+  const wide = buildClusterModel(
+    buildTestClusterView({
+      topics: names.map((name) => buildTestTopicView(name, 2)),
+      partitions: names.flatMap((name) => [0, 1].map((partition) => buildTestPartitionView(name, partition))),
+    }),
+  );
+  const { topics, partitions } = filterTopicsAndGroups(wide, 'kill leader of payments-1', 4);
+  expect([...partitions.keys()]).toEqual(['payments', 'orders', 'zebra', 'zebra-2']);
+  expect(topics).toBe(wide.topics);
+});

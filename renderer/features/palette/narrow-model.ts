@@ -10,10 +10,11 @@ const labelWords = new Set(
 /**
  * Returns the model with only the topics and groups that match the typed text, best matches first. Text that consists
  * only of command words, such as "open topic", filters nothing out. A model with at most `max` topics and at most `max`
- * groups is returned unchanged.
+ * groups keeps all of them. If it has more than `max` partitions, those of the matching topics are moved to the front.
  */
 export function filterTopicsAndGroups(model: ClusterModel, typed: string, max: number): ClusterModel {
-  if (model.topics.length <= max && model.groups.length <= max) return model;
+  const fitsPalette = model.topics.length <= max && model.groups.length <= max;
+  if (fitsPalette && [...model.partitions.values()].flat().length <= max) return model;
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const names = words.filter((word) => !labelWords.has(word));
   const isNamed = (name: string): boolean =>
@@ -31,10 +32,7 @@ export function filterTopicsAndGroups(model: ClusterModel, typed: string, max: n
     return [...directMatches, ...others];
   };
   const topics = ranked(model.topics, ({ topic }) => topic);
-  return {
-    ...model,
-    topics,
-    partitions: new Map(topics.map(({ topic }) => [topic, model.partitions.get(topic) ?? []])),
-    groups: ranked(model.groups, ({ groupId }) => groupId),
-  };
+  const partitions = new Map(topics.map(({ topic }) => [topic, model.partitions.get(topic) ?? []]));
+  if (fitsPalette) return { ...model, partitions: new Map([...partitions, ...model.partitions]) };
+  return { ...model, topics, partitions, groups: ranked(model.groups, ({ groupId }) => groupId) };
 }

@@ -140,7 +140,7 @@
         : configs.deletes
           ? `${formatBytes(deletions.bytes)}, ${plural(deletions.records, 'offset')}`
           : 'cleanup.policy lacks delete',
-      tip: 'By retention.ms and retention.bytes, if nothing more is written (exact)',
+      tip: 'By retention.ms and retention.bytes, if nothing more is written. The active segment may be deleted later than shown',
     },
     {
       label: 'Active segment rolls',
@@ -200,6 +200,7 @@
     {
       id: 'newest',
       label: 'Newest record',
+      tip: 'From the time index. The active segment may have newer records that are not indexed yet',
       width: 192,
       quiet: true,
       text: ({ segment }) => formatDateTime(segment.largestTimestamp ?? segment.modifiedMs),

@@ -40,7 +40,7 @@
 
 <Toolbar label="Replicas">
   <span class="words">
-    Colours are leader epochs, from each replica’s leader-epoch-checkpoint. Log ends and high watermarks are live; the
+    Colors are leader epochs, from each replica’s leader-epoch-checkpoint. Log ends and high watermarks are live; the
     right half is the newest tenth of the log.
   </span>
   <span class="space"></span>

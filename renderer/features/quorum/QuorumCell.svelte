@@ -42,7 +42,11 @@
       // External clusters do not report votes to clients.
       external ? '' : node.votedFor === null ? 'No vote in this epoch' : `Voted for node ${node.votedFor}`,
       `Metadata log end ${formatCount(node.logEndOffset)}`,
-      deadlineMs === null ? '' : `Starts an election in ${formatDuration(deadlineMs)} unless a leader contacts it`,
+      deadlineMs === null
+        ? ''
+        : node.role === 'leader'
+          ? `Resigns in ${formatDuration(deadlineMs)} unless a majority of voters fetches from it`
+          : `Starts an election in ${formatDuration(deadlineMs)} unless a leader contacts it`,
     ]
       .filter(Boolean)
       .join('\n'),

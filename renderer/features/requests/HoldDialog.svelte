@@ -78,7 +78,7 @@
 <Dialog
   bind:open={() => true, onclose}
   title="Hold a message"
-  description="The next matching message waits until you release or drop it. Other messages are not affected."
+  description="The next matching message waits until you release or drop it. Later messages on the same connection wait behind it."
 >
   <DialogForm columns={2} onsubmit={addHold} {onclose} submit="Hold the next one">
     <Field label="From">

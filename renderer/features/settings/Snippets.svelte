@@ -95,6 +95,9 @@
     {/snippet}
   </Field>
 </div>
+{#if secured?.tls?.clientAuth === 'required' && secured.tls.files === null}
+  <p class="caption">This connection uses a client certificate. Add your certificate and key to the code below.</p>
+{/if}
 {#if presets.refusal}<RefusalBox refusal={presets.refusal} />{/if}
 <div class="code">
   <header>

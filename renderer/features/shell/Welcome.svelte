@@ -31,7 +31,7 @@
       <b>New here?</b> Kill the leader of a partition and see what happens to your producer. It takes half a minute.
     </p>
     <Button size="small" look="primary" onclick={openFirstDrill}>Start the first drill</Button>
-    <IconButton label="Not now" onclick={() => (preferences.welcomed = true)}><X size={14} /></IconButton>
+    <IconButton label="Don’t show again" onclick={() => (preferences.welcomed = true)}><X size={14} /></IconButton>
   </section>
 {/if}
 

@@ -167,7 +167,7 @@ function applyPartitionEvent(facts: ClusterStateFromEvents, event: JournalEvent,
     history.election = { atMs, previousLeader: entry.previousLeader };
     if (!history.appliedEpochs.has(entry.previousLeader))
       history.appliedEpochs.set(entry.previousLeader, leaderEpoch - 1);
-  } else if (entry.kind === 'replica.truncated')
+  } else if (entry.kind === 'replica.truncated' && entry.to < entry.from)
     history.truncations.set(sourceBrokerOf(event), { from: entry.from, to: entry.to, atMs });
   else if (entry.kind === 'replica.leading' || entry.kind === 'replica.following') {
     history.appliedEpochs.set(sourceBrokerOf(event), leaderEpoch);
@@ -177,7 +177,7 @@ function applyPartitionEvent(facts: ClusterStateFromEvents, event: JournalEvent,
 
 function noteNextTruncation(facts: ClusterStateFromEvents, event: JournalEvent): void {
   const { entry, monotonicMs: atMs } = event;
-  if (entry.kind !== 'replica.truncated') return;
+  if (entry.kind !== 'replica.truncated' || entry.to >= entry.from) return;
   const { nextTruncations } = historyOf(facts, entry.partition);
   const brokerId = sourceBrokerOf(event);
   if (!nextTruncations.has(brokerId)) nextTruncations.set(brokerId, { from: entry.from, to: entry.to, atMs });

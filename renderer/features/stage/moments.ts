@@ -68,6 +68,8 @@ export function findClusterDiagramMoments(input: MomentsInput, fromMs: number, t
     if ('groupId' in entry && !groupIds.includes(entry.groupId)) continue;
     if (entry.kind === 'broker.unfenced' && !fenced.has(entry.brokerId)) continue;
     if (entry.kind === 'client.recovered' && !hasWorkload) continue;
+    // A follower that restarts at the leader's log start offset also logs a truncation, but its log has not diverged.
+    if (entry.kind === 'replica.truncated' && entry.to >= entry.from) continue;
     const last = moments.at(-1);
     const isNear = last !== undefined && atMs - last.atMs <= mergeMs;
     // Treat a failover as complete only at the new leader's `replica.leading` event. That event has the leader's log

@@ -102,7 +102,7 @@ export class ReplayDiagramBuilder {
         entry.kind === 'replica.leading' &&
         record !== undefined &&
         monotonicMs >= record.acknowledgedAtMs &&
-        this.#run.topics.includes(entry.topic) &&
+        entry.topic === record.topic &&
         entry.partition === record.partition &&
         entry.logEndOffset <= (record.offset ?? Infinity),
     );

@@ -55,8 +55,8 @@
       </li>
       <li>
         {groups.length === 0
-          ? `No group has offsets in ${topics.length === 1 ? 'it' : 'them'}.`
-          : `Groups with offsets in ${topics.length === 1 ? 'it' : 'them'}: ${formatShortList(groups)}.`}
+          ? `No group has offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}.`
+          : `Groups with offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}: ${formatShortList(groups)}.`}
       </li>
       <li>This can’t be undone.</li>
     </ul>

@@ -72,7 +72,7 @@
 >
   {#snippet empty()}
     <EmptyState title="No group has offsets in this topic"
-      >A consumer group appears here once one of its members commits.</EmptyState
+      >A consumer group appears here once it is assigned a partition of this topic or commits an offset.</EmptyState
     >
   {/snippet}
 </DataTable>

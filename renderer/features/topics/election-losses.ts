@@ -14,10 +14,10 @@ export function formatRecordsAtRisk(loss: UncleanElectionPrediction): string {
   return lost === null ? 'unknown' : lost === 0 ? 'nothing' : plural(lost, 'record');
 }
 
-/** Summarizes the losses, for example “Up to 26,000 records may be lost”. */
+/** Summarizes the losses, for example “About 26,000 records may be lost”. */
 export function describeTotalRecordsAtRisk(losses: readonly UncleanElectionPrediction[]): string {
   const known = losses.reduce((sum, loss) => sum + (countRecordsAtRisk(loss) ?? 0), 0);
   const isWhole = losses.every((loss) => countRecordsAtRisk(loss) !== null);
-  if (isWhole) return known === 0 ? 'No loss is expected' : `Up to ${plural(known, 'record')} may be lost`;
+  if (isWhole) return known === 0 ? 'No loss is expected' : `About ${plural(known, 'record')} may be lost`;
   return known === 0 ? 'An unknown number of records may be lost' : `At least ${plural(known, 'record')} may be lost`;
 }

@@ -71,7 +71,7 @@
 >
   <DialogForm onclose={() => (open = false)} close="Close" refusal={search.refusal}>
     <div class="since">
-      <NumberField label="Open for at least" hint="minutes" inline min={0} required bind:value={minutes} />
+      <NumberField label="No write for at least" hint="minutes" inline min={0} required bind:value={minutes} />
     </div>
     <div class="found">
       <DataTable
@@ -97,7 +97,7 @@
             {#if search.loading}Checking every leader…
             {:else if search.refusal === null}{uncheckedByReason.length > 0
                 ? 'None in the partitions that could be checked.'
-                : 'None: every open transaction is known to its coordinator.'}{/if}
+                : 'None: every transaction that has been idle this long is known to its coordinator.'}{/if}
           </p>{/snippet}
       </DataTable>
     </div>

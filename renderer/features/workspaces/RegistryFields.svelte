@@ -23,10 +23,12 @@
 
   /** A client configuration can also be pasted into this field. */
   async function handlePaste(event: ClipboardEvent): Promise<void> {
-    const pasted = event.clipboardData?.getData('text').trim() ?? '';
+    // Keep the untrimmed text for parsing, because YAML depends on the indentation of its first line.
+    const text = event.clipboardData?.getData('text') ?? '';
+    const pasted = text.trim();
     if (!/[\r\n=]/.test(pasted)) return;
     event.preventDefault();
-    if (!(await draft.importText(pasted))) registry.setAddress(pasted.replaceAll(/\s+/g, ','));
+    if (!(await draft.importText(text))) registry.setAddress(pasted.replaceAll(/\s+/g, ','));
   }
 </script>
 

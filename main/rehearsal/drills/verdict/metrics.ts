@@ -193,7 +193,7 @@ function electionMetrics(elections: readonly ElectionRecord[]): DrillMetrics {
 function truncatedRecords(events: DrillVerdictInput['events'], topics: ReadonlySet<string>): number {
   let count = 0;
   for (const { entry } of events) {
-    if (entry.kind === 'replica.truncated' && topics.has(entry.topic)) count += entry.from - entry.to;
+    if (entry.kind === 'replica.truncated' && topics.has(entry.topic)) count += Math.max(0, entry.from - entry.to);
   }
   return count;
 }

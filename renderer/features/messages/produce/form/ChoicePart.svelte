@@ -65,7 +65,7 @@
       type: option,
       value: index === shownIndex ? chosen?.value : undefined,
       label,
-      absent: value === undefined ? absent : 'null',
+      absent: value === undefined || option.kind === 'truth' || option.kind === 'enum' ? absent : 'null',
       problem: innerProblem,
       onchange: (next) => onchange(next === undefined ? undefined : type.written(shownIndex, next)),
     })}
