@@ -233,8 +233,8 @@ export class ClassicMemberAdapter {
         return { memberId, groupInstanceId, errorCode: error.code };
       }
     });
-    const { records } = this.#parts.membership.fence(group, leaving, 'left the group');
-    return { records, response: { errorCode: ErrorCode.NONE, members: results } };
+    const removal = this.#parts.membership.fence(group, leaving, 'left the group');
+    return { ...removal, response: { errorCode: ErrorCode.NONE, members: results } };
   }
 }
 

@@ -94,6 +94,7 @@ export class ConsumerMembership {
       );
     }
     const member = { ...holder, memberId, memberEpoch: 0, previousMemberEpoch: 0 };
+    this.#context.ownership.expectReplacement(group, memberId, holder.memberId);
     records.push(
       ...memberTombstones(group.groupId, holder.memberId),
       memberMetadataRecord(group.groupId, member),

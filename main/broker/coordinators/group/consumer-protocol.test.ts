@@ -236,6 +236,17 @@ describe('a static member', () => {
     expect(late.errorCode).toBe(ErrorCode.FENCED_INSTANCE_ID);
   });
 
+  it('is journaled as the replacement of its old member id', async () => {
+    const harness = await harnessWithTopic(2);
+    await harness.joinConsumerGroup('a', { instanceId: 'one' });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
+    await harness.joinConsumerGroup('b', { instanceId: 'one' });
+    expect(harness.events.filter(({ kind }) => kind === 'group.memberJoined')).toMatchObject([
+      { memberId: 'a', replaces: null },
+      { memberId: 'b', replaces: 'a' },
+    ]);
+  });
+
   it('is removed if its session expires during a temporary leave', async () => {
     const harness = await harnessWithTopic(2);
     await harness.joinConsumerGroup('a', { instanceId: 'one' });
@@ -442,6 +453,16 @@ describe('protocol migration', () => {
     expect(first).toMatchObject({ errorCode: ErrorCode.NONE, generationId: 4 });
     await harness.failOver();
     expect(harness.coordinator.listGroups({ statesFilter: [], typesFilter: ['classic'] }).groups).toHaveLength(1);
+  });
+
+  it('downgrades and rebalances the group when LeaveGroup removes the last consumer-protocol member', async () => {
+    const { harness, a, b } = await createClassicGroup();
+    await harness.joinConsumerGroup('new');
+    expect(await harness.leave('new')).toBe(ErrorCode.NONE);
+    expect(await harness.state()).toBe('PreparingRebalance');
+    const both = [harness.join({ memberId: a, protocols }), harness.join({ memberId: b, protocols })];
+    const [first] = await harness.settle(Promise.all(both));
+    expect(first).toMatchObject({ errorCode: ErrorCode.NONE, generationId: 4 });
   });
 
   it('a classic member gets REBALANCE_IN_PROGRESS only after the next target assignment is computed', async () => {

@@ -31,6 +31,8 @@ export class PartitionOwnershipTracker {
   readonly #image: () => MetadataImage;
   /** Each member's partitions as last written to the journal, in JSON. Keyed by group id and then member id. */
   readonly #lastJournaled = new Map<string, Map<string, string>>();
+  /** The latest static member to rejoin under a new member id, until the record that adds the new id is applied. */
+  #replacement: { readonly group: Group; readonly memberId: string; readonly replaces: string } | null = null;
 
   constructor(journal: Journal, image: () => MetadataImage) {
     this.#journal = journal;
@@ -84,6 +86,14 @@ export class PartitionOwnershipTracker {
   // ── consumer, share and streams groups ──
 
   /**
+   * Notes that the records being prepared move a static member to a new member id. The event is logged only when the
+   * records are applied, because the request can still be rejected.
+   */
+  expectReplacement(group: ConsumerGroup, memberId: string, replaces: string): void {
+    this.#replacement = memberId === replaces ? null : { group, memberId, replaces };
+  }
+
+  /**
    * Logs an event if a `__consumer_offsets` record added a member or changed the partitions that a member owns. Call it
    * after applying the record to the group.
    */
@@ -94,9 +104,17 @@ export class PartitionOwnershipTracker {
     if (member === undefined) return this.onMemberRemoved(group.groupId, memberId);
     // Ignore the tombstones of a departing member. The code that removes the member adds the journal event.
     if (record.value === null) return;
-    if (record.name.endsWith('MemberMetadata')) this.onMemberJoined(group, member);
+    if (record.name.endsWith('MemberMetadata'))
+      this.onMemberJoined(group, member, this.#takeReplacedId(group, memberId));
     if (!record.name.endsWith('CurrentMemberAssignment')) return;
     this.#journalOwnership(group, member, member.memberEpoch, 'reconciled', this.#ownedPartitions(group, memberId));
+  }
+
+  #takeReplacedId(group: Group, memberId: string): string | null {
+    const replacement = this.#replacement;
+    if (replacement?.group !== group || replacement.memberId !== memberId) return null;
+    this.#replacement = null;
+    return replacement.replaces;
   }
 
   #ownedPartitions(group: ServerAssignedGroup, memberId: string): readonly Partition[] {

@@ -77,7 +77,8 @@ function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: 
     if (generationId !== group.generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     return;
   }
-  if (hasNoMemberInfo) return;
+  // A share group rejects every offset commit, with or without member information.
+  if (hasNoMemberInfo && group.type !== 'share') return;
   try {
     group.validateOffsetCommit(memberId, generationId, offsetCommitValidationVersion, topics);
   } catch (error) {

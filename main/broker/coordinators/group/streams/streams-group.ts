@@ -66,7 +66,7 @@ export class StreamsGroup {
    * its tasks change.
    */
   endpointEpoch = 0;
-  /** The id of the member that requested a shutdown of the whole application. */
+  /** The id of the first member that requested a shutdown of the whole application. */
   shutdownRequestedBy: string | null = null;
   /**
    * The group's state at the previous check. Comparing it with `state` detects the end of a rebalance, which is

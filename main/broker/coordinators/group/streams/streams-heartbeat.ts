@@ -85,7 +85,7 @@ export class StreamsHeartbeatHandler {
     shutdownApplication,
   }: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
     const group = this.#requireGroup(groupId);
-    if (shutdownApplication) group.shutdownRequestedBy = memberId;
+    if (shutdownApplication) group.shutdownRequestedBy ??= memberId;
     const { records } = this.#membership.remove(group, group.member(memberId), 'the member left');
     return { records, response: { response: { memberId, memberEpoch, status: [] }, missingTopics: [] } };
   }
@@ -130,7 +130,7 @@ export class StreamsHeartbeatHandler {
     const target = this.#targets.maybeUpdateTargetAssignment(progress, epoch, configured, configs);
     const member = this.#reconcile(progress, target, reported);
     this.#membership.scheduleSessionTimeout(groupId, memberId);
-    if (request.shutdownApplication) group.shutdownRequestedBy = memberId;
+    if (request.shutdownApplication) group.shutdownRequestedBy ??= memberId;
     const response = this.#buildResponse(progress, member, configured, request);
     return { records, response: { response, missingTopics: configured.missingTopics } };
   }
