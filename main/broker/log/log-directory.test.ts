@@ -108,7 +108,7 @@ test("restores records, high watermarks and log start offsets after a restart, u
   expect(readText(disk, 'log-start-offset-checkpoint')).toBe('0\n1\norders.eu-west 12 2\n');
   const reopened = open(disk);
   const found = reopened.getLog('orders.eu-west', toPartitionId(12));
-  expect(found).toMatchObject({ topicId, logStartOffset: 2, logEndOffset: 4 });
+  expect(found).toMatchObject({ topicId, logStartOffset: 2, highWatermark: 3, logEndOffset: 4 });
   expect(reopened.checkpointedHighWatermark({ topic: 'orders.eu-west', partition: toPartitionId(12) })).toBe(3);
   expect(found === null ? [] : readLogContents(found)).toEqual(['2:c', '3:d']);
   expect(reopened.logs.size).toBe(2);

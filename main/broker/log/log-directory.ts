@@ -506,6 +506,9 @@ export class LogDirectory {
           break;
         case 'live': {
           const log = this.#openLog(name, parsed.topic, parsed.partition, recoveryPoints, logStarts);
+          // Restore the high watermark, because a leader cannot advance it while its ISR is below min.insync.replicas.
+          // Committed records would be unreadable until enough followers returned.
+          log.updateHighWatermark(this.checkpointedHighWatermark(log));
           this.#logs.set(log.name, log);
           break;
         }
