@@ -125,6 +125,21 @@ describe('a consumer fetch', () => {
     expect(rows(response).map(valuesOf)).toEqual([['a', 'c'], ['b']]);
   });
 
+  test('counts minBytes from zero for each parked fetch of a session', async () => {
+    const cluster = await startSingleNode();
+    const { sessionId } = await fetch(cluster, request([fetchPosition(0, 0)], { sessionEpoch: 0 }));
+    const value = 'x'.repeat(200);
+    for (const offset of [0, 1]) {
+      const overrides = { sessionId, sessionEpoch: offset + 1, maxWaitMs: 5000, minBytes: 150 };
+      const waiting = cluster.send(1, fetchApi, request([fetchPosition(0, offset)], overrides));
+      await cluster.world.runFor(20);
+      const appendMs = cluster.world.nowMs;
+      await cluster.world.settle(cluster.produce(1, [value]));
+      expect(rows(await cluster.world.settle(waiting)).map(valuesOf)).toEqual([[value]]);
+      expect(cluster.world.nowMs - appendMs).toBeLessThan(100);
+    }
+  });
+
   test('exceeds the size limits only for the first batch', async () => {
     const cluster = await startSingleNode(2);
     await cluster.world.settle(cluster.produce(1, ['x'.repeat(2000)], { index: 0 }));

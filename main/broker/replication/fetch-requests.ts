@@ -345,7 +345,9 @@ export class FetchRequestHandler {
   private startWaiting(wait: FetchWait, reading: FetchRead, nowMs: number): void {
     const { session, fetch } = wait;
     if (wait.mode !== 'incremental') session.watchAll();
-    for (const { entry, fetched } of reading.rows) entry.waitingBytes = fetched.sizeBytes;
+    for (const { entry, fetched } of reading.rows) {
+      if (fetched.sizeBytes > 0) wait.bytesByEntry.set(entry, fetched.sizeBytes);
+    }
     wait.bytes = reading.bytes;
     session.wait = wait;
     // Align a follower's deadline to the next multiple of `maxWaitMs`, so that idle brokers wake up at the same time.
@@ -387,8 +389,8 @@ export class FetchRequestHandler {
       }
       const fetched = this.readEntry(entry, fetch, fetch.maxBytes, true, false, nowMs);
       if (requiresImmediateResponse(fetched)) return true;
-      wait.bytes += fetched.sizeBytes - entry.waitingBytes;
-      entry.waitingBytes = fetched.sizeBytes;
+      wait.bytes += fetched.sizeBytes - (wait.bytesByEntry.get(entry) ?? 0);
+      wait.bytesByEntry.set(entry, fetched.sizeBytes);
     }
     wait.changed.clear();
     return wait.bytes >= fetch.minBytes;
@@ -416,6 +418,8 @@ class FetchWait implements FetchSessionWaiter {
   readonly fetch: FetchParameters;
   readonly resolve: (response: Encodable<FetchResponse>) => void;
   readonly changed = new Set<FetchSessionEntry>();
+  /** Each partition's share of `bytes`. A partition that is not listed has no records to send. */
+  readonly bytesByEntry = new Map<FetchSessionEntry, number>();
   deadline: Deadline | null = null;
   expiresMs = 0;
   bytes = 0;

@@ -52,8 +52,6 @@ export class FetchSessionEntry implements PartitionWatcher {
   /** The high watermark last sent to the fetcher. -1 forces the partition into the next response. */
   sentHighWatermark = -1;
   sentLogStartOffset = -1;
-  /** The bytes that this partition contributes towards a parked fetch's `minBytes`. */
-  waitingBytes = 0;
   isReady = false;
   isWatching = false;
   nextReady: FetchSessionEntry | null = null;

@@ -52,7 +52,7 @@ type SentRequest = { readonly number: number; readonly generation: number; reado
 const inFlightMax = 2;
 /** The maximum number of partitions from one Fetch response that are processed in one event-loop iteration. */
 const partitionsPerIteration = 256;
-/** The longest pause of a throttled replica. Pauses are kept short so that a raised quota takes effect promptly. */
+/** The longest pause before a throttled replica checks the quota again, so that a raised quota applies promptly. */
 const throttlePauseMaxMs = 1000;
 /**
  * The first backoff after a failure, which doubles up to `replica.fetch.backoff.ms`. It is short because the usual
@@ -199,6 +199,7 @@ export class ReplicaFetcher {
     const { clock, deadlines } = this.options;
     entry.delay = deadlines.schedule(clock.monotonicMs() + pauseMs, () => {
       entry.delay = null;
+      if (this.pauseIfOverQuota(entry)) return;
       this.markReady(entry);
       this.fetchIfNeeded();
     });
@@ -436,12 +437,21 @@ export class ReplicaFetcher {
    * exceeded.
    */
   private throttleEntry(entry: FollowedPartition, bytes: number): void {
-    const { throttle, nodeId } = this.options;
-    const { topic, partition } = entry.partition;
-    if (throttle?.isThrottled(topic, partition, nodeId) !== true) return;
-    throttle.record(bytes);
-    const waitMs = Math.min(throttle.waitMs(), throttlePauseMaxMs);
+    this.throttleOf(entry)?.record(bytes);
+    this.pauseIfOverQuota(entry);
+  }
+
+  /** Pauses a throttled replica if the follower quota is exceeded. Returns true if the replica was paused. */
+  private pauseIfOverQuota(entry: FollowedPartition): boolean {
+    const waitMs = Math.min(this.throttleOf(entry)?.waitMs() ?? 0, throttlePauseMaxMs);
     if (waitMs !== 0) this.pauseEntry(entry, waitMs);
+    return waitMs !== 0;
+  }
+
+  /** Returns the follower throttle, or null if the replica is not throttled. */
+  private throttleOf({ partition: { topic, partition } }: FollowedPartition): ReplicationThrottle | null {
+    const { throttle, nodeId } = this.options;
+    return throttle?.isThrottled(topic, partition, nodeId) === true ? throttle : null;
   }
 
   /**
