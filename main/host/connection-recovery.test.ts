@@ -245,6 +245,7 @@ test('reports an unsupported API by name, without claiming that the cluster is t
 test.each([
   ['env', 'export AWS_ACCESS_KEY_ID=ASIA1\nexport AWS_SECRET_ACCESS_KEY=a/b\nexport AWS_SESSION_TOKEN=now\n'],
   ['powershell', '$Env:AWS_ACCESS_KEY_ID="ASIA1"\r\n$Env:AWS_SECRET_ACCESS_KEY="a/b"\r\n$Env:AWS_SESSION_TOKEN="now"'],
+  ['fish', 'set -gx AWS_ACCESS_KEY_ID "ASIA1"\nset -gx AWS_SECRET_ACCESS_KEY "a/b"\nset -gx AWS_SESSION_TOKEN "now"\n'],
   ['process', '{"Version": 1, "AccessKeyId": "ASIA1", "SecretAccessKey": "a/b", "SessionToken": "now"}'],
 ])('logs in to MSK with a credentials file from "aws configure export-credentials --format %s"', async (_, text) => {
   const home = mkdtempSync(join(tmpdir(), 'highwater-home-'));

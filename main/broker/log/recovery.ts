@@ -218,7 +218,8 @@ class Recovery {
     for (const name of swaps) {
       environment.pool.disk.rename(this.#path(name), this.#path(name.slice(0, -swapSuffix.length)));
     }
-    this.#findings.push(`completed an interrupted compaction from offset ${from}`);
+    // The start offset is unknown if the crash happened after the log file was renamed and before its indexes were.
+    this.#findings.push(`completed an interrupted compaction${Number.isFinite(from) ? ` from offset ${from}` : ''}`);
   }
 
   #loadSegments(listed: readonly string[]): void {

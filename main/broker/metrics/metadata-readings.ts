@@ -1,7 +1,6 @@
 // Metrics of the metadata quorum and the metadata image: the KafkaController, raft-metrics and broker-metadata-metrics
 // MBeans. As in Kafka, standby controllers export them too.
 
-import { isBrokerActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { hasPreferredLeader, noLeader } from '../metadata/topics-image.ts';
 import type { QuorumReport } from '../contract.ts';
@@ -43,7 +42,7 @@ function readBrokers(readings: MBeanSampleCollector, { cluster }: MetadataImage)
   const brokers = [...cluster.brokers.values()];
   const stopping = brokers.filter((each) => each.inControlledShutdown).length;
   readings.gauge(controllerBean, 'FencedBrokerCount', brokers.filter((each) => each.isFenced).length);
-  readings.gauge(controllerBean, 'ActiveBrokerCount', brokers.filter(isBrokerActive).length);
+  readings.gauge(controllerBean, 'ActiveBrokerCount', brokers.filter((each) => !each.isFenced).length);
   readings.gauge(controllerBean, 'ControlledShutdownBrokerCount', stopping);
 }
 

@@ -42,6 +42,11 @@ describe('ClientQuotas', () => {
     expect(quotas.recordAndGetThrottleMs('producer_byte_rate', { ...testClient, clientId: 'other' }, 1e9)).toBe(0);
   });
 
+  it('caps the throttle time of a request quota at quota.window.size.seconds', () => {
+    const { quotas } = withQuotas([[client('app')], 'request_percentage', 1]);
+    expect(quotas.recordAndGetThrottleMs('request_percentage', testClient, 1e6)).toBe(1000);
+  });
+
   it('forgets usage that is older than the window', async () => {
     const { world, quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
     expect(quotas.recordAndGetThrottleMs('producer_byte_rate', testClient, 20_000)).toBeGreaterThan(0);

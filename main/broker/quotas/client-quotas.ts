@@ -61,7 +61,7 @@ export class ClientQuotas {
     const rate = this.#rate(`${kind}\0${limit.sharedBy}`, nowMs);
     rate.record(amount, nowMs);
     const throttleMs = rate.throttleMs(limit.bound, nowMs);
-    return kind === 'request_percentage' ? Math.min(throttleMs, this.#sampleCount * this.#sampleMs) : throttleMs;
+    return kind === 'request_percentage' ? Math.min(throttleMs, this.#sampleMs) : throttleMs;
   }
 
   /**

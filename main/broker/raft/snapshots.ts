@@ -26,10 +26,10 @@ const suffix = '.checkpoint';
 const partSuffix = '.checkpoint.part';
 const pattern = /^(\d{20})-(\d{10})\.checkpoint$/;
 /**
- * Matches the leftovers of a crash: partially downloaded snapshots, and snapshots that Apache Kafka had partially
- * written or marked for deletion.
+ * Matches the leftovers of a crash: partially downloaded or written snapshots, and snapshots that Apache Kafka had
+ * marked for deletion.
  */
-const leftoverPattern = /\.checkpoint\.(part|deleted)$/;
+const leftoverPattern = /\.checkpoint\.(part|tmp|deleted)$/;
 
 export function snapshotBaseName(id: OffsetAndEpoch): string {
   return `${String(id.offset).padStart(20, '0')}-${String(id.epoch).padStart(10, '0')}`;

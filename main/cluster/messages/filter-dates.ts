@@ -21,9 +21,15 @@ export type TimePoint = { readonly kind: 'instant' | 'wallClock' | 'timeOfDay'; 
 const nanosecondsPerMillisecond = 1_000_000n;
 const dayMs = 86_400_000;
 
+/** Splits a literal into its date and time, and its zone. The zone is empty if the literal has none. */
+export function splitZone(literal: string): { readonly text: string; readonly zone: string } {
+  const [, text = '', zone = ''] = /^(.*?)\s?(Z|[+-]\d\d:?\d\d)?$/is.exec(literal.trim()) ?? [];
+  return { text, zone };
+}
+
 /** Returns null if the text is neither a date nor a time of day. A date without a zone is in `timeZone`. */
 export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiteralSpans | null {
-  const [, text = '', zone = ''] = /^(.*?)\s?(Z|[+-]\d\d:?\d\d)?$/is.exec(literal.trim()) ?? [];
+  const { text, zone } = splitZone(literal);
   const length = precisionOf(text);
   const spanFrom = (from: bigint): Span => ({ from, to: from + length });
   const nanosecondsOfDay = parseTimeOfDay(literal);

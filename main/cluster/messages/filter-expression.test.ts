@@ -152,6 +152,7 @@ test.each([
   'value.at == "2024-08-14" and value.at in ["2024-08-14 08:00"] and "2024-08-13" < value.at',
   'value.at startsWith "2024-08-13" and value contains "\\"amount\\":\\"9.00\\""',
   'value.day == "2024-08-13" and value.day < "2024-08-13 00:01" and value.clock == "11:42" and value.clock < "12:00"',
+  'value.json == "2024-08-14 02:00 +03:00" and value.json == "2024-08-13Z"',
   'value.json == "2024-08-13T23:00Z" and value.text == "2024-08-13" and value.text < "2024-08-14"',
   'timestamp < value.at and timestamp == 1700000000000 and timestamp in ["2023-11-15"]',
   'value.seat.stock == 0 and exists(value.seat.stock) and not exists(value.seat.other)',

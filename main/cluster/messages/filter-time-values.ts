@@ -12,6 +12,7 @@ import {
   type TimeLiteralSpans,
   type TimePoint,
   parseTimePoint,
+  splitZone,
   timePointFromEpochMs,
 } from './filter-dates.ts';
 
@@ -24,7 +25,7 @@ export class DateLiteral {
   constructor(text: string, literal: TimeLiteralSpans) {
     this.text = text;
     this.literal = literal;
-    this.hasZone = parseTimePoint(text)?.kind === 'instant';
+    this.hasZone = splitZone(text).zone !== '';
   }
 }
 

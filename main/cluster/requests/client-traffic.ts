@@ -27,7 +27,7 @@ type Client = {
 };
 
 /**
- * Above this many clients, the oldest ones without an open connection are forgotten. This bounds memory use if a
+ * At this many clients, the oldest ones without an open connection are forgotten. This bounds memory use if a
  * program connects with a new client id each time.
  */
 const clientsKeptMax = 2 * maxListedClients;
@@ -116,14 +116,15 @@ export class ClientTrafficTracker {
       rates: new CounterRates(),
       open: new Map(),
     };
-    this.#clients.set(key, client);
+    // Evict before adding the new client, which has no open connection yet and would otherwise be evicted itself.
     this.#evictOldClients();
+    this.#clients.set(key, client);
     return client;
   }
 
   #evictOldClients(): void {
     for (const [key, { open }] of this.#clients) {
-      if (this.#clients.size <= clientsKeptMax) return;
+      if (this.#clients.size < clientsKeptMax) return;
       if (open.size === 0) this.#clients.delete(key);
     }
   }

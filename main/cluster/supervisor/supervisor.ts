@@ -280,8 +280,12 @@ export class Supervisor implements ClusterControlOperations {
 
   #changeTopology(brokers: readonly TopologyBroker[]): void {
     this.#topology = { ...this.#topology, brokers };
-    this.#options.directory.writeTopology(this.#topology);
-    this.view.setFacts({ bootstrap: clientBootstrapServers(this.#topology) });
+    const { directory, certificateEndsMs } = this.#options;
+    directory.writeTopology(this.#topology);
+    this.view.setFacts({
+      bootstrap: clientBootstrapServers(this.#topology),
+      secured: buildSecuredListenerView(this.#topology, directory.tls, certificateEndsMs),
+    });
     for (const broker of this.#brokers.values()) {
       broker.send({ type: 'neighbours', neighbours: otherBrokerPorts(this.#topology, broker.topologyEntry.id) });
     }

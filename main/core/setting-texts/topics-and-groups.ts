@@ -23,7 +23,7 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'index.interval.bytes':
     'How many bytes of records lie between two entries of the offset index. A smaller value makes lookups slightly faster and the index larger.',
   'leader.replication.throttled.replicas':
-    'Replicas to which leaders send at most leader.replication.throttled.rate of their broker: partition:broker pairs, or * for all.',
+    'Replicas that, as leaders, send to out-of-sync followers at no more than leader.replication.throttled.rate of their broker: partition:broker pairs, or * for all.',
   'local.retention.bytes':
     'With tiered storage: how much of a partition stays on the broker after it was copied. -2: the same as retention.bytes.',
   'local.retention.ms':

@@ -53,7 +53,7 @@ export function readAwsProfile(text: string, name: string, path: string): AwsCre
  */
 function readExportedCredentials(text: string): AwsCredentials | null {
   const value = (name: string): string | null => {
-    const assignment = String.raw`(?:^\s*(?:export |set |\$Env:)?|[{,]\s*)"?(?:AWS_)?${name}"?\s*[=:]\s*["']?([^\s"',]+)`;
+    const assignment = String.raw`(?:^\s*(?:export |set (?:-gx )?|\$Env:)?|[{,]\s*)"?(?:AWS_)?${name}"?(?:\s*[=:]\s*["']?| ")([^\s"',]+)`;
     return new RegExp(assignment, 'im').exec(text)?.[1] ?? null;
   };
   const [accessKeyId, secretAccessKey] = [value('ACCESS_?KEY_?ID'), value('SECRET_?ACCESS_?KEY')];
