@@ -1,5 +1,5 @@
 // Builds the renderer into dist/renderer as static files, which both Electron and the browser server use. The output
-// has no inline scripts or styles, as the strict content security policy requires.
+// has no inline `<script>` or `<style>` elements, because the content security policy forbids them.
 
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
@@ -61,8 +61,9 @@ export default defineConfig({
     rolldownOptions: {
       // Do not print plugin timings when the app is built at startup.
       checks: { bundlerTimings: false },
-      // Loading many small files is slow, so merge them. The `start` chunk holds all code for the first screen. The
-      // `shared` chunk holds app and icon modules that at least two other chunks use.
+      // Loading many small files is slow, so merge them. The `start` chunk holds the entry point and everything that it
+      // imports statically. The `shared` chunk holds the renderer, contract and icon modules that at least two other
+      // chunks use.
       output: {
         codeSplitting: {
           groups: [

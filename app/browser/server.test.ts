@@ -1,4 +1,5 @@
-// Tests the UI server's access control. The Host, Origin and token checks must each work on their own.
+// Tests the UI server's access control, its limits and its handling of malformed input. The Host, Origin and token
+// checks must each work on their own.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';

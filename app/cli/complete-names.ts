@@ -37,10 +37,7 @@ function rejoin(words: readonly string[]): string[] {
   return joined;
 }
 
-/**
- * Removes shell quoting from a word, because Bash passes words as they were typed, with their quotes, backslashes and
- * `~`.
- */
+/** Removes shell quoting from a word and expands a leading `~/`, because Bash passes words as they were typed. */
 function unquote(word: string): string {
   return word.replaceAll(
     /'([^']*)'|"([^"]*)"|\\(.)|^~(?=\/)/g,

@@ -28,8 +28,9 @@ import { UsageError } from './usage.ts';
 /**
  * Builds the options for starting a local cluster from the command line and the project file given with --file.
  *
- * `persistentDir` is the data directory, unless --ephemeral selects a temporary one. If the project file has a `name`,
- * the default is instead a directory of that name next to `persistentDir`, or in $HIGHWATER_HOME.
+ * The data directory is normally `persistentDir`. Without --data, --ephemeral selects a temporary directory instead.
+ * Otherwise, if neither --data nor $HIGHWATER_DATA is set, a project file's `name` selects a directory of that name in
+ * $HIGHWATER_HOME, or else next to `persistentDir`.
  */
 export function parseEngineOptions(
   parsed: ParsedArguments,

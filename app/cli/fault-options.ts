@@ -59,7 +59,7 @@ export const faultKindsHelp = [
 export function faultKindSynopsis(kind: FaultKind): string {
   const { on, amounts, requiresAnyParameter } = faultKindDefinition(kind);
   const kindOptions = Object.values(amounts).map((amount) => {
-    // Show signed values as `--option=N`, because a separate negative number would be parsed as another option.
+    // Show signed values as `--option=N`, because the parser rejects a negative number that is a separate argument.
     const isSigned = amount.form === 'number' && amount.least < 0;
     const option = `--${amount.option}${isSigned ? '=' : ' '}${placeholderOf(amount)}`;
     return amount.otherwise === undefined || requiresAnyParameter === true ? option : `[${option}]`;

@@ -70,7 +70,7 @@ function wrap(text: string, indent: number): string[] {
 }
 
 /**
- * Returns a command's options and subcommands for shell completion. Every word in a usage line that starts with a
+ * Returns a command's options and subcommands for shell completion. In the usage lines, every word that starts with a
  * lower-case letter is taken to be a subcommand.
  */
 function completionWords({ forms, options }: CommandDefinition): string {

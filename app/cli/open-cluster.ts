@@ -1,5 +1,5 @@
-// Connects to the cluster that the command line selects. The result offers the same endpoints that the app's screens
-// use.
+// Connects to the cluster that the command line selects. The connection offers the endpoints that the app uses for an
+// external cluster, even if the cluster is local.
 
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../main/contract/contract.ts';
@@ -27,7 +27,7 @@ type OpenOptions = {
    */
   readonly readOnly: boolean;
   /**
-   * Pass false if the command never calls `cluster.snapshot`, to avoid polling every topic and group of the cluster.
+   * Pass false if the command does not need the cluster view, to avoid polling every topic and group of the cluster.
    */
   readonly needsView?: boolean;
 };

@@ -1,8 +1,11 @@
-// The errors that commands report to the user.
+// UsageError, and helpers for reporting errors to the user.
 
 import { findClosestName } from '../../main/core/closest-name.ts';
 
-/** Reports an invalid command line. The process exits with code 2. */
+/**
+ * Reports a problem with the user's input, such as an invalid option, an unreadable file or a declined confirmation.
+ * The process exits with code 2.
+ */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }

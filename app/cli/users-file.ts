@@ -1,4 +1,4 @@
-// Patterns for likely mistakes in a `--users-file`, such as stray spaces or quotes. A match causes only a warning,
+// Finds likely mistakes in a `--users-file`, such as stray spaces, quotes or a repeated user. They cause only warnings,
 // because names and passwords may contain such characters. Without the warning, the mistake would show up only as a
 // failed login.
 

@@ -39,7 +39,10 @@ export class ClusterStatusTracker {
   }
 }
 
-/** Counts the running brokers of all local clusters, because quitting stops every one of them. */
+/**
+ * Counts the brokers that are up in all local clusters, because quitting stops every local cluster. Fenced and paused
+ * brokers are not counted.
+ */
 export function countRunningBrokers({ workspaces }: Pick<WorkspaceList, 'workspaces'>): number {
   const counts = workspaces.map(({ settings, figures }) => (settings.kind === 'local' ? (figures?.brokersUp ?? 0) : 0));
   return counts.reduce((sum, count) => sum + count, 0);

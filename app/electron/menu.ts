@@ -148,7 +148,7 @@ function macAppMenu(settings: MenuItemConstructorOptions): MenuItemConstructorOp
   };
 }
 
-/** The tray's menu. Its first item shows the cluster's status. */
+/** The tray's menu. Its first item shows the default cluster's status. */
 export function buildTrayMenuTemplate(status: string, actions: MenuActions): MenuItemConstructorOptions[] {
   return [
     { id: 'status', label: `Cluster ${status}`, enabled: false },

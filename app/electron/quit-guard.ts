@@ -10,9 +10,9 @@ import type { DesktopSettings } from './shell-settings.ts';
 
 export type QuitGuardOptions = {
   readonly settings: DesktopSettings;
-  /** Returns the number of brokers that quitting would stop. */
+  /** Returns the number of local brokers that are up. If it is 0, the app quits without prompting. */
   brokersUp(): number;
-  /** Performs a controlled shutdown of every cluster. */
+  /** Shuts down the local clusters that this app runs, and closes its connections to external ones. */
   stop(): Promise<void>;
   /** Called when the user chooses to keep the app running in the tray. */
   onKeepRunning(): void;

@@ -115,7 +115,7 @@ export class DesktopIntegration {
     const { workspaces } = this.#workspaces.list();
     const isNamed = ({ id, dataDir, figures, ...workspace }: WorkspaceView): boolean =>
       [id, workspace.name, dataDir === null ? '' : basename(dataDir), figures?.clusterId].includes(name);
-    // Prefer a match by ID, because only IDs are unique.
+    // Prefer a match by ID, because one workspace's ID may also be the name of another.
     return workspaces.find(({ id }) => id === name) ?? workspaces.find(isNamed) ?? null;
   }
 

@@ -28,7 +28,10 @@ export function loadUserEnvironment(): () => Promise<void> {
   };
 }
 
-/** Wraps `api` so that the endpoints that depend on environment variables first await `waitForEnvironment`. */
+/**
+ * Wraps `api` so that the endpoints listed below, which may run the user's programs or read credentials, first await
+ * `waitForEnvironment`.
+ */
 export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promise<void>): AppApi {
   const delayed =
     <Input, Output>(handle: (input: Input) => Promise<Output> | Output) =>

@@ -1,4 +1,4 @@
-// Saves and restores window bounds, fitting them to the screens that are currently connected. Does no I/O.
+// Computes the window bounds to save and to restore, fitting restored bounds to the connected screens. Does no I/O.
 
 import { isDeepStrictEqual } from 'node:util';
 

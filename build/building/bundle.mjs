@@ -1,6 +1,5 @@
-// Bundles all code that runs on Node into dist/, one file per entry point, so that a broker starts in 0.1 s. Most
-// dependencies are bundled too, because resolving modules slows the start. `external` lists the exceptions, such as
-// packages with native or WebAssembly parts.
+// Bundles Highwater's Node code into dist/, one file per entry point. Most dependencies are bundled too, because
+// resolving modules slows startup. `external` lists the exceptions, such as packages with native or WebAssembly parts.
 import { build } from 'esbuild';
 import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

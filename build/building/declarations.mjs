@@ -7,7 +7,10 @@ import { join, relative } from 'node:path';
 
 const entry = 'main/host/embed';
 
-/** Writes dist/types and its two entry points: embed.d.ts for `import` and embed.d.cts for `require`. */
+/**
+ * Writes dist/types and the two entry points that refer to it: dist/embed.d.ts for `import` and dist/embed.d.cts for
+ * `require`.
+ */
 export function writeDeclarations(/** @type {string} */ root) {
   const compiler = join(root, 'node_modules/@typescript/native/bin/tsc');
   const tsc = (/** @type {string[]} */ ...args) =>

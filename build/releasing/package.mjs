@@ -40,8 +40,8 @@ export function dropEmptySigningVariables(/** @type {NodeJS.ProcessEnv} */ env) 
 }
 
 /**
- * Adds the native packages that npm skipped because they are for another processor. A Mac builds the installers for
- * both arm64 and x64.
+ * Adds the native packages for `system` and `cpu` that npm did not install. A Mac needs them to build an installer for
+ * the other processor architecture.
  * @param {string} folder contains node_modules and package-lock.json
  * @param {string} system
  * @param {string} cpu

@@ -12,8 +12,8 @@ import { installDependenciesIfNeeded } from '../starting/install.mjs';
 const root = realpathSync(join(dirname(fileURLToPath(import.meta.url)), '../..'));
 
 /**
- * Whether dist/ must be built now. `prepack` always builds. `prepare` builds only when Highwater is being installed
- * from a git URL or a folder, and dist/ has not been built yet.
+ * Whether dist/ must be built now. `prepack` always builds. `prepare` builds only if npm was started outside the
+ * checkout's root, as in an installation from a git URL or a folder, and dist/ has no package build yet.
  */
 function needsBuild() {
   if (process.env.npm_lifecycle_event === 'prepack') return true;

@@ -1,5 +1,5 @@
-// `npm test [-- STAGE…]`: runs every check and test, or only the named stages. Tests tagged `@extended` are left
-// out; `npm run test:extended` passes `--extended`, which includes them.
+// `npm test [-- STAGE…]`: runs all stages, or only the named ones. Tests tagged `@extended` are left out; `npm run
+// test:extended` passes `--extended`, which includes them.
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from '../starting/install.mjs';
 import { commonCheckStages } from './shared-stages.mjs';
@@ -9,8 +9,8 @@ const isExtended = process.argv.includes('--extended');
 if (!isExtended) process.env['HIGHWATER_QUICK_TESTS'] = '1';
 const requested = process.argv.slice(2).filter((argument) => argument !== '--extended');
 /**
- * The Playwright arguments for the two groups of UI tests. `npm test -- page` runs the tests that use sample data, and
- * `npm test -- browser` runs those that use real clusters.
+ * The Playwright arguments for the two groups of UI tests. `npm test -- page` runs the specs that start no brokers and
+ * can run in parallel. `npm test -- browser` runs the rest, including the Electron specs.
  */
 const pageProjects = { page: ['--project=page'], browser: ['--project=browser', '--project=electron*'] };
 const isRequested = (name) =>
@@ -58,7 +58,7 @@ const stages = {
 };
 
 /**
- * Tests of real clusters leave the processor idle much of the time. The static checks and the simulation, which do not
+ * Tests of real clusters leave the processor idle much of the time. The simulation and most static checks, which do not
  * depend on real time, use that idle time at low priority.
  */
 const steps = [

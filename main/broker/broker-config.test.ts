@@ -1,4 +1,4 @@
-// Tests for the configurations that a broker rejects at startup, and for Kafka's error messages about them.
+// Tests which settings a broker rejects at startup, and how it derives the Raft configuration.
 
 import { describe, expect, it } from 'vitest';
 import { errorMessage } from '../core/error-message.ts';

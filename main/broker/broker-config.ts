@@ -19,7 +19,7 @@ import { StartupError } from './startup-error.ts';
 /** Kafka also accepts its built-in share assignor by class name. */
 const simpleAssignorClass = 'org.apache.kafka.coordinator.group.assignor.SimpleAssignor';
 
-/** Parses and validates the properties. Throws a StartupError that names the invalid setting. */
+/** Parses and validates the properties. Throws a StartupError if a setting is invalid. */
 export function parseBrokerSettings(properties: Readonly<Record<string, string>>): BrokerSettings {
   try {
     const settings = new BrokerSettings(properties);
@@ -211,7 +211,6 @@ function checkPolicies(settings: BrokerSettings): void {
   }
 }
 
-/** Validates `cordoned.log.dirs`. Throws InvalidSettingsError if the value is invalid. */
 function checkCordonedDirectories(settings: BrokerSettings): void {
   const cordoned = settings.list('cordoned.log.dirs');
   if (cordoned.includes('*')) {

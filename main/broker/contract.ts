@@ -15,7 +15,7 @@ export type BrokerProcessConfig = {
   readonly clusterId: string;
   /** Path of the broker's application log (`DIR/highwater/logs/broker-I.log`). */
   readonly logFile: string | null;
-  /** Path of the lock file that identifies the process using the log directory (`DIR/highwater/node-I.lock`). */
+  /** Path of the lock file that identifies the process using the first log directory (`DIR/highwater/node-I.lock`). */
   readonly lockFile?: string;
   /**
    * The minimum interval between telemetry reports while the broker's state is changing. An idle broker reports every
@@ -45,7 +45,7 @@ export type BrokerCommand =
   /** Makes the broker exit immediately with code 0. Sent instead of `shutdown` when the data will not be kept. */
   | { readonly type: 'end' }
   /**
-   * Notifies the broker that a majority of the voters has stopped permanently, so its shutdown should not wait for a
+   * Notifies a stopping broker that too few voters are left for a quorum, so its shutdown should not wait for a
    * controller.
    */
   | { readonly type: 'no-quorum' }
@@ -165,8 +165,8 @@ export type BrokerCounters = {
   readonly cpuMs: number;
   readonly residentBytes: number;
   /**
-   * The longest event-loop iteration in the current 30-second measurement period and the previous one. The broker
-   * serves no other requests during an iteration.
+   * The longest event-loop iteration in the current 30-second measurement period and the previous one. A long iteration
+   * delays requests and heartbeats.
    */
   readonly longestTurnMs: number;
 };
@@ -184,7 +184,7 @@ export type ConnectionReport = {
   readonly address: string;
   readonly principal: string;
   readonly listener: string;
-  /** Whether the other end of the connection is another broker. */
+  /** Whether the connection's client id has a form that brokers use, such as `broker-1-…` or `raft-client-1`. */
   readonly isBroker: boolean;
   readonly isOpen: boolean;
   readonly requests: number;
@@ -222,7 +222,8 @@ export type RequestOutcome = {
    * - `answered`: the broker sent a response.
    * - `none`: the client expects no response.
    * - `lost`: the connection closed before the response was sent.
-   * - `refused`: the broker closed the connection because the request was malformed or had an unsupported version.
+   * - `refused`: the broker closed the connection because the request was malformed, or its API or version is not
+   *   supported.
    */
   readonly kind: 'answered' | 'none' | 'lost' | 'refused';
   readonly handledMs: number;
@@ -248,7 +249,10 @@ export type RequestReport = {
   readonly apiVersion: number;
   readonly correlationId: number;
   readonly receivedMs: number;
-  /** Time spent waiting behind earlier requests on the connection, or throttled by a quota. */
+  /**
+   * Time from the request's arrival until the broker started to handle it. Earlier requests on the connection or a
+   * quota can delay the start.
+   */
   readonly queuedMs: number;
   readonly bytes: number;
   /**

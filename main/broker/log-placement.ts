@@ -1,5 +1,6 @@
-// Reconciles the logs on disk with the metadata at startup, and applies `cordoned.log.dirs`. While the broker was down,
-// replicas may have been reassigned to another of its log directories or to other brokers.
+// Reconciles the logs on disk with the metadata at startup, and applies `cordoned.log.dirs`. A crash may have
+// interrupted a move between log directories, and replicas may have been deleted or reassigned while the broker was
+// down.
 
 import type { BrokerId } from '../core/ids.ts';
 import { DiskError } from '../runtime/runtime.ts';
@@ -18,15 +19,15 @@ export type ReconcileLogsWithMetadataOptions = {
 };
 
 /**
- * Completes interrupted log moves and deletes stray logs. Call it with the first metadata image that the broker applies
- * after startup.
+ * Completes interrupted log moves and deletes stray logs. Call it at startup, once the broker has caught up with the
+ * metadata log.
  */
 export function reconcileLogsWithMetadata(options: ReconcileLogsWithMetadataOptions): void {
   finishMoves(options);
   deleteStrays(options);
 }
 
-/** Completes the interrupted moves between log directories that the metadata already records as done. */
+/** Completes the moves between log directories that were interrupted after the old log was deleted. */
 function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: ReconcileLogsWithMetadataOptions): void {
   const directoryIdOf = ({ topicId, partition }: PartitionLog): string | null => {
     const registration = topicId === null ? undefined : image.topics.byId.get(topicId)?.partitions.get(partition);

@@ -1,5 +1,5 @@
-// Schedules the broker's periodic work. Checkpoints and producer expiration run at the intervals in Kafka's settings.
-// Log maintenance (retention, time-based flushing and compaction) runs whenever its next task is due.
+// Schedules the periodic work on the broker's logs. Checkpoints and producer expiration run at the intervals in Kafka's
+// settings. Log maintenance (retention, time-based flushing and compaction) runs whenever its next task is due.
 
 import type { LogDirectories } from './log/log-directories.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';

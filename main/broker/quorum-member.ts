@@ -113,9 +113,9 @@ export class QuorumMember {
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
       responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
-      // How long to keep waiting for a response from a controller that has lost leadership. The former leader must
-      // follow the new one before it can tell whether the request was committed, and that can be slow. Giving up sooner
-      // would leave the client with an unknown outcome.
+      // How long a request that is unsafe to repeat keeps waiting for a response from a controller that has lost
+      // leadership. The former leader must follow the new one before it can tell whether the request was committed, and
+      // that can be slow. Giving up sooner would leave the client with an unknown outcome.
       formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }
@@ -140,8 +140,8 @@ export class QuorumMember {
   }
 
   /**
-   * Hands over leadership of the metadata quorum, if this node is the leader. The connections stay open until `close`,
-   * because other components may still use them.
+   * Stops raft. If this node leads the metadata quorum, it first tries to hand over leadership. The connections stay
+   * open until `close`, because other components may still use them.
    */
   async shutdown(): Promise<void> {
     await this.raft.shutdown(handoverTimeoutMs);

@@ -1,4 +1,4 @@
-// The broker's share group services (KIP-932): the share coordinator, the client for other share coordinators, and
+// The broker's share group services (KIP-932): the share coordinator, the client that reads and writes share state, and
 // record delivery from the partitions that this broker leads. This file connects them to the metadata.
 
 import { toOffset, toPartitionId, type TopicId } from '../core/ids.ts';

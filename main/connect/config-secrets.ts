@@ -105,8 +105,8 @@ export function restoreMaskedValues(config: ConnectorConfig, stored: ConnectorCo
 const foreignMask = /^(?:\*{4,}|•{4,})$/;
 
 /**
- * Throws ClusterError if a value is or contains a mask, because sending the mask to Connect would overwrite the real
- * password.
+ * Throws ClusterError if a value contains Highwater's mask, or if a setting with a secret name is set to another tool's
+ * mask. Sending a mask to Connect would overwrite the real password.
  */
 export function rejectMaskedValues(entries: readonly (readonly [key: string, value: string | null])[]): void {
   for (const [key, value] of entries) {

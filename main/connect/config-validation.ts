@@ -13,7 +13,10 @@ import {
 } from './config-secrets.ts';
 import type { ValidationResponse } from './responses.ts';
 
-/** Prefixes of keys that Connect passes on to clients and converters without defining them. */
+/**
+ * Prefixes of converter, client override and topic creation keys. These keys are not reported as unknown, even if the
+ * validation response does not list them.
+ */
 const passThroughKeyPrefixes =
   /^(?:(?:key|value|header)\.converter|(?:producer|consumer|admin)\.override|topic\.creation)\./;
 
@@ -71,7 +74,8 @@ export function buildConnectorConfigForm(
 /**
  * Cleans up the validation errors of one setting:
  * - It drops the misleading "Invalid value null" error that Connect adds after a type error.
- * - If the value contains a placeholder, it rewrites errors that would reveal what the placeholder resolves to.
+ * - If the value contains a placeholder, it rewrites "Invalid value" errors, which would reveal what the placeholder
+ *   resolves to.
  */
 function readableErrors(errors: readonly string[], written: string | undefined): readonly string[] {
   const relevant = errors.filter((error, index) => index === 0 || !error.startsWith('Invalid value null for '));

@@ -44,8 +44,8 @@ export function writeConnectSettingsFile(
 }
 
 /**
- * Returns the TLS certificates and key of a Kafka connection. The Connect client uses them if the Connect settings
- * contain no certificates.
+ * Returns the TLS certificates and key of a Kafka connection, or null if it does not use TLS. The Connect client uses
+ * them unless Connect has its own TLS settings.
  */
 export function toHttpTlsSettings(
   settings: ExternalSettings,
@@ -56,8 +56,8 @@ export function toHttpTlsSettings(
 }
 
 /**
- * Combines newly entered secrets with the saved ones. Throws ClusterError if a saved secret would be sent to a
- * different address than it was saved for. The user must then enter the secret again.
+ * Combines newly entered secrets with the saved ones. Throws ClusterError if a saved secret would be reused with a new
+ * address, login method or token URL. The user must then enter the secret again.
  */
 export function mergeSavedConnectSecrets(
   settings: ConnectSettings,

@@ -83,8 +83,8 @@ export class ConnectorAdmin {
       await this.#send({ method: 'PATCH', path, body: JSON.stringify(changes), isChange: true, deadlineMs }, config);
     } catch (error) {
       // Workers before Kafka 3.8 do not support PATCH, so replace the whole config with PUT. Some workers return `****`
-      // in place of a password. Throw if the config contains such a value, because writing it back would overwrite the
-      // real password.
+      // in place of a password. Throw if a key whose name suggests a secret has such a value, because writing it back
+      // would overwrite the real password.
       if (!hasClusterErrorCode(error, 'CONNECT_405')) throw error;
       rejectMaskedValues(Object.entries(config));
       await this.#send({ method: 'PUT', path, body: JSON.stringify(config), isChange: true, deadlineMs }, config);

@@ -25,8 +25,8 @@ export class ConnectorReader {
     const deadlineMs = this.#client.deadline();
     const { cluster, connectors } = await this.#read(deadlineMs);
     const views = Array.from(connectors, async ([name, connector]): Promise<ConnectorView> => {
-      // The config is needed only to redact its secrets from stack traces. Without a trace, use an empty config, which
-      // saves the requests that identify secret keys.
+      // Identify the secret keys only if there is a stack trace to redact. Otherwise use an empty config, which needs
+      // no requests.
       const config = tracesOf(connector).length === 0 ? {} : (connector.info?.config ?? {});
       const { isSecret } = await this.#definitions.secretKeysOf(config, deadlineMs);
       return buildConnectorView(name, connector, cluster.workers, createSecretRedactor(config, isSecret));

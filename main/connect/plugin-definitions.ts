@@ -20,7 +20,7 @@ export type SecretConfigKeys = {
 const frameworkKey =
   /^(?:name|connector\.class|tasks\.max|topics?|topics\.regex|transforms|predicates|(?:key|value|header)\.converter|errors\..+|(?:transforms|predicates)\.[^.]+\.type)$/;
 /**
- * Matches a key that selects a transformation, predicate or converter. It captures the prefix of that plugin's
+ * Matches a key that may select a transformation, predicate or converter. It captures the prefix of that plugin's
  * settings, such as `transforms.a` in `transforms.a.type`.
  */
 const nestedPluginKey = /^((?:transforms|predicates)\..+)\.type$|^((?:key|value|header)\.converter)$/;

@@ -13,7 +13,7 @@ const status = v.object({
 });
 export type ConnectorStatus = v.InferOutput<typeof status>;
 
-/** A connector's config. Null values are dropped, because Connect stores them but treats them as absent keys. */
+/** A connector's config. Keys whose value is null are dropped. */
 const config = v.pipe(
   v.record(v.string(), v.nullable(v.string())),
   v.transform((all) =>

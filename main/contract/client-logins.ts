@@ -156,7 +156,7 @@ export function franzGoSaslOption({ mechanism, user, token }: ClientLogin): stri
       const entries = Object.entries(extensions).map((pair) => pair.map((text) => JSON.stringify(text)).join(': '));
       const extensionsField = entries.length === 0 ? '' : `, Extensions: map[string]string{${entries.join(', ')}}`;
       if (url === '') return `kgo.SASL(oauth.Auth{Token: "TOKEN"${extensionsField}}.AsMechanism())`;
-      // The caller appends a comma, which a line comment would hide from the compiler.
+      // Use a block comment in the Go code, because a line comment would hide the comma that the caller appends.
       return `kgo.SASL(oauth.Oauth(fetchToken /* func(context.Context) (oauth.Auth, error): get a token with golang.org/x/oauth2/clientcredentials and return oauth.Auth{Token: token${extensionsField}} */))`;
     }
     case 'PLAIN':

@@ -1,5 +1,4 @@
-// Formats the summaries that the UI and the command line show after cloning a cluster or comparing two clusters. The
-// module does no I/O.
+// Formats the summaries of clones and cluster comparisons for the UI and the command line. The module does no I/O.
 
 import type { CloneDifference, CloneSummary } from './clone-views.ts';
 import type { ClusterComparison } from './comparison-views.ts';
@@ -23,10 +22,7 @@ export function describeCloneContents({ brokers, topics, partitions, groups, sub
   ].join(', ');
 }
 
-/**
- * Formats one difference between a clone and its source, followed by the names of up to `subjectsMax` affected topics,
- * groups, brokers or schema subjects.
- */
+/** Formats a note about a clone or a comparison, followed by up to `subjectsMax` of the affected resources. */
 export function describeCloneDifference(
   { text, subjects }: Pick<CloneDifference, 'text' | 'subjects'>,
   subjectsMax = 8,

@@ -12,7 +12,7 @@ export type ClonePlan = {
   /** Includes the internal topics. */
   readonly topics: readonly PlannedCloneTopic[];
   readonly groups: readonly PlannedCloneGroup[];
-  /** True if the clone has fewer brokers or replicas than wanted, because the source is too large for one machine. */
+  /** True if brokers or replicas were left out to fit the clone's size limits. */
   readonly isReduced: boolean;
   readonly notes: readonly CloneDifference[];
 };
@@ -32,7 +32,10 @@ export type PlannedCloneTopic = {
 
 export type PlannedCloneGroup = {
   readonly groupId: string;
-  /** The group's committed offsets in the cluster that is being cloned, limited to the partitions that are copied. */
+  /**
+   * The group's committed offsets, limited to the partitions that are cloned. In a ClonePlan, they are the source
+   * cluster's offsets. `translateGroups` converts them to offsets in the clone.
+   */
   readonly offsets: readonly { readonly topic: string; readonly partition: number; readonly offset: number }[];
 };
 
@@ -41,8 +44,8 @@ export type CloneDifference = {
   readonly kind: 'left-out' | 'changed' | 'not-read';
   readonly text: string;
   /**
-   * The names of the affected resources, such as topics, groups or brokers. Empty if the difference applies to the
-   * whole cluster.
+   * The affected resources as display text, such as `orders`, `broker 2` or `orders (3 of 12 kept)`. Empty if the
+   * difference names no specific resources.
    */
   readonly subjects: readonly string[];
 };

@@ -6,7 +6,7 @@
 export type ClusterShape = {
   readonly clusterId: string | null;
   readonly readWallMs: number;
-  /** Sorted by id. Includes brokers that are down, if they are still registered or hold a replica. */
+  /** Sorted by id. Includes brokers that are down, if DescribeCluster lists them or they hold a replica. */
   readonly brokers: readonly ClusterShapeBroker[];
   /** Null if the quorum could not be described, or if the cluster uses ZooKeeper. */
   readonly quorum: ClusterShapeQuorum | null;
@@ -34,7 +34,7 @@ export type ClusterShapeBroker = {
   readonly isRackKnown: boolean;
   /**
    * True if the controller has fenced the broker, for example because it is down. Such a broker is missing from
-   * Metadata.
+   * Metadata. A broker that appears only in replica lists is assumed to be fenced.
    */
   readonly isFenced: boolean;
   /**
@@ -95,7 +95,7 @@ export type ClusterShapeTopic = {
   readonly effectiveSettings: ConfigValues | null;
   /**
    * The configured `min.insync.replicas`, whether set on the topic or inherited. It can exceed the replication factor,
-   * in which case Kafka enforces the replication factor instead.
+   * in which case Kafka 4.3 enforces the replication factor instead.
    */
   readonly minInSyncReplicas: number | null;
   /** The effective `unclean.leader.election.enable`. */

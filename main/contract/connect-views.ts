@@ -52,8 +52,8 @@ export type ConnectorState =
   | 'unknown';
 
 /**
- * The status of the connector instance or of one task. A task for which Connect reports no status yet appears as
- * UNASSIGNED.
+ * The status of the connector instance or of one task. If the instance is RUNNING, a task for which Connect reports no
+ * status yet appears as UNASSIGNED.
  */
 export type ConnectorOrTaskView = {
   /** The task id, or null if this is the status of the connector instance rather than of a task. */
@@ -135,7 +135,8 @@ export type ConfigValidation = {
   /** The fields in display order, which follows the order of the groups in Connect's validation response. */
   readonly fields: readonly ConfigField[];
   /**
-   * Keys that neither the plugin nor Connect defines, which are probably typos. Connect accepts them without a warning.
+   * Keys that neither the plugin nor Connect defines, apart from pass-through keys such as `consumer.override.*`. They
+   * are probably typos, which Connect accepts without a warning.
    */
   readonly unknownKeys: readonly { readonly name: string; readonly suggestion: string | null }[];
 };

@@ -49,7 +49,7 @@ export type ExternalSettings = {
   /** Where to read the SASL password, token or key from. Defaults to the value entered in the connection form. */
   readonly loginFrom?: LoginSource | undefined;
   readonly token?: TokenSettings | undefined;
-  /** If absent or empty, the region is derived from the broker address. */
+  /** If absent or empty, the region is derived from the first bootstrap host. */
   readonly awsRegion?: string | undefined;
   /**
    * The CA and client certificates as PEM text, used with TLS. A null `authority` means the platform's trust store, and
@@ -113,10 +113,7 @@ export function disablesTls(before: ExternalSettings, now: Pick<ExternalSettings
   return usesTls(before.protocol) && !usesTls(now.protocol);
 }
 
-/**
- * Whether the login would be sent unencrypted. Without TLS, PLAIN exposes the password and OAUTHBEARER exposes the
- * token.
- */
+/** Whether PLAIN or OAUTHBEARER is used without TLS, which exposes the password or token to the network. */
 export function sendsSecretInPlaintext({
   protocol,
   mechanism,

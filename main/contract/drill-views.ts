@@ -65,8 +65,8 @@ export type DrillSample = {
   readonly producers: Readonly<Record<string, ProducerSample>>;
   readonly groups: Readonly<Record<string, GroupSample>>;
   /**
-   * The offsets of each topic, keyed by the topic's name in the drill file. Absent in runs saved by earlier Highwater
-   * versions.
+   * The offsets of each topic, keyed by the topic's name in the drill file. Absent in probe runs (fault tests of a
+   * user's program) and in runs saved by earlier Highwater versions.
    */
   readonly topics?: Readonly<Record<string, TopicSample>>;
   /**
@@ -109,12 +109,18 @@ export type ProducerSample = {
 export type GroupSample = {
   readonly consumed: number;
   readonly consumedPerSecond: number;
-  /** The high watermark minus the group's position, summed over all partitions. Null if unknown. */
+  /**
+   * The high watermark minus the group's position, summed over all partitions. In a probe run (a fault test of a user's
+   * program), the number of input records that have not been handled yet.
+   */
   readonly lag: number | null;
   readonly members: number;
 };
 
-/** An event of one of the producers or consumers that a drill runs, shown in that client's row of the timeline. */
+/**
+ * An event in one client's row of the timeline, such as a producer's error, a consumer's rebalance or a line of a
+ * tested program's output.
+ */
 export type ClientTimelineEvent = {
   readonly atMs: number;
   readonly client: string;
@@ -140,7 +146,7 @@ export type ClientTimelineEvent = {
     | 'crashed'
     | 'frozen'
     | 'note';
-  /** The affected `topic-partition`. Absent unless the event concerns exactly one partition. */
+  /** The affected `topic-partition`. Set only for a producer's events. */
   readonly partition?: string;
   readonly text: string;
   /** Number of identical events between `atMs` and `untilMs`. */
@@ -235,7 +241,7 @@ export type GroupVerdict = {
   readonly unavailableMs: number;
   readonly rebalances: number;
   readonly partitionsMoved: number;
-  /** Longest time that a partition had no owner. */
+  /** The longest time that a partition was without an owner after losing one. */
   readonly unownedMs: number;
 };
 
@@ -334,7 +340,10 @@ export type DrillVerdict = {
   readonly passed: boolean;
   /** A one-sentence summary. */
   readonly summary: string;
-  /** The lesson stated in the drill file. Absent in runs saved by earlier Highwater versions. */
+  /**
+   * The lesson stated in the drill file. Absent in probe runs (fault tests of a user's program) and in runs saved by
+   * earlier Highwater versions.
+   */
   readonly teaches?: string;
   /** The chart to show first. Absent unless the drill file names one. */
   readonly chart?: DrillChartKind;
@@ -347,24 +356,25 @@ export type DrillVerdict = {
   readonly groups: readonly GroupVerdict[];
   readonly elections: readonly ElectionRecord[];
   readonly gaps: readonly ClientOutage[];
-  /** The first 100 lost records. */
+  /** Up to 100 records that a producer counted as acknowledged but that are missing from the final log. */
   readonly lostRecords: readonly LostRecord[];
   /**
    * How many records were written once, duplicated or lost, for each producer and each client that copies one topic to
-   * another. Empty if the logs could not be read back. Absent in runs saved by earlier Highwater versions.
+   * another. Empty if the logs could not be read back. Absent in probe runs and in runs saved by earlier Highwater
+   * versions.
    */
   readonly ledgers?: readonly Ledger[];
-  /** Kafka guarantees that were violated during the run. */
+  /** One message for each of the first 100 violations of Kafka's guarantees. */
   readonly violations: readonly string[];
   readonly questions: readonly AnsweredQuestion[];
   /**
-   * The timeouts that affected the run and were shorter than Kafka's defaults. Absent in runs saved by earlier
-   * Highwater versions.
+   * The timeouts that affected the run and were shorter than Kafka's defaults. Absent in probe runs and in runs saved
+   * by earlier Highwater versions.
    */
   readonly shortTimeouts?: readonly ShortenedTimeout[];
   /**
-   * The result of the user's diagnosis, in a drill where the user has to find a hidden fault (an incident). Null for
-   * other drills, and absent in runs saved by earlier Highwater versions.
+   * The report of an incident (a drill with a fault to diagnose and fix), whether a user or a script handled it. Null
+   * for other drills. Absent in probe runs and in runs saved by earlier Highwater versions.
    */
   readonly incident?: IncidentReport | null;
   /**
@@ -376,7 +386,6 @@ export type DrillVerdict = {
 
 export type DrillRunState = 'preparing' | 'running' | 'settling' | 'passed' | 'failed' | 'aborted';
 
-/** The current state of a run. */
 export type DrillRunView = {
   readonly runId: string;
   readonly drill: string;
@@ -387,7 +396,7 @@ export type DrillRunView = {
   /** Monotonic time at which the run began. Subtract it from an event's time to get `atMs`. */
   readonly originMs: number;
   readonly elapsedMs: number;
-  /** A sentence that explains what just happened and why. */
+  /** The status sentence shown on screen. Once the run has ended, it is the verdict's summary. */
   readonly narration: string;
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
@@ -398,7 +407,7 @@ export type DrillRunView = {
 
 /**
  * An incremental update of a run. `steps`, `samples` and `marks` contain only what is new or changed since the previous
- * push.
+ * push, except that a running step is sent every time.
  */
 export type DrillProgress = {
   readonly runId: string;

@@ -24,10 +24,8 @@ export const healthCheckNames = {
 export type HealthCheckId = keyof typeof healthCheckNames;
 
 /**
- * The severities of a health finding, highest first:
- * - `critical`: the problem exists now, or one failure would take data offline or stop a cluster-wide service.
- * - `warning`: one failure would stop writes, or a problem is developing.
- * - `info`: the risk is unconfirmed or not urgent.
+ * The severities of a health finding, highest first. Typically, `critical` means that data is lost or unavailable, or
+ * would be after one failure. `info` means that the risk is unconfirmed or not urgent.
  */
 export const healthFindingSeverities = ['critical', 'warning', 'info'] as const;
 export type HealthFindingSeverity = (typeof healthFindingSeverities)[number];
@@ -50,7 +48,7 @@ export type HealthFinding = {
    * The evidence for the finding, as lines of text. Typically there is one line per affected topic, group or broker.
    */
   readonly details: readonly string[];
-  /** An outage that demonstrates the finding, or null if stopping brokers cannot demonstrate it. */
+  /** An outage that demonstrates the finding, or null if the check suggests none. */
   readonly outage: { readonly brokers: readonly number[]; readonly rack: string | null } | null;
   readonly fix: HealthFindingFix;
 };
@@ -103,7 +101,10 @@ export type HealthCheckDataGap = {
   /** The display name of the missing data, such as "Topic settings". */
   readonly what: string;
   readonly reason: string;
-  /** The topics, groups or brokers whose data could not be read. Empty if the failure applies to the whole cluster. */
+  /**
+   * The topics, groups, brokers or controllers whose data could not be read. Empty if the failure applies to the whole
+   * cluster, or if the affected ones are unknown.
+   */
   readonly subjects: readonly string[];
   /**
    * The severity of the worst problem that the health checks could miss because the data named in `what` could not be

@@ -1,4 +1,4 @@
-// Types for the Groups screen: offset resets, and the group details that are fetched on demand.
+// Types for group details, for offset resets, and for undoing offset changes.
 
 export type GroupMemberDetail = {
   readonly memberId: string;
@@ -19,7 +19,7 @@ export type GroupDetail = {
   readonly type: 'classic' | 'consumer' | 'share' | 'streams';
   readonly state: string;
   readonly protocolType: string;
-  /** The assignor, or empty if the protocol reports none. */
+  /** The assignor, or the protocol name of a classic group that is not a consumer group. Empty if none is reported. */
   readonly protocol: string;
   readonly coordinator: number;
   readonly members: readonly GroupMemberDetail[];

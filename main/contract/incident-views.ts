@@ -2,8 +2,8 @@
 // the same causes and repairs, so the choices do not give away the actual cause. The module does no I/O.
 
 /**
- * The kind of component that the user can diagnose as faulty, or repair, in a simulated incident. `client` is a
- * producer or consumer.
+ * The kind of component that the user can diagnose as faulty, or repair, in a simulated incident. `client` is any of
+ * the drill's clients, such as a producer or a consumer group.
  */
 export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 

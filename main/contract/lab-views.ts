@@ -78,7 +78,10 @@ export type KeySkewLabConsumerMetrics = {
   readonly partitions: readonly number[];
   /** Rate of processed records over the last two seconds. */
   readonly perSecond: number;
-  /** Fraction of the last two seconds that the member spent processing. */
+  /**
+   * The estimated fraction of its time that the member spends processing: `perSecond` times the processing time per
+   * record, capped at 1.
+   */
   readonly busyShare: number;
   readonly lag: number;
 };
@@ -122,6 +125,6 @@ export type KeySkewLabRunView = {
    * subscribers has only the new ones.
    */
   readonly samples: readonly KeySkewLabSample[];
-  /** Why the run could not continue. */
+  /** Why the run could not continue or its cleanup was incomplete. Null if there was no error. */
   readonly problem: string | null;
 };

@@ -15,7 +15,10 @@ export type PartitionLagTimes = {
    * there is no time limit or no unread record. Null means unknown.
    */
   readonly expiresInMs: number | 'never' | null;
-  /** True if the topic also has `retention.bytes`, which may delete the unread records before `expiresInMs`. */
+  /**
+   * True if `retention.bytes` may delete the unread records before `expiresInMs`. Always false if no record is unread
+   * or `expiresInMs` is unknown.
+   */
   readonly hasSizeLimit: boolean;
   /** Why `timeBehindMs` or `expiresInMs` could not be measured, or null if no measurement failed. */
   readonly problem: string | null;
@@ -46,7 +49,10 @@ export const lagHistoryIntervalMs = 60_000;
 export const lagHistorySpanMs = 24 * 3_600_000;
 
 export type LagHistoryView = {
-  /** The peak lag of each minute, oldest first. Minutes in which the lag was not observed are omitted. */
+  /**
+   * The peak lag of each minute, oldest first. Minutes in which the lag was not observed are omitted. With many groups,
+   * adjacent minutes may all report their combined peak.
+   */
   readonly points: readonly { readonly wallMs: number; readonly lag: number; readonly isLowerBound: boolean }[];
   /** Why the history could not be read or saved, or null. */
   readonly problem: string | null;

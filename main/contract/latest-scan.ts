@@ -31,8 +31,8 @@ export class LatestPerKeyScan {
   }
 
   /**
-   * The latest record of each key, sorted by partition and offset. Partitions that are not fully scanned are left out,
-   * because a newer record may still be found.
+   * The latest record of each collected key, sorted by partition and offset. Partitions that are not fully scanned are
+   * left out, because a newer record may still be found.
    */
   get messages(): MessageView[] {
     return [...this.#values.values()]

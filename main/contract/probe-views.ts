@@ -24,7 +24,7 @@ export type Disturbance = (typeof probeFaultKinds)[number];
 
 /**
  * A fault to inject into the program under test, and when to inject it. For example, `api: 'Produce'` with `when:
- * 'before'` injects it before the broker receives a Produce request. With `after`, the broker has received the request,
+ * 'before'` injects it before the broker handles a Produce request. With `after`, the broker has handled the request,
  * but the program has not yet received the response.
  */
 export type ProbeMoment = {
@@ -37,7 +37,10 @@ export type ProbeMoment = {
 /** Summarizes the requests that the program sent to one Kafka API before any fault was injected. */
 export type ApiUsageSummary = {
   readonly api: string;
-  /** The partitions, group or topics named in the first `api` request that the program under test sent. */
+  /**
+   * A summary of the resources named in the program's first `api` request, such as its partitions, group or
+   * transactional id.
+   */
   readonly subject: string;
   readonly count: number;
   /** `work` if the program under test sent this request at least once after startup, otherwise `start`. */
@@ -90,8 +93,8 @@ export type ProbeFaultResult = {
    * The result of injecting one fault into the program under test:
    * - sound: the delivery guarantee held
    * - broken: the guarantee was violated, or the program stalled repeatedly
-   * - not reached: the request that triggers the fault was never sent
-   * - undecided: there is no evidence either way, and `note` gives the reason
+   * - not reached: the fault was not injected, usually because the program did not send the request again
+   * - undecided: the test was inconclusive, and `note` gives the reason
    */
   readonly outcome: 'sound' | 'broken' | 'not reached' | 'undecided';
   /** A remark on the result. If `outcome` is `undecided`, it gives the reason. */
@@ -125,14 +128,15 @@ export type ProbeFaultResult = {
   readonly cause: string | null;
 };
 
-/** Explains why the user's program failed a fault-injection test, and how to fix it. */
+/** Explains one bug that the probe found in the user's program, and how to fix it. */
 export type ProbeFinding = {
   readonly cause: string;
   readonly title: string;
   readonly why: string;
   readonly advice: string;
   /**
-   * The results that demonstrate this finding, as indexes into `ProbeReport.moments`. The clearest example comes first.
+   * The results that demonstrate this finding, as indexes into `ProbeReport.moments`, most reproducible first. Empty if
+   * the program commits too early but no fault lost a record because of it.
    */
   readonly moments: readonly number[];
 };
@@ -146,12 +150,15 @@ export type ProbeReport = {
   readonly to: string | null;
   readonly promise: DeliveryGuarantee;
   /**
-   * `inputs` and `outputs` list all topics that the program under test reads and writes, whereas `from` and `to` name
-   * only the first of each. Absent in older reports.
+   * `inputs` and `outputs` list all input and output topics configured for the probe, whereas `from` and `to` name only
+   * the first of each. Absent in older reports.
    */
   readonly inputs?: readonly string[];
   readonly outputs?: readonly string[];
-  /** The client software that the program reported, for example `librdkafka 2.16.0`. */
+  /**
+   * The client software that the program reported, for example `librdkafka 2.16.0`. If it reported none, this may be a
+   * guess based on its command line.
+   */
   readonly clients: readonly string[];
   readonly passed: boolean;
   /** Absent in older reports. Use `probeOutcome()`, which handles those too. */
@@ -174,7 +181,8 @@ export type ProbeReport = {
 };
 
 /**
- * The live state of a `highwater probe` run, which injects faults into a user's program. Includes all results so far.
+ * The live state of a probe started from the UI, including all results so far. A probe injects faults into a user's
+ * program.
  */
 export type ProbeView = {
   readonly probeId: string;
@@ -189,7 +197,7 @@ export type ProbeView = {
   /** The program's most recent output lines. */
   readonly output: readonly string[];
   readonly isOver: boolean;
-  /** Why the `highwater probe` run ended without a report. Null if it has a report or is still running. */
+  /** Why the probe ended without a report. Null if it has a report or is still running. */
   readonly failure: string | null;
 };
 
@@ -199,7 +207,7 @@ export type ProbeSummary = Pick<
 > & {
   readonly probeId: string;
   readonly outcome: ProbeOutcome;
-  /** A one-sentence summary. */
+  /** The report's `failure` if it has one, otherwise a short summary of its verdict. */
   readonly summary: string;
 };
 

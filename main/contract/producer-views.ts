@@ -78,7 +78,7 @@ export type ProducerBenchmarkView = {
   readonly isRunning: boolean;
   readonly current: { readonly preset: string; readonly phase: ProducerBenchmarkPhase; readonly round: number } | null;
   readonly rounds: number;
-  /** The names of the producer presets that are still to be measured in the benchmark's current round. */
+  /** The names of the presets that are waiting for their turn in the current warm-up, round or failure phase. */
   readonly waiting: readonly string[];
   /** The latest result for each preset. */
   readonly results: readonly ProducerPresetBenchmarkResult[];

@@ -1,4 +1,4 @@
-// Tracks the subscribers of each push channel and delivers the engine's pushes to them.
+// Tracks the subscribers of each push channel and delivers pushes to them.
 
 import type { PushChannel, PushChannelPayloads } from './contract.ts';
 

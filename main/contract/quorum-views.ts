@@ -1,4 +1,4 @@
-// Quorum details that the Quorum screen requests on demand, because `ClusterView` does not include them.
+// Quorum details that `ClusterView` does not include. The Quorum screen and `highwater quorum` request them on demand.
 
 export type QuorumReplica = {
   readonly id: number;
@@ -34,7 +34,7 @@ export type MetadataLogEntry = {
   readonly fields: Readonly<Record<string, unknown>>;
   /** The name of the topic whose id appears in the record. */
   readonly topic: string | null;
-  /** For a partition change, the partition's previous state. */
+  /** For a partition change, the partition's previous state. Null if no earlier record of the partition was read. */
   readonly before: { readonly leader: number; readonly leaderEpoch: number; readonly isr: readonly number[] } | null;
 };
 

@@ -3,8 +3,8 @@
 import type { CloneDifference } from './clone-views.ts';
 
 /**
- * The partitions and groups that an outage makes unavailable. Partitions are named `topic-partition`, and every list is
- * sorted.
+ * The partitions and groups that are unavailable during an outage. Partitions are named `topic-partition`, and every
+ * list is sorted.
  */
 export type OutageOutcome = {
   readonly offline: readonly string[];
@@ -28,14 +28,15 @@ export type OutageRehearsalResult = {
   /** The brokers and racks that the outage takes down, such as `broker:2` or `rack:a`. */
   readonly without: readonly string[];
   /**
-   * The outcome predicted for the original cluster, limited to the partitions and groups that are tested on its clone.
+   * The outcome predicted for the original cluster with `appliedFixes` applied. It is limited to the partitions and
+   * groups that are tested on the clone.
    */
   readonly predicted: OutageOutcome;
   /** The outcome that was measured on a local copy of the cluster, or null if the test ended before the measurement. */
   readonly observed: OutageOutcome | null;
   /**
-   * The errors observed during the outage, such as NOT_ENOUGH_REPLICAS. Keyed first by the kind of impact, such as
-   * `writesRefused`, and then by partition or group.
+   * Why each partition or group failed during the outage, such as NOT_ENOUGH_REPLICAS. Keyed first by the kind of
+   * impact, such as `writesRefused`, and then by partition or group.
    */
   readonly responses: Readonly<Record<OutageImpactKind, Readonly<Record<string, string>>>>;
   /**
@@ -57,6 +58,8 @@ export type OutageRehearsalResult = {
   readonly appliedFixes: readonly string[];
   /** Descriptions of the suggested fixes that were not applied. The user can repeat the outage test with them. */
   readonly availableFixes: readonly string[];
-  /** The ways in which the clone differs from the source. */
+  /**
+   * The limits of the rehearsal: how the clone differs from the source, and what was not tested or could not be read.
+   */
   readonly notes: readonly CloneDifference[];
 };

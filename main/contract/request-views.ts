@@ -50,7 +50,7 @@ export type RequestView = {
   readonly kind: ClientView['kind'];
   readonly api: string;
   readonly apiVersion: number;
-  /** The partitions, group or topics that the request concerns. */
+  /** A summary of what the request concerns, such as its partitions, topics, group or transactional id. */
   readonly subject: string;
   /**
    * The less obvious states are:
@@ -61,7 +61,7 @@ export type RequestView = {
   readonly state: 'under way' | 'answered' | 'none' | 'lost' | 'refused';
   /**
    * The time that the request spent in each phase:
-   * - queuedMs: queued behind earlier requests
+   * - queuedMs: queued behind earlier requests, or throttled by a quota
    * - handledMs: being handled
    * - waitedMs: waiting, for example for replicas
    * - heldMs: complete, but held behind earlier responses

@@ -170,19 +170,19 @@ export type GroupPartitionView = {
    * position. Absent if there are none.
    */
   readonly deletedUnread?: number;
-  /** True if the committed offset is beyond the log end. The lag is then null. */
+  /** True if the committed offset is known to be beyond the high watermark. The lag is then null. */
   readonly isBeyondEnd?: boolean;
 };
 
 export type GroupView = {
   readonly groupId: string;
   /**
-   * `consumer` (classic or KIP-848), `share`, `streams`, or a classic client's own type such as `connect`. Empty if not
-   * yet known.
+   * `consumer` (classic or KIP-848), `share`, `streams`, or a classic client's own type such as `connect`. Empty if the
+   * group has no type, for example because its clients commit offsets without joining it.
    */
   readonly protocolType: string;
   readonly state: string;
-  /** Null if the group protocol does not expose it. */
+  /** The generation of a classic group, or the epoch of any other group. Null in an external cluster. */
   readonly generation: number | null;
   readonly coordinator: number;
   readonly members: readonly {
@@ -238,7 +238,7 @@ export type SecuredListenerView = {
   readonly isBetweenNodes: boolean | null;
   /** True if the plaintext port is closed to clients. */
   readonly isOnlyWay?: boolean;
-  /** The names of the configured SASL users. Empty if the listener does not use SASL. */
+  /** The names of a local cluster's SASL users, or the user name in the connection settings of an external cluster. */
   readonly users: readonly string[];
   /** How clients authenticate. If absent, they use SCRAM as one of `users`. */
   readonly login?: ClientLogin;
@@ -261,21 +261,24 @@ export type ExternalClusterStatus = {
   /** If true, Highwater rejects every request that would change the cluster. */
   readonly isReadOnly: boolean;
   /**
-   * The current polling interval. It is longer for large clusters, and while no page is subscribed to the cluster view.
+   * The current polling interval. It is longer while polls are slow or keep failing, and while no page is subscribed to
+   * the cluster view.
    */
   readonly everyMs: number;
-  /** When the last poll finished. */
+  /** When the last successful poll finished. */
   readonly lookedWallMs: number;
   /** True if brokers respond but none can reach a controller, so nothing can be created, changed or elected. */
   readonly isControllerSilent?: boolean;
-  /** Data that the last poll could not fetch, with the reason that the cluster gave. */
+  /** Data that the last successful poll could not fetch, with the reason. */
   readonly gaps: readonly { readonly what: string; readonly reason: string }[];
 };
 
 export type ClusterView = {
   readonly clusterId: string;
   readonly bootstrap: string;
-  /** Null if there is only the plaintext listener. */
+  /**
+   * Null if a local cluster has no SASL or TLS listener, or if the connection to an external cluster uses PLAINTEXT.
+   */
   readonly secured: SecuredListenerView | null;
   /** One URL, or several comma-separated URLs of the same registry. Null or absent if there is no registry. */
   readonly schemaRegistryUrl?: string | null;
@@ -307,7 +310,7 @@ export type ClusterView = {
   readonly workload: WorkloadView;
   /** The injected faults that are currently active, oldest first. */
   readonly faults: readonly ActiveFault[];
-  /** The broker addition or removal in progress. Null or absent if there is none. */
+  /** The broker addition or removal that is in progress or has failed. Null or absent if there is none. */
   readonly fleet?: ClusterResizeProgress | null;
   /** The most recent `maxRetainedJournalEvents` events, oldest first. */
   readonly events: readonly JournalEvent[];
@@ -327,7 +330,7 @@ export type ClusterResizeProgress = {
   readonly isLeaving: boolean;
   /**
    * `done` counts the partitions that have been moved, and `of` is the total. Both are 0 while the reassignments are
-   * being planned.
+   * being planned, and after a failure.
    */
   readonly done: number;
   readonly of: number;

@@ -55,11 +55,14 @@ export type WorkspaceView = {
   /** True for the workspace that the app was started with. */
   readonly isHome: boolean;
   /**
-   * True if the workspace's directory was given on the command line and is outside the workspace root. The app can
-   * reset such a workspace, but cannot delete it.
+   * True if the app was started with this workspace and its directory is outside the workspace root. The app can reset
+   * such a workspace, but cannot delete it.
    */
   readonly isAdopted: boolean;
-  /** True if the data is temporary: it is deleted when the workspace stops or the app exits. */
+  /**
+   * True if the data is temporary: it is deleted when the app exits. The home workspace's data is also deleted when
+   * that workspace stops.
+   */
   readonly ephemeral: boolean;
   readonly dataDir: string | null;
   /** Pid of another Highwater process that is using this directory. */
@@ -92,7 +95,10 @@ export type WorkspaceList = {
   readonly workspaces: readonly WorkspaceView[];
   /** The directory that contains the workspaces. */
   readonly root: string;
-  /** Workspace directories that cannot be read, each with advice on how to fix it. */
+  /**
+   * Workspace directories with a damaged or unreadable file. If only a connection's secrets file is damaged, the
+   * connection is also listed in `workspaces`.
+   */
   readonly damaged: readonly { readonly path: string; readonly problem: string }[];
 };
 

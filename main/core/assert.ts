@@ -1,4 +1,4 @@
-// Assertions that stay enabled in releases, so that a broken invariant stops the broker before it can corrupt data.
+// Assertions that stay enabled in releases, so that a broken invariant aborts the operation before it can corrupt data.
 
 export class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure';

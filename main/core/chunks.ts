@@ -1,4 +1,5 @@
-// Splits a list into consecutive chunks, for requests that take a limited number of items.
+// Splits a list into consecutive chunks, for example to limit the size of a request or the number of concurrent
+// requests.
 
 export function splitIntoChunks<T>(list: readonly T[], size: number): T[][] {
   return Array.from({ length: Math.ceil(list.length / size) }, (_, index) =>

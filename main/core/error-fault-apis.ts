@@ -1,6 +1,6 @@
 // The Kafka APIs for which an error response can be injected. main/broker/error-faults/ builds the response for each.
 
-/** The APIs whose responses have an error code for each topic, so that a fault can be limited to one topic. */
+/** The APIs for which an `error` fault can be limited to one topic. */
 export const apisWithPerTopicErrors = [
   'Produce',
   'Fetch',

@@ -86,7 +86,7 @@ type FaultKindRow<F extends Fault> = {
   step(amounts: FaultParameters<F>, words: StepPhrases): string;
 } & (F extends { direction: FaultDirection }
   ? {
-      /** A short label for the table of network faults between brokers. */
+      /** A short label for a link that has this fault, such as `+200 ms`. */
       cell(amounts: FaultParameters<F>): string;
     }
   : unknown);
@@ -322,7 +322,7 @@ export function defaultFaultPeer(kind: FaultKind): FaultPeer {
   return faultKinds[kind].on === 'message' ? 'everyone' : 'brokers';
 }
 
-/** Returns an error message if a fault's parameters are invalid, or null. */
+/** Returns an error message if a numeric parameter is invalid or a list parameter is empty, and null otherwise. */
 export function findFaultParameterError(fault: Fault): string | null {
   for (const [name, amount] of Object.entries(faultKindDefinition(fault.kind).amounts)) {
     const value = (fault as Readonly<Record<string, unknown>>)[name];

@@ -19,7 +19,7 @@ export function describeFault(fault: Fault): string {
   return `${describeFaultTarget(fault)} ${faultKindDefinition(fault.kind).state(fault)}`;
 }
 
-/** Returns a short label for the table of network faults between brokers. */
+/** Returns a short label for a link that has this fault, such as `+200 ms`. */
 export function formatNetworkFaultLabel(fault: LinkFaultParameters): string {
   const { cell } = faultKinds[fault.kind] as { cell(amounts: LinkFaultParameters): string };
   return cell(fault);

@@ -101,7 +101,10 @@ export type HeldMessage = {
   readonly clientId: string | null;
   readonly apiVersion: number;
   readonly bytes: number;
-  /** The partitions, group or topics that the request concerns, or '' if unknown. */
+  /**
+   * A summary of the resources that the message names, such as its partitions, group or transactional id, or '' if
+   * unknown.
+   */
   readonly subject: string;
   /** How long the sender waited before closing the connection, or null if it is still waiting. */
   readonly givenUpAfterMs: number | null;

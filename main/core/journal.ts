@@ -9,7 +9,7 @@ export type EventId = string;
 /** The component that emitted an event. `observer` is the client that polls an external cluster and reports changes. */
 export type EventSource = `broker-${number}` | 'supervisor' | 'workload' | 'observer';
 
-/** The payload of an event. Ids, epochs and offsets are Kafka's own values. */
+/** The payload of an event. */
 export type JournalEntry =
   // Events of the metadata quorum (Raft).
   | { readonly kind: 'quorum.prospective'; readonly epoch: number; readonly reason: string }
@@ -121,8 +121,8 @@ export type JournalEntry =
   | { readonly kind: 'library.missing'; readonly library: string; readonly problem: string }
   | { readonly kind: 'log.directoryFailed'; readonly directory: string; readonly reason: string }
   /**
-   * A TLS or authentication failure. `peer` is the node that this one tried to reach, or null for an incoming
-   * connection.
+   * A TLS or authentication failure on a connection to another node, or on the controller listener. `peer` is the node
+   * that this one tried to reach, or null for an incoming connection.
    */
   | {
       readonly kind: 'node.refused';
@@ -134,7 +134,10 @@ export type JournalEntry =
   | {
       readonly kind: 'group.rebalancing';
       readonly groupId: string;
-      /** The generation that the rebalance will produce. */
+      /**
+       * The generation that the rebalance will produce in a classic group, or the new group epoch in the newer
+       * protocols.
+       */
       readonly generation: number;
       readonly reason: string;
     }
@@ -171,7 +174,7 @@ export type JournalEntry =
        * Why the member's partitions changed:
        * - rejoined: a classic member rejoined and reported the partitions it kept
        * - assigned: the classic group leader's assignment was distributed
-       * - reconciled: a heartbeat in a newer protocol assigned or revoked partitions
+       * - reconciled: the coordinator assigned or revoked partitions in a group that uses a newer protocol
        */
       readonly told: 'rejoined' | 'assigned' | 'reconciled';
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
@@ -243,7 +246,10 @@ export type JournalEntry =
       readonly brokerId: number;
       readonly pid: number;
     }
-  /** Unsynced data was lost with the process. The counts are null if the broker could not report them. */
+  /**
+   * The process exited in a simulated power loss. The counts describe the unsynced data that it discarded, and are null
+   * if the broker could not report them.
+   */
   | {
       readonly kind: 'process.powerLost';
       readonly brokerId: number;
@@ -290,7 +296,10 @@ export type JournalEvent = {
    * The event's time on the machine's monotonic clock. All sources run on one machine, so their times are comparable.
    */
   readonly monotonicMs: number;
-  /** The event, request or command that caused this event, or null. */
+  /**
+   * The cause of this event: the id of another event, or a label such as a command name or a fault id. Null if no cause
+   * was recorded.
+   */
   readonly cause: EventId | string | null;
   readonly entry: JournalEntry;
 };

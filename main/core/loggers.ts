@@ -12,7 +12,7 @@ export const rootLoggerName = 'root';
 export class Logger {
   readonly name: string;
   readonly #write: (text: string) => void;
-  /** The numeric severity of the effective log level, cached so that `isEnabled` is a single comparison. */
+  /** The index of the effective log level in `logLevels`, cached so that `isEnabled` is a single comparison. */
   #limit = ranks.INFO;
 
   constructor(name: string, write: (text: string) => void) {

@@ -1,5 +1,5 @@
-// Matches the client ids that Highwater's UI and supervisor use on a local cluster. Producers and consumers that
-// Highwater runs to generate load do not match.
+// Matches the client ids that Highwater uses to manage and inspect a local cluster, and to probe a user's program. The
+// clients of drills, labs, benchmarks and the demo workload do not match.
 
 const internalClientIdPattern = /^highwater(-(ui|supervisor|quorum-reader)(-|$)|$)/;
 

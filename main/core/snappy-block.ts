@@ -1,5 +1,5 @@
-// Decodes a raw Snappy block. This replaces the decoder of snappyjs, which is unsafe for untrusted input: snappyjs
-// validates neither the lengths nor that the output is filled, and loops for minutes on a literal length of −2^31.
+// Decodes a raw Snappy block. This replaces the decoder of snappyjs, which is unsafe for untrusted input: it does not
+// check that the output has the declared length, and it loops for minutes on a literal length of −2^31.
 
 /**
  * Returns the uncompressed length that a block's header declares, and the position at which the compressed data starts.

@@ -1,4 +1,5 @@
-// Validates broker configs as Kafka would, before a broker starts.
+// Validates broker configs against Kafka's definitions before a broker starts, and rejects those that Highwater manages
+// itself.
 
 import { findConfigValueError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';

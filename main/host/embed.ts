@@ -30,7 +30,7 @@ export type StartClusterOptions = {
    * Use the `port` option to choose a port.
    */
   readonly file?: string;
-  /** Number of brokers. Defaults to 3. */
+  /** Number of brokers. Defaults to 3 for a new cluster. */
   readonly brokers?: number;
   /** Racks, assigned to the brokers in turn. */
   readonly racks?: readonly string[];
@@ -42,7 +42,7 @@ export type StartClusterOptions = {
    */
   readonly dataDir?: string;
   readonly profile?: ProfileName;
-  /** Number of log directories per broker. Defaults to 1. */
+  /** Number of log directories per broker. Defaults to 1 for a new cluster. */
   readonly logDirs?: number;
   /** Adds a schema registry for Avro, Protobuf and JSON Schema that speaks Confluent's REST API. */
   readonly schemaRegistry?: boolean;
@@ -77,7 +77,7 @@ export type RunningCluster = {
   readonly securedBootstrap: string | null;
   /** Bootstrap servers for containers and other machines. Null without `advertise`. */
   readonly externalBootstrap: string | null;
-  /** Paths of the PEM files for clients. Null without TLS. */
+  /** Paths of the generated PEM files for clients. Null without TLS, or if `configs` supplies a key store. */
   readonly tlsFiles: { readonly authority: string; readonly client: string } | null;
   /** The value for `schema.registry.url`. Null without a schema registry. */
   readonly schemaRegistryUrl: string | null;
@@ -89,8 +89,8 @@ export type RunningCluster = {
   readonly dataDir: string;
   readonly readyMs: number;
   /**
-   * The result of applying the project file given as `file`: the changes that were made, and the remaining differences
-   * between the file and the cluster. Null without `file`.
+   * The result of applying the project file given as `file`: the changes that were made, and warnings about likely
+   * mistakes and remaining differences. Null without `file`.
    */
   readonly project: ProjectReport | null;
   readonly brokers: readonly {
@@ -105,9 +105,9 @@ export type RunningCluster = {
   start(brokerId: number): Promise<void>;
   /** Performs a controlled shutdown of one broker. */
   stopBroker(brokerId: number): Promise<void>;
-  /** Freezes a broker with SIGSTOP. */
+  /** Freezes a broker with SIGSTOP, which is emulated on Windows. */
   pause(brokerId: number): Promise<void>;
-  /** Resumes a broker with SIGCONT. */
+  /** Resumes a frozen broker. */
   resume(brokerId: number): Promise<void>;
   /**
    * Injects a fault, such as a network cut, slow link, error response, bad disk or clock skew. Most faults last until
@@ -230,15 +230,15 @@ export type ProbeOptions = {
   /** The program counts as ready once its output contains this text. */
   readonly ready?: string;
   /**
-   * The partition count of the input and output topics. Defaults to 2, or to 1 if the project file (`file`) gives any
-   * of these topics only one partition.
+   * The partition count with which missing input and output topics are created. Defaults to 2, or to 1 if the project
+   * file (`file`) gives any of these topics only one partition. A higher count in the project file takes precedence.
    */
   readonly partitions?: number;
   /** The time limit for testing the program, after which no new fault is injected. Defaults to five minutes. */
   readonly forMs?: number;
   /**
-   * Injects only the faults whose description contains this text. To repeat one fault, copy its description from the
-   * report of an earlier run.
+   * Selects the faults whose description contains this text. To repeat one fault, copy its description from the report
+   * of an earlier run. A kill test may be added if the program commits offsets before it writes its output.
    */
   readonly only?: string;
 };

@@ -76,8 +76,8 @@ const electionWaitMs = 250;
  */
 const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirname(brokerScript)), 'drills');
 /**
- * The client id of a schema registry that `highwater probe` starts. The probe ignores requests with this id, so that it
- * does not mistake them for those of the program under test.
+ * The client id of a schema registry that a probe or drill starts for a program under test. It marks the registry's
+ * requests as Highwater's own, so that they are not mistaken for the program's.
  */
 const probeRegistryClientId = 'highwater-ui-registry';
 
@@ -413,7 +413,7 @@ export class Engine implements LocalOrExternalCluster {
 
   /**
    * Runs a drill (a scripted failure scenario), given the name of a built-in drill or the path of a drill file. Uses a
-   * temporary cluster if this one does not meet the drill's requirements.
+   * temporary cluster if the drill needs one, for example because it sets broker configs or needs more brokers.
    */
   runDrill(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     return this.#drills.run(nameOrFile, seed);

@@ -197,7 +197,8 @@ export class ExternalCluster implements LocalOrExternalCluster {
 
   /**
    * Polls the cluster now to update its `ClusterView`. Returns false if that fails, for example because no broker
-   * responds or the cluster id has changed. If the poll is slow, returns true without waiting for the new view.
+   * responds or the cluster id has changed. If the poll takes longer than `refreshTimeoutMs`, the result reflects the
+   * previous view.
    */
   async refresh(): Promise<boolean> {
     await this.#watcher.pollNow(refreshTimeoutMs);
@@ -340,8 +341,8 @@ async function openSchemaRegistry({
 /** The connect timeout is longer than the default, because external clusters may be far away. */
 const connectTimeoutMs = 5000;
 /**
- * The time limit for an on-demand poll of the cluster's state. It is long because the cluster may be large, and
- * unresponsive brokers are tried one at a time.
+ * How long `refresh()` waits for its poll. It is long because the cluster may be large, and unresponsive brokers are
+ * tried one at a time.
  */
 const refreshTimeoutMs = 20_000;
 

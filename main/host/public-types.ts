@@ -1,5 +1,5 @@
-// The types that users of the package can import from 'highwater'. These names are public: if a type is renamed in its
-// module, export it here under the old name with `as`.
+// Re-exports the types from other modules that users can import from 'highwater'. These names are public: if a type is
+// renamed in its module, export it here under the old name with `as`.
 
 export type { ClientAuth, SecuredAccess, TlsFiles } from '../cluster/security/secured-access.ts';
 export type { ProfileName } from '../cluster/supervisor/profiles.ts';

@@ -31,7 +31,7 @@ export function choosePartitionCount(plan: ProgramPlan, given: number | undefine
 }
 
 type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {
-  /** Partition count of the input and output topics. */
+  /** The partition count with which missing input and output topics are created. */
   readonly partitions: number;
   /** Receives the run, so that the caller can stop it early. */
   readonly onStart?: (run: ProbeRun) => void;

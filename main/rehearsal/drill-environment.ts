@@ -14,8 +14,8 @@ import type { ProgramLauncher } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
 /**
- * A feed of the requests that clients send to the brokers. The brokers report requests only while the feed has a
- * subscriber.
+ * A feed of the requests that clients send to the brokers. The brokers report requests only while this feed or another
+ * request feed has a subscriber.
  */
 export type ClientRequestFeed = {
   follow(receive: (push: RequestMonitorUpdate) => void): () => void;
@@ -37,8 +37,9 @@ export type InputSchemas = { readonly key: InputSchema | null; readonly value: I
 
 export type ProgramSetup = {
   /**
-   * Prepares the cluster for the application under test: starts a schema registry if needed, and creates the topics,
-   * schemas and seed records defined in `plan.file`. Resolves with the schemas of each input topic.
+   * Prepares the cluster for the application under test: starts a schema registry if needed, and creates the topics and
+   * schemas defined in `plan.file`. Seed records are written except to the application's input and output topics.
+   * Resolves with the schemas of each input topic.
    */
   prepare(plan: ProgramPlan): Promise<ReadonlyMap<string, InputSchemas>>;
   readonly registry: SchemaRegistryProvider;

@@ -1,5 +1,5 @@
-// Implements the topic, partition, segment and message endpoints of the fake backend used for UI development and tests.
-// For segment requests, it writes real batches to a simulated disk and reads them with the production
+// Implements most of the topic, partition, segment and message endpoints of the fake backend used for UI development
+// and tests. For segment requests, it writes real batches to a simulated disk and reads them with the production
 // `SegmentInspector`, so the byte-level pages show Kafka's actual format.
 
 import type { DecoderChoices, MessageEndpointOutputs } from '../../main/contract/endpoints/messages.ts';

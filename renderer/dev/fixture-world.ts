@@ -160,7 +160,7 @@ export class FixtureClusterState {
     return Math.round(this.wallStartMs + this.nowMs);
   }
 
-  /** Returns a seeded pseudo-random number in [0, 1), so that screenshots are reproducible. */
+  /** Returns a pseudo-random number in [0, 1). The seed is fixed, so the sequence is the same in every run. */
   nextRandom(): number {
     this.random = (this.random * 1_103_515_245 + 12_345) % 2_147_483_648;
     return this.random / 2_147_483_648;

@@ -21,8 +21,8 @@ export type EngineLink = {
 };
 
 /**
- * Thrown when the app's backend rejects a request, or when the request cannot be completed, for example after a
- * timeout. `refusal` holds the code, message and advice to show to the user.
+ * The error for a request that was rejected or could not be completed. `refusal` holds the code, message and advice to
+ * show to the user.
  */
 export class RequestRefused extends Error {
   readonly refusal: ErrorResponse;

@@ -115,7 +115,7 @@ export class ClusterActions {
     await this.#requestOrNotify('fault.add', { fault }, 'The message could not be held');
   }
 
-  /** Discards the protocol message that was intercepted by `holdMessage`. */
+  /** Drops the protocol message that a `hold` fault has intercepted. */
   async dropMessage(faultId: string): Promise<void> {
     await this.#requestOrNotify('fault.drop', { faultId }, 'The message could not be dropped');
   }

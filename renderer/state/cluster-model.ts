@@ -23,8 +23,8 @@ export type ClusterModel = {
   /** Sorted by id. */
   readonly brokers: readonly BrokerView[];
   /**
-   * Sorted by name within three sections: the user's topics, topics that Highwater creates for its own use (such as
-   * `drill-payments`), and internal topics.
+   * Sorted by name within three sections: ordinary topics, the topics of Highwater's drills, labs and benchmarks (such
+   * as `drill-payments`), and internal topics.
    */
   readonly topics: readonly TopicView[];
   /** Each topic's partitions, sorted by partition number. */

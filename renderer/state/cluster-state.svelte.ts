@@ -98,8 +98,8 @@ export class ClusterState {
   }
 
   /**
-   * The age of the last cluster update, or 0 while updates are paused, stale or unavailable. Add it to a reported clock
-   * or timer value to estimate the current value.
+   * The age of the last cluster update, or 0 while updates are paused, stale or unavailable. Use it to keep reported
+   * clocks and countdowns running between updates.
    */
   get extrapolatedMs(): number {
     return this.freshness === 'live' ? this.ageMs : 0;

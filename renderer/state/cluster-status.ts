@@ -1,5 +1,5 @@
-// Computes the overall status of the cluster. The backend reports whether the cluster is running. Whether it is also
-// healthy is derived here from the displayed brokers and partitions, so that the status agrees with them.
+// Computes the overall status of the cluster. It combines the state that the backend reports with the health of the
+// displayed brokers and partitions, so that the status agrees with them.
 
 import { isBrokerUp } from '../../main/contract/broker-status.ts';
 import type { ClusterView } from '../../main/contract/views.ts';

@@ -16,8 +16,8 @@ const onCallMarksMax = 500;
 
 export class DrillProgressTracker {
   /**
-   * The progress of the drill that is running or finished last, or null if none has been reported since the page was
-   * loaded.
+   * The progress of the drill that is running or finished last, or null if this tracker has not received any progress
+   * yet.
    */
   run = $state.raw<DrillProgress | null>(null);
   readonly drafts: DrillDrafts;

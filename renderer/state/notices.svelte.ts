@@ -113,9 +113,8 @@ export class Notices {
 }
 
 /**
- * Shows notifications for one cluster's page. After the user navigates away (`leave`), notifications with an action
- * button are removed, because the action could affect the wrong cluster. New notifications then start with the
- * cluster's name.
+ * Shows notices for one cluster's page. When the page closes (`leave`), its notices with an action button are removed,
+ * because the action could affect the wrong cluster. Later notices start with the cluster's name.
  */
 export class ClusterNotices implements Notifier {
   readonly #all: Notices;

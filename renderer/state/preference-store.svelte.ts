@@ -8,9 +8,7 @@ import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { PreferenceScope } from '../../main/contract/endpoints/preferences.ts';
 import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
 
-/**
- * Writes are throttled to this interval while the user types, because the backend syncs a file to disk for each write.
- */
+/** Writes are throttled to this interval, because the backend syncs a file to disk for each write. */
 const writeIntervalMs = 300;
 
 /**

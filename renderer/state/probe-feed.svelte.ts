@@ -41,7 +41,7 @@ export class ProbeProgressTracker {
       const { current, probes } = await this.#link.bridge.request('probe.list', {});
       this.kept = probes;
       if (current !== null) this.current = current;
-      // The backend reports that no test is running, so the displayed one has ended.
+      // The backend reports that no probe is running, so the displayed one has ended.
       else if (this.current !== null) this.current = { ...this.current, isOver: true };
     } catch {
       // The request failed, usually because the connection was lost. It is repeated on reconnect.

@@ -85,7 +85,7 @@ export const incomingReplicaStyle: StatusStyle = {
   meaning: 'Moving here: its records are being copied.',
 };
 
-/** Style of a replica that the metadata still names as leader although its broker is down. */
+/** Style of an offline replica that the metadata still names as leader. */
 export const deadLeaderStyle: StatusStyle = {
   word: 'leader down',
   shape: 'hollow-diamond',

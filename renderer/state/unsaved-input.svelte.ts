@@ -10,7 +10,7 @@ import type { PreferenceStore } from './preference-store.svelte.ts';
 const storedDrillsMax = 20;
 
 export class UnsavedInput {
-  /** Edited drill files, keyed by drill name or by the name of the opened file. */
+  /** Drills that the user edited or opened from a file, keyed by drill name or file name. */
   drills = $state.raw<ReadonlyMap<string, DrillDraft>>(new Map());
   /** The user's own keys for the key-skew lab. The list is too long to store in the URL. */
   keyList = $state('');

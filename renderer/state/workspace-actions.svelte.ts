@@ -7,7 +7,7 @@ import { losesDataOnStop } from './workspace-words.ts';
 import { saveFile } from '../ui/save-file.ts';
 import { withErrorNotices, type Notices } from './notices.svelte.ts';
 
-/** A project file that was dropped on the page, and the other files of the same drop. */
+/** A project file that was dropped on the page or opened in the desktop app, and any other files dropped with it. */
 export type DroppedProjectFiles = {
   readonly fileName: string;
   readonly text: string;
@@ -90,7 +90,7 @@ export class WorkspaceActions {
     return this.#bridge.request(endpoint, input);
   }
 
-  /** Stops an ephemeral cluster, which deletes its data. */
+  /** Stops a cluster that loses its data when it stops (see `losesDataOnStop`). */
   async stopAndDeleteData({ id, name }: WorkspaceView): Promise<void> {
     await this.#bridge.request('workspaces.stop', { id });
     this.#notices.done(`${name} has stopped; its data was removed.`);

@@ -6,7 +6,7 @@ import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace
 import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
 
 export class WorkspacesState {
-  /** Null until the first response arrives. */
+  /** Null until the list has been loaded. */
   list = $state.raw<WorkspaceList | null>(null);
   refusal = $state.raw<ErrorResponse | null>(null);
   /** Number of restarts seen per workspace. A workspace's page is recreated when its count changes. */

@@ -1,4 +1,4 @@
-// Parses user-entered `name=value` lines. Validating the names and values is left to Kafka.
+// Parses user-entered `name=value` lines. It does not check that the names and values are valid configs.
 
 export type ParsedConfigLines = {
   readonly values: Record<string, string>;

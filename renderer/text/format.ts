@@ -1,4 +1,4 @@
-// Re-exports the number formats that the page shares with reports, and formats the time of day.
+// Re-exports the formatting functions that the page shares with reports, and formats the time of day.
 
 import { shiftToSelectedZone } from './time-zone.ts';
 

@@ -5,8 +5,8 @@ import type { ClusterView } from '../../main/contract/views.ts';
 export type QuorumSummary = {
   readonly leader: string;
   /**
-   * True if the quorum is known to have no leader, in which case metadata cannot change. False if the cluster does not
-   * report its leader.
+   * True if the quorum has no leader, or if the brokers of an external cluster cannot reach a controller. Metadata
+   * cannot change in either case.
    */
   readonly isLeaderless: boolean;
   /** A suffix such as `, epoch 7`, or an empty string if the epoch is not reported. */

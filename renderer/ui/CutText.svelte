@@ -1,6 +1,6 @@
 <!--
   Shows a long name with an ellipsis in the middle, keeping the part after its last hyphen. That suffix, such as a
-  partition number or a member id, distinguishes similar names.
+  partition number, distinguishes similar names.
 -->
 <script lang="ts">
   const { text }: { text: string } = $props();

@@ -239,8 +239,8 @@
     revealedKey = key;
     untrack(() => {
       const top = computeScrollTopForRow(index, scrollTop, viewHeight, rowHeight, headHeight);
-      // Scroll just past the first row, so that `keepPlace` treats the table as scrolled down and keeps the visible
-      // rows in place when new rows arrive.
+      // If the row was selected from outside the table, scroll just past the first row. `keepPlace` then keeps the
+      // visible rows in place even after the selection is cleared.
       const scrollTopMin = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
       if (top !== null || scrollTop < scrollTopMin) scroller?.scrollTo({ top: Math.max(top ?? 0, scrollTopMin) });
     });

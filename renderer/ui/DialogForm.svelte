@@ -29,7 +29,7 @@
     danger?: boolean;
     columns?: 1 | 2;
     refusal?: ErrorResponse | null;
-    /** Error codes that a field displays itself, and that the form's error box therefore omits. */
+    /** Error codes that the parent displays itself, usually beside a field. The form's error box omits them. */
     shownByFields?: readonly string[];
     children: Snippet;
     before?: Snippet;

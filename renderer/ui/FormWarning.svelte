@@ -1,4 +1,4 @@
-<!-- A warning across the full width of a dialog form, about a consequence of submitting it. -->
+<!-- A warning box. In a dialog form, it spans all columns. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -12,7 +12,7 @@
     label: string;
     /** The address shown for the first byte, such as its position in a file. */
     base?: number;
-    /** A range that is temporarily highlighted from another part of the screen. */
+    /** A range to highlight temporarily, such as the field under the pointer. */
     marked?: ByteRange | null;
     /** The selected range, which stays highlighted until the selection changes. */
     chosen?: ByteRange | null;

@@ -1,4 +1,4 @@
-<!-- The progress of a long operation as a bar and as text, with an optional Stop button. -->
+<!-- Shows progress as a bar and as text, with an optional Stop button. -->
 <script lang="ts">
   import Button from './Button.svelte';
 

@@ -1,6 +1,6 @@
 <!--
-  A search box that filters a list. Escape clears the text, or removes focus if the box is already empty. ArrowDown
-  moves focus into the results.
+  A search or filter box. Escape clears the text, or removes focus if the box is already empty. ArrowDown moves focus
+  to the next list on the screen.
 -->
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search';

@@ -1,4 +1,3 @@
-<!-- An on/off switch. -->
 <script lang="ts">
   type Props = { label: string; checked: boolean; onchange: (checked: boolean) => void; tip?: string | undefined };
   const { label, checked, onchange, tip }: Props = $props();

@@ -1,6 +1,6 @@
 <!--
-  A time series chart, drawn on a canvas by uPlot. The legend shows each series' value at the cursor, or its newest
-  value, as text that screen readers and tests can read.
+  A time series chart, drawn on a canvas by uPlot. The legend shows values as text that screen readers and tests can
+  read.
 -->
 <script lang="ts" module>
   export type ChartSeries = {
@@ -30,7 +30,7 @@
   const letterWidth = 6.2;
   const wholeSteps = Array.from({ length: 13 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
   type Props = {
-    /** Timestamp of each value, in milliseconds. */
+    /** The time of each value in milliseconds: a timestamp, or the elapsed time if `elapsedMs` is set. */
     times: readonly number[];
     series: readonly ChartSeries[];
     label: string;
@@ -52,8 +52,8 @@
     /** Start of the elapsed-time axis. */
     fromMs?: number;
     /**
-     * A time selected in another component. The legend shows the values at that time while the pointer is not over the
-     * chart.
+     * A time selected in another component. The legend shows the values at that time, unless the pointer is over this
+     * chart or a synchronized one.
      */
     atMs?: number | null;
     /** The top of the y axis. If null, the axis fits the highest value. */

@@ -1,6 +1,6 @@
 // Opens the menu of the nearest enclosing element on a right click.
 
-/** Returns true if a menu was opened. Selected text, links and form fields keep the browser's context menu. */
+/** Returns true if a menu was opened. Selected text, links, inputs and text areas keep the browser's context menu. */
 export function openNearestMenu(target: EventTarget | null): boolean {
   if (!(target instanceof Element) || target.closest('input, textarea, a[href], [contenteditable="true"]'))
     return false;

@@ -1,4 +1,5 @@
-// Whether a key press goes to a form control or an editor, and therefore must not trigger a shortcut.
+// Detects key presses in a form field or an editor, where they must not trigger the shortcuts that have no modifier
+// key.
 
 export function isTyping(event: Event): boolean {
   // Editors are in a shadow root, where `event.target` would be the host element.

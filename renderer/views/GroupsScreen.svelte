@@ -13,8 +13,8 @@
   const groupId = $derived(router.route.screen === 'groups' ? router.route.path[0] : undefined);
   const group = $derived(model.current.groups.find((each) => each.groupId === groupId));
   /**
-   * The error from listing an external cluster's groups, if any. After such an error, a group that is not listed may
-   * still exist.
+   * The reason why some of an external cluster's groups could not be read, if any. In that case, a group that is not
+   * listed may still exist.
    */
   const gap = $derived(model.current.facts.external?.gaps.find(({ what }) => what.startsWith('groups')));
 </script>

@@ -1,4 +1,7 @@
-<!-- Shown for a workspace whose cluster is not running, with the reason and a button to start it. -->
+<!--
+  Shown for a local cluster that is not running or an external cluster that is not connected, with the reason and a
+  button to start or connect.
+-->
 <script lang="ts">
   import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
   import { getPage } from '../state/context.ts';

@@ -1,4 +1,4 @@
-// Builds the description of a consumer group for `highwater group describe` and for the MCP server.
+// Builds the description of a group for `highwater group describe` and for the MCP server.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
@@ -10,8 +10,8 @@ import { didYouMean } from '../usage.ts';
 export type GroupDescription = Awaited<ReturnType<typeof describeGroup>>;
 
 /**
- * Returns a group's members, offsets and lag. The result's `partitions` is null if the group's offsets are unknown.
- * Throws ClusterError if the group does not exist.
+ * Returns a group's members, offsets and lag. The result's `partitions` is null if the group is missing from the
+ * cluster view. Throws ClusterError if the group does not exist.
  */
 export async function describeGroup(request: EngineTransport['request'], { groups }: ClusterView, groupId: string) {
   const detail = await request('groups.describe', { groupId }).catch((error: unknown) => {

@@ -50,7 +50,8 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
-      // With --no-cluster, mark the default cluster as stopped and release the resources that were reserved for it.
+      // With --no-cluster, stop the cluster that was prepared above, to release the resources that were reserved for
+      // it.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       void workspaces.resume({ onlyExternal: true });
       removeRedirectFile = open('#/workspaces');

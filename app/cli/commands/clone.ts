@@ -64,7 +64,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const heading = `${action} ${target.name} to ${to ?? save ?? ''}${replaces}`;
     const text = [heading, ...formatClonePreviewLines(summary, records)].join('\n');
     // Copying unmasked records from a production cluster requires the same confirmation as a destructive change: the
-    // user must type the cluster's name.
+    // prompt asks for the cluster's name.
     const isProduction = target.isProduction === true && records !== null && records.masking === null;
     const preview = { text, json: summary, question: 'Create the clone?' };
     const needsConsent = directory !== null || 'dry-run' in parsed.values;

@@ -103,7 +103,7 @@ function fractionRead({ positions, until }: ReadRange, read: RecordLinesResponse
 
 /**
  * Collects and prints the warnings of a read, for example about records that could not be decoded. With --follow the
- * read never ends, so warnings are printed as they occur.
+ * read may never end, so warnings are printed as they occur.
  */
 class ReadReport {
   count = 0;

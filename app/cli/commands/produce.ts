@@ -39,7 +39,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   const partition = integerOption(parsed, 'partition');
   const target = selectTarget(parsed, 'cert-key');
   return withCluster(target, { readOnly: false, needsView: false }, async ({ client }) => {
-    // Fail for a missing topic or partition before any input is read.
+    // Fail for a missing topic or partition before any input rows are read.
     const destination = {
       topic,
       partitions: partition === undefined ? [] : [partition],
@@ -124,7 +124,8 @@ async function writeRows(
 }
 
 /**
- * Returns the input columns that are not mapped to any part of the record, ignoring metadata columns such as `offset`.
+ * Returns the input columns that are not mapped to any part of the record. Ignores columns that are named like a record
+ * field, such as `key` or `offset`.
  */
 function omittedColumns({ columns, mapping }: FileAnalysis): readonly string[] {
   const pseudoColumns = [wholeLineColumn, rowAsJsonColumn];

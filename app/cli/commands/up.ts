@@ -89,8 +89,8 @@ async function runCluster(parsed: ParsedArguments): Promise<number> {
 }
 
 /**
- * Prepares the cluster that the command line describes, and loads the app's other saved clusters. `portOption` is the
- * option that error messages suggest for choosing another broker port.
+ * Prepares the cluster that the command line describes, and creates the manager of all the app's clusters. `portOption`
+ * is the option that error messages suggest for choosing another broker port.
  */
 export async function prepareClusters(
   parsed: ParsedArguments,

@@ -109,8 +109,8 @@ async function fetchView({ request }: McpClusterConnection): Promise<ClusterView
 }
 
 /**
- * Returns the group from the latest poll, or null if it does not exist. Throws if the poll reports that it could not
- * fetch the group: the view then omits the group or keeps its earlier offsets, which would look like a hung consumer.
+ * Returns the group from the latest poll, or null if it does not exist. Throws if the poll could not fetch the group or
+ * its offsets, because missing or stale data would give a wrong diagnosis, such as a hung consumer.
  */
 function findPolledGroup(view: ClusterView, groupId: string): GroupView | null {
   const group = view.groups.find((each) => each.groupId === groupId) ?? null;

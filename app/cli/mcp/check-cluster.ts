@@ -1,5 +1,5 @@
-// The `check_cluster` tool. It returns the results of `highwater check` as JSON, with long lists shortened to fit a
-// model's context.
+// The `check_cluster` tool. It returns the results of `highwater check` as JSON, with most long lists shortened to fit
+// a model's context.
 
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { parseOutageTarget } from '../../../main/contract/outage/outage-targets.ts';

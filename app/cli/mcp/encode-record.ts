@@ -20,8 +20,8 @@ type TextRecord = {
 type EncodedRecord = { readonly key: string | null; readonly value: string; readonly subjects: readonly string[] };
 
 /**
- * Encodes a record's key and value with the topic's schemas, or as plain text where the topic has none. Throws if a
- * schema cannot be used or the text does not match it.
+ * Encodes a record's key and value with the topic's schemas, or as plain text where the topic has none or
+ * `withoutSchema` is set. Throws if a schema cannot be used or the text does not match it.
  */
 export async function encodeRecord(request: EngineTransport['request'], record: TextRecord): Promise<EncodedRecord> {
   const { topic, key, value, message, withoutSchema } = record;

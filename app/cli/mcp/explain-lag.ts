@@ -19,7 +19,9 @@ export type LagReport = {
   }[];
 };
 
-/** A partition is reported as a possible cause if it has at least this fraction of the group's total lag. */
+/**
+ * In a group with several partitions, one that has at least this fraction of the total lag counts as a possible cause.
+ */
 const hotPartitionLagFraction = 0.6;
 
 export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: number): LagReport {

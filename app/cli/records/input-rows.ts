@@ -1,6 +1,6 @@
-// Reads the input of `produce` with the app's file importer. Text from a pipe is processed as it arrives, so that
-// `consume --follow` can be piped into `produce`. Binary input from a pipe, such as gzip, is first saved to a temporary
-// file.
+// Reads the input of `produce` with the app's file importer. UTF-8 text from a pipe is processed as it arrives, so that
+// `consume --follow` can be piped into `produce`. Other input from a pipe, such as gzip or UTF-16, is first saved to a
+// temporary file.
 
 import { createReadStream, createWriteStream, mkdtempSync, openAsBlob, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,14 +21,14 @@ import { UsageError } from '../usage.ts';
 export type InputRowsToProduce = {
   readonly plan: FileAnalysis;
   readonly chunks: AsyncIterable<RowBatch>;
-  /** The size of the input file, or null if the input is a stream. */
+  /** The size of the input, or null if it is processed as it arrives. */
   readonly sizeBytes: number | null;
 };
 type RowsCallback = (input: InputRowsToProduce) => Promise<void>;
 
 const sampleBytes = 64 * 1024;
 /**
- * How long to wait for more input after the first line of a stream. After this time, the format is detected from the
+ * How long to wait for more input after the first line from a pipe. After this time, the format is detected from the
  * bytes received so far, even if there are fewer than `sampleBytes`.
  */
 const sampleWaitMs = 1000;

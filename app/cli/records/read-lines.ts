@@ -31,8 +31,8 @@ const stallTimeoutMs = 15_000;
 const stallRetryMs = 200;
 
 /**
- * Reads the range and yields each `messages.lines` response. Throws ClusterError if a partition cannot be read to the
- * end of the range.
+ * Reads the range and yields each `messages.lines` response. Throws ClusterError if access is denied or, unless
+ * `follows` is set, if the read stalls.
  */
 export async function* readRecordLines(
   client: EngineTransport,

@@ -12,7 +12,7 @@ export type RecordWriteResult = {
   failed: number;
   /** The number of records that may or may not have been written. */
   unconfirmed: number;
-  /** The partition and offset of the first record that was sent, or null if it was not written. */
+  /** The partition and offset of the first record that was sent, or null if its write was not confirmed. */
   first: PartitionOffset | null;
   /**
    * The first few errors, each with its input line number. `line` is null for a record that was given on the command

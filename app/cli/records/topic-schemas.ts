@@ -124,8 +124,8 @@ export class TopicSchemas {
   }
 
   /**
-   * Encodes the record's key and value with the topic's schemas. A key or value that already has a schema id is only
-   * checked, unless `reencodes` is set. Returns the resulting record, or an error message.
+   * Encodes the record's key and value with the topic's schemas. A key or value that already has a schema id is not
+   * encoded again, unless `reencodes` is set. Returns the resulting record, or an error message.
    */
   async encode(record: RecordToProduce, decoded: DecodedRecordJson): Promise<RecordToProduce | string> {
     let result = record;

@@ -29,7 +29,7 @@ export function plaintextConnection(bootstrap: string): SavedConnection {
 
 /**
  * Builds a connection to `bootstrap` from the login options. `keyOption` is the name of the option for the client
- * certificate's private key. Throws UsageError.
+ * certificate's private key. Throws UsageError, or ClusterError if a certificate or key is invalid.
  */
 export function parseLoginOptions(parsed: ParsedArguments, bootstrap: string, keyOption: string): SavedConnection {
   const user = stringOption(parsed, 'user');

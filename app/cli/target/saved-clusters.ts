@@ -57,7 +57,7 @@ export function findSavedCluster(name: string): SavedCluster {
   );
 }
 
-/** Returns the cluster or connection that the app has saved in a directory, or null if there is none. */
+/** Returns the cluster or connection that is saved in a directory, or null if the directory has no `workspace.json`. */
 export function readSavedCluster(directory: string): SavedCluster | null {
   if (!existsSync(join(directory, 'highwater', 'workspace.json'))) return null;
   // A WorkspaceStore normally finds only the clusters under its root directory. Its `home` option adds one cluster from

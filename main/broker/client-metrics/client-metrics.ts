@@ -273,7 +273,8 @@ export class ClientMetrics {
 }
 
 function attributesOf(id: string, context: RequestContext): ClientAttributes {
-  // Extract the client's port from the connection id, which has the form `local:port-remote:port-processor-number`.
+  // Extract the client's port from the connection id, which has the form `<local host>:<port>-<remote
+  // host>:<port>-<processor>-<index>`.
   const port = /:(\d+)-\d+-\d+$/.exec(context.connectionId)?.[1];
   const attributes: (readonly [string, string | null | undefined])[] = [
     ['client_instance_id', id],

@@ -1,6 +1,5 @@
 // Request handlers for the controller listener. They serve the APIs of the active controller, and Envelope, which
-// brokers use to forward client requests. They support all versions that Kafka 4.3.1 serves. The Raft and SASL APIs are
-// handled elsewhere.
+// brokers use to forward client requests. The listener's other APIs, such as those of Raft, are handled elsewhere.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { AccessControl } from '../access/access.ts';
@@ -23,8 +22,9 @@ import type { QuorumController } from './quorum-controller.ts';
 const principalVersionBytes = 2;
 
 /**
- * Builds the controller listener's routes. `access` is null if there is no authorizer. `alsoForwarded` lists further
- * routes that may arrive in an Envelope, such as DescribeQuorum. These must do their own authorization checks.
+ * Builds the routes for `controllerApis` and Envelope. `access` is null if there is no authorizer. `alsoForwarded`
+ * lists further routes that may arrive in an Envelope, such as DescribeQuorum. These must do their own authorization
+ * checks.
  */
 export function createControllerRoutes(
   controller: QuorumController,

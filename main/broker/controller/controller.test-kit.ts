@@ -141,7 +141,6 @@ export class ControllerHarness {
     return response;
   }
 
-  /** Stops sending the broker's heartbeats. */
   stopHeartbeats(brokerId: number): void {
     this.#heartbeats.get(brokerId)?.cancel();
     this.#heartbeats.delete(brokerId);

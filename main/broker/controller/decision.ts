@@ -28,7 +28,7 @@ export function invalidRequest(message: string): ApiError {
   return new ApiError(ErrorCode.INVALID_REQUEST, message);
 }
 
-/** Builds the error for a request that reached a node that is not the active controller. */
+/** Builds a NOT_CONTROLLER error. Its message names the active controller, if one is known. */
 export function notControllerError(activeControllerId: number | null): ApiError {
   const message =
     activeControllerId === null

@@ -35,7 +35,7 @@ const userType = 'User';
 const requesterVersionMin = 3;
 export const unsetTokenTimestamp = -1;
 
-/** The response fields for a request that created no token. */
+/** Default values for the fields of a CreateDelegationToken response. */
 export const emptyTokenCreationResponse: Omit<CreateDelegationTokenResponse, 'errorCode'> = {
   principalType: '',
   principalName: '',

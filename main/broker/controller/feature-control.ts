@@ -83,7 +83,8 @@ function updateFeature(
   if (level > current && upgradeType !== UpgradeType.UPGRADE) refuse("Can't downgrade to a newer version.");
   if (level === current) return [];
   if (feature === metadataVersionFeature && level < current) {
-    // Kafka allows a downgrade between levels that have the same record formats. No downgrade from level 30 qualifies.
+    // Refuse every downgrade. Kafka allows one between levels that have the same record formats, but none from level
+    // 30, the default for new clusters.
     const reason =
       upgradeType === UpgradeType.UNSAFE_DOWNGRADE
         ? 'Unsafe metadata downgrade is not supported in this version.'

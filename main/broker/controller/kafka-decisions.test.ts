@@ -1,5 +1,5 @@
-// Replays metadata logs recorded from Apache Kafka. For each broker lifecycle event in a log, such as a fencing, checks
-// that Highwater's controller would have written the same records as Kafka did.
+// Replays metadata logs recorded from Apache Kafka. For broker lifecycle events, such as a fencing, compares Kafka's
+// records with those that Highwater's controller would have written.
 
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-// Computes the metadata records for leader elections, which are triggered by a change in broker availability, an
+// Computes the metadata records for the leader elections that are triggered by a change in broker availability, an
 // ElectLeaders request or a periodic task. The functions change no state.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -33,7 +33,7 @@ export type BrokerAvailabilityChange = {
   readonly added?: number;
   /**
    * A broker that may have lost data. It loses its leaderships, and is dropped from the ISRs and from the eligible
-   * leader replicas (ELR).
+   * leader replicas (ELR). If ELR is disabled, it stays in an ISR that has no other member.
    */
   readonly uncleanShutdown?: number;
 };

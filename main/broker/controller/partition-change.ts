@@ -244,8 +244,8 @@ function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): 
   const { leader } = options.partition;
   const isRecorded = lastKnown.length === 1 && lastKnown[0] === leader;
   const keepsLeader = leader !== noLeader && change.leader !== noLeader;
-  // A leaderless partition can still have an ISR, for example if its only member's log directory is offline. In that
-  // case, store an ISR member as the last known leader. Storing -1 would leave no candidate for a later election.
+  // A leaderless partition can still have an ISR, if none of its members can lead. When that ISR becomes empty, store
+  // one of its members as the last known leader. Storing -1 would leave no candidate for a later election.
   const last = leader === noLeader ? (inSyncReplicas.at(-1) ?? noLeader) : leader;
   if (change.isr !== null && change.isr.length === 0 && !isRecorded) change.lastKnownElr = [last];
   else if ((change.leader >= 0 || keepsLeader) && lastKnown.length > 0) change.lastKnownElr = [];

@@ -91,8 +91,8 @@ type ActiveState = {
 };
 
 /**
- * Callback that updates heartbeat state right after an operation's metadata records are appended, before they are
- * committed.
+ * Callback that runs right after an operation's metadata records, if any, are appended, and before they are committed.
+ * It may update the heartbeat state.
  */
 type AfterAppend = (heartbeats: BrokerHeartbeats, lastOffset: number) => void;
 
@@ -100,9 +100,7 @@ export class QuorumController {
   readonly #options: QuorumControllerOptions;
   readonly #mutationQuotas: MutationQuotas;
   #active: ActiveState | null = null;
-  /**
-   * The responses that are waiting for a commit, including those from earlier epochs in which this node was the leader.
-   */
+  /** The responses that are waiting for a commit. They keep waiting after this node loses leadership. */
   readonly #pending = new PendingResponses();
 
   constructor(options: QuorumControllerOptions) {

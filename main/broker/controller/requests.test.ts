@@ -1,4 +1,5 @@
-// Tests that the decision functions return Kafka's error codes and messages, using a metadata image with three brokers.
+// Tests the controller's decision functions against a metadata image: their results, and Kafka's error codes and
+// messages.
 
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../core/assert.ts';

@@ -19,8 +19,8 @@ export function hasCollisionChars(name: string): boolean {
 }
 
 /**
- * Returns the form in which topic names are compared for collisions. Metric names replace periods with underscores, so
- * topics that differ only in those characters would share metrics.
+ * Returns the form in which topic names are compared for collisions. Kafka's metric names replace periods with
+ * underscores, so topics that differ only in those characters would share metrics in Kafka.
  */
 export function normalizeForCollisionCheck(name: string): string {
   return name.replaceAll('.', '_');

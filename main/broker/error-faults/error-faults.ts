@@ -7,7 +7,7 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
 
 /**
- * Minimum time between two updates of the failed-request count of a fault that has no count limit. Such a fault can
+ * Minimum time between two reports of the failed-request count of a fault that has no count limit. Such a fault can
  * fail thousands of requests per second, too many to report individually.
  */
 const reportIntervalMs = 100;

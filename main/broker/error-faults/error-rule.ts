@@ -29,7 +29,7 @@ export type ErrorInjection<Request, Response> = {
   readonly context: RequestContext;
   readonly request: Request;
   readonly error: InjectedError;
-  /** True if the fault names no topic, and so fails the whole request. */
+  /** True if the fault is not limited to one topic. */
   readonly failsWholeRequest: boolean;
   /** True if the broker must execute the request normally and put the error only into the response. */
   readonly isCarriedOut: boolean;
@@ -71,7 +71,7 @@ export function failWholeRequest<Request, Response>(
   return isCarriedOut ? mapResponse(serve(request), () => response) : response;
 }
 
-/** Injects an error for APIs whose response has a single, top-level error code. */
+/** Fails the whole request with a response that contains only the top-level error. */
 export const topLevelErrorRule: ErrorInjectionRule = (injection) => failWholeRequest(injection, injection.error);
 
 /**

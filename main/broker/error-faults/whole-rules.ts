@@ -1,4 +1,4 @@
-// Injects errors for the APIs whose requests fail as a whole. The responses follow Kafka's `getErrorResponse` methods.
+// Injects errors for the APIs whose requests fail as a whole.
 
 import type { ApiWithoutPerTopicErrors } from '../../core/error-fault-apis.ts';
 import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-quotas.ts';

@@ -1,4 +1,5 @@
-// The ApiVersions route of a listener. Version ranges come from the router, and finalized features from the metadata.
+// The ApiVersions route of a listener. It reports the listener's API version ranges and the supported and finalized
+// features.
 
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
 import type { ListenerKind } from '../../wire/net/handler.ts';

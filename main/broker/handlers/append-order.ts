@@ -2,8 +2,8 @@
 // requests on the same connection wait until all batches of the earlier request are in the log.
 
 /**
- * A Produce request that has started appending its batches. `appended` settles once all the batches are in the log. It
- * is undefined if they were all appended synchronously.
+ * A Produce request in progress. `appended` settles once all its batches have been appended or rejected. It is
+ * undefined if that happened synchronously.
  */
 export type InFlightProduceRequest<Response> = {
   readonly response: Response | Promise<Response>;

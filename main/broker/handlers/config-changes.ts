@@ -1,9 +1,9 @@
 // IncrementalAlterConfigs (versions 0 to 1) and AlterConfigs (versions 0 to 2). Changes are forwarded to the active
 // controller, which validates and stores them.
 //
-// Like Kafka's ConfigAdminManager, the broker first runs the checks that the controller cannot: that the broker id is
-// its own, and that its TLS stores are usable. Resources that fail are not forwarded. Logger levels are not forwarded
-// either, because they are local to the broker.
+// Like Kafka's ConfigAdminManager, the broker first runs the checks that the controller cannot, for example that the
+// broker id is its own and that its TLS stores are usable. Resources that fail are not forwarded.
+// IncrementalAlterConfigs changes logger levels locally, without forwarding them.
 
 import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';

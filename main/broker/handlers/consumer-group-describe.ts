@@ -1,6 +1,5 @@
-// ConsumerGroupDescribe, versions 0 to 1 (KIP-848). Version 1 reports each member's protocol (KIP-1099). The handler
-// does not check ACLs. If an authorizer is configured, the code in main/broker/access filters the authorized operations
-// afterwards.
+// ConsumerGroupDescribe, versions 0 to 1 (KIP-848). Version 1 reports each member's protocol (KIP-1099). ACLs are
+// checked by the guards in main/broker/access, not by this handler.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

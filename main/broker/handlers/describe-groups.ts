@@ -1,6 +1,6 @@
 // DescribeGroups, versions 0 to 6, with group instance ids (KIP-345), authorized operations (KIP-430), and an error for
-// groups that do not exist or are not classic groups (KIP-1043). The handler does not check ACLs. If an authorizer is
-// configured, the code in main/broker/access filters the authorized operations afterwards.
+// groups that do not exist or are not classic groups (KIP-1043). ACLs are checked by the guards in main/broker/access,
+// not by this handler.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

@@ -1,5 +1,4 @@
-// Tests how the group handlers treat different request versions: topic names and ids, single and batched groups, and
-// legacy message layouts.
+// Tests the group API handlers, including how they treat different request versions.
 
 import { describe, expect, it, vi } from 'vitest';
 import { createTestAccessControl } from '../access/access.test-kit.ts';

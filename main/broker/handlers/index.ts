@@ -1,5 +1,5 @@
-// The route tables of the client and controller listeners. Each listener's ApiVersions response is derived from its
-// routes.
+// The routes of the client listener, and some of the controller listener's. Each listener's ApiVersions response is
+// derived from its routes.
 
 import type { AccessControl } from '../access/access.ts';
 import { defineRoute, type Route } from '../../wire/net/route.ts';

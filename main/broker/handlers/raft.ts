@@ -1,7 +1,7 @@
 // Routes for the raft quorum's APIs:
 // - Vote 0-2, with pre-vote (KIP-996)
 // - BeginQuorumEpoch 0-1 and EndQuorumEpoch 0-1
-// - Fetch on the controller listener (KIP-595), which carries the high watermark from version 18 on
+// - Fetch on the controller listener (KIP-595), whose request carries the replica's high watermark from version 18 on
 // - FetchSnapshot 0-1 (KIP-630)
 // - DescribeQuorum 0-2
 // - AddRaftVoter 0-1 and RemoveRaftVoter 0 (KIP-853), rejected at kraft.version 0 as in Kafka

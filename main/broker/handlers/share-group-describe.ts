@@ -1,5 +1,4 @@
-// ShareGroupDescribe, version 1 (KIP-932). The handler does not check ACLs. If an authorizer is configured, the code in
-// main/broker/access filters the authorized operations afterwards.
+// ShareGroupDescribe, version 1 (KIP-932). ACLs are checked by the guards in main/broker/access, not by this handler.
 
 import type { ShareGroupService } from '../coordinators/group/share/share-groups.ts';
 import type { Handler } from '../../wire/net/handler.ts';

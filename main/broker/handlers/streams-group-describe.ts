@@ -1,5 +1,5 @@
-// StreamsGroupDescribe, version 0 (KIP-1071). The handler does not check ACLs. If an authorizer is configured, the code
-// in main/broker/access filters the authorized operations afterwards.
+// StreamsGroupDescribe, version 0 (KIP-1071). ACLs are checked by the guards in main/broker/access, not by this
+// handler.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

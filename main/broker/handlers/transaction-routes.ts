@@ -29,7 +29,7 @@ export type TransactionRoutesDependencies = {
   readonly transactionVerification: TransactionVerifier;
   readonly image: () => MetadataImage;
   readonly clock: Clock;
-  /** How long a marker append may wait for replication (`request.timeout.ms`). */
+  /** How long a marker append to a data partition may wait for replication (`request.timeout.ms`). */
   readonly requestTimeoutMs: number;
 };
 

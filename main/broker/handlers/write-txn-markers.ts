@@ -1,5 +1,5 @@
 // WriteTxnMarkers, versions 1 and 2 (KIP-98), normally sent by transaction coordinators. Version 2 carries the
-// transaction version (KIP-890). Markers for data partitions are appended directly. Markers for the offsets topic go
+// transaction version (KIP-1228). Markers for data partitions are appended directly. Markers for the offsets topic go
 // through the group coordinator, which also applies them to its pending transactional offsets.
 
 import { offsetsTopic, type GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
@@ -20,7 +20,7 @@ export type WriteTxnMarkersDependencies = {
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
   readonly clock: Pick<Clock, 'wallMs'>;
-  /** How long a marker append may wait for replication. */
+  /** How long a marker append to a data partition may wait for replication. */
   readonly requestTimeoutMs: number;
 };
 

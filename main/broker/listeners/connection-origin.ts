@@ -1,6 +1,5 @@
 // Identifies the peer of a connection by the client id in its request headers. Highwater and Kafka brokers use client
-// ids like `broker-1-…` and `raft-client-1`. Fault injection uses this to affect clients without affecting inter-broker
-// connections.
+// ids like `broker-1-…` and `raft-client-1`. Fault injection uses this to target either clients or a specific broker.
 
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 
@@ -21,7 +20,7 @@ export function isBrokerClientId(clientId: string): boolean {
   return brokerClientIdPattern.test(clientId);
 }
 
-/** Returns the sender's broker id, `'clients'` for an ordinary client, or null for Highwater's own clients. */
+/** Returns the sender's broker id, null for Highwater's UI and supervisor, or `'clients'` for any other client. */
 export function senderFromClientId(clientId: string | null): number | 'clients' | null {
   const brokerId = brokerClientIdPattern.exec(clientId ?? '')?.[1];
   if (brokerId !== undefined) return Number(brokerId);

@@ -1,4 +1,4 @@
-// Tests reloading certificates on a running broker, and Kafka's rules for which changes are allowed.
+// Tests reloading a broker's TLS stores, and Kafka's rules for which changes are allowed.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

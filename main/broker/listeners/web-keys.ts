@@ -72,7 +72,7 @@ export class JwksCache {
     }
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
-      // Do nothing if the keys were reloaded after this timer was scheduled, because that reload sets its own timer.
+      // Do nothing if a later refresh has started, because that refresh sets its own timer.
       if (startedMs === this.#refreshedMs) void this.#refresh();
     });
   }

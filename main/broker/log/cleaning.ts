@@ -141,8 +141,8 @@ type GroupCleaning = {
 };
 
 /**
- * Copies the retained records of a group of segments into the cleaned segment. Returns false if the log changed
- * meanwhile.
+ * Copies the retained records of a group of segments into the cleaned segment. Returns false if the log was closed or
+ * lost batches during the pass.
  */
 function* cleanGroup(
   log: CleanableLog,
@@ -220,8 +220,8 @@ class CleanerFilter implements RecordFilter {
   }
 
   /**
-   * Whether `batch` is its producer's last batch. Compaction must keep such a batch, because recovery restores the
-   * producer's sequence number or epoch from it.
+   * Whether `batch` is its producer's last data batch or, if the producer has none, a marker of its current epoch.
+   * Compaction must keep such a batch, because recovery restores the producer's sequence number or epoch from it.
    */
   #isLastOfProducer(batch: RecordBatch): boolean {
     const last = this.#log.lastRecordOf(batch.producerId);

@@ -5,7 +5,10 @@
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const delayMs = 1000;
-/** The maximum number of deferred file writes per event-loop iteration. Together they take a few milliseconds. */
+/**
+ * The maximum number of logs whose deferred files are written in one event-loop iteration. The writes take a few
+ * milliseconds in total.
+ */
 const writesPerIteration = 16;
 const pauseMs = 20;
 /**

@@ -1,8 +1,8 @@
 // Tracks a log's recovery point: the offset below which all records are synced to disk. The log's topic id and the
 // leader epochs of those records are on disk too.
 //
-// After an unclean shutdown, recovery trusts everything below the recovery point and validates the rest. A value that
-// is too low only slows recovery, but one that is too high would let partially written batches be served.
+// After a power loss, recovery trusts the segments below the recovery point and validates the rest. A value that is too
+// low only slows recovery, but one that is too high would let partially written batches be served.
 //
 // A flush therefore advances the recovery point only after the segments and the directory are synced. Removing batches
 // during the sync cancels that advance. A truncation lowers the recovery point immediately.
@@ -172,8 +172,8 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * Advances the recovery point to the log end offset on a clean close. The caller must already have synced all of the
-   * log's files.
+   * Advances the recovery point to the log end offset on a clean close. Unless the log is empty, the caller must
+   * already have synced its files.
    */
   close(logEndOffset: Offset): void {
     this.#options.marks.noteSynced(logEndOffset);

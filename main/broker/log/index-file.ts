@@ -1,6 +1,6 @@
 // A file of fixed-size entries, used by the offset index and the time index. New entries are buffered in memory and
-// written in blocks, so an append to the log need not write to the index. Buffering is safe because recovery rebuilds
-// an index that lost its last entries.
+// written in blocks, so an append to the log need not write to the index. Buffering is safe because, after a crash,
+// recovery rebuilds the indexes of the active segment.
 
 import { assert } from '../../core/assert.ts';
 import type { PooledFile } from './file-pool.ts';

@@ -119,7 +119,10 @@ function runWorkload(disk: Disk, seed: number): string[] {
   return acknowledged;
 }
 
-/** Starts a full recovery, which rebuilds every index, and kills it partway through. */
+/**
+ * Starts a full recovery, which rebuilds every index. Kills it after a random number of disk modifications, unless it
+ * finishes first.
+ */
 function killInRecovery(disk: Disk, seed: number): void {
   const dying = crashingDisk(disk, seededRandom(seed, 'second kill').below(30));
   try {

@@ -1,10 +1,9 @@
-// The start offset of each leader epoch in a log (KIP-101), like Kafka's LeaderEpochFileCache. PartitionDirectory
-// persists it as `leader-epoch-checkpoint`. No I/O.
+// The start offset of each leader epoch in a log (KIP-101), like Kafka's LeaderEpochFileCache. This class does no I/O;
+// PartitionDirectory stores the entries in `leader-epoch-checkpoint`.
 //
 // Epochs and start offsets both increase strictly. A follower finds the point where it diverges from its leader by
-// comparing epoch end offsets, so the entries must describe exactly the batches in the log and must be truncated with
-// it. A wrong entry makes a follower keep records that the leader does not have, or discard records that it should
-// keep.
+// comparing epoch end offsets, so the entries must agree with the batches in the log and must be truncated with it. A
+// wrong entry makes a follower keep records that the leader does not have, or discard records that it should keep.
 
 import { assert } from '../../core/assert.ts';
 import { toLeaderEpoch, toOffset, type LeaderEpoch, type Offset } from '../../core/ids.ts';

@@ -45,8 +45,8 @@ export type LogConfig = {
 };
 
 /**
- * The duration that means "never". It represents Long.MAX_VALUE in Kafka's settings, which a JavaScript number cannot
- * hold exactly.
+ * The value that means "never" for a duration or for `flush.messages`. It represents Long.MAX_VALUE in Kafka's
+ * settings, which a JavaScript number cannot hold exactly.
  */
 export const infiniteDurationMs = Number.MAX_SAFE_INTEGER;
 const weekMs = 7 * 24 * 3600 * 1000;
@@ -113,7 +113,7 @@ const numberFields: Readonly<Record<string, NumberField>> = {
 
 const compressionTargets: readonly TopicCompressionType[] = ['producer', 'none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
-/** Builds a LogConfig from topic settings keyed by Kafka's names. Unknown settings are ignored. */
+/** Builds a LogConfig from settings keyed by Kafka's names. Unknown settings are ignored. */
 export function logConfigFromSettings(
   settings: Readonly<Record<string, string>>,
   defaults: LogConfig = defaultLogConfig,

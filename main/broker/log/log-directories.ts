@@ -1,5 +1,5 @@
-// All log directories of a node (`log.dirs`). Looks up logs, places new ones, moves logs between directories, and keeps
-// the remaining directories online when one fails (KIP-112, KIP-113, KIP-858). Each directory has its own lock,
+// All log directories of a node (`log.dirs` and `metadata.log.dir`). Looks up logs, places new ones, moves logs between
+// directories, and takes a failed directory offline (KIP-112, KIP-113, KIP-858). Each directory has its own lock,
 // identity and checkpoints.
 
 import { assert, assertDefined } from '../../core/assert.ts';
@@ -58,7 +58,8 @@ export class LogDirectories {
   }
 
   /**
-   * The broker epoch of the last clean shutdown. Null if the shutdown was unclean or the online directories disagree.
+   * The broker epoch of the last clean shutdown. Null if the shutdown was unclean, records were lost after it, or the
+   * online directories disagree.
    */
   get previousBrokerEpoch(): number | null {
     const [first = null, ...others] = this.#online.map((each) => each.previousBrokerEpoch);
@@ -120,7 +121,7 @@ export class LogDirectories {
 
   /**
    * Returns the existing log or creates one. The directory of a new log is, in order of preference: the one requested
-   * through AlterReplicaLogDirs, the one assigned in the metadata, or the one with the fewest logs.
+   * through AlterReplicaLogDirs, the one assigned in the metadata, or the uncordoned one with the fewest logs.
    */
   createLog(
     topic: string,
@@ -237,8 +238,8 @@ export class LogDirectories {
   }
 
   /**
-   * The first disk error that any online directory has recorded, such as a failed append, background flush or file
-   * removal.
+   * A disk error that an online directory has recorded, such as a failed append, background flush or file removal. Null
+   * if there is none.
    */
   get failure(): DiskError | null {
     for (const { failure } of this.#online) if (failure !== null) return failure;

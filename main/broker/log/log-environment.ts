@@ -38,13 +38,13 @@ export type PartitionLogOptions = {
   readonly logStartOffset: Offset;
   readonly hadCleanShutdown: boolean;
   /**
-   * True if the previous process died without the machine losing power, so that all its completed writes are intact,
-   * even unsynced ones.
+   * True if the machine is known not to have lost power since the previous process opened the log directory. All
+   * completed writes of that process are then intact, even unsynced ones.
    */
   readonly hasKeptPower?: boolean;
   /**
    * Whether batches appended as a follower are also kept in the tail cache, the in-memory copy of the newest batches.
-   * Only the metadata log needs this, because followers read it right after each append.
+   * Only the metadata log needs this, because each node reads back the metadata batches that it has just fetched.
    */
   readonly isReadWhileFollowing?: boolean;
   /**

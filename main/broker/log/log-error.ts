@@ -1,5 +1,4 @@
-// The errors that callers of the log are expected to handle: a rejected append, an offset out of range and an unusable
-// directory. Disk failures propagate as DiskError.
+// The errors that callers of the log are expected to handle. Disk failures propagate as DiskError.
 
 import type { Offset } from '../../core/ids.ts';
 import type { RecordError } from '../../wire/records/errors.ts';
@@ -44,9 +43,7 @@ export class UnexpectedAppendOffsetError extends Error {
   }
 }
 
-/**
- * A log directory is unusable: it is damaged, unformatted, read-only or in use, or belongs to another node or cluster.
- */
+/** A log directory is unusable, for example because it is missing, damaged or in use, or belongs to another node. */
 export class LogDirectoryError extends Error {
   override readonly name = 'LogDirectoryError';
 }

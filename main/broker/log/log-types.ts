@@ -16,8 +16,8 @@ export type AppendAsLeaderOptions = {
   readonly origin: AppendOrigin;
   readonly verificationGuard?: VerificationGuard | null;
   /**
-   * The transaction version of a marker, from WriteTxnMarkers. With version 2, the marker must bump the producer epoch
-   * (KIP-890).
+   * The transaction version of a marker, from WriteTxnMarkers. With version 2, the marker must normally bump the
+   * producer epoch (KIP-890).
    */
   readonly transactionVersion?: number;
 };

@@ -1,6 +1,6 @@
-// Reads and writes meta.properties, which holds the cluster id, node id and directory id. The file is written once,
-// when the log directory is formatted. It is checked at every start, so that the directory is never used by another
-// node or cluster.
+// Reads and writes meta.properties, which holds the cluster id, node id and directory id. The file is written when the
+// log directory is formatted. It is checked at every start, so that the directory is never used by another node or
+// cluster.
 
 import { formatJavaDate } from '../../core/iso-time.ts';
 import type { Disk } from '../../runtime/runtime.ts';

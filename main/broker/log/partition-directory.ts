@@ -40,7 +40,7 @@ const metadataFileNames = [partitionMetadataName, epochCheckpointName] as const;
 
 type MetadataFileName = (typeof metadataFileNames)[number];
 
-/** The initial value of several lists that stay empty in most logs. Sharing one array saves memory. */
+/** A shared empty array, so that each log does not allocate its own empty lists. */
 const emptyList: readonly never[] = [];
 
 /** Receives the errors of background work. */
@@ -83,7 +83,7 @@ export class PartitionDirectory implements DeferredWriter {
   #lacksEpochFile = false;
   #deferredFileCreator: LazyFileCreator | null = null;
   #removals: readonly Removal[] = emptyList;
-  /** The metadata files (partition.metadata and leader-epoch-checkpoint) that existed when the log was opened. */
+  /** The metadata files that existed when the log was opened. A damaged partition.metadata counts as missing. */
   #preexistingFiles: readonly MetadataFileName[] = emptyList;
 
   constructor({ environment, directory: path, directoryExists }: PartitionLogOptions, owner: BackgroundErrorListener) {
@@ -173,7 +173,7 @@ export class PartitionDirectory implements DeferredWriter {
 
   writeEpochs(entries: readonly EpochEntry[]): void {
     // An empty leader-epoch-checkpoint has nothing to lose in a crash, so overwrite it in place. The usual
-    // write-and-rename would make the file system flush immediately.
+    // write-and-rename makes some file systems flush immediately.
     const isFirst = this.#storedEpochs?.length === 0;
     this.#deferredEpochs = null;
     this.#lacksEpochFile = false;

@@ -1,17 +1,17 @@
-// The log of one partition, and the only interface to its files.
+// The log of one partition.
 //
 // Appends, reads and truncations are synchronous, so nothing can change between a check and the write that it guards.
 // Only the last segment is appended to. These bounds always hold:
 // - logStartOffset ≤ lastStableOffset ≤ highWatermark ≤ logEndOffset. Otherwise consumers could read deleted or
-// unreplicated records, or those of an open transaction.
+//   unreplicated records, or those of an open transaction.
 // - recoveryPoint ≤ logEndOffset. Otherwise recovery would trust records appended later, before they are synced.
 //
 // The leader epochs, the producer state and the tail cache are derived from the batches, so every truncation must
 // update all three. Stale producer state, for example, would acknowledge a retry as the duplicate of a batch that no
 // longer exists.
 //
-// An append is not synced by default. As in Kafka, replication provides durability. After a failed write or sync
-// the log rejects all appends, because its files and its memory may disagree until recovery runs.
+// An append is not synced by default. As in Kafka, replication provides durability. After a failed write or sync the
+// log rejects all appends, because its files and its memory may disagree until recovery runs.
 
 import { assert, assertDefined } from '../../core/assert.ts';
 import {
@@ -481,7 +481,10 @@ export class PartitionLog implements BackgroundErrorListener {
     return nextMs;
   }
 
-  /** Removes the producers that have no open transaction and have been idle for `producer.id.expiration.ms`. */
+  /**
+   * Removes the producers that have no open transaction and whose last batch has a timestamp at least
+   * `producer.id.expiration.ms` in the past.
+   */
   removeExpiredProducers(nowMs: number): void {
     this.#producers.state.removeExpired(nowMs, this.#config.producerIdExpirationMs);
   }
@@ -523,7 +526,10 @@ export class PartitionLog implements BackgroundErrorListener {
     return compactLog(log, range);
   }
 
-  /** Syncs all records with as few disk syncs as possible, in preparation for closing the log. */
+  /**
+   * Syncs all records in preparation for closing the log. If the unsynced records are plain appends to the active
+   * segment, only its `.log` file is synced.
+   */
   async syncRecords(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
     if (this.#durability.hasOnlyUnsyncedAppends) await this.#durability.syncAppends();

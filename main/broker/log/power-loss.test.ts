@@ -1,5 +1,5 @@
-// Tests that a log has no gaps and no stale batches after a power loss, no matter which pages and directory entries
-// reached the disk.
+// Tests that a log has no gaps and no stale batches after a simulated power loss, in which a random part of the
+// unsynced changes survives.
 
 import { describe, expect, test } from 'vitest';
 import { assertDefined } from '../../core/assert.ts';

@@ -1,6 +1,6 @@
 // Validates an append against the producer state before anything is written: duplicates, sequence numbers, producer
 // epochs and transactions. The resulting state changes are returned, not applied. The log applies them after the write
-// succeeds, so the producer state never describes batches that are not in the log.
+// succeeds, so a failed write leaves the producer state unchanged.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { forEachBatch, type RecordBatch } from '../../wire/records/record-batch.ts';

@@ -8,20 +8,23 @@ import type { Segment } from './segment.ts';
 import type { TimestampOffset } from './time-index.ts';
 
 /**
- * Recovery always verifies the checksums in this many bytes at the end of a segment. It verifies the rest of the
- * segment too, unless `hasKeptPower` is set.
+ * With `hasKeptPower`, recovery verifies the checksums only of the batches that start within this many bytes of the
+ * segment's end.
  */
 const checkedTailBytes = 64 * 1024;
 
 export type SegmentRecoveryOptions = {
-  /** True if the machine has not lost power, so only the last write can be incomplete. */
+  /** True if the process died but the machine kept power, so only the last write can be incomplete. */
   readonly hasKeptPower: boolean;
   /**
    * True for the active segment, if the process died without a power loss. Recovery then defers rewriting the offset
    * and time index files, and does not seal the segment.
    */
   readonly isActive: boolean;
-  /** Called for each valid batch. If it throws RecordsError, the segment is truncated before that batch. */
+  /**
+   * Called for each batch that passes recovery's checks. With `hasKeptPower`, only the header of a data batch may be
+   * read. If this throws RecordsError, the segment is truncated before that batch.
+   */
   readonly onBatch: (batch: RecordBatch) => void;
 };
 
@@ -57,8 +60,8 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
     if (lastOffset < nextOffset || !segment.canHold(lastOffset)) {
       throw createCorruptRecordError(`a batch ends at offset ${lastOffset}, expected ${nextOffset} or higher`);
     }
-    // Leader epochs never decrease in a valid log. A batch with a lower epoch is stale or corrupted, so the log ends
-    // before it.
+    // Leader epochs never decrease in a valid log. A batch with a lower epoch is stale or corrupted, so the segment is
+    // truncated before it.
     const epoch = batch.partitionLeaderEpoch;
     if (epoch >= 0 && epoch < leaderEpoch)
       throw createCorruptRecordError(`a batch of epoch ${epoch} follows epoch ${leaderEpoch}`);
@@ -81,7 +84,7 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
       visit(batch, position);
     });
   } catch (error) {
-    // An invalid batch ends the log. Any other error is a disk failure or a bug.
+    // An invalid batch ends the segment. Any other error is a disk failure or a bug.
     if (!(error instanceof RecordsError)) throw error;
   }
   const cut = segment.sizeBytes - validBytes;

@@ -41,7 +41,7 @@ const rebuildingSuffix = `.rebuilding${deletedSuffix}`;
 export type SharedSegmentResources = {
   readonly pool: FilePool;
   readonly clock: Clock;
-  /** Returns a uniform random number in [0, 1), which staggers the rolls of partitions that were created together. */
+  /** Returns a uniform random number in [0, 1), used to choose a segment's roll jitter (`segment.jitter.ms`). */
   readonly jitter: () => number;
   /** Whether to preallocate index files. Many tests turn this off. */
   readonly preallocateIndexes: boolean;
@@ -198,8 +198,8 @@ export class Segment {
   }
 
   /**
-   * The largest timestamp in the first batch, from which compaction lag is measured. Infinity if the segment is empty
-   * or that batch has no timestamp.
+   * The largest timestamp in the first batch, from which `max.compaction.lag.ms` is measured. Infinity if the segment
+   * is empty or that batch has no timestamp.
    */
   get firstBatchTimestamp(): number {
     const timestamp = this.#loadFirstBatchTimestamp();
@@ -448,8 +448,8 @@ export class Segment {
   }
 
   /**
-   * Creates the `.log` file of a new log's first segment. An append needs no other file, so the index files are left
-   * for `completeFiles` to create later.
+   * Creates the `.log` file of a new log's first segment. The offset and time index files are left for `completeFiles`
+   * to create later.
    */
   createLogFile(): void {
     this.log.get();

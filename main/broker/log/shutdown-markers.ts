@@ -3,7 +3,7 @@
 // - After a kill without a power loss, every completed write is intact, because it is still in the page cache.
 // - After a power loss, only the data below the recovery points can be trusted.
 // - After a clean shutdown, all records are synced. To save time on a slow disk, the shutdown may skip syncing
-// rebuildable files such as indexes. It lists those logs in `.highwater-logs-to-recover`.
+//   rebuildable files such as indexes. It lists the affected logs in `.highwater-logs-to-recover`.
 //
 // Losing `.kafka_cleanshutdown` or `.highwater-power-mark` only causes a more thorough recovery. A stale marker is
 // dangerous, because it would make recovery skip torn data.
@@ -15,8 +15,8 @@ const cleanShutdownName = '.kafka_cleanshutdown';
 /** The file that identifies the machine's current boot. The next start checks it to detect a reboot or power loss. */
 const bootMarkerName = '.highwater-power-mark';
 /**
- * On a slow disk, a clean shutdown saves time by not syncing the index files of some logs. This file lists those logs,
- * one per line, so that the next start recovers them.
+ * On a slow disk, a clean shutdown saves time by syncing only the records of some logs. This file lists those logs, one
+ * per line, so that the next start recovers them.
  */
 const logsToRecoverName = '.highwater-logs-to-recover';
 
@@ -45,7 +45,7 @@ export class ShutdownMarkers {
     return this.brokerEpoch !== null;
   }
 
-  /** Whether the last shutdown synced every file of the named log, so that it needs no recovery. */
+  /** Whether the last shutdown was clean and did not list the named log for recovery. */
   wasFullySynced(logName: string): boolean {
     return this.wasClean && !this.logsToRecover.has(logName);
   }

@@ -27,8 +27,8 @@ const slowPerLogMs = 2;
 const extraSyncBudgetMs = 300;
 
 /**
- * Syncs the records of all logs. Returns the logs whose rebuildable files were left unsynced because the disk is slow.
- * Disk errors are not thrown. A failed sync of the records is stored as the log's `failure`.
+ * Syncs the records of all logs. Returns the logs whose rebuildable files may still be unsynced because the disk is
+ * slow. Disk errors are not thrown. A failed sync of the records is stored as the log's `failure`.
  */
 export async function syncLogsForShutdown(logs: readonly PartitionLog[], clock: Clock): Promise<Set<PartitionLog>> {
   const startedMs = clock.monotonicMs();

@@ -90,9 +90,9 @@ export class TailCache {
   /**
    * Returns the buffer to cache for `records`, and the bytes to count against the cache's limit.
    *
-   * `records` is a slice of a request frame, so caching it as is keeps the whole frame in memory. If that would waste
-   * too much memory, the records are copied. Small copies go into 64 KB buffers (slabs) that the cache owns, because
-   * slices of Node's shared buffer pool retained eight times the cache's limit.
+   * `records` is usually a slice of a request frame, so caching it as is keeps the whole frame in memory. If that would
+   * waste too much memory, the records are copied. Small copies go into 64 KB buffers (slabs) that the cache owns,
+   * because slices of Node's shared buffer pool retained eight times the cache's limit.
    *
    * If the previous entry already keeps the same frame in memory, the records are neither copied nor counted again.
    * This saves about a tenth of the CPU time under produce load.

@@ -3,8 +3,8 @@
 //
 // Replay is deterministic, so every node derives the same image from the same log. Replay never modifies the previous
 // image, which other components may still be using: a map is copied on its first change, and unchanged parts are
-// shared. An inconsistent record, such as a PartitionChangeRecord for an unknown partition, fails an assertion.
-// Skipping it would let this node's metadata diverge from that of the other nodes.
+// shared. A record that changes an unknown partition or broker registration fails an assertion. Skipping it could let
+// this node's metadata diverge from that of the other nodes.
 
 import { assertDefined, unreachable } from '../../core/assert.ts';
 import type {
@@ -124,7 +124,7 @@ export class MetadataDelta {
     if (isSnapshot) for (const [key, value] of image.configs) this.#changedConfigs.set(key, value.resource);
   }
 
-  /** The topic changes in this delta, or null if no topic changed. */
+  /** The topic changes in this delta, or null if there are none. Every topic in a snapshot counts as changed. */
   get topics(): TopicsDelta | null {
     return this.#topics.changes.size > 0 || this.#topics.deleted.size > 0 ? this.#topics : null;
   }

@@ -13,8 +13,8 @@ export type BrokerMetricSources = {
   readonly servers: () => ServerMetricSources;
   readonly metadata: () => MetadataMetricSources;
   /**
-   * Adds the replica and group metrics to `readings`. The iterator yields after each partition, so that the caller can
-   * let other work run.
+   * Adds the replica and group metrics, and the metrics that clients have pushed, to `readings`. The iterator yields
+   * after each partition, so that the caller can let other work run.
    */
   readonly services: (readings: MBeanSampleCollector) => Iterable<unknown>;
 };

@@ -1,5 +1,5 @@
 // Metrics of the request servers and the process: the RequestMetrics, socket-server-metrics and KafkaServer MBeans.
-// Requests are summed over all listeners, as on a combined Kafka broker and controller.
+// RequestMetrics are summed over all listeners, as on a combined Kafka broker and controller.
 
 import { computeLatencyQuantiles } from '../../wire/net/latency-histogram.ts';
 import { findApi } from '../../wire/protocol/api-keys.ts';

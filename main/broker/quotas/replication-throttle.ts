@@ -1,6 +1,7 @@
-// Throttled replication (KIP-73). A replica is throttled if it is out of sync and its topic lists it in
-// `leader.replication.throttled.replicas` or `follower.replication.throttled.replicas`. Each broker has one rate limit
-// for all such traffic as leader, and another as follower.
+// Throttled replication (KIP-73). A broker throttles replication to an out-of-sync follower if the topic lists the
+// broker's own replica in `leader.replication.throttled.replicas` (as leader) or
+// `follower.replication.throttled.replicas` (as follower). Each broker has one rate limit for all such traffic as
+// leader, and another as follower.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListSetting, parseNumberSetting } from '../metadata/configs/config-definition.ts';

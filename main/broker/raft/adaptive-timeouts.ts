@@ -19,7 +19,7 @@ const syncsPerFetch = 2.5;
  * extend them, because an idle cluster syncs rarely and could lose its leader in the meantime.
  */
 const syncsRemembered = 8;
-/** Sync times are capped at this value. A slower disk is considered broken. */
+/** Sync times are capped at this value, which limits how far a slow disk can extend the timeouts. */
 const syncMsMax = 4000;
 /**
  * A timeout must cover this many scheduling delays (messages handled late on a busy machine): one on the leader, one on

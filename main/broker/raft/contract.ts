@@ -36,10 +36,13 @@ export type LeaderAndEpoch = { readonly leaderId: BrokerId | null; readonly epoc
 
 export type Endpoint = { readonly name: string; readonly host: string; readonly port: number };
 
-/** One voter of `controller.quorum.voters`, or of a voters record (KIP-853). */
+/**
+ * A voter of `controller.quorum.voters` or of a voters record (KIP-853). Also used for the address of any other node,
+ * such as a bootstrap server.
+ */
 export type Voter = {
   readonly id: BrokerId;
-  /** The address at which this node connects to the voter. */
+  /** The address of the node's controller listener. */
   readonly host: string;
   readonly port: number;
   /** The voter's directory id. Absent or the zero UUID if unknown, as for the voters in `controller.quorum.voters`. */
@@ -75,8 +78,8 @@ export type SnapshotReader<R> = {
 };
 
 /**
- * Receives committed state from a RaftNode. The callbacks run one at a time and in log order. Records and leader
- * changes are delivered from a separately scheduled task, so a callback may safely call `append`.
+ * Receives committed state from a RaftNode. The callbacks run one at a time, and records arrive in log order. Records
+ * and leader changes are delivered from a separately scheduled task, so a callback may safely call `append`.
  */
 export type RaftListener<R> = {
   onCommit(batch: CommittedBatch<R>): void;

@@ -1,8 +1,8 @@
 // Validates an upgrade of kraft.version from 0 to 1 (KIP-853), like Kafka's
 // LeaderState.maybeAppendUpgradedKRaftVersion. No I/O.
 //
-// The upgrade writes each voter's directory id and endpoints to the log. It is therefore allowed only after every voter
-// has sent the leader an UpdateRaftVoter request with those details and with support for the new version.
+// The upgrade writes each voter's directory id and endpoints to the log. The leader therefore allows it only after
+// every other voter has sent an UpdateRaftVoter request with those details and with support for the new version.
 
 import type { VoterHistoryView } from './quorum-types.ts';
 import type { QuorumRole } from './roles/role.ts';

@@ -1,7 +1,7 @@
-// Delivers committed batches, snapshots and leader changes to the listeners in log order, tracking a position for each
-// listener. Nothing at or above the high watermark is delivered, so a listener never has to undo a record. Delivery
-// runs as a separately scheduled task, never inside `QuorumStateMachine.step`, so a listener may call back into the
-// RaftNode.
+// Delivers committed batches and snapshots to the listeners in log order, tracking a position for each listener, and
+// notifies them of leader changes. Nothing at or above the high watermark is delivered, so a listener never has to undo
+// a record. Delivery runs as a separately scheduled task, never inside `QuorumStateMachine.step`, so a listener may
+// call back into the RaftNode.
 
 import { toBrokerId, toLeaderEpoch, toOffset } from '../../core/ids.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -39,7 +39,7 @@ export class RaftListenerDispatcher<R> {
    */
   #lastRead: { readonly offset: number; readonly bytes: Buffer } | null = null;
   readonly #decoded = new Map<number, CommittedBatch<R>>();
-  /** Batches before this offset have been reported to `onNewBytes`. */
+  /** The end offset of the last batch that was reported to `onNewBytes`. */
   #countedOffset = 0;
 
   /** `onNewBytes` receives the size of each batch when it is first delivered to any listener. */

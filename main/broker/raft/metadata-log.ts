@@ -296,8 +296,8 @@ export function replayVoterRecords(
 }
 
 /**
- * Removes partition.metadata if a power loss left it partially written. The file can be recreated, because the metadata
- * topic id is a constant. Throws if the file holds a valid but different topic id.
+ * Removes partition.metadata if it cannot be parsed, for example after a power loss. The file can be recreated, because
+ * the metadata topic id is a constant. Throws if the file holds a valid but different topic id.
  */
 function removeTornTopicId(disk: Disk, directory: string): void {
   const path = `${directory}/partition.metadata`;

@@ -51,7 +51,7 @@ export type QuorumOptions = {
   readonly log: ReadonlyMetadataLog;
   /** Returns a uniformly distributed random integer in [0, limit). */
   readonly randomBelow: (limit: number) => number;
-  /** The contents of `quorum-state`, or null on a new node. */
+  /** The contents of `quorum-state`, or null if the file does not exist. */
   readonly election: ElectionState | null;
   readonly nowMs: number;
 };
@@ -86,8 +86,8 @@ export class QuorumCore {
   /** The earliest time at which a delayed outbound request, such as a retry, may be sent. Recomputed in every step. */
   wakeMs = 0;
   /**
-   * The directory id of the candidate that this node voted for, and the epoch of that vote. The candidate's node id is
-   * in `role.votedFor`.
+   * The epoch and the candidate's directory id, from the stored election state or the last vote granted to another
+   * node. A vote for this node itself does not update it, so read `votedDirectory` instead.
    */
   vote: { readonly epoch: number; readonly directory: string | null } | null;
   effects: QuorumStateMachineEffect[] = [];

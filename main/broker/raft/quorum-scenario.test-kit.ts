@@ -1,5 +1,5 @@
-// Runs a scenario file against a single QuorumStateMachine and prints the resulting effects. A file consists of
-// commands (see `QuorumScenarioRunner.play`), each followed by its expected effects on indented lines.
+// Runs the commands of one scenario against a QuorumStateMachine and returns the resulting effects as text. In a
+// scenario file, each command (see `QuorumScenarioRunner.play`) is followed by its expected effects on indented lines.
 
 import { assert, assertDefined } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';

@@ -50,7 +50,7 @@ export type EndEpochRequest = {
   readonly api: 'endQuorumEpoch';
   readonly epoch: number;
   readonly leader: number;
-  /** The suggested successors, ordered by log end offset, highest first. */
+  /** The suggested successors, most preferred first. */
   readonly preferredCandidates: readonly number[];
 };
 

@@ -1,6 +1,7 @@
 // Seeded runs with continuous appends under random faults: delayed and lost messages, one-way and two-way network
-// partitions, kills, power losses with torn writes, and slow disks. The invariants in raft-group.test-kit.ts must hold
-// throughout. Once the faults stop, the quorum must converge without losing a committed record.
+// partitions, kills, paused processes, power losses with or without torn writes, and slow disks. The invariants in
+// raft-group.test-kit.ts must hold throughout. Once the faults stop, the quorum must converge without losing a
+// committed record.
 
 import { describe, expect, it } from 'vitest';
 import { RaftGroup, writeRaftNodeSnapshot, type RaftGroupOptions } from './raft-group.test-kit.ts';

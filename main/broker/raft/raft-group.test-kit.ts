@@ -258,8 +258,8 @@ export class RaftGroup {
   }
 
   /**
-   * Writes a bootstrap checkpoint for each initial voter, like `kafka-storage format --initial-controllers`. Other
-   * nodes start without one.
+   * Writes the node's bootstrap checkpoint, like `kafka-storage format --initial-controllers`. Only an initial voter on
+   * its original disk gets one.
    */
   #format(disk: Disk, nodeId: number): void {
     const directory = `${this.#directories.get(nodeId) ?? '/data'}/__cluster_metadata-0`;

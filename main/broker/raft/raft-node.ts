@@ -177,7 +177,10 @@ export class RaftNode<R> {
     };
   }
 
-  /** Adds a listener, which receives the latest snapshot, if any, and then every committed batch after it. */
+  /**
+   * Adds a listener, which receives the latest snapshot, if any, and then the committed batches after it. If the log
+   * start later moves past the listener's position, it receives a newer snapshot instead of the missing batches.
+   */
   register(listener: RaftListener<R>): void {
     this.#listeners.add(listener);
     this.#deliverSoon();

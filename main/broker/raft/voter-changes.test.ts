@@ -1,5 +1,5 @@
 // Tests dynamic voters (KIP-853) on a simulated network: adding, removing, replacing and updating voters in a running
-// quorum, Kafka's error messages for rejected changes, and seeded runs with random faults.
+// quorum, Kafka's error messages for rejected changes, the kraft.version upgrade, and seeded runs with random faults.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

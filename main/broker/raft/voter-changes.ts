@@ -63,7 +63,7 @@ export class VoterChangeHandler {
 
   /**
    * Sends ApiVersions to the node that is being added, unless it was already sent. If another request to that node is
-   * in flight, nothing is sent until a later call.
+   * in flight or a retry backoff is in effect, nothing is sent until a later call.
    */
   requestVersions(role: Leader): void {
     const { pendingChange: pending } = role;

@@ -19,7 +19,9 @@ export class VoterHistory {
   #voters: readonly Entry<VoterSet>[] = [];
   #versions: readonly Entry<number>[] = [];
 
-  /** `staticVoters` are the configured voters, which apply while the log has no voters record. */
+  /**
+   * `staticVoters` are the configured voters, which apply while neither the snapshot nor the log has a voters record.
+   */
   constructor(staticVoters: VoterSet) {
     this.#staticVoters = staticVoters;
   }

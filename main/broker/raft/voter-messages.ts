@@ -28,7 +28,10 @@ import { directoryIdOrNull, raftErrorFromCode, nodeIdOrNull, type RaftMessageCon
 export type ParsedVoterChangeRequest<A> =
   { readonly request: A } | { readonly errorCode: number; readonly errorMessage: string | null };
 
-/** The state that a voter change request is validated against: the cluster id and whether this node is the leader. */
+/**
+ * The state that a voter change request is validated against: the cluster id, the controller listener name and whether
+ * this node is the leader.
+ */
 export type VoterChangeContext = { readonly wire: RaftMessageContext; readonly isLeader: boolean };
 
 function findRequestError(

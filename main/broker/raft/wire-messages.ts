@@ -1,7 +1,7 @@
 // Converts between Kafka's raft messages and the quorum's internal messages. No I/O.
 //
-// A request must be for this cluster and name only the metadata partition. Any other request is rejected here with
-// Kafka's error code.
+// A request must name only the metadata partition, and its cluster id, if it has one, must be this cluster's. Any other
+// request is rejected here with Kafka's error code.
 
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -34,7 +34,7 @@ export type ControllerForwardOptions = {
 };
 
 /**
- * No controller responded in time, or the controller rejected a forwarded request's Envelope. After a timeout, the
+ * No response came from a controller, or the controller rejected a forwarded request's Envelope. In the first case, the
  * message states whether the request may have been applied.
  */
 export class ControllerUnavailableError extends Error {

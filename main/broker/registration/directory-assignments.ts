@@ -51,7 +51,7 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
 
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void {
     this.#waiting.set(partitionName(topicId, partition), { topicId, partition, directoryId, onAccepted });
-    // Send from a zero-delay timer, so that all assignments made in the current event-loop iteration share one request.
+    // Defer the send, so that assignments made in the same event-loop iteration are batched.
     this.#arm(0);
   }
 

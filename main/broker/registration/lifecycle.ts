@@ -26,11 +26,14 @@ export type BrokerLifecycleOptions = {
   readonly endpoints: readonly Endpoint[];
   readonly features: readonly SupportedFeature[];
   readonly rack: string | null;
-  /** The ids of the broker's log directories. */
+  /** The ids of the log directories that were online at startup. */
   readonly directories: readonly string[];
   /** The ids of the cordoned directories, or null if the metadata version does not support cordoning. */
   readonly cordonedDirectories: () => readonly string[] | null;
-  /** The broker epoch at the last shutdown if that shutdown was clean. Otherwise -1, as on the first start. */
+  /**
+   * The broker epoch at the last shutdown. It is -1 on the first start, after an unclean shutdown, or if the logs may
+   * have lost records since then.
+   */
   readonly previousBrokerEpoch: number;
   /**
    * `broker.heartbeat.interval.ms`. The next two fields are `broker.session.timeout.ms` and

@@ -1,4 +1,4 @@
-// Hands out producer ids for idempotent producers, from blocks that the controller allocates.
+// Hands out producer ids for idempotent and transactional producers, from blocks that the controller allocates.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { allocateProducerIdsApi } from '../../wire/protocol/messages/allocate-producer-ids.ts';

@@ -9,8 +9,8 @@ import type { Runtime } from '../../runtime/runtime.ts';
 export type NetworkRaftTransport = RaftTransport & { close(): void };
 
 /**
- * The delay before reconnecting to a quorum node. It is short, because an election must reach a restarted node as soon
- * as that node is back.
+ * The initial delay before reconnecting to a quorum node. It is short, because an election must reach a restarted node
+ * as soon as that node is back.
  */
 const reconnectBackoffMs = 20;
 const reconnectBackoffMsMax = 200;

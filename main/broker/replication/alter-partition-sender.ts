@@ -47,8 +47,8 @@ export type AlterPartitionOutcome = {
 };
 
 /**
- * The maximum number of ISR changes per AlterPartition request, which limits a request to a few milliseconds of
- * controller time. Further changes follow in the next request.
+ * The maximum number of ISR changes per AlterPartition request, which limits the controller's work per request. Further
+ * changes follow in the next request.
  */
 const partitionsPerRequestMax = 1000;
 /** The delay before a failed AlterPartition request is retried, as in Kafka. */

@@ -1,8 +1,8 @@
 // The leader's side of a Produce request. It appends to each partition and, for acks=all, waits until each high
 // watermark has passed the appended records. A request that need not wait completes synchronously, without a promise.
 //
-// A timeout or a leader change fails the request but does not remove the appended records. The records may still be
-// committed, so these errors mean that the outcome is unknown.
+// A timeout or a leader change during the wait returns an error, but the appended records may still be committed. These
+// errors therefore mean that the outcome is unknown.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { LogError } from '../log/log-error.ts';

@@ -1,10 +1,9 @@
 // Applies metadata changes to this broker's replicas in chunks, spread over event-loop iterations. A thousand new
-// partitions mean thousands of files, and creating them at once would stall clients, followers and the controller for a
-// second.
+// partitions mean thousands of files, and creating them at once would stall clients, followers and the controller.
 //
 // A partition keeps its previous state on this broker until its change is applied. That is safe, because the broker
-// behaves as if it lagged behind the metadata log. If a partition changes several times while queued, only the latest
-// change is applied.
+// behaves as if it lagged behind the metadata log. A newer change to a partition replaces a queued one, except that a
+// queued removal is always applied.
 
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import type { Clock } from '../../runtime/runtime.ts';

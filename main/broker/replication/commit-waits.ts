@@ -5,7 +5,7 @@
 export type HighWatermarkWaiter = {
   /** The high watermark at which this waiter completes: the last appended offset plus one. */
   readonly requiredOffset: number;
-  /** True once the waiter has completed or timed out. The queue drops such a waiter when it reaches the front. */
+  /** If true, the queue drops the waiter without calling `settle`. This is how a timed-out waiter leaves the queue. */
   readonly isSettled: boolean;
   settle(errorCode: number): void;
 };

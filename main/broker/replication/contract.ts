@@ -45,7 +45,7 @@ export type LocalReplicaAssignment = {
   readonly directoryId?: string;
 };
 
-/** The effect of one metadata delta on this broker's replicas. */
+/** A batch of changes to this broker's replicas, from one or more metadata deltas. */
 export type AssignmentChanges = {
   /** New or changed partitions with a replica on this broker. */
   readonly changed: readonly LocalReplicaAssignment[];

@@ -33,7 +33,7 @@ export type FetchParameters = {
   readonly rackId: string;
   /**
    * The authorization check, which returns NONE for a topic that the client may read, and otherwise an error code. It
-   * receives the zero topic id if the request uses topic names. The field is null if there is no authorizer.
+   * receives the zero topic id if the request uses topic names. The field is null if the client may read every topic.
    */
   readonly checkAccess: ((topicId: string, topic: string) => number) | null;
 };
@@ -175,8 +175,8 @@ function recordFollowerProgress(
   // According to this leader's metadata, the fetching broker has no replica of the partition. Either the leader or the
   // fetching broker has stale metadata.
   if (follower === null) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
-  // Reject a delayed fetch that was sent before the follower restarted (KIP-903). The follower may since have lost the
-  // records that the fetch offset acknowledges.
+  // Reject a delayed fetch whose broker epoch is older than one that the follower has already sent (KIP-903). The
+  // follower has restarted since, and may have lost the records that the fetch offset acknowledges.
   if (fetch.brokerEpoch !== -1 && fetch.brokerEpoch < follower.brokerEpoch) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
   const { fetchOffset, logStartOffset } = entry;
   const { brokerEpoch, replicaId } = fetch;

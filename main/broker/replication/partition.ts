@@ -55,7 +55,7 @@ import {
 import type { IsrCounters, TopicCounters } from './replication-counters.ts';
 
 /**
- * The kind of change that a partition reports to a fetch session:
+ * The kind of change that a partition reports to a watcher:
  * - `data`: the fetcher may have new records to read.
  * - `watermark`: the high watermark or log start offset moved, but the fetcher has no new records.
  * - `state`: the leader epoch changed or the partition was closed.
@@ -211,8 +211,8 @@ export class Partition {
   }
 
   /**
-   * Becomes a follower of the assignment's leader. If the leader epoch is new, fails the requests that were waiting on
-   * this partition and returns true.
+   * Becomes a follower of the assignment's leader. If the leader epoch is new, fails the pending appends and
+   * DeleteRecords requests, notifies the watchers and returns true.
    */
   becomeFollower(assignment: LocalReplicaAssignment): boolean {
     if (assignment.partitionEpoch < this.partitionEpoch) return false;
@@ -237,7 +237,10 @@ export class Partition {
     return true;
   }
 
-  /** Stops serving the partition. Requests that were waiting on it fail with `errorCode`. */
+  /**
+   * Stops serving the partition and notifies its watchers. Pending appends and DeleteRecords requests fail with
+   * `errorCode`.
+   */
   close(errorCode: number): void {
     this.isClosed = true;
     this.role = { kind: 'unassigned' };
@@ -434,8 +437,8 @@ export class Partition {
       case ErrorCode.INVALID_UPDATE_VERSION:
       case ErrorCode.INVALID_REQUEST:
       case ErrorCode.NEW_LEADER_ELECTED:
-        // After these errors, the leader cannot tell whether the controller's ISR includes the change. Keep the change
-        // pending, without retrying, until newer metadata arrives.
+        // After these errors, the controller's ISR may include the change. Keep the change pending, without retrying,
+        // until newer metadata arrives.
         return true;
       default:
         return false;

@@ -1,6 +1,6 @@
 // Reports client requests to the supervisor (the process that manages the brokers), for the UI's request inspector.
-// Every request is counted, but individual reports are rate-limited so that they do not slow the broker down. Reporting
-// stops unless the supervisor keeps calling `watch`.
+// Individual reports are rate-limited so that they do not slow the broker down, and requests over the limit are only
+// counted. Reporting stops unless the supervisor keeps calling `watch`.
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { RequestTap, RequestProgressCallbacks } from '../../wire/net/request-tap.ts';

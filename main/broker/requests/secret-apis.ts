@@ -2,7 +2,9 @@
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 
-/** APIs whose requests may contain passwords, keys or tokens. */
+/**
+ * APIs whose requests are never captured, because the request or its response may contain passwords, keys or tokens.
+ */
 export const apisWithSensitiveRequests: ReadonlySet<number> = new Set([
   ApiKey.AlterConfigs,
   ApiKey.IncrementalAlterConfigs,

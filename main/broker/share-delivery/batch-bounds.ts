@@ -1,5 +1,5 @@
-// Inspects the headers of record batches that were read for a share fetch, to find their offset ranges and the batches
-// of aborted transactions.
+// Inspects the record batches that were read for a share fetch, to find their offset ranges and the batches of aborted
+// transactions.
 
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';

@@ -2,8 +2,8 @@
 // expiry. It does no I/O.
 //
 // The ranges cover every offset from `startOffset` up to `nextOffset` without gaps. A range normally goes from
-// available to acquired, which increments its delivery count, and from there to available, acknowledged or archived.
-// Offsets that compaction has removed are archived without being delivered.
+// available to acquired, which increments its delivery count, and from there to available, acknowledged or archived. If
+// a read starts at offsets that compaction has removed, they are archived without being acquired.
 //
 // While an acknowledgement or release is being written to the share coordinator, the range keeps its previous state in
 // `before` for rollback, and cannot be acquired, acknowledged or released.
@@ -101,7 +101,7 @@ function endOfBatch(batches: AcquireRequest['batches'], offset: number): number 
 }
 
 export class InFlightRecords {
-  /** The share partition start offset. Records below it are never delivered again. */
+  /** The share partition start offset. This instance delivers no records below it. */
   startOffset = 0;
   /** The first offset after the in-flight ranges, where the delivery of new records continues. */
   nextOffset = 0;

@@ -29,7 +29,7 @@ export type SharePartitionOptions = {
   readonly state: ShareStateStore;
   /** Returns the group's current settings. */
   readonly settings: () => ShareGroupSettings;
-  /** Returns the start offset for a group that has never read this partition, or an error. */
+  /** Returns the start offset to use if the share coordinator has none stored, or an error. */
   readonly firstOffset: () => Promise<number | SharePartitionError>;
   /**
    * Called when waiting fetches should retry, for example because loading has ended or records may have become
@@ -60,8 +60,8 @@ export class SharePartition {
   #stateEpoch = 0;
   #lockExpiryTimer: Timer | null = null;
   /**
-   * State changes that wait for the current write to finish. Only one write is in flight at a time, so that the share
-   * coordinator never sees the start offset decrease.
+   * State changes that wait for the current write to finish. Only one write is in flight at a time, so that start
+   * offsets are sent to the share coordinator in order.
    */
   #unwritten: {
     readonly stored: readonly PersistedOffsetRange[];

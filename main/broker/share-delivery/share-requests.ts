@@ -40,8 +40,8 @@ export type ShareRequestHandlerOptions = {
 export type ShareRequestSource = { readonly connectionId: string; readonly apiVersion: number };
 
 /**
- * Checks the client's authorization for a topic. Returns NONE if access is allowed, and otherwise the error code for
- * the topic's partitions.
+ * Returns the error code for a topic's partitions if the client is not authorized or a fault injects an error.
+ * Otherwise returns NONE.
  */
 export type TopicAuthorizer = (topicName: string) => number;
 

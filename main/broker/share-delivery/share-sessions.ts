@@ -12,8 +12,8 @@ type Session = {
   epoch: number;
   readonly partitions: Map<string, ShareSessionPartition>;
   /**
-   * The partitions that the next response must include even if they have no records, because they are new to the
-   * session or had an error last time.
+   * The partitions to report even if they have no records, because they are new to the session or had an error last
+   * time.
    */
   readonly unreported: Set<string>;
 };
@@ -139,7 +139,9 @@ export class ShareSessionCache {
     return [...session.partitions.values()];
   }
 
-  /** Returns the member whose session belongs to this connection, or null. */
+  /**
+   * Returns the member of the most recent session opened on this connection, or null if there is none or it has ended.
+   */
   memberOf(connectionId: string): { readonly groupId: string; readonly memberId: string } | null {
     const key = this.#byConnection.get(connectionId);
     const session = key === undefined ? undefined : this.#sessions.get(key);

@@ -493,7 +493,7 @@ describe('a log directory failure', () => {
     const disk = cluster.world.disk(victim);
     disk.faultUnder = second;
     disk.fault = 'io';
-    // The broker detects the fault when it writes a record.
+    // With `failsBefore`, write records so that the broker detects the fault before the topic is deleted.
     const writer = cluster.writer(topic, 4);
     if (failsBefore) {
       writer.start();

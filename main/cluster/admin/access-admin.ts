@@ -1,5 +1,4 @@
-// Backend for the Access screen, which manages ACLs, SCRAM users and client quotas. It uses the Kafka protocol, like
-// kafka-acls and kafka-configs.
+// Manages ACLs, SCRAM users and client quotas over the Kafka protocol, like kafka-acls and kafka-configs.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {

@@ -135,8 +135,8 @@ test('an open transaction that no coordinator tracks is reported as hanging and 
 });
 
 /**
- * Lets the `respond` callback fake the responses to the client's requests. If it returns undefined, the request goes to
- * the cluster.
+ * Lets the `respond` callback fake the responses to `client.send`. If it returns undefined, the request goes to the
+ * cluster.
  */
 function intercept(respond: (nodeId: number, api: unknown) => Promise<unknown> | undefined): void {
   const send = client.send.bind(client) as (...args: unknown[]) => Promise<unknown>;

@@ -1,4 +1,4 @@
-// Tests the client against slow brokers, and against a cluster that is replaced at the same address.
+// Tests how ClusterClient handles timeouts, a replaced cluster, stale leader metadata and SASL re-authentication.
 
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';

@@ -59,12 +59,13 @@ const defaultRequestTimeoutMs = 10_000;
  */
 const anyNodeTimeoutMs = 3000;
 /**
- * How many brokers may time out on a forwarded request before the client concludes that the controller is unreachable.
+ * The number of timeouts on a forwarded request after which the client concludes that the controller is unreachable.
  */
 const controllerTimeoutsMax = 2;
 const coordinatorsMax = 1000;
 /**
- * When a broker throttles this client, the next request's timeout is extended by the throttle time, up to this limit.
+ * While a broker throttles this client, `#sendTo` extends request timeouts by the remaining throttle time, up to this
+ * limit.
  */
 const throttleWaitMsMax = 15_000;
 /**
@@ -257,7 +258,7 @@ export class ClusterClient {
   }
 
   /**
-   * Sends a request that brokers forward to the controller. After two brokers time out, the controller is considered
+   * Sends a request that brokers forward to the controller. After two timeouts, the controller is considered
    * unreachable and no further broker is tried. Throws ClusterError.
    */
   async sendViaBrokerToController<Q, P>(

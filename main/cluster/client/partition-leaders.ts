@@ -7,11 +7,10 @@ import type { ClusterClient } from './cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 export type TopicPartition = { readonly topic: string; readonly partition: number };
-/** A topic name and some of its partition numbers. */
 export type TopicPartitionNumbers = { readonly name: string; readonly partitions: readonly number[] };
 export type ListedOffset = TopicPartition & {
   readonly errorCode: number;
-  /** The offset, or −1 if no record is at or after the requested timestamp. */
+  /** The offset, or −1 if the lookup failed or no record is at or after the requested timestamp. */
   readonly offset: number;
   readonly timestamp: number;
 };

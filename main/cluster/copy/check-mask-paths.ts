@@ -7,8 +7,8 @@ import { ClusterError } from '../cluster-error.ts';
 import type { SourceRecordChunk } from './source-reader.ts';
 
 /**
- * Reads the topics round-robin until each path in the masking `rules` has matched a field. Throws ClusterError if a
- * path matches nothing. The check passes if there are no decodable records.
+ * Reads the topics round-robin until each path to mask has matched a field. Throws ClusterError if one matches nothing.
+ * The check passes if there are no decodable records.
  */
 export async function rejectUnmatchedMaskPaths(
   rules: MaskRules,

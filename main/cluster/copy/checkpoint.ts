@@ -41,8 +41,8 @@ const topicState = v.object({
   lostOffsets: v.number(),
   changedSettings: settings,
   /**
-   * The original values of the target topic's configs that are overridden while the copy runs. Null means that the
-   * topic had no value of its own.
+   * The original values of the target topic's configs that the copy overrides temporarily. Null means that the topic
+   * had no value of its own.
    */
   settingsToRestore: v.record(v.string(), v.nullable(v.string())),
 });

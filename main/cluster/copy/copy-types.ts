@@ -6,7 +6,7 @@ import type { MaskingSettings } from '../../serde/masking/mask-rules.ts';
 
 /** Selects the committed records to copy from each topic. All of the conditions apply together. */
 export type CopySelection = {
-  /** Copy only this many of each topic's newest records. Null means no limit. */
+  /** Copy at most this many records from each topic: the newest ones that match the filter. Null means no limit. */
   readonly count: number | null;
   /**
    * Start each partition at its first record with this timestamp or a later one. Null starts at the log start offset.

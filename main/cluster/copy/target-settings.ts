@@ -1,5 +1,5 @@
-// Determines which configs of a target topic must change so that it does not reject, alter or delete the copied
-// records. The module does no I/O.
+// Determines which configs of a target topic must change so that it accepts the copied records and keeps their
+// timestamps, and so that retention does not delete them. The module does no I/O.
 
 import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
 

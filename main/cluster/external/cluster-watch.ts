@@ -1,5 +1,6 @@
 // Polls an external cluster and maintains the view of it that the UI shows. Polls become less frequent when they are
-// slow, when no page is open, or when they fail. Each broker also gets an independent health check.
+// slow or when no page is open. Failed polls are retried with backoff. Each broker also gets an independent health
+// check.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { usesTls, type ExternalSettings } from '../../contract/connection-views.ts';

@@ -16,8 +16,8 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
 
 /**
- * A client's TLS certificates and key as PEM text. If `trusted` is null, the platform's trust store is used. If
- * `certificateChain` is null, the client presents no certificate.
+ * A client's TLS certificates and key as PEM text. If `trusted` is null, the default CA certificates of Node.js and the
+ * system are used. If `certificateChain` is null, the client presents no certificate.
  */
 export type ClientTlsPem = {
   readonly trusted: string | null;

@@ -1,4 +1,4 @@
-// Backend for the Groups screen. It describes and deletes groups, and resets, deletes and restores their offsets.
+// Describes and deletes groups, and resets, deletes and restores their offsets.
 
 import type { OffsetResetInput, OffsetResetTarget } from '../../contract/endpoints/groups.ts';
 import type { GroupDetail, OffsetResetPlan, OffsetResetResult } from '../../contract/group-views.ts';

@@ -11,8 +11,8 @@ import { requireGroupOk, type GroupCoordinatorClient } from './group-coordinator
 import { describeNonClassicGroup } from './non-classic-groups.ts';
 
 /**
- * Describes a group of any type. Throws ClusterError if the group cannot be described. For an unknown group, older
- * brokers return the state "Dead" instead of an error.
+ * Describes a group of any type. Throws if the group cannot be described. For an unknown group, older brokers return
+ * the state "Dead" instead of an error.
  */
 export async function describeGroup(
   client: ClusterClient,

@@ -96,8 +96,8 @@ function toMemberDetail(member: DescribedMember): Omit<GroupMemberDetail, 'insta
 type StreamsGroup = StreamsGroupDescribeResponse['groups'][number];
 
 /**
- * Converts a streams group member, deriving its assigned partitions from its active tasks. The task for partition N
- * reads partition N of every source topic in its subtopology.
+ * Converts a streams group member, deriving its assigned partitions from its active tasks. It assumes that the task for
+ * partition N reads partition N of every source topic in its subtopology.
  */
 function streamsMember({ topology }: StreamsGroup, member: StreamsGroup['members'][number]): GroupMemberDetail {
   const { memberId, instanceId, clientId, clientHost } = member;

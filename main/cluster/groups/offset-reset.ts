@@ -37,8 +37,8 @@ export function planOffsetReset(
 function planRow(offsets: PartitionOffsetsForReset, target: OffsetResetTarget): OffsetResetRow {
   const { topic, partition, committed, logStartOffset, logEndOffset } = offsets;
   const after = Math.min(Math.max(targetOffset(offsets, target), logStartOffset), logEndOffset);
-  // The offset at which the group would resume without the reset, used to count skipped and reconsumed records. It is
-  // at least the log start offset, because earlier records have been deleted.
+  // Skipped and reconsumed records are counted from this offset. It is at least the log start offset, because earlier
+  // records have been deleted.
   const from = Math.max(committed ?? after, logStartOffset);
   return {
     topic,

@@ -112,8 +112,8 @@ export class OffsetUndoHistory {
   }
 
   /**
-   * Restores the offsets that the given change replaced. Throws ClusterError if that is not possible, for example
-   * because the group has members or its offsets have changed again.
+   * Restores the offsets that the given change replaced. Throws if that is not possible, for example because the group
+   * has members or its offsets have changed again.
    */
   async undo(groupId: string, number: number): Promise<{ readonly partitions: number }> {
     const { coordinator } = this.#options;
@@ -193,8 +193,8 @@ export class OffsetUndoHistory {
   }
 
   /**
-   * Saves the offset changes. If the write fails, for example on a full disk, the changes are kept in memory and can be
-   * undone only until the app exits.
+   * Saves the offset changes. If the write fails, for example on a full disk, the changes stay in memory and can still
+   * be undone.
    */
   #write(changes: readonly OffsetChange[]): void {
     this.#changes = changes;

@@ -9,7 +9,10 @@ import { previewBytesAsText } from './batch-fields.ts';
 import type { AbortedTransaction, PartitionFiles } from './partition-files.ts';
 import { readBytes, withOpenFile } from './read-file.ts';
 
-/** The maximum number of bytes that a preview scans. For a longer log, the result has `scannedAll: false`. */
+/**
+ * The maximum number of bytes that a preview scans. If the closed segments hold more, the result has `scannedAll:
+ * false`.
+ */
 const scannedBytesMax = 64 * 1_048_576;
 export const compactionPreviewRecordsMax = 500;
 

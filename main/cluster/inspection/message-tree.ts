@@ -1,5 +1,5 @@
-// Decodes a request or response into a tree of fields with their byte positions, for the request inspector. The
-// captured frame may be incomplete: its record data or its end may have been left out. The module does no I/O.
+// Decodes a captured request or response into a tree of fields with their byte positions. The captured frame may be
+// incomplete: its record data or its end may have been left out. The module does no I/O.
 
 import type { CapturedFrame, MessageField, DecodedProtocolMessage } from '../../contract/request-views.ts';
 import { errorName } from '../../wire/protocol/errors.ts';

@@ -6,8 +6,9 @@ import type { GroupPartitionView, GroupStatus, GroupView } from '../../contract/
 import { partitionName } from '../../core/ids.ts';
 
 /**
- * A group is stalled if a partition has unread records but its offset does not advance within the stall timeout. That
- * timeout is `missedCommits` times the group's usual commit interval, clamped between `stallMsMin` and `stallMsMax`.
+ * A group with active consumers is stalled if a partition has unread records but its offset does not advance within the
+ * stall timeout. That timeout is `missedCommits` times the group's usual commit interval, clamped between `stallMsMin`
+ * and `stallMsMax`.
  */
 const stallMsMin = 60_000;
 const stallMsMax = 15 * 60_000;

@@ -45,7 +45,7 @@ export class LagMonitor {
   readonly #retentions: TopicRetentionCache;
   #groups = new Map<string, MonitoredGroup>();
   #openedStore: LagStore | null = null;
-  /** The time of the oldest lag sample that has not been saved to disk, or null if all are saved. */
+  /** The time of the first lag sample since the last attempt to save the history, or null if there is none. */
   #unsavedSinceMs: number | null = null;
   #isRefreshing = false;
   #isStopped = false;

@@ -26,7 +26,7 @@ import {
 
 export type FilterVariables = {
   readonly key: unknown;
-  /** The record's value: decoded with its schema if it has one, parsed if it is JSON, and otherwise plain text. */
+  /** The record's decoded value. Text that is valid JSON is parsed. */
   readonly value: unknown;
   readonly headers: Readonly<Record<string, string | null>>;
   readonly offset: number;

@@ -1,5 +1,5 @@
-// Reads the first message of each partition. Highwater uses these messages to check that a topic holds only its own
-// test data before it reuses or deletes the topic.
+// Reads the first message of each partition. The demo and drills check that they wrote these messages before they reuse
+// or delete an existing topic.
 
 import { ClusterError } from '../cluster-error.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';

@@ -1,5 +1,5 @@
-// Produces one chunk of an imported file. The response stays small: it has totals, plus individual results for the
-// first records and for a limited number of failures.
+// Produces one chunk of records, for example from an imported file or a topic copy. The response stays small: it has
+// totals, plus individual results for the first records and for a limited number of failures.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {

@@ -1,6 +1,6 @@
 // Scans a topic for the latest value of each key, one range of offsets per request. The client repeats the request
-// until every partition is at its end. Only keys that match the filter are returned, so the client never has to hold
-// all keys of the topic.
+// until every partition is at its end. Only records that match the filter are returned, so the client need not hold
+// every key of the topic.
 //
 // Each request reads its range twice: first to find the last record of each key, then to apply the filter to those
 // records. Both passes use read_committed to skip aborted records.

@@ -1,4 +1,4 @@
-// Checks that a search finds any text that the message list displays.
+// Tests text search and filter expressions on decoded keys, values and headers.
 
 import { expect, test } from 'vitest';
 import { findDecoder } from '../../serde/decoders/schema-decoders.ts';

@@ -38,8 +38,8 @@ const retryMs = 100;
  */
 const ambiguousRetryTimeoutMs = 15_000;
 /**
- * The limit on the total size of the keys and values in a batch of several records. It is below the default
- * max.message.bytes, to leave room for headers and record overhead.
+ * In a bulk write, the limit on the total size of the keys and values in a batch of several records. It is below the
+ * default max.message.bytes, to leave room for headers and record overhead.
  */
 const batchBytesMax = 900_000;
 
@@ -210,8 +210,8 @@ export class MessageProducer {
       const isProducerIdUnknown = identity !== null && producerSequenceErrorCodes.has(code);
       const isRecordError = perRecordErrorCodes.has(errorName(code));
       // A batch that may have been written is safe to retry only if it has a producer id, which lets the broker
-      // deduplicate it. A batch that was definitely not written is retried only if the leader has changed or is
-      // unavailable.
+      // deduplicate it. A batch that was definitely not written is retried unchanged only if the leader has changed or
+      // is unavailable.
       const mayRetry = mayBeWritten
         ? identity !== null && !isProducerIdUnknown && !isRecordError && attempt.kind !== 'failed'
         : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;

@@ -1,6 +1,6 @@
-// Reads undecoded messages. Starting at the given positions, it fetches the partitions in rounds until it has collected
-// enough records, has scanned enough, runs out of time or meets an error. The caller passes the returned positions back
-// to continue. Decoding and filtering are the job of message-search.ts.
+// Reads undecoded messages. Starting at the given positions, it fetches the partitions in rounds until it reaches their
+// end, has collected or scanned enough records, runs out of time or meets an error. The caller passes the returned
+// positions back to continue. Decoding and filtering are the job of message-search.ts.
 
 import {
   bytesPerReadResponseMax,
@@ -87,8 +87,8 @@ const everyRecord: RecordSelector = {
  */
 const readBudgetMs = 700;
 /**
- * The `maxWaitMs` of a Fetch request that waits for new records. It is short because later requests on the same
- * connection queue behind the fetch.
+ * The `maxWaitMs` of a Fetch request that waits for new records, and the pause before such a request is retried after
+ * an error. It is short because later requests on the same connection queue behind the fetch.
  */
 const fetchWaitMs = 250;
 /**

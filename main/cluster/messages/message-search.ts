@@ -1,5 +1,5 @@
-// Reads, decodes and filters records for the UI, file export and the MCP server. It looks up the schemas that the
-// records refer to, and counts the records that cannot be decoded.
+// Reads, decodes and filters records. It looks up the schemas that the records refer to, and counts the records that
+// cannot be decoded.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
@@ -86,8 +86,8 @@ export class MessageSearch {
     const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
     const { records: collected, ...result } = await this.#reader.readRecords({ ...query, ...limits }, search);
     const merged = mergeRecordsByTimestamp(collected);
-    // The reader can return slightly more than `countMax` records, because it divides the limit among the partitions
-    // and rounds up. Leave the excess records for the next read.
+    // The reader can return more than `countMax` records, because it divides the limit among the partitions and rounds
+    // up. Leave the excess records for the next read.
     const [records, excess] = [merged.slice(0, countMax), merged.slice(countMax)];
     const positions = result.positions.map(({ partition, offset }) => ({
       partition,
@@ -157,7 +157,9 @@ class Search implements RecordSelector {
   /** The number of records on which the expression threw. */
   failed = 0;
   failedReason: string | undefined;
-  /** The number of records that were left out because the filter expression threw or they could not be decoded. */
+  /**
+   * The number of records that were left out and on which the filter either threw or could not decode the key or value.
+   */
   unfiltered = 0;
   /**
    * Counts the records whose key or value the filter needed but could not decode, because the schema lookup failed. The

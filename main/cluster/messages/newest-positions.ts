@@ -21,8 +21,8 @@ const aheadMsMax = 3_600_000;
 
 /**
  * Returns a start offset for each partition, so that reading from there includes the `count` newest records of the
- * whole topic. The range may also include older records. Transaction markers and offsets removed by compaction count as
- * records.
+ * whole topic, provided that each partition's timestamps are in order. The range may also include older records.
+ * Transaction markers and offsets removed by compaction count as records.
  */
 export async function findNewestRecordPositions(
   count: number,
@@ -53,8 +53,8 @@ export async function findNewestRecordPositions(
     });
   };
 
-  // A record with a future timestamp makes all later records of its partition look recent in the time index. For a
-  // partition with such a record, take the last `count` offsets instead of searching by time.
+  // A record with a timestamp far in the future makes all later records of its partition look recent in the time index.
+  // Do not count such a partition's offsets toward `count`, or they would crowd out the other partitions.
   let late: Cutoff = { wallMs: nowMs + aheadMsMax, positions: await positionsAt(nowMs + aheadMsMax) };
   for (const [index, { partition, endOffset }] of bounds.entries()) {
     if ((late.positions[index]?.offset ?? endOffset) < endOffset) unsearchable.add(partition);

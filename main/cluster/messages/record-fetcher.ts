@@ -1,5 +1,5 @@
-// Fetches record batches for the message reader. It requests only as much as the caller needs, keeps what the caller
-// did not consume, and gives slow reads from remote storage more time.
+// Fetches record batches for the message reader and for record lookups. It sizes each request by the number of records
+// that the caller wants, and caches the batches that the caller did not consume.
 
 import { groupBy } from '../../core/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -33,7 +33,8 @@ export type FetchState = {
   readonly starved: Set<number>;
   /**
    * The minimum `maxWaitMs` when refetching a partition that returned nothing although it has unread records, to give
-   * the broker time to read from remote storage. It is zero until a partition has returned such an empty response.
+   * an older broker time to read from remote storage. Newer brokers wait for `remote.fetch.max.wait.ms` instead. It is
+   * zero until a partition has returned such an empty response.
    */
   remoteWaitMs: number;
 };
@@ -63,8 +64,8 @@ export class RecordFetcher {
   }
 
   /**
-   * Returns batches with about `wantedRecords` records in total, from the cache or from the brokers. Afterwards, call
-   * {@link cacheUnconsumed} to cache the records that were not consumed.
+   * Returns batches from the cache or from the brokers. `wantedRecords` only guides the fetch size, so the batches may
+   * hold more or fewer records. Afterwards, call {@link cacheUnconsumed} to cache the records that were not consumed.
    */
   async fetch(
     run: FetchState,
@@ -133,8 +134,9 @@ export class RecordFetcher {
       [...byLeader].map(async ([leader, ranges]) => {
         if (leader < 0) return ranges.map(({ partition }) => unreachableLeaderOutcome(partition));
         const maxBytes = Math.ceil((plan.totalBytes * ranges.length) / all.length);
-        // If a partition has unread records but returned none last time, the broker may need longer to read them from
-        // remote storage. A higher `maxWaitMs` is harmless, because the broker responds as soon as it has the records.
+        // If a partition has unread records but returned none last time, they may be in remote storage, for which older
+        // brokers wait only `maxWaitMs`. A higher value is harmless, because the broker responds as soon as it has the
+        // records.
         const isStarved = ranges.some(({ partition }) => starved.has(partition));
         const maxWaitMs = isStarved ? Math.max(waitMs, run.remoteWaitMs) : waitMs;
         const wasThrottled = this.#client.throttleLeftMs(leader) > 0;

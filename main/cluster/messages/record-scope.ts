@@ -104,12 +104,12 @@ function containsDisplayedText(read: DecodeResult | null, wanted: string): boole
 function containsText(text: string | null, wanted: string): boolean {
   if (text === null) return false;
   if (text.toLowerCase().includes(wanted)) return true;
-  // The message list displays an escape such as \u5317 as its character, so search the unescaped text too.
+  // In JSON, the message list displays an escape such as \u5317 as its character, so search the unescaped text too.
   return text.includes('\\u') && unescapeUnicode(text).toLowerCase().includes(wanted);
 }
 
 function parseJsonOrText(text: string | null): unknown {
-  // .NET writes a byte-order mark before JSON, which the parser would reject.
+  // Some .NET producers write a byte-order mark before JSON, which the parser would reject.
   if (text?.startsWith('\ufeff') === true) return parseJsonOrText(text.slice(1));
   if (text === null || !/^\s*[[{"\d-]|^\s*(?:true|false|null)\s*$/.test(text)) return text;
   try {

@@ -38,8 +38,8 @@ const foundTtlMs = 60_000;
 const notFoundTtlMs = 1000;
 const concurrentLookupsMax = 8;
 /**
- * A read stops querying the registry after this many unknown schema ids. Otherwise binary data that only resembles
- * Confluent's wire format could flood the registry with lookups.
+ * A read stops querying the registry after this many unknown schema ids, counted separately for keys and values.
+ * Otherwise binary data that only resembles Confluent's wire format could flood the registry with lookups.
  */
 const unknownPerReadMax = 100;
 const tooManyUnknown: SchemaLookupResult = {

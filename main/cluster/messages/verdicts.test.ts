@@ -1,4 +1,5 @@
-// Checks that filtering records stops when its time budget runs out, but still makes progress.
+// Checks that filtering records respects the start offset, the match limit and the time budget, but still makes
+// progress.
 
 import { expect, test } from 'vitest';
 import { buildBatch } from '../../wire/records/batch-builder.ts';

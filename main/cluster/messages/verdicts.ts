@@ -9,7 +9,7 @@ import { compileRecordMatcher, type MessageSearchQuery, type MatchVerdict } from
 import { type MissingSchemas, RecordDecoder, type SchemaLookupTable } from './record-decoder.ts';
 import { SearchableRecord } from './record-scope.ts';
 
-/** Whole batches of one partition, starting with the batch that contains `fromOffset`. */
+/** Whole batches of one partition. Records before `fromOffset` are skipped. */
 export type PartitionBatches = {
   readonly partition: number;
   readonly fromOffset: number;
@@ -42,7 +42,6 @@ type PartitionVerdicts = {
   >;
 };
 
-/** The results of a message search, keyed by partition. */
 export type MatchVerdictsByPartition = ReadonlyMap<number, PartitionVerdicts>;
 
 export type MatchResult = {

@@ -20,7 +20,7 @@ export class MetadataLogDecoder {
     return this.#noOpCount;
   }
 
-  /** Registers the name of a topic whose TopicRecord precedes the range being read. */
+  /** Registers the name of a topic, because its TopicRecord may precede the range being read. */
   registerTopicName(topicId: string, name: string): void {
     this.#topicNames.set(topicId, name);
   }
@@ -116,10 +116,7 @@ function shownFields(record: MetadataRecord): Record<string, unknown> {
   return fields;
 }
 
-/**
- * Converts a record to JSON-safe values: 64-bit integers as strings and bytes as hex. Unknown tagged fields are
- * dropped.
- */
+/** Converts a record to JSON-safe values: bigints as strings and bytes as hex. Unknown tagged fields are dropped. */
 function plainFields(value: object): Record<string, unknown> {
   const fields: Record<string, unknown> = {};
   for (const [name, field] of Object.entries(value)) {

@@ -1,5 +1,5 @@
-// Describes the metadata quorum and adds or removes controllers (KIP-853), like kafka-metadata-quorum. Kafka's error
-// messages are passed through unchanged.
+// Describes the metadata quorum and adds or removes controllers (KIP-853), like kafka-metadata-quorum. It can also
+// upgrade a static quorum to a dynamic one.
 
 import type { QuorumDescription, QuorumReplica } from '../../contract/quorum-views.ts';
 import { metadataTopicName } from '../../core/ids.ts';
@@ -14,8 +14,8 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 
 /**
- * The timeout for adding or removing a voter. It is longer than the quorum leader's own timeout for the change
- * (controller.quorum.request.timeout.ms).
+ * The timeout for a voter change or a kraft.version upgrade. It is longer than the quorum leader's default timeout for
+ * a voter change (controller.quorum.request.timeout.ms).
  */
 const changeTimeoutMs = 15_000;
 const upgradeType = 1;

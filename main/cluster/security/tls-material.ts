@@ -82,9 +82,9 @@ export type CertificateSetupResult = {
 };
 
 /**
- * Creates or renews the certificates of the brokers and the default client if they are missing or about to expire. An
- * existing CA is kept unless it is about to expire too, so that clients need no new trust store. Other client
- * certificates are replaced only if they are listed in `options.clients`.
+ * Issues new certificates for the brokers and the default client if either one is missing or about to expire, or if the
+ * broker certificate lacks one of `options.hosts`. An existing CA is kept unless it is about to expire, so that clients
+ * need no new trust store. Other client certificates are replaced only if they are listed in `options.clients`.
  */
 export async function ensureCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;

@@ -96,7 +96,9 @@ export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
  */
 type DocumentName = 'seeds.json' | 'project.json' | 'unfinished-clone.json' | 'clone-checkpoint.json';
 
-/** How long to wait for a process to exit after SIGKILL. Only a hung disk should make it take longer. */
+/**
+ * How long to wait for an orphaned broker process to exit. After SIGKILL, only a hung disk should make it take longer.
+ */
 const killedWithinMs = 2000;
 
 export class ClusterDirectory {
@@ -307,7 +309,7 @@ export class ClusterDirectory {
     else this.#writeJson('cordons.json', record);
   }
 
-  /** Reads the saved offset changes that can be undone. */
+  /** Reads the saved undo history of consumer group offset changes. */
   readOffsetChanges(): readonly OffsetChange[] {
     const stored = this.#readJson('offsets.json');
     return stored === undefined ? [] : this.#validate('offsets.json', offsetChangesSchema, stored);

@@ -1,5 +1,5 @@
 // Serves the endpoints of one running cluster to the command line. It listens on loopback and accepts only clients that
-// present the token from running.json, which only the owner of the data directory can read.
+// present the token from running.json, which only the user who started the cluster can read.
 
 import { timingSafeEqual } from 'node:crypto';
 import { messageToEngineBytesMax, type ErrorResponse } from '../../contract/contract.ts';

@@ -1,6 +1,6 @@
 // The file `DIR/highwater/ephemeral.json` (the "ephemeral marker") marks a cluster that is deleted when it stops. It
-// lists the files that were in the directory before the cluster was created. Those files are kept, even if a later run
-// cleans up after a crash.
+// lists the files that already existed in `highwater/` and `node-N/` and could be mistaken for the cluster's. Those
+// files are kept, even if a later run cleans up after a crash.
 
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,6 @@
 // Allocates free ports that stay reserved while the supervisor runs, even if all brokers are down. Ports are allocated
 // in groups of consecutive numbers. A supervisor reserves a group by listening on its last port, and other supervisors
-// skip a group whose last port is in use. If no group is free, the OS picks ports, which are not reserved.
+// skip a group whose last port is in use. If no free group is found, the OS picks ports, which are not reserved.
 
 import { NetworkError, type Listener, type Network, type Runtime } from '../../runtime/runtime.ts';
 
@@ -44,7 +44,10 @@ export class FreePortAllocator {
     return this.#ports.splice(0, count);
   }
 
-  /** Reserves the ports that this cluster used in an earlier run, so that other Highwater clusters do not pick them. */
+  /**
+   * Reserves the ports that `allocate` gave this cluster in an earlier run, so that other Highwater clusters do not
+   * pick them.
+   */
   async reserve(ports: readonly number[]): Promise<void> {
     for (const port of ports.filter((each) => each >= portMin && each < portMax)) {
       const first = port - ((port - portMin) % groupSize);

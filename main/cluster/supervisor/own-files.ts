@@ -2,8 +2,8 @@
 //
 // --data can point at any directory, such as a home directory or an existing Kafka log directory, so it may also hold
 // the user's files. Only the following are safe to delete:
-// - a file with a name that Highwater uses
-// - a log directory that contains Kafka's `meta.properties`, or nothing but a lock file
+// - a file under `highwater/` with a name that Highwater uses
+// - a `node-N` or `node-N-disk-M` directory that contains Kafka's `meta.properties`, or nothing but a lock file
 // - an empty directory
 
 import type { Disk } from '../../runtime/runtime.ts';

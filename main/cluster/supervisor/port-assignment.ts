@@ -1,5 +1,5 @@
-// Assigns ports to brokers, including brokers that are added later. A port comes from the stored topology, from the
-// user's options, or from a search for free ports.
+// Assigns ports to the schema registry and to brokers, including brokers that are added later. A port comes from the
+// stored topology, the user's options, the defaults, or a search for free ports.
 
 import { NetworkError, type Network } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';

@@ -3,7 +3,9 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { PreferredLeaderElection } from './preferred-leaders.ts';
 
-/** Stops broker 3 of a cluster, so that another broker leads its partitions. */
+/**
+ * Starts a cluster, stops broker 3 so that other brokers lead its partitions, and begins a preferred leader election.
+ */
 async function startClusterWithoutBroker3() {
   const cluster = new SimulatedCluster(1);
   await cluster.startAll();

@@ -5,7 +5,7 @@ import { securedBootstrapServers, type Topology } from './topology.ts';
 
 /**
  * Describes the secured listener, or returns null if there is none. `certificateEndsMs` is the expiry of the generated
- * certificates.
+ * broker certificate.
  */
 export function buildSecuredListenerView(
   topology: Topology,

@@ -38,7 +38,8 @@ export type Topology = {
   /** Number of log directories per broker. Defaults to 1. */
   readonly logDirs?: number | undefined;
   /**
-   * The user's broker properties, for example from --config. They override the timing defaults that `profile` selects.
+   * The user's broker properties, for example from --config. They override Highwater's defaults, including those that
+   * `profile` selects.
    */
   readonly configs: Readonly<Record<string, string>>;
   /** Absent if there is no secured listener. */
@@ -122,8 +123,8 @@ export function initialVoters({ brokers }: Topology): readonly TopologyBroker[] 
 }
 
 /**
- * Returns the listening ports of the other brokers. To apply network faults, a broker looks up the destination port of
- * each outgoing connection in this list to find out which broker it is connecting to.
+ * Returns the plaintext, controller and secured ports of the other brokers. To apply network faults, a broker looks up
+ * the destination port of each outgoing connection in this list to find out which broker it is connecting to.
  */
 export function otherBrokerPorts({ brokers }: Topology, brokerId: number): PeerBrokerPorts {
   return brokers

@@ -17,8 +17,8 @@ export type SavedReassignmentThrottles = {
   /** Each topic's previous values of the two throttled-replicas configs. Null means that a config was not set. */
   readonly topics: Readonly<Record<string, readonly (string | null)[]>>;
   /**
-   * The throttle rates that Highwater set, by broker id. Absent in files from Highwater 0.1.0, in which case the rates
-   * on all brokers are treated as Highwater's own.
+   * The throttle rates that Highwater set, by broker id. Absent in files from Highwater 0.1.0, in which case releasing
+   * the last topic removes the rates from all brokers.
    */
   readonly rates?: Readonly<Record<string, string>> | undefined;
 };

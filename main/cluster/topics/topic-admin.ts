@@ -1,5 +1,4 @@
 // Handlers of the `topic.*` endpoints for validation, configs, partitions, leader elections and record deletion.
-// Kafka's error messages are passed through unchanged.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { ReassignmentEndpointOutputs } from '../../contract/endpoints/moves.ts';

@@ -1,11 +1,10 @@
 // The report from which the cluster view is built. A local broker sends complete telemetry. For an external broker, the
-// report has only what a Kafka client can observe, and the other values are null or absent.
+// report has only what a Kafka client can observe, and the other values are null, absent or placeholders.
 
 import type { BrokerCounters, BrokerReport, GroupReport, ReplicaReport } from '../../broker/contract.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type Registration = NonNullable<Telemetry['controllerBrokers']>[number];
-/** `T` with the given fields made nullable. */
 type WithNullable<T, Names extends keyof T> = Omit<T, Names> & { readonly [Name in Names]: T[Name] | null };
 
 export type ObservedReplica = WithNullable<

@@ -106,8 +106,8 @@ class GroupRateTracker {
   readonly #commitRate = new SteppedCounterRateEstimator();
   readonly #produceRate = new SteppedCounterRateEstimator();
   /**
-   * The partition count at the last sample, and whether the group had members, e.g. `12 true`. The rate estimates
-   * restart when this value changes.
+   * The number of partitions whose offsets were summed at the last sample, and whether the group had members, e.g. `12
+   * true`. The rate estimates restart when this value changes.
    */
   #sumKey = '';
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
@@ -123,8 +123,8 @@ class GroupRateTracker {
       ends += each.logEndOffset;
     }
     // Rates are computed from the sum of the group's offsets, which can jump without any consumption. Discard the
-    // earlier samples when that is likely: the partition count has changed, or the group has become or stopped being
-    // empty, which allows an offset reset.
+    // earlier samples when that is likely: the number of summed partitions has changed, or the group has become or
+    // stopped being empty, which allows an offset reset.
     const hasMembers = members.length > 0;
     const sumKey = `${counted} ${hasMembers}`;
     if (sumKey !== this.#sumKey) {
@@ -149,8 +149,9 @@ class GroupRateTracker {
     if (lag === null) return null;
     if (lag === 0) return 0;
     if (consumed === null || produced === null) return null;
-    // Treat a consuming group as caught up if its lag is no more than the records consumed in one second plus those
-    // produced in one second. Some lag is normal, because records arrive between a commit and the next sample.
+    // Treat a consuming group as caught up if its lag, now or right after its last commit, is no more than the records
+    // consumed in one second plus those produced in one second. Some lag is normal, because records arrive between a
+    // commit and the next sample.
     const left = Math.min(lag, this.#lagAtCommit ?? lag);
     if (consumed > 0 && left <= consumed + produced) return 0;
     const gainPerSecond = consumed - produced;

@@ -108,7 +108,7 @@ export class ClusterViewBuilder {
     partitions: new ChangedKeys<string>(),
     groups: new ChangedKeys<string>(),
   };
-  /** Partitions in which only offsets, sizes or rates changed. */
+  /** Partitions whose offsets, sizes or rates may have changed. */
   readonly #partitionsWithNewMetrics = new Set<string>();
   #metricsPublishedMs = -Infinity;
 
@@ -304,7 +304,7 @@ export class ClusterViewBuilder {
 
   /**
    * Lets the rates of idle partitions fall to zero. Brokers report only changes, so a partition that is missing from
-   * its leader's report has not grown.
+   * its leader's report is assumed not to have grown.
    */
   #decayIdleRates(brokerId: number, broker: KnownBroker, report: ObservedBrokerTelemetry): void {
     const mentioned = new Set(report.replicas.map((each) => partitionName(each.topic, each.partition)));
@@ -379,7 +379,7 @@ export class ClusterViewBuilder {
     };
   }
 
-  /** Returns a partition's last known high watermark, even if it has no leader now, or null if none is known. */
+  /** Returns a partition's highest known high watermark, even if it has no leader now, or null if none is known. */
   lastHighWatermark(topic: string, partition: number): number | null {
     const known = this.#partitions.get(partitionName(topic, partition));
     return known === undefined ? null : lastKnownHighWatermark(known, this.#brokers);
@@ -507,7 +507,7 @@ export class ClusterViewBuilder {
     const current = leaderHighWatermark(partition, this.#brokers);
     // In a local cluster, the coordinator can report a commit before the leader reports the records, so the known log
     // end may be outdated for a short time after a commit. This cannot happen with an external cluster, where each poll
-    // reads the log end offsets last.
+    // reads the log end offsets after the committed offsets.
     const commitAgeMs = this.#monotonicMs - (commit?.seenMs ?? -Infinity);
     const isPending = this.#facts.external === null && commitAgeMs < leaderReportMsMax;
     const isCurrent = !isPending && current !== null && leader?.isWorking === true;

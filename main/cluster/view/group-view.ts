@@ -78,8 +78,8 @@ export function buildGroupView(
 function lagOf(committedOffset: number | null, { end, freshness }: PartitionLogRange): number | null {
   if (committedOffset === null || end === null) return null;
   if (committedOffset <= end) return end - committedOffset;
-  // The committed offset is beyond the known log end. Right after a commit, assume that the known log end is outdated
-  // and that the consumer has caught up. Otherwise the lag is unknown.
+  // The committed offset is beyond the known log end. If the leader's next report is pending, assume that the known log
+  // end is outdated and that the consumer has caught up. Otherwise the lag is unknown.
   return freshness === 'pending' ? 0 : null;
 }
 

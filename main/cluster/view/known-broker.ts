@@ -15,7 +15,7 @@ export type BrokerProcessStatus = Pick<BrokerView, 'process' | 'pid' | 'startedW
 type Registration = NonNullable<ObservedBrokerTelemetry['controllerBrokers']>[number];
 
 export class KnownBroker {
-  /** The last reported state of each replica, keyed by `topic-partition`. */
+  /** The last known state of each replica, keyed by `topic-partition`. */
   readonly replicas = new Map<string, ObservedReplica>();
   #identity: BrokerIdentity;
   #status: BrokerProcessStatus;
@@ -61,7 +61,7 @@ export class KnownBroker {
   }
 
   /**
-   * Returns the last reported state of this broker's replica of `partition`. Ignores a replica whose topic id is not
+   * Returns the last known state of this broker's replica of `partition`. Ignores a replica whose topic id is not
    * `topicId`, because it belongs to another topic of the same name.
    */
   replica(partition: string, topicId: string): ObservedReplica | undefined {

@@ -20,7 +20,10 @@ export type KnownGroup = {
   readonly coordinator: number;
   /** The committed offset of each `topic-partition`. */
   readonly commits: ReadonlyMap<string, KnownOffsetCommit>;
-  /** The `topic-partition` keys that the group reads, used to find the groups whose lag changes when a log grows. */
+  /**
+   * The `topic-partition` keys that the group has offsets for or that are assigned to its members. They are used to
+   * find the groups whose lag changes when a log grows.
+   */
   readonly partitions: ReadonlySet<string>;
   /** The group's health status and whether the user watches its lag. The lag monitor sets both. */
   assessment: Pick<GroupView, 'status' | 'isWatched'>;

@@ -52,8 +52,8 @@ export function buildPartitionView({ key, topic, report, rate }: KnownPartition,
 }
 
 /**
- * Returns a replica's log end offset. For an in-sync replica, the result is at least the leader's high watermark: the
- * replica must have those records, even if it has not reported them yet.
+ * Returns a replica's log end offset. For an in-sync replica that reports the leader's epoch, the result is at least
+ * the leader's high watermark: the replica must have those records, even if it has not reported them yet.
  */
 function logEndOf(
   id: number,

@@ -1,4 +1,4 @@
-// Endpoints of the Brokers screen: configs with their source, log directories, the broker's own log file.
+// Endpoints of the Brokers screen: configs, log directories, log levels and the broker's log file.
 
 import * as v from 'valibot';
 import { logLevels } from '../../core/loggers.ts';

@@ -1,4 +1,5 @@
-// Endpoints of the Cluster screen: broker lifecycle actions, quick topic actions and the demo workload.
+// General cluster endpoints, including the cluster snapshot, broker lifecycle actions, quick topic actions and the demo
+// workload.
 
 import * as v from 'valibot';
 import type { ClusterView } from '../views.ts';
@@ -10,7 +11,6 @@ const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minVa
  */
 const waitsForMoves = v.optional(v.boolean());
 const emptyInput = v.object({});
-/** Maximum number of topics in one delete request. */
 export const topicsPerDeleteRequestMax = 1000;
 
 export const clusterEndpointInputs = {
@@ -79,7 +79,7 @@ export type ClusterEndpointOutputs = {
   'cluster.enableRegistry': null;
   'topic.create': { readonly topicId: string };
   'topics.delete': {
-    /** Topics that were not deleted, with the reason. */
+    /** The topics for which Kafka returned an error. After a timeout, the topic may still have been deleted. */
     readonly refused: readonly { readonly topic: string; readonly code: string; readonly message: string | null }[];
   };
   'partition.electPreferred': null;

@@ -1,5 +1,5 @@
-// Endpoints that read records for a copy to another cluster. Sensitive fields can be masked as the records are read.
-// The caller writes the records to the target with `messages.import`.
+// Endpoints that read records for a copy, and can mask sensitive fields as they read. The caller writes the records to
+// the target with `messages.import`.
 
 import * as v from 'valibot';
 import { maskingSecretLengthMin } from '../../serde/masking/mask-rules.ts';
@@ -42,11 +42,14 @@ export const copyEndpointInputs = {
 } as const;
 
 export type RecordsReadForCopy = {
-  /** Base64 of the format in main/serde/records/packed-records.ts. Each partition's records are in offset order. */
+  /**
+   * Base64 of the format in main/serde/records/packed-records.ts. `copy.read` returns each partition's records in
+   * offset order, and `copy.readSelected` keeps the order of `places`.
+   */
   readonly records: string;
   /** The source offset of each record. */
   readonly offsets: readonly number[];
-  /** The records that could not be read or masked. A reason never contains record data. */
+  /** The records that no longer exist or could not be masked. A reason never contains record data. */
   readonly skipped: readonly (PartitionOffset & { readonly reason: string })[];
   /** The field paths of the masking rules that matched at least one field. */
   readonly matchedPaths: readonly string[];
@@ -69,7 +72,7 @@ export type MaskPreview = {
   })[];
   /** The number of sampled records that would be skipped. */
   readonly skipped: number;
-  /** The field paths that should be masked in this topic but were not found in any of the sampled records. */
+  /** The paths of the masking rules that apply to this topic but matched no field in the sampled records. */
   readonly unmatchedPaths: readonly string[];
   /** The unmasked fields that appear to contain personal data. */
   readonly suggestions: readonly SuggestedFieldToMask[];
@@ -81,7 +84,10 @@ export type CopyEndpointOutputs = {
       MessageEndpointOutputs['messages.read'],
       'positions' | 'atEnd' | 'problems' | 'gaps' | 'scanned' | 'scannedBytes'
     > & {
-      /** The number of records for which the filter expression could not be evaluated. These records are not copied. */
+      /**
+       * The number of records that were left out because the filter expression threw an error or needed data that could
+       * not be decoded.
+       */
       readonly unfiltered: number;
     };
   'copy.readSelected': RecordsReadForCopy;

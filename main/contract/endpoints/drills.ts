@@ -13,8 +13,8 @@ export const drillEndpointInputs = {
   /** Validates a drill file and returns its problems with line numbers. */
   'drill.check': v.object({ source }),
   /**
-   * Runs a drill (a scripted failure scenario). If the current cluster does not meet the drill's requirements, a
-   * dedicated cluster is used instead.
+   * Runs a drill (a scripted failure scenario). If the drill is not suited to the current cluster, it runs on a
+   * temporary one. See `needsTemporaryCluster`.
    */
   'drill.run': v.object({
     source,

@@ -102,8 +102,8 @@ export const copiedRecordsMax = 1000;
 /** Pass this as `previewBytes` to get untruncated records. No Kafka record can be larger. */
 export const previewBytesForWholeRecord = 0x7fff_ffff;
 /**
- * A read stops collecting records once its response has reached this size. The record that crosses the limit is
- * included.
+ * A read stops collecting records once their estimated size, before decoding and Base64 encoding, reaches this limit.
+ * The record that crosses the limit is included.
  */
 export const bytesPerReadResponseMax = 8 * 1024 * 1024;
 
@@ -284,7 +284,6 @@ export type RemovedOffsetRange = {
   readonly cause: 'deleted' | 'truncated';
 };
 
-/** A record's key or value after the engine has decoded it. */
 export type DecodedKeyOrValue = {
   /** The decoded text. If decoding failed, it is usually hex. It is truncated if the bytes exceed the preview size. */
   readonly text: string;
@@ -305,7 +304,10 @@ export type DecodedKeyOrValue = {
    * to JSON.
    */
   readonly format: string;
-  /** True if `text` is just the raw bytes as text, hex or Base64, without any interpretation. */
+  /**
+   * True if `text` is just the raw bytes as text, hex or Base64, without any interpretation. It may be false for the
+   * hex that is shown when decoding fails.
+   */
   readonly isVerbatim: boolean;
   /** Why decoding failed. */
   readonly problem: string | null;
@@ -368,8 +370,8 @@ export type RawMessageView = {
    */
   readonly transaction: 'none' | 'open' | 'committed' | 'aborted';
   /**
-   * Key and value decoded to JSON for Kafka's internal coordinator topics. Null for other topics and for control
-   * records.
+   * Key and value decoded to JSON, for a record of `__consumer_offsets` or `__transaction_state`. Null for other
+   * topics, for control records and for records that cannot be decoded.
    */
   readonly internal: { readonly key: string | null; readonly value: string | null } | null;
 };
@@ -426,7 +428,7 @@ export type MessageEndpointOutputs = {
      * as hex.
      */
     readonly undecoded: readonly DecodeFailureCount[];
-    /** True if every partition was read to its end. */
+    /** True if every partition was read to its end or to its `until` offset. */
     readonly atEnd: boolean;
     /** The partitions that could not be read, each with the reason. */
     readonly problems: readonly { readonly partition: number; readonly message: string }[];
@@ -436,8 +438,8 @@ export type MessageEndpointOutputs = {
   };
   'messages.lines': Omit<MessageEndpointOutputs['messages.read'], 'messages'> & {
     /**
-     * The formatted records, one per line, as a string with one character per byte. Each line ends with a line feed.
-     * Records of one partition are in offset order, and partitions are interleaved by timestamp.
+     * The formatted records, as a string with one character per byte. Each record is followed by a line feed. Records
+     * of one partition are in offset order, and partitions are interleaved by timestamp.
      */
     readonly lines: string;
     readonly count: number;

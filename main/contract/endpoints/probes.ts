@@ -40,7 +40,10 @@ export const probeEndpointInputs = {
     ready: v.optional(nonEmptyText),
     promise: v.picklist(deliveryGuarantees),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(12)),
-    /** How long to test the user's program. No new fault is injected after this time. */
+    /**
+     * How long to test the user's program. After this time, the test of the current fault finishes, but no other is
+     * started.
+     */
     forMs: v.pipe(v.number(), v.minValue(1000), v.maxValue(3_600_000)),
   }),
   /** Stops testing the user's program, and keeps the results found so far. */

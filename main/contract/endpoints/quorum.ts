@@ -6,7 +6,10 @@ import type { JournalEvent } from '../views.ts';
 
 export const quorumEndpointInputs = {
   'quorum.describe': v.object({}),
-  /** Returns election events, which are kept longer than most events in the cluster's event log. */
+  /**
+   * Returns quorum events, such as elections and voter changes. They are kept longer than most events in the cluster's
+   * event log.
+   */
   'quorum.events': v.object({}),
   /** Returns the entries after offset `after`, or the newest entries if it is null. */
   'quorum.log': v.object({ after: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(-1))) }),

@@ -48,9 +48,9 @@ export const schemaEndpointInputs = {
   'schemas.setLevel': v.object({ subject: v.nullable(subject), level: v.nullable(v.picklist(compatibilityLevels)) }),
   /** Soft-deletes a subject. Its schema ids still resolve, so existing messages remain readable. */
   'schemas.delete': v.object({ subject }),
-  /** Looks up schemas for messages that carry a schema id. */
+  /** Looks up schemas by id in the registry's default context. */
   'schemas.byIds': v.object({ ids: v.pipe(v.array(v.number()), v.maxLength(200)) }),
-  /** Looks up schemas for messages that carry a schema GUID in a header. */
+  /** Looks up schemas by GUID, which a producer can send in a header instead of the id. */
   'schemas.byGuids': v.object({ guids: v.pipe(v.array(v.pipe(v.string(), v.uuid())), v.maxLength(200)) }),
   /**
    * Looks up the schema of one message by id or GUID. Ids are unique only within a registry context, so `subject` (such
@@ -133,7 +133,7 @@ export type SchemaForDecoding = {
   readonly text: string;
   readonly subject: string;
   readonly version: number;
-  /** The schema's GUID. Set only if the schema was looked up by GUID. */
+  /** The schema's GUID. `schemas.byGuids` sets it, but `schemas.byIds` and `schemas.resolve` do not. */
   readonly guid?: string | null;
 };
 
@@ -148,7 +148,7 @@ export type SchemaForEncoding = SchemaForDecoding & {
 };
 
 export type ExportedSchema = Pick<SchemaVersionView, 'version' | 'id' | 'kind' | 'text' | 'references'> & {
-  /** The schema's metadata and rules as JSON text, or null if it has none. */
+  /** The schema's metadata as JSON text, or null if it has none. `ruleSet` holds its rules in the same way. */
   readonly metadata: string | null;
   readonly ruleSet: string | null;
   readonly isDeleted: boolean;

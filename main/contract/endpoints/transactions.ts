@@ -50,7 +50,10 @@ export type TransactionList = {
   /** At most `transactionsListedMax` transactions, with open ones first. */
   readonly transactions: readonly TransactionView[];
   readonly total: number;
-  /** Brokers that did not respond. The transactions that they coordinate are missing from the list. */
+  /**
+   * Brokers that did not respond or that returned an error. The transactions that they coordinate are missing from the
+   * list.
+   */
   readonly silentBrokers: readonly number[];
 };
 

@@ -107,7 +107,10 @@ export const workspaceEndpointInputs = {
   'workspaces.create': v.object({ name, settings: workspaceSettingsSchema, secrets: changedSecrets }),
   /** Changes a stopped workspace's name and settings. The broker count cannot change once the cluster has data. */
   'workspaces.update': v.object({ id, name, settings: workspaceSettingsSchema, secrets: changedSecrets, withoutTls }),
-  /** Sets or removes the Kafka Connect settings, even while the cluster runs. Omitted secrets keep their values. */
+  /**
+   * Sets or removes the Kafka Connect settings, even while the cluster runs. An omitted secret keeps its saved value,
+   * provided that it was saved for the same address and login method.
+   */
   'workspaces.setConnect': v.object({ id, settings: v.nullable(connectSettings), secrets: v.partial(connectSecrets) }),
   /** Tests unsaved Kafka Connect settings. */
   'workspaces.testConnect': v.object({ id, settings: connectSettings, secrets: v.partial(connectSecrets) }),
@@ -129,7 +132,7 @@ export const workspaceEndpointInputs = {
   'workspaces.createFromProject': v.object({ name, upload: projectUploadSchema }),
   /** Returns the disk space that a reset would free. A deletion frees at least as much. */
   'workspaces.dataSize': v.object({ id }),
-  /** Validates broker configs as Kafka would. */
+  /** Validates broker configs as Kafka would, and rejects configs that Highwater sets itself. */
   'workspaces.checkConfigs': v.object({ configs }),
   /**
    * Starts a test of unsaved connection settings. `id` names the workspace being edited, whose saved secrets are reused

@@ -7,7 +7,10 @@ export type BrokerBeforeOutage = {
    * False if the broker's rack could not be read. In that case, a null `rack` means "unknown" rather than "no rack".
    */
   readonly isRackKnown?: boolean;
-  /** False if the broker is already down or fenced. */
+  /**
+   * False if the broker is already down. A fenced broker counts as down in a ClusterShape, but as up in the previews of
+   * local faults.
+   */
   readonly isUp: boolean;
 };
 
@@ -47,10 +50,7 @@ export type TopicBeforeOutage = {
 export type GroupBeforeOutage = {
   readonly groupId: string;
   readonly isShareGroup?: boolean;
-  /**
-   * The partitions that the group reads: those of its subscribed topics or, without a subscription, those with
-   * committed offsets.
-   */
+  /** The partitions that the group is assumed to read, or null if they are unknown. */
   readonly partitions: readonly { readonly topic: string; readonly partition: number }[] | null;
 };
 

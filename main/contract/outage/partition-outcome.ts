@@ -24,7 +24,8 @@ export type PartitionOutageOutcome =
   /** The leader rejects acks=all with NOT_ENOUGH_REPLICAS, and consumers do not see records written with acks=1. */
   | (Leadership & { readonly state: 'below-minimum' })
   /**
-   * Writes with acks=all time out, because a lost replica stays in the ISR while there is no controller to remove it.
+   * Writes with acks=all time out, because a replica that is down or unreachable stays in the ISR while there is no
+   * controller to remove it.
    */
   | (Leadership & { readonly state: 'timing-out' })
   /**

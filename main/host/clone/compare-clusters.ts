@@ -181,17 +181,15 @@ function compareSubjects(subjects: Pair<ExportedSubject>, defaultLevels: Pair<st
   return [...changes, ['compatibility', first.level ?? inherited[0], second.level ?? inherited[1]]];
 }
 
-/**
- * Returns a comparison key for a schema. The key ignores formatting. It also ignores the version numbers of references,
- * because the referenced subjects are compared separately.
- */
+/** Returns a comparison key for a schema. The key ignores formatting and the version numbers of references. */
 function contentOf({ kind, text, references }: ExportedSchema): string {
   const referenced = references.map(({ name, subject }) => [name, subject]).toSorted();
   try {
     return JSON.stringify([kind, parseSchema(kind, text, { references: [], isNew: false }).canonical, referenced]);
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
-    // The schema cannot be parsed without its references, so compare its text with the whitespace removed.
+    // Parsing fails if, for example, the schema needs its references. Compare its text instead, without the whitespace
+    // outside strings.
     return JSON.stringify([kind, text.replace(/("(?:[^"\\]|\\.)*")|\s+/g, '$1'), referenced]);
   }
 }

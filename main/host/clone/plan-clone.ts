@@ -13,16 +13,16 @@ export type ClonePlanOptions = {
   readonly includesTopic?: (name: string) => boolean;
   /**
    * A soft limit on the clone's broker count. Brokers beyond it are left out, and their replicas move to the others.
-   * The limit is exceeded if necessary to include every voter and every broker in `keptBrokerIds`, and to place all
-   * replicas of a partition.
+   * The limit is at least the number of brokers that are voters or in `keptBrokerIds`, plus the largest replica count
+   * of any partition.
    */
   readonly brokersMax?: number | undefined;
   /**
-   * A soft limit on the number of replicas, not counting internal topics. If the source has more, only representative
-   * topics are cloned. See `selectRepresentativeTopics`.
+   * A soft limit on the number of replicas, not counting internal topics. If the selected topics have more, only
+   * representative ones are cloned. See `selectRepresentativeTopics`.
    */
   readonly replicasMax?: number | undefined;
-  /** The brokers that the clone must include, each with exactly the replicas that it has in the source. */
+  /** The brokers that the clone must include. They do not take over replicas from brokers that are left out. */
   readonly keptBrokerIds?: readonly number[];
   /**
    * If true, each dedicated controller of the original cluster becomes an extra node without replicas in the clone, so

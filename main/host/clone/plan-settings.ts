@@ -52,8 +52,8 @@ export type DefaultConfigsForClone = {
 };
 
 /**
- * Chooses broker configs so that the clone's topics inherit the same defaults as the source's topics. The defaults are
- * inferred from the topics' configs, because users are often not authorized to describe brokers.
+ * Chooses the clone's broker configs, starting from those of the source's brokers. Topic defaults are inferred from the
+ * configs that the source's topics inherit, because users are often not authorized to describe brokers.
  */
 export function chooseDefaultConfigsForClone(
   shape: ClusterShape,

@@ -64,8 +64,8 @@ export function requireUsableCloneDirectory(disk: Disk, directory: ClusterDirect
 }
 
 /**
- * Deletes the broker data of an unfinished clone. This is safe because the clone was never available to clients, so it
- * contains only data from its source.
+ * Deletes the broker data, topology and checkpoint of an unfinished clone. This is safe because the user cannot start
+ * such a clone, so it contains only data from its source.
  */
 export function clearUnfinishedClone(disk: Disk, directory: ClusterDirectory): void {
   directory.removeDocument('clone-checkpoint.json');

@@ -1,5 +1,5 @@
-// Parses and validates a project file and its schema files, without a cluster. Each mistake is reported with its line
-// number.
+// Parses and validates a project file and its schema files, without a cluster. Mistakes are reported with their line
+// number where possible.
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { topicConfigs } from '../../broker/metadata/configs/config-schema.ts';

@@ -30,8 +30,8 @@ const progressSchema = v.variant('state', [
     endOffsets: v.array(count),
   }),
   /**
-   * All initial records have been written. `source` holds the checksum of the data file or the generator's settings, so
-   * that a later change can trigger a warning.
+   * All initial records have been written. `source` holds the generator's settings or the data file's checksum, so that
+   * a later change can trigger a warning.
    */
   v.object({ state: v.literal('complete'), source: v.string() }),
 ]);

@@ -44,8 +44,8 @@ export function buildTopicSeedingError(
 }
 
 /**
- * Returns the seed records of a topic. Every record of a seed file is validated first, so that an invalid record cannot
- * leave the topic partly seeded. Throws ClusterError.
+ * Returns the seed records of a topic. A seed file is first parsed and encoded in full, so that a malformed record
+ * cannot leave the topic partly seeded. Throws ClusterError.
  */
 export async function openSeedRecordSource(
   project: Project,

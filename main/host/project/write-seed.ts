@@ -29,7 +29,10 @@ export type WriteSeedRecordsOptions = {
 export type TopicSeedingOutcome =
   | { readonly kind: 'complete'; readonly total: number; readonly wasResumed: boolean }
   | { readonly kind: 'stopped' }
-  /** Seeding was interrupted earlier and cannot be resumed without the risk of duplicates. */
+  /**
+   * Seeding was interrupted earlier and cannot be resumed, because the seed records or their schemas have changed, or
+   * the last records written are no longer in the log.
+   */
   | { readonly kind: 'abandoned'; readonly reason: string }
   | { readonly kind: 'rejected'; readonly reason: string };
 

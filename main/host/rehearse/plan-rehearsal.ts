@@ -27,11 +27,14 @@ export type OutageRehearsalPlan = {
   readonly stoppedIds: readonly number[];
   /** The groups to test. Each group's partitions are limited to those that exist in the local copy of the cluster. */
   readonly groups: readonly GroupBeforeOutage[];
-  /** The predicted effect of the outage on the source cluster, limited to the cloned partitions and to `groups`. */
+  /**
+   * The predicted effect of the outage on the source cluster after any applied fixes. It covers only the cloned
+   * partitions and `groups`.
+   */
   readonly prediction: OutagePrediction;
   /**
-   * The topics that the outage is expected to affect. They are preferred when choosing which topics to produce to
-   * during the test.
+   * The topics of the rehearsed finding if it has any, and otherwise the topics that the outage is expected to affect.
+   * They are preferred when choosing which topics to produce to during the test.
    */
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];
@@ -137,9 +140,9 @@ function findRelatedFindings({ findings }: HealthCheckReport, topics: readonly s
 }
 
 /**
- * Plans the local copy of the cluster on which an outage is tested. All topics are included if they fit within
- * `replicasMax`, so that the test can also reveal unexpected failures. Otherwise the copy is limited to the `affected`
- * topics, or to a sample of all topics if no user topic is affected.
+ * Plans the local copy of the cluster on which an outage is tested. All user topics are included if they fit within
+ * `replicasMax`, so that the test can also reveal unexpected failures. Otherwise only the `affected` user topics are
+ * candidates, or all of them if none is affected. If the candidates do not fit, a sample is cloned.
  */
 function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[], affected: readonly string[]) {
   const replicas = shape.topics
@@ -159,8 +162,8 @@ function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[],
 }
 
 /**
- * Returns the original cluster's metadata without the topics and partitions that were not cloned. The remaining
- * partitions keep their original leaders and ISRs.
+ * Returns `shape` without the topics and partitions that were not cloned. The remaining partitions keep their leaders
+ * and ISRs.
  */
 function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
   const counts = new Map(clone.topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));

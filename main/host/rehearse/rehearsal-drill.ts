@@ -23,8 +23,8 @@ export type OutageMeasurementCallbacks = {
 type RehearsalLoad = Pick<DrillPlan, 'topics' | 'producers' | 'groups'>;
 
 /**
- * The maximum numbers of topics and groups that get continuous traffic, which the UI animates. All other topics and
- * groups are tested with individual requests.
+ * The maximum numbers of topics and groups that get continuous traffic, which the UI animates. The other topics and
+ * groups in the plan are tested only with individual requests.
  */
 const topicsMax = 4;
 const groupsMax = 4;

@@ -29,7 +29,7 @@ const recordChecks = ['hanging-transaction', 'producer-ids', 'timestamps-defeat-
 
 /**
  * Describes the consequence of failing to read each kind of cluster data. `what` is the data's display name, `checks`
- * lists the checks that need it, and `level` is the severity of the worst finding that could be missed.
+ * lists the checks that need it, and `level` is the severity that `--fail-on` compares with its threshold.
  */
 const missingDataImpact: Readonly<
   Record<ClusterDataKind | HealthCheckDataKind, Pick<HealthCheckDataGap, 'what' | 'level' | 'checks'>>

@@ -72,10 +72,7 @@ export type GroupPosition = {
   readonly committed: number;
   readonly logStartOffset: number;
   readonly highWatermark: number;
-  /**
-   * The next offset that the group would read: its committed offset, or the log start offset if that is higher. Lag is
-   * counted from here.
-   */
+  /** The offset from which lag is counted: the committed offset, or the log start offset if that is higher. */
   readonly next: number;
 };
 
@@ -103,8 +100,8 @@ export function listGroupPositions(shape: ClusterShape): GroupPosition[] {
 }
 
 /**
- * Whether the group has an unread record below `offset`. A lag of exactly one offset may be just a transaction marker,
- * so it does not count unless a fetch has found a record there.
+ * Whether the group has an unread record below `offset`. A single unread offset may be just a transaction marker, so it
+ * does not count unless a fetch has found a record there.
  */
 export function hasUnreadRecordsBeforeOffset(
   { nextRecords }: HealthCheckInput,

@@ -48,8 +48,8 @@ export function checkGroups(evidence: HealthCheckInput): HealthFinding[] {
   const earlier = evidence.earlier === null ? [] : listGroupPositions(evidence.earlier.shape);
   const before = new Map(earlier.map((position) => [keyOf(position), position]));
   const positions = listGroupPositions(evidence.shape).map((each) => ({ ...each, before: before.get(keyOf(each)) }));
-  // Find the groups that committed between the two reads of the cluster. Such a group is active even if it has no
-  // members, because a consumer with manually assigned partitions commits without joining.
+  // Find the groups whose committed offsets changed between the two reads of the cluster. Such a group is active even
+  // if it has no members, because a consumer with manually assigned partitions commits without joining.
   const committing = new Set(positions.filter(hasMoved).map(({ group }) => group));
   return [
     ...checkRetention(evidence, positions),

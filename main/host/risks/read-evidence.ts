@@ -172,8 +172,8 @@ async function readOffsetsByAge(
 }
 
 /**
- * Fetches the offset of the next unread record for groups with a small lag. A failed fetch is ignored, because
- * `hasUnreadRecordsBeforeOffset` can fall back to comparing offsets.
+ * Fetches the offset of the next unread record for up to `recordLookupsMax` positions with a small lag. A failed fetch
+ * is ignored, because `hasUnreadRecordsBeforeOffset` can fall back to comparing offsets.
  */
 async function readNextRecords(
   unread: OldestUnreadRecordCache,
@@ -225,7 +225,7 @@ async function readHangingTransactions({ client, shape, gaps }: ReadContext): Pr
 
 /**
  * Chooses the partitions in which to count producer ids: one per topic, preferring recently written topics. A partition
- * with fewer than `producersPerPartitionMax` records is skipped, because its producer count cannot reach that limit.
+ * whose high watermark is below `producersPerPartitionMax` is skipped, because it cannot have that many producers.
  */
 function chooseProducerSample(
   { shape, gaps }: ReadContext,

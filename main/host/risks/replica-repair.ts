@@ -136,8 +136,9 @@ export class ReplicationFixPlanner {
   }
 
   /**
-   * Returns an assignment that still has `minimum` replicas after the loss of any one broker or rack, adding as few
-   * replicas as possible. If there is none, returns the closest assignment that the live brokers allow.
+   * Returns the smallest assignment that still has `minimum` replicas after the loss of any one broker or rack. It
+   * never has fewer replicas than `current`. If the live brokers allow no such assignment, the result may not survive
+   * that loss.
    */
   #chooseAssignment(current: readonly number[], minimum: number): readonly number[] {
     const sizeMin = Math.max(current.length, minimum + 1);

@@ -1,5 +1,4 @@
-// Builds clones of clusters in the background. A job's options are kept only in memory, because they include the secret
-// that is used to mask record data.
+// Builds clones of clusters in the background. The secret that is used to mask record data is kept only in memory.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';

@@ -51,7 +51,7 @@ export type SavedRegistrySettings = { readonly settings: RegistrySettings; reado
 
 /**
  * Returns the secrets that an edited connection may use. Newly entered secrets take precedence over saved ones. A saved
- * secret is reused only for the brokers that it was saved for.
+ * secret is reused only for the addresses that it was saved for.
  *
  * Throws ClusterError if a secret must be entered again, or if TLS would be turned off without the user's consent.
  */

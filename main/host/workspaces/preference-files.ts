@@ -1,6 +1,6 @@
-// Stores the UI's preferences. App-wide preferences are in the app's root data directory. A cluster's preferences are
-// in the cluster's directory, so they are deleted with it. A file is read again before each change, because several app
-// instances can share it.
+// Stores the app's preferences. App-wide preferences are in the directory that contains the workspaces. A cluster's
+// preferences are in the cluster's directory, so they are deleted with it. A file is read again before each change,
+// because several app instances can share it.
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';

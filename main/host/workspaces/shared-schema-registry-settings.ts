@@ -39,7 +39,7 @@ export class SharedSchemaRegistrySettings {
 
   /**
    * Copies a connection's registry settings and secrets to the other connections that share the registry. An open
-   * connection uses the new settings after it reconnects.
+   * connection keeps the old settings until it is closed and opened again.
    */
   async propagate(id: string): Promise<void> {
     const { settings } = this.#store.get(id);
@@ -90,7 +90,7 @@ export class SharedSchemaRegistrySettings {
   }
 }
 
-/** Comparing JSON is safe, because both values were parsed by the same schema and have the same key order. */
+/** Comparing JSON is safe, because both values come from the same schema or function and so have the same key order. */
 function isSame<Value>(one: Value | undefined, other: Value): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }

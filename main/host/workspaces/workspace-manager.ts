@@ -1,5 +1,5 @@
-// Implements the endpoints that list, change, start and stop workspaces. A workspace is a saved local cluster or a
-// saved connection to an external one. Other requests are routed to the workspace's cluster.
+// Implements the `workspaces.*`, `clone.*` and `preferences.*` endpoints, and gives access to each running workspace's
+// cluster for all other requests. A workspace is a saved local cluster or a saved connection to an external one.
 
 import type { PushChannel, ClusterPushChannel, PushChannelPayloads } from '../../contract/contract.ts';
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
@@ -47,7 +47,7 @@ export type WorkspaceManagerOptions = {
   };
   /** Prepares a workspace's local cluster or connects to its external one. Throws ClusterError on failure. */
   open(workspace: StoredWorkspace, secrets: ConnectionSecrets): Promise<LocalOrExternalCluster>;
-  /** Validates broker configs as Kafka would. */
+  /** Reports broker configs that are invalid, unknown to Kafka, or managed by Highwater. */
   checkConfigs(configs: Readonly<Record<string, string>>): readonly ConfigProblem[];
 };
 
@@ -154,7 +154,9 @@ export class WorkspaceManager implements AppApi {
     for (const { cluster } of this.#lifecycles.values()) cluster?.setUiUrl(url);
   }
 
-  /** Stops all workspaces. */
+  /**
+   * Stops all workspaces and cancels any clones and copies in progress. Deletes the root directory if it is ephemeral.
+   */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#timer?.cancel();

@@ -61,8 +61,8 @@ export class WorkspaceStore {
   readonly #runtime: Runtime;
   readonly #processes: Processes;
   /**
-   * The data directory that the app was started with, if it is outside the workspace root. It is listed as an extra
-   * workspace under `id`.
+   * The data directory that the app was started with, unless it is directly inside the workspace root. It is listed as
+   * an extra workspace under `id`.
    */
   readonly #adopted: { readonly id: string; readonly path: string } | null;
 
@@ -85,7 +85,9 @@ export class WorkspaceStore {
     runtime: Runtime;
     processes: Processes;
     home: string | null;
-    /** The name to show for the cluster whose data directory is `home`. If null, that directory's name is shown. */
+    /**
+     * The default name of the cluster whose data directory is `home`. If null, the default is that directory's name.
+     */
     homeName?: string | null;
   }) {
     this.root = options.root;
@@ -472,7 +474,10 @@ function inheritFromOriginal(copy: Topology, { logDirs, secured, brokers }: Topo
   };
 }
 
-/** Returns the client, controller and metrics ports of a workspace's local cluster. */
+/**
+ * Returns the client, controller and metrics ports of a workspace's local cluster, assuming the default port layout.
+ * The actual ports can differ, for example after `up --port 0`.
+ */
 export function listWorkspacePorts(settings: WorkspaceSettings): number[] {
   return settings.kind === 'external' || settings.port === null
     ? []

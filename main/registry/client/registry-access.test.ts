@@ -38,7 +38,6 @@ async function stepsOf(access: RegistryConnectionOptions): Promise<readonly Conn
   return steps;
 }
 
-/** Summarizes the failed steps of a connection test. */
 async function describeFailedSteps(access: RegistryConnectionOptions): Promise<string> {
   const failed = (await stepsOf(access)).filter(({ outcome }) => outcome === 'failed');
   return failed.map(({ stage, message, advice }) => `${stage}: ${message}. ${advice}`).join('; ');

@@ -1,4 +1,4 @@
-// Explains why a step of a registry connection test failed, and which setting fixes it.
+// Explains why a connection test of a schema registry or a Kafka Connect worker failed, and suggests a fix.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';

@@ -20,7 +20,7 @@ export type RegistryEndpoint = {
   readonly urls: readonly URL[];
   /**
    * Returns the credentials for a request, and throws LoginError if no OAuth token can be obtained. This field is null
-   * if the registry needs no login.
+   * if no login is configured.
    */
   readonly authorization: (() => Promise<HttpAuthorization>) | null;
   readonly headers: Readonly<Record<string, string>>;
@@ -30,7 +30,10 @@ export type RegistryEndpoint = {
 export type RegistryConnectionOptions = {
   readonly settings: RegistrySettings;
   readonly secrets: ConnectionSecrets;
-  /** The TLS settings of the cluster connection, or null if it does not use TLS. */
+  /**
+   * The cluster connection's TLS settings, which apply if `settings` has none of its own. Null if there are none to
+   * inherit.
+   */
   readonly clusterTls: HttpTlsCertificates | null;
   readonly clock: Clock;
   /** How error messages refer to the server. Defaults to "schema registry". */

@@ -9,7 +9,10 @@ import { arrayOrEmpty, parseRemoteSchema } from './remote-schema.ts';
 export type RegistryExportSource = {
   readonly client: RegistryClient;
   readonly hasContexts: boolean;
-  /** Returns the subject's own compatibility level, null if it has none, or undefined if that is unknown. */
+  /**
+   * Returns the compatibility level that overrides the global one for the subject, null if there is none, or undefined
+   * if that is unknown.
+   */
   readonly ownLevelOf: (subject: string) => Promise<string | null | undefined>;
 };
 

@@ -101,7 +101,7 @@ export class RemoteRegistry {
       },
       'schemas.resolve': async ({ subject, reference }) => {
         if (typeof reference === 'string') return this.#fetchByGuid(reference);
-        // If the lookup with the subject fails, retry with the id alone. Some registries reject an id that is
+        // If the id is not found under the subject, retry with the id alone. Some registries do not find an id that is
         // registered under a different subject, which is common for records in a dead-letter topic.
         return (await this.#fetchForDecoding(reference, subject)) ?? this.#fetchForDecoding(reference, '');
       },
@@ -302,8 +302,9 @@ export class RemoteRegistry {
   }
 
   /**
-   * Returns the compatibility level that is set on the subject itself, or `{ level: null }` if none is set. Returns
-   * `{}` if the level cannot be determined, for example because access is denied.
+   * Returns the subject's own compatibility level, or `level: null` if it is known to have none. `builtInLevel` is set
+   * if the registry enforces its built-in default instead of the global level. Returns `{}` if the level cannot be
+   * determined, for example because access is denied.
    */
   async #fetchSubjectLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;
@@ -402,8 +403,9 @@ export class RemoteRegistry {
   }
 
   /**
-   * Fetches a schema by id for decoding, or returns null if the id is unknown. `subject` selects the registry context,
-   * and is empty for the default context. Throws ClusterError if a schema with references cannot be resolved or parsed.
+   * Fetches a schema by id for decoding, or returns null if the id is unknown. The id is looked up in the context of
+   * `subject`, or in the default context if `subject` is empty. Throws ClusterError if a schema with references cannot
+   * be resolved or parsed.
    */
   async #fetchForDecoding(id: number, subject: string): Promise<SchemaForDecoding | null> {
     const query = subject === '' ? '' : `?subject=${encodeURIComponent(subject)}`;

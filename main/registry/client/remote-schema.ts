@@ -5,7 +5,7 @@ import type { SchemaKind, SchemaReferenceView } from '../../contract/endpoints/s
 import { isJsonObject, type Json } from './registry-client.ts';
 
 export type RemoteSchema = {
-  /** The schema's subject, or null if the response omits it, as in a lookup by id. */
+  /** The schema's subject, or null if the response omits it. Some registries omit it in a lookup by id. */
   readonly subject: string | null;
   readonly version: number | null;
   readonly id: number | null;

@@ -1,5 +1,5 @@
 // Tests the connection to each address of the schema registry, as the last part of a cluster's connection test. A
-// failed step names the setting to fix.
+// failed step includes advice.
 
 import type { ConnectionStage, ConnectionStep } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';

@@ -25,7 +25,7 @@ export type Incompatibility = {
 export type ParseOptions = {
   readonly references: readonly ResolvedReference[];
   /**
-   * True for a schema that is being registered, which must pass all validation rules. Stored schemas may have been
+   * Whether to apply the stricter validation rules for new schemas. False for stored schemas, which may have been
    * registered under looser rules.
    */
   readonly isNew: boolean;
@@ -57,6 +57,8 @@ export type ParsedSchema = {
   standalone(): string;
   /** Returns a flat list of the schema's fields. */
   outline(): readonly FlattenedSchemaEntry[];
-  /** Returns the reasons why this schema cannot read data written with `writer`, which must have the same format. */
+  /**
+   * Returns the reasons why this schema cannot read data written with `writer`, which must have the same schema type.
+   */
   incompatibilities(writer: ParsedSchema, isLenient: boolean): readonly Incompatibility[];
 };

@@ -19,7 +19,7 @@ export type SchemaRegistryOptions = {
   readonly host: string;
   /** The plain HTTP port. 0 selects a free port. If null, only the `secured` listener is opened. */
   readonly port: number | null;
-  /** The client id of the registry's own requests. Defaults to `schema-registry`. */
+  /** The client id used to read and write the `_schemas` topic. Defaults to `schema-registry`. */
   readonly clientId?: string | undefined;
   /** An additional listener with authentication, TLS or both. */
   readonly secured?: SecuredRegistryListener | null;
@@ -33,7 +33,7 @@ export type SecuredRegistryListener = {
 };
 
 export class SchemaRegistry {
-  /** The `schemas.*` endpoints that the UI uses. */
+  /** Handlers for the `schemas.*` endpoints. */
   readonly handlers: SchemaHandlers;
   readonly #options: SchemaRegistryOptions;
   readonly #client: ClusterClient;

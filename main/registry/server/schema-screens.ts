@@ -1,4 +1,4 @@
-// Implements the `schemas.*` endpoints on the local registry, for the Schemas screen and for decoding messages.
+// Implements the `schemas.*` endpoints on the local registry.
 
 import type {
   ExportedSchema,

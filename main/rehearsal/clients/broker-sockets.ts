@@ -1,8 +1,8 @@
 // Creates the sockets of a kafkajs client, and can force the client off one broker.
 //
-// kafkajs requests metadata only from brokers that it is already connected to. A broker that is cut off from the
-// controller keeps reporting itself as the leader, so a client that is connected only to that broker never learns of
-// the new leaders. Closing those connections and briefly refusing new ones makes kafkajs use another broker.
+// kafkajs requests metadata from a broker that it is already connected to, if there is one. A broker that is cut off
+// from the controller keeps reporting itself as the leader, so a client that is connected only to that broker never
+// learns of the new leaders. Closing those connections and briefly refusing new ones makes kafkajs use another broker.
 
 import type { NetConnectOpts, Socket } from 'node:net';
 import type { ISocketFactory } from 'kafkajs';

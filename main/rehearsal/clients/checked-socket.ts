@@ -16,7 +16,7 @@ export class ResponseValidatingSocket extends Socket {
 
   constructor() {
     super();
-    // kafkajs adds a listener for every write that waits for the connection to open. This is not a leak.
+    // Disable Node's listener leak warning for this socket.
     this.setMaxListeners(0);
   }
 

@@ -97,8 +97,8 @@ describe('topics', () => {
 
 describe('errors', () => {
   it('an idempotent producer keeps the order when the first of several batches fails', async () => {
-    // The leader rejects the first batch once. Like Kafka, it then rejects later batches as out of order until the
-    // first one is retried.
+    // The leader rejects the first batch once. It then rejects later batches as out of order until the first one is
+    // retried.
     let expected = 0;
     const { world, producer, log, outcomes, send } = await start({ batchSize: 1, lingerMs: 0 }, (number, batch) => {
       if (number === 0) return ErrorCode.NOT_LEADER_OR_FOLLOWER;

@@ -1,6 +1,6 @@
-// A producer that behaves like Kafka's Java producer, for drills and measurements. It supports batching with linger.ms,
-// sticky and murmur2 partitioning, all acks levels, retries and idempotence, but not transactions. kafkajs is not used
-// because it has no linger.ms and does not batch across sends.
+// A producer that behaves like Kafka's Java producer, for drills, labs and measurements. It supports batching with
+// linger.ms, sticky and murmur2 partitioning, all acks levels, retries and idempotence, but not transactions. kafkajs
+// is not used because it has no linger.ms and does not batch across sends.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';

@@ -45,8 +45,8 @@ export class CopierWorkload {
   /** The totals of copied, lost and duplicated records. Null until `countCopies` has run. */
   count: CopierOutputCounts | null = null;
   /**
-   * Each record of the input topic, with the offsets of its copies in the output topic. Empty until `countCopies` has
-   * run.
+   * The input records that the drill's producers and copiers wrote, each with the offsets of its copies in the output
+   * topic. Empty until `countCopies` has run.
    */
   copiesByInput: readonly InputRecordWithOutputOffsets[] = [];
 
@@ -117,8 +117,8 @@ export class CopierWorkload {
   }
 
   /**
-   * Starts the final phase, in which the rest of the input topic is copied. Resumes any frozen process, and starts a
-   * new one if none is running.
+   * Starts the final phase, in which the rest of the input topic is copied. Resumes any frozen process. Also starts a
+   * new process if all the others were frozen or have ended.
    */
   beginDrain(): void {
     for (const process of this.#processes) process.thaw();

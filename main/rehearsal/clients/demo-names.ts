@@ -23,8 +23,8 @@ export type DemoOrder = Readonly<Record<(typeof orderFieldNames)[number], number
 type Group = Pick<GroupView, 'groupId' | 'partitions'>;
 
 /**
- * Returns the default topic and group names if they are unused or belong to an earlier demo, and fallback names
- * otherwise. `groups` lists the cluster's groups.
+ * Returns the default names if the default topic is absent or was written by an earlier demo, and the default group
+ * reads no other topic. Otherwise returns the fallback names. `groups` lists the cluster's groups.
  */
 export async function chooseDemoNames(
   runtime: Pick<Runtime, 'clock' | 'random' | 'network'>,

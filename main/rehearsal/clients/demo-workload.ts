@@ -19,7 +19,9 @@ export type DemoWorkloadOptions = {
   readonly replicationFactor: number;
   /** Chooses the topic and group names on the first start. If omitted, the default names are used. */
   readonly names?: () => Promise<DemoNames>;
-  /** Resolves when every broker knows the topic. kafkajs fails if it reaches a broker that does not. */
+  /**
+   * Waits for the running brokers to learn of the topic. kafkajs fails if it reaches a broker that does not know it.
+   */
   readonly untilTopicPropagated?: (topic: string) => Promise<void>;
   onChange(view: WorkloadView): void;
   record(entry: JournalEntry): void;

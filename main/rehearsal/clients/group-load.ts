@@ -1,4 +1,4 @@
-// A drill's consumer group: manages its members and tracks partition ownership, consumed records and lag.
+// A consumer group in a drill or lab: manages its members and tracks partition ownership, consumed records and lag.
 
 import type { ClientOutage, GroupSample } from '../../contract/drill-views.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -207,7 +207,10 @@ export class ConsumerGroupWorkload {
     return this.#poison.partition === partition && offsets.includes(offset) ? offset : null;
   }
 
-  /** Restarts a crashed consumer, as an orchestrator would. The replacement fetches the same poison record again. */
+  /**
+   * Restarts a crashed consumer, as an orchestrator would. The partition's next owner fetches the same poison record
+   * again.
+   */
   #replace(member: GroupMember): void {
     this.#crashes += 1;
     const index = this.#members.indexOf(member);

@@ -22,8 +22,8 @@ export type KafkaJsClientOptions = {
   readonly bootstrap: string;
   readonly socketFactory: ISocketFactory;
   /**
-   * Receives the errors of sends and connection attempts that kafkajs retries. kafkajs reports these errors only in its
-   * log.
+   * Receives the errors that kafkajs logs for sends and connection attempts. These include retried errors, which
+   * kafkajs reports only in its log.
    */
   readonly onRetriedError: (message: string) => void;
 };

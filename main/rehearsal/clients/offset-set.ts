@@ -1,4 +1,4 @@
-// A bit set of one partition's offsets, starting at 0. Tracks which records a consumer group has processed.
+// A bit set of offsets or record numbers, starting at 0. Tracks which records a consumer group has read or processed.
 
 const offsetsMax = 64_000_000;
 

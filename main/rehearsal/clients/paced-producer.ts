@@ -147,7 +147,7 @@ export class PacedProducer {
     this.#nextKey = createKeyGenerator(keys, this.#options.random);
   }
 
-  /** Stops sending new records. Records in flight are still delivered. */
+  /** Stops sending new records. The producer still tries to deliver the pending ones. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;

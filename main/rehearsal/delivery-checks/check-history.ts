@@ -168,8 +168,8 @@ class HistoryCheck {
       const { offset } = event;
       // Without acks=all, a record may be lost and sent again, so its offset is not guaranteed.
       if (acks !== 'all' || offset === null || copies.some((copy) => copy.offset === offset)) return;
-      // The record exists, but not at its acknowledged offset. That is allowed if it was written twice and Kafka
-      // permits the loss of the acknowledged copy.
+      // The record exists, but not at its acknowledged offset. That is allowed if it may have been written twice and
+      // Kafka permits the loss of the acknowledged copy.
       if (this.#mayBeWrittenTwice(event, copies) && this.#classifyLossOf(event) !== 'violation') return;
       const storedOffsets = copies.map((copy) => copy.offset).join(', ');
       this.#addViolation(

@@ -1,5 +1,6 @@
-// The history of a run: the requests and responses that its clients observed, in order, and the final contents of the
-// logs. These types are plain data. check-history.ts validates a history against Kafka's guarantees.
+// The history of a run: the requests and responses that its clients observed, the final contents of the logs, and the
+// ISR changes and broker failures. These types are plain data. check-history.ts validates a history against Kafka's
+// guarantees.
 
 export type TopicPartition = { readonly topic: string; readonly partition: number };
 
@@ -57,10 +58,13 @@ export type HistoryEvent =
       readonly leader: number | null;
       readonly leaderEpoch: number | null;
       readonly highWatermark: number | null;
-      /** Present for read_committed consumers whose client library reports the last stable offset. */
+      /** The last stable offset, if a read_committed consumer recorded it. Otherwise null or absent. */
       readonly lastStableOffset?: number | null;
       readonly logStartOffset?: number | null;
-      /** The fetched records, sorted by offset. Gaps between offsets may be control records. */
+      /**
+       * The fetched records, in the order in which they were received. Offsets may have gaps, for example at control
+       * records.
+       */
       readonly records: readonly StoredRecord[];
     })
   | (TopicPartition & {
@@ -157,7 +161,7 @@ export type FinalLog = TopicPartition & {
   /** Whether the topic is compacted, in which case a missing record does not prove a loss. */
   readonly isCompacted: boolean;
   readonly records: readonly StoredRecord[];
-  /** The records visible to a read_committed consumer. Absent for topics without transactions. */
+  /** The records visible to a read_committed consumer. Absent if the run did not read them back. */
   readonly committed?: readonly StoredRecord[];
 };
 
@@ -259,8 +263,8 @@ export type DeliveryCheckCounts = {
    */
   readonly lost: { readonly all: number; readonly leader: number };
   /**
-   * The number of acks=all records that were lost because every in-sync replica lost its unsynced data. Kafka does not
-   * guarantee durability in that case.
+   * The number of lost acks=all records that every broker known to hold them has lost, for example in a power failure.
+   * Kafka does not guarantee durability in that case.
    */
   readonly lostExcused: number;
   /**

@@ -1,5 +1,5 @@
 // Decides whether Kafka permits the loss of an acknowledged record. It does in three cases:
-// - Every in-sync replica that held the record lost its unsynced data.
+// - Every broker known to hold the record has lost it, for example in a power failure.
 // - All in-sync replicas shut down uncleanly, and an unclean election followed (KIP-966).
 // - The topic allows unclean elections, and one took place.
 
@@ -23,7 +23,7 @@ type GuaranteedWrite = {
 export type LossClassification =
   /** The loss violates Kafka's guarantees. */
   | 'violation'
-  /** Every in-sync replica that held the record lost its unsynced data. */
+  /** Every broker known to hold the record has lost it, for example in a power failure. */
   | 'no-disk-left'
   /** A disk still held the record, but all in-sync replicas shut down uncleanly and an unclean election followed. */
   | 'kip-966'

@@ -210,8 +210,9 @@ async function actOnCopier(
 }
 
 /**
- * Creates the drill's topics, except those with `exists: true`. Returns the topic ids, keyed by the names in the drill
- * file. `onCreated` is called after each creation, so that the caller can clean up if a later one fails.
+ * Creates the drill's topics, except those with `exists: true`. A leftover topic of the same name is deleted first.
+ * Returns the topic ids, keyed by the names in the drill file. `onCreated` is called after each creation, so that the
+ * caller can clean up if a later one fails.
  */
 export async function createDrillTopics(
   plan: DrillPlan,

@@ -30,11 +30,17 @@ export type DrillObservations = {
   group(name: string): ObservedGroupState | null;
   copier(name: string): ObservedCopierState | null;
   registrar(name: string): ObservedSchemaRegistrations | null;
-  /** The time of the last fault or repair, and the cluster's state just before it. */
+  /**
+   * The time of the last step that injected or repaired a cluster fault, and the cluster's state just before it. Until
+   * the first such step, it describes the start of the run.
+   */
   readonly lastFault: PreFaultSnapshot;
-  /** The clients' counters at the start of the drill's current `wait` step. */
+  /**
+   * The counters of the client that the current wait condition names with `by`, as of the start of the wait. All zero
+   * if there is no such client.
+   */
   readonly baseline: ClientCounterSnapshot;
-  /** The cluster events since a drill step last injected or repaired a fault, oldest first. */
+  /** The cluster events since `lastFault`, in order of arrival. */
   readonly events: readonly JournalEvent[];
 };
 

@@ -125,7 +125,10 @@ export class DrillClients {
     return load.startProcess();
   }
 
-  /** Resolves when the program is ready. Throws ProgramNotReadyError. */
+  /**
+   * Starts the program and resolves once its behavior without faults has been measured. Throws ProgramNotReadyError if
+   * it does not process records.
+   */
   async startProgram(name: string): Promise<void> {
     const plan = this.#plan.programs.find((each) => each.name === name);
     if (plan === undefined) return;
@@ -192,8 +195,8 @@ export class DrillClients {
   }
 
   /**
-   * Clears slow processing, poison records and hung members in all groups, so that they can finish reading. Stopped or
-   * crashed members are not replaced.
+   * Resets each group's processing time to the value in the drill file, clears its poison record and restarts it if a
+   * member is hung, so that it can finish reading. Stopped or crashed members are not replaced.
    */
   async recover(): Promise<void> {
     for (const [name, group] of this.groups) {

@@ -42,7 +42,10 @@ const keys = v.union([
 const topic = v.strictObject({
   partitions: v.optional(positiveIntegerSchema, 1),
   replicationFactor: v.optional(positiveIntegerSchema, 3),
-  /** The broker that initially leads all partitions, such as `active controller` or `broker 2`. */
+  /**
+   * The broker that initially leads all partitions, such as `active controller` or `broker 2`. With `rotateLeaders`,
+   * the rotation starts at this broker instead.
+   */
   leadBy: v.optional(brokerRoleSchema),
   /** A broker that gets no replica of the topic. */
   without: v.optional(brokerRoleSchema),
@@ -151,7 +154,7 @@ const wait = v.strictObject({
   groupStable: v.optional(v.strictObject({ of: drillIdentifierSchema, members: positiveIntegerSchema })),
   /**
    * Waits for a cluster event with the given `kind` and fields. Ignores events from before the latest step that
-   * injected or repaired a fault.
+   * injected a broker fault, repaired one or requested a leader election.
    */
   event: v.optional(v.looseObject({ kind: v.string() })),
   within: v.optional(durationSchema),

@@ -46,8 +46,8 @@ export type DrillRunOptions = {
   readonly isOnCall?: boolean;
   readonly onProgress?: (progress: DrillProgress) => void;
   /**
-   * Identifies the topics and groups that earlier runs left behind, so that this run can delete them first. Omitted on
-   * a temporary cluster.
+   * Identifies the topics that earlier runs left behind, so that this run can first delete them and their groups.
+   * Omitted on a temporary cluster.
    */
   readonly earlier?: EarlierDrillTopicLookup;
   /**
@@ -79,8 +79,8 @@ const onCallMsMax = 1_200_000;
  */
 const automaticFixDelayMs = 2500;
 /**
- * How long a failed run waits for its clients to stop. Clients that take longer are assumed to be waiting for an
- * unavailable cluster.
+ * How long to wait for the clients to stop when the normal cleanup fails or is skipped. Clients that take longer are
+ * assumed to be waiting for an unavailable cluster.
  */
 const clientStopTimeoutMs = 10_000;
 

@@ -42,7 +42,10 @@ export type DrillServiceOptions = {
 type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${string}`>;
 
 const seedsMax = 1_000_000;
-/** When picking a random incident (a troubleshooting exercise), try to avoid the ones used in this many recent runs. */
+/**
+ * When picking a random incident (a troubleshooting exercise), try not to repeat any of this many most recent
+ * incidents.
+ */
 const recentIncidentsAvoided = 4;
 const choicesMax = 20;
 

@@ -1,5 +1,5 @@
 // Deletes the topics and groups that earlier drill runs left on a user's cluster. The `drill-` name prefix alone is not
-// enough for deletion: there must also be evidence that a drill created the resource.
+// enough for deletion, because the user's own topics and groups may have it too.
 
 import type { ClusterClient, TopicMetadata } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -39,8 +39,8 @@ export async function removeLeftoverDrillTopic(client: ClusterClient, clock: Clo
 }
 
 /**
- * Deletes the topics that earlier runs created, and the empty groups that read only those topics. Topics named in
- * `replaced` are left for the new run, which deletes and recreates them itself.
+ * Deletes the topics that earlier runs created. Also deletes the empty groups whose ids start with `prefix` and that
+ * read only those topics. Topics named in `replaced` are left for the new run, which deletes and recreates them itself.
  */
 export async function removeEarlierRunResources(
   client: ClusterClient,

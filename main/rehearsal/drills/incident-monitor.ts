@@ -39,8 +39,9 @@ export class IncidentMonitor {
   #severity = 0;
   #observations: DrillObservations | null = null;
   /**
-   * The time at which the repair finished. Set only if the fault is gone but the clients are still slow (on an
-   * overloaded machine, for example), and then reported as the recovery time.
+   * The time at which the exercise ended, or the end of the last repair if that was later. Set only if the fault is
+   * gone but the clients are still slow (on an overloaded machine, for example), and then reported as the recovery
+   * time.
    */
   #fixedMs: number | null = null;
 

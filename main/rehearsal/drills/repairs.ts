@@ -42,7 +42,7 @@ function familyOf({ kind }: Fault): RepairKind {
   return on === 'disk' || on === 'clock' ? on : 'network';
 }
 
-/** Whether a fault involves the broker. A network fault involves the brokers at both ends of the link. */
+/** Whether the fault targets the broker or names its id as the peer. */
 function involvesBroker(fault: Fault, brokerId: number): boolean {
   return fault.brokerId === brokerId || ('peer' in fault && fault.peer === brokerId);
 }

@@ -11,7 +11,7 @@ export class RunProgress {
   readonly #steps: DrillStepRecord[] = [];
   readonly #samples: DrillSample[] = [];
   #narration = '';
-  /** The priority of the status sentence currently on screen, and the time at which it appeared. */
+  /** The priority of the last sentence that `narrate` showed, and the time at which it appeared. */
   #narrated = { weight: 0, atMs: -Infinity };
   /** The indexes of the first step and the first sample that the next `takeChanges` call returns. */
   #published = { steps: 0, samples: 0 };

@@ -19,7 +19,10 @@ export type FinishRunOptions = {
 const drainMs = 30_000;
 const chainedDrainDelayMs = 500;
 const readBackMs = 30_000;
-/** How long to wait for a drill's last events, which the brokers report periodically rather than immediately. */
+/**
+ * How long to wait for the latest events and high watermarks, which the brokers report periodically rather than
+ * immediately.
+ */
 export const telemetryDelayMs = 300;
 
 /**

@@ -67,8 +67,8 @@ export class StepRunner {
         const kind = stepKindOf(action);
         const resolve = (role: BrokerRole): number => {
           const brokerId = this.resolve(role);
-          // Register the step's `as` alias right away. `other follower of TOPIC-N` skips brokers that have an alias, so
-          // if the same step uses it, it selects a different broker.
+          // Register the step's `as` alias right away, so that `other follower of TOPIC-N` in the same step selects a
+          // different broker. That role skips brokers that have an alias.
           if (as !== null && !this.#brokerAliases.has(as)) this.#brokerAliases.set(as, brokerId);
           return brokerId;
         };
@@ -172,7 +172,10 @@ const clientDisruptions: ReadonlySet<DrillAction['kind']> = new Set([
   'freezeCopier',
 ]);
 
-/** Whether an action disturbs the cluster or a client. A drill counts rebalances from the first such action. */
+/**
+ * Whether an action injects a fault into the cluster, acts on a consumer group or interrupts a client's process. A
+ * drill counts rebalances from the first such action.
+ */
 export function isDisturbance(action: DrillAction): boolean {
   return stepKindOf(action) === 'fault' || 'group' in action || clientDisruptions.has(action.kind);
 }

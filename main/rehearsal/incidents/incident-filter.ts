@@ -1,6 +1,6 @@
 // Filters the cluster view during an incident, an exercise in which the user has to diagnose an injected failure.
-// Screens and commands then show only what an operator of a real cluster would see. The injected faults and process
-// signals, such as SIGKILL, are hidden until `lift` is called.
+// Screens and commands then show only what an operator of a real cluster would see. Injected faults are hidden until
+// `lift` is called. Process signals, such as SIGKILL, are hidden until then or until the broker starts or resumes.
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';

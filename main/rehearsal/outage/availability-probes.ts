@@ -17,7 +17,7 @@ import { buildBatch } from '../../wire/records/batch-builder.ts';
 /** `NONE` on success, otherwise an error name, such as a Kafka error or `UNREACHABLE`. */
 export type ProbeErrorName = string;
 
-/** How long a write may wait for its replicas. */
+/** How long a probe may wait for its result. For a Produce request, this is the broker-side timeout. */
 const writeTimeoutMs = 3000;
 /**
  * The client-side timeout of a Produce request. It is longer than the broker-side timeout, so that the broker's
@@ -45,7 +45,7 @@ export type PartitionsOfLeader = {
   readonly partitions: readonly { readonly topic: string; readonly partition: number }[];
 };
 
-/** Requests the first offset of each partition from the leader. Returns the responses by `topic-partition`. */
+/** Requests the first offset of each partition from the leader. Returns the error names by `topic-partition`. */
 export function probeReads(
   client: ClusterClient,
   leaderPartitions: PartitionsOfLeader,
@@ -66,7 +66,7 @@ export function probeReads(
   });
 }
 
-/** Writes one record with acks=all to each partition. Returns the responses by `topic-partition`. */
+/** Writes one record with acks=all to each partition. Returns the error names by `topic-partition`. */
 export function probeWrites(
   client: ClusterClient,
   leaderPartitions: PartitionsOfLeader,

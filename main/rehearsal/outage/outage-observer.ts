@@ -48,12 +48,18 @@ export type OutageObservation = {
 type Partition = PartitionsOfLeader['partitions'][number];
 type Responses = Map<string, ProbeErrorName>;
 
-/** The quorum counts as lost when it has had no leader for this long. An election takes a fraction of this time. */
+/**
+ * By default, `waitForReaction` gives up on the quorum once it has had no leader for this long. An election takes a
+ * fraction of this time.
+ */
 const quorumTimeoutMs = 10_000;
 /** The time limit for long waits, such as for brokers to be fenced or for repeated availability checks to agree. */
 const settleMsMax = 90_000;
 const roundPauseMs = 700;
-/** A probe failure is confirmed once it has occurred in this many consecutive rounds of probes. */
+/**
+ * Failures are confirmed once the same probes have failed in this many consecutive rounds. A transient error restarts
+ * the count.
+ */
 const confirmingRounds = 3;
 /**
  * The maximum number of availability checks that `#probeEach` runs concurrently. Each needs its own connection, because

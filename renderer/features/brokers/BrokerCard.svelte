@@ -28,8 +28,7 @@
   /** The shortest event-loop pause that the card shows. Users would not notice shorter ones. */
   const pauseShownFromMs = 50;
 
-  // `controller` is the label of the icon that marks the active controller, or null to hide the icon. The parent
-  // derives it from the quorum state, because in their own reports two brokers may both claim to be the controller.
+  // `controller` is the label of the icon that marks the active controller, or null to hide the icon.
   const { broker, controller }: { broker: BrokerView; controller: string | null } = $props();
   const { actions, screen } = getPage();
   const model = getModel();

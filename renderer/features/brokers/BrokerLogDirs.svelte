@@ -1,4 +1,4 @@
-<!-- A broker's log directories, with the volume's usage and the size of each replica. -->
+<!-- A broker's log directories, with the volume's usage and the sizes of the largest replicas. -->
 <script lang="ts">
   import type { LogDirView } from '../../../main/contract/endpoints/brokers.ts';
   import { getPage } from '../../state/context.ts';

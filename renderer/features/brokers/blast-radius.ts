@@ -11,7 +11,7 @@ import { buildOutagePredictorInput } from '../../state/outage-input.ts';
 export type BrokerLossImpact = {
   /** Partitions that would get another leader. */
   readonly moved: number;
-  /** Partitions that would be offline until the broker returns. */
+  /** Partitions that would be offline. */
   readonly leaderless: number;
   /** Partitions that would lose their last in-sync replica, but have another replica that might be elected. */
   readonly mayBeLeaderless: number;
@@ -24,7 +24,10 @@ export type BrokerLossImpact = {
    * written with acks=1 could be lost.
    */
   readonly uncommitted: number;
-  /** Consumer groups that can consume now, but could not without the broker. */
+  /**
+   * Groups that would stop, for example because they could not commit offsets or because a partition that they read
+   * would be offline. Groups that have already stopped are not counted.
+   */
   readonly groupsStopped: number;
   /** Groups that the broker coordinates, which would need a new coordinator. */
   readonly groups: number;
@@ -33,7 +36,7 @@ export type BrokerLossImpact = {
   readonly losesMajority: boolean;
 };
 
-/** Returns the predicted impact of losing the broker, or null if it is not running. */
+/** Returns the predicted impact of losing the broker, or null if it is already down, paused or shutting down. */
 export function predictBrokerLossImpact(model: ClusterModel, brokerId: number): BrokerLossImpact | null {
   const cluster = buildOutagePredictorInput(model);
   if (!cluster.brokers.some(({ id, isUp }) => id === brokerId && isUp)) return null;

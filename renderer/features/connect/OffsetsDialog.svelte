@@ -21,7 +21,7 @@
   type Props = {
     name: string;
     offsets: readonly ConnectorOffset[];
-    /** The per-partition offsets of a sink connector, or null for a source connector. */
+    /** The per-partition offsets of a sink connector, or null if the connector is not known to be a sink. */
     sinkRows: readonly SinkOffset[] | null;
     onchanged: (message: string) => void;
     onclose: () => void;

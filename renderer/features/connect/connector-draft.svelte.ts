@@ -1,4 +1,5 @@
 // The config in the connector editor. The JSON text is the source of truth, and the form reads and rewrites it.
+// Passwords typed into the form are kept separately.
 
 import type { ConnectorConfig } from '../../../main/contract/connect-views.ts';
 import { parseConnectorConfig } from '../../../main/contract/connector-config-text.ts';

@@ -1,5 +1,5 @@
-// Reads a sink connector's consumer lag and dead letter count from the Kafka cluster, because Connect does not report
-// them.
+// Reads a sink connector's consumer lag and dead letter count from the Kafka cluster, because Connect's REST API does
+// not report them.
 
 import type { ConnectOverview, ConnectorView } from '../../../main/contract/connect-views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';

@@ -1,5 +1,5 @@
 <!--
-  Compares the results of two runs of a drill (a scripted failure scenario), showing only the metrics that differ.
+  Compares the results of two drill runs, showing only the metrics that differ. The runs can be of different drills.
 -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';

@@ -1,6 +1,6 @@
 <!--
-  A timeline with one row (a lane) for each broker, client or other participant, and an optional cursor. Point events
-  are also listed as text for screen readers.
+  A timeline with labeled rows (lanes), such as one per broker, partition or client, and an optional cursor. Point
+  events are also listed as text for screen readers.
 -->
 <script lang="ts">
   import { timelineSymbolSvgPaths, placeBarLabel } from '../../../main/rehearsal/timeline/lane-legend.ts';

@@ -1,4 +1,7 @@
-<!-- A stacked bar for each client that shows the outcomes of its records, such as written once, duplicated or lost. -->
+<!--
+  Stacked bars that show the outcomes of each producer's or copy program's records, such as written once, duplicated or
+  lost.
+-->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../../main/rehearsal/timeline/ledger-bars.ts';

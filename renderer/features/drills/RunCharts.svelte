@@ -1,6 +1,6 @@
 <!--
-  Charts of a run's throughput, latency, lag and offsets, on the same time axis as its timeline. Outages are shaded, and
-  a compared run is drawn dashed.
+  Charts of a run's metrics, such as throughput, latency and lag, on the same time axis as its timeline. Outages are
+  shaded, and a compared run is drawn dashed.
 -->
 <script lang="ts">
   import type { ClientOutage, DrillSample } from '../../../main/contract/drill-views.ts';

@@ -1,4 +1,7 @@
-<!-- A waterfall chart of each client's recovery phases, from the fault to the next acknowledged record. -->
+<!--
+  A waterfall chart with one row for each outage that a client had on a partition. A row shows the phases from the
+  fault (or the first error, if the fault is unknown) to the next acknowledgement.
+-->
 <script lang="ts">
   import {
     type ClientObservedOutage,
@@ -157,7 +160,7 @@
     position: absolute;
     inset-block: 0;
   }
-  /* The phases use different borders and fill patterns, so that color is not the only way to tell them apart. */
+  /* Some phases have a dashed border or a striped fill, so that they differ in more than color. */
   i {
     box-sizing: border-box;
     border: 1px solid transparent;

@@ -36,8 +36,8 @@
 
   const readyWallMs = $derived(model.current.events.find(({ entry }) => entry.kind === 'cluster.ready')?.wallMs ?? 0);
   /**
-   * The keys of all rows inside the groups that the user has expanded. The group that contains the selected row is
-   * always expanded, even if its keys are not in this set.
+   * The keys of the rows that each group contained when the user expanded it. The group that contains the selected row
+   * is always expanded, even if its keys are not in this set.
    */
   let expandedKeys = $state.raw<ReadonlySet<string>>(new Set());
   const rows = $derived(

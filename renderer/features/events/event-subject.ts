@@ -2,7 +2,7 @@
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 
-/** The kinds of events in which a broker reports on itself. */
+/** Events of these kinds are attributed to the broker that recorded them. */
 const brokerEventPattern = /^(quorum|controller|coordinator|replica|log|node)\./;
 
 /**

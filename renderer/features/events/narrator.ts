@@ -33,8 +33,9 @@ export function describeLatestEvent(events: readonly JournalEvent[]): EventDescr
 }
 
 /**
- * Appends the time since a recent fault, as in "…, 412 ms after broker 2 was killed." Returns `sentence` unchanged if
- * there was no recent fault, or if the event is itself a fault.
+ * Adds the time since a recent broker fault, as in "…, 412 ms after broker 2 was killed." For `client.recovered`, it
+ * replaces the whole sentence. Returns `sentence` unchanged if there was no recent fault, or if the event is itself a
+ * fault.
  */
 function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: readonly JournalEvent[]): string {
   const finder = new BrokerFaultTracker();

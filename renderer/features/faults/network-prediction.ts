@@ -13,13 +13,16 @@ export type PredictedNetworkFaultEffects = {
   readonly controllers: readonly number[];
   /** Whether the current controller keeps its majority. */
   readonly keepsController: boolean;
-  /** Brokers that cannot exchange heartbeats with the active controller. They are fenced when their session expires. */
+  /** Running brokers that are cut off from the predicted controller. They are fenced when their session expires. */
   readonly fenced: readonly number[];
   /** Number of partitions that get a new leader. */
   readonly moved: number;
   /** Number of partitions with no in-sync replica left. They are offline unless another replica can be elected. */
   readonly leaderless: number;
-  /** Number of partitions that fall below min.insync.replicas and reject acks=all writes. */
+  /**
+   * Number of partitions that would be below min.insync.replicas and reject acks=all writes, including those that
+   * already are.
+   */
   readonly belowMinInSync: number;
   /** Number of partitions where acks=all writes time out, because there is no controller to shrink the ISR. */
   readonly stuck: number;

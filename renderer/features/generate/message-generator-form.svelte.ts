@@ -47,7 +47,10 @@ export class MessageGeneratorForm {
       return errorMessage(error);
     }
   });
-  /** The value's top-level scalar fields, which can serve as the key. */
+  /**
+   * The top-level scalar fields of the example value, which can serve as the key. Empty if values come from the
+   * template.
+   */
   readonly fields = $derived(
     this.subject === null
       ? []

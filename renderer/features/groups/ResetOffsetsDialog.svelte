@@ -48,7 +48,7 @@
   // does not reload on every update.
   const groupId = $derived(group.groupId);
   const groupState = $derived(group.state);
-  /** Whether all members belong to the demo workload, the only consumers that the page can stop. */
+  /** Whether the demo workload is running and all members belong to it. If so, the dialog offers to stop it. */
   const isDemo = $derived(
     model.current.facts.workload.running && group.members.every(({ clientId }) => clientId === 'highwater-demo'),
   );

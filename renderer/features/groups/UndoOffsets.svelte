@@ -1,4 +1,7 @@
-<!-- A button that undoes the last reset or deletion of a group's offsets. It is hidden if there is no such change. -->
+<!--
+  A button that undoes a reset or deletion of a group's offsets that was made through Highwater. It is hidden if there
+  is nothing to undo.
+-->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { OffsetChangeView } from '../../../main/contract/group-views.ts';

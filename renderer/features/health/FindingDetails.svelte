@@ -20,8 +20,8 @@
 
   const level = $derived(healthSeverityStyles[finding.level]);
   /**
-   * The brokers or the rack whose outage the finding warns about. The list is empty if the finding is not about an
-   * outage.
+   * The brokers or the rack whose outage demonstrates the finding. The list is empty if stopping brokers cannot
+   * demonstrate it.
    */
   const targets = $derived.by((): OutageTarget[] => {
     const { brokers = [], rack = null } = finding.outage ?? {};

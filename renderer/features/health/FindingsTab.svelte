@@ -15,7 +15,10 @@
 
   type Props = {
     report: HealthCheckReport;
-    /** Whether the cluster has changed since the check. If so, the tab must not present the old result as current. */
+    /**
+     * Whether the cluster's replication state has changed since the check. If so, the tab must not present the old
+     * result as current.
+     */
     isOutdated: boolean;
     /** Runs the check again. Null while a check is in progress. */
     onrecheck: (() => void) | null;

@@ -1,6 +1,6 @@
 <!--
-  The report of a simulated incident (a troubleshooting exercise). It shows how long the user took to notice, diagnose
-  and fix the problem, and explains the cause and its symptoms.
+  The report of a simulated incident. It explains the cause and its symptoms, and shows how long the clients took to
+  recover. If the user was on call, it also shows how long they took to notice and diagnose the problem.
 -->
 <script lang="ts">
   import { incidentCauses, formatCauseOrRepair, type IncidentReport } from '../../../main/contract/incident-views.ts';

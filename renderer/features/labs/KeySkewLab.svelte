@@ -56,7 +56,7 @@
     const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${fix.members}` });
     return { sentence: suggestMoreConsumers(fix), use };
   });
-  /** Height in pixels reserved for the header, the tiles and up to four lines of text. */
+  /** Height in pixels reserved for a pane's header, tiles and text. */
   const reservedHeight = $derived(moreConsumersSuggestion === null ? 208 : 256);
   let height = $state(0);
   const availableHeight = $derived(height - reservedHeight);

@@ -1,6 +1,6 @@
 <!--
-  A live run of the key-skew lab. It shows the measured load and lag, lets the user change the partitions, consumers or
-  keys during the run, and reports how long the lag then takes to drain.
+  A live run of the key-skew lab. It shows the measured load and lag. The user can change the partition count, the
+  consumer count or how records are keyed, and see how long the lag then takes to drain.
 -->
 <script lang="ts">
   import { epochColors } from '../../../main/rehearsal/timeline/lane-types.ts';

@@ -26,7 +26,10 @@
     room: number;
     marked: ReadonlySet<number>;
     price: string | null;
-    /** An alternative fix for key skew that only adds consumers. `sentence` describes it, and `use` applies it. */
+    /**
+     * A suggestion to keep the plain keys and change the consumer count instead of splitting hot keys. `sentence`
+     * describes it, and `use` applies it.
+     */
     cheaper?: { readonly sentence: string; readonly use: () => void } | null;
     fields: Snippet;
     onkey: (key: string) => void;

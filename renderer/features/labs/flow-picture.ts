@@ -10,7 +10,7 @@ export type PartitionLoadRow = {
   readonly perSecond: number;
   /** Fraction of all records. */
   readonly share: number;
-  /** The partition's leader, or null in a prediction that does not model brokers. */
+  /** The leader's broker id, or −1 if there is no leader. Null in a prediction that does not model brokers. */
   readonly leader: number | null;
   /** The measured consumer lag, or null if the diagram shows a prediction instead of a live run. */
   readonly lag: number | null;
@@ -20,8 +20,8 @@ export type PartitionLoadRow = {
 export type ConsumerOrBrokerNode = {
   readonly name: string;
   /**
-   * The load as a fraction of the capacity, or null if the broker's bandwidth is unlimited or unknown. A predicted
-   * value can exceed 1, which means overload.
+   * The load as a fraction of the capacity, or null if the broker's bandwidth is unlimited. A predicted value can
+   * exceed 1, which means overload.
    */
   readonly busyShare: number | null;
   readonly perSecond: number;

@@ -64,7 +64,10 @@ function describeSaturation({ brokers }: KeySkewLabRunView): string | null {
   return `Broker ${busiest.id} is saturated, while no other uses more than ${formatPercent(next.load)} of its bandwidth.`;
 }
 
-/** Describes the drawbacks of `layout` compared with the current setup, or returns null if there are none. */
+/**
+ * Describes the side effects of `layout` compared with the current setup, such as keys that move or lose their order.
+ * Returns null if there is nothing to report.
+ */
 export function describeDrawbacksOfSkewFix(
   setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
@@ -94,8 +97,8 @@ export function describeDrawbacksOfSkewFix(
 }
 
 /**
- * Returns a sentence that suggests adding consumers. Unlike spreading a hot key over several partitions, this preserves
- * per-key ordering.
+ * Returns a sentence that suggests a consumer count that can keep up with the plain keys. Unlike spreading a hot key
+ * over several partitions, this preserves per-key ordering.
  */
 export function suggestMoreConsumers({ members, busiest }: ConsumerGroupSizing): string {
   return `Or keep the plain keys and their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;

@@ -1,4 +1,4 @@
-// Formats how many of a client's records were delivered once, duplicated or lost.
+// Formats the counts of a client's records by delivery outcome.
 
 import type { LedgerOutcome, LedgerCounts } from '../../../main/contract/drill-views.ts';
 import { formatCount } from '../../text/format.ts';

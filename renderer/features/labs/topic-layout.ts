@@ -16,8 +16,9 @@ export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): read
 }
 
 /**
- * Returns a topic's partition count and its consumer count, `members`. If several groups read the topic, the highest
- * count is used, up to the maximum in `keySkewParameterRanges`. `members` is null if the topic has no consumers.
+ * Returns a topic's partition count and `members`, the number of a group's members that own a partition of the topic.
+ * If several groups read the topic, the highest count is used. `members` is capped at the maximum in
+ * `keySkewParameterRanges`, and is null if no partition has an owner.
  */
 export function countPartitionsAndConsumers(
   { topics, groups }: Pick<ClusterModel, 'topics' | 'groups'>,

@@ -14,7 +14,10 @@ export type GlossaryLinkTarget =
 
 export type GlossaryTerm = {
   readonly name: string;
-  /** Other spellings of the term that appear in the UI. Plurals in -s and -es are matched automatically. */
+  /**
+   * Synonyms and related words that also match this term, such as `murmur2` for Partitioner. Plurals in -s and -es are
+   * matched automatically.
+   */
   readonly aliases: readonly string[];
   /** A one-sentence explanation. Statements about Kafka must be true of Apache Kafka 4.3.1. */
   readonly explanation: string;

@@ -11,8 +11,8 @@ import type { GlossaryTerm } from './glossary-term.ts';
 /** A selector for labels and headings. Very common terms such as "topic" get a tooltip only in these elements. */
 const labelSelector = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
 /**
- * A selector for elements that are not searched for glossary terms. It covers the user's own data, and also menus,
- * which a tooltip would hide.
+ * A selector for elements that are not searched for glossary terms: those that usually hold code or the user's data,
+ * and menus, which a tooltip would hide.
  */
 const excludedSelector = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
 

@@ -51,7 +51,9 @@
     });
   });
 
-  /** The width of a broker column in pixels. It fits a status label, a six-digit offset and the replica's lag. */
+  /**
+   * The minimum width of a broker column in pixels. It fits a status label, a six-digit offset and the replica's lag.
+   */
   const brokerWidth = 160;
   const cardsHeight = 106;
   const headHeight = cardsHeight + 26;

@@ -49,7 +49,10 @@
   const { cluster, router, schemas, notices, screen } = getPage();
   const model = getModel();
   const lastCount = 200;
-  /** The number of newest offsets that a search covers at first. "Search further back" multiplies the range by ten. */
+  /**
+   * The initial limit on the number of offsets that a search in the "Newest" view scans. "Search further back"
+   * multiplies the limit by ten.
+   */
   const initialSearchOffsets = 100_000;
   const queryDebounceMs = 250;
   const openedMs = Date.now();
@@ -170,7 +173,7 @@
 
   const highWatermarks = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
   // Estimates how many newer messages have not been loaded yet, once the list is paused or has reached its end. A
-  // read_committed view that has reached its end reports 0, because the remaining offsets may belong to open
+  // read_committed view reports 0 unless it is paused, because the offsets past its end may belong to open
   // transactions.
   const unloadedCount = $derived(feed.paused || (feed.atEnd && !isReadCommitted) ? feed.behind(highWatermarks) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */

@@ -13,7 +13,10 @@
     searching: boolean;
     /** The estimated number of records in the selected partitions (log end offset minus log start offset). */
     total: number;
-    /** The number of offsets that are older than the searched range. */
+    /**
+     * The number of older offsets that a search in the "Newest" view did not reach. It is 0 in other views and without
+     * a search.
+     */
     leftOut: number;
     onfurther: () => void;
     onclear: () => void;

@@ -92,7 +92,7 @@
   /** Why a schema is unavailable, and how to retry. */
   let schemaProblem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry?: () => unknown } | null>(null);
   /**
-   * The state of the request for the registry's subjects. `unknown` means that the request failed, so it is not known
+   * The state of `findSchemas`. `unknown` means that the request for the registry's subjects failed, so it is not known
    * whether the topic has schemas.
    */
   let lookupState = $state<'done' | 'running' | 'unknown'>('done');

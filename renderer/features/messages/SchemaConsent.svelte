@@ -1,6 +1,6 @@
 <!--
-  Asks for confirmation before a form writes records without a schema id to a topic that has a registered schema. It
-  also asks for confirmation when the request to the registry fails.
+  Asks for confirmation before a form writes records without a schema id to a topic that has a registered schema. If
+  the request to the registry fails, the topic is assumed to have one.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
@@ -15,9 +15,9 @@
 
   type Props = {
     topic: string;
-    /** For keys and for values, whether at least one record has no schema id. */
+    /** Whether any key, and whether any value, has no schema id. Null keys and values do not count. */
     unframed: Readonly<Record<RecordPart, boolean>>;
-    /** Identifies the records to be written. When it changes, the user must confirm again. */
+    /** When this value changes, the user must confirm again. Callers pass the import file or the target topic. */
     source: unknown;
     /**
      * True while the component is still checking whether a confirmation is needed. The form must not be submitted in

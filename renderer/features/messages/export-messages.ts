@@ -29,8 +29,8 @@ export type ExportEncoder = {
 };
 
 /**
- * Whether a CSV export needs columns for decoded keys and values. This is decided from the topic and the decoders,
- * because the header row is written before any record is read.
+ * Whether a CSV export needs columns for decoded keys and values. This cannot depend on the records, because the header
+ * row is written before any record is read.
  */
 export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegistry: boolean): boolean {
   const decodes = (choice: DecoderChoice): boolean =>

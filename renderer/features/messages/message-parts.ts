@@ -47,7 +47,10 @@ export function decodeHeaderValue(encoded: string | null): string | null {
   return encoded === null ? null : decodeAs(decodeBase64(encoded), 'auto').text;
 }
 
-/** Formats a timestamp as a date, or as the raw number if it is not a valid date. Producers can set any timestamp. */
+/**
+ * Formats a timestamp as a date, or as the raw number if it is negative or outside the range of dates. Producers can
+ * set any timestamp.
+ */
 export function timestampText(timestamp: Timestamp): string {
   return formatUtcTimestamp(timestamp) === null ? String(timestamp) : formatDateTime(Number(timestamp));
 }

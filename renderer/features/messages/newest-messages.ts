@@ -32,10 +32,7 @@ export type NewestMessagesState = {
   readonly older: number;
   readonly bounds: readonly PartitionBounds[];
   readonly unanswered: readonly number[];
-  /**
-   * The lowest scanned offset of each partition. Every offset from there up to the partition's offset in `ends` has
-   * been scanned.
-   */
+  /** The start of each partition's fully scanned range. The range extends up to the partition's offset in `ends`. */
   readonly started: readonly PartitionOffset[];
   readonly ends: readonly PartitionOffset[];
   readonly problems: ReadResponse['problems'];

@@ -26,7 +26,7 @@ export type KeyOrValueDraft = {
 };
 
 type DisplayFormat = Readonly<Pick<KeyOrValueDraft, 'encoder' | 'schema' | 'message' | 'naming'>>;
-/** `payload` holds the bytes without the schema id prefix. */
+/** `payload` is the same as `bytes`, except that decoding with a schema removes any schema id prefix. */
 type OriginalBytes = EncodedKeyOrValue & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
 
 export type HeaderDraft = {
@@ -151,8 +151,8 @@ function normalizeLineEndings(text: string): string {
 const isFilled = ({ key, value }: HeaderDraft): boolean => key !== '' || value.text !== '' || value.given !== null;
 
 /**
- * Builds the headers to send, in the order of the form. A header that carries the key's or value's schema id is
- * regenerated in place, or appended if the draft has none.
+ * Builds the headers to send, in the order of the form. Headers that have `names` set are regenerated from
+ * `encodedParts`, or dropped if no longer needed. Any other schema id header in `encodedParts` is appended.
  */
 export function buildRecordHeaders(
   { headers }: RecordDraft,

@@ -33,15 +33,12 @@ import type { PaletteCommand } from './command.ts';
 import { buildCommandsForScreenButtons } from './screen-buttons.ts';
 import { buildWorkspaceCommands } from './workspace-commands.ts';
 
-/**
- * The palette lists a command such as "Open topic" for at most this many topics, partitions or groups. The user reaches
- * the others by typing the topic or group name.
- */
+/** The palette lists a command such as "Open topic" for at most this many topics, partitions or groups. */
 export const topicCommandsMax = 250;
 
 /**
- * Returns the palette's commands, except message searches and help. If `model` is null, commands that need a running
- * cluster are omitted. The `filteredModel` argument holds the topics and groups that match the typed text (see
+ * Returns the palette's commands, except message searches, help, lessons and glossary terms. If `model` is null,
+ * commands that need a running cluster are omitted. Topic and group commands are built from `filteredModel` (see
  * `filterTopicsAndGroups`).
  */
 export function buildPaletteCommands(

@@ -1,6 +1,6 @@
 <!--
-  A scale drawing of one segment, with the time index above the log and the offset index below it. A line connects each
-  index entry to its position in the log.
+  A scale drawing of one segment, with the time index above the log and the offset index below it. Lines connect index
+  entries to their positions in the log.
 -->
 <script lang="ts">
   import type { BatchView, SegmentEndpointOutputs, SegmentView } from '../../../main/contract/endpoints/segments.ts';

@@ -15,7 +15,9 @@ export type SegmentRetentionForecast = {
   readonly isOverSize: boolean;
 };
 
-/** Returns a segment's largest timestamp, falling back to the file's modification time. */
+/**
+ * Returns the timestamp of the segment's last time index entry, or the file's modification time if that index is empty.
+ */
 function newestTimestampMs(segment: SegmentView): number {
   return segment.largestTimestamp ?? segment.modifiedMs;
 }

@@ -20,7 +20,7 @@ export type IndexDiagramLine = {
  */
 const pointersMax = 120;
 
-/** Builds the lines in the segment diagram that link each offset index entry to the file position that it stores. */
+/** Builds the lines in the segment diagram that link offset index entries to the file positions that they store. */
 export function buildOffsetIndexDiagramLines(
   entries: readonly IndexEntryView[],
   logBytes: number,

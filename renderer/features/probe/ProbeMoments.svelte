@@ -1,7 +1,4 @@
-<!--
-  Lists the Kafka APIs that the program under test calls, with the result of each fault injected at those requests.
-  Each result links to a replay of that test run.
--->
+<!-- Lists the results of the injected faults, grouped by Kafka API. Each result links to a replay of that test run. -->
 <script lang="ts">
   import type { ApiUsageSummary, ProbeFaultResult } from '../../../main/contract/probe-views.ts';
   import {

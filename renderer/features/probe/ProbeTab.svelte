@@ -14,7 +14,7 @@
   const { probes, router } = getPage();
   /**
    * The id of the fault injection test (probe) that was running while this tab was open. When the test ends, its report
-   * opens automatically, unless the test could not be carried out (`failure`).
+   * opens automatically, unless it ended without one (`failure`).
    */
   let watchedProbeId = $state<string | null>(null);
   $effect(() => {

@@ -237,8 +237,8 @@ export function formatProducerSetting(name: string, value: string): string {
 
 /**
  * Summarizes what happened to a producer's records when a leader was killed, or returns null if that test was not run.
- * Pass `isSafe: false` if the producer's settings allow loss, duplicates or reordering, so that a clean result is
- * labeled "by chance".
+ * Pass `isSafe: false` if the producer's settings allow loss, duplicates, reordering or failed sends, so that a clean
+ * result is labeled "by chance".
  */
 export function describeLeaderKillOutcome(
   result: ProducerPresetBenchmarkResult,

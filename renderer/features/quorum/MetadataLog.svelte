@@ -1,4 +1,4 @@
-<!-- Lists the metadata log's records as readable changes, newest first, and shows which nodes are behind. -->
+<!-- Lists the metadata log's recent records as readable changes, newest first, and shows which nodes are behind. -->
 <script lang="ts">
   import type { MetadataLogEntry } from '../../../main/contract/quorum-views.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';

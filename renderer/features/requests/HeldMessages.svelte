@@ -69,7 +69,7 @@
     const requested = cluster.bridge.request('broker.configs', { brokerId });
     void limits.load(requested.then(({ configs }) => new Map(configs.map(({ name, value }) => [name, Number(value)]))));
   });
-  /** Omit the request header, which the summary line already describes. */
+  /** The request header's fields, which are left out of the message tree. */
   const headerFields = ['requestApiKey', 'requestApiVersion', 'correlationId', 'clientId'];
   const fields = $derived(message.value?.fields.filter(({ name }) => !headerFields.includes(name)) ?? null);
 
@@ -100,7 +100,10 @@
           })
           .slice(-sentencesMax),
   );
-  /** A summary of the latest requests that the client sent after its request or response was intercepted. */
+  /**
+   * Summary lines for the requests that the client sent after its request or response was intercepted. Only the last
+   * `sentencesMax` lines are kept.
+   */
   const requested = $derived.by(() => {
     if (shownHold === null || shownHold.held.from !== 'clients') return [];
     const { clientId, sinceWallMs } = shownHold.held;

@@ -14,7 +14,7 @@ export type EffectOfHoldingMessage = {
 
 type EffectsByApi = Readonly<Record<string, readonly [description: string, limit?: string]>>;
 
-/** The effect of delaying a request from a metadata quorum node, keyed by API name. */
+/** The effect of delaying a Raft request of the metadata quorum, or its response, keyed by API name. */
 const voterEffects: EffectsByApi = {
   Fetch: [
     'It gets neither metadata nor fetch responses from the quorum leader. After the timeout it starts an election.',
@@ -70,7 +70,7 @@ const clientEffects: EffectsByApi = {
 
 const defaultEffect = ['It waits for its request timeout, then closes the connection and retries.'] as const;
 
-/** The APIs whose messages the user can delay when the sender is a broker, including its metadata quorum requests. */
+/** The APIs that `HoldDialog` offers when the sender is a broker, including those of the metadata quorum. */
 export const interceptableBrokerApis = [
   ...new Set([...Object.keys(brokerEffects), ...Object.keys(voterEffects)]),
 ].sort();

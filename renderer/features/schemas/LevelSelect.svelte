@@ -16,7 +16,7 @@
    */
   const { subject, level, own, onchanged }: Props = $props();
   const { cluster, notices } = getPage();
-  /** The value of the option that makes a subject use the registry's default level. */
+  /** The value of the option that removes the subject's own compatibility level. */
   const defaultOption = 'default';
   const selectedOption = $derived(own?.level === null ? defaultOption : (level ?? ''));
 

@@ -200,7 +200,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
   ].join('\n');
 }
 
-/** Java setting names that librdkafka does not accept. */
+/** The preset settings that librdkafka does not accept. */
 const unknownToLibrdkafka: ReadonlySet<string> = new Set(['buffer.memory']);
 
 function librdkafka({ preset, security }: SnippetOptions): readonly (readonly [string, string])[] {

@@ -7,8 +7,9 @@ import type { ClusterView, SecuredListenerView } from '../../../main/contract/vi
 export type RegistrySnippetOptions = Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'> & {
   readonly urls: readonly string[];
   /**
-   * `authorityFile` is the PEM file of the trusted CA, or null for the platform's trust store. `clientFile` is the PEM
-   * file with the client's key and certificate, or null if none is needed.
+   * `authorityFile` is the PEM file of the trusted CA, and `clientFile` is the PEM file with the client's key and
+   * certificate. They are set only for an HTTPS registry with certificates that Highwater generated, and `clientFile`
+   * only if the listener requests a client certificate.
    */
   readonly authorityFile: string | null;
   readonly clientFile: string | null;
@@ -157,8 +158,8 @@ export function kafkajsRegistrySnippet(registry: RegistrySnippetOptions): readon
 }
 
 /**
- * Returns a comment with kcat's Avro options. Returns no lines if the registry needs a token or a custom CA, because
- * kcat's `-r` URL can carry neither.
+ * Returns a comment with kcat's Avro options. Returns no lines if the registry needs a token or `authorityFile` is set,
+ * because kcat's `-r` URL can carry neither a token nor a CA.
  */
 export function kcatRegistrySnippet({ urls, login, user, authorityFile }: RegistrySnippetOptions): readonly string[] {
   if (login === 'bearer' || login === 'oauth' || authorityFile !== null) return [];

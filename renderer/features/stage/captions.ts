@@ -21,7 +21,7 @@ import {
  * the current state.
  */
 const momentShownMs = 12_000;
-/** The minimum time without an acknowledgement before a producer is reported as blocked. */
+/** How long a producer must be stalled before the caption reports its writes as blocked. */
 const blockedThresholdMs = 1000;
 
 /**
@@ -186,7 +186,10 @@ function describeProcess(entry: JournalEntry, formerControllerId: number | null,
   return caption('lost', `${brokerName}${role} ${verbPhrase}.`, describeWait(scene) || fallback);
 }
 
-/** Describes what the cluster is waiting for, such as a new leader or controller. Returns '' if it is not waiting. */
+/**
+ * Describes the wait caused by an unresponsive partition leader, or by a missing or frozen controller. Returns '' if
+ * there is no such wait.
+ */
 function describeWait({ topic, brokers, partitions, controllerId, isExternal }: Scene): string {
   const silent = brokers.filter((broker) => !isServing(broker)).map(({ id }) => id);
   const stuck = partitions.filter(({ leader }) => silent.includes(leader));

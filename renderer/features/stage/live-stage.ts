@@ -17,7 +17,7 @@ import type { ClusterDiagramInput, ClusterDiagramState } from './stage-state.ts'
 const sampleIntervalMsMin = 200;
 
 export type LiveDiagramOptions = Pick<ClusterDiagramInput, 'topic' | 'first'> & {
-  /** The time since the cluster model was received. */
+  /** How far to advance the displayed time past the cluster sample: the sample's age, or 0 to disable extrapolation. */
   readonly ageMs: number;
   readonly drill?: Pick<DrillProgress, 'samples' | 'marks' | 'originMs'>;
 };

@@ -56,11 +56,11 @@ export type DiagramProducer = {
   readonly perSecond: number | null;
   /** The number of sent records that have no response yet, or null if it is unknown. */
   readonly backlog: number | null;
-  /** How long writes have been stalled, or 0 if they are acknowledged promptly. */
+  /** How long writes have been stalled, or 0 if they are not stalled. */
   readonly stalledMs: number;
   /**
-   * The number of acknowledged records that were lost. Null unless a finished drill has counted them by reading the
-   * logs back.
+   * The number of acknowledged records lost by the displayed time. Null unless a finished drill has counted them by
+   * reading the logs back.
    */
   readonly lost: number | null;
 };
@@ -79,7 +79,7 @@ export type DiagramReplica = {
   readonly brokerId: number;
   /** A `stale-leader` is a running former leader that has not yet learned that it was replaced. */
   readonly role: 'leader' | 'stale-leader' | 'in-sync' | 'out-of-sync';
-  /** The latest leader epoch that the replica knows of. */
+  /** The latest leader epoch that the replica knows of. An in-sync replica is assumed to know the current epoch. */
   readonly leaderEpoch: number;
   readonly logEndOffset: number | null;
   /** The first offset at which this log differs from the leader's log, or null if it has not diverged. */
@@ -109,7 +109,7 @@ export type DiagramBroker = {
   readonly isIsolated: boolean;
   /**
    * The estimated time until the controller fences this broker for missing heartbeats. Null if the broker sends
-   * heartbeats or no estimate is possible.
+   * heartbeats, if it is already fenced, or if no estimate is possible.
    */
   readonly session: { readonly leftMs: number; readonly timeoutMs: number } | null;
   /** A label for the broker's role in a current or recent controller election, such as "Voted for broker 2". */

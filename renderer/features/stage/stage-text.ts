@@ -94,7 +94,7 @@ export function linkName({ kind, peer, brokerId }: DiagramNetworkLink): string {
   return kind === 'produce' ? `Link from ${peer} to broker ${brokerId}` : `Link from broker ${brokerId} to ${peer}`;
 }
 
-/** Returns the link's fault, state or rate, or '' if there is nothing to report. */
+/** Returns the link's fault label, "vote", "blocked" or its rate, or '' if there is nothing to report. */
 export function linkLabel({ label, state, toBroker, fromBroker, kind }: DiagramNetworkLink): string {
   if (label !== null) return label;
   if (state === 'blocked') return kind === 'produce' ? 'blocked' : '';

@@ -25,11 +25,10 @@ export type ReplicaDiagramLayout = {
   readonly committed: ReplicaLogCellRange;
   readonly uncommitted: ReplicaLogCellRange;
   readonly diverged: ReplicaLogCellRange;
-  /** The range of cells that shows the truncated records. */
   readonly truncated: ReplicaLogCellRange;
   /**
-   * The cell index at which the high watermark is drawn, or null if the replica's log does not reach the high
-   * watermark.
+   * The cell index at which the high watermark is drawn, or null unless the replica is known to have every committed
+   * record.
    */
   readonly watermark: number | null;
 };

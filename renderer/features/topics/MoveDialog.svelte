@@ -50,7 +50,10 @@
   let plan = $state.raw<ReassignmentPlan>(new Map());
   /** Explains why the generated plan misses its goal for some partitions. Empty if the plan reaches its goal. */
   let planWarning = $state('');
-  /** The last plan that was submitted. Its moves may still be in progress. */
+  /**
+   * The last plan that the cluster accepted in full, without the moves canceled since. Its moves may still be in
+   * progress.
+   */
   let submittedPlan = $state.raw<ReassignmentPlan>(new Map());
   let factor = $state<number | null>(null);
   let throttle = $state(0);

@@ -1,4 +1,4 @@
-<!-- The consumer groups that have offsets in a topic. -->
+<!-- Lists the groups that have offsets in a topic or are assigned any of its partitions. -->
 <script lang="ts">
   import { hasUnknownLag, getGroupPosition, sumKnownLag } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';

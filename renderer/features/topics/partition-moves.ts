@@ -5,7 +5,7 @@ import { formatPercent, plural } from '../../text/format.ts';
 
 export type ReassignmentProgress = {
   readonly partitions: number;
-  /** Fraction copied, from 0 to 1. Null if there is nothing to copy or the sizes are unknown. */
+  /** Fraction copied, from 0 to 1. Null if there is nothing to copy or the leaders' log sizes are unknown. */
   readonly share: number | null;
 };
 

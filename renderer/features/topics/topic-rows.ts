@@ -33,7 +33,7 @@ export type TopicRow = {
 
 export class TopicRowCache {
   /**
-   * Caches each topic's row under the array of its partitions. `ClusterModel` replaces that array only when one of the
+   * Caches each topic's row under the array of its partitions. `applyDelta` replaces that array only when one of the
    * partitions changes, so an unchanged topic keeps its row.
    */
   readonly #known = new WeakMap<readonly PartitionView[], TopicRow>();

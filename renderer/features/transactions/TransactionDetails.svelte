@@ -1,6 +1,6 @@
 <!--
-  Shows one transaction's partitions and how many records it blocks for read_committed consumers. The user can fence
-  its producer.
+  Shows one transaction's partitions and how many of their records read_committed consumers cannot read yet. The user
+  can fence its producer.
 -->
 <script lang="ts">
   import {

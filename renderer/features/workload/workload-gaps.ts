@@ -29,7 +29,10 @@ export type ChartMarker = { readonly atMs: number; readonly tone: 'bad' | 'good'
 /** The minimum time between two election markers on the chart, so that a burst of elections gets a single marker. */
 const electionGapMs = 200;
 
-/** Faults and elections to mark on the chart. */
+/**
+ * Returns the chart's markers: one for each broker that was killed, stopped, frozen or crashed, and one for each burst
+ * of elections.
+ */
 export function chartMarkersSince(events: readonly JournalEvent[], sinceMs: number): readonly ChartMarker[] {
   const finder = new BrokerFaultTracker();
   const marks: ChartMarker[] = [];

@@ -42,7 +42,8 @@
   const testRunner = new ConnectionTestRunner((endpoint, input) => workspaceActions.request(endpoint, input));
   $effect(() => () => testRunner.end());
 
-  // Remember the input only for a new connection. The password, token, key and certificate fields are left out.
+  // Remember only the fields listed below, and only for a new connection. They include no password, token, key or
+  // certificate.
   const savedForm =
     draft.before !== null
       ? null

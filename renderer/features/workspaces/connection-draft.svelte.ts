@@ -50,8 +50,8 @@ export class ConnectionDraft {
   readonly #request: WorkspaceActions['request'];
   #configSource: ConfigSource | null = null;
   /**
-   * The last imported client configuration for a cluster. Kept so that its values can be cleared from the form when
-   * another one is imported.
+   * The last imported client configuration that describes a cluster, not just a login or a schema registry. Kept so
+   * that its values can be cleared from the form when the next such configuration is imported.
    */
   #imported: ClientConfig | null = null;
   #profileImport: Promise<unknown> = Promise.resolve();
@@ -104,16 +104,16 @@ export class ConnectionDraft {
     };
   });
   /**
-   * The names of the saved secrets that can be reused. It is empty if the edited settings would send them somewhere
-   * new, such as to another broker address.
+   * The names of the saved secrets, or an empty list if the edited settings would send the cluster's secrets somewhere
+   * new, such as to another broker address. For the schema registry's secrets, use `registry.kept`.
    */
   readonly kept = $derived.by(() =>
     this.before !== null && canReuseSavedSecrets(this.before, this.settings) ? this.saved : [],
   );
   readonly isDisablingTls = $derived.by(() => this.before !== null && disablesTls(this.before, this.settings));
   /**
-   * The secrets to update. An empty field keeps its saved value. Removing the client certificate also removes its
-   * private key.
+   * The secrets to update. An empty field keeps its saved value, with two exceptions: a new password clears the saved
+   * session token, and removing the client certificate removes its private key.
    */
   readonly secrets = $derived.by(() => ({
     ...(this.password === '' ? {} : { password: this.password }),

@@ -7,8 +7,8 @@ import type { RegistryConfig } from '../../../main/serde/client-config/read-regi
 import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
 
 /**
- * A schema registry that was given a name so that several cluster connections can share it. `usedBy` lists the names of
- * those connections.
+ * A schema registry that has a name, so that several cluster connections can share it. `usedBy` lists the names of the
+ * connections that use it, except the one being edited.
  */
 export type SharedRegistry = { readonly settings: RegistrySettings; readonly usedBy: readonly string[] };
 
@@ -36,8 +36,8 @@ export class RegistryConnectionDraft {
 
   name = $state('');
   /**
-   * Set if the user chose to reuse another cluster connection's schema registry, otherwise null. A reused registry's
-   * settings cannot be edited until the form is saved.
+   * The shared schema registry that the user has just switched this connection to, or null. Its settings cannot be
+   * edited until the form is saved.
    */
   joined = $state.raw<SharedRegistry | null>(null);
   url = $state('');

@@ -1,5 +1,5 @@
-// ACL checks for the controller listener's APIs that require a permission on the cluster resource, such as Vote,
-// BrokerHeartbeat and UnregisterBroker.
+// ACL checks for controller APIs that require a permission on the cluster resource, such as Vote, BrokerHeartbeat and
+// UnregisterBroker. The checks for the Describe APIs are in metadata.ts.
 
 import { addRaftVoterApi } from '../../../wire/protocol/messages/add-raft-voter.ts';
 import { allocateProducerIdsApi } from '../../../wire/protocol/messages/allocate-producer-ids.ts';

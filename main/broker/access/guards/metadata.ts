@@ -65,7 +65,6 @@ const metadataGuard = defineGuard(metadataApi, (access, context, request, serve)
           : shown),
         ...refused,
       ],
-      // Set `clusterAuthorizedOperations` only in the Metadata versions that have this field.
       ...(request.includeClusterAuthorizedOperations && hasClusterOperationsField(context.apiVersion)
         ? { clusterAuthorizedOperations: clusterOperations(access, context) }
         : {}),
@@ -181,7 +180,7 @@ export const controllerMetadataGuards: readonly ApiWithAuthorizationGuard[] = [
   ),
 ];
 
-/** ACL checks for the Describe APIs that both the client listener and the controller listener serve. */
+/** ACL checks that are the same on the client listener and the controller listener. */
 export const sharedDescribeApiGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(describeConfigsApi, (access, context, request, serve) => {
     const { allowed, failed } = authorizeConfigs(access, context, AclOperation.DESCRIBE_CONFIGS, request.resources);

@@ -102,7 +102,7 @@ export class ClassicGroupMember {
  * them would keep the whole frame in memory.
  */
 export function copyProtocols(protocols: readonly { name: string; metadata: Buffer }[]): MemberProtocol[] {
-  // As in Kafka, if a protocol name appears twice, only its first entry counts.
+  // If a protocol name appears twice, only its first entry counts.
   const byName = new Map<string, MemberProtocol>();
   for (const { name, metadata } of protocols) {
     if (!byName.has(name)) byName.set(name, { name, metadata: Buffer.from(metadata) });

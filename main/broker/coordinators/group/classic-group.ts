@@ -49,8 +49,8 @@ export class ClassicGroup {
   /** Set when a member joins during the initial rebalance delay, so that the coordinator can extend the delay. */
   newMemberAdded = false;
   /**
-   * The topics that the members subscribe to, or null if unknown, as for Kafka Connect groups or malformed
-   * subscriptions.
+   * The topics that the members of the current generation subscribe to, or null if unknown, as for Kafka Connect groups
+   * or malformed subscriptions.
    */
   subscribedTopics: ReadonlySet<string> | null = null;
   /** The id of the latest journal event about this group. It is recorded as the cause of the group's next event. */
@@ -150,7 +150,7 @@ export class ClassicGroup {
     this.#pendingJoinMembers.add(memberId);
   }
 
-  /** Removes a member or pending member. The caller must first complete its pending responses. */
+  /** Removes a member or pending member. The caller must first complete the member's pending responses. */
   remove(memberId: string): void {
     const member = this.members.get(memberId);
     if (member !== undefined) {

@@ -89,8 +89,8 @@ export function isReconciledToEpoch(member: ConsumerGroupMember, epoch: number):
 }
 
 /**
- * Returns a copy of the member at a new epoch. The old epoch is kept as `previousMemberEpoch`, because the response
- * that announces the new one may be lost.
+ * Returns a copy of the member at `memberEpoch`, which may equal its current epoch. The current epoch is kept as
+ * `previousMemberEpoch`, because the response that announces a new epoch may be lost.
  */
 export function advanceMemberEpoch(member: ConsumerGroupMember, memberEpoch: number): ConsumerGroupMember {
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };

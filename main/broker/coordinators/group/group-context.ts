@@ -34,6 +34,9 @@ export type ClientIdentity = {
   readonly clientId: string;
   readonly clientHost: string;
   readonly apiVersion: number;
-  /** Filters the topics that the client's regex subscription may match. Null allows all topics. */
+  /**
+   * Whether the client may describe a topic, or null if it may describe all topics. When the client's request triggers
+   * a regex resolution, this filters the matches of all the group's regexes.
+   */
   readonly mayDescribe: ((topic: string) => boolean) | null;
 };

@@ -51,8 +51,9 @@ import type { OffsetStoreLayer } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
 /**
- * The most bytes to replay per event-loop iteration while loading a `__consumer_offsets` partition. Replaying this much
- * takes about 5 ms. Kafka's default `offsets.load.buffer.size` would block the broker for about 100 ms.
+ * The number of bytes to replay per event-loop iteration while loading a `__consumer_offsets` partition, unless
+ * `offsets.load.buffer.size` is smaller. Replaying this much takes about 5 ms. Kafka's default buffer size would block
+ * the broker for about 100 ms.
  */
 const loadChunkBytesMax = 256 * 1024;
 
@@ -71,8 +72,8 @@ export type GroupCoordinatorOptions = {
    */
   readonly isLeadershipCertain?: () => boolean;
   /**
-   * Called when a `__consumer_offsets` partition fails to load for a reason other than lost leadership or an offline
-   * log. Its groups have no coordinator until the partition's next leader election.
+   * Called when a `__consumer_offsets` partition or its compression codec fails to load, unless the cause is lost
+   * leadership or an offline log. The partition's groups have no coordinator until its next leader election.
    */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
@@ -259,8 +260,8 @@ export class GroupCoordinator {
       (machine) => machine.membership.leave(groupId, members),
       (code) => {
         if (code !== ErrorCode.UNKNOWN_MEMBER_ID) return { errorCode: code, members: [] };
-        // The group does not exist. Return UNKNOWN_MEMBER_ID in each member's result, and NONE as the top-level error
-        // code.
+        // No classic or consumer group has this id. Return UNKNOWN_MEMBER_ID in each member's result, and NONE as the
+        // top-level error code.
         const unknown = members.map(({ memberId, groupInstanceId }) => ({
           memberId,
           groupInstanceId,
@@ -365,7 +366,10 @@ export class GroupCoordinator {
     );
   }
 
-  /** Writes a transaction marker to one partition of the offsets topic. Resolves to the error code of the append. */
+  /**
+   * Writes a transaction marker to one partition of the offsets topic. Resolves to NONE once the marker is replicated,
+   * or to an error code.
+   */
   endTransaction(partition: number, marker: TransactionMarker): Promise<number> {
     return new Promise((resolve) => this.#runtime.endTransaction(partition, marker, resolve));
   }

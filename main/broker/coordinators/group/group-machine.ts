@@ -197,8 +197,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /**
-   * Writes partition ownership changes and completed rebalances to the broker's event journal. Does nothing while the
-   * `__consumer_offsets` partition is loading.
+   * Writes member joins, partition ownership changes and completed rebalances to the broker's event journal. Does
+   * nothing while the `__consumer_offsets` partition is loading.
    */
   #journalRecord(group: ConsumerGroup | ShareGroup | StreamsGroup, record: GroupCoordinatorRecord): void {
     if (!this.groups.isTracking) return;

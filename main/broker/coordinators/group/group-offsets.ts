@@ -216,7 +216,10 @@ export class GroupOffsetsHandler {
     );
   }
 
-  /** Returns tombstones for those of a group's offsets that `isSelected` accepts, by default for all. */
+  /**
+   * Returns tombstones for the group's offsets that `isSelected` accepts (all by default), including offsets in open
+   * transactions.
+   */
   tombstones(
     groupId: string,
     isSelected: (topic: string, offset: OffsetAndMetadata) => boolean = () => true,
@@ -234,7 +237,7 @@ export class GroupOffsetsHandler {
 
   /**
    * Returns tombstones for the offsets of deleted topics in all groups. Offsets that carry another topic id are kept,
-   * because they belong to a newer topic of the same name.
+   * because they belong to a different topic with the same name.
    */
   tombstonesOfTopics(topicIdsByName: ReadonlyMap<string, string>): GroupCoordinatorRecord[] {
     const isDeleted = (topic: string, { topicId }: OffsetAndMetadata): boolean =>

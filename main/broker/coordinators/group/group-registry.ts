@@ -68,7 +68,7 @@ export class GroupRegistry {
 
   /**
    * Rolls back all changes made by records at or after `offset`. Returns the group objects that the rollback removed or
-   * replaced.
+   * replaced, at most one per group id.
    */
   revertFrom(offset: number): Group[] {
     const removedGroups = new Map<string, Group>();

@@ -1,5 +1,5 @@
-// Computes a consumer group's combined subscription, including member changes whose records are not replayed yet. Also
-// computes the metadata hash that detects changes to the subscribed topics.
+// Computes the combined subscription of a consumer or share group, including member changes whose records are not
+// replayed yet. Also computes the metadata hash that detects changes to the subscribed topics.
 
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import type { TopicImage } from '../../metadata/topics-image.ts';
@@ -10,7 +10,7 @@ import { xxh3 } from './xxh3.ts';
 
 /**
  * The interval between periodic checks of a group's subscribed topics. As in Kafka, it is about 25 days, so in practice
- * only a topic or subscription change triggers a check.
+ * checks are triggered by events, such as a topic or subscription change.
  */
 export const metadataRefreshIntervalMs = 2_147_483_647;
 

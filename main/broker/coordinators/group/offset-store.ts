@@ -1,7 +1,7 @@
 // The consumer offsets of all groups in one `__consumer_offsets` partition, kept in two layers:
 // - `newest` includes records that are not replicated yet. Write operations use it.
-// - `committed` has the records that were loaded from the log, and later ones once they are replicated. A plain
-//   OffsetFetch uses it.
+// - `committed` has the records that were loaded from the log, and later ones once they are replicated. An
+// OffsetFetch without `requireStable` normally uses it.
 
 import { assert } from '../../../core/assert.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
@@ -167,7 +167,10 @@ export class OffsetStore {
     return false;
   }
 
-  /** Iterates over the group's partitions that have offsets in open transactions. */
+  /**
+   * Iterates over the group's offsets in open transactions. A partition appears once for each transaction that has an
+   * offset for it.
+   */
   *allPending(groupId: string): Generator<readonly [topic: string, partition: number, OffsetAndMetadata]> {
     for (const groups of this.#pending.values()) {
       for (const [topic, partitions] of groups.get(groupId) ?? []) {

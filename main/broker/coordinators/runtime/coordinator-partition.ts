@@ -43,7 +43,7 @@ export type CoordinatorPartitionOptions<R extends AnyCoordinatorRecord, M extend
   readonly family: CoordinatorRecordCodec<R>;
   readonly createMachine: StateMachineFactory<R, M>;
   readonly compression: CompressionType;
-  /** The maximum size of a batch that the coordinator writes. The value is the broker's `message.max.bytes`. */
+  /** The maximum size of a non-transactional batch. The value is the broker's `message.max.bytes` at startup. */
   readonly batchBytesMax: number;
   /** Bytes per read while loading. */
   readonly loadBytes: number;

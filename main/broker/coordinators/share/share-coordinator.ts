@@ -100,8 +100,8 @@ export class ShareCoordinator {
   // ── partition ownership ──
 
   /**
-   * Loads and unloads coordinator partitions to match a metadata delta. Call it after the local replicas have applied
-   * the delta.
+   * Loads and unloads coordinator partitions to match a metadata delta. Call it after the local replicas of the share
+   * state topic have applied the delta.
    */
   onMetadataUpdate(delta: MetadataDelta): void {
     if (delta.topics === null || !this.#isActive) return;
@@ -215,7 +215,6 @@ export class ShareCoordinator {
     ) => CoordinatorResult<ShareCoordinatorRecord, Outcome<Result>>,
     rowOf: (result: Result) => Row | null = () => null,
   ) {
-    // Return no results if the group id is blank or a partition list is empty.
     if (groupId.trim() === '' || topics.some(({ partitions }) => partitions.length === 0)) return [];
     return Promise.all(
       topics.map(async ({ topicId, partitions }) => ({
@@ -279,8 +278,8 @@ export class ShareCoordinator {
   }
 
   /**
-   * Deletes the records of `__share_group_state` that newer snapshots have superseded. The topic has unlimited
-   * retention, so nothing else would delete them.
+   * Deletes the records of each `__share_group_state` partition that precede the oldest snapshot still in use. The
+   * topic has unlimited retention, so nothing else would delete them.
    */
   #prune(): void {
     for (const partition of this.#runtime.partitions) {

@@ -20,8 +20,8 @@ export type ShareState = {
   readonly deliveryCompleteCount: number;
   readonly batches: readonly StateBatch[];
   /**
-   * When the latest snapshot was first written. Copying the snapshot of an idle share partition keeps this value and
-   * updates only `writeTimestampMs`.
+   * When the latest snapshot was first written. Copying the snapshot of an idle share partition updates
+   * `writeTimestampMs` but keeps this value.
    */
   readonly createTimestampMs: number;
   readonly writeTimestampMs: number;

@@ -52,8 +52,8 @@ export function decideEndTransaction(
 }
 
 /**
- * Returns the PrepareAbort state for an open transaction whose producer was replaced or has timed out. The epoch is
- * bumped, which fences that producer.
+ * Returns the PrepareAbort state for an open transaction that has timed out or whose producer was replaced. The epoch
+ * is bumped, which fences the transaction's producer.
  */
 export function decideAbortAndFenceProducer(
   current: TransactionMetadata,
@@ -109,8 +109,8 @@ function decideWithEpochBump(
   nowMs: number,
 ): TransactionMetadata | null {
   const { producerId, producerEpoch, type, transactionVersion } = request;
-  // Check for a pending state change before validating the producer epoch. While the previous transaction is
-  // completing, the client may already use a newer epoch than the stored one.
+  // Check for a pending state change before validating the producer id and epoch. While a transaction is completing, a
+  // valid client may still use the previous epoch, or may already use the next producer id.
   if (isPending) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
   const isAfterOverflow =
     current.previousProducerId === producerId && producerEpoch === producerEpochMax - 1 && current.producerEpoch === 0;

@@ -117,8 +117,8 @@ export class TransactionCoordinator {
   // ── partition ownership ──
 
   /**
-   * Loads and unloads coordinator partitions to match a metadata delta. Call it after the local replicas have applied
-   * the delta.
+   * Loads and unloads coordinator partitions to match a metadata delta. Call it after the local replicas of the
+   * transaction state topic have applied the delta.
    */
   onMetadataUpdate(delta: MetadataDelta): void {
     if (delta.topics === null || !this.#isActive) return;

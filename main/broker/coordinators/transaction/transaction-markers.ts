@@ -11,7 +11,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { NetworkError, type Clock, type Timer } from '../../../runtime/runtime.ts';
 import { supportsEpochBump, type TransactionMetadata } from './transaction-metadata.ts';
 
-/** The broker id of a partition's leader, null if it currently has none, or 'gone' if the partition was deleted. */
+/** The broker id of a partition's leader, null if it has no live leader, or 'gone' if the partition was deleted. */
 export type PartitionLeaderLookupResult = number | null | 'gone';
 
 export type TransactionMarkerSenderOptions = {

@@ -51,7 +51,7 @@ export type TransactionMetadata = {
   readonly timeoutMs: number;
   readonly state: TransactionState;
   readonly partitions: TransactionPartitions;
-  /** The start time of the transaction, or −1 if none has started. */
+  /** The start time of the current or most recent transaction, or −1 in the Empty state. */
   readonly startMs: number;
   readonly lastUpdateMs: number;
   /** The transaction version (KIP-890) that was used to add the latest partitions or to end the transaction. */
@@ -133,7 +133,8 @@ export function bumpProducerEpoch(
   if (producerEpoch === noProducerEpoch || expectedEpoch === producerEpoch) {
     return transition(before, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: producerEpoch });
   }
-  // This is a retry after a lost response, so do not bump the epoch again.
+  // The producer missed the last bump, because a response was lost or the coordinator aborted its transaction. Do not
+  // bump the epoch again.
   if (expectedEpoch === lastProducerEpoch) return transition(before, fresh);
   throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
 }
@@ -181,7 +182,7 @@ export function addTransactionPartitions(
 export type PrepareTransactionOptions = {
   readonly type: 'COMMIT' | 'ABORT';
   readonly transactionVersion: number;
-  /** The new producer id if the epoch is exhausted, otherwise −1. */
+  /** The new producer id if the epoch must be bumped but is exhausted, otherwise −1. */
   readonly nextProducerId: number;
   readonly nowMs: number;
 };

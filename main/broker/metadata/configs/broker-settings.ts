@@ -1,5 +1,5 @@
-// Typed access to one broker's settings: server.properties, overridden by dynamic configs. The constructor validates
-// server.properties.
+// Typed access to one broker's settings: its static properties, overridden by dynamic configs. The constructor
+// validates the static properties.
 
 import { isBooleanSettingTrue } from '../../../core/boolean-setting.ts';
 import { logConfigFromSettings, type LogConfig } from '../../log/log-config.ts';
@@ -48,7 +48,7 @@ export class BrokerSettings {
     return this.number('node.id');
   }
 
-  /** The static settings from server.properties. */
+  /** The static settings, which Kafka would read from server.properties. */
   get fixed(): ReadonlyMap<string, string> {
     return this.#fixed;
   }

@@ -69,7 +69,7 @@ export type BrokerConfigLayers = {
   readonly perBroker: ReadonlyMap<string, string>;
   /** Dynamic defaults for all brokers. */
   readonly clusterWide: ReadonlyMap<string, string>;
-  /** Static settings from server.properties. */
+  /** The static settings, which Kafka would read from server.properties. */
   readonly fixed: ReadonlyMap<string, string>;
 };
 

@@ -152,8 +152,8 @@ describe('DescribeConfigs entries', () => {
         { name: 'min.insync.replicas', value: '1', source: 5 },
       ],
     });
-    // Kafka lists no synonyms for retention.ms here, because its default comes from log.retention.hours, which has a
-    // different unit.
+    // Kafka lists no synonyms for retention.ms here, because its list must start with log.retention.ms, which has no
+    // value. The default comes from log.retention.hours.
     expect(described.find((config) => config.name === 'retention.ms')).toMatchObject({
       value: '604800000',
       source: 5,

@@ -134,7 +134,7 @@ export function describeClientMetricsConfigs(set: ReadonlyMap<string, string>): 
 }
 
 export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConfig[] {
-  // Settings that Kafka does not define are listed too, because plugins may use them.
+  // As in Kafka, configured settings are listed even if they have no definition.
   const given = new Set([...layers.perBroker.keys(), ...layers.clusterWide.keys(), ...layers.fixed.keys()]);
   const unknown = [...given].filter((name) => !brokerConfigs.has(name)).sort();
   // Internal settings are listed only if they are set.

@@ -15,8 +15,9 @@ export class Follower {
   hasFetchTimedOut = false;
   readonly #fetchTimeoutMs: () => number;
   /**
-   * Set when the leader responds to this follower, and cleared when the leader resigns. While it is set, the follower
-   * rejects pre-votes, so that a node with a bad connection cannot depose a working leader.
+   * Set by a successful Fetch, FetchSnapshot or UpdateRaftVoter response from the leader, and cleared when the leader
+   * resigns. While it is set, the follower rejects pre-votes, so that a node with a bad connection cannot depose a
+   * working leader.
    */
   hasFetchedFromLeader = false;
   /** The snapshot being downloaded, and the number of bytes received so far. */

@@ -25,8 +25,8 @@ export type ReplicaProgress = {
   lastFetchMs: number;
   lastCaughtUpMs: number;
   /**
-   * The leader's log end offset at the time of the replica's last fetch. If the next fetch reaches this offset,
-   * `lastCaughtUpMs` advances to `lastFetchMs`.
+   * The leader's log end offset at the time of the replica's last valid fetch. If the next fetch reaches this offset,
+   * `lastCaughtUpMs` advances to at least `lastFetchMs`.
    */
   leaderEndAtLastFetch: number;
   /** When to send BeginQuorumEpoch to this voter, unless it fetches first. */
@@ -51,7 +51,7 @@ function newProgress({ id, directoryId }: ReplicaKey, nowMs: number): ReplicaPro
   };
 }
 
-/** The voter change in progress (KIP-853). There is at most one. */
+/** An AddRaftVoter or RemoveRaftVoter operation in progress (KIP-853). There is at most one. */
 export type PendingVoterChange = {
   readonly api: 'addVoter' | 'removeVoter';
   /** Identifies the request that is waiting for a response. Null once the response is sent. */
@@ -94,8 +94,8 @@ export class Leader {
   readonly #selfKey: ReplicaKey;
   #voterSet: VoterSet;
   /**
-   * The configured voters, plus the directory id, endpoints and versions that each has sent to this leader in
-   * UpdateRaftVoter. Used only at kraft.version 0. An upgrade to kraft.version 1 writes this set to the log.
+   * The configured voters, plus the directory id, endpoints and versions of this leader and of each voter that has sent
+   * it UpdateRaftVoter. Used only at kraft.version 0. An upgrade to kraft.version 1 writes this set to the log.
    */
   reportedVoters: VoterSet;
   pendingChange: PendingVoterChange | null = null;

@@ -6,7 +6,7 @@ export class UnattachedRole {
   readonly name = 'unattached';
   readonly epoch: number;
   /**
-   * The leader of the epoch, if it is known but cannot be followed, for example because its address is unknown.
+   * The previously known leader of this epoch, if it cannot be followed, for example because its address is unknown.
    * Otherwise null.
    */
   readonly leader: number | null;

@@ -1,5 +1,5 @@
-// Adds and removes brokers of a running cluster. By default a new broker receives a share of the replicas, and a
-// leaving broker's replicas are moved away first. Only standard Kafka mechanisms are used: reassignments, cordoned log
+// Adds and removes brokers of a running cluster. A leaving broker's replicas are moved away first, and by default a new
+// broker receives a share of the replicas. Only standard Kafka mechanisms are used: reassignments, cordoned log
 // directories and UnregisterBroker.
 
 import { errorMessage } from '../../../core/error-message.ts';

@@ -74,7 +74,7 @@ export class BrokerReplicaMover {
 
   /**
    * Moves every replica off a broker. It waits for existing reassignments that remove a replica from the broker, and
-   * redirects those that add one. Throws ClusterError.
+   * redirects those whose target includes the broker. Throws ClusterError.
    */
   async drain(brokerId: number, others: readonly BrokerWithRack[], callbacks: ReplicaMoveCallbacks): Promise<void> {
     for (let round = 0; round < brokerDrainAttemptsMax; round++) {

@@ -1,6 +1,6 @@
-// Cordons all log directories of a broker that is being removed (KIP-1066), so that it receives no new replicas. If the
-// removal does not complete, the user's original `cordoned.log.dirs` value is restored. The original value is saved on
-// disk to survive a crash.
+// Cordons all log directories of a broker that is being removed (KIP-1066), so that automatic replica placement skips
+// it. If the removal does not complete, the user's original `cordoned.log.dirs` value is restored. The original value
+// is saved on disk to survive a crash.
 
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';

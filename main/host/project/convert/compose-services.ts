@@ -26,7 +26,7 @@ export type ComposeService = {
   readonly environment: ReadonlyMap<string, ComposeVariable>;
   /** Host ports by container port. */
   readonly ports: ReadonlyMap<number, number>;
-  /** The text of the entrypoint, the command and the hooks. */
+  /** The text of the entrypoint, the command and the `post_start` hooks. */
   readonly script: string;
   readonly fields: YamlMapping;
   /**

@@ -221,8 +221,8 @@ class Comparison {
   }
 
   /**
-   * Checks a property that the new schema removed. Old data may still contain it, so the new schema must accept it as
-   * an additional property.
+   * Checks a property that the new schema removed. Old data may still contain it, so the new schema must accept it
+   * through `patternProperties` or as an additional property.
    */
   #checkRemovedProperty(name: string, oldProperty: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const others = undeclaredPropertyConstraint(next, name);

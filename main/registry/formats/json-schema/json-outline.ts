@@ -1,4 +1,4 @@
-// Flattens a JSON Schema into a list of properties, for describing changes. The module does no I/O.
+// Flattens a JSON Schema into a list of properties. The module does no I/O.
 
 import { mergeFlattenedSchemaEntries, TypeExpansionLimiter, type FlattenedSchemaEntry } from '../outline.ts';
 import type { SchemaNode, Subschema } from './schema-node.ts';

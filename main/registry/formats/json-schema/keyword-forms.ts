@@ -107,8 +107,8 @@ export function detectJsonSchemaDraft(schema: Json): JsonSchemaDraft {
 }
 
 /**
- * Throws InvalidSchema for a malformed keyword. Returns the subschemas that a compatibility check might never reach,
- * such as those in `$defs`, so that the caller can validate them too.
+ * Throws InvalidSchema for a malformed keyword. Returns the subschemas that the caller must validate separately, such
+ * as that of `contains`.
  */
 export function validateKeywords(json: JsonObject, draft: JsonSchemaDraft): readonly Json[] {
   for (const [keyword, value] of json) {

@@ -80,7 +80,8 @@ export class JsonSchemaLoader {
   }
 
   /**
-   * Converts the whole schema to nodes and returns its root. Throws InvalidSchema if any part of the schema is invalid.
+   * Converts the schema to nodes and returns its root. Throws InvalidSchema if the schema is invalid. Some unused
+   * parts, such as unreferenced `definitions`, are not validated.
    */
   load(): Subschema {
     const root = this.#subschema(this.#documents.root);
@@ -270,7 +271,8 @@ export class JsonSchemaLoader {
 }
 
 /**
- * Normalizes a schema of draft 2019-09 or later: drops keywords that have no effect, and defaults `minContains` to 1.
+ * Normalizes a schema of draft 2019-09 or later: drops keywords that have no effect in 2020-12, and defaults
+ * `minContains` to 1.
  */
 function normalizeModernKeywords(json: JsonObject): JsonObject {
   const isEmpty = (keyword: string): boolean => {
@@ -359,7 +361,7 @@ function textOf(json: JsonObject, keyword: string): string | null {
   return value;
 }
 
-/** Prints a value with sorted keys, so that equal values have equal text. */
+/** Prints a value with sorted keys, so that key order does not affect comparisons. */
 function sortedText(value: Json): string {
   return printJson(withSortedKeys(value));
 }

@@ -1,5 +1,5 @@
 // Encodes and decodes compiled descriptors (FileDescriptorProto), using a table of the few descriptor.proto messages
-// that are needed. A full Protobuf library would slow down every start. The module does no I/O.
+// that are needed. This avoids loading a full Protobuf library. The module does no I/O.
 
 import { encodeVarint } from '../../../core/base-128.ts';
 import { ByteReader } from '../../../serde/schemas/byte-reader.ts';
@@ -253,7 +253,8 @@ function readValue(reader: ByteReader, wireType: number): bigint | Uint8Array {
 }
 
 /**
- * Decodes a field's values, including packed numbers. A value of the wrong wire type is ignored like an unknown field.
+ * Decodes a field's values, including packed numbers. Ignores unexpected bytes in a number or flag field, and a number
+ * in any other field.
  */
 function decodeFieldValues({ type, many }: Field, value: bigint | Uint8Array, depth: number): readonly unknown[] {
   if (type === 'flag') return typeof value === 'bigint' ? [value !== 0n] : [];

@@ -119,8 +119,7 @@ class Comparison {
         ),
       ];
     }
-    // A removed field is incompatible if it belonged to a oneof that still exists. Removing the whole oneof is
-    // compatible.
+    // Removing a field from a oneof is incompatible if the oneof or any of its other fields still exists.
     const isPartOf = [...writer.values()].some(
       (each) => each.oneof === writerField.oneof && reader.has(each.field.number),
     );

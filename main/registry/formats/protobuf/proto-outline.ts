@@ -1,4 +1,4 @@
-// Flattens a .proto file into a list of types and fields, for describing changes. The module does no I/O.
+// Flattens a .proto file into a list of types and fields. The module does no I/O.
 
 import type { FlattenedSchemaEntry } from '../outline.ts';
 import type { FieldDeclaration, ProtoFile, ProtoType } from '../../../serde/schemas/protobuf/proto-file.ts';

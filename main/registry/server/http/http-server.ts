@@ -1,5 +1,5 @@
 // The registry's HTTP server. It handles content negotiation, request bodies and error responses. It rejects requests
-// that come from a web page or name a non-local host.
+// that have an Origin header or a non-local host name.
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { ServerOptions } from 'node:https';
@@ -114,8 +114,8 @@ function acceptedType(accept = '*/*'): string {
 }
 
 /**
- * Rejects requests from web pages, which could otherwise change schemas without the user's knowledge. Such a request
- * has an Origin header or, with DNS rebinding, a non-local Host header.
+ * Rejects requests that have an Origin header or, as in DNS rebinding, a non-local host name. Otherwise a web page
+ * could change schemas without the user's knowledge.
  */
 function requireLocal({ headers }: IncomingMessage): void {
   const host = (headers.host ?? 'localhost').replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');

@@ -9,7 +9,7 @@ import { createCompatibilityRoutes, createSchemaRoutes } from './schema-routes.t
 import { createConfigAndModeRoutes } from './setting-routes.ts';
 import { createSubjectRoutes } from './subject-routes.ts';
 
-/** The reported API version. Some clients use it to decide which endpoints to call. */
+/** The version of Confluent's registry that `/v1/metadata/version` reports. */
 const apiVersion = '8.5.0-0';
 
 export function createRegistryRoutes(

@@ -25,7 +25,10 @@ import {
 
 /** A schema as a client sends it. */
 export type SubmittedSchema = {
-  /** The schema text. If it is empty, the new version reuses the text of the subject's latest version. */
+  /**
+   * The schema text. If it is empty, registration reuses the text of the subject's latest version, except in the IMPORT
+   * and FORWARD modes.
+   */
   readonly schema: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
@@ -44,8 +47,8 @@ type PreparedSchema = {
 };
 
 /**
- * The metadata property that holds a schema's version number. It is added when a client requests a specific version,
- * and later versions inherit it.
+ * The metadata property that holds a schema's version number. It is set if the client requests a specific version, or
+ * if the submitted or inherited metadata already has it. The IMPORT and FORWARD modes leave it unchanged.
  */
 const versionProperty = 'confluent:version';
 
@@ -121,7 +124,10 @@ export class SchemaRegistrationService {
     return this.#addVersion(subject, prepared, { id: sent.id, version: sent.version > 0 ? sent.version : next });
   }
 
-  /** Checks a schema against the given versions. Returns null if it is compatible. */
+  /**
+   * Checks a schema against the versions in `previous` that the subject's compatibility level covers. Returns null if
+   * it is compatible.
+   */
   conflictWith(
     subject: string,
     sent: SubmittedSchema,

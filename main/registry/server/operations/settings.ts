@@ -88,7 +88,7 @@ export function isImportMode(mode: string): boolean {
   return mode === 'IMPORT' || mode === 'FORWARD';
 }
 
-/** Throws if the effective mode of `subject` is read-only. A null `subject` means the whole registry. */
+/** Throws if the effective mode of `subject` is read-only. A null `subject` means the default context. */
 export function requireWritable(state: RegistryState, subject: string | null): void {
   const mode = resolveEffectiveMode(state, subject);
   if (!mode.startsWith('READONLY')) return;

@@ -9,7 +9,7 @@ type HashInput = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { re
 
 const partsOfRule = ['name', 'doc', 'kind', 'mode', 'type', 'tags', 'params', 'expr', 'onSuccess', 'onFailure'];
 const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
-/** Added to the hash when an optional part, such as metadata or a rule set, is present. */
+/** Added to the hash to mark that a schema has metadata or a rule set, or that a rule is disabled. */
 const presenceMarker = Buffer.of(1);
 
 export function computeSchemaGuid({ schema, references, metadata, ruleSet = null }: HashInput): string {

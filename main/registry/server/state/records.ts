@@ -43,8 +43,8 @@ export type StoredSchema = {
 };
 
 /**
- * The stored settings of a subject or of the whole registry. Unset fields are absent. The fields are listed in the
- * order in which they are serialized.
+ * The stored settings of a subject or a context. Unset fields are absent. The fields are listed in the order in which
+ * they are serialized.
  */
 export type StoredConfig = {
   readonly alias?: string;

@@ -18,7 +18,7 @@ type ContextIds = {
   readonly byGuid: Map<string, Set<SchemaVersion>>;
 };
 
-/** The map key for the settings of the default context, as in Confluent's registry. */
+/** The key in `#configs` and `#modes` for the settings of the default context. */
 const defaultContextKey = '';
 
 export class RegistryState {

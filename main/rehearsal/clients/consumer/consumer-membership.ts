@@ -33,8 +33,8 @@ export class Kip848Membership implements GroupMembership {
       session.memberId ||= Buffer.from(random.bytes(16)).toString('base64url');
       await refreshTopicMetadata(this.#options);
     }
-    // Send the owned partitions only when joining or after a change. Null tells the coordinator that they are
-    // unchanged.
+    // Send the owned partitions when joining or when `mustRejoin` is set, as it is after an assignment change. Null
+    // tells the coordinator that they are unchanged.
     const owned = isJoining || session.mustRejoin ? assignment.partitions : null;
     const response = await this.#heartbeat(isJoining ? joinEpoch : session.generation, owned);
     session.check(response.errorCode);

@@ -21,8 +21,8 @@ export type GroupMemberOptions = {
   /** Reports the partitions that the member owns after each change. */
   owns(partitions: readonly number[], generation: number): void;
   /**
-   * Reports the offsets of processed records. `position` is the next offset to fetch. It can be more than one past the
-   * last offset, because control records are skipped.
+   * Reports the offsets of processed records. `position` is the next offset to process. It can be more than one past
+   * the last offset, because control records and records without an identifier are skipped.
    */
   read(partition: number, offsets: readonly number[], position: number, highWatermark: number): void;
   /** Reports the size of the record batches in a fetch response, as soon as it arrives. */

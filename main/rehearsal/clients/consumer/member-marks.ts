@@ -1,4 +1,4 @@
-// Adds an event of a group member to the drill's timeline.
+// The callback type and text helpers for a group member's events in the drill's timeline.
 
 import type { ClientTimelineEvent } from '../../../contract/drill-views.ts';
 

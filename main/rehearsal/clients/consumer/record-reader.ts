@@ -17,7 +17,6 @@ export type ConsumerPollLoopOptions = Omit<GroupMemberOptions, 'addMark'> & {
   readonly control: ClusterClient;
   readonly assignment: AssignmentState;
   readonly addMark: TimelineEventCallback;
-  /** Called on every poll. */
   readonly onPoll: () => void;
 };
 
@@ -218,7 +217,7 @@ export class ConsumerPollLoop {
   }
 
   /**
-   * Handles a poison record among `offsets` by sending it to the dead letter topic. If the group has no such topic,
+   * Handles a poison record among `offsets` by sending it to the dead letter topic. If `deadLetterTopic` returns null,
    * crashes the consumer and returns false.
    */
   async #handlePoisonRecord(partition: number, offsets: readonly number[], records: Buffer): Promise<boolean> {

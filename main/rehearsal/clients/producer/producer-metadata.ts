@@ -34,8 +34,8 @@ export class ProducerMetadata {
   #isStale = false;
   #refreshedMs = 0;
   /**
-   * The number of consecutive refreshes that failed, or that returned no change although the metadata was marked stale.
-   * It determines the backoff.
+   * The number of consecutive refreshes that failed, or that returned no new leader epoch although the metadata was
+   * marked stale. It determines the backoff.
    */
   #unchangedRefreshes = 0;
   #nextMs = 0;
@@ -116,7 +116,7 @@ export class ProducerMetadata {
     this.#unchangedRefreshes += 1;
     try {
       const hasChanged = await client.refresh(topics());
-      // Reset the backoff, unless the metadata was stale and the refresh returned no change.
+      // Reset the backoff, unless the metadata was stale and the refresh returned no new leader epoch.
       if (hasChanged || !this.#isStale) this.#unchangedRefreshes = 0;
       this.markFresh();
       isDone = true;

@@ -1,6 +1,6 @@
 // Tracks which brokers are connected, like NetworkClient.ready in Kafka's Java client. A batch is sent only over an
 // open connection, so failed connection attempts do not count against the batch's retries. The producer reconnects
-// after reconnect.backoff.ms.
+// after a backoff.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { Clock } from '../../../runtime/runtime.ts';

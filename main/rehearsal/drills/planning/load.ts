@@ -14,8 +14,8 @@ import { parseDurationMs } from '../drill-values.ts';
 import { stringifyConfigValues, type DrillPlanningContext } from './planning.ts';
 
 /**
- * Producer timeouts used unless the drill file sets `cluster.profile: kafka`. They are shorter than Kafka's defaults,
- * so that a producer gives up sooner on an unresponsive leader.
+ * Default producer timeouts, unless the drill file sets `cluster.profile: kafka`. They are shorter than Kafka's
+ * defaults, so that a producer gives up sooner on an unresponsive leader.
  */
 const laptopTimeouts = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000 };
 

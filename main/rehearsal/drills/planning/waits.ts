@@ -1,4 +1,5 @@
-// Converts the `wait` settings of a drill file into conditions with timeouts.
+// Validates the conditions that a drill file uses in its steps and its incident, and converts them to plans with
+// timeouts.
 
 import type { DrillFileValuePath, DrillFileWaitCondition } from '../drill-file.ts';
 import type { WaitConditionWithTimeout, WaitCondition } from '../drill-plan.ts';

@@ -33,7 +33,10 @@ svg text{font:11px system-ui,sans-serif;fill:var(--soft)}svg .bar-label{fill:var
 .course{margin:0;padding:0;list-style:none;font-variant-numeric:tabular-nums}.course li{display:flex;gap:12px;padding:2px 0}.course time{flex:none;width:56px;text-align:right;color:var(--soft)}
 ${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${outageRehearsalCss}`;
 
-/** A column header: a string for a right-aligned numeric column, or `{ words }` for a left-aligned text column. */
+/**
+ * A column header: `{ words }` for a left-aligned column, or a string for the default alignment (right, except in the
+ * first column).
+ */
 type ColumnHeader = string | { readonly words: string };
 
 /** The maximum number of events listed under "Main events". */

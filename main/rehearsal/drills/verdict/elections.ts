@@ -8,7 +8,7 @@ import { schemasTopic } from '../../../core/internal-topics.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
 type Acknowledgement = { readonly client: string; readonly partition: string; readonly atMs: number };
-/** A client received NOT_LEADER_OR_FOLLOWER from a former leader. */
+/** A client received NOT_LEADER_OR_FOLLOWER for a partition. */
 type NotLeaderError = { readonly client: string; readonly partition: string; readonly untilMs: number };
 /** A period in which a leader rejected writes with NOT_ENOUGH_REPLICAS. */
 type RejectionPeriod = { readonly partition: string; readonly fromMs: number; readonly toMs: number };
@@ -22,7 +22,7 @@ export type ElectionTimingInput = {
   readonly events: readonly JournalEvent[];
   readonly steps: readonly DrillStepRecord[];
   readonly topics: ReadonlySet<string>;
-  /** The acknowledgements that the clients received, oldest first. */
+  /** The acknowledgements that the drill's producers and schema registrars received, oldest first. */
   readonly acknowledgements: readonly Acknowledgement[];
   readonly refusals: readonly RejectionPeriod[];
   readonly notLeaderErrors: readonly NotLeaderError[];
@@ -69,8 +69,8 @@ export function findElections(input: ElectionTimingInput): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
-  // An election is timed from the latest fault before it. Count every broker shutdown and kill as a fault, because one
-  // drill step, such as a rolling restart, can stop several brokers and cause an election each time.
+  // An election is timed from the latest fault or repair before it. Count every broker shutdown and kill as a fault,
+  // because one drill step, such as a rolling restart, can stop several brokers and cause an election each time.
   for (const { entry, monotonicMs } of input.events) {
     if (entry.kind === 'process.stopping' || entry.kind === 'process.killed') faults.push(monotonicMs - input.originMs);
   }

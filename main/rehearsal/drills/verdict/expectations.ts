@@ -26,8 +26,8 @@ export function checkExpectation(
 }
 
 /**
- * Checks the pass criteria of an on-call exercise: the clients recovered and, unless the run was unattended, the user
- * diagnosed the cause correctly.
+ * Checks the pass criteria of an on-call exercise: the clients recovered or were never affected and, unless the run was
+ * unattended, the user diagnosed the cause correctly.
  */
 export function checkIncidentExpectations(
   report: IncidentReport,

@@ -8,7 +8,7 @@ import type { HistoryEvent } from '../../delivery-checks/history.ts';
 type ReadEvent = Extract<HistoryEvent, { type: 'read' }>;
 type ProducersByName = ReadonlyMap<string, { readonly sentRecords: readonly Pick<SentRecord, 'key'>[] }>;
 
-/** Counts the records delivered after a newer record with the same key. Redeliveries are ignored. */
+/** Counts the records delivered after a newer record with the same key and producer. Redeliveries are ignored. */
 export function countKeyOrderViolations(reads: readonly ReadEvent[], producers: ProducersByName): number {
   const newest = new Map<string, number>();
   const seen = new Map<string, OffsetSet>();

@@ -37,8 +37,8 @@ const clientFailureActions: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns the start time of the first step that injects a fault or disrupts a client, for example by crashing a
- * consumer. Returns 0 if there is no such step.
+ * Returns the start time of the first step that injects a fault or is listed in `clientFailureActions`, such as a
+ * consumer crash. Returns 0 if there is no such step.
  */
 export function firstFaultAtMs({
   steps,

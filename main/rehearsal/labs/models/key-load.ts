@@ -41,7 +41,10 @@ export type SkewMetrics = {
   readonly hottestOverEven: number;
   /** The 99th percentile of the partition loads divided by the median, or null if the median is zero. */
   readonly p99OverMedian: number | null;
-  /** The Gini coefficient: 0 if all partitions are equal, close to 1 if one receives everything. */
+  /**
+   * The Gini coefficient: 0 if all partitions have the same load, and (n - 1) / n if one of n partitions receives
+   * everything.
+   */
   readonly gini: number;
 };
 

@@ -45,8 +45,8 @@ export class BrowsingPreferences {
   }
 
   /**
-   * Remembers the topic's current query, which runs automatically on the next visit. A filter expression from a link is
-   * untrusted and must not run without confirmation, so do not pass one until the user has clicked "Apply filter".
+   * Remembers the topic's current query, which can run automatically on a later visit. A filter expression from a link
+   * is untrusted, so do not pass one until the user has confirmed it.
    */
   recordVisit(topic: string, query: RouteQuery): void {
     if (JSON.stringify(query).length > queryLengthMax) return;

@@ -51,7 +51,10 @@ export class FileImport {
   schemaProblem = $state.raw<string | null>(null);
   written = $state(0);
   refused = $state(0);
-  /** The number of records whose write outcome is unknown, for example after a timeout. */
+  /**
+   * The number of records whose write outcome is unknown, for example after a timeout. A failed batch that stops the
+   * import is not counted.
+   */
   unconfirmed = $state(0);
   /** The produce result of each record in the preview table, by the record's index in the file. */
   outcomes = $state.raw<ReadonlyMap<number, PerRecordProduceResult>>(new Map());

@@ -9,8 +9,8 @@ import type { ImportBatch, BatchLimits } from '../../../../main/serde/import/imp
 const recordsMax = 5000;
 const batchesPerSecond = 5;
 /**
- * The maximum size of a batch in bytes. Each batch passes from the parsing worker to the backend through the UI thread,
- * and a small batch blocks that thread only briefly.
+ * The size limit of a batch in bytes. A larger record gets a batch of its own. Each batch passes from the parsing
+ * worker to the backend through the UI thread, and a small batch blocks that thread only briefly.
  */
 const bytesMax = 500_000;
 

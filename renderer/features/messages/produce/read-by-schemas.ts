@@ -23,7 +23,7 @@ type FindSchema = (part: 'key' | 'value', reference: SchemaIdOrGuid) => Promise<
 /**
  * Decodes a record's key and value to JSON that can be edited in the produce form.
  *
- * If a record header identifies the schema, only that schema is tried. Otherwise the saved schema that the user chose
+ * If a record header holds the schema's GUID, only that schema is tried. Otherwise the saved schema that the user chose
  * as the decoder (`savedSchemas`) is tried first, then the registry schema whose id is in the payload.
  */
 export async function decodeRecordToDraft(

@@ -18,7 +18,7 @@ import {
   type SavedSchema,
 } from '../../../../main/serde/decoders/schema-decoders.ts';
 
-/** `id` is null for a saved schema that has no registry id. */
+/** `id` is null if a saved schema is used without a schema id prefix. */
 export type SchemaForCodec = Omit<SchemaForDecoding, 'id'> &
   Partial<Pick<SchemaForEncoding, 'guid' | 'fields'>> & {
     readonly id: number | null;

@@ -1,4 +1,4 @@
-<!-- Lists the differences between two running clusters. -->
+<!-- Lists the differences between the topics and schemas of two running clusters. -->
 <script lang="ts">
   import { describeComparison, describeCloneDifference } from '../../../../main/contract/clone-text.ts';
   import type { ClusterComparison, ClusterDifference } from '../../../../main/contract/comparison-views.ts';

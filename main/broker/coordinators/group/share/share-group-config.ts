@@ -1,5 +1,4 @@
-// The broker settings for share groups (KIP-932), and the overrides of individual groups. Field names follow Kafka's
-// config names.
+// The broker settings for share groups (KIP-932), and the overrides of individual groups.
 
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';

@@ -44,7 +44,7 @@ export function newShareGroupMember(memberId: string): ShareGroupMember {
   };
 }
 
-/** Whether the metadata that the member reports about itself is unchanged. */
+/** Whether two versions of a member have the same rack, client id, host and subscribed topics. */
 export function isSameShareMemberMetadata(a: ShareGroupMember, b: ShareGroupMember): boolean {
   return (
     a.rackId === b.rackId &&

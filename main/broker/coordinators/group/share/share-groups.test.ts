@@ -1,5 +1,5 @@
 // Tests AlterShareGroupOffsets when one of its steps fails. The response may report success for a partition only if it
-// is recorded as initialized. Otherwise a later heartbeat would initialize it again and discard the new start offset.
+// is recorded as initialized. Otherwise a later heartbeat could initialize it again and discard the new start offset.
 
 import { expect, it, vi } from 'vitest';
 import { assertDefined } from '../../../../core/assert.ts';

@@ -215,7 +215,7 @@ export class ShareGroupService {
       })),
     });
     // Unlike Kafka, report success for a partition only after it is recorded as initialized. Otherwise a later
-    // heartbeat would initialize it again and discard the new start offset.
+    // heartbeat could initialize it again and discard the new start offset.
     const { done } = splitByOutcome(results);
     if (done.size > 0) {
       const recorded = await this.#write(groupId, (machine) =>

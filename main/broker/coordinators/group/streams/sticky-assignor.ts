@@ -1,6 +1,6 @@
-// The assignor for streams groups (KIP-1071, Kafka's StickyTaskAssignor). Tasks stay with their member as far as
-// balance allows, and the rest go to the least loaded processes. A standby is never in the same process as its active
-// task. Pure and deterministic.
+// The assignor for streams groups (KIP-1071, Kafka's StickyTaskAssignor). As far as balance allows, a task goes to a
+// member that already had it, as an active or a standby task. The rest go to the least loaded processes. A standby is
+// never in the same process as its active task. Pure and deterministic.
 
 import type { TasksByRole } from './tasks.ts';
 
@@ -76,13 +76,13 @@ function compareSubtopologies(a: Task, b: Task): number {
 }
 
 /**
- * Sorts tasks by partition, then by subtopology. A member that has more tasks than its quota keeps those that come
- * first in this order.
+ * Sorts tasks by partition, then by subtopology. A member that has more active tasks than its quota keeps those that
+ * come first in this order.
  */
 const byPartition = (a: Task, b: Task): number => a.partition - b.partition || compareSubtopologies(a, b);
 /**
- * Sorts tasks by subtopology, then by partition. Unassigned tasks are handed out in this order, which spreads every
- * subtopology over all members.
+ * Sorts tasks by subtopology, then by partition. Unassigned active tasks are handed out in this order, which spreads
+ * each subtopology's tasks across the members.
  */
 const bySubtopology = (a: Task, b: Task): number => compareSubtopologies(a, b) || a.partition - b.partition;
 

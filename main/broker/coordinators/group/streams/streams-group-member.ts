@@ -77,7 +77,6 @@ export function isSameStreamsMemberMetadata(a: StreamsGroupMember, b: StreamsGro
   return JSON.stringify(toMemberMetadataValue(a)) === JSON.stringify(toMemberMetadataValue(b));
 }
 
-/** Returns the member's metadata as a record value. */
 export function toMemberMetadataValue(member: StreamsGroupMember): StreamsGroupMemberMetadataValue {
   const { instanceId, rackId, clientId, clientHost, rebalanceTimeoutMs, topologyEpoch, processId } = member;
   const { userEndpoint, clientTags } = member;

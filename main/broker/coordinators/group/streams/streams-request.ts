@@ -8,7 +8,6 @@ export type StreamsRequestError = { readonly errorCode: number; readonly errorMe
 
 const leaveStaticEpoch = -2;
 
-/** Returns an error, or null if the request is valid. */
 export function validateStreamsHeartbeat(request: StreamsGroupHeartbeatRequest): StreamsRequestError | null {
   const error = unsupportedFeatureError(request) ?? identityError(request) ?? epochError(request) ?? taskError(request);
   if (error !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: error };

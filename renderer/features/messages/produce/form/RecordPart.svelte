@@ -115,7 +115,7 @@
   .part {
     min-width: 0;
   }
-  /* Nested values go below their name, so that they get the full width. */
+  /* Values that contain a record or are deeply nested go below their name, so that they get the full width. */
   .wide {
     grid-column: 1 / -1;
     padding-left: 12px;
