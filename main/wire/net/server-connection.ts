@@ -438,7 +438,6 @@ export class ServerConnection implements RequestSource {
     } else if (error instanceof RequestRefused) {
       // Before closing the connection, write out any buffered responses to earlier requests.
       this.#flush();
-      this.#environment.counters.requestsRefused++;
       this.#close('request-refused', error);
     } else {
       this.#environment.counters.handlersFailed++;

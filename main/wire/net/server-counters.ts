@@ -31,11 +31,6 @@ export class ServerCounters {
    */
   connectionsRefused = 0;
   connectionsIdleClosed = 0;
-  /**
-   * The number of requests that closed their connection because they could not be decoded, or used an unsupported API
-   * or version. A frame with an invalid length is not counted.
-   */
-  requestsRefused = 0;
   handlersFailed = 0;
   authenticationsFailed = 0;
   requestCount = 0;
