@@ -166,6 +166,9 @@ export type ClientOutage = {
   readonly toMs: number;
 };
 
+/** The event that ends the detection phase (`detectionMs`) of a partition's leader election. */
+export type ElectionTrigger = 'sessionTimeout' | 'controlledShutdown' | 'logDirectoryFailure' | 'other';
+
 export type ElectionRecord = {
   /** The subject of the election: a partition such as `orders-0`, or `quorum` for the active controller. */
   readonly of: string;
@@ -173,6 +176,8 @@ export type ElectionRecord = {
   readonly leader: number;
   readonly previousLeader: number | null;
   readonly isUnclean: boolean;
+  /** Absent in quorum elections, and in runs that earlier Highwater versions saved. */
+  readonly trigger?: ElectionTrigger;
   /**
    * Time of the event that is assumed to have caused the election: the last fault or repair before it. Null if there
    * was none.

@@ -22,6 +22,7 @@ const partition: ElectionRecord = {
   leader: 1,
   previousLeader: 3,
   isUnclean: false,
+  trigger: 'sessionTimeout',
   faultAtMs: 1141,
   decidedAtMs: 2838,
   detectionMs: 1697,
@@ -45,6 +46,15 @@ it('splits the longest write outage into phases, including those of a controller
     ['backlog', 1000, null],
   ]);
   expect(outage?.ms).toBe(wait.toMs - 1141);
+});
+
+it.each([
+  ['controlledShutdown', 'shutdown'],
+  ['logDirectoryFailure', 'disk'],
+  ['other', 'election'],
+] as const)('does not blame the session timeout for an election whose trigger is %s', (trigger, name) => {
+  const outage = findLongestElectionOutage({ elections: [{ ...partition, trigger }], gaps: [] });
+  expect(outage?.phases[0]).toMatchObject({ name, ms: 1697, setting: null });
 });
 
 it('an outage that starts 200 ms before the fault begins with an "earlier" phase of 200 ms', () => {

@@ -1,6 +1,6 @@
 // Breaks the duration of an election down into phases.
 
-import type { DrillVerdict, ElectionRecord } from '../../contract/drill-views.ts';
+import type { DrillVerdict, ElectionRecord, ElectionTrigger } from '../../contract/drill-views.ts';
 
 export type ElectionPhase = {
   readonly name: string;
@@ -32,11 +32,26 @@ const votePhase: PhaseDescription = {
   meaning: 'until a new active controller was elected',
   setting: 'controller.quorum.election.timeout.ms',
 };
-const sessionExpiryPhase: PhaseDescription = {
-  tone: 'lost',
-  name: 'noticed',
-  meaning: 'until the broker’s session expired',
-  setting: 'broker.session.timeout.ms',
+const partitionDetectionPhases: Record<ElectionTrigger, PhaseDescription> = {
+  sessionTimeout: {
+    tone: 'lost',
+    name: 'noticed',
+    meaning: 'until the broker’s session expired',
+    setting: 'broker.session.timeout.ms',
+  },
+  controlledShutdown: {
+    tone: 'degraded',
+    name: 'shutdown',
+    meaning: 'until the controller began the broker’s controlled shutdown',
+    setting: null,
+  },
+  logDirectoryFailure: {
+    tone: 'lost',
+    name: 'disk',
+    meaning: 'until the broker detected that its log directory had failed',
+    setting: null,
+  },
+  other: { tone: 'lost', name: 'election', meaning: 'until the controller reacted', setting: null },
 };
 const metadataPropagation: PhaseDescription = {
   tone: 'lost',
@@ -131,7 +146,7 @@ function longestElection({ elections }: Pick<DrillVerdict, 'elections'>): Electi
 
 /** Returns the election's phases in order, omitting those that did not occur. */
 function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'elections'>): readonly ElectionPhase[] {
-  const { of, detectionMs, voteMs, metadataMs, discoveryMs, refusedMs = null } = election;
+  const { of, trigger = 'other', detectionMs, voteMs, metadataMs, discoveryMs, refusedMs = null } = election;
   const phases: (readonly [PhaseDescription, number | null])[] = [];
   if (of === 'quorum')
     phases.push(
@@ -139,17 +154,16 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
       [{ ...votePhase, tone: 'degraded' }, voteMs],
     );
   else {
-    // If the active controller also died, a new one must be elected before the broker's session can be expired.
+    // If the active controller also died, a new one must be elected before the partition can get a new leader.
     const before = elections.find(
       (each) =>
         each.of === 'quorum' && each.faultAtMs === election.faultAtMs && each.decidedAtMs <= election.decidedAtMs,
     );
     const beforeMs = (before?.detectionMs ?? 0) + (before?.voteMs ?? 0);
     if (before !== undefined) phases.push([controllerDetectionPhase, before.detectionMs], [votePhase, before.voteMs]);
-    phases.push([
-      before === undefined ? sessionExpiryPhase : { ...sessionExpiryPhase, name: 'session' },
-      (detectionMs ?? 0) - beforeMs,
-    ]);
+    const detection = partitionDetectionPhases[trigger];
+    const isNameTaken = before !== undefined && detection.name === controllerDetectionPhase.name;
+    phases.push([isNameTaken ? { ...detection, name: 'session' } : detection, (detectionMs ?? 0) - beforeMs]);
   }
   phases.push(
     [of === 'quorum' ? { ...metadataPropagation, tone: 'degraded' } : metadataPropagation, metadataMs],

@@ -38,6 +38,12 @@ test("splits an election's duration into phases using recorded cluster events an
   expect(findElections(input)).toMatchObject([
     { of: 'payments-0', epoch: 4, detectionMs: 900, metadataMs: 20, discoveryMs: 200, totalMs: 1125, faultAtMs: 1000 },
   ]);
+  const withNotice = (entry: JournalEntry) =>
+    findElections({ ...input, events: events.with(1, at(1900, 'broker-3', entry)) })[0]?.trigger;
+  expect(findElections(input)[0]?.trigger).toBe('sessionTimeout');
+  expect(withNotice({ kind: 'broker.controlledShutdown', brokerId: 1 })).toBe('controlledShutdown');
+  expect(withNotice({ kind: 'log.directoryFailed', directory: 'logs', reason: 'EIO' })).toBe('logDirectoryFailure');
+  expect(withNotice({ kind: 'broker.unfenced', brokerId: 2 })).toBe('other');
   expect(computeIsrMetrics(input, new Map([['payments', 3]]), 5000)).toEqual({
     shrinks: 1,
     recoveryMs: 2095,

@@ -1,7 +1,7 @@
 // Finds the elections that happened during a drill and measures their phases: detecting the failure, voting (controller
 // elections only), propagating the metadata, and clients finding the new leader (partition elections only).
 
-import type { DrillStepRecord, ElectionRecord } from '../../../contract/drill-views.ts';
+import type { DrillStepRecord, ElectionRecord, ElectionTrigger } from '../../../contract/drill-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
 import type { DrillVerdictInput } from './evidence.ts';
@@ -129,6 +129,13 @@ type TopicPartition = { readonly topic: string; readonly partition: number };
 const isSame = (one: TopicPartition, other: TopicPartition): boolean =>
   one.topic === other.topic && one.partition === other.partition;
 
+/** Returns the election trigger that a broker's failure or shutdown represents. */
+function electionTriggerOf(entry: JournalEntry | undefined): ElectionTrigger {
+  if (entry?.kind === 'broker.controlledShutdown') return 'controlledShutdown';
+  if (entry?.kind === 'log.directoryFailed') return 'logDirectoryFailure';
+  return entry?.kind === 'broker.fenced' && entry.reason === 'session timeout' ? 'sessionTimeout' : 'other';
+}
+
 function partitionElections(input: ElectionTimingInput, faults: readonly number[]): ElectionRecord[] {
   const leading = entriesOfKind(input, 'replica.leading');
   const noticed = [
@@ -174,6 +181,7 @@ function partitionElections(input: ElectionTimingInput, faults: readonly number[
         leader: entry.leader,
         previousLeader: entry.previousLeader,
         isUnclean: entry.unclean,
+        trigger: electionTriggerOf(notice?.entry),
         faultAtMs: faultAtMs === null ? null : Math.round(faultAtMs),
         decidedAtMs: Math.round(atMs),
         detectionMs: faultAtMs === null ? null : Math.round(Math.min(notice?.atMs ?? atMs, atMs) - faultAtMs),
