@@ -32,7 +32,7 @@ steps:
   expect(listCompactedTopics(plan)).toEqual(['inherited', 'both', 'changed']);
 });
 
-test('records that compaction removed do not count as lost or as violations, but a key’s missing latest record does', async () => {
+test('records that compaction or retention removed do not count as lost or as violations, but a key’s missing latest record does', async () => {
   const plan = planWith(`topics:
   orders: { partitions: 1, configs: { cleanup.policy: compact, segment.ms: 1000, min.cleanable.dirty.ratio: 0.01 } }
 producers: { shop: { topic: orders, rate: 20, preset: kafka-defaults, keys: 3 } }
@@ -68,11 +68,11 @@ steps:
   // With cleanup.policy=compact,delete, retention may also remove the latest record of a key.
   expect(violationsOf({ records: [], logStartOffset: log.highWatermark })).toEqual([]);
 
-  const lostCountsOf = (records: FinalLog['records']) => {
+  const lostCountsOf = (records: FinalLog['records'], changes: Partial<FinalLog> = {}) => {
     const { measures, ledgers } = computeVerdict({
       plan,
       clients,
-      logs: [{ ...log, records }],
+      logs: [{ ...log, ...changes, records }],
       prefix: '',
       originMs: 0,
       failure: null,
@@ -88,6 +88,9 @@ steps:
   };
   expect(lostCountsOf(log.records)).toEqual([0, 0]);
   expect(lostCountsOf(log.records.slice(0, -1))).toEqual([1, 1]);
+  const expired = { isCompacted: false, logStartOffset: log.highWatermark };
+  expect(lostCountsOf([], expired)).toEqual([0, 0]);
+  expect(lostCountsOf([], { ...expired, logStartOffset: log.highWatermark - 1 })).toEqual([1, 1]);
   // Compaction does not explain the loss if another record now has the lost record's offset. That means that the log
   // was truncated.
   const other = { producer: 'other', number: 0, offset: 0, leaderEpoch: 1 };

@@ -3,7 +3,7 @@
 
 import type { DrillVerdict, LostRecord } from '../../../contract/drill-views.ts';
 import { computeGroupVerdicts, computeProducerVerdict } from './client-verdicts.ts';
-import { findCompactedRecords } from './compacted-records.ts';
+import { findCleanedRecords } from './cleaned-records.ts';
 import { logsWithoutDeadLetters } from './dead-letters.ts';
 import { collectElectionTimingInput, findElections } from './elections.ts';
 import type { DrillVerdictInput } from './evidence.ts';
@@ -27,10 +27,10 @@ const gapsMax = 500;
 export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   const evidence = { ...all, logs: logsWithoutDeadLetters(all) };
   const { plan, clients, failure, incident, prefix, originMs } = evidence;
-  // Count a record as stored once if compaction removed it. If the log still holds other copies of that record, count
-  // those instead.
+  // Count a record as stored once if retention or compaction removed it. If the log still holds other copies of that
+  // record, count those instead.
   const stored = new Map([
-    ...findCompactedRecords(evidence.logs, clients.history),
+    ...findCleanedRecords(evidence.logs, clients.history),
     ...buildOffsetsByRecord(evidence.logs),
   ]);
   // An empty list of logs means that they could not be read back, unless the drill has no topics.

@@ -1,4 +1,4 @@
-// Finds the acknowledged records that compaction removed, so that a drill does not count them as lost.
+// Finds the acknowledged records that retention or compaction removed, so that a drill does not count them as lost.
 
 import {
   formatTopicPartition,
@@ -9,15 +9,15 @@ import {
 import type { OffsetsByRecord } from './ledger.ts';
 
 /**
- * Finds the records that compaction removed, and returns their acknowledged offsets. A missing record counts as
- * compacted if the log has a later record with the same key.
+ * Finds the records that log cleanup removed, and returns their acknowledged offsets. A missing record counts as
+ * removed if its offset is below the log start offset, or if a compacted log has a later record with the same key.
  *
  * It does not count if another record is stored at its offset, or was later acknowledged at that offset. Either case
  * shows that the log was truncated. Records sent with acks=0 do not count, because their offsets are unknown.
  */
-export function findCompactedRecords(logs: readonly FinalLog[], history: readonly HistoryEvent[]): OffsetsByRecord {
-  const compacted = new Map<string, readonly number[]>();
-  for (const log of logs.filter(({ isCompacted }) => isCompacted)) {
+export function findCleanedRecords(logs: readonly FinalLog[], history: readonly HistoryEvent[]): OffsetsByRecord {
+  const cleaned = new Map<string, readonly number[]>();
+  for (const log of logs.filter(({ isCompacted, logStartOffset }) => isCompacted || logStartOffset > 0)) {
     const missingByOffset = lastAcknowledgementByOffset(log, history);
     const latestOffsetByKey = new Map<string, number>();
     for (const { key, offset } of log.records) {
@@ -25,11 +25,11 @@ export function findCompactedRecords(logs: readonly FinalLog[], history: readonl
       if (key !== undefined) latestOffsetByKey.set(key, offset);
     }
     for (const [offset, { producer, number, key }] of missingByOffset) {
-      const isSuperseded = key !== undefined && (latestOffsetByKey.get(key) ?? -1) > offset;
-      if (isSuperseded) compacted.set(`${producer}#${number}`, [offset]);
+      const isSuperseded = log.isCompacted && key !== undefined && (latestOffsetByKey.get(key) ?? -1) > offset;
+      if (isSuperseded || offset < log.logStartOffset) cleaned.set(`${producer}#${number}`, [offset]);
     }
   }
-  return compacted;
+  return cleaned;
 }
 
 function lastAcknowledgementByOffset(
