@@ -73,6 +73,28 @@ test('a flush and a clean shutdown both write leader-epoch-checkpoint for epochs
   ]);
 });
 
+test.each([
+  ['empty', 0, false],
+  ['cut short', 5, false],
+  ['empty', 0, true],
+])(
+  'recovery restores the epochs of flushed segments if the checkpoint is %s (%i bytes, clean: %s)',
+  (_, size, hadCleanShutdown) => {
+    const { disk, clock, read } = newWorld();
+    const log = openTestLog({ disk, clock });
+    for (const epoch of [1, 1, 3, 4]) {
+      append(log, ['a'], {}, epoch);
+      log.roll();
+    }
+    log.close();
+    const file = disk.open(path, 'write');
+    file.truncate(size);
+    file.close();
+    openTestLog({ disk, hadCleanShutdown, recoveryPoint: 4 });
+    expect(read()).toBe('0\n3\n1 0\n3 2\n4 3\n');
+  },
+);
+
 test('recovery rebuilds leader epochs from the batches if the checkpoint was not written', () => {
   const { world, disk, clock } = newWorld();
   const log = openTestLog({ disk, clock });

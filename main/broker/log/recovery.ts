@@ -16,6 +16,7 @@
 import { maxOffset, toOffset, type Offset, type PartitionId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
 import { createCorruptRecordError, RecordsError } from '../../wire/records/errors.ts';
+import { restoreEpochsFromBatches } from './epoch-file.ts';
 import { forEachStoredBatch } from './log-file.ts';
 import type { PartitionLogOptions } from './log-environment.ts';
 import type { EpochEntry } from './log-types.ts';
@@ -114,6 +115,8 @@ class Recovery {
     this.#truncateUnflushedEpochs();
     if (hadCleanShutdown) this.#marks.clear();
     this.#loadSegments(this.#names);
+    if (checkpointed.length === 0)
+      restoreEpochsFromBatches(epochs, this.#segments, hadCleanShutdown ? Infinity : this.#options.recoveryPoint);
     if (!hadCleanShutdown) this.#recoverUnflushed(checkpointed);
     else this.#recoverDamagedEnd();
     const end = this.#endOfSegments();
