@@ -7,7 +7,8 @@ export class JaasConfigError extends Error {
   override readonly name = 'JaasConfigError';
 }
 
-const tokenPattern = /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([;=])|([^\s;="']+))/y;
+/** Matches a comment, which captures nothing, or else a quoted string, a sign or a word. */
+const tokenPattern = /\s*(?:\/\/.*|\/\*[^]*?(?:\*\/|$)|"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([;=])|([^\s;="']+))/y;
 const controlFlags: readonly string[] = ['REQUIRED', 'REQUISITE', 'SUFFICIENT', 'OPTIONAL'];
 
 type Token = { readonly text: string; readonly isSign: boolean };
@@ -50,7 +51,8 @@ function tokensOf(text: string): Token[] {
     if (match === null) throw new JaasConfigError('Unexpected exception while parsing JAAS config');
     const [, doubleQuoted, singleQuoted, sign, word] = match;
     const quoted = doubleQuoted ?? singleQuoted;
-    tokens.push({ text: quoted?.replace(/\\(.)/g, '$1') ?? sign ?? word ?? '', isSign: sign !== undefined });
+    const value = quoted?.replace(/\\(.)/g, '$1') ?? sign ?? word;
+    if (value !== undefined) tokens.push({ text: value, isSign: sign !== undefined });
   }
   return tokens;
 }

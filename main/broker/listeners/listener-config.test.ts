@@ -73,6 +73,11 @@ describe('resolveListeners', () => {
 });
 
 describe('parseJaasConfig', () => {
+  it('skips comments outside quoted values', () => {
+    const text = 'a.Plain required /* user_old="x"; */ user_a="//a/*b*/" // user_b="b"\n; // end';
+    expect(parseJaasConfig(text)).toEqual([{ className: 'a.Plain', options: new Map([['user_a', '//a/*b*/']]) }]);
+  });
+
   it('parses modules, quoted values and escapes like Kafka', () => {
     const text = 'a.Plain required\n user_alice="a\\"b;c" user_bob=plain\n; b.Other OPTIONAL \'x y\'="1";';
     expect(parseJaasConfig(text)).toEqual([
