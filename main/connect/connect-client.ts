@@ -112,6 +112,10 @@ export class ConnectClient {
    * the request body, including any secrets in it.
    */
   async request(request: ConnectRestRequest): Promise<string> {
+    // A change is not sent to a second address after an ambiguous failure, such as a proxy's 503. Find an address that
+    // works with a read first. If none does, the change reports its own error.
+    if (request.isChange && this.#preferredUrl === null && this.endpoint.urls.length > 1)
+      await this.#tryWorkers({ method: 'GET', path: '/', isChange: false, deadlineMs: request.deadlineMs });
     for (let delayMs = retryDelayMs.first; ; delayMs = Math.min(2 * delayMs, retryDelayMs.max)) {
       const result = await this.#tryWorkers(request);
       if (typeof result === 'string') return result;

@@ -134,6 +134,12 @@ describe('errors', () => {
     ]);
   });
 
+  test('a write request avoids an address whose proxy responds with 503', async () => {
+    for (const route of ['GET /', 'PUT /connectors/fw/resume']) worker.override(route, { status: 503, body: '' });
+    await createHandlers()['connect.resume']({ name: 'fw' });
+    expect([worker.changes.length, otherWorker.changes.length]).toEqual([0, 1]);
+  });
+
   test.each([
     ['a timeout', findRecordedExchange('Kafka is down', 'late/config')],
     ['a closed connection', 'hang up' as const],
