@@ -36,6 +36,8 @@ test.each([
   ['orders.deadlock.retry', true],
   ['orders-dead', false],
   ['ordersDead', false],
+  ['ordersdead', false],
+  ['orders-deadq', false],
   ['DEAD_ORDERS', false],
   ['orders.deadletters', false],
   ['ordersDeadLetter', false],

@@ -18,17 +18,10 @@ export type InputRecordLedgerOptions = {
 };
 
 /**
- * Patterns for dead-letter topic names. Such a topic counts as a record's final destination, even if the program
+ * Matches dead-letter topic names. Such a topic counts as a record's final destination, even if the program
  * under test also consumes it. With Spring's retry topics, programs consume their dead-letter topic by default.
- *
- * "Dead" must be a whole word or start a compound such as `deadletter`, so that `deadlines-retry` does not match.
  */
-const deadLetterNames = [
-  /(^|[^a-z])dead($|[^a-z])/i,
-  /Dead($|[^a-z])|dead[A-Z]/,
-  /dead(letter|queue|topic|message|msg|record|event)/i,
-  /(^|[._-])dl[qt]($|[._-])/i,
-];
+const deadLetterName = /dead(?!line|lock)|(^|[._-])dl[qt]($|[._-])/i;
 
 export class InputRecordLedger {
   rules: ExpectedOutputRules = { patterns: [], countsDuplicates: false };
@@ -168,6 +161,6 @@ export class InputRecordLedger {
   }
 
   #isReadAgain(topic: string): boolean {
-    return this.#options.requests.readers.has(topic) && !deadLetterNames.some((name) => name.test(topic));
+    return this.#options.requests.readers.has(topic) && !deadLetterName.test(topic);
   }
 }
