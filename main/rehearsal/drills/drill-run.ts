@@ -21,6 +21,7 @@ import { removeEarlierRunResources, type EarlierDrillTopicLookup } from './earli
 import { fetchProducerQuota } from './drill-admin.ts';
 import { isCauseRemoved } from './incident-cause.ts';
 import { IncidentMonitor } from './incident-monitor.ts';
+import { listClientTargets } from './incident-targets.ts';
 import { OnCallSession } from '../incidents/on-call.ts';
 import { performIncidentRepair } from './repairs.ts';
 import { removeClientFreezeEvents } from '../incidents/incident-filter.ts';
@@ -243,21 +244,12 @@ export class DrillRun {
 
   #createOnCall(): OnCallSession {
     const { world, plan } = this.#options;
-    const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name);
     return new OnCallSession({
       level: plan.level,
       targets: {
         broker: world.view().brokers.map(({ id }) => String(id)),
-        topic: names(plan.topics).map((name) => world.prefix + name),
-        client: [
-          ...names(plan.producers),
-          ...names(plan.groups),
-          ...names(plan.copiers),
-          ...names(plan.programs),
-          ...names(plan.registrars),
-        ],
-        producer: names([...plan.producers, ...plan.copiers, ...plan.programs, ...plan.registrars]),
-        consumer: names([...plan.groups, ...plan.copiers, ...plan.programs]),
+        topic: plan.topics.map(({ name }) => world.prefix + name),
+        ...listClientTargets(plan),
       },
       nowMs: () => Math.round(this.#clock.elapsedMs),
       addNote: (text) => this.#clients.addMark({ atMs: this.#clock.nowMs, client: 'on call', kind: 'note', text }),
