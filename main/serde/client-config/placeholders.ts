@@ -18,9 +18,11 @@ const configProviders = /^(?:env|file|dir|directory|vault|secrets?|secretsmanage
  */
 export function isPlaceholder(value: string): boolean {
   const wholeValuePattern =
-    /^(?:<[^<>]+>(?::<[^<>]+>)?|(?:YOUR|MY)[_-][A-Z_-]+|x{4,}|\*{3,}|@[\w.-]+@|\{cipher\}.*|ENC\(.*\))$/i;
+    /^(?:<[^<>]+>(?::<[^<>]+>)?|YOUR[_-][A-Z_-]+|x{4,}|\*{3,}|@[\w.-]+@|\{cipher\}.*|ENC\(.*\))$/i;
   return (
     wholeValuePattern.test(value.trim()) ||
+    // Lowercase names such as `my-user` are often real, for example in clusters built from Strimzi's examples.
+    /^MY[_-][A-Z_-]+$/.test(value.trim()) ||
     /\$\{[A-Za-z_][\w.-]*(?:[:?].*)?\}|\{\{.*\}\}|\$\([A-Z_]+\)|^\$[A-Z]+_[A-Z_]+$/.test(value)
   );
 }
