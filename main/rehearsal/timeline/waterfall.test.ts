@@ -79,6 +79,11 @@ it('NOT_ENOUGH_REPLICAS errors get a separate "refused" phase of the outage, wit
   ]);
 });
 
+it('NOT_ENOUGH_REPLICAS errors count as refusals even if the producer does not retry', () => {
+  const refusal = { ...mark(2000, 'failed', 'gave up on orders-0: NOT_ENOUGH_REPLICAS'), untilMs: 9000 };
+  expect(reconstructOutages([refusal], [])[0]?.refused).toMatchObject({ fromMs: 2000, toMs: 9000 });
+});
+
 it('an outage without an election or a recovery lasts until the end of the run', () => {
   const outages = reconstructOutages(
     [mark(500, 'error')],

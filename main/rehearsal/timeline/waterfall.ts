@@ -68,6 +68,11 @@ export function reconstructOutages(
   return outages.sort((a, b) => a.errorAtMs - b.errorAtMs);
 }
 
+/** Whether a client's event reports an error whose name starts with `name`, with or without a retry. */
+export function reportsKafkaError({ kind, text }: Pick<ClientTimelineEvent, 'kind' | 'text'>, name: string): boolean {
+  return kind === 'failed' ? text.includes(`: ${name}`) : kind === 'error' && text.startsWith(name);
+}
+
 /** `previousRecoveryMs` is the end of the same client's previous outage on this partition, if it had one. */
 function outageOf(
   marks: readonly ClientTimelineEvent[],
@@ -77,7 +82,7 @@ function outageOf(
   const [first] = marks;
   const last = marks.at(-1);
   const leader = marks.find(({ kind }) => kind === 'leader');
-  const refusals = marks.filter(({ text }) => text.startsWith('NOT_ENOUGH_REPLICAS'));
+  const refusals = marks.filter((mark) => reportsKafkaError(mark, 'NOT_ENOUGH_REPLICAS'));
   const total = (kinds: readonly ClientTimelineEvent['kind'][]): number =>
     marks.filter(({ kind }) => kinds.includes(kind)).reduce((sum, { count }) => sum + count, 0);
   const errorAtMs = first?.atMs ?? 0;

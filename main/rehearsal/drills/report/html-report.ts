@@ -155,7 +155,7 @@ function replicasHtml({ measures }: DrillVerdict): string {
   const cut =
     truncatedRecords === null || truncatedRecords === 0
       ? ''
-      : ` ${text(plural(truncatedRecords, 'record'))} were truncated on replicas that had diverged.`;
+      : ` ${text(plural(truncatedRecords, 'record'))} ${truncatedRecords === 1 ? 'was' : 'were'} truncated on replicas that had diverged.`;
   return isrRecoveryMs === null
     ? ''
     : `<p>All replicas were in sync again after ${text(formatDuration(isrRecoveryMs))}.${cut}</p>`;

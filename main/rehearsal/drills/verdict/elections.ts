@@ -4,6 +4,7 @@
 import type { DrillStepRecord, ElectionRecord, ElectionTrigger } from '../../../contract/drill-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
+import { reportsKafkaError } from '../../timeline/waterfall.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
 type Acknowledgement = { readonly client: string; readonly partition: string; readonly atMs: number };
@@ -52,10 +53,10 @@ export function collectElectionTimingInput({
   const topics = new Set(plan.topics.map((topic) => prefix + topic.name));
   if (clients.registrars.size > 0) topics.add(schemasTopic);
   const refusals = clients.marks
-    .filter(({ kind, text }) => kind === 'error' && text.startsWith('NOT_ENOUGH_REPLICAS'))
+    .filter((mark) => reportsKafkaError(mark, 'NOT_ENOUGH_REPLICAS'))
     .map(({ partition = '', atMs, untilMs }) => ({ partition, fromMs: atMs, toMs: untilMs }));
   const notLeaderErrors = clients.marks
-    .filter(({ kind, text }) => kind === 'error' && text.startsWith('NOT_LEADER_OR_FOLLOWER'))
+    .filter((mark) => reportsKafkaError(mark, 'NOT_LEADER_OR_FOLLOWER'))
     .map(({ client, partition = '', untilMs }) => ({ client, partition, untilMs }));
   return { originMs, events, steps, topics, acknowledgements, refusals, notLeaderErrors };
 }
