@@ -83,7 +83,7 @@ export const completionCommandName = '__complete';
 
 /**
  * Returns the completion script for bash, zsh or fish. Load it with `eval "$(highwater completion bash)"`, or in fish
- * with `| source`.
+ * with `highwater completion fish | source`.
  */
 export function generateCompletionScript(shell: string | undefined): string {
   const names = Object.keys(commands).join(' ');

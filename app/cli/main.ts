@@ -35,8 +35,8 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   probe: () => import('./commands/probe.ts'),
 };
 
-// Disabling mimalloc's transparent huge pages saves 2 MB per native codec. This must happen before a command loads the
-// codecs (see runtime/node/node-processes.ts).
+// The native LZ4 and CRC libraries bundle mimalloc, which would use a 2 MB huge page for a small amount of data.
+// Disable huge pages before a command loads these libraries (see main/runtime/node/node-processes.ts).
 process.env['MIMALLOC_ALLOW_THP'] ??= '0';
 
 silenceLibraryWarnings();
@@ -54,7 +54,8 @@ async function runCommand(argv: string[]): Promise<number> {
   const [first, ...args] = argv;
   const name = first === '--version' ? 'version' : first;
   if (name === completionCommandName) return (await import('./complete-names.ts')).run(args);
-  // Arguments after `--` belong to another program.
+  // Look for --help only before `--`. The arguments after it belong to another program, such as the one that `highwater
+  // probe` runs.
   const argsBeforeSeparator = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
   if (name === undefined || argsBeforeSeparator.includes('--help') || argsBeforeSeparator.includes('-h')) {
     console.log(formatHelp(name === 'help' ? args[0] : name));
@@ -90,8 +91,8 @@ function flushOutput(): Promise<unknown> {
   return Promise.all([process.stdout, process.stderr].map((each) => new Promise((done) => each.write('', done))));
 }
 
-// True once a write to stdout has failed, for example on a full disk, which makes the command fail. A reader that
-// closes the pipe early, as `head` does, does not count.
+// True once a write to stdout has failed, for example on a full disk. The command then exits with a non-zero code. A
+// reader that closes the pipe early, as `head` does, does not count as a failure.
 let isOutputLost = false;
 process.stderr.on('error', () => undefined);
 process.stdout.on('error', (error: Error) => {

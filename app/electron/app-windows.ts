@@ -8,7 +8,9 @@ import type { DesktopSettings } from './shell-settings.ts';
 export type AppWindowsOptions = {
   readonly settings: DesktopSettings;
   readonly preload: string;
-  /** The ID of the app's default cluster. A window shows this cluster when its URL contains no cluster ID. */
+  /**
+   * The workspace ID of the app's default cluster. A window shows this cluster when its URL contains no workspace ID.
+   */
   readonly homeId: string;
   /** Returns the route that was open last, or null if there is none or its URL no longer leads to the same cluster. */
   lastRoute(): Route | null;

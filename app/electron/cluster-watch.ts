@@ -15,8 +15,8 @@ export type ClusterStatus = {
 export type DesktopAlert = { readonly title: string; readonly body: string; readonly hash: string };
 
 /**
- * Returns a cluster's status. It also uses the workspace's `state`, because a cluster cannot report that it has
- * stopped.
+ * Derives a cluster's status from its metrics (`figures`). A cluster cannot report that it has stopped, so the
+ * workspace's `state` is used if the cluster is stopped or has no metrics.
  */
 export function clusterStatusOf({ state, figures }: Pick<WorkspaceView, 'state' | 'figures'>): ClusterStatus {
   if (state === 'stopped' || figures === null) return { state: state === 'running' ? 'ready' : state, brokers: null };

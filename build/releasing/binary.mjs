@@ -1,8 +1,8 @@
 // `npm run binary`: builds one executable for this system that runs without an installed Node. It copies the current
 // Node executable and injects the built files into the copy. Brokers run as child processes of the same executable.
 //
-// Run it with a self-contained Node, such as the one from nodejs.org. A Node that is split into shared libraries cannot
-// be copied.
+// Run it with a self-contained Node, such as the one from nodejs.org. Only the executable is copied, so any shared
+// libraries that it needs would be missing on other machines.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {

@@ -109,7 +109,7 @@ function install(script, onProgress) {
   });
 }
 
-/** Extracts the last error message from the installer's stderr, which is the innermost cause if there is one. */
+/** Extracts the last error message from the installer's stderr. */
 function lastErrorMessage(errors) {
   const lines = errors.split('\n').filter((line) => /\w*Error\b.*: ./.test(line));
   return (lines.at(-1) ?? errors.trim().split('\n')[0] ?? '').replace(/^.*?\w*Error[^:]*: /, '').trim() || 'it failed';

@@ -15,7 +15,10 @@ export type BrokerProcessConfig = {
   readonly clusterId: string;
   /** Path of the broker's application log (`DIR/highwater/logs/broker-I.log`). */
   readonly logFile: string | null;
-  /** Path of the lock file that identifies the process using the first log directory (`DIR/highwater/node-I.lock`). */
+  /**
+   * Path of the lock file for the first log directory (`DIR/highwater/node-I.lock`). It identifies the process that
+   * holds the directory.
+   */
   readonly lockFile?: string;
   /**
    * The minimum interval between telemetry reports while the broker's state is changing. An idle broker reports every
@@ -273,8 +276,8 @@ export type BrokerReport =
   | {
       readonly type: 'listening';
       /**
-       * The port that serves `/metrics`. Null if no metrics port was requested or the port was in use, neither of which
-       * prevents the broker from starting.
+       * The port that serves `/metrics`. Null if no metrics port was requested or the port could not be opened. The
+       * broker starts in either case.
        */
       readonly metricsPort: number | null;
     }

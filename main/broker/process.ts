@@ -25,7 +25,10 @@ if (configFile === undefined || process.send === undefined) {
   process.exit(2);
 }
 
-/** Prevents an uncaught error from being reported after another failure, because the supervisor shows only one. */
+/**
+ * True once a failure has been reported. A later uncaught error is then only logged, because a second report would
+ * replace the first one in the supervisor.
+ */
 let hasReportedFailure = false;
 
 const channel: ControlChannel = {
@@ -41,8 +44,8 @@ const channel: ControlChannel = {
   },
 };
 
-// Exit when the supervisor is gone, or this process would keep holding its ports and locks. All acknowledged data is
-// already in the log.
+// Exit when the supervisor is gone. Otherwise this process would keep holding its ports and locks. All acknowledged
+// data is already in the log.
 process.on('disconnect', () => process.exit(0));
 // Ignore SIGINT. The supervisor handles Ctrl-C and shuts the brokers down.
 process.on('SIGINT', () => undefined);

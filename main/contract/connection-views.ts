@@ -19,7 +19,8 @@ export type Environment = (typeof environments)[number];
 
 /**
  * The source of the SASL secret: the connection form, an environment variable or a file. For AWS, `environment` means
- * the standard AWS variables, and `profile` names a profile in the credentials file.
+ * the standard AWS variables. `profile` selects a profile in an AWS credentials file, or in a client configuration file
+ * that has several.
  */
 export type LoginSource =
   | { readonly from: 'form' }

@@ -193,7 +193,10 @@ export type ElectionRecord = {
   readonly voteMs: number | null;
   /** Time from the election (`decidedAtMs`) until the new leader took over. */
   readonly metadataMs: number | null;
-  /** Time from the new leader taking over until it first acknowledged or rejected a write. */
+  /**
+   * Time from the new leader taking over until it first acknowledged a write, or rejected one because the partition had
+   * too few in-sync replicas.
+   */
   readonly discoveryMs: number | null;
   /**
    * How long the new leader rejected writes because the partition had too few in-sync replicas. Measured from the first
@@ -248,7 +251,7 @@ export type GroupVerdict = {
   readonly unavailableMs: number;
   readonly rebalances: number;
   readonly partitionsMoved: number;
-  /** The longest time between a partition losing its owner and getting an owner again. */
+  /** The longest time for which a partition was without an owner after losing one. */
   readonly unownedMs: number;
 };
 
@@ -438,8 +441,9 @@ export type DrillProgress = {
   /** True if the drill runs on a dedicated temporary cluster instead of the cluster that the page shows. */
   readonly isOnOwnCluster?: boolean;
   /**
-   * The state of the drill's temporary cluster, limited to the drill's topics. Absent if there is no such cluster. Also
-   * absent if the user has to diagnose a hidden fault, because the state would reveal that fault.
+   * The state of the drill's temporary cluster, without the partitions and events of topics that the drill does not
+   * use. Absent if there is no such cluster. Also absent if the user has to diagnose a hidden fault, because the state
+   * would reveal that fault.
    */
   readonly ownCluster?: ClusterView;
   readonly isOver: boolean;

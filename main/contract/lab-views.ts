@@ -101,8 +101,8 @@ export type KeySkewLabTuningChange = {
   readonly layout: KeySkewLabTuning;
   readonly lag: number;
   /**
-   * The time from this change until the consumer lag dropped to one second's worth of records. Null if the lag was
-   * already that low, or if it did not drop that far before the next change.
+   * The time from this change until the consumer lag dropped to one second's worth of records. Null until then. It
+   * stays null if the lag was already that low, or if the next change comes first.
    */
   readonly drainedMs: number | null;
 };

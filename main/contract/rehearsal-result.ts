@@ -32,7 +32,7 @@ export type OutageRehearsalResult = {
    * only the partitions and groups that are tested on the clone.
    */
   readonly predicted: OutageOutcome;
-  /** The outcome that was measured on a local copy of the cluster, or null if the test ended before the measurement. */
+  /** The outcome that was measured on the clone, or null if the rehearsal ended before the measurement. */
   readonly observed: OutageOutcome | null;
   /**
    * Why each partition or group failed during the outage, such as NOT_ENOUGH_REPLICAS. Keyed first by the kind of
@@ -52,8 +52,8 @@ export type OutageRehearsalResult = {
   /** The numbers of partitions and groups that were tested. */
   readonly tested: { readonly partitions: number; readonly groups: number };
   /**
-   * Descriptions of the suggested fixes that were applied to the local copy of the cluster before the outage was
-   * tested. Empty if none were applied.
+   * Descriptions of the health check's suggested fixes that were applied to the clone before the outage. Empty if none
+   * were applied.
    */
   readonly appliedFixes: readonly string[];
   /** Descriptions of the suggested fixes that were not applied. The user can repeat the outage test with them. */

@@ -1,7 +1,7 @@
 // Samples of a cluster's broker and group metrics, for the charts.
 
 export type BrokerSample = {
-  /** Null if the broker is external and did not respond. */
+  /** Null if the rate is unknown, for example because the broker is external and did not respond. */
   readonly messagesInPerSecond: number | null;
   /**
    * Kafka does not report the byte rates, CPU or memory use to clients. For an external broker, these four fields are

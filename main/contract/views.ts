@@ -71,7 +71,7 @@ export type BrokerView = {
   readonly cpuShare: number | null;
   readonly bytesInPerSecond: number | null;
   readonly bytesOutPerSecond: number | null;
-  /** Null if the broker is external and does not respond. */
+  /** Null if the rate is unknown, for example because the broker is external and does not respond. */
   readonly messagesInPerSecond: number | null;
   readonly leaderCount: number;
   readonly replicaCount: number;
@@ -122,7 +122,10 @@ export type PartitionView = {
   readonly logStartOffset: number | null;
   readonly highWatermark: number | null;
   readonly logEndOffset: number | null;
-  /** Null if the partition is in an external cluster and its leader does not respond. */
+  /**
+   * Null if the rate is unknown, for example because the partition's leader is an external broker that does not
+   * respond.
+   */
   readonly messagesInPerSecond: number | null;
 };
 
@@ -199,9 +202,9 @@ export type GroupView = {
    */
   readonly totalLag: number | null;
   /**
-   * The number of non-empty partitions for which the group has no committed offset. Only the group's topics are
-   * considered. `totalLag` excludes the records in these partitions. Set only if the group has no members and the
-   * number is above 0.
+   * The number of non-empty partitions without a committed offset, in the topics for which the group has offsets.
+   * `totalLag` excludes the records in these partitions. Set only if the group has no members and the number is above
+   * 0.
    */
   readonly uncommittedPartitions?: number;
   /** Null or absent if the status is unknown, for example because too few commits have been observed. */

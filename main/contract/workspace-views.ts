@@ -67,7 +67,9 @@ export type WorkspaceView = {
   readonly dataDir: string | null;
   /** Pid of another Highwater process that is using this directory. */
   readonly runBy: number | null;
-  /** True while a drill that was started from this workspace is running, even if the drill uses a temporary cluster. */
+  /**
+   * True while a drill is running on this workspace's cluster. A drill that uses a temporary cluster does not count.
+   */
   readonly drilling: boolean;
   readonly figures: WorkspaceMetrics | null;
   /** Set if the workspace is an unfinished clone, which cannot be started. */

@@ -1,6 +1,6 @@
-// Fast big-endian integer access for code that runs on every request or batch. Node's Buffer methods make three extra
-// calls to validate their arguments. Until V8 optimizes the caller, those calls cost more than the read itself.
-// Out-of-range positions and values are passed on to the Buffer methods, which throw their usual errors.
+// Fast big-endian integer access for code that runs on every request or batch. Node's Buffer methods make extra calls
+// to validate their arguments. Until V8 optimizes the caller, those calls cost more than the read itself. Out-of-range
+// positions and values are passed on to the Buffer methods, which throw their usual errors.
 
 const twoTo32 = 0x1_0000_0000;
 

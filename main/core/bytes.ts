@@ -11,9 +11,7 @@ export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/**
- * Newer browsers give byte arrays a native `toBase64` method, which is ten times faster than encoding in JavaScript.
- */
+/** Newer browsers give byte arrays a native `toBase64` method, which is much faster than encoding in JavaScript. */
 type WithNativeBase64 = { toBase64?(): string };
 
 export function encodeBase64(bytes: Uint8Array & WithNativeBase64): string {

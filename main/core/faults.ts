@@ -122,7 +122,10 @@ export type ActiveFault = {
   readonly sinceMonotonicMs: number;
   /** For a `hold` fault, the request or response that it is delaying. Absent until a matching message arrives. */
   readonly held?: HeldMessage;
-  /** For an `error` fault, the number of requests that have received the injected error. Absent instead of 0. */
+  /**
+   * For an `error` fault, the number of requests that have received the injected error. Absent until the first request
+   * fails.
+   */
   readonly failedRequests?: number;
 };
 

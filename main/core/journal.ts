@@ -274,8 +274,8 @@ export type JournalEntry =
       readonly held: HeldMessage;
       readonly heldMs: number;
     }
-  // Events from AI assistants and from drills (scripted failure scenarios). Drill steps that only wait are not
-  // recorded.
+  // Events from AI assistants and from drills (scripted failure scenarios). A drill step is not recorded if it only
+  // waits, or if the user must diagnose the drill's fault.
   /** An AI assistant called a tool of `highwater mcp`. */
   | { readonly kind: 'assistant.called'; readonly tool: string; readonly subject: string }
   | { readonly kind: 'drill.step'; readonly drill: string; readonly step: number; readonly text: string }

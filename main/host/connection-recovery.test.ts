@@ -101,8 +101,8 @@ async function startTokenEndpoint(outageStatus: () => number | null = () => null
 }
 
 /**
- * Returns the function `clientsOf` and a clock that skips waits of up to 1.5 s, such as the backoff after a transient
- * login failure. Each call to `clientsOf` creates a client factory. All clients from one factory share the same
+ * Returns a clock that skips waits of up to 1.5 s, such as the backoff after a transient login failure. Also returns
+ * `clientsOf`, which creates a client factory for the given settings. All clients from one factory share their
  * credentials.
  */
 function createClients() {

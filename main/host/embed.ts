@@ -230,9 +230,8 @@ export type ProbeOptions = {
   /** The program counts as ready once its output contains this text. */
   readonly ready?: string;
   /**
-   * The partition count for input and output topics that do not exist yet. The default is 2. If the project file
-   * (`file`) gives any input or output topic only one partition, the default is 1. A higher count in the project file
-   * takes precedence.
+   * The partition count for input and output topics that do not exist yet. Defaults to 2, or to 1 if the project file
+   * (`file`) gives any input or output topic only one partition. A higher count in the project file takes precedence.
    */
   readonly partitions?: number;
   /**

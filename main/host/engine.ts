@@ -474,8 +474,8 @@ export class Engine implements LocalOrExternalCluster {
   }
 
   /**
-   * Clears only the faults that the user can see. In a troubleshooting exercise, the fault that the user must diagnose
-   * is hidden, so it stays active.
+   * Clears only the faults that the user can see. In an incident exercise, the fault that the user must diagnose is
+   * hidden, so it stays active.
    */
   async #clearVisibleFaults(): Promise<{ readonly cleared: number }> {
     const known = this.#publisher.faults().map(({ id }) => id);

@@ -38,7 +38,8 @@ export type Random = {
 };
 
 /**
- * The disk errors that the engine distinguishes. A DiskError keeps the platform's original error, if any, in `cause`.
+ * The kinds of disk error that callers can distinguish. A DiskError keeps the platform's original error, if any, in
+ * `cause`.
  */
 export type DiskErrorCode =
   | 'not-found'

@@ -224,8 +224,8 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
       await pause(lagPollIntervalMs);
       const isRefreshed = await cluster.refresh();
       const secondView = await fetchView(cluster);
-      // Check that the view has changed. `isRefreshed` is not enough, because `refresh` returns true even when it gives
-      // up waiting for a slow poll.
+      // Check that a second poll has finished. `isRefreshed` is not enough, because `refresh` can return true even when
+      // it gives up waiting for a slow poll.
       const firstPollWallMs = firstView.external?.lookedWallMs;
       if (!isRefreshed || (firstPollWallMs !== undefined && firstPollWallMs === secondView.external?.lookedWallMs)) {
         throw new Error(`the lag of ${group} is unknown, because the second poll failed or timed out; try again`);

@@ -97,7 +97,7 @@ function fakeTransactionalTopic(offsets: readonly number[], obstacles = {}, unan
 
 const newest = { topic: 'orders', count: 2, expression: '' };
 
-test('finds the newest records before transaction markers and aborted records', async () => {
+test('finds the newest records even if transaction markers or aborted records follow them', async () => {
   expect(await findRecords(fakeTransactionalTopic([10, 20, 30]), newest, 10)).toMatchObject({
     messages: [{ offset: 20 }, { offset: 30 }],
     unread: [],

@@ -1,5 +1,6 @@
 // Writes a stream of records with `messages.import`. One request is in flight at a time, which keeps the order of the
-// records. Records that arrive meanwhile form the next request, so slow input is sent at once and fast input in bulk.
+// records. Records that arrive meanwhile form the next request, so slow input is sent immediately and fast input is
+// batched.
 
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { unknownOutcomeCodes, type PartitionOffset } from '../../../main/contract/endpoints/messages.ts';

@@ -116,7 +116,7 @@ function awsLoginSource({ mechanism, user, awsProfile }: ClientConfig): LoginSou
 
 function loadCertificates(config: ConfiguredCertificates, file: string): Certificates {
   // Try a relative path in the working directory first, as Kafka clients do. Then try the directory of the
-  // configuration file, where cloud providers put the key stores.
+  // configuration file, because key stores are often kept next to it.
   const read = (path: string): Uint8Array =>
     readBytes(existsSync(path) ? path : resolve(dirname(file), expandHome(path)));
   const open = (store: CertificateStoreFile | null) =>

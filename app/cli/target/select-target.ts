@@ -118,8 +118,8 @@ function targetOf(saved: SavedCluster, selector: string): ClusterTarget {
 
 export type ClusterConnectionSettings = SavedConnection & {
   /**
-   * The Unix domain sockets that replace a local cluster's plaintext TCP ports. Set only if those ports are closed, by
-   * `--plaintext closed` on this start or an earlier one.
+   * The Unix domain sockets that replace a local cluster's plaintext TCP ports. Set only if the cluster has closed
+   * those ports (`--plaintext closed`).
    */
   readonly privateSockets?: UnixSocketListenerConfig;
 };

@@ -57,8 +57,8 @@ const openApis: ReadonlySet<string> = new Set([
   'SaslAuthenticate',
   'GetTelemetrySubscriptions',
   'PushTelemetry',
-  // The handlers of these delegation token APIs decide access per token, for example from the token's owner and
-  // renewers. They reject a client that is anonymous or that authenticated with a token.
+  // Access to these delegation token APIs is decided per token, for example from the token's owner and renewers. Their
+  // handlers reject a client that is anonymous or that authenticated with a token.
   'RenewDelegationToken',
   'ExpireDelegationToken',
   'DescribeDelegationToken',
@@ -81,7 +81,8 @@ export function getApiAuthorizationMode(
   if (openApis.has(api.name)) return 'open';
   if (listener === 'controller') return null;
   if (authorizedByHandler.has(api.name)) return 'checked-by-handler';
-  // The broker forwards these APIs to the controller, which authorizes them with the client's principal.
+  // If only the controller has a guard for the API, the broker forwards the request. The controller then authorizes it
+  // with the client's principal.
   return guards.controller.has(api.key) ? 'forwarded' : null;
 }
 

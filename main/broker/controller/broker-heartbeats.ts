@@ -7,7 +7,7 @@ export type BrokerHeartbeatState = {
    */
   lastContactMs: number | null;
   isFenced: boolean;
-  /** The metadata offset that the broker last reported, or -1 before its first heartbeat. */
+  /** The metadata offset that the broker last reported, or -1 before its first heartbeat to this controller. */
   metadataOffset: number;
   /**
    * During a controlled shutdown, the metadata offset that all active brokers must have read before this broker may

@@ -40,7 +40,7 @@ test('rejects an entity that lists the same type twice', () => {
   expect(alter({ key: 'producer_byte_rate', value: 1, remove: false }, [...alice, ...alice])).toEqual(refused);
 });
 
-test('rejects an entity that lists the same key twice', () => {
+test('rejects an entry that sets the same quota key twice', () => {
   const ops = [200, 100].map((value) => ({ key: 'producer_byte_rate', value, remove: false }));
   const { records, response } = alterClientQuotas(view, { entries: [{ entity: alice, ops }], validateOnly: false });
   expect([response.entries[0]?.errorCode, records]).toEqual([ErrorCode.INVALID_REQUEST, []]);

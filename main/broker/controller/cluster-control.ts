@@ -111,8 +111,8 @@ export function registerBroker(
   checkFeatures(view, brokerId, request.features);
   const records: MetadataRecord[] = [];
   if (isNewIncarnation && existing !== null) {
-    // The broker shut down cleanly, and so lost no data, if it reports the epoch of its existing registration. After a
-    // crash, a broker reports no previous epoch.
+    // If the broker's previous epoch matches its existing registration, the broker shut down cleanly and lost no data.
+    // After a crash, a broker reports no previous epoch.
     const wasClean = request.previousBrokerEpoch === existing.epoch;
     records.push(
       ...generateLeaderAndIsrUpdates(view, wasClean ? { removed: brokerId } : { uncleanShutdown: brokerId }),

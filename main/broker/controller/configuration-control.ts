@@ -263,7 +263,7 @@ function isClientPattern(pattern: string): boolean {
   if (!clientMatchers.has(matcher.trim())) return false;
   try {
     // Brokers match these patterns against strings that clients choose, so a backtracking regex engine would let a
-    // client stall a broker. Use the linear-time engine, even though it rejects lookaround.
+    // client stall a broker. Use RE2, which matches in linear time, even though it rejects lookaround.
     compileTopicRegex(expression.trim());
     return true;
   } catch {

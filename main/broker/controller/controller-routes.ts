@@ -55,8 +55,8 @@ function errorOf(error: unknown): RequestItemError {
 /**
  * Wraps a route so that a failure of the whole request, such as NOT_CONTROLLER, is returned as the error of every item.
  *
- * Add the ACL check to `route` first, so that the error also covers items that the check refused. Otherwise a standby
- * controller with stale metadata could report a topic as unknown.
+ * `route` must already include the ACL check, so that the error also covers the items that the check refused.
+ * Otherwise, on a standby controller with stale metadata, the check could report an existing topic as unknown.
  */
 function withErrorResponse(route: Route, served: ControllerApi): Route {
   return {

@@ -1,6 +1,5 @@
 // Computes the metadata records and responses for CreateDelegationToken, RenewDelegationToken and ExpireDelegationToken
-// (KIP-48, KIP-373, KIP-900), and the records that remove expired tokens. Modeled on Kafka's
-// DelegationTokenControlManager.
+// (KIP-48, KIP-373), and the records that remove expired tokens. Modeled on Kafka's DelegationTokenControlManager.
 
 import {
   isOwnerOrRenewer,

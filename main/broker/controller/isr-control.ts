@@ -60,8 +60,7 @@ function alterPartitionIsr(
   if (partition === undefined) return failedPartition(partitionIndex, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   const error = validateIsrChange(view, brokerId, partition, requested);
   if (error !== ErrorCode.NONE) return failedPartition(partitionIndex, error);
-  // Object.assign is faster here than an object spread. V8 takes 3 µs per property added to a spread copy, and a
-  // request can have a thousand partitions.
+  // Use Object.assign because it is faster here than an object spread, and a request can have a thousand partitions.
   const record = buildPartitionChangeRecord(
     Object.assign(basePartitionChangeOptions(view, topic, partitionIndex, partition, rules.minInSyncReplicas), {
       election: rules.election,

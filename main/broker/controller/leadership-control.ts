@@ -33,7 +33,8 @@ export type BrokerAvailabilityChange = {
   readonly added?: number;
   /**
    * A broker that may have lost data. It loses its leaderships, and is dropped from the ISRs and from the eligible
-   * leader replicas (ELR). If ELR is disabled, it stays in an ISR that has no other member.
+   * leader replicas (ELR). If ELR is disabled, it stays in an ISR that has no other member, unless an unclean election
+   * replaces it.
    */
   readonly uncleanShutdown?: number;
 };

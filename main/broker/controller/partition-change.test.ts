@@ -160,7 +160,7 @@ describe('reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('a reassignment does not complete if that would shrink the ISR below min.insync.replicas', () => {
+  it('waits for all target replicas to be in sync if completing would shrink the ISR below min.insync.replicas', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],

@@ -106,8 +106,9 @@ export class PeriodicTasks {
 
   #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
-    // Write the NoOpRecord just before an aligned tick. In an idle quorum, the followers' Fetch requests also time out
-    // on aligned ticks. When the two ticks coincide, the fetches return the record instead of an empty response.
+    // Write the NoOpRecord just before the monotonic clock reaches a multiple of the interval. In an idle quorum, the
+    // followers' Fetch requests likewise time out at multiples of their maximum wait. When the two times coincide, the
+    // fetches return the record instead of an empty response.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#scheduleNoOp();

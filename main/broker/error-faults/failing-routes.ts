@@ -55,8 +55,8 @@ function serveWithFaults(
   const claimed = new Set<BrokerErrorResponseFault>();
   // Apply the matching faults, oldest first. Each fault passes the rest of the request to the next fault.
   //
-  // Skip a fault if an older one covers its topic. Also skip a fault without a topic if an older one has already failed
-  // part of the request.
+  // Skip a fault if an older one targets the same topic or the whole request. Also skip a fault without a topic if an
+  // older one has already failed part of the request.
   const serveFrom = (index: number, context: RequestContext, request: unknown): HandlerResult<unknown> => {
     const fault = matching[index];
     if (fault === undefined) return handler(context, request);

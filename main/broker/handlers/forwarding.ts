@@ -1,5 +1,5 @@
 // Forwards administrative requests, such as CreateTopics and ElectLeaders, to the active controller, which validates
-// and executes them. Every API version that Kafka 4.3.1 serves on the client listener is supported.
+// and executes them. Each of these APIs supports the versions that Kafka 4.3.1 serves on the client listener.
 
 import { assertDefined } from '../../core/assert.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';

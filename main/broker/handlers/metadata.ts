@@ -85,7 +85,8 @@ function requestedTopics(
     return [...image.topics.byName.values()].map(describe);
   // If any topic is requested by id, all names are ignored.
   const ids = new Set(topics.filter(isById).map(({ topicId }) => topicId));
-  // Ignore the all-zero topic id if the request also contains real topic ids.
+  // An entry with neither a name nor an id adds the all-zero id to `ids`. Ignore that id if the request also contains
+  // real topic ids.
   if (ids.size > 1) ids.delete(zeroUuid);
   if (ids.size > 0) return [...ids].map((topicId) => topicById(image, topicId, describe));
   const described: Topic[] = [];

@@ -79,7 +79,7 @@ function verificationModeOf(apiVersion: number): TransactionVerificationMode {
 
 function coordinatorCode(code: number): number {
   if (code === ErrorCode.NOT_LEADER_OR_FOLLOWER) return ErrorCode.NOT_COORDINATOR;
-  // Convert NETWORK_EXCEPTION to COORDINATOR_LOAD_IN_PROGRESS. Older clients do not retry NETWORK_EXCEPTION, but they
+  // Convert NETWORK_EXCEPTION to COORDINATOR_LOAD_IN_PROGRESS. Older clients may not retry NETWORK_EXCEPTION, but they
   // retry COORDINATOR_LOAD_IN_PROGRESS without looking up the coordinator again.
   return code === ErrorCode.NETWORK_EXCEPTION ? ErrorCode.COORDINATOR_LOAD_IN_PROGRESS : code;
 }

@@ -96,8 +96,8 @@ function parseListeners(text: string): ListenerAddress[] {
 function protocolMap(settings: BrokerSettings): (name: string) => SecurityProtocol {
   const pairs = settings.list('listener.security.protocol.map').map((pair) => pair.split(':'));
   const protocols = new Map(pairs.map(([name = '', protocol = '']) => [name.trim().toUpperCase(), protocol.trim()]));
-  // Controller listeners default to PLAINTEXT if no protocol map is configured. Kafka applies this default only if no
-  // listener uses SSL or SASL.
+  // Controller listeners default to PLAINTEXT if no protocol map is configured. Unlike in Kafka, this default applies
+  // even if another listener uses SSL or SASL.
   if (!settings.fixed.has('listener.security.protocol.map')) {
     for (const name of settings.list('controller.listener.names'))
       if (!protocols.has(name)) protocols.set(name, 'PLAINTEXT');

@@ -84,8 +84,9 @@ function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism 
 }
 
 /**
- * Builds the SCRAM credential for a login with a delegation token, or returns null if there is no such token. The
- * password is the token's HMAC. The credential is derived again for each login, so its salt is random and never stored.
+ * Builds the SCRAM credential for a login with a delegation token, or returns null if delegation tokens are disabled or
+ * there is no such token. The password is the token's HMAC. The credential is derived again for each login, so its salt
+ * is random and never stored.
  */
 function tokenLogin(
   tokenId: string,

@@ -1,5 +1,6 @@
-// Reads the TLS settings that servers and clients share. Keys and certificates may be inline PEM, PEM files (KIP-651)
-// or Java key stores. An unusable setting throws a StartupError that names it and suggests a fix.
+// Reads the TLS settings that a listener uses for both incoming and outgoing connections. Keys and certificates may be
+// inline PEM, PEM files (KIP-651) or Java key stores. An unusable setting throws a StartupError that names it and
+// suggests a fix.
 
 import { openKeyStore, encodePem, listTrustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError, type KeyStore } from '../../wire/net/tls/key-stores/stored.ts';
@@ -15,7 +16,10 @@ import {
 import { StartupError } from '../startup-error.ts';
 import { parseListSetting } from '../metadata/configs/config-definition.ts';
 
-/** Reads a listener's identity and trust settings. Throws StartupError if a setting is invalid. */
+/**
+ * Reads a listener's key and certificate, trusted certificates, TLS versions and cipher suites. Throws StartupError if
+ * a setting is invalid.
+ */
 export function readTlsSettings(reader: ListenerSettingReader): TlsSettings & { readonly identity: TlsIdentity } {
   return {
     identity: readIdentity(reader),
@@ -148,8 +152,8 @@ function pemIdentity(
 }
 
 /**
- * Returns the trusted certificates as PEM, or null if no trust store is configured. Node's bundled authorities and
- * those in `NODE_EXTRA_CA_CERTS` are then trusted.
+ * Returns the trusted certificates as PEM, or null if no trust store is configured. Without a trust store, Node's
+ * bundled authorities and those in `NODE_EXTRA_CA_CERTS` are trusted.
  */
 function readTrustedCertificates(reader: ListenerSettingReader): string | null {
   const certificates = reader.text('ssl.truststore.certificates');

@@ -164,8 +164,8 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
       for (let count = 0; count < stopAfter && !isDone; count++) {
         const step = steps.next();
         isDone = step.done === true;
-        // A compaction step may start a disk sync. Wait for each sync except that of the final step, which the crash
-        // must interrupt.
+        // A compaction step may start a disk sync. Wait for the sync unless this is the last step before the crash, so
+        // that the crash interrupts that step's sync.
         if (step.value instanceof Promise && count + 1 < stopAfter) await world.settle(step.value);
       }
       log.abandon();
@@ -289,7 +289,7 @@ describe('a segment that needs more index entries than segment.index.bytes allow
     expect(readLogContents(log)).toHaveLength(batchCount);
   });
 
-  test('is replicated in one append, and rolls at the next', () => {
+  test('is replicated in one append, and rolls at the next append', () => {
     const leader = writeWithLargeIndex(newDisk());
     const follower = openTestLog({ disk: newDisk(), settings: smallIndex });
     const replicate = () =>

@@ -40,8 +40,8 @@ export type CleanableLog = {
   readonly nowMs: number;
   abortedTransactions(from: number, to: number): AbortedTransaction[];
   /**
-   * Returns a producer's epoch and the offset of its last data record (-1 if it has none). Returns null if the producer
-   * is unknown.
+   * Returns a producer's epoch and the offset of its last data record in that epoch (-1 if there is none). Returns null
+   * if the producer is unknown.
    */
   lastRecordOf(producerId: number): { readonly lastDataOffset: number; readonly producerEpoch: number } | null;
   createCleaned(baseOffset: Offset): Segment;

@@ -109,8 +109,8 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * True if the only unsynced records are plain appends to the active segment, with no unsynced truncation. In that
-   * case, `syncAppends` is enough to sync all records.
+   * True if the active segment is the only unsynced segment and no truncation is waiting for a sync. In that case,
+   * `syncAppends` is enough to sync all records.
    */
   get hasOnlyUnsyncedAppends(): boolean {
     const { segments, marks } = this.#options;

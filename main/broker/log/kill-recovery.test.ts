@@ -223,7 +223,7 @@ test.each([
   }
 });
 
-test('rebuilding the index of a synced segment truncates it at a corrupted batch and reports the offset', () => {
+test('an index rebuild truncates a synced segment at a corrupted batch and reports the offset', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/data');
   const recoveryPoint = writeAbortedTransactions(disk);

@@ -316,7 +316,7 @@ test('createLog repairs a partially written partition.metadata with the given to
   const file = world.runtimeFor(3).disk.open(path, 'write');
   file.truncate(20);
   file.close();
-  // Simulate a log directory from an early Highwater release, which has no .highwater-topic-ids file.
+  // Remove .highwater-topic-ids too, so that the topic id cannot be restored from that file at startup.
   world.runtimeFor(3).disk.remove('/node-3/.highwater-topic-ids');
   world.kill(3);
   const directory = open(world.runtimeFor(3).disk);

@@ -27,8 +27,8 @@ export type AppendResult = {
   readonly lastOffset: Offset;
   readonly maxTimestamp: number;
   /**
-   * The append time written into the batches, or -1 if the topic uses CreateTime. For a duplicate, this is the
-   * timestamp of the original batch.
+   * The append time written into the batches, or -1 if none was written, as with CreateTime or a follower append. For a
+   * duplicate, this is the timestamp of the original batch.
    */
   readonly logAppendTimeMs: number;
   readonly logStartOffset: Offset;

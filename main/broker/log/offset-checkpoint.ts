@@ -60,7 +60,7 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
     return this.#namesInFile.has(log);
   }
 
-  /** Writes the file if it changed, and blocks until it is synced. */
+  /** Writes the file if any entry has changed, and blocks until the file is synced. */
   writeNow(): void {
     const lines = this.#changedLines();
     if (lines === null) return;
@@ -73,8 +73,8 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
   }
 
   /**
-   * Writes the file in the background if it changed. Does nothing while another write is in progress; a later call
-   * catches up.
+   * Writes the file in the background if any entry has changed. Does nothing while another write is in progress; a
+   * later call catches up.
    */
   async write(): Promise<void> {
     if (this.#activeWrite !== null) return;

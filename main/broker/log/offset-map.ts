@@ -2,8 +2,8 @@
 // compaction pass stops at the last fully mapped batch, and a later pass continues from there.
 
 /**
- * The default memory limit of the offset map. Kafka's default (`log.cleaner.dedupe.buffer.size`) is 128 MiB, about five
- * million keys, but logs on a laptop have fewer keys.
+ * The default memory limit of the offset map. Kafka's default (`log.cleaner.dedupe.buffer.size`) is 128 MiB, enough for
+ * about five million keys. This limit is lower because logs on a laptop usually have fewer keys.
  */
 export const defaultOffsetMapMaxBytes = 32 * 1024 * 1024;
 /** The approximate memory per entry, excluding its key. */

@@ -332,7 +332,7 @@ export class PartitionLog implements BackgroundErrorListener {
 
   /**
    * Removes the batch that contains `offset` and all later ones, and rolls back the epochs, producer state, high
-   * watermark and recovery point to match. Returns false if there was nothing to remove.
+   * watermark and recovery point to match. Returns false if there was no batch to remove.
    */
   truncateTo(offset: number): boolean {
     assert(offset >= 0, `${this.name} cannot be truncated to negative offset ${offset}`);
@@ -528,8 +528,8 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   /**
-   * Syncs all records in preparation for closing the log. If the unsynced records are plain appends to the active
-   * segment, only its `.log` file is synced.
+   * Syncs all records in preparation for closing the log. If only the active segment is unsynced and no truncation is
+   * waiting for a sync, syncs just that segment's `.log` file.
    */
   async syncRecords(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
@@ -538,8 +538,8 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   /**
-   * A faster `close` for slow disks. If all unsynced records are plain appends to the active segment, only its `.log`
-   * file is synced. Otherwise this is the same as `close`.
+   * A faster `close` for slow disks. If only the active segment is unsynced and no truncation is waiting for a sync,
+   * syncs just that segment's `.log` file. Otherwise this is the same as `close`.
    *
    * Returns true if the indexes and other rebuildable files were left unsynced, so that the next start must recover the
    * log.

@@ -337,7 +337,8 @@ export class Segment {
 
   /** Rebuilds the offset and time indexes from the batch headers. */
   #rebuildIndexes(): void {
-    // An unsealed segment is still being written, so its indexes are not trusted after a crash.
+    // An unsealed segment is still being written, and recovery rebuilds its indexes after a crash. The rebuild
+    // therefore does not need to be atomic.
     if (this.#isUnsealed) return this.#indexBatchHeaders();
     this.rebuildAtomically(() => {
       this.#indexBatchHeaders();

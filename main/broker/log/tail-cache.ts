@@ -92,7 +92,7 @@ export class TailCache {
    *
    * `records` is usually a slice of a request frame, so caching the slice keeps the whole frame in memory. If that
    * would waste too much memory, the records are copied. Small copies go into the cache's own 64 KB buffers (slabs).
-   * With Node's shared buffer pool, memory use reached eight times the cache's limit.
+   * Node's shared buffer pool is avoided, because it raised memory use to eight times the cache's limit.
    *
    * If the previous entry already keeps the same frame in memory, the records are neither copied nor counted again.
    * This saves about a tenth of the CPU time under produce load.

@@ -22,7 +22,10 @@ import { emptyTopicsImage, topicsToRecords, type TopicsImage } from './topics-im
 
 /** Identifies the last record that an image includes. */
 export type MetadataProvenance = {
-  /** The offset of the last replayed record, or -1 if there is none yet. */
+  /**
+   * The offset of the last replayed record, or -1 if there is none yet. While a metadata transaction is open, this
+   * offset may be past some of the transaction's records, which the image does not include yet.
+   */
   readonly lastContainedOffset: number;
   readonly lastContainedEpoch: number;
   readonly lastContainedLogTimeMs: number;

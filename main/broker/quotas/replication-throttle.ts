@@ -1,7 +1,7 @@
-// Throttled replication (KIP-73). Throttling applies to replication to out-of-sync followers. A leader throttles it if
-// the topic lists the leader's own replica in `leader.replication.throttled.replicas`. A follower does the same with
-// `follower.replication.throttled.replicas`. Each broker has one rate limit for all its throttled traffic as leader,
-// and another as follower.
+// Throttled replication (KIP-73). Only replication to out-of-sync followers is throttled. A leader throttles a
+// partition if the topic lists the leader's own replica in `leader.replication.throttled.replicas`. A follower
+// throttles a partition if the topic lists the follower's replica in `follower.replication.throttled.replicas`. Each
+// broker has one rate limit for all its throttled traffic as leader, and another as follower.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListSetting, parseNumberSetting } from '../metadata/configs/config-definition.ts';

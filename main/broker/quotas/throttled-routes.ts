@@ -52,7 +52,7 @@ function serveThrottled(
   const startedMs = clock.monotonicMs();
   const result = route.handler(context, request);
   // Measure only the synchronous part of the handler, because later work cannot be attributed to this request alone.
-  // Kafka counts the time of both the request handler thread and the network thread.
+  // Kafka, in contrast, counts the time of both the request handler thread and the network thread.
   const threadMs = clock.monotonicMs() - startedMs;
   const finish = (response: HandlerResult): HandlerResult => {
     // A forwarded response may already contain a throttle time from the controller's mutation quota. The longer

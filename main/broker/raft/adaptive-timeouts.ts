@@ -15,8 +15,9 @@ const syncsPerElection = 2;
 const syncsPerRequest = 2.5;
 const syncsPerFetch = 2.5;
 /**
- * The number of recent disk syncs to remember. The quorum timeouts are based on the slowest one. An idle cluster syncs
- * rarely, so it could lose its leader if several slow syncs were needed to extend the timeouts.
+ * The number of recent disk syncs to remember. The quorum timeouts are based on the slowest one, so a single slow sync
+ * is enough to extend them. An idle cluster syncs rarely, and could lose its leader while waiting for several slow
+ * syncs.
  */
 const syncsRemembered = 8;
 /** Sync times are capped at this value, which limits how far a slow disk can extend the timeouts. */

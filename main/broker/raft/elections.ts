@@ -46,7 +46,7 @@ export class ElectionHandler {
   }
 
   /**
-   * Handles a Vote request. If the request has a higher epoch, this node adopts that epoch first, even if it then
+   * Handles a Vote request. If a valid request has a higher epoch, this node adopts that epoch first, even if it then
    * rejects the vote. An outdated leader steps down as a result. The node's role then decides whether to grant the
    * vote.
    *

@@ -39,8 +39,8 @@ export type QuorumOptions = {
   /** Negative placeholder ids for `controller.quorum.bootstrap.servers`, which are queried for the current leader. */
   readonly bootstrapIds: readonly number[];
   /**
-   * Whether the node's address is known. A leader outside the local voter set can be followed only if its address is
-   * known.
+   * Whether the address of node `id` is known. A leader outside the local voter set can be followed only if its address
+   * is known.
    */
   readonly isReachable: (id: number) => boolean;
   /** The voter entry that this node advertises for itself, or null if it has no advertised address. */
@@ -86,9 +86,9 @@ export class QuorumCore {
   /** The earliest time at which a delayed outbound request, such as a retry, may be sent. Recomputed in every step. */
   wakeMs = 0;
   /**
-   * The epoch and the candidate's directory id of a vote. It is loaded from the stored election state, and updated when
-   * this node votes for another node. It is not updated when this node votes for itself, so read `votedDirectory`
-   * instead.
+   * The epoch and the candidate's directory id for this node's vote. The field is loaded from the stored election
+   * state, and updated when this node votes for another node. It is not updated when this node votes for itself, so
+   * read `votedDirectory` instead.
    */
   vote: { readonly epoch: number; readonly directory: string | null } | null;
   effects: QuorumStateMachineEffect[] = [];

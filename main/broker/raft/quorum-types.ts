@@ -131,10 +131,7 @@ export type QuorumFetchSnapshotResponse = ResponseHeader & {
   readonly position: number;
   readonly chunk: Buffer;
 };
-/**
- * The response to a voter change request. `message` is Kafka's error message, or null to use the error code's default
- * text.
- */
+/** The response to a voter change request. `message` is Kafka's error message, or null if there is none. */
 export type VoterChangeResponse = ResponseHeader & {
   readonly api: 'addVoter' | 'removeVoter' | 'updateVoter';
   readonly message: string | null;

@@ -254,9 +254,9 @@ export class QuorumStateMachine {
     core.beginFlush();
   }
 
-  // Handles a response from another node. It is dropped if it fails validation or its request was abandoned. If the
-  // response's epoch or leader changes this node's role, the rest of the response is ignored, because the request
-  // belongs to the previous role.
+  // Handles a response from another node. It is dropped if it fails validation or its request was abandoned. If
+  // `core.observe` changes this node's role because of the response's epoch or leader, the rest of the response is
+  // ignored, because the request belongs to the previous role.
 
   #onResponse(from: number, correlation: number, response: QuorumResponse): void {
     const core = this.#core;

@@ -179,8 +179,9 @@ export class RaftNode<R> {
   }
 
   /**
-   * Adds a listener, which receives the latest snapshot, if any, and then the committed batches after it. If the log
-   * start later moves past the listener's position, it receives a newer snapshot instead of the missing batches.
+   * Adds a listener, which receives the latest snapshot, if any, and then the committed batches after it. A snapshot
+   * that ends at offset 0 is not delivered. If the log start later moves past the listener's position, the listener
+   * receives a newer snapshot instead of the missing batches.
    */
   register(listener: RaftListener<R>): void {
     this.#listeners.add(listener);

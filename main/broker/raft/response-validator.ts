@@ -44,9 +44,9 @@ export class RaftResponseValidator {
   }
 
   /**
-   * Checks whether the response and this node disagree about the leader of the current epoch. If they do, returns a
-   * description of the conflict. Returns null if they agree, if the response's leader cannot be followed, or if this
-   * node switches to that leader.
+   * Returns a description of the conflict if the response and this node name different leaders for the current epoch,
+   * and null otherwise. A leader that cannot be followed is not a conflict. This method may also resolve a conflict by
+   * following the response's leader, in which case it returns null.
    */
   #findLeaderConflict(from: number, epoch: number, leader: number | null): string | null {
     const { role } = this.#core;

@@ -147,7 +147,7 @@ export type CoordinatorPartitionAccess = {
 
 /** A replication quota (KIP-73), which limits the traffic of throttled replicas while they are out of sync. */
 export type ReplicationThrottle = {
-  /** Whether the replica is listed as throttled and is out of sync. */
+  /** Whether this broker throttles the partition and the replica `replicaId` is out of sync. */
   isThrottled(topic: string, partition: number, replicaId: number): boolean;
   record(bytes: number): void;
   /** The milliseconds until the quota allows more traffic, or 0 if no wait is needed. */

@@ -8,7 +8,10 @@
 import type { Random } from '../../runtime/runtime.ts';
 import { noSessionId, type FetchSession } from './fetch-session.ts';
 
-/** `min.incremental.fetch.session.eviction.ms`, which is a constant in Kafka. */
+/**
+ * The idle time or age that makes a session a candidate for eviction. It equals Kafka's constant
+ * `MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS`.
+ */
 export const sessionEvictionMs = 120_000;
 
 export class FetchSessionCache {

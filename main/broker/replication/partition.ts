@@ -543,7 +543,7 @@ export class Partition {
 
   /**
    * Raises the leader's log start offset, and calls `settle` once all live replicas have raised theirs. `settle`
-   * receives an error code if leadership is lost first. Throws ReplicationError or LogError.
+   * receives an error code if leadership is lost first. Throws ReplicationError, LogError or DiskError.
    */
   deleteRecordsBefore(offset: number, settle: (errorCode: number, lowWatermark: number) => void): void {
     const role = this.leaderRole();

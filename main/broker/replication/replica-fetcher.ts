@@ -96,8 +96,8 @@ export class ReplicaFetcher {
   private sessionId: number = noSessionId;
   private sessionEpoch = initialSessionEpoch;
   /**
-   * True if the leader declined to create a fetch session. Every later fetch then requests a new session. Such a fetch
-   * normally sets `maxWaitMs` to 0, but after a refusal it must long-poll to avoid a busy loop.
+   * True if the leader declined the last request to create a fetch session. The next fetch then requests a session
+   * again. Such a fetch normally sets `maxWaitMs` to 0, but after a refusal it must long-poll to avoid a busy loop.
    */
   private wasRefusedSession = false;
   private inFlight = 0;

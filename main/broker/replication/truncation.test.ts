@@ -52,7 +52,7 @@ describe('computeFollowerTruncationOffset', () => {
     ).toBe(60);
   });
 
-  test("returns the leader's end offset if every local epoch is newer than the diverging epoch", () => {
+  test("returns the leader's end offset if the local log reports no end offset for the diverging epoch", () => {
     expect(computeFollowerTruncationOffset(log([[4, 60]], 120), { epoch: 2, endOffset: 90 })).toBe(90);
   });
 

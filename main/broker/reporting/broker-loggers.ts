@@ -12,8 +12,8 @@ export const loggerNames = {
   /** The logger for general broker messages. */
   broker: 'kafka.server.BrokerServer',
   /**
-   * Logs requests at DEBUG, and includes their bodies at TRACE. ApiVersions, SASL authentication and requests on the
-   * controller listener are not logged.
+   * Logs requests at DEBUG, and includes their bodies at TRACE. SASL authentication and requests on the controller
+   * listener are not logged.
    */
   requests: 'kafka.request.logger',
   /** The logger for authorization decisions. */

@@ -1,5 +1,6 @@
 // The cache of share sessions (KIP-932). A session remembers which partitions a member fetches from this broker. It
-// ends when the member closes or replaces it, or when its connection closes.
+// ends when the member closes or replaces it. Closing a connection ends the most recent session opened on that
+// connection.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 

@@ -26,7 +26,7 @@ export class SimulatedAcksAllProducer {
   #isStopped = false;
   #loops: Promise<void>[] = [];
   /**
-   * The number of Metadata requests so far, used to pick brokers round-robin. Otherwise the producer could keep
+   * The number of Metadata requests so far. It selects the next broker round-robin, so that the producer does not keep
    * querying a dead broker.
    */
   #requestCount = 0;

@@ -98,7 +98,7 @@ export class SimulatedCluster {
    * majority.
    */
   async start(...ids: readonly number[]): Promise<void> {
-    // Load the compression codecs first. Loading takes real time, during which simulated timeouts would expire.
+    // Load the zstd codec first. Loading takes real time, during which simulated timeouts would expire.
     await loadCompressionCodec();
     await this.world.settle(Promise.all(ids.map((id) => this.#start(id))), 30_000);
   }

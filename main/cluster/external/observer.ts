@@ -274,7 +274,10 @@ const nodeIdOrNull = (nodeId: number): number | null => (nodeId < 0 ? null : nod
 
 type ObservedQuorum = QuorumView & Pick<ClusterObservation, 'isControllerSilent'>;
 
-/** The id distinguishes a recreated topic. The name is needed too, because before Kafka 2.8 every topic id is zero. */
+/**
+ * Builds a partition's key in `#lastHighWatermarks`. The topic id distinguishes a recreated topic. The name is needed
+ * too, because before Kafka 2.8 every topic id is zero.
+ */
 const endKey = (topic: string, topicId: string, partition: number): string => `${topic} ${topicId} ${partition}`;
 
 /** Errors that occur briefly during a leader change or topic deletion, and are therefore not shown to the user. */

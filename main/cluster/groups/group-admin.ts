@@ -94,9 +94,8 @@ export class GroupAdmin {
     const body = { groupsNames: [groupId] };
     const response = await this.#coordinator.send(groupId, deleteGroupsApi, body, (each) => each.results[0]);
     const errorCode = response.results[0]?.errorCode;
-    // If the response to a successful deletion is lost, the retry gets GROUP_ID_NOT_FOUND. Treat that as success and
-    // keep the undo entry if the group had committed offsets, because they prove that it existed just before the
-    // request.
+    // If the response to a successful deletion is lost, the retry gets GROUP_ID_NOT_FOUND. If the group had committed
+    // offsets, it existed just before the request, so treat that error as success and keep the undo entry.
     const isAlreadyDeleted = errorCode === ErrorCode.GROUP_ID_NOT_FOUND && committed.size > 0;
     if (errorCode !== ErrorCode.NONE && !isAlreadyDeleted) {
       this.#undo.removeChange(change);

@@ -10,8 +10,8 @@ import type { AbortedTransaction, PartitionFiles } from './partition-files.ts';
 import { readBytes, withOpenFile } from './read-file.ts';
 
 /**
- * The maximum number of bytes that a preview scans. If the closed segments hold more, the result has `scannedAll:
- * false`.
+ * The maximum number of bytes that a preview scans in the closed segments. If they hold more, the result has
+ * `scannedAll: false`.
  */
 const scannedBytesMax = 64 * 1_048_576;
 export const compactionPreviewRecordsMax = 500;

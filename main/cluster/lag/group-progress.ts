@@ -34,8 +34,8 @@ const trendMs = 15_000;
 const observationGapMsMax = 5 * 60_000;
 
 /**
- * Checks whether a partition with lag really has an unread record. Returns null if the check has not run yet, and true
- * if it could not be completed.
+ * Checks whether a partition with lag really has an unread record. Returns null if there is no current result yet, and
+ * true if the check could not be completed.
  *
  * Lag alone is no proof. Transaction markers and aborted records count as lag, and many clients never commit past them.
  */

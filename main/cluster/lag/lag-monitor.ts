@@ -31,9 +31,9 @@ export type LagMonitorOptions = {
 
 const saveIntervalMs = 5 * 60_000;
 /**
- * The largest lag at which `observe` checks a group without members for unread records. The check fetches from the
- * partition, because a small lag may consist only of transaction markers. `observe` skips larger lags for such groups,
- * because old records are expensive to read.
+ * For a group without members, `observe` checks a partition for unread records only if its lag is at most this. A small
+ * lag may consist only of transaction markers, and it takes a fetch to find out. Larger lags are not checked, because
+ * old records are expensive to read.
  */
 const markerLagMax = 10;
 

@@ -46,8 +46,8 @@ export function summarizeImport(
 }
 
 /**
- * If all records failed with the same error, returns that error. Otherwise returns null. Also returns null if a single
- * bad record could have caused the error, because the rest of the import may then still succeed.
+ * Returns the error with which all records failed, or null if there is no such error. An error that a single bad record
+ * could have caused does not count, because the rest of the import may then still succeed.
  */
 function commonError(results: readonly PerRecordProduceResult[]): MessageEndpointOutputs['messages.import']['refusal'] {
   const [first] = results;

@@ -12,8 +12,8 @@ import type { MissingClusterDataCollector } from './shape-gaps.ts';
 const partitionsPerRequest = 5000;
 const timeoutMs = 30_000;
 /**
- * The first ListOffsets version that supports the max-timestamp query (KIP-734). Older versions would treat its special
- * value as an ordinary timestamp.
+ * The first ListOffsets version that supports the max-timestamp query (KIP-734). An older broker may treat the query's
+ * special timestamp as an ordinary one.
  */
 const maxTimestampMinVersion = 7;
 

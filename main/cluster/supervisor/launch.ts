@@ -53,8 +53,9 @@ export type LaunchOptions = {
   /** Whether to run a schema registry. Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
   /**
-   * The schema registry's port. The default is derived from the first broker's port. If `port` is omitted, the default
-   * is the registry's previous port, if it had one. This option is ignored with `port: 0`, which picks free ports.
+   * The schema registry's port. If omitted, the registry keeps its previous port, unless it had none or `port` is
+   * given. In those cases, its port is derived from the first broker's port. This option is ignored with `port: 0`,
+   * which picks free ports.
    */
   readonly schemaRegistryPort?: number;
   /** Additional host names for generated certificates. */

@@ -80,7 +80,7 @@ function start(): Child {
 
 const running: BrokerReport = { type: 'phase', phase: 'running', brokerEpoch: 7 };
 
-test('serving() resolves once the process reports the running phase', async () => {
+test('waitUntilUnfenced() resolves once the process reports the running phase', async () => {
   const child = start();
   let isServing = false;
   const serving = broker.waitUntilUnfenced(60_000).then(() => (isServing = true));
@@ -92,7 +92,7 @@ test('serving() resolves once the process reports the running phase', async () =
   expect(broker.status).toMatchObject({ process: 'running', pid: child.pid, problem: null });
 });
 
-test('serving() rejects with the failure that the process reported before exiting', async () => {
+test('waitUntilUnfenced() rejects with the failure that the process reported before exiting', async () => {
   const child = start();
   const serving = broker.waitUntilUnfenced(60_000);
   child.sendReport({ type: 'failed', message: 'port 9092 is taken', advice: 'choose another' });

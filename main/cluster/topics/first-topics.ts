@@ -57,8 +57,8 @@ export async function createStartupTopics(
 async function createTopics(client: ClusterClient, topics: readonly FirstTopic[]): Promise<readonly string[]> {
   const wanted = topics.map(({ name, partitions, replicationFactor, replicaAssignment = [], configs = {} }) => ({
     name,
-    // Send −1 for the partition count and the replication factor if there is a replica assignment, because Kafka
-    // rejects a request that specifies both.
+    // If there is a replica assignment, send −1 for the partition count and the replication factor. Kafka rejects an
+    // assignment that comes with either value set.
     numPartitions: replicaAssignment.length > 0 ? brokerDefault : (partitions ?? brokerDefault),
     replicationFactor: replicaAssignment.length > 0 ? brokerDefault : (replicationFactor ?? brokerDefault),
     assignments: replicaAssignment.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds: [...brokerIds] })),

@@ -45,8 +45,8 @@ export const quotaKeys = [
 export type QuotaKey = (typeof quotaKeys)[number];
 
 /**
- * Not trimmed: Kafka treats surrounding spaces as part of a name, so trimming could select a different user or
- * resource.
+ * The string is not trimmed. Kafka treats surrounding spaces as part of a name, so trimming could select a different
+ * user or resource.
  */
 const nonEmptyString = v.pipe(v.string(), v.minLength(1));
 const acl = v.object({

@@ -16,8 +16,8 @@ export const healthEndpointInputs = {
     observeMs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(healthSampleIntervalMsMax))),
   }),
   /**
-   * Returns an HTML report of the latest health check, and runs a check first if there is none. If `without` lists
-   * brokers or racks, the report instead predicts what happens when they fail.
+   * Returns an HTML report of the latest health check, ignoring checks with `observeMs: 0`. Runs a check first if there
+   * is none. If `without` lists brokers or racks, the report instead predicts what happens when they fail.
    */
   'health.report': v.object({
     clusterName: v.string(),

@@ -27,7 +27,7 @@ export const rehearsalEndpointInputs = {
 export type RehearsalEndpointOutputs = {
   'rehearsal.start': null;
   'rehearsal.cancel': null;
-  /** The state of the latest outage test on a clone of the cluster, or null if none has been started. */
+  /** The state of the latest rehearsal, or null if none has been started. */
   'rehearsal.get': OutageRehearsalView | null;
   'rehearsal.report': { readonly fileName: string; readonly text: string };
 };

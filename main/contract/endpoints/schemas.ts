@@ -111,7 +111,10 @@ export type SchemaVersionView = {
   readonly references: readonly SchemaReferenceView[];
   /** When this version was registered, or null if the registry does not report the time. */
   readonly registeredMs: number | null;
-  /** Differences from the previous version. */
+  /**
+   * Differences from the previous version. Empty if the two cannot be compared, for example because their formats
+   * differ.
+   */
   readonly changes: readonly SchemaChangeView[];
   /** Schemas that reference this version, or null if the registry does not reveal them. */
   readonly usedBy: readonly string[] | null;

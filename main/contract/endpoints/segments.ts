@@ -164,11 +164,14 @@ export type SegmentEndpointOutputs = {
      */
     readonly tombstones: number;
     /**
-     * The number of records without a key. The cleaner removes such records, which can only have been written before
-     * compaction was enabled.
+     * The number of records that compaction would remove because they have no key. Such records can only have been
+     * written before compaction was enabled.
      */
     readonly withoutKey: number;
-    /** Number of records in aborted transactions. The cleaner removes them, and they do not supersede older records. */
+    /**
+     * The number of records that compaction would remove because their transaction was aborted. Such records do not
+     * supersede older ones.
+     */
     readonly aborted: number;
     readonly sample: readonly CompactionPreviewRecord[];
   };

@@ -25,7 +25,7 @@ export function findBrokersInOutageTarget(brokers: readonly BrokerBeforeOutage[]
     .map(({ id }) => id);
 }
 
-/** Returns every broker by id, followed by every rack by name. */
+/** Returns all brokers, sorted by id, followed by all racks, sorted by name. */
 export function listOutageTargets(brokers: readonly BrokerBeforeOutage[]): OutageTarget[] {
   const ids = brokers.map(({ id }) => id).sort((a, b) => a - b);
   const racks = [...new Set(brokers.flatMap(({ rack }) => rack ?? []))].sort();

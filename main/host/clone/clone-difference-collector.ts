@@ -12,8 +12,8 @@ export class CloneDifferenceCollector {
   }
 
   /**
-   * Records a difference from the source cluster that affects the named items, such as topics. Does nothing if the list
-   * is empty.
+   * Records a difference from the source cluster that affects `subjects`, such as topics. Does nothing if `subjects` is
+   * empty.
    */
   addFor(kind: CloneDifference['kind'], text: string, subjects: readonly string[]): void {
     if (subjects.length > 0) this.add(kind, text, subjects);

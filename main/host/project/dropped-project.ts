@@ -96,7 +96,7 @@ export async function createWorkspaceFromProjectFile(
 
 /**
  * Returns the project file (highwater.yaml) from which the user created this cluster in the UI. Returns null if there
- * is none, or if it has already been applied completely. Throws ClusterError.
+ * is none, or if it has already been applied completely. Throws ClusterError or ProjectFileError.
  */
 export function readPendingProjectFile(directory: ClusterDirectory): ProjectStartOptions | null {
   const upload = directory.readDocument(fileName, projectUploadSchema);

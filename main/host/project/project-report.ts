@@ -1,5 +1,5 @@
-// The result of applying a project file (highwater.yaml) to a cluster. This type is published in the npm package, so
-// keep this file free of imports, which would be published with it.
+// The result of applying a project file (highwater.yaml) to a cluster. This type is published in the npm package. Keep
+// this file free of imports, because the imported files would be published too.
 
 export type ProjectReport = {
   /** The additions and changes that were made. */

@@ -3,7 +3,7 @@
 // Before each batch is sent, a checkpoint saves the number of records written so far and the topic's end offsets. After
 // a crash, only that one batch is in doubt: any subset of its partitions may have received it. The next run reads the
 // topic from the saved offsets, and resends only the records that are missing. It compares contents instead of counting
-// offsets, so it stays correct if other clients write to the topic too.
+// offsets, so another client's record is mistaken for a seed record only if it has the same key and value.
 
 import { encodeBase64 } from '../../core/bytes.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';

@@ -201,7 +201,7 @@ test('data that the user has no permission to read is reported as not checked', 
   expect(denied.notChecked).toMatchObject([{ id: 'topics', subjects: ['secret'] }]);
 });
 
-test('the HTML export keeps the findings on screen after a rehearsal has run its own quick check', async () => {
+test('the HTML export still shows the last full check after a rehearsal has run its own quick check', async () => {
   const { create, settle, healthHandlers } = await startCluster();
   const handlers = healthHandlers();
   const exportHtml = () => settle(handlers['health.report']({ clusterName: 'local', without: [] }));

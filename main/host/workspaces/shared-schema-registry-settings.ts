@@ -18,8 +18,8 @@ export class SharedSchemaRegistrySettings {
   }
 
   /**
-   * Returns the saved schema registry settings and secrets of a connection, or null if it has none. `id` is null for a
-   * new connection.
+   * Returns the saved schema registry settings and secrets of a connection, or null if it has none or its secrets file
+   * is damaged. `id` is null for a new connection.
    *
    * The user may have changed `registry.name` to a name that another connection uses. In that case, returns the other
    * connection's settings and secrets, or throws ClusterError if those settings differ from `registry`.

@@ -70,7 +70,7 @@ function createManager(
   return { app, launch, handlers: app.handlers, store, world, runtime, cluster };
 }
 
-test('secret configs are hidden in lists and exports, and survive an update that sends the placeholder', async () => {
+test('secret configs are hidden in lists, are exported only on request, and survive an update that sends the placeholder', async () => {
   const { handlers, store } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   const { workspaces } = await handlers['workspaces.list']({});
@@ -131,7 +131,7 @@ test('turning off TLS requires the user’s consent', async () => {
   expect(password()).toBe('saved');
 });
 
-test('schema registry secrets are hidden from the UI and from exports, and are never reused for another registry', async () => {
+test('schema registry secrets are hidden from the UI, are exported only on request, and are never reused for another registry', async () => {
   const { handlers, store } = createManager();
   const registry = {
     url: 'https://one.example,https://two.example',
@@ -305,7 +305,7 @@ test('rejects a preference write and leaves the file unchanged if it is damaged 
   expect(Buffer.from(runtime.disk.readFile('/highwater/preferences.json')).toString()).toBe('{"entr');
 });
 
-test('hides a saved Kafka Connect password from the UI, exports it only on request, and rejects a changed URL', async () => {
+test('hides a saved Kafka Connect password from the UI, exports it only on request, and does not reuse it for another URL', async () => {
   const { handlers } = createManager();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: {} } });
   const settings = { url: 'https://connect.example', login: 'basic', user: 'ann', readOnly: false } as const;

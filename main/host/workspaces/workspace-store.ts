@@ -52,7 +52,7 @@ export type StoredWorkspace = Omit<WorkspaceFile, 'secrets' | 'connect'> & {
    * workspace.
    */
   readonly ports: readonly number[];
-  /** Pid of another Highwater process that is running this workspace. */
+  /** The pid of another Highwater process that is running this workspace, or null if there is none. */
   readonly runBy: number | null;
 };
 
@@ -66,8 +66,8 @@ export class WorkspaceStore {
   readonly #runtime: Runtime;
   readonly #processes: Processes;
   /**
-   * The data directory that the app was started with. It is listed as an extra workspace under `id`. Null if that
-   * directory is directly inside the workspace root.
+   * The data directory that the app was started with. It is listed as an extra workspace under `id`. Null if there is
+   * no such directory, or if it is directly inside the workspace root.
    */
   readonly #adopted: { readonly id: string; readonly path: string } | null;
 

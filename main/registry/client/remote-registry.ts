@@ -208,8 +208,8 @@ export class RemoteRegistry {
   }
 
   async #versionView(subject: string, version: number, previous: number | undefined): Promise<SchemaVersionView> {
-    // Return null if the schema cannot be parsed, for example because the credentials may not read a referenced
-    // subject. The schema's text can still be shown.
+    // `parse` returns null if the schema cannot be parsed, for example because the credentials may not read a
+    // referenced subject. The schema's text can still be shown.
     const parse = async (number: number): Promise<ParsedSchema | null> =>
       this.#parseWithReferences(subject, await this.#fetchVersion(subject, number)).catch((error: unknown) =>
         isDenied(error) ? null : nullIfInvalid(error),
@@ -305,8 +305,8 @@ export class RemoteRegistry {
    * Returns the subject's own compatibility level. The result is `level: null` if the subject is known to have none. It
    * is `{}` if the level cannot be determined, for example because access is denied.
    *
-   * For some subjects, the registry enforces its built-in default instead of the global level. `builtInLevel` is set in
-   * that case.
+   * If the subject has a config without a compatibility level, Confluent's registry enforces its built-in default
+   * instead of the global level. `builtInLevel` is set in that case.
    */
   async #fetchSubjectLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;

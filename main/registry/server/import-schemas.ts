@@ -1,5 +1,5 @@
 // Writes another registry's schemas to a cluster's `_schemas` topic, with their ids, versions and references. The texts
-// are stored unchanged, because a schema's GUID is a hash of its text.
+// are stored unchanged, because a schema's GUID depends on its exact text.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { ExportedSubject, SchemaEndpointOutputs } from '../../contract/endpoints/schemas.ts';

@@ -92,7 +92,7 @@ test('like Confluent’s registry, accepts Protobuf editions in a compiled descr
     status: 422,
     body: expect.stringMatching(/42201.*editions/),
   });
-  // The descriptor that protoc compiles from fixtures/ed.proto, and that Python clients register.
+  // The descriptor that protoc compiles from serde/schemas/fixtures/ed.proto, and that Python clients register.
   const descriptor =
     'Cg1zaG9wL2VkLnByb3RvEgRzaG9wIngKAkVkEgkKAW4YASABKAUSEgoDaW1wGAIgASgFQgWqAQIIAhIRCgJ4cxgDIAMoBUIFqgECGAISIgoEcGFydBgEIAEoCzINLnNob3AuRWQuUGFydEIFqgECKAISCQoBcxgFIAEoCRoRCgRQYXJ0EgkKAXQYASABKAliCGVkaXRpb25zcOgH';
   await register('ed', 'PROTOBUF', descriptor);

@@ -84,6 +84,6 @@ test('a soft-deleted Protobuf schema with references is mapped to its id in the 
       registers: false,
     }).translate(recordWith(2));
   expect(await translate(['offers-value'])).toEqual(recordWith(7));
-  // If the imported schema is deleted too, the record is skipped with a reason, and the copy continues.
+  // If the referenced `price` schema is deleted too, the record is skipped with a reason, and the copy continues.
   expect(await translate(['offers-value', 'price'])).toContain('version 1 of the schema offers-value');
 });

@@ -147,7 +147,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
 
 /**
  * Returns the result of `read`, or null if it fails because a schema is invalid or has a missing reference. A stored
- * schema can be invalid, because imported schemas are not validated.
+ * schema can be invalid, because `importSchemas` copies schemas from another registry without validating them.
  */
 function nullIfInvalid<Result>(read: () => Result): Result | null {
   try {

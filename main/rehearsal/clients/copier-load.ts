@@ -9,8 +9,8 @@ import type { CopierPlan } from './client-plans.ts';
 import { Copier, parseSourcePartitionAndOffset, type CopierOptions } from './copier.ts';
 
 /**
- * These counts cover only the input records written by the drill's producers and copiers. If the input topic also has
- * other records, a count of 0 is reported as null (unknown).
+ * The numbers of copied, lost and duplicated records. They cover only the input records written by the drill's
+ * producers and copiers. If the input topic also has other records, a count of 0 is reported as null (unknown).
  */
 export type CopierOutputCounts = {
   readonly copies: number | null;
@@ -98,8 +98,8 @@ export class CopierWorkload {
   }
 
   /**
-   * Increments the count of fenced processes. If no other process is left during the drain, starts a replacement. That
-   * can happen after a frozen process's transaction has timed out.
+   * Increments the count of fenced processes. If `beginDrain` has been called and no other process is left, starts a
+   * replacement. That can happen after a frozen process's transaction has timed out.
    */
   #onFenced(process: Copier): void {
     this.#fenced += 1;

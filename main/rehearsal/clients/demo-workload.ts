@@ -1,5 +1,5 @@
 // The built-in demo workload: a kafkajs producer (acks=all, idempotent) and a consumer group. It gives a new user
-// traffic to watch, also while a broker is killed. kafkajs is loaded on the first start.
+// traffic to watch, even while a broker is down. kafkajs is loaded on the first start.
 
 import type { Consumer, Kafka, Message, Producer } from 'kafkajs';
 import type { WorkloadView } from '../../contract/views.ts';
@@ -127,7 +127,8 @@ export class DemoWorkload {
     this.#producer = null;
     this.#consumer = null;
     if (closing.length === 0) return;
-    // kafkajs retries in-flight requests forever if no broker responds, so stop waiting after a deadline.
+    // kafkajs waits for its in-flight requests before it disconnects. That can take a long time if no broker responds,
+    // so stop waiting after a deadline.
     await waitAtMost(this.#options.clock, disconnectMsMax, Promise.allSettled(closing));
   }
 

@@ -1,4 +1,4 @@
-// Creates kafkajs clients. The library is loaded on first use, because it adds 20 MB of memory.
+// Creates kafkajs clients. The library is loaded on first use, to save memory.
 
 import type { ICustomPartitioner, ISocketFactory, Kafka, LogEntry } from 'kafkajs';
 import { errorMessage } from '../../core/error-message.ts';

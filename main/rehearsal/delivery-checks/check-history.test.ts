@@ -222,7 +222,7 @@ describe('records lost in a power failure', () => {
     expect(violatedRules(history(events, log(), { inSync: [inSync(0, 1, 1, 2)], diskLosses }))).toEqual(['lost']);
   });
 
-  it('reports a missing record as lost if a new follower copied it before the other replicas lost their data', () => {
+  it('reports a missing record as lost if a new follower copied it before the last original replica lost its data', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 7, broker: 2 },

@@ -2,6 +2,7 @@
 // - read_committed consumers see all records of a transaction or none.
 // - They never see the records of an aborted transaction.
 // - A group's committed offsets cover exactly the input records whose output was committed.
+// - Each new producer instance gets an unused producer epoch.
 
 import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import {

@@ -54,7 +54,9 @@ export type HistoryEvent =
       /** The consumer's group, or null for a consumer that does not commit offsets. */
       readonly group: string | null;
       readonly isolation: 'read_uncommitted' | 'read_committed';
-      /** The broker that responded. It and `leaderEpoch` are null if the client library does not report them. */
+      /**
+       * The broker that responded. This field and `leaderEpoch` are null if the client library does not report them.
+       */
       readonly leader: number | null;
       readonly leaderEpoch: number | null;
       readonly highWatermark: number | null;
@@ -117,7 +119,7 @@ export type HistoryEvent =
       readonly producer: string;
       readonly producerId: number;
       readonly producerEpoch: number;
-      /** Whether this is the first producer epoch that the producer instance received. */
+      /** Whether the epoch came from InitProducerId rather than from the end of a transaction. */
       readonly isInitial: boolean;
     }
   | TransactionEvent;
@@ -192,7 +194,10 @@ export type IsrSnapshot = TopicPartition & {
   readonly isUnclean?: boolean;
 };
 
-/** A power loss, in which a broker's disk lost its unsynced data. Killing a process loses no data. */
+/**
+ * A loss of data on a broker's disk. A power failure loses the unsynced data, and a disk replacement loses all data.
+ * Killing a process loses no data.
+ */
 export type UnsyncedDataLoss = { readonly atMs: number; readonly broker: number };
 
 /**

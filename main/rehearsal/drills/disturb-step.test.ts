@@ -41,6 +41,6 @@ test('a fault aimed at OffsetCommit is injected at EndTxn instead if the program
   expect(await disturbCommit([...transactional, 'OffsetCommit'])).toBe('10 records, 0 lost, 0 duplicated');
 });
 
-test('a disturb step reports it if the request stops arriving before all tries are done', async () => {
+test('a disturb step reports how many tries were made if the program stops sending the request early', async () => {
   expect(await disturbCommit(['OffsetCommit'], 5, 2)).toBe('only 2 of 5 tries, 30 records, 0 lost, 0 duplicated');
 });

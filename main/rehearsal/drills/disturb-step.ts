@@ -11,8 +11,8 @@ import type { DrillAction } from './drill-plan.ts';
  * Injects a fault when the program under test sends the request named in the step. The `poison` fault does not wait for
  * a request. Makes up to `tries` attempts, and returns a summary of lost and duplicated records.
  *
- * Throws ClusterError if an attempt is inconclusive or no fault was injected. Otherwise the drill would pass without
- * testing anything.
+ * Throws ClusterError if no fault was injected, or if the program recovered but the attempt was inconclusive. Without
+ * that error, the drill would pass without testing anything.
  */
 export async function injectFaultWhenProgramSends(
   program: ProgramUnderTest,

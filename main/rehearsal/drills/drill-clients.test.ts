@@ -1,4 +1,5 @@
-// Tests a drill's consumer groups and copiers (clients that copy one topic to another) against one simulated broker.
+// Tests a drill's clients, such as producers, consumer groups and copiers (clients that copy one topic to another),
+// against one simulated broker.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { singleBrokerSettings } from '../../../tests/fuzz/answers/single-broker.ts';
@@ -285,7 +286,7 @@ function verdictOf(drillPlan: DrillPlan, clients: DrillClients, logs: readonly F
   });
 }
 
-test('starting a stopped producer resumes it at its rate, without the records of the pause', async () => {
+test('a stopped producer resumes at its rate when it is started, and does not catch up on the time that it was stopped', async () => {
   const { world, clients } = await start(['orders']);
   const shop = clients.producers.get('shop') ?? expect.fail('the producer is not running');
   shop.stop();

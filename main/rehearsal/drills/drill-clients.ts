@@ -146,8 +146,8 @@ export class DrillClients {
     });
     this.programs.set(name, program);
     const { irregularity } = await program.start().finally(() => (isStarting = false));
-    // A probe stops if the number of results varies without a fault. A drill only warns, because its expectations might
-    // not depend on that number.
+    // `highwater probe` stops if the program's number of results varies without a fault. A drill only warns, because
+    // its expectations might not depend on that number.
     if (irregularity !== null) {
       const text = `the counts of lost and duplicated records are unreliable: without a fault, ${irregularity}`;
       this.addMark({ atMs: clock.monotonicMs(), client: name, kind: 'note', text });

@@ -16,7 +16,7 @@ const fileBytesMax = 262_144;
 export class DrillLibrary {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** The parsed catalog. It is cached because it never changes, and parsing takes about 4 ms per file. */
+  /** The parsed catalog. It is cached because it never changes. */
   #plans: readonly DrillPlan[] | null = null;
 
   /** `directory` contains the YAML files of the built-in drills. */

@@ -1,8 +1,8 @@
 // Filters the cluster view during an incident, an exercise in which the user has to diagnose an injected failure.
 // Screens and commands then show only what an operator of a real cluster would see.
 //
-// Injected faults and process signals, such as SIGKILL, are hidden until `lift` is called. A signal is also no longer
-// hidden once its broker starts or resumes.
+// Injected faults and process signals, such as SIGKILL, are hidden until `lift` is called. The filter stops hiding a
+// signal earlier if its broker starts or resumes.
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';

@@ -299,7 +299,7 @@ export class KeySkewLabRun {
 
   /**
    * Saves how long the lag took to drain after the user's latest change. The lag counts as drained once it is at most
-   * one second's worth of records.
+   * one second's worth of records. Nothing is saved if the lag was already that low at the time of the change.
    */
   #noteDrained(atMs: number, lag: number): void {
     const { perSecond } = this.#options.setup;

@@ -38,8 +38,8 @@ export async function removeTopic(client: ClusterClient, name: string): Promise<
 }
 
 /**
- * Deletes a consumer group. Retries while the group is not empty, because a member whose LeaveGroup request was lost
- * remains until its session expires.
+ * Deletes a consumer group. If the group is not empty, retries for up to twice `sessionMs`, because a member whose
+ * LeaveGroup request was lost remains until its session expires.
  */
 export async function removeGroup(
   client: ClusterClient,

@@ -41,7 +41,7 @@ export type OutageObservation = {
   readonly unreadable: ReadonlyMap<string, ProbeErrorName>;
   /** Maps each partition that is readable, but rejects acks=all writes, to the error that the write returned. */
   readonly unwritable: ReadonlyMap<string, ProbeErrorName>;
-  /** The groups that cannot commit. */
+  /** Maps each group that cannot commit offsets to the error that the commit returned. */
   readonly cannotCommit: ReadonlyMap<string, ProbeErrorName>;
 };
 

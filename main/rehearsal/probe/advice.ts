@@ -45,8 +45,8 @@ type Context = {
 };
 
 /**
- * Frameworks are listed before the client libraries that they are built on, so that the more specific name matches
- * first.
+ * Patterns that identify a program's framework or client library. Frameworks are listed before the libraries that they
+ * are built on, so that the more specific name matches first.
  */
 const libraries = [
   ['spring', /spring/],

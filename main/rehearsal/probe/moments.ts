@@ -30,8 +30,8 @@ const ignoredApis = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTel
 type RankedFault = { readonly disturbance: Disturbance; readonly when: ProbeMoment['when']; readonly rank: number };
 
 /**
- * The faults to inject at commits and writes. Mandatory faults are tried before optional ones. Within each of the two
- * groups, a lower `rank` is tried earlier.
+ * The faults to inject at commits and writes. Mandatory faults (see `isMandatoryFault`) are tried before optional ones.
+ * Within each of the two groups, a lower `rank` is tried earlier.
  */
 const commitAndWriteFaults: readonly RankedFault[] = [
   { disturbance: 'kill', when: 'after', rank: 0 },

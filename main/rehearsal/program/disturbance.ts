@@ -11,7 +11,7 @@ import type { InputRecord } from './input-record-feed.ts';
 export type InjectedFault = {
   /** The wall-clock time at which the fault began. */
   readonly atMs: number;
-  /** Set if the fault did not have its intended effect. It gives the reason. */
+  /** The reason why the fault did not have its intended effect. Absent if the fault worked as intended. */
   readonly doubt?: string;
   /** A remark for the report, about behavior that is notable but violates no guarantee. */
   readonly note?: string;
@@ -25,7 +25,9 @@ export type InjectedFault = {
 type Effect = Omit<InjectedFault, 'atMs'>;
 
 const deliveryDelayMs = 3000;
-/** How long Produce requests are dropped. This is longer than the 10 s after which kafkajs abandons a write. */
+/**
+ * How long Produce requests are dropped. With its default retry settings, kafkajs abandons a write after roughly 10 s.
+ */
 const produceDropMs = 12_000;
 /**
  * The longest time to keep holding the tested program's request after sending it SIGTERM. The hold lets the shutdown
@@ -36,7 +38,7 @@ const sigtermHoldMs = 300;
 const gracePeriodMs = 30_000;
 /**
  * After cutting a leader off from its followers, wait up to this long for it to acknowledge a write, then kill it. With
- * acks=all, the wait always times out.
+ * acks=all, the wait normally times out.
  */
 const isolatedMs = 1200;
 const failoverMsMax = 30_000;

@@ -44,7 +44,7 @@ export type InputRecordFeedOptions = {
 
 /**
  * The client id that Highwater itself uses while it tests a user's program. Ids that start with `highwater-ui-` are
- * exempt from injected client faults (see core/own-clients.ts).
+ * exempt from `error` faults, and from `hold` faults that name no client id (see `isHighwaterClientId`).
  */
 export const probeClientId = 'highwater-ui-probe';
 

@@ -33,7 +33,8 @@ export type InputRecordWithOutput = {
   readonly results: readonly OutputRecordPosition[];
   /**
    * True once no further output is expected for this input record: the program under test is done with it, and the
-   * output written up to that point has been read.
+   * output written up to that point has been read. It may stay false if the record's output is already known to be
+   * complete.
    */
   readonly isFinished: boolean;
   readonly control: InputRecordWithOutput | null;
@@ -85,8 +86,8 @@ export function classifyInputRecord(record: InputRecordWithOutput, rules: Expect
   const expected = countOutputsByTopic(control.results);
   if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
   // The resent record (`control`) shows how many outputs to expect. If it produced no output, the program may have
-  // dropped it as a duplicate, so fall back to `complete`. That holds the program's usual output counts, and is null if
-  // the original record produced fewer outputs.
+  // dropped it as a duplicate. In that case, expect the program's usual output counts (`complete`) if the original
+  // record reached them, and otherwise expect no output.
   return compare(actual, expected.size === 0 ? (complete ?? expected) : expected);
 }
 

@@ -15,7 +15,7 @@ function diagnose(topics: readonly string[]): string {
   return explainWhyProgramNotReady(program as unknown as ProgramUnderTestContext, 1000, null).message;
 }
 
-test('an unrelated output record is reported only if no output record matches an input record', () => {
+test('an unrelated output record is reported only if no record in a configured output topic matches an input record', () => {
   expect(diagnose([])).toContain('none contains the id of an input record');
   expect(diagnose(['dead-letters'])).toContain('none contains the id of an input record');
   expect(diagnose(['invoices'])).toBe('the program wrote results, but not for every input partition');

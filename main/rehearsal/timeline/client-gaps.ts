@@ -13,8 +13,8 @@ export type ClientInterruption = {
    */
   readonly partitions: readonly string[];
   /**
-   * The duration of the longest outage in this interruption, which may combine several overlapping outages. Null while
-   * the interruption is ongoing.
+   * An interruption may combine several overlapping outages. This is the duration of the longest one, or null while the
+   * interruption is ongoing.
    */
   readonly longestMs: number | null;
   /** True if writes were only slow during this period, rather than blocked. */
@@ -156,8 +156,9 @@ export function listNamesInSamples(kind: 'producers' | 'groups' | 'topics', samp
 }
 
 /**
- * Determines whether writes were blocked or only slow during a producer's longest outage. For example, if no record in
- * a 10 s outage failed or waited more than 1 s, writes kept completing and were only slow.
+ * Determines whether writes were blocked or only slow during a producer's longest outage. For example, if that outage
+ * lasted 10 s but none of the producer's records in the whole run failed or waited more than 1 s, writes kept
+ * completing and were only slow.
  */
 export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;

@@ -36,7 +36,7 @@ export function computeLinkLoads(samples: readonly DrillSample[]): readonly Band
 
 /**
  * Returns the highest and the lowest bandwidth utilization among the brokers, at the moment when the two differed most.
- * Returns null if no broker had a bandwidth limit for at least `windowMs`.
+ * Returns null if no broker had a bandwidth limit for at least `windowMs`, or if the run had no consumer groups.
  */
 export function summarizeLinkLoads(
   samples: readonly DrillSample[],

@@ -105,7 +105,7 @@ export type CopierMetrics = {
 };
 
 /**
- * Groups metrics such as `copiesLost.<client>` by copier. A copier is a simulated client that reads one topic and
+ * Groups metrics such as `copiesLost.<client>` by copier. A copier is a built-in drill client that reads one topic and
  * writes each record to another.
  */
 export function extractCopierMetrics(measures: Readonly<Record<string, number | null>>): readonly CopierMetrics[] {

@@ -115,7 +115,7 @@ const formerWordings = [
   ['the response to its', 'the answer to its'],
 ] as const;
 
-/** Whether the text of `--only` selects a moment. Former wordings match too, so existing scripts keep working. */
+/** Whether the text of `--only` selects this fault. Former wordings match too, so existing scripts keep working. */
 export function matchesMomentFilter(moment: ProbeMoment, only: string): boolean {
   const description = describeInjectedFault(moment);
   const formerDescriptions = formerWordings.map(([current, former]) => description.replace(current, former));

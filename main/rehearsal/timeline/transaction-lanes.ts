@@ -31,8 +31,8 @@ export function buildTransactionLanes({ events, topics }: TransactionLaneInput):
 export type OpenTransaction = { readonly transactionalId: string; readonly fromMs: number };
 
 /**
- * Adds a timeline bar for each transaction that its coordinator reports as open. Begin events are rate-limited, so a
- * transaction that never ends might otherwise not appear at all.
+ * Adds a timeline bar for each transaction that its coordinator reports as open, unless its row already has an open
+ * bar. Begin events are rate-limited, so a transaction that never ends might otherwise not appear at all.
  */
 export function addOpenTransactionSpans(
   lanes: readonly TimelineLane[],

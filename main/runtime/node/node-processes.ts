@@ -51,9 +51,9 @@ function withoutMemoryReducer(): readonly string[] {
 }
 
 /**
- * Returns the flags that disable V8's parallel scavenging. Parallel scavenging gains nothing with a 4 MB young
- * generation, and its helper threads used 6% of the CPU while creating ten thousand partitions. An unknown flag
- * prevents V8 from starting, so the flag is passed only to tested V8 versions.
+ * Returns the flags that disable V8's parallel scavenging. Parallel scavenging gains nothing with a small young
+ * generation (4 MB semi-spaces), and its helper threads used 6% of the CPU while creating ten thousand partitions. An
+ * unknown flag prevents V8 from starting, so the flag is passed only to tested V8 versions.
  */
 function serialScavengeFlags(): readonly string[] {
   return v8Major <= 13 ? ['--no-parallel-scavenge'] : [];

@@ -152,8 +152,8 @@ function identityOptions(identity: TlsIdentity | null): SecureContextOptions {
 
 /**
  * Returns the TLS version and cipher options. If cipher suites are configured, a TLS version is disabled unless the
- * list has a suite for it. Otherwise, Node's default TLS 1.3 suites would stay enabled when only TLS 1.2 suites are
- * listed.
+ * list has a suite for it. Without this rule, Node's default TLS 1.3 suites would stay enabled when only TLS 1.2 suites
+ * are listed.
  */
 function versionsAndCiphers({ oldestVersion, newestVersion, ciphers }: TlsSettings): SecureContextOptions {
   if (ciphers === null) return { minVersion: oldestVersion, maxVersion: newestVersion };

@@ -1,7 +1,7 @@
-// Protects the internal listeners of a secured-only cluster from other OS accounts. Any local account can connect to a
-// loopback TCP port, so these listeners use Unix domain sockets instead, in a directory that only its owner can enter.
-// Each socket file is named after the port that it replaces, so a client that knows the directory can translate a port
-// to a socket path.
+// Protects a cluster's internal listeners from other OS accounts when clients must use the secured listener. Any local
+// account can connect to a loopback TCP port, so these listeners use Unix domain sockets instead, in a directory that
+// only its owner can enter. Each socket file is named after the port that it replaces, so a client that knows the
+// directory can translate a port to a socket path.
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,8 +22,8 @@ export function socketPath(directory: string, port: number): string {
 export function prepareListenerSocketPath(sockets: UnixSocketListenerConfig | undefined, port: number): string | null {
   if (sockets?.ports.includes(port) !== true) return null;
   const path = socketPath(sockets.directory, port);
-  // Remove a socket left by a killed broker. The directory belongs to one engine and the port to one broker, so no
-  // other process is listening on it.
+  // Remove a socket left by a killed broker. The directory belongs to one running cluster and the port to one broker,
+  // so no other process is listening on it.
   rmSync(path, { force: true });
   return path;
 }

@@ -22,7 +22,7 @@ const systemChecks: PortCheckDependencies = { platform: process.platform, isBoun
  */
 export async function requireNoPortConflict(host: string, port: number, checks = systemChecks): Promise<void> {
   if (port === 0) return;
-  // On Linux, check only ::1. There, the only conflict that `listen` misses is an IPv6-only listener on the same port.
+  // On Linux, the only conflict that `listen` misses is an IPv6-only listener on the same port, so check only ::1.
   //
   // Checking a wildcard address on Linux would also flag harmless listeners on external addresses, such as a port
   // forwarder.

@@ -1,6 +1,6 @@
 // One incarnation of a simulated node, from the node's start until it dies. The incarnation owns the node's clock and
 // events. After the incarnation ends, its scheduled events never run, and any of its code that is still running can no
-// longer affect the simulation.
+// longer access files or the network.
 
 import { NetworkError } from '../runtime.ts';
 import type { Clock } from '../runtime.ts';

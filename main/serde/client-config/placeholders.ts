@@ -7,8 +7,8 @@ import { splitIntoWords } from './setting-names.ts';
 /** The maximum number of placeholder substitutions in one value, because nested references can expand exponentially. */
 const substitutionsMax = 100;
 /**
- * Matches the names of Kafka config providers. If a placeholder starts with such a name, as in `${provider:path:key}`,
- * the text after the first colon is a path rather than a default value.
+ * Matches common names of Kafka config providers. If a placeholder starts with such a name, as in
+ * `${provider:path:key}`, the text after the first colon is a path rather than a default value.
  */
 const configProviders = /^(?:env|file|dir|directory|vault|secrets?|secretsmanager|ssm|securepass|keyvault)$/;
 

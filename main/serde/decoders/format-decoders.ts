@@ -36,7 +36,7 @@ export const schemalessFormatDecoders = [
 
 /**
  * Decodes like the basic `auto` decoder, and also detects AWS Glue's framing, MessagePack, CBOR and windowed keys.
- * Those are not detected if the bytes are truncated (`isCut`).
+ * These additional formats are not detected if the bytes are truncated (`isCut`).
  */
 export function decodeAutomatically(bytes: Uint8Array, isCut = false): DecodeResult {
   const plain = decodeAs(bytes, 'auto', isCut);

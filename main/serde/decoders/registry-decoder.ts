@@ -19,7 +19,8 @@ export type SchemaLookupResult =
   | { readonly status: 'found'; readonly schema: RegisteredSchema & { readonly id: number } }
   /**
    * `unknown`: the registry has no such schema, or the lookup was skipped after too many other unknown ids. `failed`:
-   * the lookup failed, so the schema may still exist. `no-registry`: no registry is known for the cluster.
+   * the lookup failed or was skipped after other failures, so the schema may still exist. `no-registry`: no registry is
+   * known for the cluster.
    */
   | { readonly status: 'unknown' | 'failed' | 'no-registry'; readonly reason: string };
 

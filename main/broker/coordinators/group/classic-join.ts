@@ -57,7 +57,8 @@ export class ClassicJoinHandler {
     const known = groups.get(groupId);
     if (known instanceof ConsumerGroup && !known.isEmpty)
       return this.#classicMemberAdapter.join(known, client, request, reply);
-    // An empty streams group can be replaced by a classic group, which is the offline migration of KIP-1071.
+    // Reject the join if the id belongs to a share group, or to a streams group that has members. An empty streams
+    // group can be replaced by a classic group, which is the offline migration of KIP-1071.
     if (known !== null && (known.type === 'share' || (known.type === 'streams' && !known.isEmpty))) {
       reply({ memberId, errorCode: ErrorCode.INCONSISTENT_GROUP_PROTOCOL });
       return noOpResult;

@@ -63,8 +63,8 @@ export class ConsumerGroup {
    */
   lastEvent: EventId | null = null;
   /**
-   * The group's state at the previous check. Comparing it with `state` detects the end of a rebalance, which is
-   * recorded in the event journal.
+   * The last state that the journaling code saw. When `state` differs from it and is Stable or Empty, the end of a
+   * rebalance is written to the event journal.
    */
   reportedState: ConsumerGroupState = 'Empty';
   readonly #members = new Map<string, ConsumerGroupMember>();
@@ -279,8 +279,8 @@ export class ConsumerGroup {
     if (value !== null) {
       return this.setMember(memberId, applyCurrentAssignmentRecord(known ?? newConsumerGroupMember(memberId), value));
     }
-    // A current-assignment tombstone only releases the member's partitions. The member itself is removed by its
-    // metadata tombstone.
+    // A current-assignment tombstone releases the member's partitions and resets its epochs. The member itself is
+    // removed by its metadata tombstone.
     if (known === undefined) return () => {};
     const released = { memberEpoch: -1, previousMemberEpoch: -1, assigned: noPartitions };
     return this.setMember(memberId, { ...known, ...released, pendingRevocation: noPartitions });

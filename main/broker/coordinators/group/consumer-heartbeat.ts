@@ -167,7 +167,10 @@ export class ConsumerHeartbeatHandler {
 
   // ── steps that are also used when a classic member joins a consumer group ──
 
-  /** Adds a member metadata record if the metadata changed. Returns true if the subscribed topic names changed. */
+  /**
+   * Adds a member metadata record if the member is new or its metadata changed. Returns true if the subscribed topic
+   * names changed.
+   */
   recordSubscription({ group, before, after, records }: ConsumerMemberUpdate): boolean {
     if (group.members.has(after.memberId) && isSameMemberMetadata(before, after)) return false;
     records.push(memberMetadataRecord(group.groupId, after));

@@ -127,7 +127,7 @@ describe('a joining member', () => {
     ]);
   });
 
-  it('gets no assignment until the assignment interval has passed', async () => {
+  it('gets no assignment until the assignment interval has passed since the previous target assignment', async () => {
     const harness = await harnessWithTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
     await harness.joinConsumerGroup('a');
     expect((await harness.joinConsumerGroup('b')).memberEpoch).toBe(2);
@@ -465,7 +465,7 @@ describe('protocol migration', () => {
     expect(first).toMatchObject({ errorCode: ErrorCode.NONE, generationId: 4 });
   });
 
-  it('a classic member gets REBALANCE_IN_PROGRESS only after the next target assignment is computed', async () => {
+  it('in a group with both protocols, a classic member is not asked to rejoin until the next target assignment is computed', async () => {
     const harness = await harnessWithTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
     await harness.joinConsumerGroup('new');
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
@@ -507,7 +507,7 @@ describe('protocol migration', () => {
     expect(await harness.leave('new')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('with the migration policy `disabled`, a member cannot join a group that uses the other protocol', async () => {
+  it('with the migration policy `disabled`, a member cannot join a non-empty group that uses the other protocol', async () => {
     const harness = await harnessWithTopic(2, { 'group.consumer.migration.policy': 'disabled' });
     await harness.stableGroup();
     const refused = await harness.joinConsumerGroup('new');

@@ -30,7 +30,7 @@ export type GroupCoordinatorConfig = {
   readonly groupConsumerMigrationPolicy: GroupProtocolMigrationPolicy;
   readonly share: ShareGroupConfig;
   readonly streams: StreamsGroupConfig;
-  /** The maximum size of a batch written to the offsets topic. */
+  /** The maximum size of a non-transactional batch that the coordinator builds for the offsets topic. */
   readonly messageMaxBytes: number;
 };
 

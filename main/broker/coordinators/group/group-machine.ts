@@ -233,9 +233,9 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   /**
    * Flags each non-classic group that uses a topic in `names`, so that its next heartbeat refreshes the topic metadata.
    *
-   * If `hasNewTopics` is set, the resolved regex subscriptions also become stale. In addition, groups with offsets for
-   * a topic in `names` are marked as changed, so that they are reported again. Their offsets may belong to an earlier
-   * topic with the same name, and reports omit such offsets.
+   * If `hasNewTopics` is set, it also marks the resolved regexes as stale, and marks groups with offsets for a topic in
+   * `names` as changed. Those groups must be reported again, because their offsets may belong to an earlier topic with
+   * the same name, and reports omit such offsets.
    */
   onTopicsChanged(names: ReadonlySet<string>, hasNewTopics: boolean, version: number): void {
     if (hasNewTopics) this.#regexes.onNewTopics(version);

@@ -148,8 +148,8 @@ export class GroupOffsetsHandler {
    * Returns the topic's current id, or the zero UUID if the topic does not exist.
    *
    * If a topic is deleted while a group's `__consumer_offsets` partition is not loaded, the group's offsets for that
-   * topic remain. OffsetFetch uses the id to hide these offsets when a new topic has the same name. Kafka hides them
-   * only if the request specifies a topic id.
+   * topic may remain. OffsetFetch uses the id to hide these offsets when a new topic has the same name. Kafka hides
+   * them only if the request specifies a topic id.
    */
   #idOf(topic: string): string {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;
@@ -254,7 +254,7 @@ export class GroupOffsetsHandler {
 
   /**
    * Returns tombstones for the group's expired offsets. `isAllExpired` is true if no offsets are left afterwards and no
-   * open transaction has offsets for the group.
+   * open transaction has written offsets for the group.
    */
   expiredOffsetTombstones(group: Group): {
     readonly records: GroupCoordinatorRecord[];

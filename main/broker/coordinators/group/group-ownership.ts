@@ -1,6 +1,6 @@
-// Records changes of partition ownership as journal events, for the rebalance visualization. In consumer and streams
-// groups, a member owns a partition until it reports having revoked it, or leaves. Each `__consumer_offsets` partition
-// has one tracker, which keeps one entry per group member.
+// Records member joins and changes of partition ownership as journal events, for the rebalance visualization. In
+// consumer and streams groups, a member owns a partition until it reports having revoked it, or leaves. Each
+// `__consumer_offsets` partition has one tracker, which keeps one entry per group member.
 
 import type { Journal, JournalEntry } from '../../../core/journal.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -22,15 +22,19 @@ type ServerAssignedGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 
 /**
  * A placeholder for the partitions of a member that was loaded from the log. It equals no real partition list, so the
- * member's next report is always written to the journal. Otherwise the journal would miss a revocation of all
- * partitions right after a coordinator failover.
+ * member's next partition list is always journaled, even if it is empty. For a new member, an empty list is skipped.
+ * Doing that here would miss a revocation of all partitions right after a coordinator failover.
  */
 const unknownPartitions = 'unknown';
 
 export class PartitionOwnershipTracker {
   readonly #journal: Journal;
   readonly #image: () => MetadataImage;
-  /** Each member's partitions as last written to the journal, in JSON. Keyed by group id and then member id. */
+  /**
+   * Each member's partitions as last written to the journal, in JSON, keyed by group id and then member id. Until
+   * partitions are first journaled, the value is an empty string for a new member and `unknownPartitions` for a loaded
+   * one.
+   */
   readonly #lastJournaled = new Map<string, Map<string, string>>();
   /**
    * The static member of a consumer group that most recently rejoined under a new member id. It is kept here until the
@@ -90,8 +94,8 @@ export class PartitionOwnershipTracker {
   // ── consumer, share and streams groups ──
 
   /**
-   * Records that a static member is about to get a new member id. The event is logged later, when the records for that
-   * change are applied, because the request can still be rejected.
+   * Records that a static member is about to get a new member id. The `group.memberJoined` event is logged later, when
+   * the records for that change are applied, because the request can still be rejected.
    */
   expectReplacement(group: ConsumerGroup, memberId: string, replaces: string): void {
     this.#replacement = memberId === replaces ? null : { group, memberId, replaces };
@@ -107,7 +111,7 @@ export class PartitionOwnershipTracker {
     const member = group.members.get(memberId);
     if (member === undefined) return this.onMemberRemoved(group.groupId, memberId);
     // Ignore the tombstones of a departing member. The code that removes a member logs the removal. If a static member
-    // is replaced, the event is logged below, when the record that adds its new id is applied.
+    // is replaced, a `group.memberJoined` event is logged below, when the record that adds its new id is applied.
     if (record.value === null) return;
     if (record.name.endsWith('MemberMetadata'))
       this.onMemberJoined(group, member, this.#takeReplacedId(group, memberId));
@@ -155,8 +159,8 @@ export class PartitionOwnershipTracker {
     const text = JSON.stringify(partitions);
     const known = this.#journaledMembersOf(group.groupId);
     const before = known.get(memberId);
-    // Skip the event if the member's partitions are unchanged. An empty `before` means that the member is new and
-    // has never owned a partition.
+    // Skip the event if the member's partitions are unchanged. An empty string in `before` means that the member is new
+    // and has never owned a partition.
     if (before === text || (before === '' && ownedPartitions.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;

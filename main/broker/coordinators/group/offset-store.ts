@@ -67,7 +67,7 @@ export class OffsetStore {
     }
   }
 
-  /** Whether the group has an offset for the topic in either layer. */
+  /** Whether the group has an offset for the topic in either layer, or an unreplicated change to such an offset. */
   hasTopic(groupId: string, topic: string): boolean {
     return this.#groups.get(groupId)?.has(topic) ?? false;
   }

@@ -47,7 +47,10 @@ export class RegexSubscriptions {
   readonly #context: GroupContext;
   readonly #membership: ConsumerMembership;
   readonly #hashes: TopicMetadataHasher;
-  /** The metadata offset at the time of the latest topic creation or load of this partition. */
+  /**
+   * The metadata offset at which a topic was last created or this `__consumer_offsets` partition was loaded, whichever
+   * is later. Regexes that were resolved at an earlier offset are stale.
+   */
   #newTopicsVersion = 0;
 
   constructor(context: GroupContext, membership: ConsumerMembership, hashes: TopicMetadataHasher) {

@@ -1,6 +1,6 @@
 // Replays a whole coordinator partition into a state machine, one chunk per event-loop iteration, so that a large
-// partition does not block the broker. A malformed record fails the load, because skipping it could lose commits. The
-// loader does not verify batch checksums.
+// partition does not block the broker. Records without a key or of an unknown type are skipped. Any other record that
+// cannot be decoded fails the load, because skipping it could lose commits. The loader does not verify batch checksums.
 
 import { toOffset, type Offset, type PartitionId } from '../../../core/ids.ts';
 import type { CoordinatorRecordCodec, AnyCoordinatorRecord } from '../../../wire/protocol/coordinator-record-frame.ts';

@@ -218,9 +218,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
       );
   }
 
-  /**
-   * The offset before which all records are superseded by later snapshots or tombstones. 0 if nothing can be pruned.
-   */
+  /** The offset before which all records are superseded by later snapshots or tombstones. */
   get redundantBefore(): number {
     let minSnapshotOffset = Number.POSITIVE_INFINITY;
     for (const { snapshotOffset } of this.#states.values())

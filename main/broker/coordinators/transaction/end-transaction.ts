@@ -30,7 +30,7 @@ export type EndTransactionRequest = {
   readonly transactionVersion: number;
 };
 
-/** An unused producer id to switch to if the current id's epoch is exhausted, or null if none is available. */
+/** An unused producer id to switch to if the current id's epoch is exhausted. Null if none is needed or available. */
 type NextProducerId = number | null;
 
 /**
@@ -52,8 +52,8 @@ export function decideEndTransaction(
 }
 
 /**
- * Returns the PrepareAbort state for an open transaction that has timed out or whose producer was replaced. The epoch
- * is bumped, which fences the transaction's producer.
+ * Returns the PrepareAbort state for an open transaction that has timed out or is interrupted by InitProducerId. The
+ * epoch is bumped, which fences the transaction's producer.
  */
 export function decideAbortAndFenceProducer(
   current: TransactionMetadata,

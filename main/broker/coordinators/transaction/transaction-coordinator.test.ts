@@ -55,7 +55,7 @@ describe('InitProducerId', () => {
     expect(await harness.end(producer, true)).toMatchObject(fenced);
   });
 
-  it('allocates a new producer id when the epoch is exhausted', async () => {
+  it('returns a producer id that EndTxn replaces once its epoch is exhausted', async () => {
     const harness = await TransactionHarness.create();
     const { producerId } = await harness.init();
     const last = { producerId, producerEpoch: 0x7ffe };

@@ -83,7 +83,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   readonly #partition: number;
   readonly #journal: TransactionEventRecorder;
   readonly #entries = new Map<string, Entry>();
-  /** The `__transaction_state` records that are appended but not yet replicated, in offset order. */
+  /** The `__transaction_state` records that are batched or appended but not yet committed, in offset order. */
   #uncommitted: { readonly transactionalId: string; readonly offset: number }[] = [];
   #isLoaded = false;
 

@@ -221,7 +221,7 @@ export function bumpEpochForLegacyFencing(before: TransactionMetadata): Transact
   return { ...before, producerEpoch, lastProducerEpoch: noProducerEpoch };
 }
 
-/** The transition to CompleteCommit or CompleteAbort, after all markers are written. */
+/** Returns the transaction metadata in state CompleteCommit or CompleteAbort. Call it after all markers are written. */
 export function transitionToCompleted(before: TransactionMetadata, nowMs: number): TransactionMetadata {
   const hasNewId = supportsEpochBump(before.clientVersion) && before.nextProducerId !== noProducerId;
   return transition(before, {

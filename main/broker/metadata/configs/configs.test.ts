@@ -152,8 +152,8 @@ describe('DescribeConfigs entries', () => {
         { name: 'min.insync.replicas', value: '1', source: 5 },
       ],
     });
-    // Kafka lists no synonyms for retention.ms here. The first synonym would have to be log.retention.ms, which has no
-    // value. The default comes from log.retention.hours.
+    // Kafka's synonym list for retention.ms starts at the first value of log.retention.ms. That setting has no value
+    // here, so the list is empty, although log.retention.hours supplies the default.
     expect(described.find((config) => config.name === 'retention.ms')).toMatchObject({
       value: '604800000',
       source: 5,

@@ -8,7 +8,7 @@ import { findInheritedBrokerConfigName, groupConfigs, topicConfigs } from './con
 import type { SettingDescriptions } from '../../../core/setting-texts/index.ts';
 import { parseListenerSetting } from './listener-settings.ts';
 
-/** Returns the setting's description, or null if it is unknown. */
+/** Returns the setting's description, or null if it has none. */
 export function settingDescription(texts: SettingDescriptions, resourceType: number, name: string): string | null {
   const text = textOf(texts, resourceType, name);
   return text !== null && texts.unused.test(name) ? `${text} Highwater ignores this setting.` : text;

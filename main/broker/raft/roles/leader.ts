@@ -59,7 +59,9 @@ export type PendingVoterChange = {
   readonly deadlineMs: number;
   /** The voter to add, or null for a removal. */
   readonly voter: Voter | null;
-  /** Whether the ApiVersions request was sent to the new voter. */
+  /**
+   * Whether the ApiVersions request was sent to the new voter. Always true for a removal, which needs no such request.
+   */
   isVersionsRequestSent: boolean;
   /** Offset of the voters record, or null until it is written. */
   lastOffset: number | null;

@@ -81,7 +81,7 @@ export class OAuthTokenProvider {
 
   /**
    * Returns the fraction of the token's lifetime that has elapsed. It uses whichever clock shows more elapsed time,
-   * because the monotonic clock stops while the machine sleeps and the wall clock can be set back.
+   * because the monotonic clock may stop while the machine sleeps and the wall clock can be set back.
    */
   #elapsedLifetimeFraction({ issuedWallMs, issuedMonotonicMs, lifetimeMs }: CachedToken): number {
     const { clock } = this.#endpoint;

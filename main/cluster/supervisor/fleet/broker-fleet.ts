@@ -205,8 +205,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Restores the original `cordoned.log.dirs` value after a broker's removal was cancelled or failed. Brokers that are
-   * not running are skipped.
+   * Restores the original `cordoned.log.dirs` value after a broker's removal was cancelled or failed. Skips brokers
+   * that are not running, and the broker of the `leaving` move, which defaults to the move in progress.
    */
   async uncordonBrokers(leaving = this.#move): Promise<void> {
     for (const brokerId of this.#cordon.brokerIds) {

@@ -315,8 +315,8 @@ function partsOf(node: SchemaNode): readonly Subschema[] {
 }
 
 /**
- * Wraps a SchemaNode as a subschema of a generated `allOf` or `anyOf`. The result gets a unique placeholder as its
- * `text`, because the node has no JSON text and subschemas are deduplicated by text.
+ * Wraps a SchemaNode as a subschema of a generated `allOf` or `anyOf`. The node has no JSON text, so its `text` is a
+ * placeholder. The placeholder must be unique within the list, because subschemas are deduplicated by text.
  */
 function asSubschema(node: SchemaNode, index: number): Subschema {
   return { node: () => node, text: `part ${index}`, hasDefault: false, isConnectBytes: false };

@@ -70,7 +70,8 @@ export class SchemaReader {
 
   /**
    * Collects references depth-first, so that each comes after its own dependencies. `ancestors` lists the versions
-   * through which `subject` was reached. It detects cycles, which imported schemas can contain.
+   * through which `subject` was reached. That list is used to detect cycles, which schemas copied from another registry
+   * can contain.
    */
   #collect(
     subject: string,

@@ -125,8 +125,7 @@ export class ProducerMetadata {
       // The refresh failed, for example because no broker is reachable. Retry after the backoff.
     }
     this.#isRefreshing = false;
-    // Back off exponentially even after a successful refresh, because the metadata may still name the old leader
-    // (KIP-580).
+    // Back off even if the request did not fail, because the metadata may still name the old leader (KIP-580).
     this.#scheduleNextRequest(isDone, retryBackoffMs(settings, Math.max(this.#unchangedRefreshes, 1), random));
   }
 

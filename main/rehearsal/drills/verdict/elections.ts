@@ -8,7 +8,10 @@ import { reportsKafkaError } from '../../timeline/waterfall.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
 type Acknowledgement = { readonly client: string; readonly partition: string; readonly atMs: number };
-/** A client received NOT_LEADER_OR_FOLLOWER for a partition. */
+/**
+ * One or more NOT_LEADER_OR_FOLLOWER errors that a client received for a partition. `untilMs` is the time of the last
+ * one.
+ */
 type NotLeaderError = { readonly client: string; readonly partition: string; readonly untilMs: number };
 /** A period in which a leader rejected writes with NOT_ENOUGH_REPLICAS. */
 type RejectionPeriod = { readonly partition: string; readonly fromMs: number; readonly toMs: number };

@@ -7,8 +7,8 @@ import { historyWithoutDeadLetters } from './dead-letters.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
 /**
- * Returns the total number of violations, and one message for each of the first `violationCountMax`. Each message
- * starts with the name of the violated rule.
+ * Returns the total number of violations, and a message for each of the first `violationCountMax` violations. Each
+ * message starts with the name of the violated rule.
  */
 export function findGuaranteeViolations(evidence: DrillVerdictInput): { count: number; messages: string[] } {
   const { clients, logs, prefix, plan } = evidence;

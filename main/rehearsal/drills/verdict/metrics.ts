@@ -77,7 +77,7 @@ export function computeClientMetrics(
     const { records, lost, twice, waiting } = program.counts();
     const { standstills } = program;
     // If the program received no records or has not processed all of them, finding no lost or duplicated records proves
-    // nothing. Report those counts as unknown.
+    // nothing. In that case, report a count of 0 as unknown.
     const isUnknown = records === 0 || waiting > 0;
     const countOrUnknown = (fates: readonly unknown[]): number | null =>
       isUnknown && fates.length === 0 ? null : fates.length;
@@ -200,7 +200,8 @@ function truncatedRecords(events: DrillVerdictInput['events'], topics: ReadonlyS
 
 /**
  * Returns four durations, each measured from the fault: until the clients were affected, until the user noticed, until
- * the user diagnosed the cause, and until the clients recovered. A duration is null if its event never happened.
+ * the user diagnosed the cause, and until the clients recovered. A duration is null if its event never happened or the
+ * fault was never injected.
  */
 export function computeIncidentMetrics({ brokeAtMs, feltAtMs, wellAtMs, onCall }: IncidentReport): DrillMetrics {
   const since = (atMs: number | null | undefined) =>

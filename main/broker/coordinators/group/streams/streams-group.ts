@@ -134,8 +134,8 @@ export class StreamsGroup {
 
   /**
    * Returns the input partitions of the tasks, by pairing each task's partition number with every input topic of its
-   * subtopology. Partitions that are not in `image` are omitted, because a subtopology has as many tasks as its largest
-   * input topic has partitions.
+   * subtopology. A subtopology has one task per partition of its largest input topic, so a smaller topic may lack a
+   * task's partition. Partitions that are not in `image` are omitted.
    */
   inputPartitionsOf(tasks: TaskSet | TaskEpochs, image: MetadataImage): { topic: string; partition: number }[] {
     return [...tasks].flatMap(([id, numbers]) => {

@@ -17,7 +17,10 @@ import {
   type TaskSet,
 } from './tasks.ts';
 
-/** Lookups for the current ownership of a task. */
+/**
+ * Lookups for the current ownership of a task. A task that is pending revocation counts as owned, unless it belongs to
+ * the member being reconciled.
+ */
 export type TaskOwnershipLookup = {
   /** Whether another member has the task as an active task. */
   readonly isActive: (subtopologyId: string, partition: number) => boolean;

@@ -107,7 +107,7 @@ describe('configureTopology', () => {
     ]);
   });
 
-  it('applies explicit partition counts from outside a co-partition group of repartition topics, as Kafka does', () => {
+  it('sizes co-partitioned repartition topics from an explicit count outside their group, as Kafka does', () => {
     const joinBeside = (partitionsOfA: number) =>
       topologyOf(
         { sourceTopics: ['in'], repartitionSinkTopics: ['a', 'b', 'other'] },

@@ -236,9 +236,9 @@ function enforceCopartitioning(
   if (group.size === 0) return;
   let wanted: number;
   if (external.length > 0) wanted = same(external);
-  // As in Kafka's CopartitionedTopicsEnforcer, compare all repartition topics that have an explicit partition count,
-  // even those outside this copartition group. Kafka's error message nevertheless lists the topics of this copartition
-  // group.
+  // This copartition group has only repartition topics. As in Kafka's CopartitionedTopicsEnforcer, all repartition
+  // topics with an explicit partition count must agree, even those outside this group. The error message lists only
+  // this group's topics, as Kafka's does.
   else if (fixed.size > 0) wanted = same([...fixed], internal);
   else wanted = Math.max(...internal.map(count));
   for (const name of internal) {
