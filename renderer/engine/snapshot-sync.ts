@@ -14,7 +14,10 @@ export type SnapshotSyncAction =
   | { readonly do: 'apply'; readonly delta: ClusterDelta };
 
 export class SnapshotSync {
-  /** The number of the last delta applied to the UI's copy of the cluster state, or null while a snapshot is needed. */
+  /**
+   * The sequence number of the last snapshot or delta applied to the UI's copy of the cluster state, or null while a
+   * snapshot is needed.
+   */
   #last: number | null = null;
   #buffer: ClusterDelta[] = [];
   #waiting = false;

@@ -125,7 +125,8 @@ export function isLeaderless(partition: PartitionView): boolean {
 }
 
 /**
- * Whether the ISR is smaller than the replica set. As in Kafka, replicas that a reassignment is adding are not counted.
+ * Whether the ISR is smaller than the replica set. As in Kafka, the size of the replica set excludes replicas that a
+ * reassignment is adding.
  */
 export function isUnderReplicated({ inSyncReplicas, replicas, move }: PartitionView): boolean {
   return inSyncReplicas.length < replicas.length - (move?.adding.length ?? 0);

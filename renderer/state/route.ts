@@ -18,7 +18,7 @@ export type Route = {
 
 export const homeRoute: Route = { workspace: null, screen: 'cluster', path: [], query: {} };
 
-/** Parses a URL hash. An unknown screen falls back to the home screen. */
+/** Parses a URL hash. An unknown screen falls back to the Cluster screen. */
 export function parseRouteHash(hash: string): Route {
   const [pathPart = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2);
   const parts = pathPart.split('/').map(decode);

@@ -242,7 +242,7 @@
       const top = computeScrollTopForRow(index, scrollTop, viewHeight, rowHeight, headHeight);
       // `keepPlace` holds the visible rows in place once the table is scrolled past the first row. If the row was
       // selected from outside the table, scroll at least that far, so that the rows stay in place even after the
-      // selection is cleared. This does not apply to the first two rows.
+      // selection is cleared. Skip this extra scrolling if the selected row is one of the first two.
       const scrollTopMin = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
       if (top !== null || scrollTop < scrollTopMin) scroller?.scrollTo({ top: Math.max(top ?? 0, scrollTopMin) });
     });

@@ -68,7 +68,7 @@
     } catch (error) {
       if (isClosed) reportLateRefusal(`“${submitLabel}” failed`, toDisplayableError(error));
       else refusal = toDisplayableError(error);
-      // In a form that scrolls, the error would otherwise be hidden behind the footer.
+      // Scroll the error into view. In a long form, it could otherwise be hidden behind the footer.
       void tick().then(() => form.querySelector(':scope > .refusal')?.scrollIntoView({ block: 'center' }));
     } finally {
       sending = false;

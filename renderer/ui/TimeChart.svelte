@@ -85,7 +85,7 @@
     onpick,
   }: Props = $props();
 
-  // A canvas does not use CSS colors, so watch for theme changes and redraw.
+  // A canvas does not update when the theme's CSS variables change, so watch for theme changes and redraw.
   let theme = $state(document.documentElement.dataset['theme']);
   $effect(() => {
     const observer = new MutationObserver(() => (theme = document.documentElement.dataset['theme']));
@@ -160,8 +160,8 @@
             : spanMs === null
               ? {}
               : {
-                  // Take the time range from the data. With only one value, the bounds that uPlot passes in would be a
-                  // day apart.
+                  // Take the time range from the data. With only one value, uPlot would pass in an upper bound far in
+                  // the future.
                   range: ({ data: [seconds] }: uPlot, oldest: number, newest: number) =>
                     windowOf(seconds[0] ?? oldest, seconds[seconds.length - 1] ?? newest, spanMs / 1000),
                 }),
@@ -190,8 +190,8 @@
           ...axis,
           font,
           size: yAxisWidth,
-          // Space the ticks closely enough that even a low chart has at least two. The scale cannot be read from a
-          // single tick.
+          // Space the ticks closely enough that even a chart of small height has at least two. The scale cannot be read
+          // from a single tick.
           space: Math.min(32, (height - 32) * 0.4),
           ...(whole ? { incrs: wholeSteps } : {}),
           values: (_: uPlot, ticks: number[]) => ticks.map((tick) => format(tick)),

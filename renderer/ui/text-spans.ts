@@ -16,7 +16,7 @@ export type SpanOptions = {
 
 type Range = { readonly start: number; readonly end: number; readonly kind: SpanKind };
 
-/** The closing quote is optional, because previews are truncated. */
+/** Matches a JSON token. The closing quote of a string is optional, because previews are truncated. */
 const tokenPattern = /("[^"\\]*(?:\\.[^"\\]*)*"?)(\s*:)?|(-?\d[\d.eE+-]*)|true|false|null/g;
 
 /**

@@ -72,8 +72,9 @@ export class FaultInjector {
    * True from just before a simulated power loss until all replicas are back in sync, or until that wait times out. No
    * other unclean shutdown is injected during this time.
    *
-   * Kafka assumes that a broker may have lost data after any unclean shutdown, even a kill (KIP-966). It tolerates only
-   * min.insync.replicas − 1 such brokers at once. In this cluster, that is one broker.
+   * Kafka assumes that a broker may have lost data after any unclean shutdown, even a kill (KIP-966). It guarantees
+   * that acknowledged records survive only if there are at most min.insync.replicas − 1 such brokers at once. In this
+   * cluster, that is one broker.
    */
   #isPowerLossInProgress = false;
   #uncleanShutdownCount = 0;

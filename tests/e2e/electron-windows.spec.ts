@@ -68,7 +68,7 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
   await link('highwater://cluster/orders-dev/topics');
   await expect.poll(windowStates).toEqual(['#/cluster', '#/@orders-dev/topics']);
   await expect.poll(focused).toBe(1);
-  // A deep link or menu item focuses the window that already shows its cluster. The other window stays on its screen.
+  // A deep link or menu item focuses the window that already shows its cluster. The other window does not navigate.
   await link('highwater://cluster/rehearsal/groups');
   await expect.poll(windowStates).toEqual(['#/groups', '#/@orders-dev/topics']);
   await expect.poll(focused).toBe(0);

@@ -1,5 +1,6 @@
 // Tests producing with less common schemas: ones that reference other schemas, and one that cannot be used. It also
-// tests reading binary formats that need no schema.
+// tests the confirmation before records are written without the topic's schema, and reading binary formats that need no
+// schema.
 
 import { expect, test, type Locator } from '@playwright/test';
 import { readSchemaFixture } from '../support/schema-fixtures.ts';

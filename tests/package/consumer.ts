@@ -92,8 +92,8 @@ export function pinDependencies(project: string): void {
 }
 
 /**
- * Installs Highwater from a tarball or a git URL. Throws if npm also installed a package that Highwater already
- * bundles.
+ * Installs Highwater from a tarball or a git URL. Throws if npm also installed one of `bundledPackages`, which the
+ * built package does not need.
  */
 export async function installPackage(project: string, source: string): Promise<void> {
   await runCommand(project, 'npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', source]);

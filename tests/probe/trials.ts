@@ -103,8 +103,8 @@ export async function runProbe(
 }
 
 /**
- * Replays the drill (failure scenario) that is stored in the file `saved`. The drill must reproduce the tested
- * program's bug. `fixed` is a version of the program without the bug. If it is given, the drill runs it instead and
+ * Replays the drill (failure scenario) that is stored in the file `saved`. If `fixed` is null, the drill must reproduce
+ * the sample service's bug. Otherwise the drill runs against `fixed`, a version of the service without the bug, and
  * must pass.
  */
 export async function runDrill(

@@ -42,7 +42,7 @@ const consumer = kafka.consumer({
   maxWaitTimeInMs: 100,
   sessionTimeout: 6000,
   heartbeatInterval: 500,
-  // Fetch only one or two record batches at a time.
+  // Keep fetches small, so that the input arrives in several batches.
   maxBytesPerPartition: 600,
 });
 

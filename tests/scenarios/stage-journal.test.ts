@@ -236,7 +236,6 @@ test('the caption for a killed broker states whether that broker was the active 
     const run = load(drill);
     const replay = new ReplayDiagramBuilder(run);
     const killedMs = run.events.find(({ entry }) => entry.kind === 'process.killed')?.atMs ?? NaN;
-    // Check the caption twice: at the kill, and 150 ms later.
     return [killedMs, killedMs + 150].map((atMs) => replay.at(atMs, topic).caption.text);
   };
   for (const text of killCaptions('controller-crash'))

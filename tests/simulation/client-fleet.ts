@@ -409,7 +409,8 @@ export class ClientFleet {
   /**
    * Whether the workloads have made progress since `before` was captured. Each active producer needs a new
    * acknowledgement, a group must have committed an offset, and earlier transactions must have ended. If the run
-   * deletes records, a deletion must have succeeded too. The same applies to voter changes.
+   * deletes records, a deletion must have succeeded too. If an admin client changes the quorum's voters, a voter change
+   * must have succeeded as well.
    *
    * `isCopyingLost` skips the transaction check. Set it if the transactional copy workload's topics may have lost
    * records.
@@ -475,7 +476,7 @@ export class ClientFleet {
    * the ISR if it is the last member.
    *
    * `dependent` is the partition's name. It is null if there is no such partition, or undefined if the Metadata request
-   * failed. The request can go to any broker, and `by` identifies the source of the metadata.
+   * failed. The request can go to any broker, and `by` is that broker's id.
    */
   async findDependentPartition(
     broker: number,

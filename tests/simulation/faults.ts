@@ -74,8 +74,8 @@ export class FaultApplier {
   }
 
   /**
-   * Applies the faults that are waiting for this trigger event. If the event is a request, `other` is its destination
-   * broker.
+   * Applies the faults that are waiting for this trigger event. If the event is an inter-broker request, `broker` is
+   * its sender and `other` is its destination.
    */
   onTrigger(broker: number, moment: FaultTriggerEvent, other: number | null = null): void {
     this.#trigger(broker, moment, other);

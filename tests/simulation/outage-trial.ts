@@ -77,8 +77,8 @@ export class OutageSimulation {
       if (errorCode !== ErrorCode.NONE) throw new Error(`creating ${name} failed with error ${errorCode}`);
       this.#topicIds.set(name, topicId);
     }
-    // `observe` produces records, commits offsets and initializes transactional producers. The first round creates the
-    // internal topics. The second writes to all topics, so that the brokers listed in `lagging` fall behind.
+    // `observe` produces records, commits offsets and initializes transactional producers. These writes make the
+    // brokers listed in `lagging` fall behind. The first round also creates the internal topics.
     for (let round = 0; round < 2; round++) {
       await this.observe();
       await cluster.world.runFor(settleMs / 2);

@@ -79,8 +79,8 @@ const triggerWaitMsMax = 3000;
  */
 const failoverWatchMs = 800;
 /**
- * The interval, in offsets of the high watermark, at which committed metadata records are copied from disk. This
- * applies when the metadata log has short retention, because the simulation's final checks need those records.
+ * When the metadata log has short retention, its committed records are copied from disk each time the high watermark
+ * advances by this many offsets. The simulation's final checks need those records.
  */
 const collectEvery = 10;
 const frequentSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
@@ -283,7 +283,7 @@ class SeedRun {
   }
 
   /**
-   * Applies one fault to a healthy cluster and waits until it has recovered. For `stop-all` and `directory-fails`, it
+   * Applies one fault to a healthy cluster and waits for recovery. For `stop-all` and `directory-fails`, this method
    * also checks the cluster's reaction.
    */
   async #exercise(fault: PlannedFault): Promise<void> {

@@ -32,7 +32,7 @@ export class ClusterInvariantChecks {
   readonly #inSync = new Map<string, InSync>();
   /**
    * Acks=all writes that were acknowledged while the leader's last reported ISR was below min.insync.replicas. Each is
-   * reported as a violation unless the leader's next report shows that the ISR had changed.
+   * reported as a violation unless the leader's next report shows that the ISR size had changed.
    */
   #suspected: { readonly leader: number; readonly key: string; readonly known: InSync; readonly message: string }[] =
     [];

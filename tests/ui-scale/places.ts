@@ -3,8 +3,8 @@
 import { groupId, consumedTopicName, highVolumeTopicName } from './large-cluster.ts';
 
 /**
- * The screens whose opening time is measured. Each `ready` selector must match only on its own screen, so that the
- * previous screen cannot satisfy it.
+ * The screens whose opening time is measured, in order. A `ready` selector must not match on the previous screen, or
+ * the measurement would end too early.
  */
 export const measuredScreens: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
   { name: 'Topics', hash: '#/topics', ready: rowSelector('Topics') },

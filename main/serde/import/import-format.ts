@@ -26,7 +26,7 @@ export type ImportFormatKind = ImportFormat['kind'];
 export type FileLayout = {
   readonly lineEnd: LineEnd;
   readonly table: CsvTableLayout;
-  /** Whether the table is a CSV file exported by Highwater, whose cells must be unescaped. */
+  /** Whether the table is a CSV file exported by Highwater. Key and value cells in such a file can contain escapes. */
   readonly isExport: boolean;
   /**
    * Whether the file is kafka-console-consumer output with print.headers=true. This is detected only by a `NO_HEADERS`

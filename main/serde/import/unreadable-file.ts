@@ -55,7 +55,7 @@ const binaryFormats: readonly BinaryFormat[] = [
 
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
 export const binaryCheckSampleSize = 8192;
-/** The fraction of control characters above which a file may be rejected as binary. Compressed data has about 10%. */
+/** The fraction of control characters above which a file may be rejected as binary. Compressed data has about 9%. */
 const controlShareMax = 0.05;
 
 export function hasMagicBytes(bytes: Uint8Array, magic: string, at = 0): boolean {

@@ -1,4 +1,4 @@
-// Masks text and keeps its format: an ISO 8601 date stays a date, a UUID a UUID, and an email address an email address.
+// Masks text and keeps its format. For example, an ISO 8601 date is masked to another date, and a UUID to another UUID.
 // The module does no I/O.
 
 import { nanosecondsPerDay, formatEpochNanoseconds, parseDateTime, parseTimeOfDay } from '../schemas/date-times.ts';
@@ -33,8 +33,8 @@ export function maskText(masks: ScalarMasker, text: string): string {
   if (hexPattern.test(text)) return maskHex(masks, text, () => false);
   const [scheme = ''] = /^(?:https?|s?ftp|wss?):\/\/(?=.)/.exec(text) ?? [];
   let masked = text.slice(scheme.length);
-  // Repeat the masking until the result is neither a valid number nor a valid time. Such a result could collide with
-  // the masked form of a real number or time.
+  // Mask again if the result is a valid number or time, because it could collide with the masked form of a real number
+  // or time.
   do masked = maskCharacters(masks, masked);
   while (numberPattern.test(scheme + masked) || maskTime(masks, scheme + masked) !== null);
   return scheme + masked;

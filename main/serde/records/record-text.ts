@@ -131,7 +131,7 @@ export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedK
 
 /**
  * Whether a CSV header line has the columns of a Highwater export. Only in such a file do a leading apostrophe and the
- * prefix `base64:` have a special meaning.
+ * prefix `base64:` have a special meaning in a key or value.
  */
 export function isExportCsvHeader(head: readonly string[]): boolean {
   return legacyColumns.every((column) => head.includes(column));

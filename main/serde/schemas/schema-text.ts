@@ -80,8 +80,9 @@ function unwrapSchema(document: string): UnwrappedSchema {
  * Runs `compile`. If it throws InvalidSchema and a referenced schema seems to be missing, the reference names are added
  * to the error. The user must paste referenced schemas too, because a schema registry response only names them.
  *
- * `schemaCount` is the number of pasted schemas or .proto files. A schema counts as missing if there are too few for
- * the main schema plus all references. Matching by name would not work, because a reference's name can be a file path.
+ * `schemaCount` is the number of pasted schemas or .proto files. A referenced schema is assumed to be missing if that
+ * number is too small to cover the main schema and all references. Matching by name would not work, because a
+ * reference's name can be a file path.
  */
 export function withReferenceNamesInErrors<Result>(
   texts: readonly SchemaText[],

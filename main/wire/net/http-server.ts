@@ -1,8 +1,8 @@
 // A small HTTP/1.1 server for a broker's own pages, such as /metrics. It listens on loopback only, and serves one GET
 // or HEAD request per connection. It does not support request bodies, keep-alive or TLS.
 //
-// A request whose Host header is not a loopback address gets 403. This defeats DNS rebinding: a malicious site can
-// point its domain at 127.0.0.1, but the browser still sends that domain as the Host.
+// A request whose Host header is not 127.0.0.1, [::1] or localhost gets 403. This defeats DNS rebinding: a malicious
+// site can point its domain at 127.0.0.1, but the browser still sends that domain as the Host.
 
 import {
   NetworkError,

@@ -59,8 +59,8 @@ export class Router {
   readonly listener: ListenerKind;
   readonly listenerName: string;
   /**
-   * The version ranges to advertise on this listener. The broker may omit the telemetry APIs from its ApiVersions
-   * response.
+   * The version ranges of the APIs served on this listener. The broker builds its ApiVersions response from this list,
+   * but may leave out the telemetry APIs.
    */
   readonly advertised: readonly AdvertisedVersions[];
   readonly #routesByKey: (Route | undefined)[] = [];

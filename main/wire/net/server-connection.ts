@@ -1,4 +1,4 @@
-// The server side of one connection. It splits the stream into frames, starts requests in the order Kafka would, and
+// The server side of one connection. It splits the stream into frames, starts requests in the order they arrived, and
 // sends responses in request order. It applies backpressure by pausing reads, for example when too many requests are
 // queued or the client is not reading its responses.
 

@@ -79,7 +79,7 @@ describe('request ordering', () => {
     expect(correlationIds(await client.frames(2))).toEqual([1, 2]);
   });
 
-  it('starts a request only after the previous one completes, as Kafka does', async () => {
+  it('starts a non-pipelined request only after the previous one completes, as Kafka does', async () => {
     const { handler, started, release } = createBlockingHandler();
     const { server } = await start({ heartbeat: handler });
     const client = await connectRawTcpClient(server.port);

@@ -306,7 +306,10 @@ export function latestStableVersion(api: Api): number {
 
 export type AdvertisedApiVersionRange = { readonly api: Api; readonly versions: VersionRange };
 
-/** The versions that a Kafka 4.3.1 node advertises on the given kind of listener, sorted by key. */
+/**
+ * The versions that a Kafka 4.3.1 node advertises on the given kind of listener, sorted by key. The two telemetry APIs
+ * are omitted, because Kafka advertises them only if a client telemetry exporter is configured.
+ */
 export function listKafkaAdvertisedVersions(listener: ListenerKind): readonly AdvertisedApiVersionRange[] {
   return rows.flatMap(([api, broker, controller]) => {
     const versions = listener === 'broker' ? broker : controller;

@@ -13,9 +13,9 @@ const ambiguousProduceErrors: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * Whether a failed batch may be in the log. For NOT_LEADER_OR_FOLLOWER, this depends on the base offset. It is -1 if
- * the batch was not appended. It is a real offset if the broker appended an acks=all batch and then lost leadership
- * while waiting for the followers.
+ * Whether a failed batch may be in the log. For NOT_LEADER_OR_FOLLOWER, the result depends on `baseOffset`. The broker
+ * returns -1 if it did not append the batch. It returns a real offset if it appended an acks=all batch and then lost
+ * leadership while waiting for the followers.
  */
 export function mayHaveAppended(errorCode: number, baseOffset: number): boolean {
   return ambiguousProduceErrors.has(errorCode) || (errorCode === ErrorCode.NOT_LEADER_OR_FOLLOWER && baseOffset >= 0);

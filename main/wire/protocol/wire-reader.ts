@@ -80,8 +80,8 @@ export class WireReader {
   }
 
   /**
-   * Like `int64`, but clamps the value to ±(2^53−1) instead of throwing. For example, a Fetch at offset 2^63−1 must get
-   * an error response, not a closed connection.
+   * Like `int64`, but where `int64` would throw, this clamps the value to ±(2^53−1). For example, a Fetch at offset
+   * 2^63−1 must get an error response, not a closed connection.
    */
   int64Saturating(): number {
     const start = this.take(8);

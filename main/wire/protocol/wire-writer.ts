@@ -6,7 +6,7 @@ import { encodeVarint } from '../../core/base-128.ts';
 import { ProtocolError } from './protocol-error.ts';
 import { stringBytesMax } from './wire-reader.ts';
 
-/** Byte fields of at least this size are appended by reference. */
+/** A buffer of at least this size is appended by reference. Smaller buffers are copied. */
 export const zeroCopyThresholdBytes = 1024;
 
 const firstBlockBytes = 256;

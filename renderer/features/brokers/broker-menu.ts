@@ -37,7 +37,7 @@ const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> 
 
 /**
  * Returns the sentences about the impact of losing the broker, which the menu shows above its actions. There are none
- * if the broker is already down.
+ * if the broker is already down, paused or shutting down.
  */
 export function formatBrokerLossImpact(model: ClusterModel, brokerId: number): readonly string[] {
   const radius = predictBrokerLossImpact(model, brokerId);

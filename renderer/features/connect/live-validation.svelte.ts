@@ -1,5 +1,5 @@
-// Validates a config on a worker while the user types. Only one validation is in flight at a time, because a plugin's
-// validation can connect to a database and block a thread of the worker.
+// Validates a connector config on a Kafka Connect worker while the user types. Only one validation is in flight at a
+// time, because a plugin's validation can connect to a database and block a thread of the worker.
 
 import type { ConfigValidation, ConnectorConfig } from '../../../main/contract/connect-views.ts';
 import { RequestState } from '../../state/loaded.svelte.ts';

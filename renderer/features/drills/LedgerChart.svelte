@@ -1,7 +1,4 @@
-<!--
-  Stacked bars that show the outcomes of each producer's or copy program's records, such as written once, duplicated or
-  lost.
--->
+<!-- Stacked bars that show the outcomes of each client's records, such as written once, duplicated or lost. -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../../main/rehearsal/timeline/ledger-bars.ts';

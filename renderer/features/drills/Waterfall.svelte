@@ -1,6 +1,6 @@
 <!--
   A waterfall chart with one row for each outage that a client had on a partition. A row shows the phases from the
-  fault (or the first error, if the fault is unknown) to the next acknowledgement.
+  fault (or the first error, if the fault is unknown) until the client recovers or the run ends.
 -->
 <script lang="ts">
   import {

@@ -12,7 +12,8 @@ import {
 
 export function describeEventBurst(burst: EventBurst): string {
   const { kind } = burst.events[0].entry;
-  // All ISR changes are kept, because each one may name a different broker.
+  // Keep only the latest event per partition, except for ISR changes, because each ISR change may name a different
+  // broker.
   const isIsrChange = kind === 'partition.isrShrunk' || kind === 'partition.isrExpanded';
   const [first = burst.events[0], ...rest] = isIsrChange ? burst.events : keepLatestPerPartition(burst.events);
   return rest.length === 0 ? describeJournalEvent(first) : summarizeBurst([first, ...rest]);

@@ -8,7 +8,10 @@ export type EventListRow =
   | { readonly kind: 'burst'; readonly key: string; readonly burst: EventBurst; readonly isInFold: boolean }
   | { readonly kind: 'fold'; readonly key: string; readonly bursts: readonly EventBurst[]; readonly isOpen: boolean };
 
-/** Event kinds that are never collapsed, even if they have a low weight or occur during cluster startup. */
+/**
+ * Event kinds that are never collapsed, even if they have a low display priority (`weight`) or occur during cluster
+ * startup.
+ */
 const alwaysShown: ReadonlySet<JournalKind> = new Set([
   'config.changed',
   'assistant.called',

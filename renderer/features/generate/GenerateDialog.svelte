@@ -1,4 +1,4 @@
-<!-- Starts generating messages into a topic from its schema or a template, with a chosen rate and key distribution. -->
+<!-- Starts generating messages into a topic from a schema or a template, with a chosen rate and key distribution. -->
 <script lang="ts">
   import * as v from 'valibot';
   import { untrack } from 'svelte';

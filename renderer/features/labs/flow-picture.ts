@@ -83,8 +83,8 @@ export function buildMeasuredFlowDiagram(run: KeySkewLabRunView, load: KeyLoadDi
 }
 
 /**
- * A broker counts as saturated when the records that it sends use more than this fraction of its bandwidth. The
- * threshold is below 1 because protocol overhead and pauses between fetches use the remainder.
+ * In a live run, a broker counts as saturated when the records that it sends use more than this fraction of its
+ * bandwidth. The threshold is below 1 because protocol overhead and pauses between fetches use the remainder.
  */
 export const bandwidthSaturationThreshold = 0.85;
 

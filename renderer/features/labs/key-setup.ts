@@ -1,8 +1,8 @@
 // Reads the key-skew lab's setup from the URL, so that a scenario can be shared as a link.
 //
 // The default scenario ("Black Friday") has twelve partitions, four consumers, and three hot keys that make up 60 % of
-// the records. All three hot keys go to one consumer. With `case=broker`, they go to one broker instead, and each
-// broker's bandwidth is limited.
+// the records. All three hot keys go to one consumer. With `case=broker`, a different set of hot keys goes to one
+// broker instead, and each broker's bandwidth is limited.
 
 import type {
   KeySkewLabSetup,

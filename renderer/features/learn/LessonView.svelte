@@ -17,8 +17,8 @@
   const { preferences, router } = page;
 
   function setStepDone(id: string, isDone: boolean): void {
-    // Pin this lesson in the URL. If the URL names no lesson, the page can default to the first unfinished one.
-    // Completing the last step would then make the page jump to another lesson.
+    // Pin this lesson in the URL. Otherwise the page may default to the first unfinished lesson, and would jump to
+    // another lesson when the user completes this one.
     router.setQuery({ lesson: lesson.id });
     preferences.setCourseStepDone(id, isDone);
   }

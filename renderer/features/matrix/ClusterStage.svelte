@@ -21,7 +21,8 @@
   const allTopics = $derived(model.current.topics);
   const workloadTopic = $derived(model.current.facts.workload.running ? model.current.facts.workload.topic : null);
   const chooseDefaultTopic = createDefaultTopicChooser();
-  // Depend only on the topics and the workload's topic, so that the topic names are not compared on every update.
+  // Depend only on the topics and the workload's topic. Otherwise `chooseDefaultTopic` would compare the topic names on
+  // every cluster update.
   const defaultTopic = $derived.by(() => {
     void [allTopics, workloadTopic];
     return untrack(() => chooseDefaultTopic(model.current));

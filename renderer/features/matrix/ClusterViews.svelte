@@ -16,8 +16,8 @@
   // The view to use if neither the URL nor the preferences select one. It depends on the cluster's size, and is
   // computed only once so that creating a topic does not switch views.
   const defaultView = untrack(() => defaultViewForClusterSize(model.current));
-  // The last view that the URL selected. It is remembered because a filter in the URL selects the table view. Clearing
-  // the filter could otherwise switch back to the diagram.
+  // The last view that the URL selected. A filter in the URL selects the table view, so without this variable, clearing
+  // the filter could switch back to the diagram.
   let requested: ReturnType<typeof requestedView> = null;
   const view = $derived.by(() => {
     requested = requestedView(router.route.query) ?? requested;

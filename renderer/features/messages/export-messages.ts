@@ -1,5 +1,6 @@
 // Export file formats. JSON and CSV preserve every byte and can be imported again (see
-// main/serde/records/record-text.ts). The raw format holds only the values. Pure: the caller saves the file.
+// main/serde/records/record-text.ts). The raw format holds only the values. The module does no I/O, so the caller saves
+// the file.
 
 import { decodedKeyAndValueText } from '../../../main/contract/decoded-parts.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';

@@ -120,8 +120,7 @@ export class MessageFeed {
   }
 
   /**
-   * Runs a query. If it repeats a completed search over a range that reaches further back, the offsets already scanned
-   * are skipped.
+   * Runs a query. If it only extends the last completed search further back, the offsets already scanned are skipped.
    *
    * `wanted` lists positions to load even if they are beyond the first page, such as that of the selected message.
    * Loading stops at about `retainedMessagesMax` messages. The "Newest", "Per key" and live views ignore `wanted`.

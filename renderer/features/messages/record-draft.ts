@@ -19,7 +19,7 @@ export type KeyOrValueDraft = {
   naming: SchemaIdLocation;
   /**
    * The original bytes from an existing record or file, with the text and format that the form first showed. They are
-   * used to detect edits. Null if the user typed the value from scratch.
+   * used to detect edits. Null if the original was null, or if the user typed the value from scratch.
    *
    * `given.text` is null if the bytes are too large to edit.
    */

@@ -26,8 +26,8 @@
   const deadlineMs = $derived(
     isUnresponsive || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.extrapolatedMs),
   );
-  // Whether to show the countdown to an election. It is hidden while a leader is running, because every fetch resets
-  // it.
+  // Whether to show the countdown to an election. The countdown is hidden while a leader is running, because each fetch
+  // restarts the timer.
   const showsCountdown = $derived.by(() => {
     const { leaderId } = model.current.facts.quorum;
     const leader = model.current.brokers.find((broker) => broker.id === leaderId);

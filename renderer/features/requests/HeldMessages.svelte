@@ -57,8 +57,8 @@
 
   const message = new RequestState<Message | null>();
   /**
-   * The `faultId` of the most recent request to load a held message. A held message cannot be loaded after it is
-   * released or dropped.
+   * The id of the last `hold` fault whose message this view requested. A message cannot be loaded after it is released
+   * or dropped, so the fields of an ended hold are shown only if its id matches.
    */
   let requestedId = $state<string | null>(null);
   const limits = new RequestState<ReadonlyMap<string, number>>();

@@ -54,7 +54,7 @@ export type ClientRequestAnalysis = {
   readonly lanes: readonly ClientTimelineRow[];
 };
 
-/** A client's main API is the first of these that it uses. */
+/** A client's main API is the first entry in this list for which the client has sent a request. */
 const mainApiCandidates = ['Produce', 'Fetch', 'ShareFetch'];
 export const outageStepsShownMax = 60;
 /** The number of time slots across one timeline row. Narrower slots could not be distinguished on screen. */

@@ -6,8 +6,8 @@ import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 export type MessageHoldEffect = {
   readonly description: string;
   /**
-   * The name of the broker timeout that can expire because of the delay, such as `replica.lag.time.max.ms`. Null if
-   * there is none.
+   * The name of the broker timeout that can expire because of the delay, such as `replica.lag.time.max.ms`. Null if no
+   * timeout is listed for the API.
    */
   readonly limit: string | null;
 };

@@ -1,5 +1,5 @@
-// Applies recent journal events to the sampled cluster state. Samples arrive about every 100 ms, but a failover takes
-// only a few milliseconds, so only the journal shows the order of its steps.
+// Applies recent journal events to the sampled cluster state. Samples arrive about every 100 ms, but the steps of a
+// failover can be a few milliseconds apart, so only the journal shows their order.
 
 import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../../../main/contract/views.ts';
 import type { ClusterDiagramInput } from './stage-state.ts';

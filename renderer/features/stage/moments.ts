@@ -71,7 +71,8 @@ export function groupNotableEvents(input: MomentsInput, fromMs: number, toMs: nu
     if ('groupId' in entry && !groupIds.includes(entry.groupId)) continue;
     if (entry.kind === 'broker.unfenced' && !fenced.has(entry.brokerId)) continue;
     if (entry.kind === 'client.recovered' && !hasWorkload) continue;
-    // A follower that restarts at the leader's log start offset also logs a truncation, but its log has not diverged.
+    // A follower that is behind the leader's log start offset empties its log and continues from that offset. This is
+    // also recorded as a truncation, but the log has not diverged.
     if (entry.kind === 'replica.truncated' && entry.to >= entry.from) continue;
     const last = moments.at(-1);
     const isNear = last !== undefined && atMs - last.atMs <= mergeMs;

@@ -48,8 +48,8 @@ export class ReplayDiagramBuilder {
   at(atMs: number, topic: string, first = 0): ClusterDiagramState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
-    // Lost records can be counted only if the logs were read back. Runs saved by earlier versions have no `ledgers`
-    // field, so assume that their logs were read unless the run failed.
+    // Lost records can be counted only if the logs were read back. Probe runs and runs saved by earlier versions have
+    // no `ledgers` field, so assume that their logs were read unless the run failed.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
       const producerResult = verdict?.producers.find(({ producer }) => producer === name);

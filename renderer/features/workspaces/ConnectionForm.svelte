@@ -121,8 +121,8 @@
 </script>
 
 <!--
-  Listen on the document, so that this handler runs before DrillDrop's handler on the window rejects the file as
-  unhandled. DrillDrop does not intercept YAML files while this form is open.
+  Listen on the document, so that this handler runs before the window's handler in `DrillDrop.svelte`, which rejects
+  any dropped file that was not handled. That component does not intercept YAML files while this form is open.
 -->
 <svelte:document ondragover={(event) => event.preventDefault()} ondrop={handleDrop} />
 <Dialog

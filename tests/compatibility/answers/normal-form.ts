@@ -15,8 +15,8 @@ import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * Any numeric response field from `clockSinceMs` up to `clockUntilMs` is treated as a timestamp from the server's
- * clock. The fixed timestamps that the tests write lie outside that range.
+ * A number in a response that lies between `clockSinceMs` and `clockUntilMs` is treated as a timestamp from the
+ * server's clock. The fixed timestamps that the tests write lie outside that range.
  */
 const clockSinceMs = Date.UTC(2026, 0, 1);
 const clockUntilMs = Date.UTC(2050, 0, 1);

@@ -77,8 +77,8 @@ function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | nul
   for (const [name, size] of Object.entries(open)) {
     const path = `${root}/t-0/${name}`;
     const actualSize = disk.exists(path) ? disk.readFile(path).length : -1;
-    // A log without records may have empty index files. Unlike Kafka, Highwater preallocates indexes only at the first
-    // append, so that idle partitions use no space.
+    // A log without records may have empty index files. Unlike Kafka, Highwater preallocates indexes only after the
+    // first append, so that idle partitions use no space.
     const isUnwritten = log.logEndOffset === startOffset && actualSize === 0;
     if (actualSize !== size && !isUnwritten)
       return `${name} has ${actualSize} bytes while open, not ${formatJsonForFailure(size)}`;
@@ -186,8 +186,8 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
       // A verification guard proves that the partition was added to the transaction. Pass the guard only for sequence
-      // 0. The test vector marks the first write of the next transaction as `verified`, but still expects it to fail
-      // with INVALID_TXN_STATE.
+      // 0, because the test vector `verification-done` marks the first write of its second transaction as `verified`,
+      // but expects that write to fail with INVALID_TXN_STATE.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {

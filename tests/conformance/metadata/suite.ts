@@ -1,5 +1,5 @@
 // Checks metadata logs written by Kafka:
-// - Every metadata record encodes back to its original bytes.
+// - Every metadata record encodes back to its original bytes, and Kafka's bootstrap records equal Highwater's.
 // - Replaying the log up to a snapshot yields that snapshot's records, with the record types in the same order.
 // - Loading a snapshot yields the same metadata image as the replay.
 

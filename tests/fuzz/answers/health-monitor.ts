@@ -52,7 +52,8 @@ export class CrashAndStallMonitor {
     try {
       return await work();
     } finally {
-      // Node reports unhandled rejections in the following event-loop iteration.
+      // Node reports an unhandled rejection only after the microtask queue has drained, so wait before removing the
+      // listener.
       await new Promise((resolve) => setImmediate(resolve));
       process.off('unhandledRejection', note);
     }

@@ -85,8 +85,8 @@ export class TransactionalCopier {
   #open: OpenTransaction | null = null;
   #nextNumber = 0;
   /**
-   * Set once nothing more is produced to the input topic. To catch up, this client then uses larger transactions and
-   * does not pause between them.
+   * The caller sets this when nothing more will be produced to the input topic. To catch up, this client then uses
+   * larger transactions and does not pause between them.
    */
   isDraining = false;
 

@@ -22,7 +22,10 @@ export type SimulatedProducerOptions = {
   /** The average pause between rounds of batches. A round creates at most one batch per partition. */
   readonly pauseMs: number;
   readonly deliveryTimeoutMs: number;
-  /** The producer creates no more batches once it has reached this many records, which keeps long runs small. */
+  /**
+   * The producer stops creating batches after the round in which it reaches this many records. This keeps long runs
+   * small.
+   */
   readonly recordCountMax: number;
   /**
    * The number of keys that the records cycle through, for compacted topics. Every tenth record gets a unique key
@@ -273,8 +276,8 @@ export class SimulatedProducer {
   }
 
   /**
-   * Bumps the producer epoch if a failed batch has left a gap in a partition's sequence. It waits until all batches
-   * that have a sequence number are finished, because the new epoch restarts every sequence at 0.
+   * Bumps the producer epoch if a failed batch has left a gap in a partition's sequence. The bump is postponed until
+   * all batches that have a sequence number are finished, because the new epoch restarts every sequence at 0.
    */
   #maybeBumpEpoch(): void {
     if (this.#identity === null) return;

@@ -44,7 +44,8 @@ export class ShareGroupWorkload {
 
   /**
    * Finds a successfully produced record that the share group has not yet accepted or rejected. Returns its
-   * description, or null if there is none.
+   * description, or null if there is none. An unconfirmed acceptance or rejection counts until the record is delivered
+   * again.
    */
   missing(events: readonly HistoryEvent[]): string | null {
     for (const event of events) {

@@ -36,8 +36,8 @@ const identifierKeywords: ReadonlySet<string> = new Set([
 const referenceKeywords: ReadonlySet<string> = new Set(['$ref', '$recursiveRef', '$dynamicRef']);
 
 /**
- * Bundles a schema and its references into one document. A `$ref` that cannot be resolved is left unchanged. It causes
- * an error only when a value is validated against it.
+ * Bundles a schema and its references into one document. A `$ref` that cannot be resolved is left unchanged. It
+ * normally causes an error only when a value is validated against it.
  */
 export function bundleJsonSchema(document: Json, references: readonly ReferencedJsonSchema[]): Json {
   return new Bundler(new JsonSchemaRefResolver(document, references)).bundle();

@@ -234,7 +234,7 @@ function nestedReader(reader: ByteReader): ByteReader {
   return reader.nested(Number(reader.varint('a length')), 'a field');
 }
 
-/** If several members of a oneof are encoded, only the last one counts. */
+/** Removes the other members of a oneof from `result`. If several members are encoded, only the last one counts. */
 function clearOtherOneofMembers(result: DecodedObject, type: MessageType, member: MessageField): void {
   for (const field of type.fields.values()) {
     if (field.oneof === member.oneof && field !== member) result.delete(field.name);

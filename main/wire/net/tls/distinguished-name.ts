@@ -21,8 +21,8 @@ const keywords: Readonly<Record<string, string>> = {
 };
 
 /**
- * The DER tags of the string types: UTF8String, PrintableString, T61String, IA5String, GeneralString and BMPString.
- * Java decodes all of them as UTF-8.
+ * The DER tags of the string types: UTF8String, PrintableString, T61String, IA5String, GeneralString and BMPString. All
+ * of them are decoded as UTF-8, as in Java 21. Java 25 does that only for UTF8String.
  */
 const textTags: readonly number[] = [0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e];
 

@@ -56,7 +56,7 @@ test.each(compressingTypes)('a truncated %s stream fails with INVALID_RECORD', (
   }
 });
 
-test('rejects snappy blocks that declare impossible lengths', () => {
+test('rejects snappy blocks that declare impossible lengths or offsets', () => {
   const hostile = [
     [0xff, 0xff, 0xff, 0xff, 0x0f],
     [0x0a, 0xfc, 0xff, 0xff, 0xff, 0xff],
@@ -74,7 +74,7 @@ test('reads snappy without the Java framing as a single raw block', () => {
   expect(decompress('snappy', Buffer.from([0x05, 0x00, 0x61, 0x0e, 0x01, 0x00])).toString()).toBe('aaaaa');
 });
 
-test('reads LZ4 frames with checksums and a content size, and rejects wrong checksums', () => {
+test('reads LZ4 frames with checksums and a content size, and rejects a wrong header or block checksum', () => {
   const text = Buffer.from('lz4 frame');
   const header = Buffer.alloc(15);
   header.writeUInt32LE(0x184d2204, 0);

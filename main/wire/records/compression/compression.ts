@@ -1,5 +1,5 @@
 // The entry point for compression: synchronous, whole-buffer functions with a limit on the decompressed size. On Node
-// before 22.15, zstd must be loaded first by awaiting `loadCompressionCodec('zstd')`.
+// versions without built-in zstd, await `loadCompressionCodec('zstd')` before using zstd.
 
 import { errorMessage } from '../../../core/error-message.ts';
 import { ErrorCode } from '../../protocol/errors.ts';

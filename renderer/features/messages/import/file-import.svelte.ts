@@ -1,4 +1,5 @@
-// The state of the import dialog: the source, the worker's scan results, the user's choices and the write progress.
+// The state of the import dialog: the source, the scan results from the parsing web worker, the user's choices and the
+// write progress.
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import type { EngineTransport } from '../../../../main/contract/contract.ts';

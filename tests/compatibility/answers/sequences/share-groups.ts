@@ -95,7 +95,7 @@ class Group {
       maxRecords,
       batchSize: 100,
       // Test both acquire modes: 0 takes whole batches, and 1 takes at most `maxRecords`. `mark` ends with the random
-      // seed, so the seed's last digit selects the mode.
+      // seed, so seeds that end in 1 use mode 1.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:
         isFirst || rows.length > 0

@@ -14,7 +14,7 @@ export type FormFieldProps = {
   readonly label: string;
   /** Describes the effect of omitting the field, or null if it is required. */
   readonly absent: string | null;
-  /** The path from this field to the invalid value, or null if the validation error is elsewhere. */
+  /** The path from this field to the invalid value, or null if there is no validation error in this field. */
   readonly problem: ValuePath | null;
   readonly onchange: (next: Json | undefined) => void;
 };
