@@ -42,7 +42,7 @@ export function openLogDirectories(options: LogDirectoriesOptions): LogDirectori
     try {
       directories.push(openDirectory(options, path, main.environment));
     } catch (error) {
-      if (!(error instanceof StartupError) || !(rootCause(error) instanceof DiskError)) throw error;
+      if (!(error instanceof StartupError) || !isCausedByDisk(error)) throw error;
       options.log(`${error.message}: continuing without it`);
       offlinePaths.push(path);
     }
@@ -166,8 +166,8 @@ function toStartupError(error: LogDirectoryError): StartupError {
   return new StartupError(error.message, advice, error);
 }
 
-function rootCause(error: unknown): unknown {
-  return error instanceof Error && error.cause !== undefined ? rootCause(error.cause) : error;
+function isCausedByDisk(error: unknown): boolean {
+  return error instanceof DiskError || (error instanceof Error && isCausedByDisk(error.cause));
 }
 
 /**

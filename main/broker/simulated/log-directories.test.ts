@@ -1,7 +1,8 @@
 // Simulates brokers with two log directories each, to test replica placement, moves between directories and directory
 // failures.
 
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { DiskError } from '../../runtime/runtime.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../wire/protocol/messages/alter-replica-log-dirs.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
@@ -350,6 +351,23 @@ describe('a metadata.log.dir outside log.dirs', () => {
     expect(await alter(cluster, 1, second, indexesIn(locations[first]))).toEqual([ErrorCode.NONE]);
     expect(indexesIn((await untilMoved(cluster, 1))[second])).toEqual([0, 1]);
   });
+});
+
+it('a broker starts without its second log directory if the operating system denies access to it', async () => {
+  const cluster = await start(14, 1, 2, 1);
+  await cluster.stop(1);
+  const { disk } = cluster.world.runtimeFor(1);
+  const list = disk.list.bind(disk);
+  vi.spyOn(disk, 'list').mockImplementation((path) => {
+    if (path === second) throw new DiskError('denied', path, `${path}: permission denied`, new Error('EACCES'));
+    return list(path);
+  });
+  await cluster.start(1);
+  const { results } = await cluster.sendWithRetry(1, describeLogDirsApi, { topics: null });
+  expect(results.map(({ logDir, errorCode }) => [logDir, errorCode])).toEqual([
+    [first, ErrorCode.NONE],
+    [second, ErrorCode.KAFKA_STORAGE_ERROR],
+  ]);
 });
 
 describe('a missing metadata log', () => {
