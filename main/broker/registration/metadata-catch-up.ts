@@ -11,12 +11,19 @@ import type { LeaderAndEpoch, RaftListener } from '../raft/contract.ts';
 export class MetadataCatchUpListener<R> implements RaftListener<R> {
   readonly whenCaughtUp: Promise<void>;
   readonly #highWatermark: () => number | null;
-  readonly #loader: MetadataLoader;
+  /**
+   * The end offset of the snapshot that this node started from, or 0 if it had none. The snapshot may be outdated and
+   * contain deleted ACLs, so the listener waits for a higher high watermark. That wait ends even in an idle cluster,
+   * because the broker's registration adds a record.
+   */
+  readonly #initialHighWatermark: number;
+  readonly #loader: Pick<MetadataLoader, 'lastOffset'>;
   #resolve: () => void = () => undefined;
 
-  constructor(loader: MetadataLoader, highWatermark: () => number | null) {
+  constructor(loader: Pick<MetadataLoader, 'lastOffset'>, highWatermark: () => number | null) {
     this.#loader = loader;
     this.#highWatermark = highWatermark;
+    this.#initialHighWatermark = highWatermark() ?? 0;
     this.whenCaughtUp = new Promise((resolve) => (this.#resolve = resolve));
   }
 
@@ -35,8 +42,7 @@ export class MetadataCatchUpListener<R> implements RaftListener<R> {
   onShutdown(): void {}
 
   check(): void {
-    const highWatermark = this.#highWatermark();
-    // Keep waiting while the high watermark is 0, which means that a new cluster has not committed anything yet.
-    if (highWatermark !== null && highWatermark > 0 && this.#loader.lastOffset + 1 >= highWatermark) this.#resolve();
+    const highWatermark = this.#highWatermark() ?? 0;
+    if (highWatermark > this.#initialHighWatermark && this.#loader.lastOffset + 1 >= highWatermark) this.#resolve();
   }
 }
