@@ -9,7 +9,10 @@ export const dataDirOption = valueOption(
 export const jsonOption = flagOption('prints the result as JSON');
 export const registryOption = valueOption('URL', 'address of the schema registry (default: that of the cluster)');
 
-/** The security options for `--bootstrap`: protocol, login and certificates. */
+/**
+ * The security options for `--bootstrap`: protocol, login and certificates. `highwater connector` reuses some of them
+ * for `--connect`.
+ */
 export const loginOptions = {
   protocol: valueOption(
     'NAME',
@@ -33,7 +36,7 @@ export const clusterSelectionOptions = {
   ...loginOptions,
 };
 
-/** The options of a destructive command. `confirmChange` reads them. */
+/** The options of a command that may ask for confirmation. `confirmChange` reads them. */
 export const confirmationOptions = {
   yes: flagOption('does not ask for confirmation; required without a terminal'),
   'dry-run': flagOption('prints the preview and changes nothing'),

@@ -24,8 +24,8 @@ export function clusterStatusOf({ state, figures }: Pick<WorkspaceView, 'state' 
 }
 
 /**
- * Counts the running brokers in this app's local clusters. Quitting the app would stop them. Fenced and paused brokers
- * are not counted.
+ * Counts the brokers that are up in this app's local clusters. Quitting the app would stop them. A broker that is
+ * fenced, paused or shutting down does not count as up.
  */
 export function countRunningBrokers({ workspaces }: Pick<WorkspaceList, 'workspaces'>): number {
   const counts = workspaces.map(({ settings, figures }) => (settings.kind === 'local' ? (figures?.brokersUp ?? 0) : 0));

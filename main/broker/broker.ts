@@ -232,8 +232,8 @@ class BrokerNode implements RunningBroker {
     await this.#lifecycle.start();
     await this.#lifecycle.waitUntilCaughtUp();
     if (this.#isStopping) return;
-    // Open the TLS and SASL listeners only after catching up with the metadata log. The log holds the SCRAM credentials
-    // and delegation tokens, so logins that use them would fail before then.
+    // Open the TLS and SASL client listeners only after catching up with the metadata log. The log holds the SCRAM
+    // credentials and delegation tokens, so logins that use them would fail before then.
     await this.#servers.openForClients((protocol) => protocol !== 'PLAINTEXT');
     // Coordinators compress their records synchronously, so the codec must be loaded before they start.
     const { offsetsTopicCompression } = readGroupCoordinatorConfig(this.#settings);

@@ -112,8 +112,8 @@ export class ConnectClient {
    * the request body, including any secrets in it.
    */
   async request(request: ConnectRestRequest): Promise<string> {
-    // A change is not sent to a second address after an ambiguous failure, such as a proxy's 503. Find an address that
-    // works with a read first. If none does, the change reports its own error.
+    // After an ambiguous failure, such as a proxy's 503, a write request is not sent to a second address. Send a read
+    // request first, to find an address that works. If the read fails too, the write is still attempted.
     if (request.isChange && this.#preferredUrl === null && this.endpoint.urls.length > 1)
       await this.#tryWorkers({ method: 'GET', path: '/', isChange: false, deadlineMs: request.deadlineMs });
     for (let delayMs = retryDelayMs.first; ; delayMs = Math.min(2 * delayMs, retryDelayMs.max)) {

@@ -267,7 +267,7 @@ export type LostRecord = {
 
 /**
  * Classifies a sent record by its copies in the final log:
- * - `once`: one copy, or none because compaction removed it
+ * - `once`: one copy, or none because retention or compaction removed it
  * - `twice`: two or more copies
  * - `lost`: no copy, and the write was acknowledged, rejected, or sent without error with acks=0. It does not always
  *   mean data loss.

@@ -132,7 +132,7 @@ export type RunningCluster = {
    * Runs a drill (a scripted failure scenario), and resolves with its results. Pass the name of a built-in drill or the
    * path of a drill file. On this cluster, the drill's topics and groups are prefixed with `drill-`. A drill that needs
    * a different setup, such as more brokers, runs on a temporary cluster instead. Throws if the file is invalid, or if
-   * this cluster has enough brokers but too few are running.
+   * the drill would run on this cluster but too few brokers are running.
    */
   runDrill(nameOrFile: string, options?: RunDrillOptions): Promise<DrillRunRecord>;
   /**

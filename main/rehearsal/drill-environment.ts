@@ -53,7 +53,7 @@ export type DrillEnvironment = {
   readonly programs: ProgramLauncher;
   readonly programSetup: ProgramSetup;
   readonly requests: ClientRequestFeed;
-  /** Prepended to the drill's topic and group names to avoid collisions. */
+  /** Prepended to the drill's topic names, group ids, transactional ids and schema subjects to avoid collisions. */
   readonly prefix: string;
   view(): ClusterView;
   /**

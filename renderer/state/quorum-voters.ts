@@ -9,8 +9,8 @@ export function quorumVoterIds({ brokers, facts }: Pick<ClusterModel, 'brokers' 
   // No voter set was reported, for example because every broker is down, so infer it from the nodes' roles. On a local
   // cluster, a broker that is down is assumed to be a voter only if it was an initial voter.
   const voting = nodes.filter(({ role }) => role !== 'observer').map(({ id }) => id);
-  // The brokers of an external cluster need not be voters, so do not infer voters from them. A local cluster reports
-  // only its running nodes, so the voters that are down are added below.
+  // The brokers of an external cluster need not be voters, so do not infer voters from them. A local cluster does not
+  // report the nodes that are down, so those voters are added below.
   if (facts.external !== null) return voting;
   const silent = brokers.filter(({ id, isAdded }) => isAdded !== true && !nodes.some((node) => node.id === id));
   // A frozen node always has the role `unreachable`, even if it is an observer. So do not count a frozen broker as a

@@ -25,7 +25,7 @@ export type ScreenSubview = {
 export type ScreenDefinition = {
   readonly name: string;
   readonly label: string;
-  /** A short description of the screen, shown in the command palette. */
+  /** A short description of the screen, shown in the command palette and in the sidebar's tooltip. */
   readonly hint: string;
   /** Additional search keywords for the palette. */
   readonly words?: string;

@@ -42,7 +42,9 @@ export type FaultCampaignOutcome = {
 /** Timeout of each wait for cluster recovery or client progress. It is long enough for a busy machine. */
 const recoveryTimeoutMs = 60_000;
 const injectorCount = 2;
-/** Relative to the project root, where npm runs both the script and the tests. */
+/**
+ * The path is relative to the project root, which is the working directory of both `npm run campaign` and the tests.
+ */
 const brokerScript = resolve('dist/broker/process.js');
 
 export async function runFaultCampaign(options: FaultCampaignOptions): Promise<FaultCampaignOutcome> {

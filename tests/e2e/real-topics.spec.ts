@@ -1,5 +1,5 @@
-// Tests topics, configs, messages and segments through the UI on real brokers. The results are cross-checked with
-// kafkajs, an independent client.
+// Tests reassignments, topics, configs, messages and segments through the UI on real brokers. The results are
+// cross-checked with kafkajs, an independent client.
 
 import { expect, test as base } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';

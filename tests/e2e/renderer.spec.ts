@@ -312,7 +312,7 @@ test('the accessibility check detects low-contrast text', async ({ page }) => {
 });
 
 test('the Cluster screen has no axe violations in either theme @extended', async ({ start, clusterPage, page }) => {
-  // axe is slow here, because it checks the whole screen and each overlay in both themes.
+  // Allow extra time, because axe is slow and this test runs it on several states of the screen, in both themes.
   test.setTimeout(240_000);
   const server = await start('healthy');
   await clusterPage.open(server.url);

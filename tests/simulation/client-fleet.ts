@@ -94,7 +94,7 @@ export const classicGroupName = 'readers';
 export const consumerProtocolGroupName = 'modern-readers';
 export const firstClientNodeId = 100;
 const clientCountMax = 60;
-/** Half of the producers send uncompressed batches. */
+/** Each producer picks an entry at random, so about half of the producers send uncompressed batches. */
 const compressionTypes: readonly CompressionType[] = ['none', 'none', 'none', 'none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const pollIntervalMs = 50;
 const memberCount = 2;
@@ -588,8 +588,8 @@ export class ClientFleet {
   }
 
   /**
-   * Checks that every confirmed change to topics, settings and voters is in effect. Returns a message for each problem
-   * found.
+   * Checks the admin clients' confirmed changes to their own topics, to settings and to the quorum's voters. Returns a
+   * message for each problem found.
    */
   async checkAdmin(): Promise<string[]> {
     const problems: string[] = [];

@@ -99,9 +99,8 @@ function parseCloneOptions(parsed: ParsedArguments) {
 }
 
 /**
- * Returns the interrupted clone in `directory` with its original plan, or null if there is no clone to resume. Throws
- * ClusterError if the command's source cluster or --topics differs from the interrupted clone's. Also throws if the
- * command does not copy records.
+ * Returns the interrupted clone in `directory` with its original plan, or null if there is no clone to resume. If there
+ * is one, throws ClusterError unless the command copies records and has the same source cluster and --topics.
  */
 function prepareResumedClone(
   directory: ClusterDirectory,

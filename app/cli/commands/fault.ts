@@ -74,8 +74,8 @@ async function list(parsed: ParsedArguments, rest: readonly string[], asJson: bo
 }
 
 /**
- * Removes the given faults, or all faults. For backward compatibility, the alias `fault clear` reports them as
- * "cleared" instead of "healed".
+ * Removes the given faults, or all faults except the hidden fault of an incident exercise. For backward compatibility,
+ * the alias `fault clear` reports them as "cleared" instead of "healed".
  */
 async function heal(
   parsed: ParsedArguments,

@@ -134,7 +134,7 @@ function failureLine(error: unknown): string {
   return JSON.stringify({ error: { code, message, advice: null } });
 }
 
-/** Returns the versions and the process id, for the JSON line that --json prints when the cluster is ready. */
+/** Returns the versions and the process id, for the JSON line that --json prints at startup. */
 export function getVersionsAndPid(): { version: string; kafkaVersion: string; supervisorPid: number } {
   return { version: __HIGHWATER_VERSION__, kafkaVersion, supervisorPid: process.pid };
 }

@@ -90,8 +90,9 @@ export class TopicSchemas {
   }
 
   /**
-   * Loads the topic's key and value schemas from the registry. Returns null if the cluster has no registry or the
-   * registry is empty. Throws ClusterError if the schemas cannot be loaded or used.
+   * Loads the topic's key and value schemas from the registry. Throws ClusterError if they cannot be loaded or used, or
+   * if `reencodes` is set and the topic has no schema. Otherwise, returns null if the cluster has no registry or the
+   * registry is empty.
    */
   static async load(
     request: EngineTransport['request'],

@@ -174,7 +174,7 @@ describe('a broker that stops heartbeating', () => {
     ]);
   });
 
-  it('a broker is removed from ISRs as a follower only after the partitions it led have new leaders', async () => {
+  it('is removed from ISRs as a follower only after the partitions that it led have new leaders', async () => {
     const { cluster, create } = await startThreeBrokers(5);
     await create(topicRequest('orders', 3600, 3));
     const countIn = (image: MetadataImage | null, isCounted: (partition: PartitionRegistration) => boolean) =>

@@ -7,7 +7,7 @@ export class JaasConfigError extends Error {
   override readonly name = 'JaasConfigError';
 }
 
-/** Matches a comment, which captures nothing, or else a quoted string, a sign or a word. */
+/** Matches a quoted string, `;`, `=` or an unquoted word. It also matches a comment, but does not capture it. */
 const tokenPattern = /\s*(?:\/\/.*|\/\*[^]*?(?:\*\/|$)|"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([;=])|([^\s;="']+))/y;
 const controlFlags: readonly string[] = ['REQUIRED', 'REQUISITE', 'SUFFICIENT', 'OPTIONAL'];
 

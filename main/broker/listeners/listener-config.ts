@@ -19,7 +19,7 @@ export type ResolvedListeners = {
   readonly controller: NodeListener;
   /** The controller endpoint advertised to the other nodes. */
   readonly controllerEndpoint: Endpoint;
-  /** All listeners other than the controller listener. */
+  /** The listeners that are not named in `controller.listener.names`. */
   readonly clients: readonly NodeListener[];
   /** The inter-broker listener, which is one of the client listeners. */
   readonly interBroker: NodeListener;

@@ -126,7 +126,7 @@ export class LogDirectories {
   /**
    * Whether the broker may create an empty log for a replica that was not found on disk. `directoryId` is the replica's
    * directory according to the metadata. Returns false if that directory may be offline, because an empty log would
-   * hide the data in it.
+   * hide the data in it. A null or reserved id names no directory, and always gives true.
    */
   mayCreate(directoryId: string | null): boolean {
     if (this.#offline.length === 0 || directoryId === null || directoryId.startsWith(reservedIdPrefix)) return true;

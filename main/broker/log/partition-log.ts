@@ -332,7 +332,7 @@ export class PartitionLog implements BackgroundErrorListener {
 
   /**
    * Removes the batch that contains `offset` and all later ones, and rolls back the epochs, producer state, high
-   * watermark and recovery point to match. Returns false if there was no batch to remove.
+   * watermark and recovery point to match. Returns false if `offset` is at or beyond the log end offset.
    */
   truncateTo(offset: number): boolean {
     assert(offset >= 0, `${this.name} cannot be truncated to negative offset ${offset}`);

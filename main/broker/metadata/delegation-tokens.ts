@@ -12,8 +12,8 @@ export function readDelegationTokenSecret(settings: BrokerSettings): string | nu
 }
 
 /**
- * Whether the client may use the delegation token APIs. It must be authenticated, and not with a token. Plaintext
- * connections and TLS connections without a client certificate are anonymous, so they do not qualify.
+ * Whether the client may use the delegation token APIs. It must be authenticated, and not with a token. A connection
+ * that uses neither SASL nor a TLS client certificate is anonymous, so it does not qualify.
  */
 export function mayUseTokenApis({ principal, isByToken }: Requester): boolean {
   return isByToken !== true && principal !== anonymousPrincipal;

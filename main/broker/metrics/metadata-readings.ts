@@ -1,5 +1,5 @@
 // Metrics of the metadata quorum and the metadata image: the KafkaController, raft-metrics and broker-metadata-metrics
-// MBeans. As in Kafka, standby controllers export them too.
+// MBeans. As in Kafka, standby controllers also export the KafkaController metrics.
 
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { hasPreferredLeader, noLeader } from '../metadata/topics-image.ts';

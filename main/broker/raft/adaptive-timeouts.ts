@@ -16,8 +16,8 @@ const syncsPerRequest = 2.5;
 const syncsPerFetch = 2.5;
 /**
  * The number of recent disk syncs to remember. The quorum timeouts are based on the slowest one, so a single slow sync
- * is enough to extend them. An idle cluster syncs rarely, and could lose its leader while waiting for several slow
- * syncs.
+ * is enough to extend them. If several slow syncs were required, an idle cluster, which syncs rarely, could lose its
+ * leader before the timeouts were extended.
  */
 const syncsRemembered = 8;
 /** Sync times are capped at this value, which limits how far a slow disk can extend the timeouts. */

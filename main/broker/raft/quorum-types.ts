@@ -21,7 +21,7 @@ export type RaftError =
   | 'UNSUPPORTED_VERSION'
   | 'DUPLICATE_VOTER'
   | 'VOTER_NOT_FOUND'
-  /** Any other error code from a peer. The quorum treats it as a failed request. */
+  /** Any other error code. If a peer responds with one, the quorum treats the request as failed. */
   | 'OTHER';
 
 export type QuorumVoteRequest = {

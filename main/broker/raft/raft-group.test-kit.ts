@@ -358,7 +358,10 @@ export class RaftGroup {
     this.#committedEnd = Math.max(this.#committedEnd, batch.lastOffset + 1);
   }
 
-  /** Asserts that the listener holds every committed record before `listener.nextOffset`. */
+  /**
+   * Asserts that the listener holds every committed record before `listener.nextOffset`. With `isContinued`, records
+   * below the loaded snapshot are not checked.
+   */
   checkState(nodeId: number, listener: RecordingListener): void {
     for (const [baseOffset, text] of this.committed) {
       if (baseOffset >= listener.nextOffset) continue;
@@ -481,8 +484,8 @@ export function withRequestDefaults<Q, P>(api: Api<Q, P>, body: Encodable<Q>, ve
 }
 
 /**
- * Makes a Raft node write a snapshot of the committed records that it has delivered so far. Does nothing if there are
- * none.
+ * Makes a Raft node write a snapshot of the committed records that it has delivered so far. Does nothing while its
+ * listener is still at offset 0.
  */
 export function writeRaftNodeSnapshot({ node, listener }: RaftGroupMember): void {
   if (listener.nextOffset === 0) return;

@@ -28,11 +28,14 @@ export type BrokerLifecycleOptions = {
   readonly rack: string | null;
   /** The ids of the log directories that were online at startup. */
   readonly directories: readonly string[];
-  /** The ids of the cordoned directories, or null if the metadata version does not support cordoning. */
+  /**
+   * The ids of the cordoned directories, or null if the metadata version does not support cordoning. A dedicated
+   * metadata directory counts as cordoned.
+   */
   readonly cordonedDirectories: () => readonly string[] | null;
   /**
-   * The broker epoch at the last shutdown. It is -1 on the first start, after an unclean shutdown, or if the logs may
-   * have lost records since then.
+   * The broker epoch at the last shutdown. It is -1 on the first start, after an unclean shutdown, if the logs may have
+   * lost records since then, or if the online log directories disagree about the epoch.
    */
   readonly previousBrokerEpoch: number;
   /**

@@ -1,5 +1,5 @@
-// Waits until this node has read all metadata that is known to be committed. Without this wait, a starting broker would
-// create, truncate and delete logs for leadership changes that were superseded long ago.
+// Waits until this node has read all metadata that it knows to be committed. A starting broker needs this before it
+// authorizes requests against the ACLs, and before it installs metadata publishers such as the controller registration.
 
 import type { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { LeaderAndEpoch, RaftListener } from '../raft/contract.ts';

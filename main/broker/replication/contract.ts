@@ -100,8 +100,8 @@ export type CoordinatorAppendResult = {
   readonly firstOffset: Offset;
   readonly lastOffset: Offset;
   /**
-   * Resolves once the high watermark passes `lastOffset`. Rejects with ReplicationError if this leader can no longer
-   * confirm the commit.
+   * Resolves once the high watermark passes `lastOffset`. Rejects with ReplicationError if the ISR is below
+   * `min.insync.replicas` at that time, or if this leader can no longer confirm the commit.
    */
   readonly committed: Promise<void>;
 };

@@ -35,7 +35,8 @@ export type FetchParameters = {
    * Returns NONE if the client may read the topic, and an error code otherwise. If the request uses topic names,
    * `topicId` is the zero id.
    *
-   * The field is null if the client may read every topic, for example because it is a super user.
+   * The field is null if no check is needed, for example because no authorizer is configured or the client is a super
+   * user.
    */
   readonly checkAccess: ((topicId: string, topic: string) => number) | null;
 };

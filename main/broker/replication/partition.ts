@@ -279,7 +279,7 @@ export class Partition {
 
   /**
    * Appends to the log and notifies the followers' fetches. With acks=all (-1), the append is rejected if the ISR is
-   * smaller than `inSyncMin`. Throws ReplicationError, LogError or DiskError.
+   * smaller than `effectiveMinIsr`. Throws ReplicationError, LogError or DiskError.
    */
   appendAsLeader(records: Buffer, acks: number, options: Omit<AppendAsLeaderOptions, 'leaderEpoch'>): AppendResult {
     const role = this.leaderRole();

@@ -20,7 +20,8 @@ import type { Partition } from './partition.ts';
 
 /**
  * Reports a replica's log directory to the controller, with retries. `onAccepted` is called once the controller has
- * stored the directory. It is not called if the report becomes obsolete before it is sent.
+ * stored the directory. It is not called if, before the report is sent, a newer report replaces it or the replica
+ * leaves this broker.
  */
 export type DirectoryAssignmentReporter = {
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void;

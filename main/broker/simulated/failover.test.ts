@@ -113,7 +113,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     await cluster.waitForPartitions(survivor, 'alone', (partitions) => partitions.length === 1);
     const killedIds = others(cluster, survivor);
     for (const id of killedIds) cluster.world.kill(id);
-    // Wait longer than any session or election timeout.
+    // Wait longer than the broker session timeout and the controller election timeout.
     await cluster.world.runFor(4000);
 
     const { topicId } = await cluster.metadata(survivor, 'alone');

@@ -35,7 +35,7 @@ const observationGapMsMax = 5 * 60_000;
 
 /**
  * Checks whether a partition with lag really has an unread record. Returns null if there is no current result yet, and
- * true if the check could not be completed.
+ * true if the check failed.
  *
  * Lag alone is no proof. Transaction markers and aborted records count as lag, and many clients never commit past them.
  */

@@ -6,8 +6,8 @@ import { type FetchedRecords, UnconsumedBatchCache } from './fetched-records.ts'
 import { trackTransactions } from './transactions.ts';
 
 /**
- * Builds a log with two transactions of one producer. The record at offset 0 is aborted by the marker at offset 1, and
- * the record at offset 2 is committed by the marker at offset 3.
+ * Builds a log with two transactions of one producer, at offsets 0–1 and 2–3. Each has one record and a marker. Only
+ * the first is listed in `abortedTransactions`, so the second counts as committed.
  */
 function twoTransactions(lastStableOffset: number): FetchedRecords {
   const record = { key: Buffer.alloc(4), value: Buffer.alloc(6), headers: [], timestamp: 1 };

@@ -47,7 +47,7 @@ export class GeneratedMessageProducer {
           make(from + done + index),
         );
       } catch (error) {
-        // If earlier chunks have already been written, report their counts instead of throwing.
+        // If a schema error occurs after the first chunk, report the counts of the earlier chunks instead of throwing.
         if (done === 0 || !(error instanceof ClusterError)) throw error;
         failed += count - done;
         problem ??= error.message;

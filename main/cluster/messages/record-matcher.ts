@@ -42,9 +42,9 @@ export class RecordMatcher {
   }
 
   /**
-   * Applies the search text and filter to the records in the given batches. It stops early when the time budget runs
-   * out, or at a record whose schema has not been looked up. Throws ClusterError if the worker thread takes too long
-   * for a single record.
+   * Applies the search text and filter to the records in the given batches, until each partition has `wantedMax`
+   * matches. It stops early when the time budget runs out, or at a record whose schema has not been looked up. Throws
+   * ClusterError if the worker thread takes too long for a single record.
    */
   async match(request: Omit<MatchRequest, 'id' | 'budgetMs'>): Promise<MatchResult> {
     const id = ++this.#lastRequestId;

@@ -135,8 +135,8 @@ function nameOf(subject: string) {
 }
 
 /**
- * Generates a random serial number. Its first hex digit is fixed at 5, because TLS clients require a positive serial
- * number without a leading zero.
+ * Generates a random serial number. Its first hex digit is fixed at 5, so that the number is positive, as X.509
+ * requires, and has no leading zero.
  */
 function serialNumber(): string {
   const bytes = cryptoProvider.get().getRandomValues(new Uint8Array(serialBytes));

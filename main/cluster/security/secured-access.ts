@@ -20,8 +20,8 @@ export type SecuredAccess = {
    */
   readonly betweenNodes?: { readonly password?: string | undefined } | undefined;
   /**
-   * If true, the secured listener is the only way for clients to connect. The plaintext listener is then reserved for
-   * Highwater itself, and other users of this machine cannot reach it.
+   * If true, clients can connect only with SASL or TLS. The plaintext listener is then reserved for Highwater itself,
+   * and other users of this machine cannot reach it.
    */
   readonly isOnlyWay?: boolean | undefined;
 };

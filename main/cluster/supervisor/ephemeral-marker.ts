@@ -64,10 +64,10 @@ export function readEphemeralClusterMarker(disk: Disk, path: string): EphemeralC
 
 /**
  * Returns the contents for `ephemeral.json`. This file marks a cluster as temporary and lists the pre-existing files
- * that cleanup must keep. If the file already exists, its contents are reused.
+ * that cleanup must keep. If a valid file already exists, its contents are reused.
  *
  * Returns null if the directory holds a persistent cluster, which must not be deleted. A cluster is persistent if it
- * has no `ephemeral.json`, but has `highwater/cluster.json` or a formatted `node-N` log directory.
+ * has no valid `ephemeral.json`, but has `highwater/cluster.json` or a formatted `node-N` log directory.
  */
 export function buildEphemeralClusterMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
   const marker = readEphemeralClusterMarker(disk, path);

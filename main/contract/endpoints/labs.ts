@@ -65,7 +65,10 @@ export const labEndpointInputs = {
   'labs.changeKeys': layout,
   'labs.endKeys': v.object({}),
   'labs.keys': v.object({}),
-  /** Starts a retention check of this topic only, on every running broker. Does not wait for its result. */
+  /**
+   * Starts a retention check of this topic only, on every running broker. Does not wait for its result. A compacted
+   * topic is skipped.
+   */
   'labs.checkRetention': v.object({ topic: v.string() }),
 } as const;
 

@@ -117,8 +117,9 @@ export const messageEndpointInputs = {
       v.object({ kind: v.literal('oldest') }),
       v.object({ kind: v.literal('newest') }),
       /**
-       * Starts far enough back to include at least the newest `count` offsets of all partitions combined. On a
-       * compacted topic, those offsets may hold fewer than `count` records.
+       * Starts far enough back to include at least the newest `count` offsets of all partitions combined, provided that
+       * each partition's timestamps are in order. On a compacted topic, those offsets may hold fewer than `count`
+       * records.
        */
       v.object({ kind: v.literal('last'), count: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
       v.object({ kind: v.literal('offset'), offset }),

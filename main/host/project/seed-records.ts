@@ -180,7 +180,7 @@ function writeText(writer: ValueWriter, text: string | null, fieldNames: readonl
 
 /**
  * Renames a row's columns to the schema's field names where they differ only in letter case. A column that matches
- * several fields keeps its name.
+ * several fields keeps its name. If two columns would get the same name, nothing is renamed.
  */
 function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
   if (!isObject(row)) return row;

@@ -43,8 +43,8 @@ export function planRehearsalTraffic({
     clone.topics.filter(({ name }) => !isInternalOrSchemasTopic(name)).map((each) => [each.name, each]),
   );
   const topicsOf = ({ partitions }: (typeof groups)[number]) => (partitions ?? []).map(({ topic }) => topic);
-  // Take at most `topicsMax - 1` affected topics, to leave room for a topic that has a consumer group. The test needs a
-  // running consumer to show the effect of losing a group coordinator.
+  // Give priority to at most `topicsMax - 1` affected topics, to leave room for a topic that has a consumer group. The
+  // test needs a running consumer to show the effect of losing a group coordinator.
   const affected = affectedTopics.filter((name) => ordinary.has(name)).slice(0, topicsMax - 1);
   const preferred = [...affected, ...ordered.flatMap(topicsOf), ...affectedTopics, ...ordinary.keys()];
   const shown = [...new Set(preferred)].flatMap((name) => ordinary.get(name) ?? []).slice(0, topicsMax);

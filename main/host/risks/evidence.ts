@@ -20,7 +20,8 @@ import { partitionName } from '../../core/ids.ts';
 export const retentionLagWarningFraction = 0.8;
 /**
  * A group with members counts as stalled only if a record has been unread for this long. The value is Kafka Connect's
- * default commit interval.
+ * default commit interval. The same period decides whether a write is recent, and whether disk growth was observed for
+ * long enough to justify a warning.
  */
 export const groupStallThresholdMs = 60_000;
 export const producersPerPartitionMax = 1000;

@@ -18,11 +18,11 @@ export class SharedSchemaRegistrySettings {
   }
 
   /**
-   * Returns the saved schema registry settings and secrets of a connection, or null if it has none or its secrets file
-   * is damaged. `id` is null for a new connection.
+   * Returns the saved schema registry settings and secrets that apply to a connection, or null if there are none. `id`
+   * is null for a new connection. A connection whose secrets file is damaged counts as having no saved registry.
    *
-   * The user may have changed `registry.name` to a name that another connection uses. In that case, returns the other
-   * connection's settings and secrets, or throws ClusterError if those settings differ from `registry`.
+   * If the connection has no saved registry called `registry.name`, but another connection has one, returns the other
+   * connection's settings and secrets. Throws ClusterError if those settings differ from `registry`.
    */
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistrySettings | null {
     const savedRegistry = id === null ? null : this.#savedRegistryOf(id);

@@ -121,8 +121,8 @@ export class WorkspaceManager implements AppApi {
 
   /**
    * Starts the workspaces that were running when the app last exited. Failures to start are ignored. Skips the home
-   * workspace, which `startHome` starts, and any workspace that runs in another process. The start requests go through
-   * `api`.
+   * workspace, which `startHome` starts, and any workspace that runs in another process. With `onlyExternal`, it skips
+   * all local clusters. The start requests go through `api`.
    */
   async resume({ api = this, onlyExternal = false }: { api?: AppApi; onlyExternal?: boolean } = {}): Promise<void> {
     const resumed = this.#store.list().workspaces.filter(({ id, settings, runBy }) => {

@@ -66,8 +66,8 @@ export class WorkspaceStore {
   readonly #runtime: Runtime;
   readonly #processes: Processes;
   /**
-   * The data directory that the app was started with. It is listed as an extra workspace under `id`. Null if there is
-   * no such directory, or if it is directly inside the workspace root.
+   * The data directory that the app was started with. It is listed as an extra workspace under `id`. Null if the `home`
+   * option is null, or if the directory is directly inside the workspace root.
    */
   readonly #adopted: { readonly id: string; readonly path: string } | null;
 

@@ -208,8 +208,8 @@ export class RemoteRegistry {
   }
 
   async #versionView(subject: string, version: number, previous: number | undefined): Promise<SchemaVersionView> {
-    // `parse` returns null if the schema cannot be parsed, for example because the credentials may not read a
-    // referenced subject. The schema's text can still be shown.
+    // `parse` returns null if the schema is invalid, or if a schema that it references is missing or denied to this
+    // user. The schema's text can still be shown.
     const parse = async (number: number): Promise<ParsedSchema | null> =>
       this.#parseWithReferences(subject, await this.#fetchVersion(subject, number)).catch((error: unknown) =>
         isDenied(error) ? null : nullIfInvalid(error),
@@ -306,7 +306,8 @@ export class RemoteRegistry {
    * is `{}` if the level cannot be determined, for example because access is denied.
    *
    * If the subject has a config without a compatibility level, Confluent's registry enforces its built-in default
-   * instead of the global level. `builtInLevel` is set in that case.
+   * instead of the global level. `builtInLevel` is then set if those two levels differ. If they are equal, the level is
+   * returned as the subject's own.
    */
   async #fetchSubjectLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;

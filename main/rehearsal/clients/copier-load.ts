@@ -99,7 +99,8 @@ export class CopierWorkload {
 
   /**
    * Increments the count of fenced processes. If `beginDrain` has been called and no other process is left, starts a
-   * replacement. That can happen after a frozen process's transaction has timed out.
+   * replacement, unless `stop` has been called. The last process can be fenced if its transaction timed out while it
+   * was frozen.
    */
   #onFenced(process: Copier): void {
     this.#fenced += 1;

@@ -81,7 +81,10 @@ const group = v.strictObject({
   /** The processing time per record, which limits a member's throughput. */
   workPerRecord: v.optional(durationSchema, 0),
   isolation: v.optional(v.picklist(['read_uncommitted', 'read_committed']), 'read_uncommitted'),
-  /** `auto.offset.reset`: where the group starts reading if it has no committed offset. */
+  /**
+   * `auto.offset.reset`: where the group starts reading if it has no committed offset, or if its position is out of
+   * range.
+   */
   offsetReset: v.optional(v.picklist(['earliest', 'latest']), 'earliest'),
   /** Processes records on another thread, while polling and auto-commit continue. */
   background: v.optional(v.boolean(), false),
@@ -162,7 +165,7 @@ const wait = v.strictObject({
 
 /** The actions that a drill step can perform. A step has exactly one action, plus the optional keys `as` and `note`. */
 const actions = {
-  /** Waits until a condition is met or a duration has passed. */
+  /** Waits for a condition. The form `wait: 10s` waits for a fixed time instead. */
   wait: scalarOrObjectSchema(durationSchema, wait),
   kill: brokerRoleSchema,
   stop: brokerRoleSchema,

@@ -4,8 +4,9 @@ import { incidentCauses } from '../../contract/incident-views.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
 /**
- * Returns the names of the drill's clients by kind. A drill file may expect a diagnosis about producers at a consumer,
- * or the reverse. That kind then lists every client, so that the user can choose the expected one.
+ * Returns the names of the drill's clients by kind. A drill file may name a consumer as the location of a producer
+ * fault, or the reverse. The list for the fault's kind then contains every client, so that the user can choose the
+ * expected one.
  */
 export function listClientTargets(plan: DrillPlan): Record<'client' | 'producer' | 'consumer', readonly string[]> {
   const { producers, groups, copiers, programs, registrars, incident } = plan;

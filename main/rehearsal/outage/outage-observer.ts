@@ -78,7 +78,10 @@ const transientResponses: ReadonlySet<ProbeErrorName> = new Set([
 
 const nameOf = ({ topic, partition }: Partition): string => `${topic}-${partition}`;
 
-/** Whether writes to the topic can be tested. False for `__share_group_state`, which only brokers write to. */
+/**
+ * Whether writes to the topic can be tested. False for `__share_group_state`, because the observer has no request that
+ * makes the share coordinator write a record.
+ */
 export function canProbeWrites(topic: string): boolean {
   return !isInternalTopic(topic) || topic === offsetsTopic || topic === transactionsTopic;
 }

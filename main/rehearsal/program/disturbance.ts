@@ -231,8 +231,8 @@ async function loseUnreplicatedWrite(
   await cut.add({ kind: 'cut', brokerId, peer: 'brokers', direction: 'both' });
   const cutMs = program.world.runtime.clock.wallMs();
   await holds.end('deliver');
-  // Use `sleepUntil` instead of `pollUntil`. The latter fetches the output topics, and would block on the leader that
-  // was just cut off.
+  // Use `sleepUntil` instead of `pollUntil`. The latter sends requests to the cluster, and a slow response would delay
+  // the kill.
   await program.sleepUntil(() => program.requestLog.hasAcceptedWrite(brokerId, cutMs), isolatedMs);
   await crashBroker(program, brokerId, cut);
 }

@@ -68,7 +68,10 @@ export function reconstructOutages(
   return outages.sort((a, b) => a.errorAtMs - b.errorAtMs);
 }
 
-/** Whether a client's event reports an error whose name starts with `name`, with or without a retry. */
+/**
+ * Whether a client's event reports an error whose name starts with `name`. The client may have retried after the error,
+ * or given up.
+ */
 export function reportsKafkaError({ kind, text }: Pick<ClientTimelineEvent, 'kind' | 'text'>, name: string): boolean {
   return kind === 'failed' ? text.includes(`: ${name}`) : kind === 'error' && text.startsWith(name);
 }

@@ -37,7 +37,10 @@ export type BrokerMessageHoldFault = {
   readonly holdId: string;
   /** The broker or clients whose requests the fault matches. */
   readonly peer: FaultPeer;
-  /** The client id to match. Null matches every client id except those of Highwater's own clients. */
+  /**
+   * The client id to match. Null matches every client id except those of Highwater's management clients (see
+   * `isHighwaterClientId`).
+   */
   readonly clientId: string | null;
   readonly apiKey: number;
   readonly message: MessagePart;
@@ -54,7 +57,8 @@ export type BrokerErrorResponseFault = {
   /** The topic that gets the error, or null if the whole request gets it. */
   readonly topic: string | null;
   /**
-   * The client id to match, or null for any client. Requests from brokers and from Highwater's own clients never match.
+   * The client id to match, or null for any client. Requests from brokers and from Highwater's management clients never
+   * match.
    */
   readonly clientId: string | null;
   readonly isCarriedOut: boolean;

@@ -79,8 +79,8 @@ export class UnsyncedFile {
   }
 
   /**
-   * Records a write from `position` to `end`, and saves the synced bytes that it is about to overwrite. `read` returns
-   * the file's current contents.
+   * Records a write from `position` to `end`, and saves the synced bytes that it is about to overwrite, unless their
+   * size exceeds `keptBytesMax`. `read` returns the file's current contents.
    */
   beforeWrite(position: number, end: number, read: (position: number, length: number) => Buffer): void {
     if (position < this.#syncedSize) this.#saveRange(position, Math.min(end, this.#syncedSize), read);

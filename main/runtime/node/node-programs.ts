@@ -76,8 +76,8 @@ class NodeProgram implements RunningProgram {
   #exit: ProgramExit | null = null;
   #isShuttingDown = false;
   /**
-   * True once the program has exited and its process group has been killed. The group must not be signaled again,
-   * because its id may have been reused.
+   * True once the program has exited and, except on Windows, its process group has been killed. The group must not be
+   * signaled again, because its id may have been reused.
    */
   #isGroupKilled = false;
 

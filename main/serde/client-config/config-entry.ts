@@ -20,8 +20,8 @@ export type ConfigEntry = {
 export type ConfigDocument = readonly ConfigEntry[];
 
 /**
- * Thrown if a configuration file cannot be parsed. Also thrown if the file requires a choice of profile, and either no
- * profile or an unknown one was chosen.
+ * Thrown if a configuration file cannot be parsed, if it lacks the chosen profile, or if it has several profiles and
+ * none was chosen.
  */
 export class ClientConfigError extends Error {
   override readonly name = 'ClientConfigError';

@@ -8,7 +8,7 @@ import { splitIntoWords } from './setting-names.ts';
 const substitutionsMax = 100;
 /**
  * Matches common names of Kafka config providers. If a placeholder starts with such a name, as in
- * `${provider:path:key}`, the text after the first colon is a path rather than a default value.
+ * `${provider:path:key}`, the text after the first colon identifies the value to look up and is not a default value.
  */
 const configProviders = /^(?:env|file|dir|directory|vault|secrets?|secretsmanager|ssm|securepass|keyvault)$/;
 
@@ -21,7 +21,8 @@ export function isPlaceholder(value: string): boolean {
     /^(?:<[^<>]+>(?::<[^<>]+>)?|YOUR[_-][A-Z_-]+|x{4,}|\*{3,}|@[\w.-]+@|\{cipher\}.*|ENC\(.*\))$/i;
   return (
     wholeValuePattern.test(value.trim()) ||
-    // Lowercase names such as `my-user` are often real, for example in clusters built from Strimzi's examples.
+    // This pattern is case-sensitive, because lowercase names such as `my-user` are often real, for example in clusters
+    // built from Strimzi's examples.
     /^MY[_-][A-Z_-]+$/.test(value.trim()) ||
     /\$\{[A-Za-z_][\w.-]*(?:[:?].*)?\}|\{\{.*\}\}|\$\([A-Z_]+\)|^\$[A-Z]+_[A-Z_]+$/.test(value)
   );

@@ -280,8 +280,8 @@ function rejectNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
 
 function compileArray(field: Field, version: number, flexible: boolean, nullable: boolean): ValueCodec {
   const element = toCallableCodec(elementCodec(field.element, version, flexible));
-  // In old message versions, an array element can take zero bytes. Like Kafka, assume at least one byte per element, so
-  // that a huge array length is still rejected.
+  // A struct with no fields would take zero bytes in a non-flexible version. Like Kafka, assume at least one byte per
+  // element, so that a huge array length is still rejected.
   const elementBytesMin = Math.max(1, element.bytesMin);
   const readElement = element.read;
   const writeElement = element.write;

@@ -101,7 +101,7 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
 
 /**
  * Returns 'zstd' if the first batch or the topic uses zstd. Returns null if neither does, or if `records` is too short
- * to hold a batch. The caller must load the returned codec with `loadCompressionCodec` before it calls
+ * to hold a format 2 batch. The caller must load the returned codec with `loadCompressionCodec` before it calls
  * `validateForLeader`.
  */
 export function findCodecToLoad(

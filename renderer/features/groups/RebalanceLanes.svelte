@@ -135,7 +135,10 @@
     color: var(--text-3);
     white-space: nowrap;
   }
-  /* The hatched background marks the time from the start of the rebalance until the group became stable. */
+  /*
+   * The hatched background marks the duration of the rebalance. If it has not finished, the background extends to the
+   * end of the timeline.
+   */
   .span {
     position: absolute;
     inset: 22px 16px 8px calc(16px + var(--label));

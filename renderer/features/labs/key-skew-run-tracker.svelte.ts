@@ -5,7 +5,7 @@ import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { KeySkewLabRunView } from '../../../main/contract/lab-views.ts';
 
 export class KeySkewRunTracker {
-  /** The current or most recent run, or null if there has been none. */
+  /** The current or most recent run. Null if there has been none, or if it has not been loaded yet. */
   run = $state.raw<KeySkewLabRunView | null>(null);
   readonly #bridge: EngineTransport;
 

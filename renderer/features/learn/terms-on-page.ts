@@ -12,7 +12,8 @@ import type { GlossaryTerm } from './glossary-term.ts';
 const labelSelector = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
 /**
  * Elements that match this selector are not searched for glossary terms. They usually hold code or the user's data.
- * Menus are excluded too, because a tooltip would hide them. Config names in `.mono` elements still get tooltips.
+ * Menus are excluded too, because a tooltip would cover their items. Config names in `.mono` elements still get
+ * tooltips.
  */
 const excludedSelector = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
 

@@ -20,7 +20,7 @@
      * not count.
      */
     unframed: Readonly<Record<RecordPart, boolean>>;
-    /** When this value changes, the user must confirm again. Callers pass the import file or the target topic. */
+    /** When this value changes, the user must confirm again. Callers pass the data to import or the target topic. */
     source: unknown;
     /**
      * True while the component is still checking whether a confirmation is needed. The form must not be submitted in

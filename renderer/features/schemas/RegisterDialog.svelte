@@ -35,8 +35,8 @@
   const { subject, latest, onclose, onregistered }: Props = $props();
   const { cluster, notices, clusterPreferences } = getPage();
 
-  // The component is recreated each time the dialog opens, so the initial values of the props are enough. svelte-ignore
-  // state_referenced_locally
+  // The component is recreated each time the dialog opens, so the initial values of the props are enough.
+  // svelte-ignore state_referenced_locally
   let name = $state(subject ?? '');
   // svelte-ignore state_referenced_locally
   let kind = $state<SchemaKind>(latest?.kind ?? 'AVRO');

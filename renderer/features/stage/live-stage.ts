@@ -68,9 +68,9 @@ export class LiveDiagramBuilder {
 }
 
 /**
- * Returns a function that chooses the topic to show by default. The choice is kept until the workload's topic or the
- * list of non-internal topics changes. A change in write rates does not trigger a new choice, because rates fluctuate,
- * and they drop while the user is watching a failover.
+ * Returns a function that chooses the topic to show by default. The choice is kept until the workload starts, stops or
+ * changes its topic, or the list of non-internal topics changes. A change in write rates does not trigger a new choice,
+ * because rates fluctuate, and they drop while the user is watching a failover.
  */
 export function createDefaultTopicChooser(): (cluster: ClusterModel) => string {
   let last: { readonly key: string; readonly topic: string } | null = null;

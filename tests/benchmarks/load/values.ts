@@ -11,7 +11,10 @@ const recordOverheadBytes = 16;
 const names = 'order customer payment basket invoice region status created product quantity'.split(' ');
 const choices = 'open paid shipped returned north south express standard card transfer gold silver'.split(' ');
 
-/** Creates a small seeded random number generator, so that every run sends the same bytes to Highwater and to Kafka. */
+/**
+ * Creates a small seeded random number generator, so that every run sends the same record values to Highwater and to
+ * Kafka.
+ */
 function createRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {

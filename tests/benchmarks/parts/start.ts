@@ -1,4 +1,5 @@
-// Reports the time from the start command until the cluster serves requests.
+// Reports the time from the start command until the cluster serves requests, and the time of any separate storage
+// formatting step before the first start.
 
 import type { BenchmarkMetric, Benchmark } from './figures.ts';
 

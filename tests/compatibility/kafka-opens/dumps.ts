@@ -68,7 +68,8 @@ async function run(
 ): Promise<string[]> {
   if (files.length === 0) return [];
   const output = `${outputPrefix}-${name}.txt`;
-  // `spawnJava` appends to the file, so the problems of an earlier dump would be reported again.
+  // Delete any earlier output. `spawnJava` appends to the file, so the problems of an earlier dump would otherwise be
+  // reported again.
   rmSync(output, { force: true });
   const child = spawnJava(jars, output, [
     'org.apache.kafka.tools.DumpLogSegments',

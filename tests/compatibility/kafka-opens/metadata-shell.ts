@@ -51,7 +51,8 @@ async function listTopicsWithRetries(jars: string, file: string, output: string)
 
 async function topicsIn(jars: string, file: string, output: string): Promise<string[]> {
   const args = ['org.apache.kafka.shell.MetadataShell', '--snapshot', file, 'ls', '/image/topics/byName'];
-  // `spawnJava` appends to the file, so the topics of an earlier check would be found again.
+  // Delete any earlier output. `spawnJava` appends to the file, so the topics of an earlier check would otherwise be
+  // found again.
   rmSync(output, { force: true });
   const child = spawnJava(jars, output, args);
   const code = await new Promise<number | null>((resolve, reject) => {

@@ -78,7 +78,7 @@ function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | nul
     const path = `${root}/t-0/${name}`;
     const actualSize = disk.exists(path) ? disk.readFile(path).length : -1;
     // A log without records may have empty index files. Unlike Kafka, Highwater preallocates indexes only after the
-    // first append, so that idle partitions use no space.
+    // first append, so that empty partitions take less space.
     const isUnwritten = log.logEndOffset === startOffset && actualSize === 0;
     if (actualSize !== size && !isUnwritten)
       return `${name} has ${actualSize} bytes while open, not ${formatJsonForFailure(size)}`;

@@ -302,7 +302,7 @@ export function parseClassicSubscription(metadata: Buffer): ClassicSubscription 
 }
 
 function readAssignment(assignment: Buffer) {
-  // The member has not received an assignment yet.
+  // An empty buffer means that the member has no assignment, for example because it has not received one yet.
   if (assignment.length === 0) return { assignedPartitions: [], userData: null };
   try {
     const version = Math.min(readEmbeddedProtocolVersion(assignment), assignmentVersionMax);

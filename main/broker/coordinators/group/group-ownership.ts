@@ -1,6 +1,7 @@
 // Records member joins and changes of partition ownership as journal events, for the rebalance visualization. In
-// consumer and streams groups, a member owns a partition until it reports having revoked it, or leaves. Each
-// `__consumer_offsets` partition has one tracker, which keeps one entry per group member.
+// consumer and streams groups, a member owns a partition until it reports having revoked it, or is removed from the
+// group. A static member that leaves temporarily keeps its assignment. Each `__consumer_offsets` partition has one
+// tracker, which keeps one entry per group member.
 
 import type { Journal, JournalEntry } from '../../../core/journal.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -22,8 +23,8 @@ type ServerAssignedGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 
 /**
  * A placeholder for the partitions of a member that was loaded from the log. It equals no real partition list, so the
- * member's next partition list is always journaled, even if it is empty. For a new member, an empty list is skipped.
- * Doing that here would miss a revocation of all partitions right after a coordinator failover.
+ * member's next partition list is always journaled, even if it is empty. Otherwise the journal would miss a member that
+ * revokes all its partitions right after a coordinator failover.
  */
 const unknownPartitions = 'unknown';
 

@@ -48,8 +48,8 @@ export type CoordinatorPartitionOptions<R extends AnyCoordinatorRecord, M extend
   /** Bytes per read while loading. */
   readonly loadBytes: number;
   /**
-   * How long an operation waits for its records to be replicated. For the group coordinator, this is
-   * `offsets.commit.timeout.ms`.
+   * How long a read or write operation waits for the high watermark before it times out. For the group coordinator,
+   * this is `offsets.commit.timeout.ms`.
    */
   readonly writeTimeoutMs: number;
   /**
@@ -184,8 +184,8 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     this.#nextOffset = endOffset;
     this.#readableFrom = endOffset;
     // Treat all loaded records as committed, although the last ones may not be replicated yet. To compensate, `read`
-    // and `write` delay their results until the high watermark reaches the end of the loaded log. The exception is a
-    // CoordinatorError from a write operation, which is returned immediately.
+    // and `write` delay their results until the high watermark reaches the end of the loaded log. An error, such as a
+    // CoordinatorError from a write operation, may be returned earlier.
     machine.commitUpTo(endOffset);
     this.#stopWatching = host.onHighWatermark(topic, this.partition, (offset) => this.#raiseHighWatermark(offset));
     const { highWatermark } = host.read(topic, this.partition, toOffset(Number.MAX_SAFE_INTEGER), 0);

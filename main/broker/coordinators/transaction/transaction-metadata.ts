@@ -221,7 +221,10 @@ export function bumpEpochForLegacyFencing(before: TransactionMetadata): Transact
   return { ...before, producerEpoch, lastProducerEpoch: noProducerEpoch };
 }
 
-/** Returns the transaction metadata in state CompleteCommit or CompleteAbort. Call it after all markers are written. */
+/**
+ * Returns the transaction metadata in state CompleteCommit or CompleteAbort. Write this state to the log only after all
+ * markers are written.
+ */
 export function transitionToCompleted(before: TransactionMetadata, nowMs: number): TransactionMetadata {
   const hasNewId = supportsEpochBump(before.clientVersion) && before.nextProducerId !== noProducerId;
   return transition(before, {

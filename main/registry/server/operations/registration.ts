@@ -33,7 +33,10 @@ export type SubmittedSchema = {
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
   readonly metadata: SchemaMetadata | null;
-  /** The schema id that the client requests, or null. Only the IMPORT and FORWARD modes accept one. */
+  /**
+   * The schema id that the client requests, or null. A new version can request an id only in the IMPORT and FORWARD
+   * modes.
+   */
   readonly id: number | null;
   /** The version that the client requests, or 0 if it did not specify one. */
   readonly version: number;

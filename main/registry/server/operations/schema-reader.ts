@@ -69,9 +69,9 @@ export class SchemaReader {
   }
 
   /**
-   * Collects references depth-first, so that each comes after its own dependencies. `ancestors` lists the versions
-   * through which `subject` was reached. That list is used to detect cycles, which schemas copied from another registry
-   * can contain.
+   * Collects references depth-first, so that each comes after its own dependencies. `ancestors` is the chain of
+   * referenced versions followed so far. It is used to detect cycles, which schemas copied from another registry can
+   * contain.
    */
   #collect(
     subject: string,

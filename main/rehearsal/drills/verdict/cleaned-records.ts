@@ -12,8 +12,9 @@ import type { OffsetsByRecord } from './ledger.ts';
  * Finds the records that log cleanup removed, and returns their acknowledged offsets. A missing record counts as
  * removed if its offset is below the log start offset, or if a compacted log has a later record with the same key.
  *
- * It does not count if another record is stored at its offset, or was later acknowledged at that offset. Either case
- * shows that the log was truncated. Records sent with acks=0 do not count, because their offsets are unknown.
+ * A missing record does not count as removed if another record is stored at its offset, or was later acknowledged at
+ * that offset. Either case shows that the log was truncated. Records sent with acks=0 do not count, because their
+ * offsets are unknown.
  */
 export function findCleanedRecords(logs: readonly FinalLog[], history: readonly HistoryEvent[]): OffsetsByRecord {
   const cleaned = new Map<string, readonly number[]>();

@@ -22,8 +22,8 @@ export function logsWithoutDeadLetters(input: DrillVerdictInput): readonly Final
  * Returns the client history with dead letters removed from its read events. Otherwise a dead letter that a client read
  * would be reported as missing from the log.
  *
- * Only dead letter topics that a drill producer also writes to are filtered, because `logsWithoutDeadLetters` omits the
- * logs of all other dead letter topics.
+ * Only dead letter topics that a drill producer also writes to are filtered. For the others, `logsWithoutDeadLetters`
+ * omits the log, so their reads are not compared with it.
  */
 export function historyWithoutDeadLetters(input: DrillVerdictInput): readonly HistoryEvent[] {
   const producersByTopic = findDeadLetterTopicProducers(input);

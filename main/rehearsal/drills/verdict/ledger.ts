@@ -6,7 +6,10 @@ import type { FinalLog, HistoryEvent } from '../../delivery-checks/history.ts';
 import type { CopierWorkload } from '../../clients/copier-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 
-/** Maps `producer#number` to all the offsets at which that record is stored in the log. */
+/**
+ * Maps `producer#number` to the offsets at which that record is stored in the log, or was stored before log cleanup
+ * removed it.
+ */
 export type OffsetsByRecord = ReadonlyMap<string, readonly number[]>;
 
 export type RecordOutcomeEvidence = {

@@ -49,7 +49,7 @@ export const offsetExpiryRequestSequence = defineRandomRequestSequence(
           const topics = [{ name, partitions: [{ partitionIndex, committedOffset: 7 }] }];
           const step = walk.stepName(`${groupId} commits ${name}, kept for ${retentionTimeMs} ms`);
           // Use OffsetCommit version 4, the last one with a retention time. The KIP-848 group is the exception, because
-          // its members must use version 9.
+          // its members must use version 9 or later.
           await side.request(step, offsetCommitApi, groupId === newer ? 9 : 4, {
             groupId,
             ...members.get(groupId),

@@ -94,8 +94,8 @@ class Group {
       minBytes: 1,
       maxRecords,
       batchSize: 100,
-      // Test both acquire modes: 0 takes whole batches, and 1 takes at most `maxRecords`. `mark` ends with the random
-      // seed, so seeds that end in 1 use mode 1.
+      // Test both acquire modes. Mode 0 may exceed `maxRecords` to complete a batch, whereas mode 1 acquires at most
+      // `maxRecords`. `mark` ends with the random seed, so seeds that end in 1 use mode 1.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:
         isFirst || rows.length > 0

@@ -115,8 +115,8 @@ export class ShareGroup {
       }
       case 'ShareGroupCurrentMemberAssignment': {
         const { memberId } = record.key;
-        // A current-assignment tombstone only releases the member's partitions. The member itself is removed by its
-        // metadata tombstone.
+        // A current-assignment tombstone releases the member's partitions and resets its epochs. The member itself is
+        // removed by its metadata tombstone.
         if (record.value === null && !this.#members.has(memberId)) return () => {};
         return this.#setMember(memberId, applyShareAssignmentRecord(this.#memberOrNew(memberId), record.value));
       }

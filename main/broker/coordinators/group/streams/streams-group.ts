@@ -58,7 +58,7 @@ export class StreamsGroup {
   assignmentEpoch = firstEpoch;
   assignmentTimestampMs = 0;
   topology: StreamsTopology | null = null;
-  // ── not persisted ──
+  // The fields from `configured` to `lastEvent` are not persisted.
   /** The topology resolved against this cluster's topics, or null if that has not been done yet. */
   configured: ConfiguredTopology | null = null;
   metadataRefreshAtMs = 0;
@@ -70,8 +70,8 @@ export class StreamsGroup {
   /** The id of the first member that requested a shutdown of the whole application. */
   shutdownRequestedBy: string | null = null;
   /**
-   * The group's state at the previous check. Comparing it with `state` detects the end of a rebalance, which is
-   * recorded in the event journal.
+   * The last state that the journaling code saw. When `state` differs from it and is Stable or Empty, the end of a
+   * rebalance is written to the event journal.
    */
   reportedState: StreamsGroupState = 'Empty';
   lastEvent: EventId | null = null;
@@ -245,8 +245,8 @@ export class StreamsGroup {
       }
       case 'StreamsGroupCurrentMemberAssignment': {
         const { memberId } = record.key;
-        // A current-assignment tombstone only releases the member's tasks. The member itself is removed by its metadata
-        // tombstone.
+        // A current-assignment tombstone releases the member's tasks and resets its epochs and state. The member itself
+        // is removed by its metadata tombstone.
         if (record.value === null && !this.#members.has(memberId)) return () => {};
         return this.#setMember(memberId, applyStreamsAssignmentRecord(this.#memberOrNew(memberId), record.value));
       }
