@@ -36,7 +36,7 @@ test("selects the tests in a changed file's folder if no test imports the file",
   ]);
 });
 
-test('a change to any test file runs that test, and a change to documentation runs none', () => {
+test('a change to a test file under tests/ runs that test, and a change to documentation runs none', () => {
   const changed = ['tests/e2e/topics.spec.ts', 'tests/processes/restart.test.ts'];
   expect(selectTestsForChangedFiles(root, [...changed, 'main/log/README.md', 'docs/examples/orders.test.ts'])).toEqual(
     changed,

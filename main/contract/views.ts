@@ -76,7 +76,10 @@ export type BrokerView = {
   readonly leaderCount: number;
   readonly replicaCount: number;
   readonly startedWallMs: number | null;
-  /** Why the broker failed to start or died, and how to fix it. Null if there is no problem. */
+  /**
+   * The error message and advice if the broker failed to start, exited unexpectedly or could not shut down. Null if
+   * there is no problem.
+   */
   readonly problem: string | null;
 };
 

@@ -359,8 +359,8 @@ export class RaftGroup {
   }
 
   /**
-   * Asserts that the listener holds every committed record before `listener.nextOffset`. With `isContinued`, records
-   * below the loaded snapshot are not checked.
+   * Asserts that the listener holds every committed record before `listener.nextOffset`. If the group's `isContinued`
+   * option is set, records below the loaded snapshot are not checked.
    */
   checkState(nodeId: number, listener: RecordingListener): void {
     for (const [baseOffset, text] of this.committed) {

@@ -34,10 +34,9 @@ const trendMs = 15_000;
 const observationGapMsMax = 5 * 60_000;
 
 /**
- * Checks whether a partition with lag really has an unread record. Returns null if there is no current result yet, and
- * true if the check failed.
- *
- * Lag alone is no proof. Transaction markers and aborted records count as lag, and many clients never commit past them.
+ * Checks whether a partition with lag really has an unread record. Returns null if there is no current result yet.
+ * Returns true if the lookup failed, so that fetch errors cannot hide a stalled group. Lag does not always mean unread
+ * records: transaction markers and aborted records count as lag, and many clients never commit past them.
  */
 export type UnreadRecordCheck = (partition: GroupPartitionView) => boolean | null;
 

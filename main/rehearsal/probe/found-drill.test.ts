@@ -105,6 +105,6 @@ test('text and HTML reports include each finding with its advice, and the number
   expect(html).toContain('killed after the request: 2 lost');
 });
 
-test('the HTML report labels a moment in which the guarantee held as passed', () => {
+test('the HTML report labels a fault test as passed if the delivery guarantee held', () => {
   expect(renderProbeReportHtml(report)).toContain('>passed</span>');
 });

@@ -57,8 +57,8 @@ export type BrokerErrorResponseFault = {
   /** The topic that gets the error, or null if the whole request gets it. */
   readonly topic: string | null;
   /**
-   * The client id to match, or null for any client. Requests from brokers and from Highwater's management clients never
-   * match.
+   * The client id to match, or null for any client. Requests from brokers, from Highwater's management clients and from
+   * the client id `highwater-drill` never match.
    */
   readonly clientId: string | null;
   readonly isCarriedOut: boolean;

@@ -20,7 +20,7 @@ export type InterceptedMessage = {
 export type MessageInterceptorOptions = {
   /**
    * Identifies the sender of a request: a broker id, `'clients'` for an ordinary client, or null for one of Highwater's
-   * management clients. Faults skip management clients unless they specify the client id.
+   * management clients. A `hold` fault matches a management client only if the fault specifies that client's id.
    */
   readonly senderOf: (clientId: string | null) => LinkEnd | null;
   readonly onIntercepted: (message: InterceptedMessage) => void;

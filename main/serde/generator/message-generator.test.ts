@@ -53,7 +53,7 @@ test('rejects an unknown key field and lists the available fields', () => {
   expect(textOf(createMessageGenerator({ ...plan, value }, seededRandom)(0).key)).toHaveLength(36);
 });
 
-test('generates distinct keys for a primitive key schema', () => {
+test('generates about 100 distinct keys in 1,000 messages for a primitive key schema', () => {
   const key = { kind: 'schema', schema: { kind: 'AVRO', id: 1, text: '"string"' }, message: null } as const;
   const make = createMessageGenerator({ ...plan, key }, seededRandom);
   const keys = new Set(Array.from({ length: 1000 }, (_, index) => textOf(make(index).key)));

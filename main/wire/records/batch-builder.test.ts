@@ -3,7 +3,7 @@ import { BatchBuilder, buildBatch, buildEmptyBatch } from './batch-builder.ts';
 import { RecordBatch } from './record-batch.ts';
 import { RecordCursor, readBatchRecords } from './record.ts';
 
-test('round-trips timestamps across the safe integer range', () => {
+test('round-trips timestamps from −2^52 to 2^52', () => {
   const timestamps = [
     0,
     -1,

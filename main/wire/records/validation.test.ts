@@ -142,7 +142,7 @@ test('rejects a batch that decompresses to more than the limit', () => {
   expect(errorOf(result)?.errorCode).toBe(ErrorCode.MESSAGE_TOO_LARGE);
 });
 
-test('rejects an undefined compression id with UNSUPPORTED_COMPRESSION_TYPE', () => {
+test('rejects an unknown compression id with UNSUPPORTED_COMPRESSION_TYPE', () => {
   const bytes = batchOf(1);
   bytes.writeInt16BE(6, 21);
   new RecordBatch(bytes).updateChecksum();

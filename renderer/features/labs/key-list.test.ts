@@ -16,7 +16,7 @@ test('parses hot keys with their percentages', () => {
   });
 });
 
-test("scales down hot keys' percentages that add up to more than 100 %, and reports the problem", () => {
+test('scales down hot-key percentages that add up to more than 100 %, and reports the problem', () => {
   const { keys, problem } = parseHotKeys('a 150, b 50');
   expect(keys.map(({ share }) => share)).toEqual([0.75, 0.25]);
   expect(problem).toBe('the shares add up to 200 %');

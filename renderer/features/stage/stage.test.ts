@@ -170,7 +170,7 @@ test('the default topic stays the same while its writes stop, and changes when i
   expect(choose(clusterWith({ audit: 5 }))).toBe('audit');
 });
 
-test('the caption for a healed cut from everyone names both the other brokers and the clients', () => {
+test('after a fully isolated broker is reconnected, the caption mentions both the other brokers and the clients', () => {
   const fault = { kind: 'cut', brokerId: 1, peer: 'everyone', direction: 'both' } as const;
   const events = [buildTestJournalEvent(1, 1000, { kind: 'fault.cleared', faultId: 'cut-1', fault })];
   expect(stageOf({ events, monotonicMs: 1000 }).caption.text).toBe(

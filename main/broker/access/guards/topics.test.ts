@@ -104,7 +104,7 @@ describe('topic guards on the controller listener', () => {
     expect(served?.topics).toEqual([invalid]);
   });
 
-  it('DeleteTopics from a client without the DELETE permission does not reach the handler for an unknown topic', async () => {
+  it('DeleteTopics does not pass an unknown topic to the handler if the client lacks the DELETE permission', async () => {
     const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC new'] };
     const request = { topicNames: ['new'] };
     const { served, response } = await sendAsAlice(given, deleteTopicsApi, 5, request, undefined, 'controller');

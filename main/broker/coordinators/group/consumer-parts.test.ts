@@ -121,7 +121,8 @@ describe('compileTopicRegex', () => {
 });
 
 describe('topic metadata hash', () => {
-  // The expected values were computed with `hash4j`. Byte n of each input is (31n + 7) mod 256.
+  // The expected values were computed with `hash4j`, the library that Kafka uses for this hash. Byte n of each input is
+  // (31n + 7) mod 256.
   it.each([
     [0, 3244421341483603138n],
     [3, 1582743943441612892n],

@@ -3,7 +3,7 @@ import { isSecretSetting } from '../../../core/secret-settings.ts';
 import { isSensitive } from './config-definition.ts';
 import { brokerConfigs, topicConfigs } from './config-schema.ts';
 
-test('isSecretSetting matches exactly the settings that Kafka marks as sensitive', () => {
+test('among the defined broker and topic settings, isSecretSetting matches exactly the sensitive ones', () => {
   const definitions = [...brokerConfigs.values(), ...topicConfigs.values()];
   const names = (isHidden: (each: (typeof definitions)[number]) => boolean) =>
     definitions.filter(isHidden).map(({ name }) => name);
