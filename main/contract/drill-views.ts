@@ -178,6 +178,8 @@ export type ElectionRecord = {
   readonly isUnclean: boolean;
   /** Absent in quorum elections, and in runs that earlier Highwater versions saved. */
   readonly trigger?: ElectionTrigger;
+  /** Whether a quorum election began because the previous leader resigned. Earlier versions did not record it. */
+  readonly isAfterResignation?: boolean;
   /**
    * Time of the event that is assumed to have caused the election: the last fault or repair before it. Null if there
    * was none.

@@ -57,6 +57,11 @@ it.each([
   expect(outage?.phases[0]).toMatchObject({ name, ms: 1697, setting: null });
 });
 
+it('does not blame the fetch timeout for a quorum election after a resignation', () => {
+  const outage = findLongestElectionOutage({ elections: [{ ...quorum, isAfterResignation: true }], gaps: [] });
+  expect(outage?.phases[0]).toMatchObject({ name: 'resigned', ms: 505, setting: null });
+});
+
 it('an outage that starts 200 ms before the fault begins with an "earlier" phase of 200 ms', () => {
   const outage = findLongestElectionOutage({ elections: [partition], gaps: [{ ...wait, fromMs: 941 }] });
   expect(outage?.phases[0]).toMatchObject({ name: 'earlier', ms: 200 });

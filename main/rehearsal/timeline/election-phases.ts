@@ -26,6 +26,12 @@ const controllerDetectionPhase: PhaseDescription = {
   meaning: 'until a voter detected the loss of the active controller',
   setting: 'controller.quorum.fetch.timeout.ms',
 };
+const resignationPhase: PhaseDescription = {
+  tone: 'degraded',
+  name: 'resigned',
+  meaning: 'until a voter learned that the active controller had resigned',
+  setting: null,
+};
 const votePhase: PhaseDescription = {
   tone: 'lost',
   name: 'vote',
@@ -144,13 +150,17 @@ function longestElection({ elections }: Pick<DrillVerdict, 'elections'>): Electi
   return waited.toSorted((a, b) => (b.totalMs ?? 0) - (a.totalMs ?? 0))[0] ?? null;
 }
 
+function quorumDetectionPhaseOf({ isAfterResignation }: ElectionRecord): PhaseDescription {
+  return isAfterResignation === true ? resignationPhase : controllerDetectionPhase;
+}
+
 /** Returns the election's phases in order, omitting those that did not occur. */
 function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'elections'>): readonly ElectionPhase[] {
   const { of, trigger = 'other', detectionMs, voteMs, metadataMs, discoveryMs, refusedMs = null } = election;
   const phases: (readonly [PhaseDescription, number | null])[] = [];
   if (of === 'quorum')
     phases.push(
-      [{ ...controllerDetectionPhase, tone: 'degraded' }, detectionMs],
+      [{ ...quorumDetectionPhaseOf(election), tone: 'degraded' }, detectionMs],
       [{ ...votePhase, tone: 'degraded' }, voteMs],
     );
   else {
@@ -160,7 +170,8 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
         each.of === 'quorum' && each.faultAtMs === election.faultAtMs && each.decidedAtMs <= election.decidedAtMs,
     );
     const beforeMs = (before?.detectionMs ?? 0) + (before?.voteMs ?? 0);
-    if (before !== undefined) phases.push([controllerDetectionPhase, before.detectionMs], [votePhase, before.voteMs]);
+    if (before !== undefined)
+      phases.push([quorumDetectionPhaseOf(before), before.detectionMs], [votePhase, before.voteMs]);
     const detection = partitionDetectionPhases[trigger];
     const isNameTaken = before !== undefined && detection.name === controllerDetectionPhase.name;
     phases.push([isNameTaken ? { ...detection, name: 'session' } : detection, (detectionMs ?? 0) - beforeMs]);

@@ -33,11 +33,15 @@ test("a drill's summary sentence shows lost records in red even if the drill exp
   );
 });
 
-test('the headline shows an outage in amber and names the new leader', () => {
+test('the headline shows an outage in amber and names the new leader of a single partition', () => {
   const gaps = [{ client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 }] as const;
   const elections = [{ of: 'payments-0', leader: 2, decidedAtMs: 1500 } as ElectionRecord];
   expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps, elections })).toBe(
     'Passed | [ok: No acknowledged record was lost], and [degraded: writes to 1 partition were blocked for 39.5 s during the failover to broker 2].',
+  );
+  const twoPartitions = [...gaps, { ...gaps[0], partition: 'payments-1' }];
+  expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps: twoPartitions, elections })).toContain(
+    'writes to 2 partitions were blocked for up to 39.5 s during the failover]',
   );
 });
 

@@ -153,11 +153,13 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
           of === gap?.partition && leader >= 0 && decidedAtMs >= gap.fromMs && decidedAtMs <= gap.toMs,
       )
       .map(({ leader }) => `broker ${leader}`);
-    const failover = leaders.length === 0 ? '' : ` during the failover to ${leaders.at(-1) ?? ''}`;
     const overlapping = gaps.filter(
       ({ kind, fromMs, toMs }) => gap !== undefined && kind === 'writes' && fromMs <= gap.toMs && toMs >= gap.fromMs,
     );
     const count = new Set(overlapping.map(({ partition }) => partition)).size;
+    // Several partitions may have moved to different brokers, so name the new leader only for a single partition.
+    const destination = count > 1 ? '' : ` to ${leaders.at(-1) ?? ''}`;
+    const failover = leaders.length === 0 ? '' : ` during the failover${destination}`;
     const writes = count === 0 ? 'writes' : `writes to ${plural(count, 'partition')}`;
     const producer = producers.find((each) => each.producer === gap?.client);
     const state = producer === undefined ? 'blocked' : classifyWriteOutage(producer);

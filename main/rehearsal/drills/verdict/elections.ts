@@ -107,6 +107,9 @@ function quorumElections(input: ElectionTimingInput, faults: readonly number[]):
   const notices = [...entriesOfKind(input, 'quorum.prospective'), ...entriesOfKind(input, 'quorum.candidate')].map(
     ({ atMs }) => atMs,
   );
+  const resignations = entriesOfKind(input, 'quorum.prospective').filter(({ entry }) =>
+    entry.reason.endsWith('ended its epoch'),
+  );
   const active = entriesOfKind(input, 'controller.active');
   return [...won.values()].map(({ atMs, entry }) => {
     const faultAtMs = lastBefore(faults, atMs);
@@ -118,6 +121,7 @@ function quorumElections(input: ElectionTimingInput, faults: readonly number[]):
       leader: entry.leader,
       previousLeader: null,
       isUnclean: false,
+      isAfterResignation: resignations.some((each) => each.atMs === noticedAtMs),
       faultAtMs: faultAtMs === null ? null : Math.round(faultAtMs),
       decidedAtMs: Math.round(atMs),
       detectionMs: faultAtMs === null || noticedAtMs === undefined ? null : Math.round(noticedAtMs - faultAtMs),

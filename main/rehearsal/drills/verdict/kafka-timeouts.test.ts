@@ -37,6 +37,17 @@ test("after a leader is killed, findTimeoutsBelowKafkaDefaults reports only brok
   expect(describeShortenedTimeouts([])).toBeNull();
 });
 
+test('reports the quorum fetch timeout only if it expired, not if the leader resigned', () => {
+  const reported = (reason: string) =>
+    findTimeoutsBelowKafkaDefaults({
+      plan: drill('leader-crash'),
+      timeoutsMs: laptop,
+      events: toEvents({ kind: 'quorum.prospective', epoch: 1, reason }),
+    }).map(({ setting }) => setting);
+  expect(reported('leader 3 did not respond for 500 ms')).toEqual(['controller.quorum.fetch.timeout.ms']);
+  expect(reported('leader 3 ended its epoch')).toEqual([]);
+});
+
 test('reports a broker timeout as short based on its configured value, whatever the profile', () => {
   const reported = (profile: 'laptop' | 'kafka', sessionTimeoutMs: string) =>
     findTimeoutsBelowKafkaDefaults({

@@ -42,7 +42,8 @@ export function findTimeoutsBelowKafkaDefaults({
       if (entry.reason === 'session timeout') addIfShortened('broker.session.timeout.ms');
     } else if (entry.kind === 'broker.controlledShutdown') fenced.add(entry.brokerId);
     else if (entry.kind === 'broker.unfenced') fenced.delete(entry.brokerId);
-    else if (entry.kind === 'quorum.prospective') addIfShortened('controller.quorum.fetch.timeout.ms');
+    else if (entry.kind === 'quorum.prospective' && entry.reason.includes('did not respond'))
+      addIfShortened('controller.quorum.fetch.timeout.ms');
     // If an unfenced broker leaves the ISR, assume that replica.lag.time.max.ms expired.
     else if (entry.kind === 'partition.isrShrunk' && entry.changed.some((id) => !fenced.has(id)))
       addIfShortened('replica.lag.time.max.ms');
