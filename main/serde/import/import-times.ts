@@ -71,7 +71,8 @@ function dateOf(parts: Readonly<Record<string, string | undefined>>, month: numb
   const milliseconds = Math.floor(Number(`0.${parts['part'] ?? 0}`) * 1000);
   const wall = [part('year'), month - 1, day, hour, part('minute'), part('second'), milliseconds] as const;
   const utc = new Date(Date.UTC(...wall));
-  const isRealDate = utc.getUTCMonth() === month - 1 && utc.getUTCDate() === day;
+  const midnight = new Date(Date.UTC(part('year'), month - 1, day));
+  const isRealDate = midnight.getUTCMonth() === month - 1 && midnight.getUTCDate() === day;
   // Second 60 is a leap second, which becomes the start of the next minute.
   const isRealTime = hour < 24 && part('minute') < 60 && part('second') <= 60;
   if (!isRealDate || !isRealTime) return null;
