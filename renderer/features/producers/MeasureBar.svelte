@@ -71,7 +71,7 @@
       bind:fits={areSecondsValid}
     />
     <NumberField
-      label="Bytes per record"
+      label="Record size, B"
       inline
       width={72}
       min={120}
