@@ -7,7 +7,7 @@ import {
   makeFault,
   type NumericFaultParameter,
   faultKindDefinition,
-  defaultFaultPeer,
+  defaultPeerForFault,
 } from '../../main/core/fault-kinds.ts';
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from '../../main/core/faults.ts';
 import { findClosestName } from '../../main/core/closest-name.ts';
@@ -162,7 +162,7 @@ function parseNumericParameter({ option, unit }: NumericFaultParameter, given: s
 
 function parsePeer(kind: FaultKind, parsed: ParsedArguments): FaultPeer {
   const given = stringOption(parsed, 'peer');
-  if (given === undefined) return defaultFaultPeer(kind);
+  if (given === undefined) return defaultPeerForFault(kind);
   if (given === 'brokers' || given === 'clients' || given === 'everyone') return given;
   if (/^\d+$/.test(given)) return Number(given);
   throw new UsageError(`--peer must be a broker's id, brokers, clients or everyone, not "${given}"`);

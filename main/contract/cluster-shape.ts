@@ -149,7 +149,7 @@ export type ClusterShapeGroupOffset = { readonly topic: string; readonly partiti
  * The kinds of cluster data that are fetched separately. Any of them can be missing from a ClusterShape while the
  * others are present.
  */
-export type ClusterDataKind =
+export type ClusterShapeSection =
   | 'topics'
   | 'topic-settings'
   | 'broker-settings'
@@ -167,7 +167,7 @@ export type ClusterDataKind =
  * A kind of cluster data that could not be read, with the reason. There is one entry for each combination of `part` and
  * reason.
  */
-export type MissingClusterData<Part extends string = ClusterDataKind> = {
+export type MissingClusterData<Part extends string = ClusterShapeSection> = {
   readonly part: Part;
   readonly reason: string;
   /**

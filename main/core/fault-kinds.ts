@@ -318,7 +318,7 @@ export function makeFault(kind: FaultKind, target: FaultTarget, amounts: Readonl
   } as unknown as Fault;
 }
 
-export function defaultFaultPeer(kind: FaultKind): FaultPeer {
+export function defaultPeerForFault(kind: FaultKind): FaultPeer {
   return faultKinds[kind].on === 'message' ? 'everyone' : 'brokers';
 }
 

@@ -27,7 +27,8 @@ const heartbeat = { wantFence: false, wantShutDown: false, offlineLogDirs: [], c
 
 /**
  * Given a record that Kafka wrote, such as one that fences a broker, returns the records that Highwater's controller
- * writes for the same event. Returns null if `trigger` is not a broker lifecycle record.
+ * writes for the same event. Returns null unless `trigger` registers a broker, or fences, unfences or shuts down a
+ * known one.
  */
 function decide(image: MetadataImage, trigger: MetadataRecord): readonly MetadataRecord[] | null {
   const view = viewOf(image);

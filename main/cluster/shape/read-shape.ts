@@ -4,7 +4,7 @@
 // Only the first Metadata request must succeed. After any other failure, the affected data is null or omitted, and the
 // snapshot's `gaps` lists what is missing and why.
 
-import type { ClusterShape, ClusterDataKind } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ClusterShapeSection } from '../../contract/cluster-shape.ts';
 import { partitionName } from '../../core/ids.ts';
 import { kafkaInternalTopics } from '../../core/internal-topics.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -21,7 +21,7 @@ const metadataTimeoutMs = 30_000;
  * The kinds of data that `refreshClusterSnapshot` reads again. It drops the previous snapshot's read errors (`gaps`)
  * for these kinds, and keeps all others.
  */
-const sampledParts: ReadonlySet<ClusterDataKind> = new Set([
+const sampledParts: ReadonlySet<ClusterShapeSection> = new Set([
   'offsets',
   'groups',
   'group-members',

@@ -1,12 +1,12 @@
 // Collects the kinds of cluster data that could not be read, such as topic settings or group offsets. There is one
 // entry for each combination of kind (`part`) and reason.
 
-import type { MissingClusterData, ClusterDataKind } from '../../contract/cluster-shape.ts';
+import type { MissingClusterData, ClusterShapeSection } from '../../contract/cluster-shape.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { isAuthorizationError } from '../cluster-error.ts';
 
-export class MissingClusterDataCollector<Part extends string = ClusterDataKind> {
+export class MissingClusterDataCollector<Part extends string = ClusterShapeSection> {
   readonly #gaps = new Map<string, { part: Part; reason: string; subjects: Set<string> }>();
 
   add(part: Part, reason: string, subjects: Iterable<string> = []): void {

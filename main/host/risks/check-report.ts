@@ -1,7 +1,7 @@
 // Runs every health check on the data that was read from a cluster, and lists what could not be checked. The module
 // does no I/O.
 
-import type { ClusterShape, MissingClusterData, ClusterDataKind } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, MissingClusterData, ClusterShapeSection } from '../../contract/cluster-shape.ts';
 import {
   healthCheckNames,
   healthFindingSeverities,
@@ -32,7 +32,7 @@ const recordChecks = ['hanging-transaction', 'producer-ids', 'timestamps-defeat-
  * lists the checks that need it, and `level` is the severity that `--fail-on` compares with its threshold.
  */
 const missingDataImpact: Readonly<
-  Record<ClusterDataKind | HealthCheckDataKind, Pick<HealthCheckDataGap, 'what' | 'level' | 'checks'>>
+  Record<ClusterShapeSection | HealthCheckDataKind, Pick<HealthCheckDataGap, 'what' | 'level' | 'checks'>>
 > = {
   topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
   'topic-settings': {
@@ -126,7 +126,7 @@ function unreportedFacts({
   brokers,
   quorum,
   topics,
-}: ClusterShape): readonly MissingClusterData<ClusterDataKind | HealthCheckDataKind>[] {
+}: ClusterShape): readonly MissingClusterData<ClusterShapeSection | HealthCheckDataKind>[] {
   const hasRacks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size > 1;
   const controllers = (quorum?.voters ?? []).filter((voter) => !brokers.some(({ id }) => id === voter.id));
   const sizeless = brokers.filter(({ logDirs }) =>
@@ -135,7 +135,7 @@ function unreportedFacts({
     ),
   );
   const policyless = topics.filter((topic) => topic.effectiveSettings !== null && retentionOf(topic) === null);
-  const gaps: readonly MissingClusterData<ClusterDataKind | HealthCheckDataKind>[] = [
+  const gaps: readonly MissingClusterData<ClusterShapeSection | HealthCheckDataKind>[] = [
     {
       part: 'controller-racks',
       reason: 'Kafka does not report the rack of a controller that is not a broker',

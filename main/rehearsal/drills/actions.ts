@@ -3,7 +3,7 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { makeFault, defaultFaultPeer } from '../../core/fault-kinds.ts';
+import { makeFault, defaultPeerForFault } from '../../core/fault-kinds.ts';
 import { describeFaultTarget } from '../../core/fault-text.ts';
 import type { FaultPeer } from '../../core/faults.ts';
 import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
@@ -47,7 +47,7 @@ export async function performDrillAction(
       const { fault: kind, direction, amounts } = action;
       const brokerId = resolve(action.of);
       const peers =
-        action.from.length === 0 ? [defaultFaultPeer(kind)] : action.from.map((peer) => peerOf(peer, context));
+        action.from.length === 0 ? [defaultPeerForFault(kind)] : action.from.map((peer) => peerOf(peer, context));
       const faults = peers.map((peer) => makeFault(kind, { brokerId, peer, direction }, amounts));
       for (const fault of faults) await world.control.addFault(fault);
       return { detail: faults.map(describeFaultTarget).join(', '), brokerId };

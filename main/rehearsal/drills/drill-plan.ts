@@ -55,7 +55,7 @@ export type DrillAction =
       readonly fault: FaultKind;
       readonly of: BrokerRole;
       /**
-       * The peers whose connections to the target broker (`of`) are affected. If the list is empty, `defaultFaultPeer`
+       * The peers whose connections to the target broker (`of`) are affected. If the list is empty, `defaultPeerForFault`
        * chooses them.
        */
       readonly from: readonly NetworkFaultPeer[];

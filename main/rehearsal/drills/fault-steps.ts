@@ -16,7 +16,7 @@ import {
 export type FaultStep = {
   readonly kind: FaultKind;
   readonly broker: string;
-  /** The peers whose connections to `broker` are affected. If the list is empty, `defaultFaultPeer` chooses them. */
+  /** The peers whose connections to `broker` are affected. If the list is empty, `defaultPeerForFault` chooses them. */
   readonly from: readonly string[];
   readonly direction: FaultDirection;
   readonly amounts: Readonly<Record<string, unknown>>;

@@ -54,7 +54,7 @@ test('a fault test passes even if the tested program exited and was restarted du
   expect(outcomeOf({ ...passed, ended: 7 })).toBe('sound');
 });
 
-test('the outcome is "undecided" if an attempt passed but reported a reason why it was inconclusive', () => {
+test('the outcome is "undecided" if an attempt found no failure but was inconclusive', () => {
   expect(outcomeOf({ ...passed, doubt: 'an instance exited' })).toBe('undecided');
 });
 

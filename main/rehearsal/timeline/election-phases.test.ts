@@ -62,7 +62,7 @@ it('does not blame the fetch timeout for a quorum election after a resignation',
   expect(outage?.phases[0]).toMatchObject({ name: 'resigned', ms: 505, setting: null });
 });
 
-it('an outage that starts 200 ms before the fault begins with an "earlier" phase of 200 ms', () => {
+it('if an outage starts 200 ms before the fault, its first phase is "earlier" and lasts 200 ms', () => {
   const outage = findLongestElectionOutage({ elections: [partition], gaps: [{ ...wait, fromMs: 941 }] });
   expect(outage?.phases[0]).toMatchObject({ name: 'earlier', ms: 200 });
   expect(outage?.ms).toBe(wait.toMs - 941);

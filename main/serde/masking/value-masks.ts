@@ -109,8 +109,8 @@ export class ScalarMasker {
   }
 
   /**
-   * Maps `value` to another value in the range [from, to) without crossing any of `limits`. For example, with the limit
-   * 2^31, a value below 2^31 stays below it.
+   * Maps `value` to a value in the range [from, to). The result is on the same side of each of `limits` as `value`. For
+   * example, with the limit 2^31, a value below 2^31 stays below it.
    */
   #maskWithinRange(
     domain: string,

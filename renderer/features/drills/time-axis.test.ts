@@ -35,7 +35,7 @@ test('pans the window to reveal a time that is out of view', () => {
   expect(panTimeWindow(part, 50, 10_000)).toEqual({ fromMs: 0, toMs: 800 });
 });
 
-test('widens a dragged range to 20 ms, because a shorter one is parsed as the whole run', () => {
+test('widens a dragged range to 20 ms, the shortest range that parseTimeWindow accepts', () => {
   expect(parseTimeWindow('2000', '2010', 10_000)).toEqual(fullWindow);
   expect(widenTimeWindow({ fromMs: 2000, toMs: 2010 }, 10_000)).toEqual({ fromMs: 1995, toMs: 2015 });
   expect(widenTimeWindow({ fromMs: 10_000, toMs: 10_000 }, 10_000)).toEqual({ fromMs: 9980, toMs: 10_000 });

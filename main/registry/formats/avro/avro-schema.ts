@@ -15,8 +15,8 @@ class AvroSchema implements ParsedSchema {
 
   constructor(text: string, { references, isNew }: ParseOptions) {
     // The parser must accept a repeated definition if it equals the first one, because the canonical text can contain
-    // such repeats. As in Confluent's registry, that text refers to a referenced schema's top-level type by name, but
-    // defines its nested types again.
+    // such repeats. As in Confluent's registry, that text uses only the name of a referenced schema's top-level type,
+    // but repeats the definitions of the types nested in it.
     const parser = new AvroParser({
       isNew,
       isSameDefinition: (earlier, repeated) => comparisonKeyOf(earlier) === comparisonKeyOf(repeated),
