@@ -55,8 +55,8 @@ export type DrillAction =
       readonly fault: FaultKind;
       readonly of: BrokerRole;
       /**
-       * The peers whose connections to the target broker (`of`) are affected. If the list is empty, `defaultPeerForFault`
-       * chooses them.
+       * The peers whose connections to the target broker (`of`) are affected. If the list is empty,
+       * `defaultPeerForFault` chooses them.
        */
       readonly from: readonly NetworkFaultPeer[];
       readonly direction: FaultDirection;
