@@ -93,12 +93,15 @@ export class ExternalCluster implements LocalOrExternalCluster {
   /** Null if the connection has no schema registry. */
   readonly #schemas: SchemaHandlers | null;
 
+  /** False until `refresh()` if the cluster was opened without its view. */
+  #needsView: boolean;
   #readyMs = 0;
 
   private constructor(options: ExternalClusterOptions, schemas: SchemaHandlers | null) {
     const { runtime, settings, secrets, path, keepsLagHistory = false } = options;
     this.#runtime = runtime;
     this.#settings = settings;
+    this.#needsView = options.needsView !== false;
     const { bootstrap, credentials, tls } = resolveConnectionSettings(
       settings,
       secrets,
@@ -218,6 +221,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
    * previous view.
    */
   async refresh(): Promise<boolean> {
+    this.#needsView = true;
     await this.#watcher.pollNow(refreshTimeoutMs);
     return this.#watcher.view.facts.problem === null;
   }
@@ -327,6 +331,8 @@ export class ExternalCluster implements LocalOrExternalCluster {
   }
 
   #publish(): void {
+    // A watch in the terminal polls for hours, and never reads the screens' histories of every group and partition.
+    if (!this.#needsView) return;
     const { clock } = this.#runtime;
     const sampled = this.#watcher.view.samplingView();
     this.#lag.observe(sampled);

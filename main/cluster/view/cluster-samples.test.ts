@@ -112,6 +112,20 @@ it('resetting an empty group’s offsets does not inflate its consumption rate a
   expect(Math.max(...rates)).toBe(100);
 });
 
+it('the history returns each sample unchanged, also after a lag became unknown or the partitions changed', () => {
+  const samples = new ClusterSampler();
+  const withLags = (lags: Record<number, number | null>): GroupView => ({
+    ...group(0, 0),
+    partitions: Object.entries(lags).flatMap(([partition, lag]) =>
+      group(0, 0).partitions.map((each) => ({ ...each, partition: Number(partition), lag })),
+    ),
+  });
+  const views = [{ 0: 0, 1: 2 ** 40 }, { 0: null, 1: 7 }, { 0: 3, 2: 4 }, { 2: 5 }, {}].map(withLags);
+  const added = views.map((view, second) => ({ ...add(samples, second, view), wallMs: second * 1000 }));
+  expect(added[1]?.partitionLags).toEqual({ 'orders-0': null, 'orders-1': 7 });
+  expect(samples.groupHistory('billing')).toEqual(added);
+});
+
 it('a group’s sample history has a maximum length, and is deleted when the group disappears', () => {
   const samples = new ClusterSampler();
   for (let second = 0; second < maxRetainedMetricsSamples + 5; second++) add(samples, second, group(second, second));

@@ -21,7 +21,17 @@ const partitionsMax = 500;
  */
 const commitsWithoutMembers = 3;
 
-type GroupState = { readonly samples: (GroupMetricsSample & { wallMs: number })[]; readonly rates: GroupRateTracker };
+/**
+ * A sample whose partition lags are packed, with NaN for an unknown lag. Consecutive samples share their list of names.
+ * As objects, the lags of 10,000 partitions would fill hundreds of megabytes.
+ */
+type StoredGroupSample = Omit<GroupMetricsSample, 'partitionLags'> & {
+  readonly wallMs: number;
+  readonly names: readonly string[];
+  readonly lags: readonly number[];
+};
+
+type GroupState = { readonly samples: StoredGroupSample[]; readonly rates: GroupRateTracker };
 
 export class ClusterSampler {
   readonly #brokers = new Map<number, (BrokerSample & { wallMs: number })[]>();
@@ -34,7 +44,7 @@ export class ClusterSampler {
 
   groupHistory(groupId: string): readonly (GroupMetricsSample & { readonly wallMs: number })[] {
     this.#openedGroups = [...this.#openedGroups.filter((id) => id !== groupId), groupId].slice(-openedGroupsMax);
-    return this.#groups.get(groupId)?.samples ?? [];
+    return this.#groups.get(groupId)?.samples.map(unpackSample) ?? [];
   }
 
   add(view: Pick<ClusterView, 'brokers' | 'groups'>, wallMs: number, monotonicMs: number): ClusterMetricsSample {
@@ -67,7 +77,7 @@ export class ClusterSampler {
       this.#groups.set(view.groupId, state);
       const sample = groupSample(view, state.rates, monotonicMs);
       groups[view.groupId] = sample;
-      appendSample(state.samples, { ...sample, wallMs });
+      appendSample(state.samples, packSample(sample, wallMs, state.samples.at(-1)?.names ?? []));
     }
     for (const groupId of this.#groups.keys()) if (!present.has(groupId)) this.#groups.delete(groupId);
     return groups;
@@ -85,6 +95,22 @@ const zeroSample: BrokerSample = {
 function appendSample<T>(samples: T[], sample: T): void {
   samples.push(sample);
   if (samples.length > maxRetainedMetricsSamples) samples.shift();
+}
+
+function packSample(
+  { partitionLags, ...totals }: GroupMetricsSample,
+  wallMs: number,
+  earlierNames: readonly string[],
+): StoredGroupSample {
+  const names = Object.keys(partitionLags);
+  const isSame = names.length === earlierNames.length && names.every((name, index) => name === earlierNames[index]);
+  const lags = names.map((name) => partitionLags[name] ?? NaN);
+  return { ...totals, wallMs, names: isSame ? earlierNames : names, lags };
+}
+
+function unpackSample({ names, lags, ...totals }: StoredGroupSample): GroupMetricsSample & { readonly wallMs: number } {
+  const entries = lags.map((lag, index) => [names[index] ?? '', Number.isNaN(lag) ? null : lag] as const);
+  return { ...totals, partitionLags: Object.fromEntries(entries) };
 }
 
 function groupSample(view: GroupView, rates: GroupRateTracker, monotonicMs: number): GroupMetricsSample {
