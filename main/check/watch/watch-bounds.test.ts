@@ -33,12 +33,15 @@ test('a recording of eight hours stays within a few megabytes, and keeps every r
   await watch.start({ topic: 'canary' });
   const { snapshot: healthy, samples } = (await watch.finish()).run;
   const degraded = { ...healthy, brokers: healthy.brokers.map((each) => ({ ...each, process: 'absent' as const })) };
+  const shrunk = { ...healthy, partitions: healthy.partitions.map((each) => ({ ...each, inSyncReplicas: [1] })) };
   const canary = assertDefined(samples[0]?.producers['canary'], 'a sample');
   const recording = new WatchRecording(healthy, 'canary', 0);
   const restartsMs = Array.from({ length: 47 }, (_, index) => (index + 1) * 600_000);
   for (let atMs = 1000; atMs < 8 * hourMs; atMs += 1000) {
     const isDown = atMs % 600_000 === 0;
-    recording.addPoll(atMs, [], isDown ? degraded : healthy);
+    // After each restart, the ISRs change so often that these frames alone would fill the recording.
+    const isShrunk = atMs % 600_000 < 20_000 && atMs % 2000 === 0;
+    recording.addPoll(atMs, [], isDown ? degraded : isShrunk ? shrunk : healthy);
     recording.addSample({ atMs, producers: { canary: { ...canary, unansweredMs: isDown ? 900 : 0 } }, groups: {} });
   }
   const recorded = recording.finish();

@@ -1,9 +1,12 @@
 // Records a few topics of the cluster for the replay. Every frame is complete, so that a long watch can drop any of them.
 
+import { isBrokerUp } from '../../contract/broker-status.ts';
 import type { DrillRunRecord, DrillSample } from '../../contract/drill-views.ts';
 import type { ClusterView, JournalEvent } from '../../contract/views.ts';
+import { partitionName } from '../../core/ids.ts';
 
 const userTopicsMax = 3;
+const firstTopicPartitionsMax = 100;
 const partitionsPerTopicMax = 12;
 const groupsMax = 4;
 /** The number of brokers, partitions and groups in all frames together. */
@@ -11,16 +14,22 @@ const rowsMax = 12_000;
 const samplesMax = 3000;
 const eventsMax = 5000;
 
-type Frame = DrillRunRecord['deltas'][number] & { readonly isChange: boolean };
+type RecordedView = Pick<ClusterView, 'brokers' | 'quorum' | 'partitions' | 'groups'>;
+/** What changed in a frame. A long watch drops the frames of the lowest rank first. */
+const ranks = { offsets: 0, placement: 1, brokersUp: 2 } as const;
+type Frame = DrillRunRecord['deltas'][number] & { readonly rank: number };
 
 export class WatchRecording {
   readonly topics: readonly string[];
+  /** The `topic-partition` keys that are recorded, including those that a topic may gain later. */
+  readonly partitionKeys: ReadonlySet<string>;
   readonly snapshot: ClusterView;
   readonly #originMs: number;
   readonly #framesMax: number;
   #frames: Frame[] = [];
   #frameIntervalMs = 0;
-  #state = '';
+  #brokersUp = '';
+  #placement = '';
   #samples: DrillSample[] = [];
   #sampleIntervalMs = 0;
   #events: DrillRunRecord['events'][number][] = [];
@@ -28,6 +37,12 @@ export class WatchRecording {
   constructor(view: ClusterView, canaryTopic: string | null, originMs: number) {
     this.#originMs = originMs;
     this.topics = chooseTopics(view, canaryTopic);
+    this.partitionKeys = new Set(
+      this.topics.flatMap((topic, index) => {
+        const length = index === 0 ? firstTopicPartitionsMax : partitionsPerTopicMax;
+        return Array.from({ length }, (_, partition) => partitionName(topic, partition));
+      }),
+    );
     const selected = this.#select(view);
     const topics = view.topics.filter(({ topic }) => this.topics.includes(topic));
     this.snapshot = { ...view, ...selected, topics, events: [] };
@@ -36,7 +51,7 @@ export class WatchRecording {
   }
 
   /** `events` have times since the start of the watch. */
-  addPoll(atMs: number, events: readonly JournalEvent[], view: ClusterView): void {
+  addPoll(atMs: number, events: readonly JournalEvent[], view: RecordedView): void {
     for (const event of events) {
       const { entry } = event;
       if ('topic' in entry && !this.#isShown({ partition: 0, ...entry })) continue;
@@ -47,20 +62,22 @@ export class WatchRecording {
       this.#events = [...ofBrokers.slice(-eventsMax / 2), ...this.#events.slice(-eventsMax / 4)];
     }
     const selected = this.#select(view);
-    const state = JSON.stringify([
+    const brokersUp = selected.brokers.map(isBrokerUp).join();
+    const placement = JSON.stringify([
       selected.brokers.map(({ process, registration }) => [process, registration]),
       selected.partitions.map(({ leader, inSyncReplicas }) => [leader, inSyncReplicas]),
     ]);
-    const isChange = state !== this.#state;
-    this.#state = state;
-    if (!isChange && atMs < (this.#frames.at(-1)?.atMs ?? 0) + this.#frameIntervalMs) return;
+    const change = brokersUp !== this.#brokersUp ? 'brokersUp' : placement !== this.#placement ? 'placement' : 'offsets';
+    [this.#brokersUp, this.#placement] = [brokersUp, placement];
+    if (change === 'offsets' && atMs < (this.#frames.at(-1)?.atMs ?? 0) + this.#frameIntervalMs) return;
     const cluster = { quorum: view.quorum, monotonicMs: this.#originMs + atMs };
-    this.#frames.push({ atMs, isChange, delta: { number: 0, cluster, ...selected } });
+    this.#frames.push({ atMs, rank: ranks[change], delta: { number: 0, cluster, ...selected } });
     if (this.#frames.length <= this.#framesMax) return;
-    // Keep the frames in which a broker, a leader or an ISR changed, unless they alone fill most of the recording.
-    const keepsChanges = this.#frames.filter((frame) => frame.isChange).length < this.#framesMax * 0.75;
+    // Keep as many ranks whole as fit into most of the recording, and every second one of the other frames.
+    const fits = (lowest: number) => this.#frames.filter(({ rank }) => rank >= lowest).length < this.#framesMax * 0.75;
+    const keptRank = [ranks.placement, ranks.brokersUp].find(fits) ?? Infinity;
     let droppable = 0;
-    this.#frames = this.#frames.filter((frame) => (keepsChanges && frame.isChange) || droppable++ % 2 === 0);
+    this.#frames = this.#frames.filter(({ rank }) => rank >= keptRank || droppable++ % 2 === 0);
     this.#frameIntervalMs = (2 * atMs) / this.#framesMax;
   }
 
@@ -85,12 +102,10 @@ export class WatchRecording {
   }
 
   #isShown({ topic, partition }: { readonly topic: string; readonly partition: number }): boolean {
-    return topic === this.topics[0]
-      ? partition < 100
-      : partition < partitionsPerTopicMax && this.topics.includes(topic);
+    return this.partitionKeys.has(partitionName(topic, partition));
   }
 
-  #select({ brokers, partitions, groups }: ClusterView): Pick<ClusterView, 'brokers' | 'partitions' | 'groups'> {
+  #select({ brokers, partitions, groups }: RecordedView): Pick<ClusterView, 'brokers' | 'partitions' | 'groups'> {
     return {
       brokers,
       partitions: partitions.filter((each) => this.#isShown(each)),

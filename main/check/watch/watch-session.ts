@@ -249,10 +249,9 @@ export class WatchSession {
     if (events === null) return;
     this.#logClient?.replaceNodes(observation.brokers.values());
     void this.#checkLogs();
-    const view = watcher.view.view();
     if (this.#recording === null) this.#canary?.run();
-    this.#recording ??= new WatchRecording(view, this.#options.plan.canary?.topic ?? null, time.originMs);
-    this.#recording.addPoll(atMs, events, view);
+    this.#recording ??= new WatchRecording(watcher.view.view(), this.#options.plan.canary?.topic ?? null, time.originMs);
+    this.#recording.addPoll(atMs, events, watcher.view.partialView([...this.#recording.partitionKeys]));
     const hasNewTopic = [...observation.topics.keys()].some((name) => !settings.topics.has(name));
     if (atMs - readAtMs > (hasNewTopic ? settingsMinAgeMs : settingsMaxAgeMs) && this.#history.log.isQuiet)
       this.#refreshSettings(settings, atMs);

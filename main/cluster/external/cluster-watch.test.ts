@@ -238,6 +238,22 @@ test('a slow first poll does not delay the next one', async () => {
   watch.stop();
 });
 
+test('while polls are recorded, one slow poll delays the next by at most 5 s', async () => {
+  const { cluster, watch, client } = await startWatchedCluster(4);
+  const { clock } = cluster.world.runtimeFor(200);
+  const startsMs: number[] = [];
+  watch.setRecorder({ intervalMs: 1000, record: ({ startedMs }) => startsMs.push(startedMs) });
+  await cluster.world.runUntil(() => startsMs.length === 2);
+  vi.spyOn(client, 'metadata').mockImplementationOnce(async (timeoutMs) => {
+    await pause(clock, 4000);
+    return client.metadata(timeoutMs);
+  });
+  await cluster.world.runUntil(() => startsMs.length === 5);
+  const intervalsMs = startsMs.slice(1).map((atMs, index) => atMs - (startsMs[index] ?? 0));
+  expect(intervalsMs.map((ms) => Math.round(ms / 1000))).toEqual([1, 1, 9, 1]);
+  watch.stop();
+});
+
 test('polls every 2 s while a page is open, every 30 s otherwise, and immediately when a page opens', async () => {
   const { cluster, watch, page } = await startWatchedCluster(1);
   await cluster.world.runFor(20_000);

@@ -57,6 +57,11 @@ const healthCheckIntervalMs = 1500;
  * To limit the load on a slow cluster, the regular pause between polls is at least this multiple of a poll's duration.
  */
 const pauseFactor = 9;
+/**
+ * While polls are recorded, a slow poll extends the pause only up to this time, or up to its own duration. Polls are
+ * slowest while a broker or the controller changes, and a long pause would then miss the very events to be recorded.
+ */
+const recordedPauseMsMax = 5000;
 const retryMs = 2000;
 const retryMsMax = 60_000;
 
@@ -214,8 +219,10 @@ export class ClusterWatcher {
 
   #pollIntervalMs(): number {
     if (this.#failures > 0) return Math.min(retryMs * 2 ** (this.#failures - 1), retryMsMax);
-    const wanted = this.#recorder?.intervalMs ?? (this.#options.isWatched() ? watchedIntervalMs : unwatchedIntervalMs);
-    return Math.max(wanted, this.#lastPollDurationMs * pauseFactor);
+    const durationMs = this.#lastPollDurationMs;
+    if (this.#recorder !== null)
+      return Math.max(this.#recorder.intervalMs, durationMs, Math.min(durationMs * pauseFactor, recordedPauseMsMax));
+    return Math.max(this.#options.isWatched() ? watchedIntervalMs : unwatchedIntervalMs, durationMs * pauseFactor);
   }
 
   #publishInterval(everyMs: number): void {
@@ -329,9 +336,9 @@ export class ClusterWatcher {
   }
 
   #publishBrokers({ brokers, topics }: ClusterObservation): void {
-    const assigned = new Set(
-      [...topics.values()].flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas)),
-    );
+    const assigned = new Set<number>();
+    for (const { partitions } of topics.values())
+      for (const { replicas } of partitions) for (const id of replicas) assigned.add(id);
     for (const id of new Set([...brokers.keys(), ...assigned, ...this.#publishedBrokerStates.keys()])) {
       const now = brokers.get(id);
       const isUnresponsive = this.#healthCheck.isUnresponsive(id);

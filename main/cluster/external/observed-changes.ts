@@ -56,6 +56,7 @@ function* topicChanges(earlier: ClusterObservation, later: ClusterObservation): 
   }
   for (const [topic, { topicId, partitions }] of after) {
     const known = before.get(topic);
+    if (known?.partitions === partitions) continue;
     if (known === undefined && earlier.hiddenTopics.has(topic)) continue;
     if (known === undefined || known.topicId !== topicId) {
       const replicationFactor = partitions[0]?.replicas.length ?? 0;

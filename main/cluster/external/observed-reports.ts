@@ -143,7 +143,7 @@ function buildReplicaReport(
 function changedTopics(before: ClusterObservation | null, after: ClusterObservation): readonly TopicReport[] {
   return [...after.topics.values()].filter((topic) => {
     const known = before?.topics.get(topic.topic);
-    return known === undefined || JSON.stringify(known) !== JSON.stringify(topic);
+    return known !== topic && JSON.stringify(known) !== JSON.stringify(topic);
   });
 }
 

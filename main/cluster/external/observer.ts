@@ -49,7 +49,7 @@ export class ExternalClusterPoller {
   readonly #unauthorizedTopics: UnauthorizedTopicDetector;
   readonly #reassignments: ReassignmentObserver;
   #pollCount = 0;
-  #topics: ReadonlySet<string> = new Set();
+  #topics: ClusterObservation['topics'] = new Map();
   #sizes: ClusterObservation['sizes'] = new Map();
   #missingSizesReason: string | null = null;
   /**
@@ -80,9 +80,9 @@ export class ExternalClusterPoller {
   async poll(): Promise<ClusterObservation> {
     const metadata = await this.#client.metadata(timeoutMs);
     const gaps = new MissingDataReasons();
-    const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic)));
+    const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic, this.#topics)));
     const hasNewTopic = [...topics.keys()].some((name) => !this.#topics.has(name));
-    this.#topics = new Set(topics.keys());
+    this.#topics = topics;
     const isFullPoll = this.#pollCount++ % pollsPerFullPoll === 0 || hasNewTopic;
     const quorum = this.#describeQuorum(metadata, gaps);
     const listsReassignments = this.#client.supportsApi(listPartitionReassignmentsApi as Api);
@@ -100,7 +100,7 @@ export class ExternalClusterPoller {
         quorum.then((observed) =>
           observed.isControllerSilent || !listsReassignments ? null : this.#reassignments.poll(gaps),
         ),
-        this.#unauthorizedTopics.poll(this.#topics),
+        this.#unauthorizedTopics.poll(new Set(topics.keys())),
         // During a reassignment, fetch log sizes on every poll, because they show the reassignment's progress.
         isFullPoll || this.#reassignments.hasActiveReassignments || this.#areSizesMissing
           ? this.#fetchSizes(gaps)
@@ -305,7 +305,11 @@ const transientErrors: ReadonlySet<number> = new Set([
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
 ]);
 
-function topicReport(topic: MetadataResponse['topics'][number]): readonly (readonly [string, TopicReport])[] {
+/** Returns the earlier report of an unchanged topic, so that polls share its memory and can compare it by identity. */
+function topicReport(
+  topic: MetadataResponse['topics'][number],
+  earlierTopics: ClusterObservation['topics'],
+): readonly (readonly [string, TopicReport])[] {
   const { name, topicId, isInternal, errorCode } = topic;
   if (name === null || errorCode !== ErrorCode.NONE) return [];
   const partitions = topic.partitions
@@ -318,5 +322,27 @@ function topicReport(topic: MetadataResponse['topics'][number]): readonly (reado
       ...(offlineReplicas.length === 0 ? {} : { offlineReplicas }),
     }))
     .sort((a, b) => a.partition - b.partition);
-  return [[name, { topic: name, topicId, internal: isInternal || isInternalOrSchemasTopic(name), partitions }]];
+  const report = { topic: name, topicId, internal: isInternal || isInternalOrSchemasTopic(name), partitions };
+  const earlier = earlierTopics.get(name);
+  const isSame = earlier?.topicId === topicId && areListsEqual(earlier.partitions, partitions, isSamePartition);
+  return [[name, isSame ? earlier : report]];
+}
+
+function isSamePartition(one: TopicReport['partitions'][number], other: TopicReport['partitions'][number]): boolean {
+  return (
+    one.partition === other.partition &&
+    one.leader === other.leader &&
+    one.leaderEpoch === other.leaderEpoch &&
+    areListsEqual(one.replicas, other.replicas) &&
+    areListsEqual(one.inSyncReplicas, other.inSyncReplicas) &&
+    areListsEqual(one.offlineReplicas ?? [], other.offlineReplicas ?? [])
+  );
+}
+
+function areListsEqual<Item>(
+  one: readonly Item[],
+  other: readonly Item[],
+  isSame: (one: Item, other: Item) => boolean = Object.is,
+): boolean {
+  return one.length === other.length && one.every((item, index) => isSame(item, other[index] ?? item));
 }

@@ -28,7 +28,7 @@ import { ChangedKeys } from './changed-keys.ts';
 import type { ObservedBrokerTelemetry, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type EventHistoryCategory } from './event-buffer.ts';
-import { mergeGroupReport, type KnownOffsetCommit, type KnownGroup } from './known-group.ts';
+import { findReadersOfLeaders, mergeGroupReport, type KnownOffsetCommit, type KnownGroup } from './known-group.ts';
 import { KnownProducers } from './known-producers.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerProcessStatus } from './known-broker.ts';
 import {
@@ -283,6 +283,7 @@ export class ClusterViewBuilder {
     for (const topic of report.topics) this.#applyTopic(topic);
     for (const topic of report.removedTopics) this.#removeTopic(topic);
     for (const replica of report.replicas) this.#applyReplica(broker, replica, report.monotonicMs);
+    for (const id of findReadersOfLeaders(this.#groups, report.replicas)) this.#changes.groups.touch(id);
     this.#decayIdleRates(brokerId, broker, report);
     this.#areProducersReported ||= report.producers !== undefined;
     for (const producer of report.producers ?? []) this.#producers.apply(brokerId, producer, report.monotonicMs);
@@ -327,7 +328,6 @@ export class ClusterViewBuilder {
     partition?.rate.add(monotonicMs, { messages: replica.logEndOffset ?? undefined });
     if (partition !== undefined) partition.lastEnd = replica.highWatermark ?? partition.lastEnd;
     this.#activePartitions.add(key);
-    for (const [groupId, group] of this.#groups) if (group.partitions.has(key)) this.#changes.groups.touch(groupId);
   }
 
   /**
@@ -408,6 +408,17 @@ export class ClusterViewBuilder {
       partitions: [...this.#partitions.values()].map((partition) => buildPartitionView(partition, this.#brokers)),
       quorum: this.#quorumView(),
       events: [...this.#events.newest],
+    };
+  }
+
+  /** Returns the given partitions and the groups that read them. On a large cluster it costs far less than `view`. */
+  partialView(keys: readonly string[]): Pick<ClusterView, 'brokers' | 'quorum' | 'partitions' | 'groups'> {
+    const readers = [...this.#groups.values()].filter(({ partitions }) => keys.some((key) => partitions.has(key)));
+    return {
+      brokers: this.brokerViews(),
+      quorum: this.#quorumView(),
+      partitions: lookUpValues(this.#partitions, keys).map((each) => buildPartitionView(each, this.#brokers)),
+      groups: readers.map((group) => this.#groupView(group)),
     };
   }
 

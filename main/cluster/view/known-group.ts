@@ -2,7 +2,7 @@
 
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
-import type { ObservedGroup } from './cluster-report.ts';
+import type { ObservedGroup, ObservedReplica } from './cluster-report.ts';
 
 export type KnownOffsetCommit = {
   readonly offset: number;
@@ -56,4 +56,22 @@ export function mergeGroupReport(
     partitions: new Set([...commits.keys(), ...others.map(({ topic, partition }) => partitionName(topic, partition))]),
     assessment: before?.assessment ?? {},
   };
+}
+
+/** Returns the ids of the groups whose lag depends on one of the leaders among `replicas`. */
+export function findReadersOfLeaders(
+  groups: ReadonlyMap<string, KnownGroup>,
+  replicas: readonly ObservedReplica[],
+): readonly string[] {
+  const leaders = replicas.filter(({ role }) => role === 'leader');
+  const keys = new Set(leaders.map(({ topic, partition }) => partitionName(topic, partition)));
+  const groupIds: string[] = [];
+  for (const [groupId, { partitions }] of groups) if (intersects(partitions, keys)) groupIds.push(groupId);
+  return groupIds;
+}
+
+function intersects(one: ReadonlySet<string>, other: ReadonlySet<string>): boolean {
+  if (one.size > other.size) return intersects(other, one);
+  for (const key of one) if (other.has(key)) return true;
+  return false;
 }
