@@ -27,6 +27,7 @@ export default {
     'tests/probe/programs/*.mjs',
     'tests/random-drills/{worker.ts,*.cjs}',
     'tests/support/electron-double/host.ts',
+    'tests/watch-campaign/simulated-watch.ts',
     '**/*.test.ts',
     ...Object.values(campaigns).map(({ file }) => file),
   ],

@@ -1,8 +1,8 @@
 // Kafka's Java clients beside a watch. Arguments: a client configuration file.
 //
 // It writes a numbered record to every partition of "witness" five times per second, and prints each acknowledgement as
-// "ACK topic partition number sentMs acknowledgedMs". The group "billing" consumes that topic. Standard input takes
-// two commands: "write TOPIC" adds a topic, and "hang" blocks the consumer's thread while its heartbeats continue.
+// "ACK topic partition number sentMs acknowledgedMs offset". The group "billing" consumes that topic. Standard input
+// takes two commands: "write TOPIC" adds a topic, and "hang" blocks the consumer's thread while its heartbeats continue.
 
 import java.io.BufferedReader;
 import java.io.FileReader;
@@ -41,7 +41,7 @@ public class WatchWitness {
         for (int partition = 0; partition < producer.partitionsFor(topic).size(); partition++) {
           String sent = "ACK " + topic + " " + partition + " " + round + " " + System.currentTimeMillis();
           producer.send(new ProducerRecord<>(topic, partition, null, "java#" + round + ";"), (metadata, error) -> {
-            if (error == null) System.out.println(sent + " " + System.currentTimeMillis());
+            if (error == null) System.out.println(sent + " " + System.currentTimeMillis() + " " + metadata.offset());
           });
         }
       }

@@ -5,13 +5,13 @@
 //   --kafka-libs DIR   Kafka's jars (default: those of the apache-kafka engine)
 //   --reports DIR      keeps the reports and the output of the watches
 
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { parseArgs } from 'node:util';
+import { parseArgs, promisify } from 'node:util';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
 import { assertDefined } from '../../main/core/assert.ts';
 import { installApacheKafka } from '../../main/host/apache-kafka/installation.ts';
@@ -27,6 +27,8 @@ const { values } = parseArgs({
 const directory = mkdtempSync(join(tmpdir(), 'watch-campaign-'));
 const reports = values.reports ?? directory;
 const stepTimeoutMs = 300_000;
+const kcatTimeoutMs = 60_000;
+const edgeRecordsMax = 10;
 /** The two producers retry and refresh their metadata with backoffs of up to a second each. */
 const pauseToleranceMs = 2500;
 const until = (description: string, condition: () => boolean) => eventually(description, condition, stepTimeoutMs);
@@ -70,12 +72,12 @@ async function startWatch(name: string, config: string, options: string, command
 
 function startWitness(classPath: string, config: string) {
   const flags = ['-Xmx128m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
-  const { child, output } = start('java', [...flags, '-cp', classPath, 'WatchWitness', config]);
-  const acks: { topic: string; partition: number; number: number; sentMs: number; atMs: number }[] = [];
+  const { child, output, ended } = start('java', [...flags, '-cp', classPath, 'WatchWitness', config]);
+  const acks: { topic: string; partition: number; number: number; sentMs: number; atMs: number; offset: number }[] = [];
   createInterface({ input: child.stdout }).on('line', (line) => {
     const [kind, topic = '', ...numbers] = line.split(' ');
-    const [partition = 0, number = 0, sentMs = 0, atMs = 0] = numbers.map(Number);
-    if (kind === 'ACK') acks.push({ topic, partition, number, sentMs, atMs });
+    const [partition = 0, number = 0, sentMs = 0, atMs = 0, offset = 0] = numbers.map(Number);
+    if (kind === 'ACK') acks.push({ topic, partition, number, sentMs, atMs, offset });
   });
   /** Returns the longest wait for an acknowledgement among the records that were sent in a period. */
   const longestWaitMs = (topic: string, fromMs: number, toMs: number): number =>
@@ -90,14 +92,20 @@ function startWitness(classPath: string, config: string) {
     );
   };
   const send = (line: string) => child.stdin.write(`${line}\n`);
-  return { child, acks, output, longestWaitMs, untilAcknowledged, send };
+  const stop = async (): Promise<void> => {
+    child.kill('SIGKILL');
+    await ended;
+  };
+  return { acks, output, longestWaitMs, untilAcknowledged, send, stop };
 }
 
+/** The topic's producers must have stopped, because kcat exits only after a fetch that returns no records. */
 async function readWithKcat(kafka: SecuredKafka, topic: string): Promise<ReadonlySet<string>> {
   const login = ['sasl.mechanism=PLAIN', 'sasl.username=admin', `sasl.password=${password}`];
   const settings = ['security.protocol=SASL_SSL', `ssl.ca.location=${kafka.authorityFile}`, ...login];
   const args = ['-b', kafka.bootstrap(), '-C', '-t', topic, '-e', '-q', ...settings.flatMap((each) => ['-X', each])];
-  return new Set((await start('kcat', args).ended).stdout.split('\n'));
+  const { stdout } = await promisify(execFile)('kcat', args, { timeout: kcatTimeoutMs, killSignal: 'SIGKILL' });
+  return new Set(stdout.split('\n'));
 }
 
 async function prepare(jars: string, home: string) {
@@ -216,9 +224,11 @@ async function unclean({ kafka, admin, viewer, witness }: Setup): Promise<void> 
   await untilOnlyLeader(2);
   await witness.untilAcknowledged('risky', 25);
   const [{ code, measures }, described] = await Promise.all([watch.interrupt(), describing.interrupt()]);
+  await witness.stop();
   const acknowledged = witness.acks.filter(({ topic }) => topic === 'risky');
   const log = await readWithKcat(kafka, 'risky');
-  const javaLost = acknowledged.filter(({ number }) => !log.has(`java#${number};`)).length;
+  const lostOffsets = acknowledged.filter(({ number }) => !log.has(`java#${number};`)).map(({ offset }) => offset);
+  const javaLost = lostOffsets.length;
   const canaryKept = [...log].filter((value) => value.startsWith('highwater-watch-')).length;
   const kcatLost = (measures['acknowledged'] ?? NaN) - canaryKept;
   const { lost = null, uncleanElections } = measures;
@@ -227,7 +237,10 @@ async function unclean({ kafka, admin, viewer, witness }: Setup): Promise<void> 
     lost,
     kcatLost,
   });
-  report('The Java producer lost about as many.', Math.abs(javaLost - kcatLost) <= 3 + kcatLost / 10, { javaLost });
+  // The canary wrote every other offset of the lost range, and may have written a few just before and after it.
+  const between = Math.max(...lostOffsets) - Math.min(...lostOffsets) + 1 - javaLost;
+  const fillsRange = kcatLost >= between && kcatLost <= between + edgeRecordsMax;
+  report('The canary lost the offsets between those that the Java producer lost.', fillsRange, { javaLost, between });
   const rewound = described.measures['rewoundOffsets'] ?? 0;
   const isBounded = rewound > 0 && rewound <= javaLost + kcatLost;
   const isFailed = described.code === 1 && described.canaryTopic === null;
@@ -242,7 +255,7 @@ async function main(jars: string): Promise<void> {
   for (const [name, scenario] of scenarios) {
     const setup = await prepare(jars, join(directory, name));
     await scenario(setup);
-    setup.witness.child.kill('SIGKILL');
+    await setup.witness.stop();
     for (const id of nodeIds) await setup.kafka.end(id, 'kill');
   }
 }

@@ -1,14 +1,18 @@
 // Three scripted brokers with many busy partitions and groups, which cost almost nothing to simulate. Broker after broker
-// is down for a minute at regular intervals. The topic `canary` keeps what a watch writes to it.
+// is killed at regular intervals, and is back after a minute. The topic `canary` keeps what a watch writes to it.
 
+import { splitIntoChunks } from '../../core/chunks.ts';
 import { formatRecordIdPrefix, parseRecordIdPrefix } from '../../rehearsal/delivery-checks/history.ts';
-import type { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import { pause } from '../../runtime/pause.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
 import { defineRoute } from '../../wire/net/route.ts';
 import { RpcServer } from '../../wire/net/server.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.ts';
+import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
+import { consumerProtocolAssignment } from '../../wire/protocol/messages/embedded-messages.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id.ts';
 import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
@@ -23,17 +27,34 @@ import { readBatchRecords } from '../../wire/records/record.ts';
 
 const brokerIds = [1, 2, 3];
 const partitionsPerTopic = 100;
+const partitionsPerMember = 10;
+/** A killed broker stays in the metadata until its session has expired. */
+const sessionTimeoutMs = 9000;
 const downMs = 60_000;
 const recordsPerFetchMax = 5000;
 
-export type LargeClusterOptions = { readonly partitions: number; readonly restartIntervalMs: number };
+/** A simulated world, or an adapter that runs the brokers in real time. */
+type ClusterHost = {
+  readonly nowMs: number;
+  runtimeFor(brokerId: number): Pick<Runtime, 'clock' | 'network'>;
+  settle(promise: Promise<void>): Promise<void>;
+};
 
-/** Returns the number of requests so far, by API. Every topic has one group that keeps up. */
+export type LargeClusterOptions = {
+  readonly partitions: number;
+  readonly restartIntervalMs: number;
+  readonly addressOf?: (brokerId: number) => { readonly host: string; readonly port: number };
+};
+
+/**
+ * Returns the number of requests so far, by API. Every topic has a group with ten members. All groups keep up, except
+ * that `t0` stops committing during each restart.
+ */
 export async function startLargeCluster(
-  world: SimulatedWorld,
+  world: ClusterHost,
   options: LargeClusterOptions,
 ): Promise<Map<string, number>> {
-  const { restartIntervalMs } = options;
+  const { restartIntervalMs, addressOf = (id) => ({ host: `node-${id}`, port: 19091 + id }) } = options;
   const names = [
     'canary',
     ...Array.from({ length: options.partitions / partitionsPerTopic }, (_, index) => `t${index}`),
@@ -50,17 +71,24 @@ export async function startLargeCluster(
   };
   const describePhase = () => {
     const round = Math.floor(world.nowMs / restartIntervalMs);
-    const isRestarting = round > 0 && world.nowMs % restartIntervalMs < downMs;
-    return { round, isRestarting, leaderEpoch: 2 * round + (isRestarting ? 0 : 1) };
+    const sinceKillMs = round > 0 ? world.nowMs % restartIntervalMs : Infinity;
+    const changes = [sessionTimeoutMs, downMs].filter((atMs) => sinceKillMs >= atMs).length;
+    const live = brokerIds.filter((id) => changes !== 1 || id !== 1 + (round % 3));
+    return { live, leaderEpoch: 2 * round + changes, stalledMs: sinceKillMs < downMs ? sinceKillMs : 0 };
   };
+  const listMembers = (topic: string) =>
+    splitIntoChunks(partitionsOf(topic), partitionsPerMember).map((partitions, index) => {
+      const assignment = consumerProtocolAssignment.encodeToBuffer(0, { assignedPartitions: [{ topic, partitions }] });
+      return { memberId: `${topic}-${index}`, memberAssignment: Buffer.concat([Buffer.alloc(2), assignment]) };
+    });
+  const members = new Map(names.map((name) => [name, listMembers(name)]));
   const describeCluster = (wanted: readonly (string | null)[]) => {
-    const { round, isRestarting, leaderEpoch } = describePhase();
-    const live = brokerIds.filter((id) => !isRestarting || id !== 1 + (round % 3));
+    const { live, leaderEpoch } = describePhase();
     const topics = names.filter((name) => wanted.includes(name));
     return {
       clusterId: 'large',
       controllerId: 1,
-      brokers: live.map((nodeId) => ({ nodeId, host: `node-${nodeId}`, port: 19091 + nodeId })),
+      brokers: live.map((nodeId) => ({ nodeId, ...addressOf(nodeId) })),
       topics: topics.map((name) => ({
         name,
         topicId: topicIdOf(name),
@@ -94,14 +122,13 @@ export async function startLargeCluster(
     return { index, baseOffset };
   };
   const canaryTopic = { name: 'canary', topic: 'canary', topicId: topicIdOf('canary') };
-  for (const id of brokerIds) {
+  const createBroker = (id: number): RpcServer => {
     const { clock, network } = world.runtimeFor(id);
     const features = () => ({ supported: [], finalized: [], finalizedEpoch: -1 });
     const server: RpcServer = new RpcServer({
       clock,
       network,
-      host: `node-${id}`,
-      port: 19091 + id,
+      ...addressOf(id),
       listener: 'client',
       onProblem: (problem) => {
         throw new Error(JSON.stringify(problem));
@@ -122,17 +149,25 @@ export async function startLargeCluster(
           const configs = [{ name: 'min.insync.replicas', value: '2' }];
           return counted('DescribeConfigs', { results: resources.map((resource) => ({ ...resource, configs })) });
         }),
-        defineRoute(listOffsetsApi, {}, (_, { topics }) =>
-          counted('ListOffsets', {
+        defineRoute(describeLogDirsApi, {}, () => {
+          const topics = names.map((name) => ({
+            name,
+            partitions: partitionsOf(name).map((partitionIndex) => ({ partitionIndex, partitionSize: busyEnd() })),
+          }));
+          return counted('DescribeLogDirs', { results: [{ logDir: '/data', topics }] });
+        }),
+        defineRoute(listOffsetsApi, {}, (_, { topics }) => {
+          const { leaderEpoch } = describePhase();
+          return counted('ListOffsets', {
             topics: topics.map(({ name, partitions }) => ({
               name,
               partitions: partitions.map(({ partitionIndex, timestamp }) => {
                 const offset = timestamp === listOffsetsSpecialTimestamps.earliest ? 0 : endOf(name, partitionIndex);
-                return { partitionIndex, offset, leaderEpoch: describePhase().leaderEpoch };
+                return { partitionIndex, offset, leaderEpoch };
               }),
             })),
-          }),
-        ),
+          });
+        }),
         defineRoute(offsetForLeaderEpochApi, {}, (_, { topics }) =>
           counted('OffsetForLeaderEpoch', {
             topics: topics.map(({ topic, partitions }) => ({
@@ -142,16 +177,22 @@ export async function startLargeCluster(
           }),
         ),
         defineRoute(listGroupsApi, {}, () => {
-          const own = names.filter((_, index) => index > 0 && index % 3 === id - 1);
+          const { live } = describePhase();
+          const own = names.filter((_, index) => index > 0 && live[index % live.length] === id);
           return counted('ListGroups', { groups: own.map((groupId) => ({ groupId, protocolType: 'consumer' })) });
         }),
         defineRoute(describeGroupsApi, {}, (_, { groups }) =>
-          counted('DescribeGroups', { groups: groups.map((groupId) => ({ groupId, groupState: 'Empty' })) }),
+          counted('DescribeGroups', {
+            groups: groups.map((groupId) => {
+              return { groupId, groupState: 'Stable', protocolType: 'consumer', members: members.get(groupId) ?? [] };
+            }),
+          }),
         ),
         defineRoute(offsetFetchApi, {}, (_, { groups }) =>
           counted('OffsetFetch', {
             groups: groups.map(({ groupId }) => {
-              const committedOffset = Math.max(0, busyEnd() - 5);
+              const behindMs = 500 + (groupId === 't0' ? describePhase().stalledMs : 0);
+              const committedOffset = Math.max(0, Math.floor((world.nowMs - behindMs) / 100));
               const partitions = partitionsOf(groupId).map((partitionIndex) => ({ partitionIndex, committedOffset }));
               return { groupId, topics: [{ name: groupId, topicId: topicIdOf(groupId), partitions }] };
             }),
@@ -172,7 +213,22 @@ export async function startLargeCluster(
         }),
       ],
     });
+    return server;
+  };
+  const restartRegularly = async (id: number, first: RpcServer): Promise<void> => {
+    const { clock } = world.runtimeFor(id);
+    for (let [round, server] = [id === 1 ? 3 : id - 1, first]; ; round += 3) {
+      await pause(clock, round * restartIntervalMs - world.nowMs);
+      await server.close();
+      await pause(clock, downMs - 1000);
+      server = createBroker(id);
+      await server.listen();
+    }
+  };
+  for (const id of brokerIds) {
+    const server = createBroker(id);
     await world.settle(server.listen());
+    if (restartIntervalMs < Infinity) void restartRegularly(id, server);
   }
   return requests;
 }

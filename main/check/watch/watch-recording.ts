@@ -67,7 +67,8 @@ export class WatchRecording {
       selected.brokers.map(({ process, registration }) => [process, registration]),
       selected.partitions.map(({ leader, inSyncReplicas }) => [leader, inSyncReplicas]),
     ]);
-    const change = brokersUp !== this.#brokersUp ? 'brokersUp' : placement !== this.#placement ? 'placement' : 'offsets';
+    const change =
+      brokersUp !== this.#brokersUp ? 'brokersUp' : placement !== this.#placement ? 'placement' : 'offsets';
     [this.#brokersUp, this.#placement] = [brokersUp, placement];
     if (change === 'offsets' && atMs < (this.#frames.at(-1)?.atMs ?? 0) + this.#frameIntervalMs) return;
     const cluster = { quorum: view.quorum, monotonicMs: this.#originMs + atMs };

@@ -250,7 +250,11 @@ export class WatchSession {
     this.#logClient?.replaceNodes(observation.brokers.values());
     void this.#checkLogs();
     if (this.#recording === null) this.#canary?.run();
-    this.#recording ??= new WatchRecording(watcher.view.view(), this.#options.plan.canary?.topic ?? null, time.originMs);
+    this.#recording ??= new WatchRecording(
+      watcher.view.view(),
+      this.#options.plan.canary?.topic ?? null,
+      time.originMs,
+    );
     this.#recording.addPoll(atMs, events, watcher.view.partialView([...this.#recording.partitionKeys]));
     const hasNewTopic = [...observation.topics.keys()].some((name) => !settings.topics.has(name));
     if (atMs - readAtMs > (hasNewTopic ? settingsMinAgeMs : settingsMaxAgeMs) && this.#history.log.isQuiet)

@@ -1,5 +1,6 @@
 // Connects a watch to a simulated cluster in the way that the app and the command line do.
 
+import type { ExternalSettings } from '../../contract/connection-views.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { LiveWatch } from '../../contract/endpoints/watch.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -11,6 +12,17 @@ import { WatchService } from './watch-service.ts';
 
 export const watchNodeId = 200;
 
+export const plaintextSettings: ExternalSettings = {
+  bootstrap: 'node-1:19092,node-2:19093,node-3:19094',
+  protocol: 'PLAINTEXT',
+  mechanism: 'PLAIN',
+  user: '',
+  authority: null,
+  certificate: null,
+  environment: 'test',
+  readOnly: false,
+};
+
 export function connectWatch(world: SimulatedWorld, { nodeId = watchNodeId, isReadOnly = false } = {}) {
   const runtime = world.runtimeFor(nodeId);
   const bootstrap = [1, 2, 3].map((id) => ({ host: `node-${id}`, port: 19091 + id }));
@@ -21,16 +33,7 @@ export function connectWatch(world: SimulatedWorld, { nodeId = watchNodeId, isRe
     healthCheckClient: connect('highwater-pulse'),
     controllerClient: connect('highwater-controller'),
     clock: runtime.clock,
-    settings: {
-      bootstrap: '',
-      protocol: 'PLAINTEXT',
-      mechanism: 'PLAIN',
-      user: '',
-      authority: null,
-      certificate: null,
-      environment: 'test',
-      readOnly: isReadOnly,
-    },
+    settings: { ...plaintextSettings, readOnly: isReadOnly },
     isWatched: () => false,
     onPoll: () => void watcher.view.takeDelta(),
   });
