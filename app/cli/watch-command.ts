@@ -18,6 +18,7 @@ export const watchCommand = {
   options: {
     for: valueOption('DURATION', 'ends the watch after this time, like 30m (default and maximum: 24h)'),
     'max-pause': valueOption('DURATION', "fails if the canary's writes or reads pause for longer, like 5s"),
+    'fail-on-stall': flagOption('fails if a group stops committing while it has lag'),
     'recovery-timeout': valueOption('DURATION', 'how long to wait for recovery after the command (default 10m)'),
     topic: valueOption('NAME', "writes the canary's records to this existing topic instead of a temporary one"),
     'no-canary': flagOption('only reads; pauses and lost records are then not measured'),

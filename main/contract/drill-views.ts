@@ -441,7 +441,7 @@ export type DrillRunRecord = DrillRunView & {
 export type DrillReplayData = Pick<
   DrillRunRecord,
   'topics' | 'originMs' | 'elapsedMs' | 'samples' | 'marks' | 'snapshot' | 'deltas' | 'events'
-> & { readonly verdict: Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers'> | null };
+> & { readonly verdict: Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers' | 'watch'> | null };
 
 export type DrillRunSummary = {
   readonly runId: string;

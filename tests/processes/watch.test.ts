@@ -2,13 +2,15 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { run as check } from '../../app/cli/commands/check.ts';
 import { run as watch } from '../../app/cli/commands/watch.ts';
 import { runAndCaptureOutput } from '../../app/cli/console.test-kit.ts';
+import { plaintextConnection } from '../../app/cli/target/login-options.ts';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
+import { serializeWorkspaceFile } from '../../main/host/workspaces/workspace-file.ts';
 import { authorizerConfig, cliPath, createTemporaryDirectory, eventually, TestCluster } from '../support/cluster.ts';
 import { createCommandRunner } from '../support/terminal-commands.ts';
 
@@ -93,7 +95,7 @@ test('a failing command fails the watch, and check --wait passes on a healthy cl
   ]);
   expect(missing).toMatchObject({
     code: 1,
-    stdout: expect.stringContaining('FAILED  The command could not be started'),
+    stdout: expect.stringMatching(/FAILED {2}The command could not be started \(.*missing was not found\)/),
   });
   expect(await listTopics()).not.toContain('highwater-watch');
 });
@@ -103,4 +105,14 @@ test('a user who may not create the topic gets a watch that only reads and canno
   expect(stderr).toContain('may not create the canary’s topic');
   expect(code).toBe(3);
   expect(verdictOf(stdout)?.measures).toMatchObject({ lost: null, stalledGroups: null });
+});
+
+test('a watch of a saved connection is saved with that connection @extended', async () => {
+  const saved = join(directory.path, 'staging');
+  const settings = { ...plaintextConnection(cluster.ready.bootstrap).settings, kind: 'external' } as const;
+  mkdirSync(join(saved, 'highwater'), { recursive: true });
+  writeFileSync(join(saved, 'highwater', 'workspace.json'), serializeWorkspaceFile({ name: 'staging', settings }));
+  const { stdout } = await runAndCaptureOutput(watch, ['--data', saved, '--no-canary', '--for', '1s', '--json']);
+  const { runId } = JSON.parse(stdout) as DrillRunRecord;
+  expect(readdirSync(join(saved, 'highwater', 'watches'))).toEqual([`${runId}.hwrun.jsonl`]);
 });

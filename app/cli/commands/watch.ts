@@ -2,10 +2,12 @@
 // 2 for a usage error, and 3 if it could not judge.
 
 import { spawn } from 'node:child_process';
+import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
 import type { WatchProgress } from '../../../main/contract/watch-views.ts';
 import { quoteShellWord } from '../../../main/core/quote-shell-word.ts';
+import { DrillRunStore } from '../../../main/rehearsal/drills/drill-run-store.ts';
 import { verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
 import {
   describePredictedEffect,
@@ -15,6 +17,7 @@ import {
   listWatchEntries,
 } from '../../../main/rehearsal/timeline/watch-words.ts';
 import { limitHeapGrowth } from '../../../main/runtime/node/idle-memory.ts';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { confirmChange, createStdioConsole, printResult, type CommandConsole } from '../console.ts';
 import { durationOption } from '../duration-option.ts';
@@ -62,8 +65,16 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
   if (record === null) return exitCodes.passed;
   // Print the verdict before writing files, so that an unwritable path cannot lose it.
   printResult(io, parsed, summarizeRun(record), `\n${record.verdict === null ? '' : verdictText(record.verdict)}`);
+  if (target.kind === 'external' && target.dataDir !== undefined) saveForApp(record, target.dataDir);
   writeRunFiles(record, parsed);
   return exitCodes[record.verdict?.watch?.outcome ?? 'undecided'];
+}
+
+/** Adds the run to the watches that the app lists for a saved connection. */
+function saveForApp(record: DrillRunRecord, dataDir: string): void {
+  const { disk } = nodeRuntime();
+  const runsDirectory = new ClusterDirectory(dataDir, disk).file('watches');
+  new DrillRunStore({ disk, runsDirectory, probesDirectory: runsDirectory }).save(record);
 }
 
 function readSettings(parsed: ArgumentsOf<'watch'>, command: readonly string[]): WatchSettings {
@@ -111,10 +122,13 @@ async function watch(
       canaryTopic,
       forMs,
       maxPauseMs,
+      failsOnStall: parsed.values['fail-on-stall'] === true,
       hasCommand: command.length > 0,
     });
-    if (command.length === 0) io.note('Watching. Start the maintenance now. Ctrl-C ends the watch.');
-    else if (!isInterrupted) runCommand(io, client, settings, json === true);
+    if (!isInterrupted) {
+      if (command.length === 0) io.note('Watching. Start the maintenance now. Ctrl-C ends the watch.');
+      else runCommand(io, client, settings, { isJson: json === true, isInterrupted: () => isInterrupted });
+    }
     await ended;
     return await client.request('watch.get', { runId });
   } finally {
@@ -126,17 +140,23 @@ async function watch(
  * Runs the operator's command with this terminal. The watch never signals it, because ending a restart halfway could
  * leave a broker down. A Ctrl-C reaches it from the terminal, as it would without the watch.
  */
-function runCommand(io: CommandConsole, client: EngineTransport, settings: WatchSettings, isJson: boolean): void {
+function runCommand(
+  io: CommandConsole,
+  client: EngineTransport,
+  settings: WatchSettings,
+  { isJson, isInterrupted }: { readonly isJson: boolean; readonly isInterrupted: () => boolean },
+): void {
   const { command, recoveryTimeoutMs } = settings;
   const [program = '', ...args] = command;
   io.note(`Running ${command.map(quoteShellWord).join(' ')}`);
   const child = spawn(program, args, { stdio: ['inherit', isJson ? process.stderr : 'inherit', 'inherit'] });
-  child.once(
-    'error',
-    ({ message: problem }) => void client.request('watch.stop', { command: { code: null, signal: null, problem } }),
-  );
+  child.once('error', ({ code = '', message }: NodeJS.ErrnoException) => {
+    const problem = { ENOENT: `${program} was not found`, EACCES: `${program} is not executable` }[code] ?? message;
+    void client.request('watch.stop', { command: { code: null, signal: null, problem } });
+  });
   child.once('exit', (code, signal) => {
-    io.note('The command has ended. Waiting until the cluster has recovered and the groups have committed.');
+    if (!isInterrupted())
+      io.note('The command has ended. Waiting until the cluster has recovered and the groups have committed.');
     void client.request('watch.stop', { command: { code, signal, problem: null }, recoveryTimeoutMs });
   });
 }

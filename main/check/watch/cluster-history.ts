@@ -18,6 +18,8 @@ export type WatchPoll = {
   /** When the poll began, since the start of the watch. The metadata is its first request. */
   readonly atMs: number;
   readonly wallMs: number;
+  /** The end of the latest gap in the observation, if there was one. */
+  readonly observedSinceMs?: number | undefined;
   /** The brokers that failed their health checks throughout the poll. */
   readonly unreachableBrokers: readonly number[];
   readonly settings: ClusterSettings;
@@ -35,7 +37,7 @@ export class ClusterHistory {
   readonly logs = new RewindDetector();
   /** The brokers that were down at the first poll. */
   initiallyDown: readonly number[] = [];
-  /** The longest time between two polls. */
+  /** The longest time between two polls, without the gaps in the observation. */
   resolutionMs = 0;
   pollCount = 0;
   isQuorumKnown = false;
@@ -59,7 +61,8 @@ export class ClusterHistory {
     const { observation, atMs, wallMs } = poll;
     const before = this.#last;
     if (before !== null && isOlder(observation, before) && ++this.#stalePolls <= stalePollsMax) return null;
-    if (before !== null) this.resolutionMs = Math.max(this.resolutionMs, atMs - this.lastPollAtMs);
+    const sinceMs = Math.max(this.lastPollAtMs, poll.observedSinceMs ?? 0);
+    if (before !== null) this.resolutionMs = Math.max(this.resolutionMs, atMs - sinceMs);
     [this.#last, this.#stalePolls, this.lastPollAtMs] = [observation, 0, atMs];
     this.pollCount += 1;
     this.isQuorumKnown ||= observation.quorum.leaderId !== null;
@@ -122,6 +125,11 @@ export class ClusterHistory {
     return this.#restarts.map((row) =>
       row.verdict === 'safe' ? { ...row, verdict: 'unknown', unreachableBrokers } : row,
     );
+  }
+
+  /** Returns the brokers that went down during the watch and have not returned. */
+  listStillDown(): readonly number[] {
+    return [...this.#down].filter((id) => !this.initiallyDown.includes(id));
   }
 
   isDown(brokerId: number): boolean {

@@ -2,7 +2,7 @@
 // reduces them to summaries of their episodes, and starts again from the latest poll.
 
 import type { TopicReport } from '../../broker/contract.ts';
-import type { ClientPause, Episode } from '../../contract/episode-views.ts';
+import type { ClientPause, Episode, Period } from '../../contract/episode-views.ts';
 import type { OutageTableRow } from '../../contract/outage/outage-table.ts';
 import type { WatchEpisode } from '../../contract/watch-views.ts';
 import type { ClusterObservation } from '../../cluster/external/observation.ts';
@@ -33,7 +33,9 @@ export type LoggedPoll = ImpairedCounts & {
   readonly predictions: readonly OutageTableRow[];
 };
 
-type PollSummary = Pick<LoggedPoll, 'atMs' | 'predictions' | keyof ImpairedCounts> & { readonly sinceMs: number };
+type PollSummary = Pick<LoggedPoll, 'atMs' | 'brokers' | 'predictions' | keyof ImpairedCounts> & {
+  readonly sinceMs: number;
+};
 
 const episodesMax = 200;
 /** With more events or polls than this, even an unfinished episode is settled. */
@@ -71,7 +73,7 @@ export class EpisodeLog {
     const { atMs, observation, events, brokers, predictions, leaderless, belowMinimum } = poll;
     if (this.#baseline === null) return this.#restart(poll);
     const sinceMs = this.#polls.at(-1)?.atMs ?? this.#baseline.atMs;
-    this.#polls.push({ atMs, sinceMs, predictions, leaderless, belowMinimum });
+    this.#polls.push({ atMs, sinceMs, brokers, predictions, leaderless, belowMinimum });
     for (const event of events) this.#events.push(event);
     // The size of a complete ISR must be known before the events of the reassignment that changed it.
     const partitions = listReassigned(this.#topics, observation.topics);
@@ -81,7 +83,11 @@ export class EpisodeLog {
     const recent = pauses.filter(({ toMs }) => toMs === null || toMs > this.#settledUntilMs);
     this.#current = this.#derive(this.#baseline, atMs, recent);
     // Settle as soon as the cluster has recovered. Otherwise the next restart of a roll would count as a late effect.
-    const isOver = this.#current.every(({ endMs }) => endMs !== null);
+    // The exception is a controller election without a failure, whose cause a later poll may still show.
+    const isOver = this.#current.every(
+      ({ endMs, controllerElections, episode }) =>
+        endMs !== null && (controllerElections === 0 || episode.failures.length > 0 || atMs > endMs + aftermathMs),
+    );
     const isFull = this.#events.length > eventsMax || this.#polls.length > pollsMax;
     if (!isFull && !(isOver && recent.every(({ toMs }) => toMs !== null && toMs <= atMs))) return;
     if (!isOver) this.abridged += 1;
@@ -113,13 +119,7 @@ export class EpisodeLog {
       nowMs,
       isPolled: true,
       samples: [{ atMs: baseline.atMs, partitions, quorum }, ...this.#samples],
-      // The canary notices a failure before a poll does. Its pause therefore opens the episode, and holds it open until
-      // the next poll can show the cause.
-      clientFailures: pauses.map(({ fromMs, toMs }) => ({
-        text: 'The canary paused',
-        fromMs,
-        toMs: this.#polls.find(({ atMs }) => atMs >= (toMs ?? Infinity))?.atMs ?? null,
-      })),
+      clientFailures: this.#listEarlySigns(pauses).map((period) => ({ text: 'A failure was suspected', ...period })),
     }).map((episode) => ({ ...episode, failures: episode.failures.filter(({ kind }) => kind !== 'client') }));
     return episodes.map((episode, index) => {
       const { startMs, endMs } = episode;
@@ -150,6 +150,26 @@ export class EpisodeLog {
         },
       };
     });
+  }
+
+  /**
+   * The canary and the quorum notice a failure before the metadata shows it. Returns the periods from such a sign to the
+   * poll that can show its cause, so that both belong to one episode.
+   */
+  #listEarlySigns(pauses: readonly ClientPause[]): readonly Period[] {
+    const ofCanary = pauses.map(({ fromMs, toMs }) => ({
+      // A wait counts as a pause only after a while, so it may have begun within a settled episode.
+      fromMs: Math.max(fromMs, this.#settledUntilMs + 1),
+      toMs: this.#polls.find(({ atMs }) => atMs >= (toMs ?? Infinity))?.atMs ?? null,
+    }));
+    const ofQuorum = this.#events.flatMap(({ entry, monotonicMs: fromMs }) => {
+      if (entry.kind !== 'quorum.leaderElected') return [];
+      const cause = this.#polls.find(
+        ({ atMs, brokers }) => atMs >= fromMs && brokers.some(({ process }) => process !== 'running'),
+      );
+      return cause !== undefined && cause.sinceMs <= fromMs + aftermathMs ? [{ fromMs, toMs: cause.atMs }] : [];
+    });
+    return [...ofCanary, ...ofQuorum];
   }
 }
 

@@ -73,7 +73,7 @@ export class WatchService {
         this.#current?.session.stop(recoveryTimeoutMs, command);
         return null;
       },
-      'watch.list': () => ({ current: this.#current?.session.progress ?? null, runs: this.#store?.list() ?? [] }),
+      'watch.list': () => ({ current: this.#current?.session.progress ?? null, runs: this.#store?.refresh() ?? [] }),
       'watch.get': ({ runId }) => this.#read(runId),
       'watch.report': ({ runId, form }) => this.#report(this.#read(runId), form),
     };

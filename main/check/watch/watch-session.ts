@@ -38,6 +38,7 @@ export type WatchOptions = {
   readonly clusterName: string;
   readonly forMs?: number | undefined;
   readonly maxPauseMs?: number | undefined;
+  readonly failsOnStall?: boolean | undefined;
   readonly hasCommand?: boolean | undefined;
 };
 
@@ -155,7 +156,7 @@ export class WatchSession {
     // The first call may only wait for the requests of an earlier poll.
     const [unreadable = []] = await Promise.all([canary?.readBack(), this.#checkLogs().then(() => this.#checkLogs())]);
     await this.#release();
-    const { plan, maxPauseMs, clusterName } = this.#options;
+    const { plan, maxPauseMs, failsOnStall = false, clusterName } = this.#options;
     const verdict = buildWatchVerdict({
       history,
       canary,
@@ -163,6 +164,7 @@ export class WatchSession {
       endMs,
       plan,
       maxPauseMs,
+      failsOnStall,
       unreadable,
       hasRecovered,
       command: this.#command,
@@ -242,6 +244,7 @@ export class WatchSession {
       observation,
       atMs,
       wallMs: runtime.clock.wallMs(),
+      observedSinceMs: time.gaps().at(-1)?.toMs ?? undefined,
       unreachableBrokers: unreachableBrokers.filter((id) => !isReconnecting || this.#history.isDown(id)),
       settings,
       pauses: this.#pauses,

@@ -1,5 +1,5 @@
-// Judges a watch. It fails if a record was lost, a pause was too long or the operator's command failed. Otherwise it
-// passes only if nothing that it was asked to check remained unknown.
+// Judges a watch. It fails if a record was lost, the operator's command failed, or a pause or a stall was not allowed.
+// Otherwise it passes only if nothing that it was asked to check remained unknown.
 
 import type { ClientOutage, ClientTimelineEvent, DrillVerdict, ProducerVerdict } from '../../contract/drill-views.ts';
 import type { ClientPause, Episode } from '../../contract/episode-views.ts';
@@ -20,6 +20,7 @@ import { describeWatchOutcome, formatGroups, noCanaryReasons } from '../../rehea
 import type { CanaryCounts } from './canary-ledger.ts';
 import type { Canary } from './canary.ts';
 import type { ClusterHistory } from './cluster-history.ts';
+import { canaryRequestTimeoutMs } from './pause-tracker.ts';
 import type { WatchClock } from './watch-clock.ts';
 
 type FindingsInput = {
@@ -32,6 +33,7 @@ type FindingsInput = {
 export type WatchVerdictInput = FindingsInput & {
   readonly plan: WatchPlan;
   readonly maxPauseMs: number | undefined;
+  readonly failsOnStall: boolean;
   /** Why partitions of the canary could not be read back. */
   readonly unreadable: readonly string[];
   readonly hasRecovered: boolean;
@@ -100,6 +102,7 @@ export function buildWatchVerdict(input: WatchVerdictInput): DrillVerdict & { re
     ...(maxPauseMs === undefined ? [] : ['writesUnavailableMs', 'readsUnavailableMs']).map((name) =>
       checkExpectation(name, { atMost: maxPauseMs ?? 0 }, measures),
     ),
+    ...(input.failsOnStall ? [checkExpectation('stalledGroups', 0, measures)] : []),
     ...(command === null ? [] : [checkExpectation('commandExitCode', 0, measures)]),
   ];
   // An unknown value is a doubt, and must not appear as a failed expectation. A command can fail without an exit code.
@@ -107,7 +110,7 @@ export function buildWatchVerdict(input: WatchVerdictInput): DrillVerdict & { re
   const expectations = checks.filter(
     ({ measure: name, actual }) => actual !== null || (name === 'commandExitCode' && hasCommandFailed),
   );
-  const doubts = listDoubts(input, findings, counts);
+  const doubts = listDoubts(input, findings, counts, measures);
   const outcome = expectations.some(({ passed }) => !passed) ? 'failed' : doubts.length > 0 ? 'undecided' : 'passed';
   const canaryTopic = plan.canary?.topic ?? null;
   const notes = listNotes(input);
@@ -179,7 +182,12 @@ function measure(
   };
 }
 
-function listDoubts(input: WatchVerdictInput, findings: WatchFindings, counts: CanaryCounts | null): string[] {
+function listDoubts(
+  input: WatchVerdictInput,
+  findings: WatchFindings,
+  counts: CanaryCounts | null,
+  measures: DrillVerdict['measures'],
+): string[] {
   const { plan, maxPauseMs, command, unreadable, hasRecovered, isRecoveryExpected, canary } = input;
   const { observationGaps: gaps } = findings;
   const unobservedMs = gaps.reduce((sum, { durationMs }) => sum + durationMs, 0);
@@ -193,17 +201,29 @@ function listDoubts(input: WatchVerdictInput, findings: WatchFindings, counts: C
     unverified > 0 && `${plural(unverified, 'acknowledged record')} could not be checked.`,
     isPaused && maxPauseMs !== undefined && 'A pause had not ended.',
     command !== null && (command.code ?? command.signal ?? command.problem) === null && 'The command had not ended.',
-    isRecoveryExpected && !hasRecovered && 'The cluster had not recovered.',
+    input.failsOnStall && measures['stalledGroups'] === null && 'It is unknown whether a group stalled.',
+    isRecoveryExpected && !hasRecovered && describeMissingRecovery(input.history, isPaused),
   ].filter((doubt) => doubt !== false);
 }
 
-function listNotes({ history, plan, incomplete, notes }: WatchVerdictInput): string[] {
+function describeMissingRecovery(history: ClusterHistory, isPaused: boolean): string {
+  const down = history.listStillDown();
+  if (down.length > 0) return `${capitalize(formatBrokers(down))} ${down.length === 1 ? 'was' : 'were'} still down.`;
+  const episode = history.log.episodes.find(({ endMs }) => endMs === null)?.episode;
+  if (episode?.outages.some(({ toMs }) => toMs === null)) return 'Some partitions were still offline.';
+  if (episode?.isrRecoveryMs === null) return 'Some replicas were still out of sync.';
+  return isPaused ? 'The canary still could not write or read.' : 'No poll confirmed the recovery.';
+}
+
+function listNotes({ history, canary, plan, incomplete, notes }: WatchVerdictInput): string[] {
   const { initiallyDown, deniedData, resolutionMs, pollCount, log, logs, groups } = history;
   const waiting = groups.listUndecided();
   return [
     plan.canary === null
       ? `${noCanaryReasons[plan.noCanaryReason]} Pauses and lost records were not measured.`
       : `The canary wrote to ${plural(plan.canary.partitions.length, 'partition')} every ${formatDuration(plan.canary.intervalMs)} with acks=all. Episodes list its pauses from ${formatDuration(pauseThresholdMs)}.`,
+    Math.max(canary?.writes.longestMs ?? 0, canary?.reads.longestMs ?? 0) >= canaryRequestTimeoutMs &&
+      `The canary waits up to ${formatDuration(canaryRequestTimeoutMs)} for a broker that hangs, even if another has taken over. Your clients wait for their own request timeout.`,
     pollCount > 1 &&
       `Polls were up to ${formatDuration(resolutionMs)} apart. The times of brokers and groups have that resolution, and shorter changes can be missed.`,
     'Unclean elections and truncated records are unknown. A client sees only whether a new leader lacks offsets that a poll had seen committed.',

@@ -7,6 +7,7 @@ import { renderHtmlReport } from '../../rehearsal/drills/report/html-report.ts';
 import { renderJunitReport } from '../../rehearsal/drills/report/junit-report.ts';
 import { verdictText } from '../../rehearsal/drills/report/verdict-text.ts';
 import { parseSavedRun, serializeRun } from '../../rehearsal/drills/run-file.ts';
+import { findDecisiveMoment } from '../../rehearsal/timeline/decisive-moment.ts';
 import { describeRestartSafety } from '../../rehearsal/timeline/watch-words.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -98,6 +99,37 @@ test('a kill is one episode with the pause that the canary felt, and --max-pause
   expect(measures['writesUnavailableMs']).toBeLessThan(electedAtMs - killedAtMs + 1500);
 });
 
+test.each([true, false])('each kill is one episode, even that of the controller (canary: %s)', async (wantsCanary) => {
+  const { cluster, world, watch } = await startCluster(15);
+  await watch.start({ wantsCanary });
+  // The kills fall at different times between two polls.
+  const killed = [0, 1, 2, 3, 4].map((round) => ({ id: 0, delayMs: round * 200 }));
+  for (const each of killed) {
+    await world.runFor(6000 + each.delayMs);
+    const elected = cluster.events.flatMap(({ entry }) => (entry.kind === 'quorum.leaderElected' ? entry.leader : []));
+    each.id = elected.at(-1) ?? 0;
+    world.kill(each.id);
+    await world.runFor(5000);
+    await cluster.start(each.id);
+  }
+  const { verdict, result } = await watch.finish({ recoveryTimeoutMs: 60_000 });
+  expect(result.episodes.map(({ sentences }) => sentences.join(' '))).toEqual(
+    killed.map(({ id }) => expect.stringMatching(`^Broker ${id} stopped responding.*became the active controller`)),
+  );
+  expect(verdictText(verdict).includes('observed   Pauses were not measured.')).toBe(!wantsCanary);
+});
+
+test('a pause that lasts until the canary’s request times out is reported with that timeout', async () => {
+  const { world, watch } = await startCluster(16);
+  await watch.start();
+  world.pause(2);
+  await world.runFor(15_000);
+  world.resume(2);
+  const { result, measures } = await watch.finish({ recoveryTimeoutMs: 60_000 });
+  expect(measures['writesUnavailableMs']).toBeGreaterThan(10_000);
+  expect(result.notes.join(' ')).toContain('The canary waits up to 10');
+});
+
 test.each([true, false])('an unclean election fails the watch (canary: %s)', async (wantsCanary) => {
   const configs = { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'true' };
   const { cluster, world, watch } = await startCluster(3, { brokerIds: [2, 3], configs });
@@ -111,7 +143,11 @@ test.each([true, false])('an unclean election fails the watch (canary: %s)', asy
   await world.runFor(8000);
   await cluster.start(2);
   await world.runFor(5000);
-  const { result, measures } = await watch.finish();
+  const { run, result, measures } = await watch.finish();
+  const entries = run.events.map(({ atMs, entry }) => ({ atMs, ...entry }));
+  const takeover = entries.find((each) => each.kind === 'partition.leaderElected' && each.leader === 3);
+  expect(findDecisiveMoment(run)).toEqual({ atMs: takeover?.atMs, topic: 'orders' });
+  expect(entries.flatMap((each) => (each.kind === 'partition.isrExpanded' ? each.changed : []))).toEqual([2]);
   const truncated = cluster.events.reduce(
     (sum, { entry }) =>
       sum + (entry.kind === 'replica.truncated' && entry.topic === 'orders' ? entry.from - entry.to : 0),
@@ -170,6 +206,7 @@ test.each(['unreachable', 'suspended'])('a watch that is %s reports a gap, and n
   expect(verdict.gaps).toEqual([]);
   expect(measures['lost']).toBe(0);
   expect(measures['unobservedMs']).toBeGreaterThanOrEqual(45_000);
+  expect(measures['resolutionMs']).toBeLessThan(5000);
   expect(renderJunitReport([run])).toContain('failures="0" errors="1"');
   expect(await listTopics(cluster)).toEqual(['orders']);
 });
@@ -201,7 +238,8 @@ test('a cluster that does not recover after the command is undecided, and a fail
     await watch.start({ wantsCanary: false, hasCommand: true });
     if (code === 0) world.kill(3);
     const command = { code, signal: null, problem: null };
-    expect((await watch.finish({ command, recoveryTimeoutMs: 20_000 })).result.outcome).toBe(outcome);
+    const { result } = await watch.finish({ command, recoveryTimeoutMs: 20_000 });
+    expect(result).toMatchObject({ outcome, doubts: code === 0 ? ['Broker 3 was still down.'] : [] });
   }
 });
 
@@ -215,9 +253,9 @@ test('a broker that was down before the watch does not keep its episodes open', 
   expect(result.notes).toContain('Broker 3 had been down before the watch began.');
 });
 
-test('the wait for recovery lasts until a group that stopped committing is named', async () => {
+test.each([false, true])('the wait for recovery lasts until a stall is named (fails: %s)', async (failsOnStall) => {
   const { cluster, world, watch } = await startCluster(9);
-  await watch.start({ wantsCanary: false });
+  await watch.start({ wantsCanary: false, failsOnStall });
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime: world.runtimeFor(300), bootstrap, clientId: 'billing' });
   await world.settle(client.coordinatorOf('billing').catch(() => null));
@@ -230,7 +268,9 @@ test('the wait for recovery lasts until a group that stopped committing is named
     if (round <= 4) await cluster.send(coordinator, offsetCommitApi, { groupId: 'billing', topics });
     await world.runFor(2000);
   }
-  const { verdict, result } = await watch.finish({ recoveryTimeoutMs: 120_000 });
+  const { run, verdict, result } = await watch.finish({ recoveryTimeoutMs: 120_000 });
+  expect(result.outcome).toBe(failsOnStall ? 'failed' : 'passed');
+  expect(renderJunitReport([run])).toContain('Group billing stopped committing');
   expect(result.stalls).toMatchObject([{ groupId: 'billing', hasResumed: false, partitions: ['orders-0'], lag: 6 }]);
   expect(verdict.summary).toContain('group billing stalled and did not resume');
 });

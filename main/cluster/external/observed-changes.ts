@@ -80,7 +80,8 @@ function* partitionChanges(topic: string, before: Partition, after: Partition): 
     yield { kind: 'partition.leaderElected', ...election };
   }
   const left = before.inSyncReplicas.filter((id) => !inSyncReplicas.includes(id));
-  const joined = inSyncReplicas.filter((id) => !before.inSyncReplicas.includes(id));
+  // A new leader may have entered the ISR through an unclean election, so it is not reported as having caught up.
+  const joined = inSyncReplicas.filter((id) => id !== leader && !before.inSyncReplicas.includes(id));
   const isrChange = { topic, partition, inSyncReplicas, leaderEpoch };
   if (left.length > 0) yield { kind: 'partition.isrShrunk', changed: left, ...isrChange };
   if (joined.length > 0) yield { kind: 'partition.isrExpanded', changed: joined, ...isrChange };

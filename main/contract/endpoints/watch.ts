@@ -21,6 +21,7 @@ export const watchEndpointInputs = {
     canaryTopic: v.nullable(name),
     forMs: v.optional(durationMs),
     maxPauseMs: v.optional(durationMs),
+    failsOnStall: v.optional(v.boolean()),
     /** True if the caller runs a command, whose end it reports with `watch.stop`. */
     hasCommand: v.optional(v.boolean()),
   }),

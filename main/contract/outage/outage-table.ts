@@ -38,6 +38,8 @@ export type OutageTableRow = {
   readonly recoveriesDelayed: number;
   /** The number of partitions on this broker or rack whose outcome could not be predicted. */
   readonly unknownPartitions: number;
+  /** Set if there are such partitions, and some topic's `min.insync.replicas` could not be read. */
+  readonly isMinimumUnknown?: true;
   /**
    * The brokers that should stay up during this outage, but did not respond and may already be down. Omitted if there
    * are none.
@@ -68,6 +70,7 @@ export function buildOutageTable(
   };
   const areTopicsHidden = isOffsetsTopicMissingFromMetadata(cluster) || cluster.incomplete?.includes('topics') === true;
   const areGroupsHidden = isOffsetsTopicMissingFromMetadata(cluster) || cluster.incomplete?.includes('groups') === true;
+  const isMinimumUnknown = cluster.topics.some(({ minInSyncReplicas }) => minInSyncReplicas === null);
   return targets.map((target) => {
     const { stoppedBrokers, unreachableBrokers, quorum, conditions } = determineOutageConditions(cluster, [
       target,
@@ -103,6 +106,7 @@ export function buildOutageTable(
       groupsStopped: groupsStopped === 0 && (areGroupsHidden || after.unknown.groups.length > 0) ? null : groupsStopped,
       recoveriesDelayed,
       unknownPartitions,
+      ...(unknownPartitions > 0 && isMinimumUnknown && { isMinimumUnknown }),
       ...(unreachableBrokers.length > 0 && { unreachableBrokers }),
     };
   });

@@ -51,3 +51,12 @@ test('does not delete an older run when the new one cannot be saved', () => {
   runs.save(run('full-disk-46', 46));
   expect(new DrillRunStore(options).list()).toEqual(kept);
 });
+
+test('a refresh finds a run that another process has saved', () => {
+  const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
+  const options = { disk, runsDirectory: '/watches', probesDirectory: '/watches' };
+  const runs = new DrillRunStore(options);
+  runs.save(run('watch-1', 1));
+  new DrillRunStore(options).save(run('watch-2', 2));
+  expect(runs.refresh().map(({ runId }) => runId)).toEqual(['watch-2', 'watch-1']);
+});

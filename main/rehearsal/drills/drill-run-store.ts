@@ -50,19 +50,27 @@ export class DrillRunStore {
 
   /** Returns the summaries of the saved runs, newest first. */
   list(): readonly DrillRunSummary[] {
-    if (this.#summaries !== null) return this.#summaries;
+    return this.#summaries ?? this.refresh();
+  }
+
+  /** Like `list`, but also finds the runs that another process has saved or deleted. It reads only the new files. */
+  refresh(): readonly DrillRunSummary[] {
     const { disk, runsDirectory } = this.#options;
     const files = disk.isDirectory(runsDirectory) ? disk.list(runsDirectory) : [];
-    const runs = files
-      .filter((file) => file.endsWith(savedRunFileExtension))
-      .flatMap((file) => {
-        try {
-          return [this.#summarize(this.read(file.slice(0, -savedRunFileExtension.length)))];
-        } catch {
-          // Skip a file that cannot be read or parsed, but do not delete it.
-          return [];
-        }
-      });
+    const runIds = new Set(
+      files.flatMap((file) =>
+        file.endsWith(savedRunFileExtension) ? file.slice(0, -savedRunFileExtension.length) : [],
+      ),
+    );
+    if (this.#unwritten !== null) runIds.add(this.#unwritten.runId);
+    const runs = [...runIds].flatMap((runId) => {
+      try {
+        return this.#summaries?.find((each) => each.runId === runId) ?? this.#summarize(this.read(runId));
+      } catch {
+        // Skip a file that cannot be read or parsed, but do not delete it.
+        return [];
+      }
+    });
     this.#summaries = runs.sort((a, b) => b.startedWallMs - a.startedWallMs);
     return this.#summaries;
   }

@@ -1,6 +1,11 @@
 // Chooses the frame on which the replay of a run opens: the one that shows what the verdict is about.
 
-import { type DrillReplayData, type DrillRunRecord, isWaitStep } from '../../contract/drill-views.ts';
+import {
+  type DrillReplayData,
+  type DrillRunRecord,
+  type DrillVerdict,
+  isWaitStep,
+} from '../../contract/drill-views.ts';
 import type { Period } from '../../contract/episode-views.ts';
 import { findLongestRepairWait } from './episodes/episode-words.ts';
 import { findEpisodes } from './episodes/episodes.ts';
@@ -21,6 +26,11 @@ export function findDecisiveMoment(run: DrillReplayData & Partial<Pick<DrillRunR
   const losers = (verdict?.producers ?? []).filter(({ lost }) => lost > 0);
   if (losers.length > 0)
     return at(Math.max(...losers.map(({ producer }) => findLossMs(run, producer))), verdict?.lostRecords[0]?.topic);
+  const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
+  const rewinds = verdict?.watch?.rewinds ?? [];
+  const rewind = rewinds.find(({ partition }) => topics.includes(topicOf(partition)));
+  if (rewind) return at(rewind.atMs, topicOf(rewind.partition));
+  if (rewinds[0]) return at(rewinds[0].atMs);
 
   const episodes = findEpisodes({
     events: run.events.map((event) => ({ ...event, monotonicMs: originMs + event.atMs })),
@@ -31,7 +41,6 @@ export function findDecisiveMoment(run: DrillReplayData & Partial<Pick<DrillRunR
     isPolled: run.snapshot.external !== null,
   });
   const endOf = ({ toMs }: Period): number => toMs ?? elapsedMs;
-  const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
   const outages = episodes
     .flatMap((episode) => episode.outages)
     .sort((one, other) => endOf(other) - other.fromMs - (endOf(one) - one.fromMs));
@@ -78,5 +87,27 @@ export function findLossMs({ verdict, events, elapsedMs }: DrillReplayData, prod
       entry.partition === record.partition &&
       entry.logEndOffset <= (record.offset ?? Infinity),
   );
-  return Math.min(Math.floor(elapsedMs), ...takeovers.map(({ atMs }) => atMs));
+  const polledMs = record === undefined ? [] : findPolledTakeoversMs(events, record);
+  return Math.min(Math.floor(elapsedMs), ...takeovers.map(({ atMs }) => atMs), ...polledMs);
+}
+
+/**
+ * Polls do not show a new leader's log end. Returns the elections after the record whose winner was outside the ISR of
+ * the previous poll, or else all elections after the record.
+ */
+function findPolledTakeoversMs(
+  events: DrillReplayData['events'],
+  record: DrillVerdict['lostRecords'][number],
+): number[] {
+  const elections: { readonly atMs: number; readonly isFromOutside: boolean }[] = [];
+  let inSync: readonly number[] | null = null;
+  for (const { source, entry, atMs } of events) {
+    if (source !== 'observer' || !('inSyncReplicas' in entry)) continue;
+    if (entry.topic !== record.topic || entry.partition !== record.partition) continue;
+    if (entry.kind === 'partition.leaderElected' && entry.leader >= 0 && atMs >= record.acknowledgedAtMs)
+      elections.push({ atMs, isFromOutside: inSync?.includes(entry.leader) === false });
+    inSync = entry.inSyncReplicas;
+  }
+  const suspects = elections.filter(({ isFromOutside }) => isFromOutside);
+  return (suspects.length > 0 ? suspects : elections).map(({ atMs }) => atMs);
 }

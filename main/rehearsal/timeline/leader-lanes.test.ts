@@ -105,3 +105,16 @@ test("a controller that resigns after its successor's election does not change e
     ['Controller', [0, 1000, 'broker 1, epoch 4'], [1000, null, 'broker 2, epoch 5']],
   ]);
 });
+
+test('the rows follow the elections that polls of a connected cluster show', () => {
+  const partition = { topic: 'orders', partition: 0 };
+  const election = { ...partition, leader: 3, previousLeader: 1, leaderEpoch: 1, inSyncReplicas: [3], unclean: false };
+  const events = [
+    at(1000, 'observer', { kind: 'quorum.leaderElected', leader: 2, epoch: 5 }),
+    at(2000, 'observer', { kind: 'partition.leaderElected', ...election }),
+  ];
+  expect(laneRows(events, [{ ...partition, leader: 1, leaderEpoch: 0 }])).toEqual([
+    ['Controller', [0, 1000, 'broker 1, epoch 4'], [1000, null, 'broker 2, epoch 5']],
+    ['orders-0', [0, 2000, 'broker 1, epoch 0'], [2000, null, 'broker 3, epoch 1']],
+  ]);
+});

@@ -34,10 +34,12 @@ export function buildLeaderLanes(input: TimelineInput): readonly TimelineLane[] 
 
 function controllerLane({ events, controllerBefore, controllers }: TimelineInput, absences: Absences): TimelineLane {
   const terms = events.flatMap((event) => {
+    const { entry, source, atMs: fromMs } = event;
+    // Polls of a connected cluster show only the elections, and not when their winners took over.
+    if (source === 'observer' && entry.kind === 'quorum.leaderElected')
+      return [{ fromMs, leader: entry.leader, epoch: entry.epoch }];
     const leader = nodeOf(event);
-    return event.entry.kind === 'controller.active' && leader !== null
-      ? [{ fromMs: event.atMs, leader, epoch: event.entry.epoch }]
-      : [];
+    return entry.kind === 'controller.active' && leader !== null ? [{ fromMs, leader, epoch: entry.epoch }] : [];
   });
   const first = terms[0]?.epoch ?? Infinity;
   const before =
@@ -60,8 +62,10 @@ function partitionLanes(input: TimelineInput, absences: Absences): readonly Time
       const name = `${entry.topic}-${entry.partition}`;
       ends.set(name, [...(ends.get(name) ?? []), { atMs, epoch: entry.leaderEpoch }]);
     }
-    const leader = nodeOf(event);
-    if (entry.kind !== 'replica.leading' || leader === null || !topics.includes(entry.topic)) continue;
+    const isPolled = event.source === 'observer' && entry.kind === 'partition.leaderElected';
+    if (!isPolled && entry.kind !== 'replica.leading') continue;
+    const leader = isPolled ? entry.leader : (nodeOf(event) ?? -1);
+    if (leader < 0 || !topics.includes(entry.topic)) continue;
     const name = `${entry.topic}-${entry.partition}`;
     terms.set(name, [...(terms.get(name) ?? []), { fromMs: atMs, leader, epoch: entry.leaderEpoch }]);
   }

@@ -72,6 +72,7 @@ export function describePredictedEffect(row: OutageTableRow): string {
     writesRefused > 0 && `${plural(writesRefused, 'partition refuses', 'partitions refuse')} writes with acks=all.`,
     (groupsStopped ?? 0) > 0 && `${plural(groupsStopped ?? 0, 'group stops', 'groups stop')}.`,
     describeOutageSideEffects(row),
+    row.isMinimumUnknown && 'min.insync.replicas could not be read, which needs DescribeConfigs on the topics.',
   ]
     .filter(Boolean)
     .join(' ');
@@ -139,7 +140,8 @@ function describeObservedEffect(episode: WatchEpisode): readonly Sentence[] {
   if (readPauseMs) add('degraded', `Reads paused for ${formatDuration(readPauseMs)}.`);
   if (writePauseMs === 0 && readPauseMs === 0) add('ok', `No pause reached ${formatDuration(pauseThresholdMs)}.`);
   if (lost?.count) add('lost', `The canary lost ${plural(lost.count, 'acknowledged record')}.`);
-  if (sentences.length === 0) add('muted', 'No poll showed a partition without a leader.');
+  if (!writePauseMs && !readPauseMs && (writePauseMs === null || readPauseMs === null))
+    add('muted', 'Pauses were not measured.');
   return sentences;
 }
 
@@ -173,14 +175,16 @@ function describeCommandFailure({ code, signal, problem }: WatchedCommand): stri
   return code === null || code === 0 ? null : `the command failed with exit code ${code}`;
 }
 
-/** Builds the headline. It names stalled groups even though they do not fail the watch. */
+/** Builds the headline. It names stalled groups even if they do not fail the watch. */
 export function describeWatchOutcome(
   { measures, expectations }: Pick<DrillVerdict, 'measures' | 'expectations'>,
   { outcome, doubts, stalls, command, hasRecovered, observationGaps }: WatchResult,
 ) {
   const clauses: Sentence[] = [];
   const add = (tone: StatusColor, text: string): void => void clauses.push({ text, tone });
-  const { lost = null, rewoundOffsets, writesUnavailableMs: writeMs = null, readsUnavailableMs: readMs } = measures;
+  const { lost = null, rewoundOffsets, writesUnavailableMs: writeMs = null } = measures;
+  const readMs = measures['readsUnavailableMs'] ?? 0;
+  const hasFailed = (name: string): boolean => expectations.some(({ measure, passed }) => measure === name && !passed);
   const commandFailure = command && describeCommandFailure(command);
   if (commandFailure) add('lost', commandFailure);
   if (rewoundOffsets) add('lost', `logs discarded at least ${plural(rewoundOffsets, 'committed offset')}`);
@@ -189,8 +193,14 @@ export function describeWatchOutcome(
   else if (!rewoundOffsets) add('muted', 'losses were not measured');
   const threshold = formatDuration(pauseThresholdMs);
   if ((writeMs ?? 0) >= pauseThresholdMs) add('degraded', `writes paused for up to ${formatDuration(writeMs ?? 0)}`);
-  else if ((readMs ?? 0) >= pauseThresholdMs) add('degraded', `reads paused for up to ${formatDuration(readMs ?? 0)}`);
-  else if (writeMs !== null) add('ok', `no ${observationGaps.length > 0 ? 'observed ' : ''}pause reached ${threshold}`);
+  // Reads usually pause together with writes. They are named only if that adds something.
+  const isReadNotable =
+    (writeMs ?? 0) < pauseThresholdMs ||
+    readMs > (writeMs ?? 0) + pauseThresholdMs ||
+    (hasFailed('readsUnavailableMs') && !hasFailed('writesUnavailableMs'));
+  if (readMs >= pauseThresholdMs && isReadNotable) add('degraded', `reads paused for up to ${formatDuration(readMs)}`);
+  if (writeMs !== null && Math.max(writeMs, readMs) < pauseThresholdMs)
+    add('ok', `no ${observationGaps.length > 0 ? 'observed ' : ''}pause reached ${threshold}`);
   const name = (list: readonly GroupStall[]): string => formatGroups([...new Set(list.map(({ groupId }) => groupId))]);
   const hung = stalls.filter(({ hasResumed }) => !hasResumed);
   if (hung.length > 0) add('lost', `${name(hung)} stalled and did not resume`);

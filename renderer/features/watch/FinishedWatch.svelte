@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
+  import { findDecisiveMoment } from '../../../main/rehearsal/timeline/decisive-moment.ts';
   import { buildWatchStatistics } from '../../../main/rehearsal/timeline/watch-words.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -28,7 +29,8 @@
   onMount(() => void request.load(cluster.bridge.request('watch.get', { runId })));
   const run = $derived(request.value);
   const result = $derived(run?.verdict?.watch);
-  const atMs = $derived(Math.min(Number(router.query('at') || result?.episodes[0]?.startMs) || 0, run?.elapsedMs ?? 0));
+  const decisive = $derived(run && findDecisiveMoment(run));
+  const atMs = $derived(Math.min(Number(router.query('at') || decisive?.atMs) || 0, run?.elapsedMs ?? 0));
   const onseek = (ms: number): void => router.setQuery({ at: String(Math.max(0, Math.round(ms))) });
 
   async function save(form: keyof typeof fileTypes): Promise<void> {
@@ -63,7 +65,7 @@
     <Tiles label="Figures" tiles={buildWatchStatistics(run.verdict)} />
     <WatchFindings findings={result} {onseek} />
     <p class="notes">{result.notes.join(' ')}</p>
-    {#if run.topics.length > 0}<Replay {run} {atMs} {onseek} />{/if}
+    {#if run.topics.length > 0}<Replay {run} {atMs} initialTopic={decisive?.topic} {onseek} />{/if}
     <RunCharts samples={run.samples} gaps={run.verdict.gaps} toMs={axisLengthMs(run.elapsedMs)} {atMs} {onseek} />
   </div>
 {:else}

@@ -5,6 +5,7 @@ import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { stripTerminalCodes } from '../../../core/terminal-codes.ts';
 import { escapeMarkup } from '../../escape-markup.ts';
 import { formatMetricValue } from '../../timeline/measure-words.ts';
+import { renderWatchText } from './watch-report.ts';
 
 export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
   const suites = runs.map((run) => {
@@ -26,6 +27,10 @@ export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
       `  <testsuite name="${name}" tests="${cases.length}" failures="${failures}" errors="${failure === null ? 0 : 1}" time="${time}">`,
       `    <properties><property name="seed" value="${escapeMarkup(run.seed)}"/><property name="engine" value="${escapeMarkup(formatRunEngine(run))}"/></properties>`,
       ...cases,
+      // A watch has findings that no expectation covers, such as a stalled group.
+      ...(verdict?.watch
+        ? [`    <system-out>${escapeMarkup(renderWatchText(verdict, verdict.watch))}</system-out>`]
+        : []),
       '  </testsuite>',
     ].join('\n');
   });
