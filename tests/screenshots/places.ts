@@ -13,6 +13,8 @@ export type ScreenshotTarget = {
   readonly after?: (page: Page) => Promise<void>;
   /** Set if the screen needs a cluster with SASL and ACLs. */
   readonly isSecured?: true;
+  /** Set if the screen shows the cluster as a new user gets it, without the sample content. */
+  readonly isFresh?: true;
 };
 
 /**
@@ -46,8 +48,10 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   targetAt('cluster-table', '#/cluster?view=table', (page) => row(page, /orders/)),
   {
     name: 'failover',
+    isFresh: true,
     show: async (page) => {
       await navigateToHash(page, '#/cluster?view=stage');
+      await text(page, /\d,\d{3} acknowledged/);
       await chooseBrokerAction(page, 'Kill');
       await page.getByRole('region', { name: 'Headline' }).filter({ hasText: 'Writes paused' }).waitFor();
     },

@@ -37,7 +37,12 @@ mkdirSync(values.to, { recursive: true });
 const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   await takeAll(
-    wanted.filter(({ isSecured }) => isSecured === undefined),
+    wanted.filter(({ isFresh }) => isFresh),
+    [],
+    () => Promise.resolve(() => Promise.resolve()),
+  );
+  await takeAll(
+    wanted.filter(({ isSecured, isFresh }) => !isSecured && !isFresh),
     [],
     ({ ready }) => populateScreenshotCluster(ready.bootstrap),
   );
