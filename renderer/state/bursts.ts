@@ -26,6 +26,12 @@ export function eventTimeMs(event: JournalEvent): number {
   return event.wallMs;
 }
 
+/** Returns the session timeout of a member that was removed for missing heartbeats, or null for any other event. */
+export function findExpiredSessionMs({ entry }: JournalEvent): number | null {
+  const match = entry.kind === 'group.memberRemoved' ? /^no heartbeat within (\d+) ms$/.exec(entry.reason) : null;
+  return match && Number(match[1]);
+}
+
 export type EventBurst = {
   /** A stable key for rendering this group of events in a list. It is the id of `events[0]`. */
   readonly key: string;
@@ -84,15 +90,18 @@ export function msSinceFault(fault: JournalEvent | null, event: JournalEvent): n
 export class BrokerFaultTracker {
   readonly #expectedToExit = new Set<number>();
   #newest: JournalEvent | null = null;
+  #isRepaired = false;
 
   /**
-   * Returns the latest fault before `event`. If `event` is itself a fault, it is remembered for the next call, so pass
-   * every event in order.
+   * Returns the fault from which `event` is timed, or null if there is none. A new fault is not a consequence of an
+   * earlier one, and neither is a session that expires after the repair. Pass every event in order.
    */
   before(event: JournalEvent): JournalEvent | null {
-    const newest = this.#newest;
-    if (this.isFault(event.entry)) this.#newest = event;
-    return newest;
+    if (/^(process\.(started|resumed)|fault\.cleared)/.test(event.entry.kind)) this.#isRepaired = true;
+    if (this.#isRepaired && findExpiredSessionMs(event) !== null) this.#newest = null;
+    if (!this.isFault(event.entry)) return this.#newest;
+    [this.#newest, this.#isRepaired] = [event, false];
+    return null;
   }
 
   /**

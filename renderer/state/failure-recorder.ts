@@ -2,6 +2,7 @@
 
 import type { DrillReplayData } from '../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../main/contract/views.ts';
+import { findExpiredSessionMs } from './bursts.ts';
 import type { ClusterModel } from './cluster-model.ts';
 
 /** Samples are kept from this long before a notable event until `afterMs` after it. */
@@ -26,7 +27,7 @@ export class FailureRecorder {
     const nowMs = timeOf(model);
     const last = this.#recent.at(-1) ?? this.#kept.at(-1);
     if (model.facts.external !== null) return;
-    if (newEvents.some(({ entry }) => notableKinds.test(entry.kind))) this.#keepUntilMs = nowMs + afterMs;
+    if (newEvents.some((event) => notableKinds.test(event.entry.kind) || findExpiredSessionMs(event) !== null)) this.#keepUntilMs = nowMs + afterMs;
     if (last !== undefined && nowMs - timeOf(last) < sampleIntervalMsMin) return;
     for (const { clientId, topic, lastBlockedMs } of model.facts.producers ?? []) {
       const previous = last?.facts.producers?.find((each) => each.clientId === clientId && each.topic === topic);

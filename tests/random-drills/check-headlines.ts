@@ -105,7 +105,9 @@ export function checkHeadlines(run: DrillRunRecord): HeadlineCheck {
     const result = findFailureResult(model, recorder)?.sentences.join(' ') ?? '';
     const ofTopic = (names: Iterable<string>): number =>
       [...names].filter((name) => name.startsWith(`${topic}-`)).length;
-    compare(headline.sentence, /(\d+) partitions? ha\w+ fewer in-sync/, witness.short().length);
+    const internal = witness.short().filter((name) => name.startsWith('_')).length;
+    compare(headline.sentence, /(\d+) partitions? [^.]*fewer in-sync/, witness.short().length - internal);
+    compare(headline.sentence, /(\d+) internal [^.]*fewer in-sync/, internal);
     compare(result, /took over (\d+) partition/, [...witness.takenOver].filter(isUsers).length);
     compare(caption.text, /rejoined the ISR of (\d+) partitions/, ofTopic(witness.rejoined));
     compare(caption.text, /left the ISR of (\d+) partitions/, ofTopic(witness.short()));

@@ -5,12 +5,14 @@ import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
 import type { ProducerView } from '../../main/contract/views.ts';
+import { formatDuration } from '../../main/core/format.ts';
 import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
 import { parseSavedRun } from '../../main/rehearsal/drills/run-file.ts';
 import { findDecisiveMoment } from '../../main/rehearsal/timeline/decisive-moment.ts';
 import { writeEpisodeDrill } from '../../main/rehearsal/timeline/episodes/episode-drill.ts';
 import { findEpisodeSetting, findFailureResult } from '../../renderer/features/events/failure-result.ts';
+import { findDisplayedAgeMs, LiveStageBuilder } from '../../renderer/features/stage/live-stage.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';
 import { FailureRecorder } from '../../renderer/state/failure-recorder.ts';
@@ -123,8 +125,23 @@ function withProducer(run: DrillRunRecord, at: (sinceKillMs: number) => Partial<
 test('the result names a producer that is still blocked, even after the cluster has recovered', () => {
   const { result } = watch(withProducer(load('leader-crash'), (ms) => ({ blockedMs: Math.max(0, ms) })));
   expect(result?.episode.endMs).not.toBeNull();
-  expect(result?.ongoing).toMatch(/^Writes from “shop” have been blocked for [\d.]+ s\.$/);
+  expect(result?.ongoing).toMatch(/^Some writes from “shop” have been blocked for [\d.]+ s\.$/);
   expect(result?.sentences.join(' ')).not.toMatch(/paused|offline/);
+});
+
+test('the result and the producer’s card give the same duration between two samples', () => {
+  const { model, recorder } = watch(withProducer(load('leader-crash'), (ms) => ({ blockedMs: Math.max(0, ms) })));
+  const { producers } = new LiveStageBuilder().at(model, { topic: 'payments', chosenPartition: null, ageMs: 400 });
+  const { ongoing } = findFailureResult(model, recorder, findDisplayedAgeMs(model, 400)) ?? {};
+  expect(ongoing).toContain(`for ${formatDuration(producers[0]?.stalledMs ?? NaN)}.`);
+});
+
+test('the result explains the diverged records of a leader that is cut off', () => {
+  const run = withProducer(load('minority-partition'), () => ({}));
+  const healedMs = run.events.find(({ entry }) => entry.kind === 'fault.cleared')?.atMs ?? NaN;
+  const { result } = watch({ ...run, snapshot: { ...run.snapshot, producers: [] } }, { untilMs: healedMs - 200 });
+  expect(result?.sentences.at(-1)).toBe('Nothing acknowledged was lost.');
+  expect(result?.caveat).toContain('diverged records were never acknowledged');
 });
 
 test('the result reports the finished block of a producer, and not one from before the failure', () => {

@@ -21,6 +21,7 @@
   import { findFreeDraftName, openYamlFile } from '../drills/open-drill.ts';
   import SaveRecording from '../drills/SaveRecording.svelte';
   import FaultsBar from '../faults/FaultsBar.svelte';
+  import { findDisplayedAgeMs } from '../stage/live-stage.ts';
   import Replay from '../stage/Replay.svelte';
   import { findConsumerFailure } from './consumer-failure.ts';
   import { type FailureResult, findEpisodeSetting, findFailureResult } from './failure-result.ts';
@@ -31,22 +32,25 @@
   const { cluster, clusterPreferences, actions, drills } = page;
   const model = getModel();
 
-  const status = $derived(buildClusterStatusSummary(model.current, cluster.extrapolatedMs));
-  const latest = $derived(drills.isRunning ? null : findFailureResult(model.current, cluster.recorder));
+  const ageMs = $derived(findDisplayedAgeMs(model.current, cluster.extrapolatedMs));
+  const status = $derived(buildClusterStatusSummary(model.current, ageMs));
+  const latest = $derived(drills.isRunning ? null : findFailureResult(model.current, cluster.recorder, ageMs));
   const dismissedMs = $derived(clusterPreferences.get('dismissedFailure', v.number(), -1));
   const latestConsumer = $derived(drills.isRunning ? null : findConsumerFailure(model.current.events));
   /** A consumer's failure is part of the brokers' episode in which it happens, and replaces an earlier one. */
   const consumer = $derived((latestConsumer?.atMs ?? 0) >= (latest?.episode.startMs ?? 0) ? latestConsumer : null);
   const brokers = $derived((consumer?.atMs ?? 0) > (latest?.episode.endMs ?? Infinity) ? null : latest);
+  const startMs = $derived(brokers?.episode.startMs ?? consumer?.atMs ?? 0);
   const result = $derived.by(() => {
     const latestMs = Math.max(brokers?.latestMs ?? -1, consumer?.atMs ?? -1);
     if (latestMs < 0 || latestMs === dismissedMs || !clusterPreferences.isLoaded) return null;
     const sentences = brokers ? [...brokers.sentences, consumer?.brief] : (consumer?.sentences ?? []);
-    return { latestMs, text: sentences.join(' ').trim(), caveat: (brokers ?? consumer)?.caveat };
+    const isRecorded = cluster.recorder.before(startMs) !== null;
+    return { latestMs, isRecorded, text: sentences.join(' ').trim(), caveat: (brokers ?? consumer)?.caveat };
   });
   const tone = $derived.by(() => {
     if (result && brokers?.hasLoss) return 'bad';
-    const hasProblem = consumer?.isUnassigned === true || brokers?.mayHaveLoss === true || Boolean(brokers?.ongoing);
+    const hasProblem = consumer?.isRepaired === false || brokers?.mayHaveLoss === true || Boolean(brokers?.ongoing);
     return result && hasProblem && status.tone === 'good' ? 'warn' : status.tone;
   });
   const repairs = $derived(
@@ -63,13 +67,13 @@
   let isReplayOpen = $state(false);
   let atMs = $state(0);
 
-  function openReplay(shown: FailureResult): void {
-    const { startMs, endMs } = shown.episode;
-    const { topic } = findEpisodeSetting(shown, model.current);
-    const run = cluster.recorder.replay(startMs, endMs ?? Infinity, model.current.events, topic);
+  function openReplay(title: string): void {
+    const { topic = '' } = brokers ? findEpisodeSetting(brokers, model.current) : (consumer ?? {});
+    const endMs = brokers ? (brokers.episode.endMs ?? Infinity) : (consumer?.endMs ?? 0);
+    const run = cluster.recorder.replay(startMs, endMs, model.current.events, topic);
     if (run === null) return;
-    const moment = findDecisiveMoment(run);
-    recording = { run, title: shown.sentences.join(' '), topic: moment.topic };
+    const moment = brokers ? findDecisiveMoment(run) : { topic, atMs: Math.round(startMs - run.originMs) };
+    recording = { run, title, topic: moment.topic };
     atMs = moment.atMs;
     isReplayOpen = true;
   }
@@ -85,7 +89,7 @@
   <StateGlyph {...eventToneStyles[tone]} size={14} />
   {#if result}<strong><span role="status">{result.text}</span> <span class="ongoing">{brokers?.ongoing}</span></strong
     >{/if}
-  <p>
+  <p data-tip={result?.caveat || undefined}>
     <span class="state" aria-hidden="true">{status.sentence}</span>
     <span class="visually-hidden" role="status">{status.screenReaderText ?? status.sentence}</span>
     {#if result?.caveat}<span class="caveat">{result.caveat}</span>{/if}
@@ -98,14 +102,14 @@
         {nameControllers(formatBrokers(ids), controllerIdsOf(model.current.facts))}</Button
       >
     {/each}
-    {#if result && brokers}
+    {#if result}
       <Button
         size="small"
-        disabled={brokers.before === null}
-        tip={brokers.before === null ? 'This page has no recording of the failure' : undefined}
-        onclick={() => openReplay(brokers)}><Play size={12} />Replay</Button
+        disabled={!result.isRecorded}
+        tip={result.isRecorded ? undefined : 'This page has no recording of the failure'}
+        onclick={() => openReplay(result.text)}><Play size={12} />Replay</Button
       >
-      <Button size="small" onclick={() => saveAsDrill(brokers)}>Save as drill</Button>
+      {#if brokers}<Button size="small" onclick={() => saveAsDrill(brokers)}>Save as drill</Button>{/if}
     {/if}
   </div>
   {#if result}<span class="dismiss"
@@ -132,10 +136,10 @@
     flex: none;
     align-content: center;
     align-items: center;
-    gap: 2px 10px;
-    /* Reserve room for the result, so that a failure does not move the stage. */
-    min-height: 64px;
-    padding: 3px 8px 4px 16px;
+    gap: 1px 10px;
+    /* Reserve room for two lines of the result and two of the state, so that a failure does not move the stage. */
+    min-height: 68px;
+    padding: 2px 8px 2px 16px;
     overflow-wrap: anywhere;
     background: var(--surface-1);
     border-bottom: 1px solid var(--line);
@@ -156,7 +160,7 @@
   strong,
   p {
     font-size: var(--size-headline);
-    line-height: 20px;
+    line-height: 17px;
     font-weight: 550;
   }
   strong {
@@ -169,8 +173,13 @@
   .result p {
     grid-area: 2 / 2;
     font-size: var(--size-table);
-    line-height: 15px;
+    line-height: 14px;
     font-weight: 400;
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow: hidden;
   }
   .result .actions {
     grid-area: 2 / 3 / auto / 5;

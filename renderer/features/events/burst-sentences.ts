@@ -2,6 +2,7 @@
 // summarized.
 
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
+import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
 import { nameControllers } from '../../../main/core/nodes.ts';
 import type { EventBurst } from '../../state/bursts.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
@@ -19,11 +20,20 @@ export function isSlowWrite({ events: [{ entry }], sinceFaultMs }: EventBurst): 
   return entry.kind === 'client.recovered' && sinceFaultMs === null && entry.unavailableMs < outageMsMin;
 }
 
+const isInternal = ({ entry }: JournalEvent): boolean => 'topic' in entry && isInternalOrSchemasTopic(entry.topic);
+
 export function describeEventBurst(burst: EventBurst): string {
   const { entry } = burst.events[0];
   const { kind } = entry;
   if (entry.kind === 'client.recovered' && isSlowWrite(burst))
     return `A write took ${formatDuration(entry.unavailableMs)}.`;
+  // The stage and the result leave out internal topics, so they are counted separately here.
+  const [own, ...others] = burst.events.filter((event) => !isInternal(event));
+  const internal = keepLatestPerPartition(burst.events.filter(isInternal)).length;
+  if (own !== undefined && internal > 0) {
+    const also = `${plural(internal, 'internal partition')} ${internal === 1 ? 'was' : 'were'} also affected.`;
+    return `${describeEventBurst({ ...burst, events: [own, ...others] })} ${also}`;
+  }
   // Keep only the latest event per partition, except for ISR changes, because each ISR change may name a different
   // broker.
   const isIsrChange = kind === 'partition.isrShrunk' || kind === 'partition.isrExpanded';
@@ -42,7 +52,8 @@ function keepLatestPerPartition(events: readonly JournalEvent[]): readonly Journ
 
 function summarizeBurst(events: EventBurst['events']): string {
   const [{ entry: first }] = events;
-  const partitions = plural(keepLatestPerPartition(events).length, 'partition');
+  const noun = isInternal(events[0]) && first.kind !== 'coordinator.loaded' ? 'internal partition' : 'partition';
+  const partitions = plural(keepLatestPerPartition(events).length, noun);
   switch (first.kind) {
     case 'partition.leaderElected':
       return first.leader < 0
@@ -112,7 +123,7 @@ function describeNewLeaders(events: EventBurst['events'], partitions: string): s
   const [topLeader] = countsByLeader;
   const [previous = -1] = before;
   if (topLeader && countsByLeader.length === 1) {
-    return `Broker ${topLeader[0]} now leads ${plural(events.length, 'more partition')}${before.size === 1 && previous >= 0 ? `, which broker ${previous} led before` : ''}.`;
+    return `Broker ${topLeader[0]} now leads ${partitions.replace(' ', ' more ')}${before.size === 1 && previous >= 0 ? `, which broker ${previous} led before` : ''}.`;
   }
   return `${partitions} have a new leader: ${formatList(countsByLeader.map(([id, count]) => `broker ${id} took ${count}`))}.`;
 }

@@ -35,9 +35,16 @@ test('names the consumer whose session expired, its successor and the pause', ()
 
 test('gives no duration while a partition has no new owner', () => {
   expect(findAfter('no heartbeat within 6000 ms', holds('a', [0, 1]))).toMatchObject({
-    isUnassigned: true,
+    isRepaired: false,
     sentences: [expect.any(String), 'No member has taken over 1 of its 2 partitions.'],
   });
+});
+
+test('the failure is repaired only when another member joins', () => {
+  const takeover = holds('a', [0, 1, 2]);
+  const joined = { kind: 'group.memberJoined', groupId, memberId: 'c-id', clientId: 'c', protocol: 'classic', replaces: null } as const;
+  expect(findAfter('no heartbeat within 6000 ms', takeover)).toMatchObject({ isRepaired: false, topic: 'orders' });
+  expect(findAfter('no heartbeat within 6000 ms', takeover, joined)?.isRepaired).toBe(true);
 });
 
 test('a member that leaves its group has not failed', () => {

@@ -3,6 +3,7 @@
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { buildGroupHistory } from '../../../main/rehearsal/timeline/rebalances.ts';
+import { findExpiredSessionMs } from '../../state/bursts.ts';
 import { formatDuration, formatList, plural } from '../../text/format.ts';
 
 export type ConsumerFailure = {
@@ -12,8 +13,12 @@ export type ConsumerFailure = {
   readonly brief: string;
   /** When the coordinator removed the member. */
   readonly atMs: number;
-  /** Whether some of the member's partitions have no new owner yet. */
-  readonly isUnassigned: boolean;
+  /** When the last of its partitions got a new owner. */
+  readonly endMs: number;
+  /** The topic of one of the member's partitions, or '' if it had none. */
+  readonly topic: string;
+  /** Whether new members have replaced the failed ones, and all of their partitions have an owner again. */
+  readonly isRepaired: boolean;
 };
 
 const namesMax = 3;
@@ -22,12 +27,6 @@ const failures = new WeakMap<readonly JournalEvent[], ConsumerFailure | null>();
 export function findConsumerFailure(events: readonly JournalEvent[]): ConsumerFailure | null {
   if (!failures.has(events)) failures.set(events, describeLatestExpiry(events));
   return failures.get(events) ?? null;
-}
-
-/** Returns the session timeout of a member that was removed for missing heartbeats, or null for any other event. */
-export function findExpiredSessionMs({ entry }: JournalEvent): number | null {
-  const match = entry.kind === 'group.memberRemoved' ? /^no heartbeat within (\d+) ms$/.exec(entry.reason) : null;
-  return match && Number(match[1]);
 }
 
 function describeLatestExpiry(events: readonly JournalEvent[]): ConsumerFailure | null {
@@ -49,25 +48,35 @@ function describeLatestExpiry(events: readonly JournalEvent[]): ConsumerFailure 
     .filter(({ from, lostMs }) => from === memberId && lostMs === event.wallMs);
   const successors = [...new Set(moves.flatMap(({ to }) => to ?? []))];
   const unassigned = moves.filter(({ to }) => to === null).length;
+  const takeoverMs = moves.reduce((longest, { gainedMs }) => Math.max(longest, (gainedMs ?? 0) - event.wallMs), 0);
+  const ofGroup = events.filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId);
+  const expired = ofGroup.filter(
+    (each) => findExpiredSessionMs(each) !== null && event.wallMs - each.wallMs <= sessionMs,
+  ).length;
+  const joined = ofGroup.filter(
+    ({ entry, wallMs }) => entry.kind === 'group.memberJoined' && wallMs > event.wallMs - sessionMs,
+  ).length;
   const sentences = [`Consumer ${nameOf(memberId)} of group ${groupId} crashed or stopped responding.`];
   if (unassigned > 0)
     sentences.push(`No member has taken over ${unassigned} of its ${plural(moves.length, 'partition')}.`);
   else if (moves.length > 0) {
-    const subject =
+    const owners =
       successors.length > namesMax ? plural(successors.length, 'member') : formatList(successors.map(nameOf));
-    const pauseMs =
-      sessionMs + moves.reduce((latest, { gainedMs }) => Math.max(latest, gainedMs ?? 0), 0) - event.wallMs;
     sentences.push(
-      `${subject} took over its ${plural(moves.length, 'partition')}.`,
-      `They went unread for up to ${formatDuration(pauseMs)}.`,
+      `${owners} took over its ${plural(moves.length, 'partition')}.`,
+      `They went unread for up to ${formatDuration(sessionMs + takeoverMs)}.`,
     );
   }
+  if (expired > 1) sentences.push(`${plural(expired - 1, 'other member')} failed at about the same time.`);
+  const subject = expired > 1 ? `sessions of ${expired} consumers` : `session of consumer ${nameOf(memberId)}`;
   const repeats = moves.length > 0 ? ' Records after its last commit are read again.' : '';
   return {
     sentences,
-    brief: `The session of consumer ${nameOf(memberId)} in group ${groupId} expired.`,
+    brief: `The ${subject} in group ${groupId} expired.`,
     caveat: `Its session expired after ${formatDuration(sessionMs)}.${repeats}`,
     atMs: event.monotonicMs,
-    isUnassigned: unassigned > 0,
+    endMs: event.monotonicMs + takeoverMs,
+    topic: moves[0]?.partition.replace(/-\d+$/, '') ?? '',
+    isRepaired: unassigned === 0 && joined >= expired,
   };
 }

@@ -20,7 +20,8 @@ export type FailureResult = EpisodeResult & {
 /** A failure that follows a drill's step within this time was caused by it. */
 const stepEffectMs = 2000;
 
-export function findFailureResult(model: ClusterModel, recorder: FailureRecorder): FailureResult | null {
+/** `ageMs` is the time since the sample, which is added to the blocks that are still open. */
+export function findFailureResult(model: ClusterModel, recorder: FailureRecorder, ageMs = 0): FailureResult | null {
   const { events, facts } = model;
   if (facts.external !== null || facts.state === 'starting' || facts.state === 'stopping') return null;
   const episode = findLiveEpisodes(model).findLast(({ failures }) =>
@@ -44,8 +45,9 @@ export function findFailureResult(model: ClusterModel, recorder: FailureRecorder
   const blocked = producers.filter(({ blockedMs }) => isOpen(blockedMs)).sort((a, b) => a.blockedMs - b.blockedMs);
   const result = describeEpisodeResult(episode, {
     hasWorkload,
-    workloadBlockedMs: unavailableForMs !== null && isOpen(unavailableForMs) ? unavailableForMs : 0,
-    openBlocks: new Map(blocked.map(({ clientId, blockedMs }) => [clientId, blockedMs])),
+    workloadBlockedMs: unavailableForMs !== null && isOpen(unavailableForMs) ? unavailableForMs + ageMs : 0,
+    openBlocks: new Map(blocked.map(({ clientId, blockedMs }) => [clientId, blockedMs + ageMs])),
+    isPartlyBlocked: blocked.some(({ recordsPerSecond }) => (recordsPerSecond ?? 0) > 0),
     blocks: recorder.longestBlocks(episode.startMs, episode.endMs ?? Infinity),
     acks:
       earlier === undefined

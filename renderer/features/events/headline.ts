@@ -56,15 +56,23 @@ export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: n
   if (facts.state === 'stopping') return { sentence: 'The cluster is shutting down.', tone: 'plain' };
   if (facts.state === 'failed') return errorSummary('The cluster is not running.');
   const episode = facts.external === null ? findLiveEpisodes(model).at(-1) : undefined;
-  const { offline, underReplicated, refusing } = countPartitions(model.partitions.values());
+  const counts = countPartitions(model.partitions.values());
+  const { offline, underReplicated, refusing } = counts;
+  // The stage shows only the user's topics, so the internal ones are counted separately.
+  const partitionsThatAre = (state: keyof typeof counts): string => {
+    const lists = model.topics.flatMap(({ topic, internal }) => (internal ? [model.partitions.get(topic) ?? []] : []));
+    const internal = countPartitions(lists)[state];
+    if (internal === counts[state]) return plural(internal, 'internal partition');
+    return `${plural(counts[state] - internal, 'partition')}${internal > 0 ? ` and ${plural(internal, 'internal one')}` : ''}`;
+  };
   const down = listClusterNodes(model).filter((broker) => !isBrokerUp(broker));
   const downBrokersText = down.length === 0 ? '' : ` ${brokersText(down)}`;
   if (episode?.quorumLosses?.some(({ toMs }) => toMs === null) === true)
     return errorSummary(`${quorumLostText}${downBrokersText}`);
   if (offline > 0)
-    return errorSummary(`${plural(offline, 'partition')} without a leader: no reads, no writes.${downBrokersText}`);
+    return errorSummary(`${partitionsThatAre('offline')} without a leader: no reads, no writes.${downBrokersText}`);
   if (refusing > 0) {
-    const rejectedWritesText = `${plural(refusing, 'partition')} ${refusing === 1 ? 'refuses' : 'refuse'} writes with acks=all`;
+    const rejectedWritesText = `${partitionsThatAre('refusing')} ${refusing === 1 ? 'refuses' : 'refuse'} writes with acks=all`;
     return errorSummary(
       `${rejectedWritesText}: fewer replicas are in sync than min.insync.replicas.${downBrokersText}`,
     );
@@ -82,11 +90,7 @@ export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: n
   if (lacksController(facts)) {
     return errorSummary(`No active controller: nothing can be created, changed or elected.${downBrokersText}`);
   }
-  // The stage shows only the user's topics, so a count that includes the internal ones needs an explanation.
-  const internal = countPartitions(
-    model.topics.flatMap(({ topic, internal }) => (internal ? [model.partitions.get(topic) ?? []] : [])),
-  ).underReplicated;
-  const short = `${plural(underReplicated, 'partition')} ${underReplicated === 1 ? 'has' : 'have'} fewer in-sync replicas than configured${internal > 0 ? ` (${internal} internal)` : ''}.`;
+  const short = `${partitionsThatAre('underReplicated')} ${underReplicated === 1 ? 'has' : 'have'} fewer in-sync replicas than configured.`;
   if (down.length > 0) return warningSummary(`${brokersText(down)}${underReplicated > 0 ? ` ${short}` : ''}`);
   if (underReplicated > 0) return warningSummary(short);
   if (facts.faults.length > 0)

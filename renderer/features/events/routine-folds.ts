@@ -3,9 +3,8 @@
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
 import { eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-import type { EventBurst } from '../../state/bursts.ts';
+import { type EventBurst, findExpiredSessionMs } from '../../state/bursts.ts';
 import { isSlowWrite } from './burst-sentences.ts';
-import { findExpiredSessionMs } from './consumer-failure.ts';
 
 export type EventListRow =
   | { readonly kind: 'burst'; readonly key: string; readonly burst: EventBurst; readonly isInFold: boolean }

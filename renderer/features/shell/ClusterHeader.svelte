@@ -1,6 +1,7 @@
 <!-- The page header, with the cluster's name, status and bootstrap address. -->
 <script lang="ts">
   import { formatBrokerEngine } from '../../../main/core/broker-engine.ts';
+  import { BrokerFaultTracker, findExpiredSessionMs } from '../../state/bursts.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { clusterStatus } from '../../state/cluster-status.ts';
   import { formatDuration } from '../../text/format.ts';
@@ -16,6 +17,11 @@
   const name = $derived(
     facts.ephemeral ? 'Ephemeral cluster' : ((facts.dataDir ?? '').split(/[\\/]/).filter(Boolean).at(-1) ?? 'Cluster'),
   );
+  const events = $derived(model.current.events);
+  // After a failure, the start-up time would be mistaken for the time of the recovery.
+  const hasFailed = $derived(
+    events.some((event) => new BrokerFaultTracker().isFault(event.entry) || findExpiredSessionMs(event) !== null),
+  );
   const mac = navigator.platform.startsWith('Mac');
 </script>
 
@@ -29,7 +35,7 @@
   <span class="state {statusStyle.tone}" data-tip={facts.problem ?? statusStyle.meaning}
     ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
   >
-  {#if facts.readyMs !== null}<span
+  {#if facts.readyMs !== null && statusStyle.tone === 'ok' && !hasFailed}<span
       class="caption spare"
       data-tip="Time from the start command until every broker was unfenced and visible to clients (exact)"
       >ready in {formatDuration(facts.readyMs)}</span

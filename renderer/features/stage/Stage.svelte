@@ -133,8 +133,9 @@
         <!-- The badge is keyed by partition, so that the same element moves to the new leader after an election. -->
         {#key `${stage.topic}-${stage.focus?.partition}`}
           {#if leaderCard}
-            <span class="leader" aria-hidden="true" style:left="{leaderCard.x}px" style:translate="0 {leaderCard.y}px"
-              ><i></i>Leader</span
+            {@const isOffline = stage.focus?.health === 'offline'}
+            <span class="leader" class:offline={isOffline} aria-hidden="true" style:left="{leaderCard.x}px" style:translate="0 {leaderCard.y}px"
+              >{#if isOffline}Offline{:else}<i></i>Leader{/if}</span
             >
           {/if}
         {/key}
@@ -285,6 +286,10 @@
     font-weight: 650;
     pointer-events: none;
     transition: translate 450ms var(--ease);
+  }
+  .offline {
+    background: var(--lost-soft);
+    color: var(--lost-text);
   }
   .leader i {
     width: 6px;

@@ -45,6 +45,7 @@
   class:paused={broker.process === 'paused'}
   class:isolated={broker.isIsolated}
   class:clickable={onopen !== undefined}
+  style:--heading={replica === undefined ? `${box.height}px` : undefined}
   style:left="{box.x}px"
   style:top="{box.y}px"
   style:width="{box.width}px"
@@ -65,7 +66,7 @@
       >
     {/if}
     {#each labels as { text, tone }, index (index)}
-      <span class="label status {tone}">{text}</span>
+      <span class="label status truncate {tone}" data-tip={text}>{text}</span>
     {/each}
     {#if isSaturated}<span class="label degraded">Saturated</span>{/if}
     <span class="figures">
@@ -112,7 +113,6 @@
     transition: background 160ms var(--ease);
   }
   .slim {
-    --heading: 24px;
     --edge: var(--line);
     border-radius: 6px;
   }
@@ -155,7 +155,8 @@
     white-space: nowrap;
   }
   .clickable .heading {
-    padding-right: 34px;
+    margin-right: 32px;
+    padding-right: 2px;
   }
   .name {
     display: flex;
@@ -179,6 +180,13 @@
     padding: 1px 7px;
     border-radius: 999px;
     font-weight: 600;
+  }
+  /* Only the last label, which is the least important one, shrinks to stay clear of the menu button. */
+  .status {
+    display: block;
+  }
+  .status:has(+ .status) {
+    flex: none;
   }
   .controller {
     color: var(--text-1);

@@ -22,6 +22,11 @@ export type LiveStageOptions = Pick<StageInput, 'topic' | 'chosenPartition'> & {
   readonly drill?: Pick<DrillProgress, 'samples' | 'marks' | 'originMs'>;
 };
 
+/** Returns how far the displayed time is past the sample. The headline uses it too, so that durations agree. */
+export function findDisplayedAgeMs({ events, facts }: ClusterModel, ageMs: number): number {
+  return events.reduce((latest, { monotonicMs }) => Math.max(latest, monotonicMs - facts.monotonicMs), ageMs);
+}
+
 export class LiveStageBuilder {
   #samples: ClusterModel[] = [];
   #journal: { readonly source: readonly JournalEvent[]; readonly sorted: readonly JournalEvent[] } | null = null;
@@ -38,7 +43,7 @@ export class LiveStageBuilder {
       this.#journal = { source: cluster.events, sorted };
     }
     const events = this.#journal.sorted;
-    const nowMs = Math.max(sampledMs + ageMs, events.at(-1)?.monotonicMs ?? 0);
+    const nowMs = sampledMs + findDisplayedAgeMs(cluster, ageMs);
     const clients = drill
       ? findDrillClients({ cluster, topic, samples: drill.samples, marks: drill.marks, atMs: nowMs - drill.originMs })
       : findClusterClients(cluster, earlier(consumptionRateWindowMs), topic);

@@ -7,12 +7,13 @@ import { groupBy } from '../../../main/core/group-by.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { plural } from '../../text/format.ts';
 import { compareNames } from '../../text/name-order.ts';
-import type {
-  StageClientEvent,
-  StageConsumerGroup,
-  StageGroupMember,
-  StageInput,
-  StageProducer,
+import {
+  isServing,
+  type StageClientEvent,
+  type StageConsumerGroup,
+  type StageGroupMember,
+  type StageInput,
+  type StageProducer,
 } from './stage-state.ts';
 
 type Clients = Pick<StageInput, 'producers' | 'groups' | 'bandwidthShares'>;
@@ -178,6 +179,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
     const stalledMs = workload.unavailableForMs ?? 0;
     producers.push({
       name: 'Workload',
+      isWorkload: true,
       detail: 'acks=all',
       perSecond: stalledMs > 0 ? 0 : workload.acknowledgedPerSecond,
       backlog: Math.max(0, workload.sent - workload.acknowledged - workload.failed),
@@ -206,7 +208,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
       return {
         name: group.groupId,
         groupId: group.groupId,
-        detail: describeGroup(group.members.length, group.state),
+        detail: describeObservedGroup(group, cluster),
         perSecond: isWorkload ? workload.consumedPerSecond : commitRate(group, cluster, before, topic),
         isEstimated: !isWorkload,
         lag: lags.includes(null) ? null : lags.reduce<number>((sum, lag) => sum + (lag ?? 0), 0),
@@ -240,6 +242,12 @@ function listMembers(group: GroupView, cluster: ClusterModel, topic: string): re
 
 function describeGroup(members: number, state: string): string {
   return /rebalanc|reconcil|assigning/i.test(state) ? 'rebalancing' : plural(members, 'member');
+}
+
+function describeObservedGroup(group: GroupView, { brokers }: ClusterModel): string {
+  // Only the coordinator knows the members.
+  if (brokers.some((each) => each.id === group.coordinator && !isServing(each))) return 'coordinator offline';
+  return describeGroup(group.members.length, group.state);
 }
 
 function commitRate(group: GroupView, now: ClusterModel, before: ClusterModel | null, topic: string): number | null {

@@ -39,6 +39,7 @@ export const cellPitch = 11;
 export const clientHeights = { producer: 108, group: 94, member: 18, least: 46 } as const;
 /** A broker's card is large if the broker has a replica of the displayed partition, and otherwise a slim row. */
 const brokerHeights = { large: 92, slim: 24 } as const;
+const compactHeights = { large: 89, slim: 18 } as const;
 const memberRowsMax = 8;
 const margin = 12;
 const top = 26;
@@ -69,16 +70,18 @@ export function computeStageLayout(stage: StageState, width: number, availableHe
   const hasRacks = rackNames.some((name) => name !== null);
   const rackGap = hasRacks ? 9 : 0;
   const cardWidth = brokerWidth - (hasRacks ? rackLabelWidth : 0);
-  const heights = stage.brokers.map(({ id }) =>
-    stage.focus?.replicas.some(({ brokerId }) => brokerId === id) ? brokerHeights.large : brokerHeights.slim,
+  const sizes = stage.brokers.map(({ id }) =>
+    stage.focus?.replicas.some(({ brokerId }) => brokerId === id) ? 'large' : 'slim',
   );
-  const needed = sum(heights) + rackGap * (rackNames.length - 1);
-  const gapCount = Math.max(1, heights.length - 1);
-  const gap = clamp(Math.floor((availableHeight - top - margin - needed) / gapCount), 3, heights.length > 5 ? 8 : 36);
-  const used = needed + gap * (heights.length - 1);
-  const height = Math.max(availableHeight, top + used + margin);
+  const gapCount = Math.max(1, sizes.length - 1);
+  const room = availableHeight - top - rackGap * (rackNames.length - 1);
+  const isCompact = sizes.includes('slim') && sum(sizes.map((size) => brokerHeights[size] + 3)) + margin > room;
+  const heights = sizes.map((size) => (isCompact ? compactHeights : brokerHeights)[size]);
+  const gap = clamp(Math.floor((room - margin - sum(heights)) / gapCount), 2, heights.length > 5 ? 8 : 36);
+  const used = sum(heights) + rackGap * (rackNames.length - 1) + gap * (heights.length - 1);
+  const height = Math.max(availableHeight, top + used + (isCompact ? 0 : margin));
   // Leave only a little space above the brokers, so that they stay near the column titles in a tall window.
-  const firstY = top + Math.min(margin, Math.floor((height - top - margin - used) / 2));
+  const firstY = top + clamp(Math.floor((height - top - margin - used) / 2), 0, margin);
   const brokers = new Map(
     stage.brokers.map(({ id, rack }, index): [number, Box] => [
       id,

@@ -50,6 +50,7 @@ export type StageProducer = {
    * "Other producers".
    */
   readonly isAggregate?: true;
+  readonly isWorkload?: true;
   /** A short description, such as `acks=all`. */
   readonly detail: string;
   readonly perSecond: number | null;

@@ -110,7 +110,7 @@ export function describeReplica(
   replica: StageReplica,
 ): string {
   const { role, leaderEpoch, logEndOffset } = replica;
-  const subject = `${topic}-${partition.partition}: ${roleLabels[role]}`;
+  const subject = `${topic}-${partition.partition}: ${role === 'leader' && partition.health === 'offline' ? 'Offline, last leader' : roleLabels[role]}`;
   const note = replicaLogStatusLabel(partition, replica);
   const end = logEndOffset === null ? 'not reported' : formatCount(logEndOffset);
   const watermark = role === 'leader' ? `, high watermark ${formatCount(partition.highWatermark)}` : '';

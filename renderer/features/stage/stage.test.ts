@@ -245,6 +245,17 @@ test('with 3 to 12 brokers and any leader, cards do not overlap, and a replicati
   }
 });
 
+test('nine brokers fit below 500 tiles in a window of 1100 × 800 px', () => {
+  expect(computeStageLayout(stageOf({ brokers: brokers(9) }), 730, 420).height).toBe(420);
+});
+
+test('a killed broker is not labeled as the leader, and the members of its groups are unknown', () => {
+  const killed = brokers(3).map((each) => (each.id === 1 ? { ...each, process: 'killed' as const } : each));
+  const text = describeStageAsText(stageOf({ brokers: killed, groups: [{ ...group('billing', ['a']), coordinator: 1 }] })).join(' ');
+  expect(text).toContain('orders-0: Offline, last leader');
+  expect(text).toContain('Group billing: coordinator offline');
+});
+
 test('a replay hides a topic left over from an earlier run until the topic is recreated', () => {
   const left = { ...buildTestTopicView('orders', 1), topicId: 'of the run before' };
   const replay = new ReplayStageBuilder({

@@ -93,6 +93,9 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
       facts.silentSinceMs.delete(entry.brokerId);
     else if (isRecent && (entry.kind === 'broker.fenced' || entry.kind === 'broker.unfenced'))
       facts.fenced.set(entry.brokerId, entry.kind === 'broker.fenced');
+    // A truncation that stayed visible would look like a consequence of the next failure.
+    if (/^(process\.(killed|paused|powerLost)|fault\.added)/.test(entry.kind))
+      for (const { truncations } of facts.partitions.values()) truncations.clear();
     if (entry.kind === 'process.started') facts.startedMs.set(entry.brokerId, monotonicMs);
     applyQuorumEvent(facts, event, isRecent);
     applyPartitionEvent(facts, event, isRecent);

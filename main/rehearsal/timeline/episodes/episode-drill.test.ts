@@ -108,7 +108,7 @@ test('the result makes no claim about loss without evidence, and reports missing
     }).sentences.at(-1);
   expect(lastOf('killed', {})).toBe('Nothing was lost.');
   expect(lastOf('killed', { truncatedRecords: 3 })).toBe('Writes without acks=all may be lost.');
-  expect(lastOf('killed', { truncatedRecords: 3 }, { acks: [-1] })).toBe('Nothing was lost.');
+  expect(lastOf('killed', { truncatedRecords: 3 }, { acks: [-1] })).toBe('Nothing acknowledged was lost.');
   expect(lastOf('powerLost', {}, { workloadBlockedMs: 900 })).toBe('Broker 1 lost power.');
   expect(lastOf('powerLost', {}, { blocks: new Map([['shop', 1500]]) })).toBe('Writes from “shop” paused for 1.5 s.');
   expect(lastOf('powerLost', {})).toBe('No partition went offline.');

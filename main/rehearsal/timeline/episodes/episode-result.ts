@@ -14,6 +14,8 @@ export type EpisodeEvidence = {
   readonly workloadBlockedMs: number;
   /** How long each of the user's producers that is still blocked has been, by client id. */
   readonly openBlocks: ReadonlyMap<string, number>;
+  /** Whether a blocked producer still writes to other partitions. */
+  readonly isPartlyBlocked?: boolean;
   /** The longest block of each of the user's producers, by client id, as the brokers observed it. */
   readonly blocks: ReadonlyMap<string, number>;
   /** The `acks` of the observed producers, with −1 for all. It is empty if the producers are unknown. */
@@ -112,8 +114,9 @@ function describeBlocks(blocks: EpisodeEvidence['blocks'], workloadMs: number, v
   return `Writes from ${subject} ${verb} for ${blocks.size > 1 ? 'up to ' : ''}${formatDuration(ms)}${workload}.`;
 }
 
-function describeOpenBlocks({ openBlocks, workloadBlockedMs }: EpisodeEvidence): string {
-  if (openBlocks.size > 0) return describeBlocks(openBlocks, workloadBlockedMs, 'have been blocked');
+function describeOpenBlocks({ openBlocks, workloadBlockedMs, isPartlyBlocked }: EpisodeEvidence): string {
+  const text = describeBlocks(openBlocks, workloadBlockedMs, 'have been blocked');
+  if (text !== '') return isPartlyBlocked === true ? text.replace('Writes', 'Some writes') : text;
   return workloadBlockedMs > 0 ? `Writes have been blocked for ${formatDuration(workloadBlockedMs)}.` : '';
 }
 
@@ -149,7 +152,7 @@ function describeLoss(
     return ['', 'Whether records were lost is unknown. A drill counts them.'];
   if (truncatedRecords > 0 && isAcksAll)
     return [
-      'Nothing was lost.',
+      'Nothing acknowledged was lost.',
       `Replicas truncated ${plural(truncatedRecords, 'record')} that had not been acknowledged.`,
     ];
   if (truncatedRecords > 0)
@@ -163,6 +166,9 @@ function describeLoss(
   // Only when the former leaders have rejoined is it known that they held no record that their successors lack.
   if (endMs !== null) return ['Nothing was lost.', 'No replica truncated its log.'];
   if (episode.outages.length + findTakeovers(episode).length === 0) return ['Nothing was lost.', 'No leader changed.'];
-  if (isAcksAll) return ['Nothing was lost.', 'The producers use acks=all, and every new leader was in sync.'];
+  // A leader that is cut off keeps appending, so the stage shows diverged records beside this claim.
+  if (isAcksAll && failures.some(({ kind }) => kind === 'fault'))
+    return ['Nothing acknowledged was lost.', 'With acks=all, diverged records were never acknowledged.'];
+  if (isAcksAll) return ['Nothing was lost.', 'With acks=all, the new leaders have every acknowledged record.'];
   return ['Nothing committed was lost.', 'Writes with acks=1 can be checked only after the repair.'];
 }
