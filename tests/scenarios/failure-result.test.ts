@@ -11,7 +11,7 @@ import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report
 import { parseSavedRun } from '../../main/rehearsal/drills/run-file.ts';
 import { findDecisiveMoment } from '../../main/rehearsal/timeline/decisive-moment.ts';
 import { writeEpisodeDrill } from '../../main/rehearsal/timeline/episodes/episode-drill.ts';
-import { findEpisodeSetting, findFailureResult } from '../../renderer/features/events/failure-result.ts';
+import { findAffectedTopic, findEpisodeSetting, findFailureResult } from '../../renderer/features/events/failure-result.ts';
 import { findDisplayedAgeMs, LiveStageBuilder } from '../../renderer/features/stage/live-stage.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';
@@ -154,6 +154,15 @@ test('a producer that the drill did not count does not hide the loss of another 
   const { producers, caption } = new ReplayStageBuilder(run).at(run.elapsedMs, 'payments');
   expect(producers.map(({ lost }) => lost)).toEqual([59, 0, null]);
   expect(caption.text).toContain('lost 59 acknowledged records');
+});
+
+test('the replay and the drill are about the affected topic that was being written to', () => {
+  const { model, result } = watch(withProducer(load('leader-crash'), () => ({ acks: 1 })));
+  if (!result?.before) return expect.fail('there is no recording');
+  const { episode, before } = result;
+  const outages = [...episode.outages.map((each) => ({ ...each, partition: 'idle-0' })), ...episode.outages];
+  expect(findAffectedTopic({ ...episode, outages }, before)).toBe('payments');
+  expect(findEpisodeSetting(result, model).acks).toEqual([1]);
 });
 
 test('the result never claims that a producer with acks=0 lost nothing', () => {

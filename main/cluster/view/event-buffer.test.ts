@@ -39,11 +39,11 @@ test('old elections leave half of the list to newer events', () => {
   ]);
 });
 
-test('pending events are returned once, and capped to the newest 500', () => {
+test('pending events are returned once, and capped to the number that a page retains', () => {
   const events = new EventBuffer();
   events.add([ready(1)]);
   expect(events.takePending().map(({ sequence }) => sequence)).toEqual([1]);
   expect(events.takePending()).toEqual([]);
-  events.add(Array.from({ length: 501 }, (_, index) => ready(2 + index)));
+  events.add(Array.from({ length: maxRetainedJournalEvents + 1 }, (_, index) => ready(2 + index)));
   expect(events.takePending()[0]?.sequence).toBe(3);
 });

@@ -7,8 +7,6 @@ import { maxRetainedJournalEvents, type JournalEvent } from '../../contract/view
 /** Quorum and group events have their own limits, so that a burst of replica events does not evict them. */
 const rareEventsMax = { quorum: 1000, group: 4000 } as const;
 export type EventHistoryCategory = keyof typeof rareEventsMax;
-/** The maximum number of events in one update to subscribers. `retainEvents` chooses among more. */
-const pendingEventsMax = 500;
 
 export class EventBuffer {
   #newest: JournalEvent[] = [];
@@ -32,12 +30,15 @@ export class EventBuffer {
       else if (event.entry.kind.startsWith('group.')) this.#rare.group.push(event);
     }
     this.#newest = retainEvents(this.#newest, maxRetainedJournalEvents);
-    this.#pending = retainEvents(this.#pending, pendingEventsMax);
+    this.#pending = retainEvents(this.#pending, maxRetainedJournalEvents);
     this.#rare.quorum = retainEvents(this.#rare.quorum, rareEventsMax.quorum);
     this.#rare.group = retainEvents(this.#rare.group, rareEventsMax.group);
   }
 
-  /** Returns up to `pendingEventsMax` of the events added since the last call. */
+  /**
+   * Returns the events added since the last call, up to the number that a page retains. A lower limit would leave
+   * gaps in a journal that the page considers complete, and a missed takeover looks like an outage that never ends.
+   */
   takePending(): readonly JournalEvent[] {
     const pending = this.#pending;
     this.#pending = [];

@@ -23,7 +23,7 @@
   import FaultsBar from '../faults/FaultsBar.svelte';
   import { findDisplayedAgeMs } from '../stage/live-stage.ts';
   import Replay from '../stage/Replay.svelte';
-  import { findConsumerFailure } from './consumer-failure.ts';
+  import { findConsumerFailure, isAfterEpisode } from './consumer-failure.ts';
   import { type FailureResult, findEpisodeSetting, findFailureResult } from './failure-result.ts';
   import { buildClusterStatusSummary } from './headline.ts';
   import { eventToneStyles } from './tone-styles.ts';
@@ -39,7 +39,7 @@
   const latestConsumer = $derived(drills.isRunning ? null : findConsumerFailure(model.current.events));
   /** A consumer's failure is part of the brokers' episode in which it happens, and replaces an earlier one. */
   const consumer = $derived((latestConsumer?.atMs ?? 0) >= (latest?.episode.startMs ?? 0) ? latestConsumer : null);
-  const brokers = $derived((consumer?.atMs ?? 0) > (latest?.episode.endMs ?? Infinity) ? null : latest);
+  const brokers = $derived(isAfterEpisode(consumer, latest?.episode.endMs ?? null) ? null : latest);
   const startMs = $derived(brokers?.episode.startMs ?? consumer?.atMs ?? 0);
   const result = $derived.by(() => {
     const latestMs = Math.max(brokers?.latestMs ?? -1, consumer?.atMs ?? -1);
@@ -61,6 +61,11 @@
       return ids.length === 0 || model.current.facts.state === 'stopping' ? [] : [{ verb, ids }];
     }),
   );
+
+  // A user who has caused a failure no longer needs the invitation to do so.
+  $effect(() => {
+    if (brokers && page.appPreferences.isLoaded && !page.preferences.welcomed) page.preferences.welcomed = true;
+  });
 
   let recording = $state.raw<{ run: DrillReplayData; title: string; topic: string } | null>(null);
   let replay = $state<Replay>();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../../main/contract/views.ts';
 import { buildTestJournalEvent } from '../../state/fixtures.test-data.ts';
-import { findConsumerFailure } from './consumer-failure.ts';
+import { findConsumerFailure, isAfterEpisode } from './consumer-failure.ts';
 
 const groupId = 'billing';
 const holds = (clientId: string, partitions: number[]): JournalEntry => ({
@@ -45,6 +45,11 @@ test('the failure is repaired only when another member joins', () => {
   const joined = { kind: 'group.memberJoined', groupId, memberId: 'c-id', clientId: 'c', protocol: 'classic', replaces: null } as const;
   expect(findAfter('no heartbeat within 6000 ms', takeover)).toMatchObject({ isRepaired: false, topic: 'orders' });
   expect(findAfter('no heartbeat within 6000 ms', takeover, joined)?.isRepaired).toBe(true);
+});
+
+test('a session that began before the brokers had recovered belongs to their episode', () => {
+  const failure = findAfter('no heartbeat within 45000 ms');
+  expect([null, -30_000, -60_000].map((endMs) => isAfterEpisode(failure, endMs))).toEqual([false, false, true]);
 });
 
 test('a member that leaves its group has not failed', () => {

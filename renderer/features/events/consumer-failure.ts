@@ -13,6 +13,8 @@ export type ConsumerFailure = {
   readonly brief: string;
   /** When the coordinator removed the member. */
   readonly atMs: number;
+  /** When the member's last session began, which is the earliest time at which it can have failed. */
+  readonly silentMs: number;
   /** When the last of its partitions got a new owner. */
   readonly endMs: number;
   /** The topic of one of the member's partitions, or '' if it had none. */
@@ -21,12 +23,19 @@ export type ConsumerFailure = {
   readonly isRepaired: boolean;
 };
 
+/** A consumer may need this long after a repair to find its coordinator, which then starts a new session for it. */
+const reconnectMs = 5000;
 const namesMax = 3;
 const failures = new WeakMap<readonly JournalEvent[], ConsumerFailure | null>();
 
 export function findConsumerFailure(events: readonly JournalEvent[]): ConsumerFailure | null {
   if (!failures.has(events)) failures.set(events, describeLatestExpiry(events));
   return failures.get(events) ?? null;
+}
+
+/** Whether a consumer's failure is unrelated to the brokers' episode that ended at `endMs`, or has not ended (null). */
+export function isAfterEpisode(consumer: ConsumerFailure | null, endMs: number | null): boolean {
+  return consumer !== null && endMs !== null && consumer.silentMs > endMs + reconnectMs;
 }
 
 function describeLatestExpiry(events: readonly JournalEvent[]): ConsumerFailure | null {
@@ -75,6 +84,7 @@ function describeLatestExpiry(events: readonly JournalEvent[]): ConsumerFailure 
     brief: `The ${subject} in group ${groupId} expired.`,
     caveat: `Its session expired after ${formatDuration(sessionMs)}.${repeats}`,
     atMs: event.monotonicMs,
+    silentMs: event.monotonicMs - sessionMs,
     endMs: event.monotonicMs + takeoverMs,
     topic: moves[0]?.partition.replace(/-\d+$/, '') ?? '',
     isRepaired: unassigned === 0 && joined >= expired,

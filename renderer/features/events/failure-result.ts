@@ -82,11 +82,25 @@ function countMissingRecords({ startMs, endMs }: Episode, before: ClusterModel, 
   return [...missing.values()].reduce((sum, count) => sum + count, 0);
 }
 
+/**
+ * Returns the topic on which the episode matters most, or undefined if no affected topic was being written to. A topic
+ * with a producer that can lose records comes first, then one with any of the user's producers, then the busiest.
+ */
+export function findAffectedTopic({ outages, elections }: Episode, { partitions, facts }: ClusterModel): string | undefined {
+  const names = [...outages.map(({ partition }) => partition), ...elections.map(({ of }) => of)];
+  const ranked = [...new Set(names.map((name) => name.slice(0, name.lastIndexOf('-'))))].map((topic) => {
+    const writers = (facts.producers ?? []).filter((each) => each.topic === topic && (each.recordsPerSecond ?? 0) > 0);
+    const rate = (partitions.get(topic) ?? []).reduce((sum, each) => sum + (each.messagesInPerSecond ?? 0), 0);
+    return { topic, rate, rank: Number(writers.length > 0) + Number(writers.some(({ acks }) => acks !== -1)) };
+  });
+  return ranked.filter(({ rate }) => rate > 0).sort((a, b) => b.rank - a.rank || b.rate - a.rate)[0]?.topic;
+}
+
 /** Returns the topic that a replay or a drill of the episode is about, and the cluster around it. */
 export function findEpisodeSetting({ episode, before }: FailureResult, model: ClusterModel): EpisodeSetting {
   const { brokers, facts, partitions, topics } = before ?? model;
   const affected = episode.outages.map(({ partition }) => partition.slice(0, partition.lastIndexOf('-')));
-  const names = [...(facts.workload.running ? [facts.workload.topic] : []), ...affected];
+  const names = [findAffectedTopic(episode, before ?? model), ...(facts.workload.running ? [facts.workload.topic] : []), ...affected];
   const view =
     names.map((name) => topics.find(({ topic }) => topic === name)).find(Boolean) ??
     topics.find(({ internal }) => !internal);
@@ -99,6 +113,7 @@ export function findEpisodeSetting({ episode, before }: FailureResult, model: Cl
     topic: view?.topic ?? 'orders',
     partitionCount: view?.partitionCount ?? 3,
     replicationFactor: view?.replicationFactor ?? Math.min(3, brokers.length),
+    acks: facts.producers?.filter(({ topic }) => topic === view?.topic).map(({ acks }) => acks) ?? [],
     inSyncMin: partitions.get(view?.topic ?? '')?.[0]?.inSyncMin,
   };
 }

@@ -5,7 +5,7 @@
   import type { GroupView } from '../../../main/contract/views.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { explainLag, findHotKey, findLaggingPartition, findNextOffset, type HotKey } from './lag-explanation.ts';
+  import { explainLag, findHotKey, findLaggingPartition, type HotKey, planKeySample } from './lag-explanation.ts';
 
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
@@ -20,21 +20,24 @@
     if (lagging === null || document.hidden) return;
     const { key, topic, partition } = lagging;
     try {
-      const { messages, atEnd, problems } = await cluster.bridge.request('messages.read', {
-        topic,
-        positions: [{ partition, offset: findNextOffset(lagging) }],
-        until: [],
-        isolation: 'read_uncommitted',
-        limit: recordsPerReadMax,
-        scanMax: recordsPerReadMax,
-        waitMs: 0,
-        text: '',
-        expression: '',
-        control: false,
-        previewBytes: 256,
-      });
-      if (key === laggingKey)
-        sample = { key, hotKey: findHotKey(messages, atEnd), problem: problems[0]?.message ?? null };
+      const reads = [];
+      for (const { from, to, limit } of planKeySample(lagging, recordsPerReadMax))
+        reads.push(await cluster.bridge.request('messages.read', {
+          topic,
+          positions: [{ partition, offset: from }],
+          until: [{ partition, offset: to }],
+          isolation: 'read_uncommitted',
+          limit,
+          scanMax: recordsPerReadMax,
+          waitMs: 0,
+          text: '',
+          expression: '',
+          control: false,
+          previewBytes: 256,
+        }));
+      const hotKey = findHotKey(reads.flatMap(({ messages }) => messages), reads.every(({ atEnd }) => atEnd));
+      const [problem] = reads.flatMap(({ problems }) => problems);
+      if (key === laggingKey) sample = { key, hotKey, problem: problem?.message ?? null };
     } catch (error) {
       if (key === laggingKey) sample = { key, hotKey: null, problem: toDisplayableError(error).message };
     }

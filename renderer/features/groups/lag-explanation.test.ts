@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GroupView } from '../../../main/contract/views.ts';
-import { explainLag, findHotKey, queryForFirstUnread } from './lag-explanation.ts';
+import { explainLag, findHotKey, planKeySample, queryForFirstUnread } from './lag-explanation.ts';
 
 const partitionOf = (lag: number | null, partition = 0, memberId: string | null = null) => {
   return { topic: 'parcels', partition, committedOffset: 5, logEndOffset: null, lag, memberId };
@@ -49,7 +49,13 @@ test('names a hot key, and states whether all unread records were sampled', () =
   const sample = [...records(10, 'other'), ...records(80, 'acme'), ...records(10, null)];
   const explain = (isComplete: boolean) => explainLag(groupOf([6, 6, 88]), findHotKey(sample, isComplete));
   expect(explain(true)).toBe('parcels-2 holds 88 % of the lag, and the key acme is 80 % of its unread records.');
-  expect(explain(false)).toContain('80 % of its first 100 unread records');
+  expect(explain(false)).toContain('80 % of a sample of 100 of its unread records');
+});
+
+test('the key sample is spread over all unread records', () => {
+  const ranges = planKeySample({ ...partitionOf(10_000), logEndOffset: 10_005 }, 1000);
+  expect([ranges.length, ranges.at(-1)]).toEqual([20, { from: 9505, to: 10_005, limit: 50 }]);
+  expect(planKeySample({ ...partitionOf(85), logEndOffset: 90 }, 1000)).toEqual([{ from: 5, to: 90, limit: 1000 }]);
 });
 
 test('finds no hot key among missing keys, truncated keys or very few records', () => {

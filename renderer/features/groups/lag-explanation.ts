@@ -8,7 +8,7 @@ import type { RouteQuery } from '../../state/route.ts';
 import { formatCount, formatPercent, plural } from '../../text/format.ts';
 import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
 
-/** The most frequent key among the first `sampled` unread records of a partition. */
+/** The most frequent key among `sampled` unread records of a partition. */
 export type HotKey = {
   readonly text: string;
   readonly share: number;
@@ -36,7 +36,16 @@ export function findLaggingPartition(group: GroupView): GroupPartitionRow | null
   return rows.length === 1 || isSkewed(largest.lag / (sumKnownLag(group) ?? 0), 1 / rows.length) ? largest : null;
 }
 
-/** `messages` are a partition's first unread records, and `isComplete` is true if there are no others. */
+/** Splits a partition's unread offsets into ranges whose first records make up a sample of at most `size` records. */
+export function planKeySample(partition: GroupPartitionView, size: number) {
+  const from = findNextOffset(partition);
+  const length = (partition.logEndOffset ?? from + size) - from;
+  const count = length > size ? 20 : 1;
+  const startOf = (index: number): number => from + Math.floor((length * index) / count);
+  return Array.from({ length: count }, (_, index) => ({ from: startOf(index), to: startOf(index + 1), limit: size / count }));
+}
+
+/** `messages` are a sample of a partition's unread records, and `isComplete` is true if there are no others. */
 export function findHotKey(
   messages: readonly (Pick<RawMessageView, 'key' | 'keyBytes'> & {
     readonly decoded: { readonly key: { readonly text: string } | null };
@@ -70,8 +79,8 @@ export function explainLag(group: GroupView, hotKey: HotKey | null): string | nu
     if (hotKey === null)
       return `${start}${group.members.length > 0 && lagging.owner === null ? ', and it is unassigned' : ''}.`;
     const key = hotKey.text === '' ? 'the empty key' : `the key ${hotKey.text}`;
-    const records = `${hotKey.isComplete ? '' : `first ${formatCount(hotKey.sampled)} `}unread records`;
-    return `${start}, and ${key} is ${formatPercent(hotKey.share)} of its ${records}.`;
+    const records = `${hotKey.isComplete ? '' : `a sample of ${formatCount(hotKey.sampled)} of `}its unread records`;
+    return `${start}, and ${key} is ${formatPercent(hotKey.share)} of ${records}.`;
   }
   const rows = buildGroupPartitionRows(group).filter(({ lag }) => lag !== null);
   for (const owner of new Set(rows.map((row) => row.owner))) {
@@ -87,7 +96,7 @@ export function explainLag(group: GroupView, hotKey: HotKey | null): string | nu
 }
 
 /** Returns the offset from which a group reads next. Retention may have deleted the record at its position. */
-export function findNextOffset(partition: GroupPartitionView): number {
+function findNextOffset(partition: GroupPartitionView): number {
   return Math.max(getGroupPosition(partition) ?? 0, partition.logStartOffset ?? 0);
 }
 

@@ -7,6 +7,8 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { formatBrokerLossImpact, buildBrokerMenu } from '../brokers/broker-menu.ts';
+  import { findAffectedTopic } from '../events/failure-result.ts';
+  import { findLiveEpisodes } from '../stage/cluster-episodes.ts';
   import { createDefaultTopicChooser, LiveStageBuilder } from '../stage/live-stage.ts';
   import type { StageLink } from '../stage/stage-state.ts';
   import { linkName } from '../stage/stage-text.ts';
@@ -30,8 +32,13 @@
     return untrack(() => chooseDefaultTopic(model.current));
   });
   const rememberedTopic = $derived(clusterPreferences.get('stageTopic', v.string(), ''));
+  const affectedTopic = $derived.by(() => {
+    const episode = findLiveEpisodes(model.current).findLast(({ failures }) => failures.length > 0);
+    const before = episode && cluster.recorder.before(episode.startMs);
+    return (before && findAffectedTopic(episode, before)) ?? '';
+  });
   const topic = $derived(
-    [router.query('topic'), rememberedTopic].find((name) => model.current.partitions.has(name)) ?? defaultTopic,
+    [router.query('topic'), rememberedTopic, affectedTopic].find((name) => model.current.partitions.has(name)) ?? defaultTopic,
   );
   function chooseTopic(name: string): void {
     clusterPreferences.set('stageTopic', name);

@@ -27,8 +27,8 @@
   const acksText = ({ acks }: Row): string => acks.map((each) => (each === -1 ? 'all' : each)).join(', ');
   const deliveryLabels = { plain: 'not idempotent', idempotent: 'idempotent', transactional: 'transactional' };
   const columns: readonly Column<Row>[] = [
-    { id: 'name', label: 'Client id', width: 150, grow: true, cell: nameCell, sortBy: (row) => row.clientId },
-    { id: 'topics', label: 'Topics', width: 120, grow: true, text: (row) => row.topics.toSorted().join(', ') },
+    { id: 'name', label: 'Client id', width: 220, grow: true, cell: nameCell, sortBy: (row) => row.clientId },
+    { id: 'topics', label: 'Topics', width: 90, grow: true, text: (row) => row.topics.toSorted().join(', ') },
     { id: 'acks', label: 'acks', width: 60, text: (row) => acksText(row) || unknownValueText, sortBy: acksText },
     {
       id: 'delivery',
@@ -54,7 +54,7 @@
       cell: failedCell,
       sortBy: (row) => row.failedRequests,
     },
-    { id: 'error', label: 'Last error', width: 150, grow: true, text: (row) => row.lastError ?? '' },
+    { id: 'error', label: 'Last error', width: 110, grow: true, text: (row) => row.lastError ?? '' },
     {
       id: 'software',
       label: 'Software',

@@ -16,6 +16,8 @@ export type EpisodeSetting = {
   readonly partitionCount: number;
   readonly replicationFactor: number;
   readonly inSyncMin: number | undefined;
+  /** The `acks` of the topic's observed producers, with −1 for all. */
+  readonly acks?: readonly number[];
 };
 
 const partitionsMax = 12;
@@ -73,8 +75,11 @@ export function writeEpisodeDrill(episode: Episode, setting: EpisodeSetting, nam
   const [first] = failures;
   const noun = isDedicated ? 'A controller' : isByRole ? 'A leader' : 'A broker';
   const subject = isByRole && victim === controllerId ? 'The active controller' : noun;
-  const title = `${subject} ${first?.kind === 'fault' ? `has a ${first.fault.kind} fault` : failureTitles[first?.kind ?? 'killed']}`;
+  const title = `${subject} ${first?.kind === 'fault' ? describeFaultInTitle(first.fault) : failureTitles[first?.kind ?? 'killed']}`;
   const configs = inSyncMin === undefined ? '' : `\n    configs: { min.insync.replicas: ${inSyncMin} }`;
+  const unsafeProducers = ['fire-and-forget', 'leader-only']
+    .filter((_, acks) => setting.acks?.includes(acks))
+    .map((preset) => `\n  ${preset}: { topic: ${topicName}, preset: ${preset}, rate: 100 }`);
   return `name: ${name}
 title: ${JSON.stringify(title)}
 cluster: { brokers: ${brokerIds.length}, ${dedicatedIds.length === 0 ? '' : `controllers: ${dedicatedIds.length}, `}profile: ${profile} }
@@ -87,7 +92,7 @@ topics:
     rotateLeaders: true${configs}
 
 producers:
-  writer: { topic: ${topicName}, preset: durable, rate: 100 }
+  writer: { topic: ${topicName}, preset: durable, rate: 100 }${unsafeProducers.join('')}
 groups:
   reader: { topic: ${topicName}, members: 1 }
 
@@ -100,6 +105,8 @@ expect:
   lost: 0
 `;
 }
+
+const describeFaultInTitle = ({ kind }: Fault): string => (kind === 'cut' ? 'is cut off' : `has a ${kind} fault`);
 
 function writeSteps(
   { quorumLosses }: Episode,

@@ -2,7 +2,7 @@
 // No ledger exists outside a drill, so each claim is limited to what the brokers and the demo workload reported.
 
 import type { Episode, EpisodeFailure } from '../../../contract/episode-views.ts';
-import { capitalize, formatDuration, plural } from '../../../core/format.ts';
+import { capitalize, formatDuration, formatList, plural } from '../../../core/format.ts';
 import { nameControllers } from '../../../core/nodes.ts';
 import { describeFailures, findTakeovers, formatBrokers } from './episode-words.ts';
 import { findLongestPauseMs } from './episodes.ts';
@@ -47,6 +47,7 @@ export function describeEpisodeResult(episode: Episode, evidence: EpisodeEvidenc
   const hasWorkload = pauseMs > 0 || evidence.hasWorkload;
   const sentences = [
     ...describeFailures(latestFailures(episode.failures)),
+    describeOffline(episode),
     ...describeTakeover(episode),
     isSettled ? describeBlocks(evidence.blocks, pauseMs) || describeInterruption(episode, pauseMs, hasWorkload) : '',
     !isOffline || hasLoss ? loss : '',
@@ -65,6 +66,7 @@ export function describeEpisodeResult(episode: Episode, evidence: EpisodeEvidenc
 
 /** A split network consists of many faults. The summary names only the latest ones. */
 const faultsNamedMax = 2;
+const topicsNamedMax = 3;
 
 function latestFailures(failures: readonly EpisodeFailure[]): readonly EpisodeFailure[] {
   const named = failures.filter(({ kind }) => kind === 'fault').slice(-faultsNamedMax);
@@ -77,29 +79,34 @@ function latestFailures(failures: readonly EpisodeFailure[]): readonly EpisodeFa
   ];
 }
 
+function describeOffline({ outages, quorumLosses }: Episode): string {
+  const count = outages.filter(({ toMs }) => toMs === null).length;
+  const offline = `${plural(count, 'partition')} ${count === 1 ? 'is' : 'are'} offline.`;
+  if (quorumLosses?.at(-1)?.toMs !== null) return count === 0 ? '' : offline;
+  return count === 0 ? 'The quorum is lost.' : `The quorum is lost, and ${offline}`;
+}
+
 function describeTakeover(episode: Episode): readonly string[] {
+  const hasFailedSince = ({ leader, decidedAtMs }: Episode['elections'][number]): boolean =>
+    episode.failures.some(
+      (each) => each.brokerId === leader && each.kind !== 'fault' && each.atMs > decidedAtMs && each.repairedAtMs === null,
+    );
   const sentences: string[] = [];
   for (const { fromMs, toMs } of episode.quorumLosses?.slice(-1) ?? [])
     if (toMs !== null) sentences.push(`The quorum was lost for ${formatDuration(toMs - fromMs)}.`);
   const takeovers = findTakeovers(episode);
   if (takeovers.length > 0) {
-    const [topic, ...others] = new Set(takeovers.map(({ of }) => of.slice(0, of.lastIndexOf('-'))));
+    const topics = [...new Set(takeovers.map(({ of }) => of.slice(0, of.lastIndexOf('-'))))].sort();
     const count = plural(new Set(takeovers.map(({ of }) => of)).size, 'partition');
-    const partitions = `${count} of ${others.length === 0 ? topic : plural(others.length + 1, 'topic')}`;
+    const partitions = `${count} of ${topics.length <= topicsNamedMax ? formatList(topics) : plural(topics.length, 'topic')}`;
     const leaders = takeovers.map(({ leader }) => leader);
-    const failed = takeovers.flatMap(({ leader, decidedAtMs }) =>
-      episode.failures.some(
-        (each) =>
-          each.brokerId === leader && each.kind !== 'fault' && each.atMs > decidedAtMs && each.repairedAtMs === null,
-      )
-        ? [leader]
-        : [],
-    );
+    const failed = takeovers.filter(hasFailedSince).map(({ leader }) => leader);
     const since = failed.length === 0 ? '' : ` before ${formatBrokers(failed)} failed`;
     sentences.push(`${capitalize(formatBrokers(leaders))} took over ${partitions}${since}.`);
   }
   const controller = episode.elections.findLast(({ of }) => of === 'quorum');
-  if (controller !== undefined && controller.leader !== controller.previousLeader)
+  const isActive = controller !== undefined && !hasFailedSince(controller) && episode.quorumLosses?.at(-1)?.toMs !== null;
+  if (isActive && controller.leader !== controller.previousLeader)
     sentences.push(`Broker ${controller.leader} became the ${episode.controllerIds ? 'active ' : ''}controller.`);
   return sentences;
 }
@@ -170,5 +177,7 @@ function describeLoss(
   if (isAcksAll && failures.some(({ kind }) => kind === 'fault'))
     return ['Nothing acknowledged was lost.', 'With acks=all, diverged records were never acknowledged.'];
   if (isAcksAll) return ['Nothing was lost.', 'With acks=all, the new leaders have every acknowledged record.'];
+  if (acks.includes(1))
+    return ['Writes with acks=1 may be lost.', 'A former leader may have acknowledged records that it had not replicated.', true];
   return ['Nothing committed was lost.', 'Writes with acks=1 can be checked only after the repair.'];
 }
