@@ -123,7 +123,12 @@ test('counts a broker crash as a fault, and counts a kill and the resulting exit
 });
 
 test('a new fault, or a session that expires after the repair, is not timed from the earlier fault', () => {
-  const expired = { kind: 'group.memberRemoved', groupId: 'g', memberId: 'm', reason: 'no heartbeat within 9 ms' } as const;
+  const expired = {
+    kind: 'group.memberRemoved',
+    groupId: 'g',
+    memberId: 'm',
+    reason: 'no heartbeat within 9 ms',
+  } as const;
   const entries = [killed, killed, expired, { kind: 'process.started', brokerId: 2, pid: 8 } as const, expired];
   const events = entries.map((entry, index) => buildTestJournalEvent(index, index * 400, entry));
   const times = groupEventsIntoBursts(events, allFamilies).map(({ sinceFaultMs }) => sinceFaultMs);
@@ -133,10 +138,14 @@ test('a new fault, or a session that expires after the repair, is not timed from
 test('a burst counts the partitions of internal topics separately', () => {
   const shrunk = { kind: 'partition.isrShrunk', changed: [2], inSyncReplicas: [1], leaderEpoch: 0 } as const;
   const describe = (...topics: string[]) => {
-    const events = topics.map((topic, partition) => buildTestJournalEvent(partition, 0, { ...shrunk, topic, partition }));
+    const events = topics.map((topic, partition) =>
+      buildTestJournalEvent(partition, 0, { ...shrunk, topic, partition }),
+    );
     return groupEventsIntoBursts(events, allFamilies).map(describeEventBurst).join();
   };
-  expect(describe('__consumer_offsets', 'a', 'b')).toBe('Broker 2 left the ISR of 2 partitions. 1 internal partition was also affected.');
+  expect(describe('__consumer_offsets', 'a', 'b')).toBe(
+    'Broker 2 left the ISR of 2 partitions. 1 internal partition was also affected.',
+  );
   expect(describe('__consumer_offsets', '__transaction_state')).toBe('Broker 2 left the ISR of 2 internal partitions.');
 });
 

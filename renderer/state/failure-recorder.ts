@@ -27,7 +27,8 @@ export class FailureRecorder {
     const nowMs = timeOf(model);
     const last = this.#recent.at(-1) ?? this.#kept.at(-1);
     if (model.facts.external !== null) return;
-    if (newEvents.some((event) => notableKinds.test(event.entry.kind) || findExpiredSessionMs(event) !== null)) this.#keepUntilMs = nowMs + afterMs;
+    if (newEvents.some((event) => notableKinds.test(event.entry.kind) || findExpiredSessionMs(event) !== null))
+      this.#keepUntilMs = nowMs + afterMs;
     if (last !== undefined && nowMs - timeOf(last) < sampleIntervalMsMin) return;
     for (const { clientId, topic, lastBlockedMs } of model.facts.producers ?? []) {
       const previous = last?.facts.producers?.find((each) => each.clientId === clientId && each.topic === topic);

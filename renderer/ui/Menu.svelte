@@ -85,6 +85,7 @@
         sideOffset={4}
         collisionPadding={8}
         loop
+        tabindex={0}
         aria-describedby={notes ? `${uid}-notes` : undefined}
         {...anchor ? { customAnchor: anchor } : {}}
         onCloseAutoFocus={(event) => {

@@ -11,7 +11,11 @@ import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report
 import { parseSavedRun } from '../../main/rehearsal/drills/run-file.ts';
 import { findDecisiveMoment } from '../../main/rehearsal/timeline/decisive-moment.ts';
 import { writeEpisodeDrill } from '../../main/rehearsal/timeline/episodes/episode-drill.ts';
-import { findAffectedTopic, findEpisodeSetting, findFailureResult } from '../../renderer/features/events/failure-result.ts';
+import {
+  findAffectedTopic,
+  findEpisodeSetting,
+  findFailureResult,
+} from '../../renderer/features/events/failure-result.ts';
 import { findDisplayedAgeMs, LiveStageBuilder } from '../../renderer/features/stage/live-stage.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';

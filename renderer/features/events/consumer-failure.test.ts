@@ -42,7 +42,14 @@ test('gives no duration while a partition has no new owner', () => {
 
 test('the failure is repaired only when another member joins', () => {
   const takeover = holds('a', [0, 1, 2]);
-  const joined = { kind: 'group.memberJoined', groupId, memberId: 'c-id', clientId: 'c', protocol: 'classic', replaces: null } as const;
+  const joined = {
+    kind: 'group.memberJoined',
+    groupId,
+    memberId: 'c-id',
+    clientId: 'c',
+    protocol: 'classic',
+    replaces: null,
+  } as const;
   expect(findAfter('no heartbeat within 6000 ms', takeover)).toMatchObject({ isRepaired: false, topic: 'orders' });
   expect(findAfter('no heartbeat within 6000 ms', takeover, joined)?.isRepaired).toBe(true);
 });

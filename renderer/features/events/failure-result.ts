@@ -86,7 +86,10 @@ function countMissingRecords({ startMs, endMs }: Episode, before: ClusterModel, 
  * Returns the topic on which the episode matters most, or undefined if no affected topic was being written to. A topic
  * with a producer that can lose records comes first, then one with any of the user's producers, then the busiest.
  */
-export function findAffectedTopic({ outages, elections }: Episode, { partitions, facts }: ClusterModel): string | undefined {
+export function findAffectedTopic(
+  { outages, elections }: Episode,
+  { partitions, facts }: ClusterModel,
+): string | undefined {
   const names = [...outages.map(({ partition }) => partition), ...elections.map(({ of }) => of)];
   const ranked = [...new Set(names.map((name) => name.slice(0, name.lastIndexOf('-'))))].map((topic) => {
     const writers = (facts.producers ?? []).filter((each) => each.topic === topic && (each.recordsPerSecond ?? 0) > 0);
@@ -100,7 +103,11 @@ export function findAffectedTopic({ outages, elections }: Episode, { partitions,
 export function findEpisodeSetting({ episode, before }: FailureResult, model: ClusterModel): EpisodeSetting {
   const { brokers, facts, partitions, topics } = before ?? model;
   const affected = episode.outages.map(({ partition }) => partition.slice(0, partition.lastIndexOf('-')));
-  const names = [findAffectedTopic(episode, before ?? model), ...(facts.workload.running ? [facts.workload.topic] : []), ...affected];
+  const names = [
+    findAffectedTopic(episode, before ?? model),
+    ...(facts.workload.running ? [facts.workload.topic] : []),
+    ...affected,
+  ];
   const view =
     names.map((name) => topics.find(({ topic }) => topic === name)).find(Boolean) ??
     topics.find(({ internal }) => !internal);

@@ -22,20 +22,25 @@
     try {
       const reads = [];
       for (const { from, to, limit } of planKeySample(lagging, recordsPerReadMax))
-        reads.push(await cluster.bridge.request('messages.read', {
-          topic,
-          positions: [{ partition, offset: from }],
-          until: [{ partition, offset: to }],
-          isolation: 'read_uncommitted',
-          limit,
-          scanMax: recordsPerReadMax,
-          waitMs: 0,
-          text: '',
-          expression: '',
-          control: false,
-          previewBytes: 256,
-        }));
-      const hotKey = findHotKey(reads.flatMap(({ messages }) => messages), reads.every(({ atEnd }) => atEnd));
+        reads.push(
+          await cluster.bridge.request('messages.read', {
+            topic,
+            positions: [{ partition, offset: from }],
+            until: [{ partition, offset: to }],
+            isolation: 'read_uncommitted',
+            limit,
+            scanMax: recordsPerReadMax,
+            waitMs: 0,
+            text: '',
+            expression: '',
+            control: false,
+            previewBytes: 256,
+          }),
+        );
+      const hotKey = findHotKey(
+        reads.flatMap(({ messages }) => messages),
+        reads.every(({ atEnd }) => atEnd),
+      );
       const [problem] = reads.flatMap(({ problems }) => problems);
       if (key === laggingKey) sample = { key, hotKey, problem: problem?.message ?? null };
     } catch (error) {

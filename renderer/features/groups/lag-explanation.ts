@@ -42,7 +42,11 @@ export function planKeySample(partition: GroupPartitionView, size: number) {
   const length = (partition.logEndOffset ?? from + size) - from;
   const count = length > size ? 20 : 1;
   const startOf = (index: number): number => from + Math.floor((length * index) / count);
-  return Array.from({ length: count }, (_, index) => ({ from: startOf(index), to: startOf(index + 1), limit: size / count }));
+  return Array.from({ length: count }, (_, index) => ({
+    from: startOf(index),
+    to: startOf(index + 1),
+    limit: size / count,
+  }));
 }
 
 /** `messages` are a sample of a partition's unread records, and `isComplete` is true if there are no others. */

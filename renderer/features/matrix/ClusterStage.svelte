@@ -38,7 +38,8 @@
     return (before && findAffectedTopic(episode, before)) ?? '';
   });
   const topic = $derived(
-    [router.query('topic'), rememberedTopic, affectedTopic].find((name) => model.current.partitions.has(name)) ?? defaultTopic,
+    [router.query('topic'), rememberedTopic, affectedTopic].find((name) => model.current.partitions.has(name)) ??
+      defaultTopic,
   );
   function chooseTopic(name: string): void {
     clusterPreferences.set('stageTopic', name);

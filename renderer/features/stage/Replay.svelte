@@ -29,11 +29,13 @@
   };
   const { run, atMs, initialTopic, onseek, children }: Props = $props();
 
-  const speeds = [
-    { value: '0.1', label: '0.1×' },
-    { value: '0.25', label: '0.25×' },
-    { value: '1', label: '1×' },
-  ] as const;
+  /** A recording of several minutes, such as that of a watch, can also be played faster than real time. */
+  const speeds = $derived(
+    ['0.1', '0.25', '1', ...(run.elapsedMs > 120_000 ? ['10', '60'] : [])].map((value) => ({
+      value,
+      label: `${value}×`,
+    })),
+  );
   /**
    * The minimum interval between `onseek` calls during playback. A parent may store the position in the URL, and
    * browsers limit how often the URL can change.
@@ -51,7 +53,7 @@
     [chosen.topic, initialTopic, ...run.topics].find((name) => run.topics.includes(name ?? '')) ?? '',
   );
   const stops = $derived(replay.stops(topic));
-  let speed = $state<(typeof speeds)[number]['value']>('0.25');
+  let speed = $state('0.25');
   /** The position during playback, or null while paused. */
   let playheadMs = $state<number | null>(null);
   let reportedMs = 0;

@@ -134,7 +134,12 @@
         {#key `${stage.topic}-${stage.focus?.partition}`}
           {#if leaderCard}
             {@const isOffline = stage.focus?.health === 'offline'}
-            <span class="leader" class:offline={isOffline} aria-hidden="true" style:left="{leaderCard.x}px" style:translate="0 {leaderCard.y}px"
+            <span
+              class="leader"
+              class:offline={isOffline}
+              aria-hidden="true"
+              style:left="{leaderCard.x}px"
+              style:translate="0 {leaderCard.y}px"
               >{#if isOffline}Offline{:else}<i></i>Leader{/if}</span
             >
           {/if}

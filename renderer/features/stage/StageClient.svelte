@@ -48,7 +48,11 @@
     </div>
   {/if}
   {#if producer && observed && box.height >= 64}
-    <div class="truncate" class:problem={observed.failedRequests > 0} data-tip={observed.lastError && `Includes requests that were retried. Last error: ${observed.lastError}`}>
+    <div
+      class="truncate"
+      class:problem={observed.failedRequests > 0}
+      data-tip={observed.lastError && `Includes requests that were retried. Last error: ${observed.lastError}`}
+    >
       {observed.failedRequests === 0 ? 'no errors' : plural(observed.failedRequests, 'failed request')}
     </div>
     {#if box.height >= 96 && isStalled && client.perSecond !== 0}

@@ -150,7 +150,9 @@ function describeVote(
   if (election === null) return null;
   if (election.candidate !== id) return election.voters.has(id) ? name(`Voted for broker ${election.candidate}`) : null;
   const voters = [...new Set([id, ...election.voters])].sort((one, other) => one - other);
-  return election.isWon ? `Elected by ${formatList(voters)}` : 'Candidate for controller';
+  if (!election.isWon) return 'Candidate for controller';
+  // A poll of a connected cluster shows the winner, but no votes.
+  return voters.length > 1 ? `Elected by ${formatList(voters)}` : 'Elected';
 }
 
 /** Returns a short label for a fault. The full description of an `error` fault is too long for a broker's card. */

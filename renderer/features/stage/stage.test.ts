@@ -251,7 +251,9 @@ test('nine brokers fit below 500 tiles in a window of 1100 × 800 px', () => {
 
 test('a killed broker is not labeled as the leader, and the members of its groups are unknown', () => {
   const killed = brokers(3).map((each) => (each.id === 1 ? { ...each, process: 'killed' as const } : each));
-  const text = describeStageAsText(stageOf({ brokers: killed, groups: [{ ...group('billing', ['a']), coordinator: 1 }] })).join(' ');
+  const text = describeStageAsText(
+    stageOf({ brokers: killed, groups: [{ ...group('billing', ['a']), coordinator: 1 }] }),
+  ).join(' ');
   expect(text).toContain('orders-0: Offline, last leader');
   expect(text).toContain('Group billing: coordinator offline');
 });

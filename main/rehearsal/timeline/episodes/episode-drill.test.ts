@@ -72,7 +72,11 @@ test.each(['_schemas', 'A.b', '9', 'x'.repeat(249), 'null'])('a drill is valid f
 });
 
 test('a drill has a producer for each observed acks setting', () => {
-  const source = writeEpisodeDrill(episodeOf([failure('killed', 1, 0, 9)]), { ...setting, acks: [1, -1, 0, 1] }, 'mine');
+  const source = writeEpisodeDrill(
+    episodeOf([failure('killed', 1, 0, 9)]),
+    { ...setting, acks: [1, -1, 0, 1] },
+    'mine',
+  );
   planDrill(source, 'mine.yaml');
   expect(source.match(/(?<=preset: )[\w-]+/g)).toEqual(['durable', 'fire-and-forget', 'leader-only']);
 });
@@ -141,10 +145,15 @@ test('the result does not present a broker that has since failed as the new lead
     'Broker 2 took over 1 partition of orders before broker 2 failed.',
   );
   const elections = [{ ...election, of: 'quorum' }];
-  const { sentences } = describeEpisodeResult({ ...episode, elections, quorumLosses: [{ fromMs: 900, toMs: null }] }, evidence);
+  const { sentences } = describeEpisodeResult(
+    { ...episode, elections, quorumLosses: [{ fromMs: 900, toMs: null }] },
+    evidence,
+  );
   expect(sentences.slice(0, 2)).toEqual(['Brokers 1 and 2 were killed.', 'The quorum is lost.']);
   expect(sentences.join()).not.toContain('controller');
-  expect(describeEpisodeResult(episode, { ...evidence, acks: [-1, 1] }).sentences.at(-1)).toBe('Writes with acks=1 may be lost.');
+  expect(describeEpisodeResult(episode, { ...evidence, acks: [-1, 1] }).sentences.at(-1)).toBe(
+    'Writes with acks=1 may be lost.',
+  );
 });
 
 test('a failure of dedicated controllers is named as such, and is repeated on a cluster that has them', () => {

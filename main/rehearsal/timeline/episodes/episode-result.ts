@@ -89,7 +89,8 @@ function describeOffline({ outages, quorumLosses }: Episode): string {
 function describeTakeover(episode: Episode): readonly string[] {
   const hasFailedSince = ({ leader, decidedAtMs }: Episode['elections'][number]): boolean =>
     episode.failures.some(
-      (each) => each.brokerId === leader && each.kind !== 'fault' && each.atMs > decidedAtMs && each.repairedAtMs === null,
+      (each) =>
+        each.brokerId === leader && each.kind !== 'fault' && each.atMs > decidedAtMs && each.repairedAtMs === null,
     );
   const sentences: string[] = [];
   for (const { fromMs, toMs } of episode.quorumLosses?.slice(-1) ?? [])
@@ -105,7 +106,8 @@ function describeTakeover(episode: Episode): readonly string[] {
     sentences.push(`${capitalize(formatBrokers(leaders))} took over ${partitions}${since}.`);
   }
   const controller = episode.elections.findLast(({ of }) => of === 'quorum');
-  const isActive = controller !== undefined && !hasFailedSince(controller) && episode.quorumLosses?.at(-1)?.toMs !== null;
+  const isActive =
+    controller !== undefined && !hasFailedSince(controller) && episode.quorumLosses?.at(-1)?.toMs !== null;
   if (isActive && controller.leader !== controller.previousLeader)
     sentences.push(`Broker ${controller.leader} became the ${episode.controllerIds ? 'active ' : ''}controller.`);
   return sentences;
@@ -178,6 +180,10 @@ function describeLoss(
     return ['Nothing acknowledged was lost.', 'With acks=all, diverged records were never acknowledged.'];
   if (isAcksAll) return ['Nothing was lost.', 'With acks=all, the new leaders have every acknowledged record.'];
   if (acks.includes(1))
-    return ['Writes with acks=1 may be lost.', 'A former leader may have acknowledged records that it had not replicated.', true];
+    return [
+      'Writes with acks=1 may be lost.',
+      'A former leader may have acknowledged records that it had not replicated.',
+      true,
+    ];
   return ['Nothing committed was lost.', 'Writes with acks=1 can be checked only after the repair.'];
 }
