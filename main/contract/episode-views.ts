@@ -140,7 +140,10 @@ export type Episode = {
    * election or a client that pauses on a healthy cluster.
    */
   readonly failures: readonly EpisodeFailure[];
-  /** The periods without a majority of the voters, or null if the state of the voters is unknown. */
+  /**
+   * The periods without a majority of the voters, or null if the state of the voters is unknown. After a restart, a
+   * period ends when the quorum has a leader again.
+   */
   readonly quorumLosses: readonly Period[] | null;
   readonly outages: readonly PartitionOutage[];
   /** The longest time that a partition has been offline, or null if the start of an outage was not observed. */

@@ -3,7 +3,7 @@
 import type { Episode, EpisodeFailure } from '../../../contract/episode-views.ts';
 import { faultKindDefinition } from '../../../core/fault-kinds.ts';
 import type { Fault } from '../../../core/faults.ts';
-import { isWithin } from './periods.ts';
+import { endOf, isWithin } from './periods.ts';
 
 /** The cluster as it was before the episode, and the topic that the drill imitates. */
 export type EpisodeSetting = {
@@ -146,7 +146,10 @@ function writeSteps(
       processes.delete(role);
     } else if (state === 'down') processes.set(role, 'due');
     // A `start` step waits until its brokers are unfenced, so it is postponed until they can reach a controller.
-    if (isRepair && faulty.size === 0 && !quorumLosses?.some((loss) => isWithin(atMs, loss))) startDue();
+    // That is the case after the last repair within a loss of the quorum.
+    const nextRepairMs = actions.slice(index + 1).find((action) => action.isRepair)?.atMs ?? Infinity;
+    const needsMoreRepairs = quorumLosses?.some((loss) => isWithin(atMs, loss) && nextRepairMs <= endOf(loss));
+    if (isRepair && faulty.size === 0 && needsMoreRepairs !== true) startDue();
   }
   startDue();
   return steps;

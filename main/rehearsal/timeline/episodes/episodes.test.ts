@@ -139,23 +139,22 @@ test('without a quorum, time counts from the kills, and the wait for the restart
   expect(episode).toMatchObject({
     offlineMs: 16_820,
     isrRecoveryMs: 18_500,
-    quorumLosses: [{ fromMs: 3020, toMs: 18_000 }],
+    quorumLosses: [{ fromMs: 3020, toMs: 18_800 }],
     elections: [
       { of: 'quorum', faultAtMs: 3020, totalMs: 15_780 },
-      { of: 'payments-0', faultAtMs: 3000, totalMs: 16_820, waits: [{ reason: 'noQuorum', toMs: 18_000 }] },
+      { of: 'payments-0', faultAtMs: 3000, totalMs: 16_820, waits: [{ reason: 'noQuorum', toMs: 18_800 }] },
     ],
   });
   expect(phasesOf(episode)).toEqual([
     ['noticed', 20],
-    ['repair', 14_980],
-    ['vote', 800],
+    ['repair', 15_780],
     ['session', 1000],
     ['metadata', 20],
   ]);
   expect(describeEpisodes([episode])[0]?.cluster).toEqual([
     'Brokers 1 and 2 were killed.',
     '1 partition was offline for 16.8 s.',
-    'No replica could take over for 15.0 s, because the quorum had no majority.',
+    'No replica could take over for 15.8 s, because the quorum had no majority.',
     'Broker 3 took over 1 partition.',
     'Node 3 became the active controller.',
   ]);
@@ -238,7 +237,7 @@ test('the events of the replicas and later samples replace events that a killed 
 
 test('a live journal in any order gives the same episode with only the latest sample', () => {
   expect(episodesOf(twoKilled.toReversed(), { samples: [sample(60_000, 3, 1)] })).toMatchObject([
-    { startMs: 3000, endMs: 21_500, offlineMs: 16_820, quorumLosses: [{ fromMs: 3020, toMs: 18_000 }] },
+    { startMs: 3000, endMs: 21_500, offlineMs: 16_820, quorumLosses: [{ fromMs: 3020, toMs: 18_800 }] },
   ]);
 });
 
@@ -375,7 +374,7 @@ test.each([
 
 test('with dedicated controllers, only their failures cost the quorum, and a restart ends the episode', () => {
   const controllerIds = [101, 102, 103];
-  const samples = [{ ...sample(0), quorum: { leaderId: 101, voterIds: controllerIds } }];
+  const samples = [0, 9000].map((atMs) => ({ ...sample(atMs), quorum: { leaderId: 101, voterIds: controllerIds } }));
   const outageOf = (ids: readonly number[]) => {
     const events = ids.flatMap((id) => [signal(1000, 'killed', id), signal(4000, 'started', id)]);
     return onlyEpisodeOf(
@@ -387,4 +386,23 @@ test('with dedicated controllers, only their failures cost the quorum, and a res
   const episode = outageOf([102, 103]);
   expect(episode).toMatchObject({ endMs: 4000, offlineMs: 0, quorumLosses: [{ fromMs: 1000, toMs: 4000 }] });
   expect(describeEpisodes([episode])[0]?.cluster[0]).toBe('Controllers 102 and 103 were killed.');
+});
+
+const following = at(12_000, { kind: 'quorum.following', epoch: 1, leader: 101 }, 'broker-102');
+const resigned = at(4500, { kind: 'quorum.resigned', epoch: 1, reason: '' }, 'broker-101');
+const won = (atMs: number) => at(atMs, { kind: 'quorum.leaderElected', epoch: 2, leader: 103 });
+
+test.each([
+  ['ends at the election if the leader was killed', [101, 102], [following, won(15_000)], 15_000],
+  ['ends at the election if the leader resigned', [102, 103], [resigned, following, won(15_000)], 15_000],
+  ['ends when a voter rejoins a leader that never stepped down', [102, 103], [following, won(50_000)], 12_000],
+  ['continues while the voters are starting', [101, 102], [following], null],
+])('after a slow restart, the loss of the quorum %s', (_, ids, later, toMs) => {
+  const controllerIds = [101, 102, 103];
+  const restarts = ids.flatMap((id) => [signal(1000, 'killed', id), signal(4000, 'started', id)]);
+  const [episode] = episodesOf(
+    [...restarts, ...later].map((event) => ({ ...event, controllerIds })),
+    { samples: [{ ...sample(0), quorum: { leaderId: 101, voterIds: controllerIds } }] },
+  );
+  expect(episode).toMatchObject({ endMs: toMs, quorumLosses: [{ fromMs: 1000, toMs }] });
 });

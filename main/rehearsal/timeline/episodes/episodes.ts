@@ -30,7 +30,7 @@ export function findEpisodes(given: EpisodeInput): readonly Episode[] {
   // A poll shows which brokers respond, but not which voters do.
   const hasProcessEvents = journal.some(({ entry }) => 'pid' in entry);
   const isQuorumKnown = votersAt(nowMs).length > 0 && (!isPolled || hasProcessEvents);
-  const quorumLosses = isQuorumKnown ? findQuorumLosses(failures, votersAt) : null;
+  const quorumLosses = isQuorumKnown ? findQuorumLosses(failures, votersAt, journal, input.samples) : null;
   const startMs = Math.min(journal[0]?.atMs ?? nowMs, input.samples[0]?.atMs ?? nowMs, failures[0]?.atMs ?? nowMs);
   const finder = new OutageFinder(failures, quorumLosses ?? [], Math.round(startMs), nowMs);
   const context = { input, journal, failures, finder, votersAt };
@@ -55,6 +55,7 @@ export function findEpisodes(given: EpisodeInput): readonly Episode[] {
   const periods = delimitEpisodes(
     failures.map(({ atMs, recoveredAtMs }) => periodBetween(atMs, recoveredAtMs)),
     [
+      ...(quorumLosses ?? []),
       ...outages,
       ...incompleteIsr,
       ...elections.map(({ faultAtMs, decidedAtMs }) => periodBetween(faultAtMs ?? decidedAtMs, decidedAtMs)),

@@ -3,7 +3,7 @@
 import type { EpisodeFailure, FailureSubject, Period } from '../../../contract/episode-views.ts';
 import type { BrokerView } from '../../../contract/views.ts';
 import { affectsLink, isNetworkFault, type LinkEnd } from '../../../core/link-conditions.ts';
-import { findControllerIds, type ClusterSample, type EpisodeInput, type TimedEntry } from './episode-input.ts';
+import { entriesOfKind, findControllerIds, type ClusterSample, type EpisodeInput, type TimedEntry } from './episode-input.ts';
 import { isWithin, mergePeriods, periodBetween } from './periods.ts';
 
 /** A failure with the times that determine when its broker could serve. Infinity means "not yet". */
@@ -245,11 +245,55 @@ export function reachesMajority(
   return isUp(nodeId) && voterIds.filter((id) => isUp(id) && isReached(id)).length > voterIds.length / 2;
 }
 
-/** Returns the periods in which no voter could reach a majority, so that no controller could be active. */
+/**
+ * Returns the periods in which no voter could reach a majority, so that no controller could be active. A voter that was
+ * just started cannot vote yet, and a JVM takes many seconds. A loss that a restart repairs therefore lasts until the
+ * quorum has a leader again.
+ */
 export function findQuorumLosses(
   failures: readonly Failure[],
   votersAt: (atMs: number) => readonly number[],
+  journal: readonly TimedEntry[],
+  samples: readonly ClusterSample[],
 ): readonly Period[] {
+  const startsMs = entriesOfKind(journal, 'process.started').map(({ atMs }) => atMs);
+  return mergePeriods(
+    findMinorities(failures, votersAt).map(({ fromMs, toMs }) => {
+      if (toMs === null || !startsMs.includes(toMs)) return { fromMs, toMs };
+      // If the journal has lost the election, a sample with a leader still proves that the loss is over.
+      const isLeaderSampled = samples.some(({ atMs, quorum }) => atMs >= toMs && (quorum?.leaderId ?? null) !== null);
+      const ledAtMs = findReturnOfLeader(failures, journal, fromMs, toMs);
+      return periodBetween(fromMs, ledAtMs ?? (isLeaderSampled ? toMs : Infinity));
+    }),
+  );
+}
+
+/** Returns when the journal first shows a working quorum after a restart, or null if it does not. */
+function findReturnOfLeader(
+  failures: readonly Failure[],
+  journal: readonly TimedEntry[],
+  lostAtMs: number,
+  restartedAtMs: number,
+): number | null {
+  const stepDownMs = entriesOfKind(journal, 'quorum.resigned', 'controller.inactive').find(
+    ({ atMs }) => atMs >= lostAtMs,
+  )?.atMs;
+  const hasKeptLeading = (leader: number, atMs: number): boolean =>
+    atMs < (stepDownMs ?? Infinity) &&
+    !failures.some(
+      ({ subject, silentAtMs, repairedAtMs }) =>
+        subject.brokerId === leader && silentAtMs <= atMs && repairedAtMs > lostAtMs,
+    );
+  const proof = entriesOfKind(journal, 'quorum.leaderElected', 'broker.unfenced', 'quorum.following').find(
+    // A restarted voter first follows the leader that it remembers, whether or not that node still leads.
+    ({ atMs, entry }) =>
+      atMs >= restartedAtMs && (entry.kind !== 'quorum.following' || hasKeptLeading(entry.leader, atMs)),
+  );
+  return proof?.atMs ?? null;
+}
+
+/** Returns the periods in which too few voters were started and connected to form a majority. */
+function findMinorities(failures: readonly Failure[], votersAt: (atMs: number) => readonly number[]): readonly Period[] {
   const changes = failures.flatMap(({ atMs, silentAtMs, repairedAtMs }) => [atMs, silentAtMs, repairedAtMs]);
   const times = [...new Set(changes.filter(Number.isFinite))].sort((one, other) => one - other);
   return mergePeriods(
