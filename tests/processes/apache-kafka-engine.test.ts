@@ -87,13 +87,16 @@ describe.skipIf(process.platform === 'win32')('the apache-kafka engine', () => {
     await expect.poll(logEnds, { timeout: 30_000 }).toEqual([2, 2, 2]);
   });
 
-  test('holds a request until the fault is cleared', async () => {
+  test.each([
+    ['request', 2],
+    ['answer', 4],
+  ] as const)('a hold of the %s lasts until the fault is cleared', async (message, logEnd) => {
     const brokerId = await leader();
-    const hold = { peer: 'clients', clientId: null, api: 'Produce', message: 'request', forMs: 60_000 } as const;
+    const hold = { peer: 'clients', clientId: null, api: 'Produce', message, forMs: 60_000 } as const;
     await addFault({ kind: 'hold', brokerId, ...hold });
     const response = produce(brokerId, -1);
-    await eventually('the request is held', async () => (await view()).faults[0]?.held?.clientId === 'shop');
-    expect(await logEnds()).toEqual([2, 2, 2]);
+    await eventually('the message is held', async () => (await view()).faults[0]?.held?.clientId === 'shop');
+    await expect.poll(logEnds, { timeout: 30_000 }).toEqual([logEnd, logEnd, logEnd]);
     await clearFaults();
     expect(await response).toBe(ErrorCode.NONE);
   });
@@ -114,7 +117,7 @@ describe.skipIf(process.platform === 'win32')('the apache-kafka engine', () => {
     await eventually('the election is in the journal', async () => (await view()).events.some(isElection), 60_000);
     const replicas = ordersIn(await view())?.replicas ?? [];
     expect(replicas.map((each) => each.logEndOffset)).toEqual(
-      replicas.map((each) => (each.brokerId === brokerId ? 4 : 3)),
+      replicas.map((each) => (each.brokerId === brokerId ? 5 : 4)),
     );
     await clearFaults();
   });
@@ -136,5 +139,6 @@ describe.skipIf(process.platform === 'win32')('the apache-kafka engine', () => {
     const options = ['--ephemeral', '--port', '0', '--brokers', '1', '--config', 'fake.crash=Invalid value'];
     const { stderr } = await runHighwaterCli('up', '--engine', engine, ...options);
     expect(stderr).toContain('Apache Kafka 4.3.1 (broker 1) exited with code 1: Invalid value');
+    expect(stderr).not.toContain('broker-1.log');
   });
 });

@@ -167,9 +167,8 @@ export class InterceptingConnection implements Connection {
   #findResponseToHold(chunks: readonly Uint8Array[]): number {
     let index = 0;
     while (index < chunks.length) {
-      const first = chunks[index];
-      if (first === undefined || first.length < 2 * prefixBytes) break;
-      const head = Buffer.from(first.buffer, first.byteOffset, first.length);
+      // The length prefix and the correlation id can be in different chunks, as in the frames that a proxy relays.
+      const head = Buffer.concat(chunks.slice(index, index + 2 * prefixBytes), 2 * prefixBytes);
       const frameBytes = head.readUInt32BE(0);
       const correlationId = head.readInt32BE(prefixBytes);
       const request = this.#awaitedRequests.find((each) => each.correlationId === correlationId);
