@@ -34,6 +34,9 @@ test('the demo does not write to a user’s topics named orders and demo-orders'
 
 test('the demo reuses its topic and group, but picks other names if a user’s group is already called billing', async () => {
   const engine = await start();
+  // Like Apache Kafka, the broker does not know the topic yet just after it was created.
+  const fault = { api: 'Metadata', code: 'UNKNOWN_TOPIC_OR_PARTITION', topic: 'orders', count: 3 } as const;
+  await engine.supervisor.addFault({ kind: 'error', brokerId: 1, clientId: 'highwater-demo', ...fault });
   await engine.startWorkload(100);
   await eventually('orders are written', () => endOf(engine, 'orders') > 0);
   const { host, brokers } = engine.supervisor.topology;

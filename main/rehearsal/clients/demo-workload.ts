@@ -291,7 +291,8 @@ async function createTopic(kafka: Kafka, topic: string, replicationFactor: numbe
     const existing = await admin.listTopics();
     if (!existing.includes(topic)) {
       await admin.createTopics({
-        waitForLeaders: true,
+        // kafkajs would request the topic's metadata at once, and fail if that broker did not know the topic yet.
+        waitForLeaders: false,
         topics: [{ topic, numPartitions: partitions, replicationFactor }],
       });
     }
