@@ -320,7 +320,7 @@ export type JournalEvent = {
   readonly source: EventSource;
   /**
    * The ids of the cluster's dedicated controllers, so that the event can be described without the cluster view.
-   * Present only on the supervisor's events, in which a `brokerId` or a peer can be a controller.
+   * Present only on the events of the supervisor and of those controllers.
    */
   readonly controllerIds?: readonly number[];
   /**

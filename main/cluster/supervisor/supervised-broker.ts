@@ -313,3 +313,10 @@ export class SupervisedBroker {
     this.#options.supervisor.recordEvent(entry, cause);
   }
 }
+
+/** Replaces the advice to read a node's log, for a cluster whose logs are deleted when its start fails. */
+export function withoutLogAdvice(error: unknown): unknown {
+  if (!(error instanceof ClusterError) || error.advice === null) return error;
+  const instead = 'a temporary cluster keeps no logs, so use "highwater up" without --ephemeral to read them';
+  return new ClusterError(error.code, error.message, error.advice.replace(/^see .*?\.log\b/, instead), error.cause);
+}

@@ -22,7 +22,7 @@ import { ClusterViewBuilder, idleWorkload } from '../view/cluster-view.ts';
 import { PreferredLeaderElection } from './preferred-leaders.ts';
 import { resolveBrokerTimeouts } from './profiles.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
-import { SupervisedBroker, type ForwardedBrokerReport } from './supervised-broker.ts';
+import { SupervisedBroker, withoutLogAdvice, type ForwardedBrokerReport } from './supervised-broker.ts';
 import { buildSecuredListenerView } from './secured-view.ts';
 import type { FreePortAllocator } from './free-ports.ts';
 import { assignPortsToNewBroker, assignRegistryPorts } from './port-assignment.ts';
@@ -167,7 +167,7 @@ export class Supervisor implements ClusterControlOperations {
       if (!this.#stopping && error instanceof ClusterError && error.code === 'BROKER_FAILED') {
         this.#options.directory.writeTopology({ ...this.#topology, configs: this.#options.previousConfigs });
       }
-      throw error;
+      throw this.#options.ephemeral ? withoutLogAdvice(error) : error;
     }
     const readyMs = Math.round(clock.monotonicMs() - startedMs);
     this.#wasReady = true;
@@ -507,9 +507,14 @@ export class Supervisor implements ClusterControlOperations {
         return this.#faults.onRequestsFailed(report.faultId, report.failedRequests);
       case 'requests':
         return this.requestListener?.report(brokerId, report);
-      case 'telemetry':
-        this.view.applyTelemetry(brokerId, report, this.#options.runtime.clock.wallMs());
+      case 'telemetry': {
+        const controllerIds = controllerIdsOf(this.#topology);
+        const events = controllerIds.includes(brokerId)
+          ? report.events.map((event) => ({ ...event, controllerIds }))
+          : report.events;
+        this.view.applyTelemetry(brokerId, { ...report, events }, this.#options.runtime.clock.wallMs());
         return this.#notifyChange();
+      }
     }
   }
 

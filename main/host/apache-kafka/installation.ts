@@ -39,7 +39,10 @@ export async function installApacheKafka(
   const cache = join(resolve(environment['HIGHWATER_HOME'] || join(homedir(), '.highwater')), '.engines');
   if (parsed.kind === 'path') {
     const path = resolve(expandHome(parsed.path));
-    if (!existsSync(path)) throw new ClusterError('ENGINE_NOT_FOUND', `${path} does not exist`, pathAdvice);
+    if (!existsSync(path)) {
+      const advice = `name a version such as ${defaultKafkaVersion}, or a path. ${pathAdvice}`;
+      throw new ClusterError('ENGINE_NOT_FOUND', `${path} does not exist`, advice);
+    }
     await requireJava(null, environment);
     const jars = findJars(statSync(path).isDirectory() ? path : await unpackOnce(path, cache), path);
     return { ...jars, choice: `apache-kafka@${path}`, java: await requireJava(jars.version, environment) };

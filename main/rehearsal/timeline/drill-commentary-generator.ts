@@ -53,12 +53,15 @@ export class DrillCommentaryGenerator {
     if (faults.includes(entry.kind)) this.#fault = event;
     if ('topic' in entry && !this.#topics.includes(entry.topic)) return null;
     if ('groupId' in entry && !entry.groupId.startsWith(this.#groupPrefix)) return null;
+    const controllerIds = event.controllerIds ?? this.#fault?.controllerIds;
+    // A dedicated controller has no session that could expire.
+    if (entry.kind === 'process.killed' && controllerIds?.includes(entry.brokerId) === true)
+      return toCommentary(`Controller ${entry.brokerId} was killed`, 3);
     const commentary =
       this.#describePartitionEvent(event) ??
       this.#describeQuorumEvent(event) ??
       brokerCommentary(entry) ??
       this.#describeGroupEvent(event);
-    const controllerIds = event.controllerIds ?? this.#fault?.controllerIds;
     return commentary && { ...commentary, sentence: nameControllers(commentary.sentence, controllerIds) };
   }
 

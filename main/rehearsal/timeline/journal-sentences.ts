@@ -147,7 +147,10 @@ export function formatFaultSentenceFragment(entry: JournalEntry): string {
 }
 
 export function describeJournalEvent(event: JournalEvent): string {
-  return nameControllers(sentence(event.entry, nodeOf(event)), event.controllerIds);
+  const { entry, controllerIds } = event;
+  if (entry.kind === 'process.killed' && controllerIds?.includes(entry.brokerId) === true)
+    return `Controller ${entry.brokerId} was killed (SIGKILL).`;
+  return nameControllers(sentence(entry, nodeOf(event)), controllerIds);
 }
 
 /** Names the source of an event, such as `Node 2`. */

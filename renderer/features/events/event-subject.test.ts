@@ -15,3 +15,8 @@ test('formatAffectedBroker returns an empty string for events about a topic or a
   expect(fromBroker1({ kind: 'config.changed', resource: 'topic orders', name: 'retention.ms', value: '1' })).toBe('');
   expect(fromBroker1(fenced(2), fenced(3))).toBe('');
 });
+
+test('a dedicated controller is not called a broker', () => {
+  const entry = { kind: 'process.killed', brokerId: 101, pid: 7 } as const;
+  expect(formatAffectedBroker([{ source: 'supervisor', entry, controllerIds: [101] }])).toBe('controller 101');
+});

@@ -1,6 +1,7 @@
 // Determines which broker a group of cluster events is about.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
+import { nameControllers } from '../../../main/core/nodes.ts';
 
 /** An event of these kinds that has no `brokerId` is attributed to the broker that recorded it. */
 const brokerEventPattern = /^(quorum|controller|coordinator|replica|log|node)\./;
@@ -12,7 +13,7 @@ const brokerEventPattern = /^(quorum|controller|coordinator|replica|log|node)\./
  * This is often not the broker that recorded the events. For example, the active controller records the fencing of
  * another broker.
  */
-export function formatAffectedBroker(events: readonly Pick<JournalEvent, 'source' | 'entry'>[]): string {
+export function formatAffectedBroker(events: readonly Pick<JournalEvent, 'source' | 'entry' | 'controllerIds'>[]): string {
   const subjects = new Set(
     events.map(({ source, entry }) => {
       if ('brokerId' in entry && entry.brokerId !== null) return `broker ${entry.brokerId}`;
@@ -20,5 +21,5 @@ export function formatAffectedBroker(events: readonly Pick<JournalEvent, 'source
     }),
   );
   const [subject = ''] = subjects;
-  return subjects.size === 1 ? subject : '';
+  return subjects.size === 1 ? nameControllers(subject, events[0]?.controllerIds) : '';
 }

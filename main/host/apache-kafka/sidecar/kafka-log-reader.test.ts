@@ -49,3 +49,13 @@ test('expired sessions and the rebalances of both group protocols are recognized
     ),
   ).toEqual([{ expired: 1 }, ['billing', 2, 'removing member a', true], ['audit', 5, expect.any(String), false]]);
 });
+
+test('if the JVM rejects its options, the problem is the line that names the option', () => {
+  const ignore = () => undefined;
+  const listener = { record: ignore, onQuorumRole: ignore, onSessionExpired: ignore, onRebalance: ignore };
+  const reader = new KafkaLogReader(listener);
+  reader.read('Unrecognized option: -Xbogus');
+  reader.read('Error: Could not create the Java Virtual Machine.');
+  reader.read('Error: A fatal exception has occurred. Program will exit.');
+  expect(reader.problem).toBe('Unrecognized option: -Xbogus');
+});

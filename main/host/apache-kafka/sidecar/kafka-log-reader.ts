@@ -30,6 +30,7 @@ export class KafkaLogReader {
   readonly #followers = new Map<string, { readonly leaderEpoch: number; logEndOffset: number }>();
   #quorumState = '';
   #problem: string | null = null;
+  #firstLine: string | null = null;
 
   constructor(listener: KafkaLogListener) {
     this.#listener = listener;
@@ -112,6 +113,10 @@ export class KafkaLogReader {
   #readProblem(line: string): void {
     const exception = /^(?:Caused by: |Exception in thread "[^"]*" )?[\w.$]+(?:Exception|Error): (.+)/.exec(line)?.[1];
     const problem = exception ?? /(?:^|\] )(?:ERROR|Error:) (.+)/.exec(line)?.[1];
-    if (problem !== undefined) this.#problem = problem.slice(0, problemCharsMax);
+    // The launcher prints what is wrong with the JVM's options first, and then two errors that name no cause.
+    if (/^Error: (Could not create the Java Virtual Machine|A fatal exception has occurred)/.test(line)) {
+      this.#problem ??= this.#firstLine;
+    } else if (problem !== undefined) this.#problem = problem.slice(0, problemCharsMax);
+    if (line !== '' && !line.includes('Picked up ')) this.#firstLine ??= line.slice(0, problemCharsMax);
   }
 }
