@@ -18,7 +18,7 @@ producers:
 groups:
   billing: { topic: payments }
 copiers:
-  booking: { from: payments, to: ledger, mode: exactly-once }
+  booking: { from: payments, to: ledger, mode: exactly-once, batch: 500 }
 predict:
   - ask: Are acknowledged records lost when the controllers and then the leader die?
     measure: lost
