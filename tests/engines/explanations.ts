@@ -25,6 +25,12 @@ export const explanations: readonly Explanation[] = [
       '`transaction.version`, and the third run passed.',
   },
   {
+    drills: ['controllers-down'],
+    text:
+      'In the first run on Kafka, at a load of 21, every step succeeded, but the copier did not clear its backlog in ' +
+      'time, so the logs were not read. It copied 50 records per transaction, and now copies up to 500.',
+  },
+  {
     drills: ['random-1'],
     text:
       'In the first run on Kafka, the drill’s idempotent producer wrote duplicates. A bug that made it do so has since ' +

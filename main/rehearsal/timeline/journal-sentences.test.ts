@@ -75,6 +75,13 @@ test('does not report divergence for a follower that restarts at the leader’s 
 
 test('does not claim that a dedicated controller has a session', () => {
   const entry = { kind: 'process.killed', brokerId: 101, pid: 7 } as const;
-  const event = { id: 'supervisor:1', source: 'supervisor', sequence: 1, wallMs: 0, monotonicMs: 0, cause: null } as const;
+  const event = {
+    id: 'supervisor:1',
+    source: 'supervisor',
+    sequence: 1,
+    wallMs: 0,
+    monotonicMs: 0,
+    cause: null,
+  } as const;
   expect(describeJournalEvent({ ...event, entry, controllerIds: [101] })).toBe('Controller 101 was killed (SIGKILL).');
 });

@@ -13,7 +13,9 @@ const brokerEventPattern = /^(quorum|controller|coordinator|replica|log|node)\./
  * This is often not the broker that recorded the events. For example, the active controller records the fencing of
  * another broker.
  */
-export function formatAffectedBroker(events: readonly Pick<JournalEvent, 'source' | 'entry' | 'controllerIds'>[]): string {
+export function formatAffectedBroker(
+  events: readonly Pick<JournalEvent, 'source' | 'entry' | 'controllerIds'>[],
+): string {
   const subjects = new Set(
     events.map(({ source, entry }) => {
       if ('brokerId' in entry && entry.brokerId !== null) return `broker ${entry.brokerId}`;

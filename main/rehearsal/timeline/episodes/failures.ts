@@ -3,7 +3,13 @@
 import type { EpisodeFailure, FailureSubject, Period } from '../../../contract/episode-views.ts';
 import type { BrokerView } from '../../../contract/views.ts';
 import { affectsLink, isNetworkFault, type LinkEnd } from '../../../core/link-conditions.ts';
-import { entriesOfKind, findControllerIds, type ClusterSample, type EpisodeInput, type TimedEntry } from './episode-input.ts';
+import {
+  entriesOfKind,
+  findControllerIds,
+  type ClusterSample,
+  type EpisodeInput,
+  type TimedEntry,
+} from './episode-input.ts';
 import { isWithin, mergePeriods, periodBetween } from './periods.ts';
 
 /** A failure with the times that determine when its broker could serve. Infinity means "not yet". */
@@ -293,7 +299,10 @@ function findReturnOfLeader(
 }
 
 /** Returns the periods in which too few voters were started and connected to form a majority. */
-function findMinorities(failures: readonly Failure[], votersAt: (atMs: number) => readonly number[]): readonly Period[] {
+function findMinorities(
+  failures: readonly Failure[],
+  votersAt: (atMs: number) => readonly number[],
+): readonly Period[] {
   const changes = failures.flatMap(({ atMs, silentAtMs, repairedAtMs }) => [atMs, silentAtMs, repairedAtMs]);
   const times = [...new Set(changes.filter(Number.isFinite))].sort((one, other) => one - other);
   return mergePeriods(
