@@ -1,4 +1,4 @@
-// The entry point of Electron's main process. It takes the single-instance lock, prepares the engine, and then creates
+// The entry point of Electron's main process. It takes the single-instance lock, launches the brokers, and then creates
 // the windows, menu and tray. The behavior of the running app is in shell.ts.
 
 import { randomUUID } from 'node:crypto';
@@ -25,6 +25,8 @@ const brokerScript = join(distDir, 'broker', 'process.js').replace('app.asar', '
 const demoMessagesPerSecond = 200;
 /** Must match `appId` in electron-builder.yml. */
 const appId = 'io.highwater.app';
+
+type StartFailure = { readonly message: string; readonly detail: string };
 
 async function start(): Promise<void> {
   silenceLibraryWarnings();
@@ -53,7 +55,6 @@ async function start(): Promise<void> {
   if (process.platform === 'win32') app.setAppUserModelId(appId);
   const localData = prepareLocalDataDir();
   if (app.isPackaged) app.setAsDefaultProtocolClient(deepLinkScheme);
-  await app.whenReady();
   const args = process.argv.slice(app.isPackaged ? 1 : 2);
   const options = await parseStartOptions(args, join(localData, 'clusters', 'default'), confirmProjectStart);
   const isRootEphemeral = options.engine.ephemeral === true;
@@ -67,6 +68,9 @@ async function start(): Promise<void> {
   });
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
+  // Launch the brokers now, so that they start while Electron initializes and opens the window.
+  const homeFailure = options.startsCluster ? startHomeCluster(workspaces, engine, options.demo) : null;
+  await app.whenReady();
   serveRendererFiles(join(distDir, 'renderer'));
   // Call `loadUserEnvironment` only after the data directories are chosen. It loads the login shell's environment
   // variables in the background, and these may include $HIGHWATER_HOME. An earlier call would make the choice of
@@ -85,32 +89,39 @@ async function start(): Promise<void> {
     return;
   }
   void workspaces.resume({ api });
-  await startHomeCluster(workspaces, engine, options.demo);
+  const failure = await homeFailure;
+  if (failure !== null) await dialog.showMessageBox({ type: 'error', ...failure });
 }
 
 /**
- * Starts the default cluster and, if `demo` is set, the demo workload. If the cluster fails to start, shows an error
- * dialog but does not exit the app. Quitting later stops any brokers that did start.
+ * Starts the default cluster and, if `demo` is set, the demo workload. Resolves with the failure if the cluster does
+ * not start, or with null. The app stays open after a failure, and quitting later stops any brokers that did start.
  */
-async function startHomeCluster(workspaces: WorkspaceManager, engine: Engine, demo: boolean): Promise<void> {
+async function startHomeCluster(
+  workspaces: WorkspaceManager,
+  engine: Engine,
+  demo: boolean,
+): Promise<StartFailure | null> {
   try {
     await workspaces.startHome();
   } catch (error) {
-    await dialog.showMessageBox({ type: 'error', ...describeStartFailure(error) });
-    return;
+    return describeStartFailure(error);
   }
-  if (!demo) return;
+  if (!demo) return null;
   await engine.startWorkload(demoMessagesPerSecond).catch((error: unknown) => console.error('demo workload:', error));
+  return null;
 }
 
-function describeStartFailure(error: unknown): { message: string; detail: string } {
+function describeStartFailure(error: unknown): StartFailure {
   const { message, advice } = error as { message?: string; advice?: string | null };
   const detail = [message ?? String(error), advice ?? ''].join('\n\n').trim();
   return { message: 'Highwater could not start the cluster', detail };
 }
 
-start().catch((error: unknown) => {
+start().catch(async (error: unknown) => {
   if (error instanceof ProjectStartDeclined) return app.quit();
+  // On Linux, an error box is only printed to the terminal until Electron is ready.
+  await app.whenReady();
   const { message, detail } = describeStartFailure(error);
   dialog.showErrorBox(message, detail);
   app.exit(1);

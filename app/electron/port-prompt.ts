@@ -1,7 +1,7 @@
 // Offers to start the default cluster on free ports if its usual ports are in use, for example by `highwater up` in a
 // terminal. A user who started the app from its icon has no other way to choose a port.
 
-import { dialog } from 'electron';
+import { app, dialog } from 'electron';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { brokersMax } from '../../main/cluster/supervisor/topology.ts';
 import { prepareApp, type AppOptions } from '../../main/host/app.ts';
@@ -20,6 +20,7 @@ export async function prepareAppWithPortPrompt(
   } catch (error) {
     if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
     const port = await findFreePortRange(nodeRuntime().network, brokersMax, new Set());
+    await app.whenReady();
     const { response } = await dialog.showMessageBox({
       type: 'question',
       message: 'The cluster’s ports are in use',

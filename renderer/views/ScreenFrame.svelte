@@ -1,6 +1,6 @@
 <!-- Renders the screen for the current route. Loaded views are cached, so they reappear immediately. -->
 <script lang="ts">
-  import { type Component, onMount } from 'svelte';
+  import type { Component } from 'svelte';
   import { errorMessage } from '../../main/core/error-message.ts';
   import { getPage } from '../state/context.ts';
   import { pageTitle } from '../features/shell/page-title.ts';
@@ -37,7 +37,10 @@
   });
   // While the browser is idle, prefetch every screen's code and constant data, so that even a first visit is fast.
   // Failures are ignored here, because opening a screen loads it again and reports the error.
-  onMount(() => {
+  // Prefetching waits for a starting cluster, whose brokers need the CPU first.
+  const mayPrefetch = $derived((cluster.model?.facts.state ?? 'starting') !== 'starting');
+  $effect(() => {
+    if (!mayPrefetch) return;
     const fetchAll = (): void => {
       for (const { name, load, constants = [] } of screenEntries) {
         void Promise.resolve(load()).then(
