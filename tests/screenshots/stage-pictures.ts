@@ -131,6 +131,9 @@ async function writeAnimation(page: Page, run: DrillRunRecord): Promise<void> {
   const stage = page.getByRole('region', { name: 'Stage' });
   const fromMs = (timesOf(run, 'process.killed')[0] ?? 0) - 500;
   const toMs = Math.min(run.elapsedMs, (timesOf(run, 'partition.isrExpanded').at(-1) ?? run.elapsedMs) + 100);
+  // The report opens on the takeover, so let the leader's badge move back before the first frame.
+  await seek(page, fromMs);
+  await stage.screenshot({ animations: 'disabled' });
   const frames: AnimationFrame[] = [];
   let caption = '';
   let framesOfCaption = 0;
