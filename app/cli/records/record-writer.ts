@@ -40,7 +40,9 @@ export class RecordWriter {
   readonly #client: EngineTransport;
   readonly #topic: string;
   readonly #report: (text: string) => void;
-  readonly #packer = new RecordPacker();
+  #packer = new RecordPacker();
+  /** Holds the bytes of the request in flight. The two packers swap roles with each request. */
+  #sentPacker = new RecordPacker();
   #lines: (number | null)[] = [];
   #inFlight: Promise<void> | null = null;
   #isFirst = true;
@@ -88,8 +90,8 @@ export class RecordWriter {
     const { result } = this;
     const lines = this.#lines;
     this.#lines = [];
-    const bytes = this.#packer.take();
-    const records = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64');
+    const records = this.#packer.take();
+    [this.#packer, this.#sentPacker] = [this.#sentPacker, this.#packer];
     const firstTold = this.#isFirst ? 1 : 0;
     this.#isFirst = false;
     try {

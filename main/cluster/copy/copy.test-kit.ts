@@ -126,7 +126,7 @@ export async function copyTestRecords(
     'topic.alterConfigs': () => null,
     'schemas.resolve': () => Promise.reject(new ClusterError('NO_SCHEMA_REGISTRY', 'the target has no registry')),
     'messages.import': (input: InputOf<'messages.import'>) => {
-      const unpacked = unpackRecords(Buffer.from(input.records, 'base64'));
+      const unpacked = unpackRecords(Buffer.from(String(input.records), 'base64'));
       written.push(...unpacked);
       return { written: unpacked.length, told: [] };
     },

@@ -9,7 +9,7 @@ import {
   perRecordErrorCodes,
   type ProduceResultWithIndex,
 } from '../../contract/endpoints/messages.ts';
-import { type RecordToProduce, unpackRecords } from '../../serde/records/packed-records.ts';
+import { PackedRecords } from '../../serde/records/packed-records.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { MessageProducer } from './message-producer.ts';
 
@@ -34,13 +34,13 @@ export function summarizeImport(
 ): MessageEndpointOutputs['messages.import'] {
   const reportedResults: ProduceResultWithIndex[] = [];
   let [refused, unconfirmed] = [0, 0];
-  for (const [index, result] of results.entries()) {
+  results.forEach((result, index) => {
     const isWritten = 'offset' in result;
     if (!isWritten && unknownOutcomeCodes.has(result.code)) unconfirmed += 1;
     else if (!isWritten) refused += 1;
     if (index < alwaysReportedCount || (!isWritten && refused + unconfirmed <= reportedFailuresMax))
       reportedResults.push({ index, result });
-  }
+  });
   const written = results.length - refused - unconfirmed;
   return { written, refused, unconfirmed, told: reportedResults, refusal: commonError(results) };
 }
@@ -56,9 +56,9 @@ function commonError(results: readonly PerRecordProduceResult[]): MessageEndpoin
   return isSame ? { code: first.code, message: first.message } : null;
 }
 
-function unpackImportedRecords(records: string): readonly RecordToProduce[] {
+function unpackImportedRecords(records: string | Uint8Array): PackedRecords {
   try {
-    return unpackRecords(Buffer.from(records, 'base64'));
+    return new PackedRecords(typeof records === 'string' ? Buffer.from(records, 'base64') : records);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new ClusterError('BAD_INPUT', `records: ${error.message}`);

@@ -5,6 +5,7 @@
 // batch is resent without them. To avoid duplicates, a batch whose response was lost is retried only with the same
 // producer id and sequence number.
 
+import { assertDefined } from '../../core/assert.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { encodeHeaderName } from '../../core/header-name.ts';
 import type { RecordToProduce } from '../../serde/records/packed-records.ts';
@@ -20,7 +21,7 @@ import { mayHaveAppended, producerSequenceErrorCodes } from '../../wire/protocol
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import type { SendOptions } from '../../wire/net/rpc-client.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
-import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
+import { BatchBuilder, buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
@@ -42,6 +43,8 @@ const ambiguousRetryTimeoutMs = 15_000;
  * is below the default max.message.bytes, to leave room for headers and record overhead.
  */
 const batchBytesMax = 900_000;
+/** Enough for the lengths, offset and timestamp of a typical record. A batch's buffer grows if it needs more. */
+const recordOverheadBytes = 20;
 
 /**
  * Error codes with which a cluster may reject a compression codec. Azure Event Hubs uses
@@ -67,7 +70,17 @@ type Destination = ProduceOptions & { readonly partition: number; readonly ident
 export type OutgoingRecord = RecordToProduce;
 /** The broker's error message for each rejected record, by index in the batch. */
 type RecordErrorMessages = ReadonlyMap<number, string | null>;
-type IndexedRecord = { readonly index: number; readonly record: NewRecord };
+type OutgoingRecords = Pick<readonly OutgoingRecord[], 'length' | 'at'>;
+type BulkWrite = {
+  readonly records: OutgoingRecords;
+  /** The timestamp of the records that have none. */
+  readonly nowMs: number;
+  readonly results: PerRecordProduceResult[];
+};
+/** The indexes of a batch's records in a bulk write, and the total size of their keys and values. */
+type PlannedBatch = { readonly indexes: number[]; bytes: number };
+/** A batch is built again if it must be resent with other options. */
+type BatchContents = { readonly count: number; readonly build: (options: BatchOptions) => Buffer };
 
 type ProduceAttempt =
   /** The broker responded or, with acks=0, the request was sent. In the latter case `response` is null. */
@@ -108,14 +121,14 @@ export class MessageProducer {
     const record = newRecord(typed, clock.wallMs());
     const records = Array.from({ length: input.count }, () => record);
     const startedMs = clock.monotonicMs();
-    const baseOffset = await this.#send({ ...input, partition, identity: null }, records);
+    const baseOffset = await this.#send({ ...input, partition, identity: null }, { count: records.length, build: (options) => buildBatch(options, records) });
     return { partition, baseOffset, tookMs: clock.monotonicMs() - startedMs };
   }
 
   /** Produces the records and returns one result per record, in input order. */
   async produceMany(
     produceOptions: ProduceOptions,
-    records: readonly OutgoingRecord[],
+    records: OutgoingRecords,
     partitions: readonly number[],
   ): Promise<readonly PerRecordProduceResult[]> {
     await loadCompressionCodec();
@@ -123,10 +136,13 @@ export class MessageProducer {
     // Records with neither a key nor a partition all go to the same randomly chosen partition. Kafka's sticky
     // partitioner instead switches partitions after about `batch.size` bytes.
     const sticky = this.#pickAvailablePartition(produceOptions.topic, partitions);
+    // Allocate the full length, because filling a short array out of order turns it into a slow dictionary.
     const results: PerRecordProduceResult[] = [];
+    results.length = records.length;
     const known = new Set(partitions);
-    const byPartition = new Map<number, IndexedRecord[]>();
-    for (const [index, one] of records.entries()) {
+    const byPartition = new Map<number, PlannedBatch[]>();
+    for (let index = 0; index < records.length; index++) {
+      const one = assertDefined(records.at(index), 'a record');
       const partition = one.partition ?? choosePartition(one.key, partitions, () => sticky);
       if (!known.has(partition)) {
         results[index] = {
@@ -136,16 +152,15 @@ export class MessageProducer {
         };
         continue;
       }
-      const record = newRecord(one, clock.wallMs());
-      const partitionRecords = byPartition.get(partition) ?? [];
-      byPartition.set(partition, partitionRecords);
-      partitionRecords.push({ index, record });
+      let batches = byPartition.get(partition);
+      if (batches === undefined) byPartition.set(partition, (batches = []));
+      addToBatches(batches, index, (one.key?.length ?? 0) + (one.value?.length ?? 0));
     }
+    const write = { records, nowMs: clock.wallMs(), results };
     const identity = produceOptions.acks === -1 ? await this.#producerIdPool.take() : null;
     await Promise.all(
-      [...byPartition].map(async ([partition, partitionRecords]) => {
-        for (const batch of batchesOf(partitionRecords))
-          await this.#sendBatch({ ...produceOptions, partition, identity }, batch, results);
+      [...byPartition].map(async ([partition, batches]) => {
+        for (const batch of batches) await this.#sendBatch({ ...produceOptions, partition, identity }, batch, write);
       }),
     );
     if (identity !== null) this.#producerIdPool.release(identity);
@@ -159,46 +174,42 @@ export class MessageProducer {
     return candidates[this.#runtime.random.below(candidates.length)] ?? 0;
   }
 
-  async #sendBatch(
-    destination: Destination,
-    indexedRecords: readonly IndexedRecord[],
-    results: PerRecordProduceResult[],
-  ): Promise<void> {
+  async #sendBatch(destination: Destination, batch: PlannedBatch, write: BulkWrite): Promise<void> {
     const { partition } = destination;
+    const { indexes } = batch;
+    const { results } = write;
     try {
-      const baseOffset = await this.#send(
-        destination,
-        indexedRecords.map(({ record }) => record),
-      );
-      for (const [at, { index }] of indexedRecords.entries()) {
+      const build = (options: BatchOptions): Buffer => buildPlannedBatch(options, batch, write);
+      const baseOffset = await this.#send(destination, { count: indexes.length, build });
+      indexes.forEach((index, at) => {
         results[index] = { partition, offset: baseOffset === null ? -1 : baseOffset + at };
-      }
+      });
     } catch (error) {
       const code = error instanceof ClusterError ? error.code : 'FAILED';
-      const isPartialFailure = indexedRecords.length > 1 && perRecordErrorCodes.has(code);
+      const isPartialFailure = indexes.length > 1 && perRecordErrorCodes.has(code);
       const recordErrors: RecordErrorMessages = error instanceof BatchRejectedError ? error.recordErrors : new Map();
       const message = errorMessage(error);
-      const others = isPartialFailure ? indexedRecords.filter((_, at) => !recordErrors.has(at)) : [];
-      for (const [at, { index }] of indexedRecords.entries()) {
+      const others = isPartialFailure ? indexes.filter((_, at) => !recordErrors.has(at)) : [];
+      for (const [at, index] of indexes.entries()) {
         if (!isPartialFailure || recordErrors.has(at))
           results[index] = { partition, code, message: recordErrors.get(at) ?? message };
       }
       // If the broker did not identify the bad records, retry each half of the batch separately.
-      const half = others.length < indexedRecords.length ? others.length : others.length >> 1;
+      const half = others.length < indexes.length ? others.length : others.length >> 1;
       for (const part of [others.slice(0, half), others.slice(half)]) {
-        if (part.length > 0) await this.#sendBatch(destination, part, results);
+        if (part.length > 0) await this.#sendBatch(destination, { indexes: part, bytes: 0 }, write);
       }
     }
   }
 
   /** Sends one batch, with retries. Returns its base offset, or null with acks=0. */
-  async #send(destination: Destination, list: readonly NewRecord[]): Promise<number | null> {
+  async #send(destination: Destination, contents: BatchContents): Promise<number | null> {
     const { topic, acks, partition } = destination;
     const compression = destination.compression === 'auto' ? this.#autoCompression : destination.compression;
     const { clock } = this.#runtime;
     const identity = destination.identity?.isRetired === false ? destination.identity : null;
     const log = `${this.#client.topic(topic)?.topicId ?? topic}-${partition}`;
-    const records = buildBatch({ compression, ...idempotenceOptions(identity, log) }, list);
+    const records = contents.build({ compression, ...idempotenceOptions(identity, log) });
     const startedMs = clock.monotonicMs();
     /** Becomes true once any attempt may have appended the batch. */
     let mayBeWritten = false;
@@ -211,7 +222,7 @@ export class MessageProducer {
       if (attempt.kind === 'completed' && attempt.response === null) return null;
       const result = attempt.kind === 'completed' ? attempt.response?.responses[0]?.partitionResponses[0] : undefined;
       if (result?.errorCode === ErrorCode.NONE) {
-        identity?.advanceSequence(log, list.length);
+        identity?.advanceSequence(log, contents.count);
         return result.baseOffset;
       }
       const code = result?.errorCode ?? ErrorCode.LEADER_NOT_AVAILABLE;
@@ -231,9 +242,9 @@ export class MessageProducer {
         if (attempt.kind === 'unsent') throw notSentError(attempt.reason, { topic, partition, leader });
         // The broker rejected the producer id or sequence number and did not append this batch, so resend it without a
         // producer id.
-        if (isProducerIdUnknown) return this.#send({ ...destination, identity: null }, list);
+        if (isProducerIdUnknown) return this.#send({ ...destination, identity: null }, contents);
         if (destination.compression === 'auto' && compression !== 'none' && codecErrors.has(code)) {
-          const baseOffset = await this.#send({ ...destination, compression: 'none' }, list);
+          const baseOffset = await this.#send({ ...destination, compression: 'none' }, contents);
           this.#autoCompression = 'none';
           return baseOffset;
         }
@@ -347,19 +358,19 @@ function newRecord({ key, value, headers, timestamp }: OutgoingRecord, nowMs: nu
   return { key, value, headers: encodedHeaders, timestamp: timestamp ?? nowMs };
 }
 
-function* batchesOf(indexedRecords: readonly IndexedRecord[]): Generator<readonly IndexedRecord[]> {
-  let batch: IndexedRecord[] = [];
-  let bytes = 0;
-  for (const each of indexedRecords) {
-    const size = (each.record.key?.length ?? 0) + (each.record.value?.length ?? 0);
-    if (batch.length > 0 && bytes + size > batchBytesMax) {
-      yield batch;
-      [batch, bytes] = [[], 0];
-    }
-    batch.push(each);
-    bytes += size;
+function addToBatches(batches: PlannedBatch[], index: number, bytes: number): void {
+  const last = batches.at(-1);
+  if (last === undefined || last.bytes + bytes > batchBytesMax) batches.push({ indexes: [index], bytes });
+  else {
+    last.indexes.push(index);
+    last.bytes += bytes;
   }
-  yield batch;
+}
+
+function buildPlannedBatch(options: BatchOptions, { indexes, bytes }: PlannedBatch, write: BulkWrite): Buffer {
+  const builder = new BatchBuilder({ ...options, initialBytes: bytes + indexes.length * recordOverheadBytes });
+  for (const index of indexes) builder.append(newRecord(assertDefined(write.records.at(index), 'a record'), write.nowMs));
+  return builder.build();
 }
 
 function choosePartition(

@@ -229,8 +229,11 @@ export const messageEndpointInputs = {
   /** Produces thousands of records at once. The response has totals and only a limited number of individual results. */
   'messages.import': v.object({
     topic,
-    /** Base64 of the format in main/serde/records/packed-records.ts. */
-    records: v.pipe(v.string(), v.minLength(1)),
+    /**
+     * Base64 of the format in main/serde/records/packed-records.ts. A caller in the same process can pass the bytes
+     * instead, and must not change them until the response arrives.
+     */
+    records: v.pipe(v.union([v.string(), v.instance(Uint8Array<ArrayBufferLike>)]), v.minLength(1)),
     /** The response must include individual results for this many records, counted from the start of `records`. */
     firstTold: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(produceRecordsMax)),
   }),

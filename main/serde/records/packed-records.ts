@@ -4,6 +4,7 @@
 // A packed record consists of its partition, a flag for whether it has a timestamp, the timestamp, the key, the value,
 // the header count and the headers. Numbers are big-endian. A partition or length of −1 means null.
 
+import { assertDefined } from '../../core/assert.ts';
 import { encodeHeaderName, decodeHeaderName } from '../../core/header-name.ts';
 import type { RecordHeader } from './record-text.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
@@ -39,7 +40,8 @@ export class RecordPacker {
     this.#reserve(partitionAndTimestampBytes);
     this.#int(partition ?? -1);
     this.#view.setUint8(this.#end, timestamp === null ? 0 : 1);
-    this.#view.setBigInt64(this.#end + 1, timestamp === null ? 0n : BigInt(timestamp));
+    if (timestamp === null) this.#view.setFloat64(this.#end + 1, 0);
+    else this.#view.setBigInt64(this.#end + 1, BigInt(timestamp));
     this.#end += 9;
     this.#writeBytes(key);
     this.#writeBytes(value);
@@ -81,46 +83,91 @@ export class RecordPacker {
   }
 }
 
+const noHeaders: readonly RecordHeader[] = [];
+
 /**
- * Unpacks the output of a RecordPacker. Keys and values are views into `bytes`, not copies. Throws a RangeError if the
- * bytes are malformed.
+ * Reads the output of a RecordPacker by index. Records are created on demand, because keeping thousands of them alive
+ * during a request makes garbage collection slow. Keys and values are views into `bytes`, not copies.
  */
-export function unpackRecords(bytes: Uint8Array): readonly RecordToProduce[] {
-  const { buffer, byteOffset } = bytes;
-  const view = new DataView(buffer, byteOffset, bytes.byteLength);
-  let at = 0;
-  const int = (): number => {
-    at += 4;
-    return view.getInt32(at - 4);
-  };
-  const readBytes = (): Uint8Array | null => {
-    const length = int();
-    if (length === -1) return null;
-    if (length < 0 || length > bytes.length - at) throw new RangeError(`a part of ${length} bytes does not fit`);
-    at += length;
-    return new Uint8Array(buffer, byteOffset + at - length, length);
-  };
-  const readTimestamp = (): Timestamp | null => {
-    at += 9;
-    if (view.getUint8(at - 9) === 0) return null;
-    const exact = view.getBigInt64(at - 8);
+export class PackedRecords {
+  readonly #buffer: ArrayBufferLike;
+  readonly #byteOffset: number;
+  readonly #byteLength: number;
+  readonly #view: DataView;
+  readonly #starts: number[] = [];
+  #position = 0;
+
+  /** Throws a RangeError if the bytes are malformed. */
+  constructor({ buffer, byteOffset, byteLength }: Uint8Array) {
+    [this.#buffer, this.#byteOffset, this.#byteLength] = [buffer, byteOffset, byteLength];
+    this.#view = new DataView(buffer, byteOffset, byteLength);
+    while (this.#position < byteLength) {
+      this.#starts.push(this.#position);
+      this.#position += partitionAndTimestampBytes;
+      this.#skipBytes();
+      this.#skipBytes();
+      this.#readHeaders();
+    }
+  }
+
+  get length(): number {
+    return this.#starts.length;
+  }
+
+  at(index: number): RecordToProduce {
+    this.#position = assertDefined(this.#starts[index], 'a packed record');
+    const partition = this.#readInt();
+    return {
+      partition: partition < 0 ? null : partition,
+      timestamp: this.#readTimestamp(),
+      key: this.#readBytes(),
+      value: this.#readBytes(),
+      headers: this.#readHeaders(),
+    };
+  }
+
+  #readInt(): number {
+    this.#position += 4;
+    return this.#view.getInt32(this.#position - 4);
+  }
+
+  /** Skips a key or value, and returns its length, or −1 for null. */
+  #skipBytes(): number {
+    const length = this.#readInt();
+    if (length < -1 || length > this.#byteLength - this.#position)
+      throw new RangeError(`a part of ${length} bytes does not fit`);
+    if (length > 0) this.#position += length;
+    return length;
+  }
+
+  #readBytes(): Uint8Array | null {
+    const length = this.#skipBytes();
+    return length < 0 ? null : new Uint8Array(this.#buffer, this.#byteOffset + this.#position - length, length);
+  }
+
+  #readTimestamp(): Timestamp | null {
+    this.#position += 9;
+    if (this.#view.getUint8(this.#position - 9) === 0) return null;
+    const exact = this.#view.getBigInt64(this.#position - 8);
     const number = Number(exact);
     return Number.isSafeInteger(number) ? number : String(exact);
-  };
-  const header = (): RecordHeader => {
-    const name = readBytes();
-    if (name === null) throw new RangeError('a header has no name');
-    return { key: decodeHeaderName(name), value: readBytes() };
-  };
-  const records: RecordToProduce[] = [];
-  while (at < bytes.length) {
-    const partition = int();
-    const timestamp = readTimestamp();
-    const key = readBytes();
-    const value = readBytes();
-    const headers: RecordHeader[] = [];
-    for (let left = int(); left > 0; left--) headers.push(header());
-    records.push({ partition: partition < 0 ? null : partition, timestamp, key, value, headers });
   }
-  return records;
+
+  #readHeaders(): readonly RecordHeader[] {
+    const count = this.#readInt();
+    if (count <= 0) return noHeaders;
+    const headers: RecordHeader[] = [];
+    while (headers.length < count) {
+      const name = this.#readBytes();
+      if (name === null) throw new RangeError('a header has no name');
+      headers.push({ key: decodeHeaderName(name), value: this.#readBytes() });
+    }
+    return headers;
+  }
+}
+
+/** Unpacks all records at once. Throws a RangeError if the bytes are malformed. */
+export function unpackRecords(bytes: Uint8Array): readonly RecordToProduce[] {
+  const records = new PackedRecords(bytes);
+  return Array.from({ length: records.length }, (_, index) => records.at(index));
 }

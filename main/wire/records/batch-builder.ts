@@ -1,7 +1,7 @@
 // Builds record batches in format 2. Uncompressed CreateTime batches are byte-identical to those of Kafka's builder.
 
 import { putInt64 } from '../../core/big-endian.ts';
-import { assert } from '../../core/assert.ts';
+import { AssertionFailure } from '../../core/assert.ts';
 import { isLaterTimestamp, timestampDifference, type Timestamp } from '../../core/timestamp.ts';
 import { compress } from './compression/compression.ts';
 import { compressionIdOf, type CompressionType } from './compression-type.ts';
@@ -95,10 +95,8 @@ export class BatchBuilder {
   /** Writes the record's prefix and reserves space for its key, value and headers. */
   private begin(offset: number, recordTimestamp: Timestamp, payloadBytes: number): void {
     const offsetDelta = offset - this.baseOffset;
-    assert(
-      offsetDelta >= 0 && offsetDelta <= 0x7fff_ffff,
-      `record offset ${offset} does not fit a batch at ${this.baseOffset}`,
-    );
+    if (!(offsetDelta >= 0 && offsetDelta <= 0x7fff_ffff))
+      throw new AssertionFailure(`record offset ${offset} does not fit a batch at ${this.baseOffset}`);
     const timestamp = this.options.logAppendTimeMs ?? recordTimestamp;
     this.baseTimestamp ??= timestamp;
     const timestampDelta = timestampDifference(timestamp, this.baseTimestamp);
