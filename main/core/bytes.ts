@@ -77,11 +77,7 @@ let poolEnd = 0;
 export function encodeUtf8Pooled(text: string): Uint8Array {
   const lengthMax = text.length * bytesPerCodeUnitMax;
   if (lengthMax > poolBytes / 4) return encodeUtf8(text);
-  if (poolEnd + lengthMax > poolView.length) {
-    pool = new ArrayBuffer(poolBytes);
-    poolView = new Uint8Array(pool);
-    poolEnd = 0;
-  }
+  reservePool(lengthMax);
   const start = poolEnd;
   let length = 0;
   if (text.length <= loopedLengthMax) {
@@ -91,6 +87,21 @@ export function encodeUtf8Pooled(text: string): Uint8Array {
   if (length < text.length) length = encoder.encodeInto(text, new Uint8Array(pool, start, lengthMax)).written;
   poolEnd += length;
   return new Uint8Array(pool, start, length);
+}
+
+/** Returns space in the buffers of `encodeUtf8Pooled`, which is faster than allocating a buffer for them. */
+export function allocatePooled(length: number): Uint8Array<ArrayBuffer> {
+  if (length > poolBytes / 4) return new Uint8Array(length);
+  reservePool(length);
+  poolEnd += length;
+  return new Uint8Array(pool, poolEnd - length, length);
+}
+
+function reservePool(length: number): void {
+  if (poolEnd + length <= poolView.length) return;
+  pool = new ArrayBuffer(poolBytes);
+  poolView = new Uint8Array(pool);
+  poolEnd = 0;
 }
 
 const controls = /[\u0000-\u0008\u000e-\u001f]/g;

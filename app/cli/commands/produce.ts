@@ -88,14 +88,15 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const valueSchema = schemas?.valueSchema ?? null;
     const inputChoices = valueSchema === null ? choices : { ...choices, valueSchema };
     let oldestTimestamp = Infinity;
+    const addOrReject = (encoded: RecordToProduce | string, line: number | null): ReturnType<Write> =>
+      typeof encoded === 'string' ? void writer.reject(line, encoded) : writer.add(encoded, line);
     const write: Write = (record, line, decoded, isTableRow) => {
       if (record.timestamp !== null && Number(record.timestamp) >= 0) {
         oldestTimestamp = Math.min(oldestTimestamp, Number(record.timestamp));
       }
       if (schemas?.appliesTo(decoded) !== true) return writer.add(override(record), line);
-      return schemas
-        .encode(override(record), decoded, isTableRow)
-        .then((encoded) => (typeof encoded === 'string' ? writer.reject(line, encoded) : writer.add(encoded, line)));
+      const encoded = schemas.encode(override(record), decoded, isTableRow);
+      return encoded instanceof Promise ? encoded.then((result) => addOrReject(result, line)) : addOrReject(encoded, line);
     };
     const summarize = (): void => {
       const subjects = schemas?.subjects ?? [];

@@ -57,6 +57,9 @@ type EncodeOptions = {
   readonly warn: (text: string) => void;
 };
 
+/** An encoded record, or the reason why it cannot be written. */
+type Encoded = RecordToProduce | string;
+
 const warningsMax = 20;
 const recordParts = ['key', 'value'] as const;
 const passThroughAdvice = '--no-schema writes the bytes unchanged';
@@ -67,7 +70,7 @@ export class TopicSchemas {
   readonly valueSchema: ImportSchema | null;
   readonly #warnings = new Set<string>();
   readonly #check: RecordSchemaIdValidator;
-  readonly #topic: string;
+  readonly #subjects: Readonly<Record<RecordPart, string>>;
   readonly #encoders: ReadonlyMap<RecordPart, SchemaEncoder>;
   readonly #options: EncodeOptions;
 
@@ -79,7 +82,7 @@ export class TopicSchemas {
     options: EncodeOptions,
   ) {
     this.#check = check;
-    this.#topic = topic;
+    this.#subjects = { key: `${topic}-key`, value: `${topic}-value` };
     this.#encoders = encoders;
     this.valueSchema = valueSchema;
     this.#options = options;
@@ -120,54 +123,63 @@ export class TopicSchemas {
   }
 
   get subjects(): readonly string[] {
-    return [...this.#encoders.keys()].map((part) => `${this.#topic}-${part}`);
+    return [...this.#encoders.keys()].map((part) => this.#subjects[part]);
   }
 
   /**
    * Encodes the record's key and value with the topic's schemas. A key or value that already has a schema id is not
    * encoded again, unless `reencodes` is set. Returns the resulting record, or an error message. `isTableRow`
-   * means that the value is a table row as JSON.
+   * means that the value is a table row as JSON. The result is a promise only if a schema id must be checked.
    */
-  async encode(
-    record: RecordToProduce,
-    decoded: DecodedRecordJson,
+  encode(record: RecordToProduce, decoded: DecodedRecordJson, isTableRow: boolean): Encoded | Promise<Encoded> {
+    const key = this.#encodePart('key', record, record, decoded.key, false);
+    const encodeValue = (result: Encoded): Encoded | Promise<Encoded> =>
+      typeof result === 'string' ? result : this.#encodePart('value', record, result, decoded.value, isTableRow);
+    return key instanceof Promise ? key.then(encodeValue) : encodeValue(key);
+  }
+
+  /** Encodes one part of `original`, and returns `result` with that part replaced. */
+  #encodePart(
+    part: RecordPart,
+    original: RecordToProduce,
+    result: RecordToProduce,
+    json: string | null,
     isTableRow: boolean,
-  ): Promise<RecordToProduce | string> {
-    let result = record;
-    for (const part of recordParts) {
-      const [bytes, encode, json] = [record[part], this.#encoders.get(part), decoded[part]];
-      if (bytes === null || (encode === undefined && json === null)) continue;
-      const subject = `${this.#topic}-${part}`;
-      const header = findSchemaHeader(part, record.headers);
-      const reference = findSchemaIdOrGuid(bytes, header);
-      const isReencoded = this.#options.reencodes && encode !== undefined;
-      if (reference !== null && !isReencoded) {
-        const problem = await this.#check.findProblem(record, part, json);
-        if (problem === null) continue;
-        if (problem.isWarning) {
-          this.#warnOnce(
-            `${problem.message}; such records are written unchanged, so consumers may fail or read wrong data`,
-          );
-          continue;
-        }
-        const advice = `--reencode encodes "decoded" with ${subject}; ${passThroughAdvice}`;
-        return json === null ? problem.message : `${problem.message}. ${advice}`;
-      }
-      if (encode === undefined) continue;
-      if (reference !== null && json === null) return `its ${part} has no "decoded" form, which --reencode needs`;
-      const text = isReencoded && json !== null ? json : decodeUtf8(bytes);
-      if (text === null) return `its ${part} is binary, but ${subject} needs JSON`;
-      // Drop the old schema header from a re-encoded record. Consumers prefer the header to the schema id prefix, so
-      // they would decode with the old schema.
-      const headers = result.headers.filter(({ key }) => reference === null || key !== schemaHeaderNames[part]);
-      try {
-        result = { ...result, headers, [part]: encode(text, isTableRow && part === 'value') };
-      } catch (error) {
-        return `its ${part} does not match ${subject}: ${errorMessage(error)}`;
-      }
+  ): Encoded | Promise<Encoded> {
+    const bytes = original[part];
+    const encode = this.#encoders.get(part);
+    if (bytes === null || (encode === undefined && json === null)) return result;
+    const subject = this.#subjects[part];
+    const reference = findSchemaIdOrGuid(bytes, findSchemaHeader(part, original.headers));
+    const isReencoded = this.#options.reencodes && encode !== undefined;
+    if (reference !== null && !isReencoded)
+      return this.#checkSchemaId(part, original, json).then((problem) => problem ?? result);
+    if (encode === undefined) return result;
+    if (reference !== null && json === null) return `its ${part} has no "decoded" form, which --reencode needs`;
+    const text = isReencoded && json !== null ? json : decodeUtf8(bytes);
+    if (text === null) return `its ${part} is binary, but ${subject} needs JSON`;
+    // Drop the old schema header from a re-encoded record. Consumers prefer the header to the schema id prefix, so they
+    // would decode with the old schema.
+    const headers = reference === null ? result.headers : result.headers.filter(({ key }) => key !== schemaHeaderNames[part]);
+    try {
+      const encoded = encode(text, isTableRow);
       this.usedSubjects.add(subject);
+      return part === 'key' ? { ...result, headers, key: encoded } : { ...result, headers, value: encoded };
+    } catch (error) {
+      return `its ${part} does not match ${subject}: ${errorMessage(error)}`;
     }
-    return result;
+  }
+
+  /** Returns the reason why a part that already has a schema id must not be written unchanged, or null. */
+  async #checkSchemaId(part: RecordPart, record: RecordToProduce, json: string | null): Promise<string | null> {
+    const problem = await this.#check.findProblem(record, part, json);
+    if (problem === null) return null;
+    if (problem.isWarning) {
+      this.#warnOnce(`${problem.message}; such records are written unchanged, so consumers may fail or read wrong data`);
+      return null;
+    }
+    const advice = `--reencode encodes "decoded" with ${this.#subjects[part]}; ${passThroughAdvice}`;
+    return json === null ? problem.message : `${problem.message}. ${advice}`;
   }
 
   #warnOnce(text: string): void {

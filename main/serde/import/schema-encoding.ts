@@ -110,7 +110,7 @@ function rejectSpreadsheetDay(field: string, cell: Json | undefined): void {
  * several fields keeps its name. If two columns would get the same name, nothing is renamed.
  */
 function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
-  if (!isObject(row)) return row;
+  if (!isObject(row) || [...row.keys()].every((column) => fieldNames.includes(column))) return row;
   const renamed = new Map(
     [...row].map(([column, cell]) => {
       const [name = column, ...others] = fieldNames.filter((each) => each.toLowerCase() === column.toLowerCase());

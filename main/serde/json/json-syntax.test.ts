@@ -1,8 +1,9 @@
-// Compares the JSON scanner with JSON.parse, on generated texts and on damaged copies of them.
+// Compares the JSON scanner and parser with JSON.parse, on generated texts and on damaged copies of them.
 
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { isJson, jsonMembers, quoteJsonString } from './exact-json.ts';
+import { JsonParseError, parseJson, printJson } from './json-tree.ts';
 
 const random = seededRandom(1, 'json syntax');
 const pick = (items: readonly string[]) => items[random.below(items.length)] ?? '';
@@ -39,7 +40,16 @@ function parse(text: string) {
   }
 }
 
-test('the scanner accepts what JSON.parse accepts, and finds the same members', () => {
+function reprint(text: string) {
+  try {
+    return parse(printJson(parseJson(text)));
+  } catch (error) {
+    if (error instanceof JsonParseError) return null;
+    throw error;
+  }
+}
+
+test('the scanner and the parser accept what JSON.parse accepts, and find the same members', () => {
   const counts = { valid: 0, invalid: 0 };
   for (let round = 0; round < 20_000; round++) {
     let text = generate(3);
@@ -51,8 +61,8 @@ test('the scanner accepts what JSON.parse accepts, and finds the same members', 
     counts[parsed === null ? 'invalid' : 'valid'] += 1;
     const isObject = parsed !== null && text.trimStart().startsWith('{');
     const members = jsonMembers(text)?.map((member) => [member.name, JSON.parse(member.text)]);
-    const found = [isJson(text), members && Object.fromEntries(members), quoteJsonString(text)];
-    const expected = [parsed !== null, isObject ? parsed.value : undefined, JSON.stringify(text)];
+    const found = [isJson(text), members && Object.fromEntries(members), quoteJsonString(text), reprint(text)];
+    const expected = [parsed !== null, isObject ? parsed.value : undefined, JSON.stringify(text), parsed];
     if (JSON.stringify(found) !== JSON.stringify(expected)) expect(found, text).toEqual(expected);
   }
   expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(5000);

@@ -21,7 +21,10 @@ export class JsonParseError extends Error {
 
 /** The default nesting limit, which prevents a stack overflow in the parser. No real schema is this deep. */
 const defaultDepthMax = 500;
+const [space, slash] = [0x20, 0x2f];
 const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
+/** A string without escapes, which needs no decoding. */
+const plainStringPattern = /"[^"\\\0-\x1f]*"/y;
 const spacePattern = /[ \t\r\n]*/y;
 const spaceAndCommentsPattern = /[ \t\r\n]*(?:(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)[ \t\r\n]*)*/y;
 
@@ -117,6 +120,12 @@ class Parser {
   }
 
   #string(): string {
+    const start = this.#position;
+    plainStringPattern.lastIndex = start;
+    if (plainStringPattern.test(this.#text)) {
+      this.#position = plainStringPattern.lastIndex;
+      return this.#text.slice(start + 1, this.#position - 1);
+    }
     const end = this.#text[this.#position] === '"' ? endOfString(this.#text, this.#position) : null;
     try {
       const value = JSON.parse(this.#text.slice(this.#position, end ?? this.#position)) as string;
@@ -141,16 +150,18 @@ class Parser {
   }
 
   #skipSpace(): void {
+    const next = this.#text.charCodeAt(this.#position);
+    if (next > space && next !== slash) return;
     this.#space.lastIndex = this.#position;
     if (this.#space.test(this.#text)) this.#position = this.#space.lastIndex;
   }
 
   #match(pattern: RegExp): string | null {
-    pattern.lastIndex = this.#position;
-    const found = pattern.exec(this.#text);
-    if (found === null) return null;
+    const start = this.#position;
+    pattern.lastIndex = start;
+    if (!pattern.test(this.#text)) return null;
     this.#position = pattern.lastIndex;
-    return found[0];
+    return this.#text.slice(start, this.#position);
   }
 
   #fail(message: string): never {

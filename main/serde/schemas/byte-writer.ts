@@ -2,12 +2,18 @@
 // I/O.
 
 import { encodeVarint } from '../../core/base-128.ts';
+import { allocatePooled, encodeUtf8Pooled } from '../../core/bytes.ts';
 
 const initialCapacityBytes = 256;
+/** The zigzag encoding of an integer below this magnitude can be computed with 32-bit operations. */
+const smallIntegerLimit = 2 ** 30;
+/** Up to this length, copying ASCII in a loop is faster than calling the encoder. */
+const loopedLengthMax = 63;
 
 export class ByteWriter {
-  #bytes = new Uint8Array(initialCapacityBytes);
-  #view = new DataView(this.#bytes.buffer);
+  #buffer = new ArrayBuffer(initialCapacityBytes);
+  #bytes = new Uint8Array(this.#buffer);
+  #view = new DataView(this.#buffer);
   #length = 0;
 
   get length(): number {
@@ -17,6 +23,17 @@ export class ByteWriter {
   /** Returns a copy of the bytes written so far. */
   toBytes(): Uint8Array<ArrayBuffer> {
     return this.#bytes.slice(0, this.#length);
+  }
+
+  /**
+   * Like `toBytes`, but faster, and with `suffix` appended. Use it for bytes that are soon copied elsewhere, because
+   * results share buffers.
+   */
+  toPooledBytes(suffix?: Uint8Array): Uint8Array<ArrayBuffer> {
+    const bytes = allocatePooled(this.#length + (suffix?.length ?? 0));
+    bytes.set(new Uint8Array(this.#buffer, 0, this.#length));
+    if (suffix !== undefined) bytes.set(suffix, this.#length);
+    return bytes;
   }
 
   /** Returns a copy of the bytes from position `start` to the end. */
@@ -61,13 +78,45 @@ export class ByteWriter {
 
   /** Writes a base-128 varint, least significant group first. Negative values use 64-bit two's complement. */
   varint(value: bigint | number): void {
-    if (typeof value === 'number' && value >= 0 && value < 0x80) return this.byte(value);
+    if (typeof value === 'number' && value >= 0 && value < 2 ** 31) {
+      let rest = value;
+      for (; rest >= 0x80; rest >>>= 7) this.byte((rest & 0x7f) | 0x80);
+      return this.byte(rest);
+    }
     for (const byte of encodeVarint(BigInt(value))) this.byte(byte);
   }
 
   zigzag(value: bigint | number): void {
+    const number = Number(value);
+    if (Math.abs(number) < smallIntegerLimit) return this.varint((number << 1) ^ (number >> 31));
     const integer = BigInt(value);
     this.varint((integer << 1n) ^ (integer >> 63n));
+  }
+
+  /** Writes text as Avro does: its length in bytes as a zigzag varint, and then its UTF-8. */
+  avroString(text: string): void {
+    const start = this.#length;
+    if (text.length <= loopedLengthMax) {
+      this.zigzag(text.length);
+      if (this.#tryAscii(text)) return;
+      this.truncate(start);
+    }
+    const bytes = encodeUtf8Pooled(text);
+    this.zigzag(bytes.length);
+    this.bytes(bytes);
+  }
+
+  /** Writes one byte per character, and returns whether that was the text's UTF-8. */
+  #tryAscii(text: string): boolean {
+    const at = this.#reserve(text.length);
+    const bytes = this.#bytes;
+    let allBits = 0;
+    for (let index = 0; index < text.length; index++) {
+      const code = text.charCodeAt(index);
+      bytes[at + index] = code;
+      allBits |= code;
+    }
+    return allBits < 0x80;
   }
 
   #reserve(count: number): number {
@@ -76,6 +125,7 @@ export class ByteWriter {
     if (this.#length > this.#bytes.length) {
       const larger = new Uint8Array(Math.max(this.#length, this.#bytes.length * 2));
       larger.set(this.#bytes.subarray(0, at));
+      this.#buffer = larger.buffer;
       this.#bytes = larger;
       this.#view = new DataView(larger.buffer);
     }

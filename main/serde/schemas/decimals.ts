@@ -33,6 +33,7 @@ export function rescaleDecimal({ unscaled, scale }: Decimal, wanted: number): bi
 
 /** Parses an integer. Accepts 5, 5.0 and 5e3, and returns null for 5.5. */
 export function parseInteger(text: string): bigint | null {
+  if (/^-?\d{1,15}$/.test(text)) return BigInt(Number(text));
   const decimal = parseDecimal(text);
   return decimal && rescaleDecimal(decimal, 0);
 }

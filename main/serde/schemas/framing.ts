@@ -4,6 +4,9 @@
 import { parseHexText } from './byte-text.ts';
 import { ByteWriter } from './byte-writer.ts';
 
+/** Shared by all calls, because allocating a writer would take longer than framing a record. */
+const prefixWriter = new ByteWriter();
+
 /**
  * Prefixes a payload with Confluent's framing: a zero byte, the schema id and, for Protobuf, the message indexes.
  * `messageIndexes` starts with the outermost message, and is null for other formats.
@@ -13,12 +16,12 @@ export function addConfluentFraming(
   messageIndexes: readonly number[] | null,
   payload: Uint8Array,
 ): Uint8Array<ArrayBuffer> {
-  const out = new ByteWriter();
+  const out = prefixWriter;
+  out.truncate(0);
   out.byte(0);
-  for (const shift of [24, 16, 8, 0]) out.byte((id >>> shift) & 0xff);
+  for (let shift = 24; shift >= 0; shift -= 8) out.byte((id >>> shift) & 0xff);
   writeMessageIndexes(out, messageIndexes);
-  out.bytes(payload);
-  return out.toBytes();
+  return out.toPooledBytes(payload);
 }
 
 export type SchemaHeaderName = '__key_schema_id' | '__value_schema_id';

@@ -1,8 +1,7 @@
 // Encodes JSON as Avro binary data. Accepts the forms that the Avro decoder displays: formatted decimals, dates and
 // times, and union values without a branch name. The module does no I/O.
 
-import { encodeUtf8 } from '../../../core/bytes.ts';
-import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
+import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseAvroBytes, latin1ToBytes } from '../byte-text.ts';
 import {
@@ -43,10 +42,12 @@ import {
  * not match the schema.
  */
 export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
+  const out = new ByteWriter();
   return (value) => {
-    const writer = new AvroWriter();
+    out.truncate(0);
+    const writer = new AvroWriter(out);
     withSchemaStackOverflowGuard(() => writer.write(type, value));
-    return writer.out.toBytes();
+    return out.toPooledBytes();
   };
 }
 
@@ -62,13 +63,17 @@ class AmbiguousBranch extends SchemaValueError {
 }
 
 class AvroWriter {
-  readonly out = new ByteWriter();
+  readonly out: ByteWriter;
   readonly #tracker = new ValuePathTracker();
   /**
    * True while a field's default value is being written. In a default, bytes are given as the characters 0 to 255, and
    * logical types do not apply.
    */
   #isDefault = false;
+
+  constructor(out: ByteWriter) {
+    this.out = out;
+  }
 
   write(type: AvroType, value: Json): void {
     const resolved = resolveType(type);
@@ -89,7 +94,7 @@ class AvroWriter {
         if (!isObject(value)) return this.#fail('an object', value);
         return this.#block(value.size, () => {
           for (const [key, each] of value) {
-            this.#text(key);
+            this.out.avroString(key);
             this.#tracker.within(key, () => this.write(resolved.items, each));
           }
         });
@@ -110,7 +115,7 @@ class AvroWriter {
 
   #record({ name, fields }: AvroRecordType, value: Json): void {
     if (!isObject(value)) return this.#fail(`an object with the fields of ${name.name}`, value);
-    const unknownField = [...value.keys()].find((key) => !fields.some((field) => field.name === key));
+    const unknownField = findUnknownField(fields, value);
     if (unknownField !== undefined) {
       const names = fields.map((field) => field.name).join(', ');
       this.#tracker.fail(`${name.name} has no field "${unknownField}". It has ${names || 'none'}`);
@@ -194,10 +199,6 @@ class AvroWriter {
     this.out.zigzag(0);
   }
 
-  #text(text: string): void {
-    this.#bytes(encodeUtf8(text));
-  }
-
   #bytes(bytes: Uint8Array): void {
     this.out.zigzag(bytes.length);
     this.out.bytes(bytes);
@@ -222,7 +223,7 @@ class AvroWriter {
   }
 
   #primitive(type: AvroPrimitiveType, value: Json): void {
-    const logical = this.#isDefault ? null : logicalTypeOf(type);
+    const logical = this.#isDefault || type.properties.size === 0 ? null : logicalTypeOf(type);
     switch (type.kind) {
       case 'null':
         return value === null ? undefined : this.#fail('null', value);
@@ -236,7 +237,7 @@ class AvroWriter {
       case 'double':
         return this.out.double(this.#number(value));
       case 'string':
-        return typeof value === 'string' ? this.#text(value) : this.#fail('a string', value);
+        return typeof value === 'string' ? this.out.avroString(value) : this.#fail('a string', value);
       case 'bytes':
         if (logical?.kind === 'decimal') return this.#bytes(encodeTwosComplement(this.#decimal(logical, value)));
         return this.#bytes(this.#bytesOf(value));
@@ -315,6 +316,15 @@ function describeExpectedValue(logical: LogicalType | null): string {
     default:
       return 'a whole number';
   }
+}
+
+function findUnknownField(fields: AvroRecordType['fields'], value: JsonObject): string | undefined {
+  let index = 0;
+  for (const key of value.keys()) {
+    // Members are usually in the order of the fields, which saves the search.
+    if (key !== fields[index++]?.name && !fields.some((field) => field.name === key)) return key;
+  }
+  return undefined;
 }
 
 function isRecord(type: AvroType | undefined): boolean {
