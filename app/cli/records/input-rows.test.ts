@@ -1,4 +1,7 @@
-import { expect, test } from 'vitest';
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
 import { rowToRecord, type ImportRecord } from '../../../main/serde/import/import-records.ts';
 import { formatRecordAsJson } from '../../../main/serde/records/record-text.ts';
@@ -65,6 +68,24 @@ test('--value-file reads a value whole, and refuses an endless one at the limit'
   };
   expect((await readValue(2)).length).toBe(2 * piece.length);
   await expect(readValue(Infinity)).rejects.toThrow('--value-file: the value has more than 64 MB');
+});
+
+test('reads a file whole, and refuses it once it has changed after the checks', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'input-rows-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const path = join(directory, 'lines.txt');
+  const lines = Array.from({ length: 3000 }, (_, index) => `${index}${'é'.repeat(index % 500)}`);
+  writeFileSync(path, lines.join('\n'));
+  const read = async (afterChecks: () => void): Promise<string[]> => {
+    const texts: string[] = [];
+    await withInputRows(path, { kind: 'lines' }, { ...createStdioConsole(), progress: () => undefined }, async ({ chunks }) => {
+      afterChecks();
+      for await (const { rows } of chunks) texts.push(...rows.map(({ text }) => text));
+    });
+    return texts;
+  };
+  expect(await read(() => undefined)).toEqual(lines);
+  await expect(read(() => appendFileSync(path, 'more'))).rejects.toThrow('changed while it was being read');
 });
 
 test('splits a long array only if no other line follows it', async () => {

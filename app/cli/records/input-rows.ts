@@ -2,7 +2,7 @@
 // `consume --follow` can be piped into `produce`. Other input from a pipe, such as gzip or UTF-16, is first saved to a
 // temporary file.
 
-import { createReadStream, createWriteStream, mkdtempSync, openAsBlob, rmSync, statSync } from 'node:fs';
+import { createReadStream, createWriteStream, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
@@ -12,12 +12,13 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatPercent } from '../../../main/core/format.ts';
 import { analyzeSample, type FileAnalysis, type ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
 import type { TextChunk } from '../../../main/serde/import/decode-file.ts';
-import { scanFile } from '../../../main/serde/import/import-job.ts';
+import { checkFile } from '../../../main/serde/import/import-job.ts';
 import type { ImportNote } from '../../../main/serde/import/import-notes.ts';
-import { readRows, splitRows, type RowBatch } from '../../../main/serde/import/read-file.ts';
+import { readRows, splitRows, type ImportSource, type RowBatch } from '../../../main/serde/import/read-file.ts';
 import { rowCharactersMax } from '../../../main/serde/import/rows.ts';
 import type { CommandConsole } from '../console.ts';
 import { UsageError } from '../usage.ts';
+import { withFileBytes } from './file-bytes.ts';
 
 export type InputRowsToProduce = {
   readonly plan: FileAnalysis;
@@ -47,7 +48,7 @@ export async function withInputRows(
   use: RowsCallback,
 ): Promise<void> {
   if (file === undefined || file === '-') return withStreamRows(io.input(), choices, io, use);
-  if (isRegularFile(file)) return withFileRows(file, basename(file), choices, io, use);
+  if (isRegularFile(file)) return withFileBytes(file, (blob) => withFileRows({ blob, fileName: basename(file) }, choices, io, use));
   return withStreamRows(createReadStream(file), choices, io, use);
 }
 
@@ -81,18 +82,16 @@ function isRegularFile(file: string): boolean {
 }
 
 async function withFileRows(
-  path: string,
-  fileName: string | null,
+  source: ImportSource,
   choices: ImportChoices,
   io: CommandConsole,
   use: RowsCallback,
 ): Promise<void> {
-  const source = { blob: await openAsBlob(path), fileName };
   const sizeBytes = source.blob.size;
   if (sizeBytes === 0) return;
   // Scan the whole file first, to determine its encoding and to detect a corrupted archive before any record is
   // written.
-  for await (const { view, notes, readBytes, isComplete } of scanFile(source, choices)) {
+  for await (const { view, notes, readBytes, isComplete } of checkFile(source, choices)) {
     io.progress(`Checking the input: ${formatPercent(readBytes / sizeBytes)}`);
     if (!isComplete) continue;
     await use({ plan: view, notes, chunks: readRows(source, view), reread: () => readRows(source, view), sizeBytes });
@@ -111,8 +110,9 @@ async function withStreamRows(
   if (text === null || sample.includes(0)) {
     const directory = mkdtempSync(join(tmpdir(), 'highwater-input-'));
     try {
-      await pipeline(all, createWriteStream(join(directory, 'input')));
-      return await withFileRows(join(directory, 'input'), null, choices, io, use);
+      const path = join(directory, 'input');
+      await pipeline(all, createWriteStream(path));
+      return await withFileBytes(path, (blob) => withFileRows({ blob, fileName: null }, choices, io, use));
     } finally {
       rmSync(directory, { recursive: true, force: true });
     }

@@ -2,7 +2,7 @@
 // otherwise.
 
 import { detectUtf16 } from '../file-text.ts';
-import { openFileContents, type ImportFilePackaging } from './file-contents.ts';
+import { openFileContents, type FileBytes, type ImportFilePackaging } from './file-contents.ts';
 
 /**
  * The supported encodings and their labels. `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as
@@ -36,15 +36,17 @@ export class EncodingError extends Error {
 
 export type TextChunk = { readonly text: string; readonly readBytes: number; readonly isLast: boolean };
 
-/** The rows of a larger chunk would outlive the young generation, which makes garbage collection much slower. */
-const pieceBytes = 128 * 1024;
+/** The encoding is guessed from the block of this size that has the first invalid byte. */
+const blockBytesDefault = 128 * 1024;
+/** V8 maps new memory for each string of 128 KB or more, which makes decoding four times slower. */
+const pieceBytesDefault = 64 * 1024;
 
 /**
  * Detects whether a file is gzip-compressed or an Avro container, and its text encoding. Throws UnreadableFile for
  * other binary formats.
  */
 export async function detectFileTypeAndEncoding(
-  source: Blob,
+  source: FileBytes,
 ): Promise<{ packaging: ImportFilePackaging; encoding: FileEncoding }> {
   const { packaging, bytes } = await openFileContents(source);
   return { packaging, encoding: detectUtf16(await bytes.peek(4096)) ?? 'utf-8' };
@@ -52,17 +54,24 @@ export async function detectFileTypeAndEncoding(
 
 /** Decodes a file to text in chunks. If `encoding` is 'utf-8', throws EncodingError at the first invalid byte. */
 export async function* decodeFile(
-  source: Blob,
+  source: FileBytes,
   encoding: FileEncoding,
-  bytesAtOnce = pieceBytes,
+  bytesAtOnce?: number,
 ): AsyncGenerator<TextChunk> {
   const isStrict = encoding === 'utf-8';
   const decoder = isStrict ? new StrictUtf8Decoder() : new TextDecoder(encoding.replace('-damaged', ''));
   let hasNonAscii = false;
   const contents = await openFileContents(source);
-  for (let isLast = false; !isLast;) {
-    const bytes = await contents.bytes.read(bytesAtOnce);
-    isLast = await contents.bytes.isAtEnd();
+  const pieceBytes = bytesAtOnce ?? pieceBytesDefault;
+  let block: Uint8Array = new Uint8Array();
+  for (let at = 0, isLastBlock = false, isLast = false; !isLast; at += pieceBytes) {
+    if (at >= block.length) {
+      block = await contents.bytes.read(bytesAtOnce ?? blockBytesDefault);
+      isLastBlock = await contents.bytes.isAtEnd();
+      at = 0;
+    }
+    const bytes = block.subarray(at, at + pieceBytes);
+    isLast = isLastBlock && at + pieceBytes >= block.length;
     let text: string;
     try {
       text = decoder.decode(bytes, { stream: !isLast });
@@ -70,7 +79,7 @@ export async function* decodeFile(
       if (!isStrict || !(error instanceof TypeError)) throw error;
       // Guess the real encoding. If a valid multi-byte character has been seen, assume damaged UTF-8, because
       // Windows-1252 text rarely forms one by chance. Otherwise assume Windows-1252.
-      const before = new TextDecoder('utf-8').decode(bytes).replaceAll('\ufffd', '');
+      const before = new TextDecoder('utf-8').decode(block).replaceAll('\ufffd', '');
       throw new EncodingError(hasNonAscii || /[^\0-\u007f]/.test(before) ? 'utf-8-damaged' : 'windows-1252');
     }
     hasNonAscii ||= text.length !== bytes.length && /[^\0-\u007f]/.test(text);

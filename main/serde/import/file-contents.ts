@@ -8,6 +8,12 @@ import { rejectBinaryFile, binaryCheckSampleSize, hasMagicBytes, UnreadableFile 
 
 export type ImportFilePackaging = { readonly isGzip: boolean; readonly isAvro: boolean };
 
+/** The part of a Blob's interface that an import needs. */
+export type FileBytes = {
+  readonly size: number;
+  slice(start: number, end: number): Pick<Blob, 'arrayBuffer'>;
+};
+
 export type OpenedImportFile = {
   readonly packaging: ImportFilePackaging;
   readonly bytes: ByteQueue;
@@ -24,13 +30,13 @@ const sliceBytes = 1_048_576;
 const expansionLimit = { bytes: 256 * 1_048_576, factor: 200 };
 
 /** Opens a file as a stream of text bytes. Both this function and reading from the stream can throw UnreadableFile. */
-export async function openFileContents(blob: Blob): Promise<OpenedImportFile> {
+export async function openFileContents(blob: FileBytes): Promise<OpenedImportFile> {
   let readBytes = 0;
   async function* slices(): AsyncGenerator<Uint8Array> {
     for (let at = 0; at < blob.size; at += sliceBytes) {
-      const slice = blob.slice(at, at + sliceBytes);
-      readBytes = Math.max(readBytes, at + slice.size);
-      yield new Uint8Array(await slice.arrayBuffer());
+      const end = Math.min(at + sliceBytes, blob.size);
+      readBytes = Math.max(readBytes, end);
+      yield new Uint8Array(await blob.slice(at, end).arrayBuffer());
     }
   }
   const open = (): ByteQueue => new ByteQueue(slices());

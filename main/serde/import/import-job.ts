@@ -5,11 +5,11 @@ import { encodeBase64, encodeHex, decodeIfReadableText } from '../../core/bytes.
 import { findSchemaHeader, type RecordPart, findSchemaIdOrGuid } from '../decoders/schema-reference.ts';
 import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
-import { EncodingError } from './decode-file.ts';
+import { decodeFile, EncodingError } from './decode-file.ts';
 import { extractDecodedJson, rowToRecord, type DecodedRecordJson, type ImportRecord } from './import-records.ts';
 import { ImportNoteCollector, type ImportNote } from './import-notes.ts';
 import type { ImportRow } from './rows.ts';
-import { inspectFile, readRows, type FileImportChoices, type InspectedFile, type ImportSource } from './read-file.ts';
+import { inspectFile, limitLineLength, readRows, type FileImportChoices, type InspectedFile, type ImportSource } from './read-file.ts';
 
 /** A record in the import dialog's preview table. */
 export type PreviewRecord = {
@@ -54,11 +54,33 @@ const previewProblemsMax = 500;
 const previewCharactersMax = 300;
 
 /** Scans the file and yields the results so far after each chunk. The last result is complete. */
-export async function* scanFile(source: ImportSource, choices: FileImportChoices): AsyncGenerator<ImportScanResult> {
+export function scanFile(source: ImportSource, choices: FileImportChoices): AsyncGenerator<ImportScanResult> {
+  return scanWithLikelyEncoding(source, choices, scanRows);
+}
+
+type FileCheck = Pick<ImportScanResult, 'view' | 'notes' | 'readBytes' | 'isComplete'>;
+
+/** Makes the same checks as `scanFile`, but has no counts or preview, so it splits rows only if the notes need them. */
+export function checkFile(source: ImportSource, choices: FileImportChoices): AsyncGenerator<FileCheck> {
+  return scanWithLikelyEncoding(source, choices, checkRows);
+}
+
+async function* checkRows(source: ImportSource, view: InspectedFile): AsyncGenerator<FileCheck> {
+  const { notes, needsRows } = new ImportNoteCollector(view, 'scan');
+  if (needsRows) return yield* scanRows(source, view);
+  for await (const { readBytes, isLast } of limitLineLength(decodeFile(source.blob, view.encoding), view))
+    yield { view, notes, readBytes, isComplete: isLast };
+}
+
+async function* scanWithLikelyEncoding<Result>(
+  source: ImportSource,
+  choices: FileImportChoices,
+  scan: (source: ImportSource, view: InspectedFile) => AsyncGenerator<Result>,
+): AsyncGenerator<Result> {
   let view = await inspectFile(source, choices);
   for (;;) {
     try {
-      yield* scanRows(source, view);
+      yield* scan(source, view);
       return;
     } catch (error) {
       // The file turned out not to be valid UTF-8. Start over with the most likely encoding.

@@ -76,6 +76,13 @@ export class ImportNoteCollector {
       this.#note('unused-key', `too few rows have "${id}" to use it as the key, so no record has a key`);
   }
 
+  /** False if no row can cause a note: each line is a value, and there is no key that a row could lack. */
+  get needsRows(): boolean {
+    const { form, mapping } = this.#plan;
+    const isLinePerRow = form.kind === 'lines' || (form.kind === 'json' && form.byLine);
+    return !isLinePerRow || !this.#isWholeRow || mapping.key !== null;
+  }
+
   /** Takes note of a row, and of the record that `rowToRecord` made of it. */
   add(row: ImportRow, record: ImportRecord): void {
     if (this.notes.length >= notesMax) return void this.columnTypes.add(row);

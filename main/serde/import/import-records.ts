@@ -46,6 +46,8 @@ export type ImportRecord = {
 };
 
 const columnsMax = 200;
+/** No character after this one can start a number. */
+const digitNine = 0x39;
 
 /** Lists the columns that the user can choose for the key, value and other parts of a record. */
 export function listSelectableColumns(
@@ -157,6 +159,7 @@ export type RowToRecordOptions = {
 
 /** Placeholder for a non-null key or value whose content is not needed. */
 const placeholder = new Uint8Array();
+const noHeaders: readonly RecordHeader[] = [];
 const nothingSkipped = { key: false, value: false };
 
 /**
@@ -247,17 +250,37 @@ function onOneLine(json: string): string {
 }
 
 /** Whether a table cell is a valid JSON number, unlike `007` or `+47`. */
-export const isNumberCell = (cell: string): boolean => /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(cell);
+export function isNumberCell(cell: string): boolean {
+  return cell.charCodeAt(0) <= digitNine && /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(cell);
+}
 
 /** Formats a table row as a JSON object. The cells of a column of numbers stay numbers, with their digits unchanged. */
-function rowAsJson({ cells }: ImportRow, textColumns: ReadonlySet<string>): string {
-  let members = '';
+function rowAsJson({ cells, text }: ImportRow, textColumns: ReadonlySet<string>): string {
+  const isPlain = !needsJsonEscapes(text);
+  let json = '';
+  let index = 0;
   for (const name of cells.keys()) {
     const cell = cells.get(name) ?? null;
-    const value = cell === null ? 'null' : !textColumns.has(name) && isNumberCell(cell) ? cell : quoteJsonString(cell);
-    members += `${members === '' ? '' : ','}${quoteJsonString(name)}:${value}`;
+    json += memberPrefix(name, index++);
+    if (cell === null) json += 'null';
+    else if (isNumberCell(cell) && !textColumns.has(name)) json += cell;
+    else json += isPlain ? `"${cell}"` : quoteJsonString(cell);
   }
-  return `{${members}}`;
+  return index === 0 ? '{}' : `${json}}`;
+}
+
+const needsJsonEscapes = (text: string): boolean => /["\\\0-\x1f\ud800-\udfff]/.test(text);
+
+/** The member names of the last row that was formatted, which the next row of a table repeats. */
+const memberPrefixes: { readonly name: string; readonly prefix: string }[] = [];
+
+/** Returns the JSON text between the previous member's value and this one's. */
+function memberPrefix(name: string, index: number): string {
+  const known = memberPrefixes[index];
+  if (known?.name === name) return known.prefix;
+  const prefix = [index === 0 ? '{' : ',', JSON.stringify(name), ':'].join('');
+  memberPrefixes[index] = { name, prefix };
+  return prefix;
 }
 
 function partitionOf(text: string | null): number | null {
@@ -288,7 +311,7 @@ function parseTimestampCell(cell: string | null, order: DateOrder | null, isKafk
 
 /** Parses headers from exported JSON, the flat list of `kcat -J`, or the console consumer's `name:value,…`. */
 function headersOf(text: string | null): readonly RecordHeader[] {
-  if (text === null || text === '' || text === 'NO_HEADERS') return [];
+  if (text === null || text === '' || text === 'NO_HEADERS') return noHeaders;
   const isQuoted = text.startsWith('"');
   if (isQuoted && !isJson(text))
     throw new RecordTextError(`the headers start with a quote but are not valid JSON: ${text.slice(0, 100)}`);
@@ -317,6 +340,6 @@ export type DecodedRecordJson = Readonly<Record<'key' | 'value', string | null>>
 
 export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedRecordJson {
   const decodedIn = (column: string | null): string | null =>
-    column === null || form.kind !== 'json' ? null : extractDecodedFromBase64Wrapper(cells.get(column) ?? '');
+    column === null || form.kind !== 'json' || isPseudoColumn(column) ? null : extractDecodedFromBase64Wrapper(cells.get(column) ?? '');
   return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
 }

@@ -8,14 +8,15 @@ import {
   type FileEncoding,
   type TextChunk,
 } from './decode-file.ts';
-import type { ImportFilePackaging } from './file-contents.ts';
-import { createRowReader } from './import-format.ts';
-import { rowCharactersMax, rowTooLongError, type ImportRow } from './rows.ts';
+import type { FileBytes, ImportFilePackaging } from './file-contents.ts';
+import { createRowReader, wholeLineColumn } from './import-format.ts';
+import { createJsonLineReader } from './json-line-pattern.ts';
+import { LineReader, rowCharactersMax, rowTooLongError, type ImportRow, type RowReader } from './rows.ts';
 import { analyzeSample, type ImportChoices, type FileAnalysis } from './analyze-sample.ts';
 
 export type FileImportChoices = ImportChoices & { readonly encoding?: FileEncoding };
 
-export type ImportSource = { readonly blob: Blob; readonly fileName: string | null };
+export type ImportSource = { readonly blob: FileBytes; readonly fileName: string | null };
 
 export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: ImportFilePackaging };
 
@@ -51,7 +52,7 @@ export async function inspectFile(
   return view;
 }
 
-async function firstPiece(blob: Blob, encoding: FileEncoding, bytes: number): Promise<TextChunk> {
+async function firstPiece(blob: FileBytes, encoding: FileEncoding, bytes: number): Promise<TextChunk> {
   for await (const piece of decodeFile(blob, encoding, bytes)) return piece;
   return { text: '', readBytes: 0, isLast: true };
 }
@@ -75,17 +76,31 @@ export async function* splitRows(
   view: FileAnalysis,
   isDamaged: () => boolean,
 ): AsyncGenerator<RowBatch> {
-  const reader = createRowReader(view.form, view.layout);
+  const reader = createReaderForMapping(view);
+  for await (const { text, readBytes, isLast } of limitLineLength(chunks, view)) {
+    const rows = reader.take(text, isLast);
+    yield { rows: isDamaged() ? rows.map(markInvalidIfDamaged) : rows, readBytes, isLast };
+  }
+}
+
+function createReaderForMapping({ form, layout, mapping }: FileAnalysis): RowReader {
+  if (form.kind !== 'json' || !form.byLine || mapping.value !== wholeLineColumn) return createRowReader(form, layout);
+  return new LineReader(layout.lineEnd, createJsonLineReader(mapping.key ?? wholeLineColumn));
+}
+
+/**
+ * Throws UnreadableFile at a line that is too long, because readers buffer an incomplete line and a small compressed
+ * file can expand to a huge one. Multi-line JSON is exempt, because its reader limits the length of each value instead.
+ */
+export async function* limitLineLength(chunks: AsyncIterable<TextChunk>, view: FileAnalysis): AsyncGenerator<TextChunk> {
   let unendedCharacters = 0;
-  for await (const { text, readBytes, isLast } of chunks) {
-    // Limit the line length, because readers buffer an incomplete line and a small compressed file can expand to a huge
-    // one. Multi-line JSON is exempt, because its reader limits the length of each value instead.
+  for await (const chunk of chunks) {
+    const { text } = chunk;
     unendedCharacters = text.includes(view.layout.lineEnd) ? 0 : unendedCharacters + text.length;
     if (unendedCharacters > rowCharactersMax && (view.form.kind !== 'json' || view.form.byLine)) {
       throw rowTooLongError('line');
     }
-    const rows = reader.take(text, isLast);
-    yield { rows: isDamaged() ? rows.map(markInvalidIfDamaged) : rows, readBytes, isLast };
+    yield chunk;
   }
 }
 

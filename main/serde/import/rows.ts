@@ -89,6 +89,12 @@ export function detectLineEnding(beginning: string): LineEnd {
   return !between.includes('\n') && /\r(?!$)/.test(between) ? '\r' : '\n';
 }
 
+export function isBlank(text: string): boolean {
+  const first = text.charCodeAt(0);
+  // Most texts start with a visible ASCII character, which is much faster to check than the pattern.
+  return !(first > 0x20 && first < 0x7f) && !/\S/.test(text);
+}
+
 /** Converts each non-blank line to a row with `read`. */
 export class LineReader implements RowReader {
   readonly #lineEnd: LineEnd;
@@ -108,12 +114,13 @@ export class LineReader implements RowReader {
       this.#rest += piece;
       return [];
     }
-    const lines = (this.#rest + piece).split(this.#lineEnd);
+    const lines = piece.split(this.#lineEnd);
+    lines[0] = this.#rest + (lines[0] ?? '');
     this.#rest = isLast ? '' : (lines.pop() ?? '');
     const rows: ImportRow[] = [];
     for (const line of lines) {
-      const text = line.endsWith('\r') ? line.slice(0, -1) : line;
-      if (/\S/.test(text)) rows.push(this.#read(this.#line, text));
+      const text = line[line.length - 1] === '\r' ? line.slice(0, -1) : line;
+      if (!isBlank(text)) rows.push(this.#read(this.#line, text));
       this.#line += 1;
     }
     return rows;

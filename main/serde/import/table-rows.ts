@@ -6,6 +6,7 @@ import {
   countLines,
   emptyCells,
   IndexedCells,
+  isBlank,
   rowCharactersMax,
   type LineEnd,
   type ImportRow,
@@ -50,8 +51,8 @@ export class TableLineReader {
       const end = lineEnd < 0 ? this.#text.length : lineEnd;
       const simple = this.#text.slice(at, this.#text[end - 1] === '\r' && end > at ? end - 1 : end);
       if (!simple.includes('"')) {
-        const cells = simple.split(this.#separator).map((cell, index) => this.#cell(cell, index));
-        if (cells.some((cell) => cell !== null && /\S/.test(cell))) {
+        const cells = this.#unquotedCells(simple);
+        if (cells.some((cell) => cell !== null && !isBlank(cell))) {
           found.push({ line: this.#line, text: simple, cells, problem: null });
         }
         this.#line += 1;
@@ -73,6 +74,17 @@ export class TableLineReader {
     }
     this.#text = this.#text.slice(at);
     return found;
+  }
+
+  /** Splits a line that has no quotes. For short lines, this loop is faster than `split`. */
+  #unquotedCells(line: string): (string | null)[] {
+    const cells: (string | null)[] = [];
+    for (let at = 0; at <= line.length;) {
+      const end = findCharacter(line, this.#separator, at);
+      cells.push(this.#cell(line.slice(at, end), cells.length));
+      at = end + 1;
+    }
+    return cells;
   }
 
   #cell(text: string, index: number): string | null {
