@@ -8,6 +8,7 @@
 // - Paths: value.a.b[0], headers["trace-id"]
 // - Functions: exists(x), length(x), lower(x)
 
+import { createJsonMemberFinder, type JsonMemberFinder } from '../../serde/json/byte-patterns.ts';
 import { parseExactNumber } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
@@ -28,6 +29,8 @@ export type FilterVariables = {
   readonly key: unknown;
   /** The record's decoded value. Text that is valid JSON is parsed. */
   readonly value: unknown;
+  /** An optional, faster way to get one member of `value`. */
+  valueMember?(name: string, find: JsonMemberFinder): unknown;
   readonly headers: Readonly<Record<string, string | null>>;
   readonly offset: number;
   readonly partition: number;
@@ -262,14 +265,16 @@ class Parser {
   }
 
   #path(): Evaluate {
+    const from = this.#next;
     let value = this.#primary();
     for (;;) {
+      const isValue = isWord(this.#single(from), 'value');
       if (this.#take('.') !== null) {
         const token = this.#peek();
         if (token.kind !== 'word') throw new FilterError('a name is missing after the dot', token.at);
         this.#next += 1;
         const [evaluateTarget, name] = [value, token.text];
-        value = (scope) => getFieldOrElement(evaluateTarget(scope), name);
+        value = isValue ? compileValueMember(name) : (scope) => getFieldOrElement(evaluateTarget(scope), name);
       } else if (this.#take('[') !== null) {
         const [evaluateTarget, index] = [value, this.#or()];
         this.#expect(']');
@@ -312,6 +317,11 @@ class Parser {
     if (name === 'timestamp') return (scope) => new EpochMilliseconds(textOf(scope.timestamp));
     return (scope) => scope[name];
   }
+}
+
+function compileValueMember(name: string): Evaluate {
+  const find = createJsonMemberFinder(name);
+  return (scope) => (scope.valueMember ? scope.valueMember(name, find) : getFieldOrElement(scope.value, name));
 }
 
 const hints: Readonly<Record<string, string>> = {

@@ -54,8 +54,14 @@ export type StoredRecordWithPartition = {
   readonly record: StoredRecord;
 };
 
+export function takeStoredRecord(partition: number, timestampType: string, cursor: BatchCursor): StoredRecordWithPartition {
+  const record = cursor.toRecord();
+  return { partition, timestamp: record.timestamp, timestampType, record };
+}
+
 type ScanResult = Omit<ReadResult, 'messages'>;
-type RecordCollector = (context: MessageViewContext, batch: RecordBatch, record: StoredRecord) => void;
+/** Takes the record at the cursor, and returns the number of bytes that it adds to the response. */
+type RecordCollector = (context: MessageViewContext, batch: RecordBatch, cursor: BatchCursor) => number;
 
 /** Decides which records a read returns. */
 export type RecordSelector = {
@@ -63,9 +69,10 @@ export type RecordSelector = {
   readonly isFiltering: boolean;
   /**
    * Evaluates the filter on the batches that were just fetched, before the reader goes through their records one by
-   * one. The reader takes at most `wantedMax` records per partition from these batches.
+   * one. The reader takes at most `wantedMax` records per partition from these batches, and scans at most `scanMax`
+   * records in all.
    */
-  evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
+  evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number, scanMax: number): Promise<void>;
   /**
    * Returns whether the read should include this data record, or null if `evaluateFilter` has not evaluated the filter
    * for it yet.
@@ -131,10 +138,12 @@ export class MessageReader {
 
   async read(input: MessageReadOptions, selector = everyRecord): Promise<ReadResult> {
     const collected: { partition: number; timestamp: number; view: RawMessageView }[] = [];
-    const result = await this.#scan(input, selector, (context, batch, record) => {
+    const result = await this.#scan(input, selector, (context, batch, cursor) => {
+      const record = cursor.toRecord();
       const view = buildMessageView(context, batch, record, input.previewBytes);
       collected.push({ partition: view.partition, timestamp: record.timestamp, view });
       selector.onCollected(view, record);
+      return Math.min(record.sizeInBytes, input.previewBytes * (2 + record.headers.length));
     });
     // The merge is stable, so sorting first makes the partition number break ties between equal timestamps.
     collected.sort((a, b) => a.partition - b.partition || a.view.offset - b.view.offset);
@@ -142,16 +151,18 @@ export class MessageReader {
   }
 
   /**
-   * Like {@link read}, but returns the records as they are stored, not formatted for display. The records of each
-   * partition are in offset order.
+   * Like {@link read}, but returns what `take` makes of each whole record, instead of a view for display. The records of
+   * each partition are in offset order.
    */
-  async readRecords(
+  async readRecords<Taken>(
     input: MessageReadOptions,
     selector: RecordSelector,
-  ): Promise<ScanResult & { readonly records: readonly StoredRecordWithPartition[] }> {
-    const records: StoredRecordWithPartition[] = [];
-    const result = await this.#scan(input, selector, ({ partition }, { timestampType }, record) => {
-      records.push({ partition, timestamp: record.timestamp, timestampType, record });
+    take: (partition: number, timestampType: string, cursor: BatchCursor) => Taken,
+  ): Promise<ScanResult & { readonly records: readonly Taken[] }> {
+    const records: Taken[] = [];
+    const result = await this.#scan(input, selector, ({ partition }, { timestampType }, cursor) => {
+      records.push(take(partition, timestampType, cursor));
+      return cursor.sizeInBytes;
     });
     return { ...result, records };
   }
@@ -254,7 +265,7 @@ export class MessageReader {
       fromOffset: readState.positions.get(partition) ?? 0,
       records,
     }));
-    await selector.evaluateFilter(pieces, share);
+    await selector.evaluateFilter(pieces, share, input.scanMax - readState.scanned);
     for (const response of rotated) {
       const cursor = collectMatches(readState, response, share);
       this.#fetcher.cacheUnconsumed(run, { ...response, cursor });
@@ -310,7 +321,8 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
       readState.scanned += 1;
       readState.scannedBytes += cursor.sizeInBytes;
       if (!isSelected) continue;
-      collectRecord(readState, context, batch, cursor.toRecord());
+      readState.responseBytes += readState.collect(context, batch, cursor);
+      readState.collected += 1;
       matched += 1;
     }
     resumed = undefined;
@@ -318,18 +330,6 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
     readState.positions.set(partition, Math.min(until, batch.nextOffset));
   }
   return undefined;
-}
-
-function collectRecord(
-  readState: ReadState,
-  context: MessageViewContext,
-  batch: RecordBatch,
-  record: StoredRecord,
-): void {
-  const { previewBytes } = readState.input;
-  readState.collect(context, batch, record);
-  readState.collected += 1;
-  readState.responseBytes += Math.min(record.sizeInBytes, previewBytes * (2 + record.headers.length));
 }
 
 function isFull({ scanned, responseBytes, input }: ReadState): boolean {

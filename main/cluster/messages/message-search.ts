@@ -14,11 +14,11 @@ import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileRecordMatcher } from './match.ts';
-import type { MessageReader, MessageReadOptions, RecordSelector } from './message-reader.ts';
+import { type MessageReader, type MessageReadOptions, type RecordSelector, takeStoredRecord } from './message-reader.ts';
 import { buildMessageView } from './message-view.ts';
 import { emptyDecodedKeyAndValue, RecordDecoder, type SchemaLookupTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-matcher.ts';
-import { formatRecordLines } from './record-lines.ts';
+import { formatRecordLines, takeRecordLine } from './record-lines.ts';
 import { SchemaCache, type SchemaRegistryProvider } from './schema-cache.ts';
 import type { PartitionBatches, MatchVerdictsByPartition } from './verdicts.ts';
 
@@ -29,6 +29,11 @@ type Query = Pick<
 
 const linesPerRead = 4000;
 const linesScanMax = 100_000;
+/**
+ * The filter may examine this many records even if the reader will scan fewer. It also examines records that the reader
+ * skips, such as aborted ones, so a lower limit could take many rounds to reach the few that are missing.
+ */
+const examinedPerRoundMin = 5000;
 
 export class MessageSearch {
   readonly #reader: MessageReader;
@@ -59,7 +64,7 @@ export class MessageSearch {
             isFiltering: true,
             // Let the filter find up to `scanMax` matches instead of the usual limit, because `isCandidate` may reject
             // many of them afterwards.
-            evaluateFilter: (pieces) => search.evaluateFilter(pieces, input.scanMax),
+            evaluateFilter: (pieces, _, scanMax) => search.evaluateFilter(pieces, input.scanMax, scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             onCollected: (view, record) => search.onCollected(view, record),
           },
@@ -84,16 +89,18 @@ export class MessageSearch {
     const search = new Search(query, this.#matcher, this.#schemas);
     const countMax = input.countMax ?? Infinity;
     const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
-    const { records: collected, ...result } = await this.#reader.readRecords({ ...query, ...limits }, search);
+    const { records: collected, ...result } = await this.#reader.readRecords({ ...query, ...limits }, search,
+      (partition, timestampType, cursor) => takeRecordLine(partition, timestampType, cursor, input.format, search.decoder));
     const merged = mergeRecordsByTimestamp(collected);
     // The reader can return more than `countMax` records, because it divides the limit among the partitions and rounds
     // up. Leave the excess records for the next read.
     const [records, excess] = [merged.slice(0, countMax), merged.slice(countMax)];
     const positions = result.positions.map(({ partition, offset }) => ({
       partition,
-      offset: excess.find((each) => each.partition === partition)?.record.offset ?? offset,
+      offset: excess.find((each) => each.partition === partition)?.offset ?? offset,
     }));
-    const decoder = await search.decoderFor(input.format === 'raw' ? [] : records.map(({ record }) => record));
+    const unformatted = records.filter((each) => 'record' in each).map(({ record }) => record);
+    const decoder = await search.decoderFor(input.format === 'raw' ? [] : unformatted);
     const formatted = formatRecordLines(records, input.format, decoder);
     return {
       ...result,
@@ -122,7 +129,7 @@ export class MessageSearch {
     // Limit the records scanned, not just the records returned. Otherwise a filter that rarely matches would read far
     // more than the caller's rate limit allows.
     const limits = { isolation: 'read_committed', scanMax: input.limit, waitMs: 0, control: false } as const;
-    const result = await this.#reader.readRecords({ ...query, ...limits }, search);
+    const result = await this.#reader.readRecords({ ...query, ...limits }, search, takeStoredRecord);
     const { included, excluded } = search.failedLookups;
     return { ...result, unfiltered: search.unfiltered, failedLookups: included + excluded };
   }
@@ -167,11 +174,11 @@ class Search implements RecordSelector {
    */
   readonly failedLookups = { included: 0, excluded: 0 };
   undecoded: readonly DecodeFailureCount[] = [];
+  readonly decoder: RecordDecoder;
   readonly #query: Query;
   readonly #matcher: RecordMatcher;
   readonly #cache: SchemaCache;
   readonly #table: SchemaLookupTable;
-  readonly #decoder: RecordDecoder;
   #verdicts: MatchVerdictsByPartition = new Map();
   /**
    * Selected records that have not been decoded yet. Each may keep its whole fetch response in memory, so they are
@@ -186,14 +193,15 @@ class Search implements RecordSelector {
     this.#matcher = matcher;
     this.#cache = cache;
     this.#table = cache.tableFor(query.topic);
-    this.#decoder = new RecordDecoder(query.topic, query.decoders, this.#table);
+    this.decoder = new RecordDecoder(query.topic, query.decoders, this.#table);
   }
 
-  async evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void> {
+  async evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number, scanMax: number): Promise<void> {
     await this.#decodePending();
     if (!this.isFiltering) return;
     const { topic, text, expression, timeZone, decoders } = this.#query;
-    const request = { topic, text, expression, timeZone, decoders, schemas: this.#table, pieces, wantedMax };
+    const limits = { wantedMax, examinedMax: Math.max(examinedPerRoundMin, scanMax) };
+    const request = { topic, text, expression, timeZone, decoders, schemas: this.#table, pieces, ...limits };
     for (;;) {
       const { verdicts, missing, examined } = await this.#matcher.match(request);
       this.#verdicts = verdicts;
@@ -234,10 +242,10 @@ class Search implements RecordSelector {
 
   /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */
   async decoderFor(records: readonly StoredRecord[]): Promise<RecordDecoder> {
-    for (let missing; (missing = this.#decoder.missingSchemas(records)) !== null;) {
+    for (let missing; (missing = this.decoder.missingSchemas(records)) !== null;) {
       await this.#cache.resolve(this.#query.topic, this.#table, missing);
     }
-    return this.#decoder;
+    return this.decoder;
   }
 
   async #decodePending(): Promise<void> {

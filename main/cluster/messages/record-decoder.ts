@@ -15,7 +15,7 @@ import {
 } from '../../serde/decoders/schema-reference.ts';
 import { type Decoder, resolveDecoderChoice, isRawContentDecoder } from '../../serde/decoders/schema-decoders.ts';
 import { printWithProtoDefaults } from '../../serde/schemas/value-json.ts';
-import type { StoredRecord } from '../../wire/records/record.ts';
+import type { RecordCursor, StoredRecord } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
 
 /**
@@ -52,6 +52,11 @@ export function createNoRegistrySchemaTable(): SchemaLookupTable {
   return { key: { known: new Map(), others: noRegistry }, value: { known: new Map(), others: noRegistry } };
 }
 
+/** A quick check before `usesSchema`. A schema id is either in a header or after a leading zero byte. */
+export function mayUseSchema(cursor: RecordCursor): boolean {
+  return cursor.headerCount > 0 || cursor.hasLeadingZero;
+}
+
 export class RecordDecoder {
   readonly #topic: string;
   readonly #isInternalTopic: boolean;
@@ -79,6 +84,11 @@ export class RecordDecoder {
   /** Whether the record's key or value refers to a registry schema. */
   usesSchema(record: StoredRecord): boolean {
     return this.#schemaReference('key', record) !== null || this.#schemaReference('value', record) !== null;
+  }
+
+  /** Whether `decode` returns the value unchanged if it is readable text and refers to no schema. */
+  get keepsTextValues(): boolean {
+    return this.#decoders.value.id === 'auto' && !this.#isInternalTopic;
   }
 
   /**
@@ -120,6 +130,12 @@ export class RecordDecoder {
     const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
     const hasFailedLookup = failure !== null && recordParts.some((part) => this.hasFailedLookup(part, record));
     return { key, value, failure, hasFailedLookup };
+  }
+
+  /** Decodes only the value, as `view` does for a record that is not truncated. Returns null if the value is null. */
+  decodeWholeValue(record: StoredRecord): DecodeResult | null {
+    const { value } = record;
+    return value && (this.#decodeInternal('value', record) ?? this.#decodeBytes('value', record, value));
   }
 
   /** Whether the key or value refers to a schema whose lookup failed, for example because the registry is down. */

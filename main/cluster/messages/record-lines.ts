@@ -1,14 +1,20 @@
-// Formats records as lines for `messages.lines`. Plain text bypasses the decoders, because decoding each record would
-// cost several times as much as fetching it.
+// Formats records as lines for `messages.lines`. Lines are byte strings, which have one character per byte. Plain text is
+// formatted straight from the batch, because decoding each record would cost several times as much as fetching it.
 
 import { isUtf8 } from 'node:buffer';
 import { decodedKeyAndValueText } from '../../contract/decoded-parts.ts';
 import type { LineFormat } from '../../contract/endpoints/messages.ts';
 import { previewBytesForWholeRecord } from '../../contract/endpoints/messages.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
-import { formatRecordAsJson } from '../../serde/records/record-text.ts';
-import type { StoredRecordWithPartition } from './message-reader.ts';
-import type { RecordDecoder } from './record-decoder.ts';
+import { isPlainText } from '../../serde/json/byte-patterns.ts';
+import { formatRecordAsJson, formatTextRecordAsJson } from '../../serde/records/record-text.ts';
+import { type BatchCursor, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
+import { mayUseSchema, type RecordDecoder } from './record-decoder.ts';
+
+type Position = { readonly partition: number; readonly offset: number; readonly timestamp: number };
+type UnformattedRecord = Position & { readonly timestampType: string; readonly record: StoredRecord };
+/** A finished line, or a record that can be formatted only after its schemas have been looked up. */
+export type RecordLine = (Position & { readonly line: string; readonly isTombstone: boolean }) | UnformattedRecord;
 
 export type FormattedRecordLines = {
   readonly lines: string;
@@ -17,78 +23,92 @@ export type FormattedRecordLines = {
   readonly undecoded: readonly DecodeFailureCount[];
 };
 
-const lineFeed = 0x0a;
-const emptyBuffer = Buffer.alloc(0);
+type DecodedLine = { readonly line: string; readonly failure: string | null; readonly hasFailedLookup: boolean };
 
-/** Up to this length, a loop over ASCII is faster than two native calls. */
-const loopedBytesMax = 64;
+/** Formats the record at the cursor if it needs no decoder. Otherwise keeps the record for `formatRecordLines`. */
+export function takeRecordLine(
+  partition: number,
+  timestampType: string,
+  cursor: BatchCursor,
+  format: LineFormat,
+  decoder: RecordDecoder,
+): RecordLine {
+  const { offset } = cursor;
+  let record: StoredRecord | undefined;
+  if (cursor instanceof RecordCursor) {
+    const usesSchema = format !== 'raw' && mayUseSchema(cursor) && decoder.usesSchema((record = cursor.toRecord()));
+    const line = usesSchema ? null : formatPlainLine(partition, timestampType, cursor, format, record);
+    if (line !== null) return { partition, offset, timestamp: cursor.timestamp, line, isTombstone: cursor.valueLength < 0 };
+  }
+  record ??= cursor.toRecord();
+  return { partition, offset, timestamp: record.timestamp, timestampType, record };
+}
 
-function isText(bytes: Buffer | null): boolean {
-  if (bytes === null) return true;
-  let at = 0;
-  if (bytes.length <= loopedBytesMax) while (at < bytes.length && (((bytes[at] ?? 0) - 1) & 0xff) < 0x7f) at++;
-  return at === bytes.length || (isUtf8(bytes) && !bytes.includes(0));
+function formatPlainLine(
+  partition: number,
+  timestampType: string,
+  cursor: RecordCursor,
+  format: LineFormat,
+  record: StoredRecord | undefined,
+): string | null {
+  if (format === 'json') {
+    const { offset, exactTimestamp: timestamp } = cursor;
+    const rest = { partition, offset, timestamp, timestampType, headers: record?.headers ?? cursor.headers() };
+    return formatTextRecordAsJson(rest, cursor.keyByteString(), cursor.valueByteString());
+  }
+  const value = cursor.valueByteString() ?? '';
+  return format === 'raw' || isPlainText(value) ? value : null;
 }
 
 /**
- * Formats records as lines in the given format. Unless the format is `raw`, `decoder` must already have the registry
- * schemas of all the records.
+ * Formats the remaining records and joins all lines. Unless the format is `raw`, `decoder` must already have the registry
+ * schemas of those records.
  */
 export function formatRecordLines(
-  records: readonly StoredRecordWithPartition[],
+  records: readonly RecordLine[],
   format: LineFormat,
   decoder: RecordDecoder,
 ): FormattedRecordLines {
-  const tombstones = records.reduce((sum, { record }) => sum + (record.value === null ? 1 : 0), 0);
-  if (format !== 'json') {
-    // Checking all values at once is much faster than checking each of them.
-    const joined = joinLines(records.map(({ record }) => record.value ?? emptyBuffer));
-    if (format === 'raw' || (isText(joined) && !records.some(({ record }) => decoder.usesSchema(record))))
-      return { lines: joined.toString('latin1'), tombstones, failedLookups: 0, undecoded: [] };
-  }
   let undecoded: readonly DecodeFailureCount[] = [];
-  let failedLookups = 0;
-  const lines = records.map(({ partition, timestampType, record: stored }): Buffer | string => {
-    const { offset, exactTimestamp: timestamp, key, value, headers } = stored;
-    // Skip the decoders if the record is plain text and refers to no registry schema. For the `values` format, only the
-    // value has to be text, because the key is not printed.
-    const isPlain = isText(value) && (format === 'values' || isText(key)) && !decoder.usesSchema(stored);
-    const decoded = isPlain ? null : decoder.view(stored, previewBytesForWholeRecord, false);
-    const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);
-    if (typeof failure === 'string') {
-      undecoded = mergeDecodeFailureCounts(undecoded, [{ reason: failure, count: 1 }]);
-      const hasFailedLookup = format === 'json' ? decoded?.hasFailedLookup : decoder.hasFailedLookup('value', stored);
-      if (hasFailedLookup === true) failedLookups += 1;
-    }
-    if (format === 'values') return decoded?.value?.text ?? value ?? emptyBuffer;
-    const record = { partition, offset, timestamp, timestampType, key, value, headers };
-    return formatRecordAsJson(record, decoded === null ? undefined : decodedKeyAndValueText({ decoded }));
+  let [tombstones, failedLookups] = [0, 0];
+  const lines = records.map((each) => {
+    if ('line' in each ? each.isTombstone : each.record.value === null) tombstones += 1;
+    if ('line' in each) return each.line;
+    const { line, failure, hasFailedLookup } =
+      format === 'json' ? formatJsonLine(each, decoder) : formatValueLine(each.record, format, decoder);
+    if (failure !== null) undecoded = mergeDecodeFailureCounts(undecoded, [{ reason: failure, count: 1 }]);
+    if (hasFailedLookup) failedLookups += 1;
+    return line;
   });
-  return { lines: joinLines(lines).toString('latin1'), tombstones, failedLookups, undecoded };
+  // The empty last item gives the last line its line feed.
+  lines.push('');
+  return { lines: lines.join('\n'), tombstones, failedLookups, undecoded };
 }
 
-/**
- * The output buffer is reused, because allocating megabytes for every response makes V8 run full garbage collections.
- */
-let scratch = emptyBuffer;
+function formatValueLine(record: StoredRecord, format: LineFormat, decoder: RecordDecoder): DecodedLine {
+  const isPlain = format === 'raw' || (!decoder.usesSchema(record) && isText(record.value));
+  const decoded = isPlain ? null : decoder.decodeWholeValue(record);
+  if (decoded === null) return { line: record.value?.toString('latin1') ?? '', failure: null, hasFailedLookup: false };
+  const failure = decoder.failureOf('value', decoded);
+  const hasFailedLookup = failure !== null && decoder.hasFailedLookup('value', record);
+  return { line: toByteString(decoded.text), failure, hasFailedLookup };
+}
 
-/** Returns a view of the reused buffer, which is valid until the next call. */
-function joinLines(lines: readonly (Buffer | string)[]): Buffer {
-  const parts = lines.length > 0 && lines.every((line) => typeof line === 'string') ? [lines.join('\n')] : lines;
-  const length = parts.reduce(
-    (sum, part) => sum + (typeof part === 'string' ? Buffer.byteLength(part) : part.length) + 1,
-    0,
+function formatJsonLine({ partition, timestampType, record }: UnformattedRecord, decoder: RecordDecoder): DecodedLine {
+  const { offset, exactTimestamp: timestamp, key, value, headers } = record;
+  const isPlain = !decoder.usesSchema(record) && isText(value) && isText(key);
+  const decoded = isPlain ? null : decoder.view(record, previewBytesForWholeRecord, false);
+  const line = formatRecordAsJson(
+    { partition, offset, timestamp, timestampType, key, value, headers },
+    decoded === null ? undefined : decodedKeyAndValueText({ decoded }),
   );
-  if (scratch.length < length) scratch = Buffer.alloc(length + (length >> 2));
-  const joined = scratch;
-  let at = 0;
-  for (const part of parts) {
-    if (typeof part === 'string') at += joined.write(part, at);
-    else {
-      joined.set(part, at);
-      at += part.length;
-    }
-    joined[at++] = lineFeed;
-  }
-  return joined.subarray(0, length);
+  return { line: toByteString(line), failure: decoded?.failure ?? null, hasFailedLookup: decoded?.hasFailedLookup ?? false };
+}
+
+function isText(bytes: Buffer | null): boolean {
+  return bytes === null || (isUtf8(bytes) && !bytes.includes(0));
+}
+
+function toByteString(text: string): string {
+  return Buffer.byteLength(text) === text.length ? text : Buffer.from(text).toString('latin1');
 }

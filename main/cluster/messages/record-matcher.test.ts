@@ -14,6 +14,7 @@ const matchRequest = {
   decoders: undefined,
   schemas: createNoRegistrySchemaTable(),
   wantedMax: 1,
+  examinedMax: 1,
   pieces: [{ partition: 0, fromOffset: 0, records }],
 };
 

@@ -1,7 +1,15 @@
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
-import type { StoredRecord } from '../../wire/records/record.ts';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { createJsonMemberFinder } from '../../serde/json/byte-patterns.ts';
+import { buildBatch } from '../../wire/records/batch-builder.ts';
+import { RecordBatch } from '../../wire/records/record-batch.ts';
+import { RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
 import { compileFilter } from './filter-expression.ts';
-import { createSearchableRecord } from './record-scope.ts';
+import { getFieldOrElement } from './filter-values.ts';
+import { RecordDecoder } from './record-decoder.ts';
+import { createSearchableRecord, SearchableRecord } from './record-scope.ts';
+import { generateVariedRecords } from './varied-records.test-kit.ts';
 
 const record = (value: string) =>
   ({ key: null, value: Buffer.from(value), headers: [], offset: 7, timestamp: 1 }) as unknown as StoredRecord;
@@ -15,4 +23,21 @@ test('a record is parsed only once, even if an expression refers to it several t
 
 test('an object value does not equal a string with the same JSON text', () => {
   expect(compileFilter(`value == '{"a":1}'`)(createSearchableRecord(0, record('{"a":1}')))).toBe(false);
+});
+
+test.each([
+  ['a', 'auto', 8000],
+  ['__proto__', 'auto', 1000],
+  ['é', 'auto', 500],
+  ['a', 'hex', 200],
+])('the member %s is the same as in the whole value that the %s decoder gives', (name, id, count) => {
+  const batch = new RecordBatch(buildBatch({}, generateVariedRecords(seededRandom(1, name), count)), 0);
+  const decoder = new RecordDecoder('orders', { key: { id, schema: null }, value: { id, schema: null } });
+  const find = createJsonMemberFinder(name);
+  for (const cursor = new RecordCursor(batch); cursor.next();) {
+    const [direct, whole] = [new SearchableRecord(0, cursor, decoder), new SearchableRecord(0, cursor.toRecord(), decoder)];
+    const found = [direct.valueMember(name, find), direct.failure];
+    const expected = [getFieldOrElement(whole.value, name), whole.failure];
+    if (!isDeepStrictEqual(found, expected)) expect(found, cursor.valueByteString() ?? '').toStrictEqual(expected);
+  }
 });

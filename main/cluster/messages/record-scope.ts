@@ -3,11 +3,13 @@
 
 import { decodeAs, type DecodeResult } from '../../serde/decoders/decoders.ts';
 import type { RecordPart } from '../../serde/decoders/schema-reference.ts';
+import type { JsonMemberFinder } from '../../serde/json/byte-patterns.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseJsonWithExactNumbers, unescapeUnicode } from '../../serde/json/exact-json.ts';
-import type { StoredRecord } from '../../wire/records/record.ts';
+import type { RecordCursor, StoredRecord } from '../../wire/records/record.ts';
 import type { FilterVariables } from './filter-expression.ts';
-import { RecordDecoder } from './record-decoder.ts';
+import { getFieldOrElement } from './filter-values.ts';
+import { mayUseSchema, RecordDecoder } from './record-decoder.ts';
 
 /**
  * Wraps a record so that a filter expression can be evaluated on it. Its key and value are decoded automatically,
@@ -17,22 +19,48 @@ export function createSearchableRecord(partition: number, record: StoredRecord):
   return new SearchableRecord(partition, record, new RecordDecoder(''));
 }
 
+/** Parsing the whole value once is cheaper than searching its bytes for more members than this. */
+const memberSearchesMax = 2;
+/**
+ * Matches -0 and tiny fractions. They keep their spelling only if another number in the value needs the exact parser, so
+ * they cannot be parsed on their own.
+ */
+const contextDependentNumber = /-0(?![.\d])|\.0{6}/;
+
 export class SearchableRecord implements FilterVariables {
   readonly partition: number;
   /** The first decoding failure of the record's key or value during the search, or null if there was none. */
   failure: string | null = null;
   /** Whether the search read a key or value that could not be decoded because its schema lookup failed. */
   hasFailedLookup = false;
-  readonly #record: StoredRecord;
+  #source: StoredRecord | RecordCursor;
+  readonly #cursor: RecordCursor | null;
+  #memberSearches = 0;
   readonly #decoder: RecordDecoder;
   #key: unknown;
   #value: unknown;
   #headers: Readonly<Record<string, string | null>> | undefined;
 
-  constructor(partition: number, record: StoredRecord, decoder: RecordDecoder) {
+  /** If `source` is a cursor, it must not move while this object is in use. */
+  constructor(partition: number, source: StoredRecord | RecordCursor, decoder: RecordDecoder) {
     this.partition = partition;
-    this.#record = record;
+    this.#source = source;
+    this.#cursor = 'toRecord' in source ? source : null;
     this.#decoder = decoder;
+  }
+
+  get #record(): StoredRecord {
+    if ('toRecord' in this.#source) this.#source = this.#source.toRecord();
+    return this.#source;
+  }
+
+  get #mayUseSchema(): boolean {
+    return this.#cursor === null || mayUseSchema(this.#cursor);
+  }
+
+  /** Whether the schemas that the record refers to have been looked up. */
+  get isReady(): boolean {
+    return !this.#mayUseSchema || this.#decoder.isReady(this.#record);
   }
 
   get key(): unknown {
@@ -43,17 +71,32 @@ export class SearchableRecord implements FilterVariables {
     return (this.#value ??= valueOf(this.#read('value')));
   }
 
+  /** Returns a member of the value. If the value is compact JSON, only that member is parsed. */
+  valueMember(name: string, find: JsonMemberFinder): unknown {
+    const bytes = this.#value === undefined && this.#memberSearches++ < memberSearchesMax ? this.#textValue() : null;
+    const member = bytes === null ? null : find(bytes);
+    if (member === undefined) return undefined;
+    const parsed = member === null ? undefined : parseMember(member);
+    return parsed === undefined ? getFieldOrElement(this.value, name) : parsed;
+  }
+
+  /** Returns the value as a byte string, or null if it may need a decoder other than the one for text. */
+  #textValue(): string | null {
+    if (this.#cursor === null || !this.#decoder.keepsTextValues) return null;
+    return this.#mayUseSchema && this.#decoder.usesSchema(this.#record) ? null : this.#cursor.valueByteString();
+  }
+
   get headers(): Readonly<Record<string, string | null>> {
     this.#headers ??= Object.fromEntries(this.#record.headers.map(({ key, value }) => [key, textOf(value)]));
     return this.#headers;
   }
 
   get offset(): number {
-    return this.#record.offset;
+    return this.#source.offset;
   }
 
   get timestamp(): number | JsonNumber {
-    const { exactTimestamp } = this.#record;
+    const { exactTimestamp } = this.#source;
     return typeof exactTimestamp === 'string' ? new JsonNumber(exactTimestamp) : exactTimestamp;
   }
 
@@ -79,6 +122,13 @@ export class SearchableRecord implements FilterVariables {
     this.hasFailedLookup ||= failure !== null && this.#decoder.hasFailedLookup(part, this.#record);
     return decoded;
   }
+}
+
+/** Parses a member's value from its bytes, or returns undefined if the whole value must be parsed instead. */
+function parseMember(bytes: string): unknown {
+  if (/^[1-9]\d{0,14}$/.test(bytes)) return Number(bytes);
+  if (/^"[^\\\x80-\xff]*"$/.test(bytes)) return bytes.slice(1, -1);
+  return /[\x80-\xff]/.test(bytes) || contextDependentNumber.test(bytes) ? undefined : parseJsonWithExactNumbers(bytes);
 }
 
 function valueOf(decoded: DecodeResult | null): unknown {

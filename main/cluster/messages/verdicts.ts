@@ -4,7 +4,7 @@
 import type { DecoderChoices } from '../../contract/endpoints/messages.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
-import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
+import { type BatchCursor, openBatchCursor, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
 import { compileRecordMatcher, type MessageSearchQuery, type MatchVerdict } from './match.ts';
 import { type MissingSchemas, RecordDecoder, type SchemaLookupTable } from './record-decoder.ts';
 import { SearchableRecord } from './record-scope.ts';
@@ -24,6 +24,8 @@ export type MatchRequest = MessageSearchQuery & {
   readonly pieces: readonly PartitionBatches[];
   /** Stop searching a partition after this many matches. */
   readonly wantedMax: number;
+  /** Stop after examining this many records in all. */
+  readonly examinedMax: number;
   readonly budgetMs: number;
 };
 
@@ -58,7 +60,7 @@ export type MatchResponse = { readonly id: number; readonly result: MatchResult 
 
 /** Throws FilterError if the expression is invalid. */
 export async function matchRecords(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
-  const { topic, decoders, schemas, pieces, wantedMax, budgetMs } = request;
+  const { topic, decoders, schemas, pieces, wantedMax, examinedMax, budgetMs } = request;
   await loadCompressionCodec();
   const match = compileRecordMatcher(request);
   const decoder = new RecordDecoder(topic, decoders, schemas);
@@ -69,27 +71,38 @@ export async function matchRecords(request: MatchRequest, nowMs: () => number): 
     const partitionVerdicts: PartitionVerdicts = { endOffset: piece.fromOffset, outcomes: new Map() };
     verdicts.set(piece.partition, partitionVerdicts);
     let found = 0;
-    for (const record of dataRecords([piece])) {
+    for (const cursor of dataBatchCursors(piece)) {
+      while (found < wantedMax && cursor.next()) {
+        const { offset } = cursor;
+        if (offset < piece.fromOffset) continue;
+        if (examined >= examinedMax || (examined > 0 && nowMs() >= endMs)) return { verdicts, examined, missing: null };
+        const source = cursor instanceof RecordCursor ? cursor : cursor.toRecord();
+        const searchable = new SearchableRecord(piece.partition, source, decoder);
+        if (!searchable.isReady) return { verdicts, examined, missing: decoder.missingSchemas(dataRecords(pieces)) };
+        const verdict = match(searchable);
+        const { failure, hasFailedLookup } = searchable;
+        if (verdict !== 'no' || failure !== null)
+          partitionVerdicts.outcomes.set(offset, { verdict, failure, hasFailedLookup });
+        partitionVerdicts.endOffset = offset + 1;
+        examined++;
+        if (verdict === 'yes') found++;
+      }
       if (found >= wantedMax) break;
-      if (examined > 0 && nowMs() >= endMs) return { verdicts, examined, missing: null };
-      if (!decoder.isReady(record)) return { verdicts, examined, missing: decoder.missingSchemas(dataRecords(pieces)) };
-      const searchable = new SearchableRecord(piece.partition, record, decoder);
-      const verdict = match(searchable);
-      const { failure, hasFailedLookup } = searchable;
-      if (verdict !== 'no' || failure !== null)
-        partitionVerdicts.outcomes.set(record.offset, { verdict, failure, hasFailedLookup });
-      partitionVerdicts.endOffset = record.offset + 1;
-      examined++;
-      if (verdict === 'yes') found++;
     }
   }
   return { verdicts, examined, missing: null };
 }
 
+function* dataBatchCursors({ fromOffset, records }: PartitionBatches): Generator<BatchCursor> {
+  for (const batch of iterateBatches(Buffer.from(records.buffer, records.byteOffset, records.byteLength))) {
+    if (batch.lastOffset >= fromOffset && !batch.isControl) yield openBatchCursor(batch);
+  }
+}
+
 function* dataRecords(pieces: readonly PartitionBatches[]): Generator<StoredRecord> {
-  for (const { fromOffset, records } of pieces) {
-    for (const batch of iterateBatches(Buffer.from(records.buffer, records.byteOffset, records.byteLength))) {
-      if (batch.lastOffset >= fromOffset && !batch.isControl) yield* readBatchRecords(batch, { fromOffset });
+  for (const piece of pieces) {
+    for (const cursor of dataBatchCursors(piece)) {
+      while (cursor.next()) if (cursor.offset >= piece.fromOffset) yield cursor.toRecord();
     }
   }
 }

@@ -27,6 +27,7 @@
 import { encodeBase64, decodeBase64, encodeUtf8, encodeUtf8Pooled, decodeIfReadableText } from '../../core/bytes.ts';
 import { formatIsoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
+import { isCompactJsonContainer, isPlainText } from '../json/byte-patterns.ts';
 import { isJson, jsonItems, jsonMembers, quoteJsonString } from '../json/exact-json.ts';
 
 /**
@@ -69,14 +70,51 @@ const createTime = 'CreateTime';
 
 /** Formats a record as one line of JSON, without a line ending. */
 export function formatRecordAsJson(record: RecordWithPosition, decoded: DecodedKeyAndValue = {}): string {
-  const { partition, offset, timestamp, timestampType, headers } = record;
-  const time = formatTimestamp(timestamp);
+  const key = jsonOfBytes(record.key, decoded.key ?? null, false);
+  const value = jsonOfBytes(record.value, decoded.value ?? null, true);
+  return jsonLine(record, key, value, jsonOfHeaders(record.headers));
+}
+
+/**
+ * Like `formatRecordAsJson`, but the key, the value and the result are byte strings, which saves decoding and encoding
+ * them. Returns null unless the key and value are plain text and the headers are ASCII.
+ */
+export function formatTextRecordAsJson(
+  record: Omit<RecordWithPosition, 'key' | 'value'>,
+  key: string | null,
+  value: string | null,
+): string | null {
+  if (key !== null && !isPlainText(key)) return null;
+  const valueJson = value === null ? 'null' : jsonOfTextValue(value);
+  if (valueJson === null) return null;
+  const headers = jsonOfHeaders(record.headers);
+  if (record.headers.length > 0 && /[^\0-\x7f]/.test(headers)) return null;
+  return jsonLine(record, key === null ? 'null' : quoteJsonString(key), valueJson, headers);
+}
+
+function jsonOfTextValue(bytes: string): string | null {
+  if (isCompactJsonContainer(bytes) && !startsLikeBase64Wrapper(bytes)) return bytes;
+  if (!isPlainText(bytes)) return null;
+  return canEmbedAsJson(bytes) ? bytes : quoteJsonString(bytes);
+}
+
+function jsonLine(record: Omit<RecordWithPosition, 'key' | 'value'>, key: string, value: string, headers: string): string {
+  const { partition, offset, timestamp, timestampType } = record;
   const type = timestampType === createTime ? '' : `,"timestampType":${JSON.stringify(timestampType)}`;
-  return (
-    `{"partition":${partition},"offset":${offset},"timestamp":${time.endsWith('Z') ? `"${time}"` : time}${type},` +
-    `"key":${jsonOfBytes(record.key, decoded.key ?? null, false)},` +
-    `"value":${jsonOfBytes(record.value, decoded.value ?? null, true)},"headers":${jsonOfHeaders(headers)}}`
-  );
+  const position = `{"partition":${partition},"offset":${offset}`;
+  // Joining makes one flat string. Concatenation would keep a tree of its parts alive until the line is written.
+  return [position, timestampMember(timestamp), type, ',"key":', key, ',"value":', value, ',"headers":', headers, '}'].join('');
+}
+
+/** The last timestamp that was formatted as JSON. Records that were written together mostly share it. */
+let previous: { readonly timestamp: Timestamp; readonly member: string } | null = null;
+
+function timestampMember(timestamp: Timestamp): string {
+  if (timestamp !== previous?.timestamp) {
+    const time = formatTimestamp(timestamp);
+    previous = { timestamp, member: [',"timestamp":', time.endsWith('Z') ? `"${time}"` : time].join('') };
+  }
+  return previous.member;
 }
 
 /** Parses a record from one JSON line. Throws RecordTextError if the line is invalid. */

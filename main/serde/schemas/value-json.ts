@@ -1,23 +1,27 @@
 // Prints decoded values as JSON, keeping all digits of 64-bit integers and the order of members. The module does no
 // I/O.
 
+import { quoteJsonString } from '../json/exact-json.ts';
 import { DecodedProtoMessage } from './typed-values.ts';
 
 /** Decoded objects are Maps, because a plain object would reorder numeric keys. Large integers are bigints. */
 export type DecodedObject = Map<string, unknown>;
 
 export function printDecodedValue(value: unknown): string {
+  if (typeof value === 'string') return quoteJsonString(value);
   if (typeof value === 'bigint') return value.toString();
-  // Print NaN and Infinity as strings. JSON has no such numbers, and JSON.stringify would print null.
-  if (typeof value === 'number' && !Number.isFinite(value)) return `"${value}"`;
-  if (Object.is(value, -0)) return '-0';
+  if (typeof value === 'number') {
+    // Print NaN and Infinity as strings. JSON has no such numbers, and JSON.stringify would print null.
+    if (!Number.isFinite(value)) return `"${value}"`;
+    return Object.is(value, -0) ? '-0' : String(value);
+  }
   if (Array.isArray(value)) return `[${value.map(printDecodedValue).join(',')}]`;
   if (!(value instanceof Map)) return JSON.stringify(value ?? null);
-  const members = Array.from(
-    value as DecodedObject,
-    ([name, one]) => `${JSON.stringify(name)}:${printDecodedValue(one)}`,
-  );
-  return `{${members.join(',')}}`;
+  let members = '';
+  for (const [name, one] of value as DecodedObject) {
+    members += `${members === '' ? '' : ','}${quoteJsonString(name)}:${printDecodedValue(one)}`;
+  }
+  return `{${members}}`;
 }
 
 /**

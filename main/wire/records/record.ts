@@ -32,6 +32,8 @@ export type StoredRecord = {
 };
 
 const noHeaders: readonly RecordHeader[] = [];
+/** The number of bytes that a cursor converts to a byte string at once. */
+const windowBytes = 16_384;
 
 /**
  * Iterates over the records of a format 2 batch. After `next()` returns true, the fields describe the current record,
@@ -51,6 +53,9 @@ export class RecordCursor {
   private exactBaseTimestamp: bigint | null = null;
   private baseSequence = -1;
   private logAppendTime: number | null = null;
+  /** The part of `bytes` from `windowAt` that was last converted to a byte string. */
+  private window = '';
+  private windowAt = 0;
 
   offset = 0;
   offsetDelta = 0;
@@ -99,6 +104,7 @@ export class RecordCursor {
       this.startAt = batch.recordsPosition;
       this.end = batch.endPosition;
     }
+    this.window = '';
     this.count = count;
     this.baseOffset = batch.baseOffset;
     this.baseTimestamp = batch.baseTimestamp;
@@ -178,6 +184,22 @@ export class RecordCursor {
     return this.valueLength < 0 ? null : this.bytes.subarray(this.valueAt, this.valueAt + this.valueLength);
   }
 
+  /** Returns the key as a byte string, which has one character per byte. */
+  keyByteString(): string | null {
+    return this.keyLength < 0 ? null : this.sliceByteString(this.keyAt, this.keyAt + this.keyLength);
+  }
+
+  valueByteString(): string | null {
+    return this.valueLength < 0 ? null : this.sliceByteString(this.valueAt, this.valueAt + this.valueLength);
+  }
+
+  /** Whether the key or the value starts with a zero byte. */
+  get hasLeadingZero(): boolean {
+    return (
+      (this.keyLength > 0 && this.bytes[this.keyAt] === 0) || (this.valueLength > 0 && this.bytes[this.valueAt] === 0)
+    );
+  }
+
   headers(): readonly RecordHeader[] {
     if (this.headerCount === 0) return noHeaders;
     const resumeAt = this.at;
@@ -211,6 +233,15 @@ export class RecordCursor {
       headers: this.headers(),
       sizeInBytes: this.sizeInBytes,
     };
+  }
+
+  /** Converts many records at once, because slicing a string costs a fraction of creating a Buffer or decoding one. */
+  private sliceByteString(from: number, to: number): string {
+    if (from < this.windowAt || to > this.windowAt + this.window.length) {
+      this.window = this.bytes.toString('latin1', from, Math.max(to, Math.min(this.end, from + windowBytes)));
+      this.windowAt = from;
+    }
+    return this.window.slice(from - this.windowAt, to - this.windowAt);
   }
 
   private readBody(): void {
