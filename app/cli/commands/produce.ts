@@ -96,7 +96,9 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
       }
       if (schemas?.appliesTo(decoded) !== true) return writer.add(override(record), line);
       const encoded = schemas.encode(override(record), decoded, isTableRow);
-      return encoded instanceof Promise ? encoded.then((result) => addOrReject(result, line)) : addOrReject(encoded, line);
+      return encoded instanceof Promise
+        ? encoded.then((result) => addOrReject(result, line))
+        : addOrReject(encoded, line);
     };
     const summarize = (): void => {
       const subjects = schemas?.subjects ?? [];

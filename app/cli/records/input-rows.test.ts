@@ -78,10 +78,15 @@ test('reads a file whole, and refuses it once it has changed after the checks', 
   writeFileSync(path, lines.join('\n'));
   const read = async (afterChecks: () => void): Promise<string[]> => {
     const texts: string[] = [];
-    await withInputRows(path, { kind: 'lines' }, { ...createStdioConsole(), progress: () => undefined }, async ({ chunks }) => {
-      afterChecks();
-      for await (const { rows } of chunks) texts.push(...rows.map(({ text }) => text));
-    });
+    await withInputRows(
+      path,
+      { kind: 'lines' },
+      { ...createStdioConsole(), progress: () => undefined },
+      async ({ chunks }) => {
+        afterChecks();
+        for await (const { rows } of chunks) texts.push(...rows.map(({ text }) => text));
+      },
+    );
     return texts;
   };
   expect(await read(() => undefined)).toEqual(lines);

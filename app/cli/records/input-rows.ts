@@ -48,7 +48,8 @@ export async function withInputRows(
   use: RowsCallback,
 ): Promise<void> {
   if (file === undefined || file === '-') return withStreamRows(io.input(), choices, io, use);
-  if (isRegularFile(file)) return withFileBytes(file, (blob) => withFileRows({ blob, fileName: basename(file) }, choices, io, use));
+  if (isRegularFile(file))
+    return withFileBytes(file, (blob) => withFileRows({ blob, fileName: basename(file) }, choices, io, use));
   return withStreamRows(createReadStream(file), choices, io, use);
 }
 

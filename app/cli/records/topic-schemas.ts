@@ -160,7 +160,8 @@ export class TopicSchemas {
     if (text === null) return `its ${part} is binary, but ${subject} needs JSON`;
     // Drop the old schema header from a re-encoded record. Consumers prefer the header to the schema id prefix, so they
     // would decode with the old schema.
-    const headers = reference === null ? result.headers : result.headers.filter(({ key }) => key !== schemaHeaderNames[part]);
+    const headers =
+      reference === null ? result.headers : result.headers.filter(({ key }) => key !== schemaHeaderNames[part]);
     try {
       const encoded = encode(text, isTableRow);
       this.usedSubjects.add(subject);
@@ -175,7 +176,9 @@ export class TopicSchemas {
     const problem = await this.#check.findProblem(record, part, json);
     if (problem === null) return null;
     if (problem.isWarning) {
-      this.#warnOnce(`${problem.message}; such records are written unchanged, so consumers may fail or read wrong data`);
+      this.#warnOnce(
+        `${problem.message}; such records are written unchanged, so consumers may fail or read wrong data`,
+      );
       return null;
     }
     const advice = `--reencode encodes "decoded" with ${this.#subjects[part]}; ${passThroughAdvice}`;

@@ -121,7 +121,10 @@ export class MessageProducer {
     const record = newRecord(typed, clock.wallMs());
     const records = Array.from({ length: input.count }, () => record);
     const startedMs = clock.monotonicMs();
-    const baseOffset = await this.#send({ ...input, partition, identity: null }, { count: records.length, build: (options) => buildBatch(options, records) });
+    const baseOffset = await this.#send(
+      { ...input, partition, identity: null },
+      { count: records.length, build: (options) => buildBatch(options, records) },
+    );
     return { partition, baseOffset, tookMs: clock.monotonicMs() - startedMs };
   }
 
@@ -369,7 +372,8 @@ function addToBatches(batches: PlannedBatch[], index: number, bytes: number): vo
 
 function buildPlannedBatch(options: BatchOptions, { indexes, bytes }: PlannedBatch, write: BulkWrite): Buffer {
   const builder = new BatchBuilder({ ...options, initialBytes: bytes + indexes.length * recordOverheadBytes });
-  for (const index of indexes) builder.append(newRecord(assertDefined(write.records.at(index), 'a record'), write.nowMs));
+  for (const index of indexes)
+    builder.append(newRecord(assertDefined(write.records.at(index), 'a record'), write.nowMs));
   return builder.build();
 }
 

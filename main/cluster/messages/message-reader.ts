@@ -54,7 +54,11 @@ export type StoredRecordWithPartition = {
   readonly record: StoredRecord;
 };
 
-export function takeStoredRecord(partition: number, timestampType: string, cursor: BatchCursor): StoredRecordWithPartition {
+export function takeStoredRecord(
+  partition: number,
+  timestampType: string,
+  cursor: BatchCursor,
+): StoredRecordWithPartition {
   const record = cursor.toRecord();
   return { partition, timestamp: record.timestamp, timestampType, record };
 }

@@ -14,7 +14,12 @@ import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileRecordMatcher } from './match.ts';
-import { type MessageReader, type MessageReadOptions, type RecordSelector, takeStoredRecord } from './message-reader.ts';
+import {
+  type MessageReader,
+  type MessageReadOptions,
+  type RecordSelector,
+  takeStoredRecord,
+} from './message-reader.ts';
 import { buildMessageView } from './message-view.ts';
 import { emptyDecodedKeyAndValue, RecordDecoder, type SchemaLookupTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-matcher.ts';
@@ -89,8 +94,12 @@ export class MessageSearch {
     const search = new Search(query, this.#matcher, this.#schemas);
     const countMax = input.countMax ?? Infinity;
     const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
-    const { records: collected, ...result } = await this.#reader.readRecords({ ...query, ...limits }, search,
-      (partition, timestampType, cursor) => takeRecordLine(partition, timestampType, cursor, input.format, search.decoder));
+    const { records: collected, ...result } = await this.#reader.readRecords(
+      { ...query, ...limits },
+      search,
+      (partition, timestampType, cursor) =>
+        takeRecordLine(partition, timestampType, cursor, input.format, search.decoder),
+    );
     const merged = mergeRecordsByTimestamp(collected);
     // The reader can return more than `countMax` records, because it divides the limit among the partitions and rounds
     // up. Leave the excess records for the next read.

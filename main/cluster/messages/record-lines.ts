@@ -38,7 +38,8 @@ export function takeRecordLine(
   if (cursor instanceof RecordCursor) {
     const usesSchema = format !== 'raw' && mayUseSchema(cursor) && decoder.usesSchema((record = cursor.toRecord()));
     const line = usesSchema ? null : formatPlainLine(partition, timestampType, cursor, format, record);
-    if (line !== null) return { partition, offset, timestamp: cursor.timestamp, line, isTombstone: cursor.valueLength < 0 };
+    if (line !== null)
+      return { partition, offset, timestamp: cursor.timestamp, line, isTombstone: cursor.valueLength < 0 };
   }
   record ??= cursor.toRecord();
   return { partition, offset, timestamp: record.timestamp, timestampType, record };
@@ -102,7 +103,11 @@ function formatJsonLine({ partition, timestampType, record }: UnformattedRecord,
     { partition, offset, timestamp, timestampType, key, value, headers },
     decoded === null ? undefined : decodedKeyAndValueText({ decoded }),
   );
-  return { line: toByteString(line), failure: decoded?.failure ?? null, hasFailedLookup: decoded?.hasFailedLookup ?? false };
+  return {
+    line: toByteString(line),
+    failure: decoded?.failure ?? null,
+    hasFailedLookup: decoded?.hasFailedLookup ?? false,
+  };
 }
 
 function isText(bytes: Buffer | null): boolean {

@@ -35,7 +35,10 @@ test.each([
   const decoder = new RecordDecoder('orders', { key: { id, schema: null }, value: { id, schema: null } });
   const find = createJsonMemberFinder(name);
   for (const cursor = new RecordCursor(batch); cursor.next();) {
-    const [direct, whole] = [new SearchableRecord(0, cursor, decoder), new SearchableRecord(0, cursor.toRecord(), decoder)];
+    const [direct, whole] = [
+      new SearchableRecord(0, cursor, decoder),
+      new SearchableRecord(0, cursor.toRecord(), decoder),
+    ];
     const found = [direct.valueMember(name, find), direct.failure];
     const expected = [getFieldOrElement(whole.value, name), whole.failure];
     if (!isDeepStrictEqual(found, expected)) expect(found, cursor.valueByteString() ?? '').toStrictEqual(expected);

@@ -4,7 +4,17 @@ import type { Random } from '../../runtime/runtime.ts';
 import type { NewRecord } from '../../wire/records/batch-builder.ts';
 
 const names = ['"a"', '"a"', '"b"', '"c"', '"ab"', '"\\u0061"', '"base64"', '"__proto__"', '"é"', '"1"'];
-const strings = ['""', '"x"', '"7"', '"é北😀"', '"\\"\\\\\\/\\n\\ud800"', '"\u2028"', '"\x7f"', '",\\"a\\":7"', '":1e"'];
+const strings = [
+  '""',
+  '"x"',
+  '"7"',
+  '"é北😀"',
+  '"\\"\\\\\\/\\n\\ud800"',
+  '"\u2028"',
+  '"\x7f"',
+  '",\\"a\\":7"',
+  '":1e"',
+];
 const numbers = ['7', '7', '0', '-0', '-3', '1.5', '1.10', '7.0', '1e3', '1e+21', '0.0000001', '9007199254740993'];
 const scalars = [...strings, ...numbers, 'true', 'false', 'null'];
 /** Byte strings that damage JSON or UTF-8: overlong forms, a surrogate, a code point past U+10FFFF and stray bytes. */

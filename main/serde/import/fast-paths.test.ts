@@ -32,7 +32,12 @@ test.each(columns)('the line pattern for the member %j gives the rows of the gen
       text = text.slice(0, at) + pick(damage) + text.slice(at + random.below(2));
     }
     const rows = [read(1, text), jsonToRow(1, text)];
-    const [found, expected] = rows.map(({ cells, problem }) => [problem, cells.has(column), cells.get(column), [...cells]]);
+    const [found, expected] = rows.map(({ cells, problem }) => [
+      problem,
+      cells.has(column),
+      cells.get(column),
+      [...cells],
+    ]);
     if (JSON.stringify(found) !== JSON.stringify(expected)) expect(found, text).toEqual(expected);
     if (rows[0]?.problem !== null) counts.invalid += 1;
     else if (!(rows[0].cells instanceof IndexedCells)) {

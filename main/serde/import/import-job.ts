@@ -9,7 +9,14 @@ import { decodeFile, EncodingError } from './decode-file.ts';
 import { extractDecodedJson, rowToRecord, type DecodedRecordJson, type ImportRecord } from './import-records.ts';
 import { ImportNoteCollector, type ImportNote } from './import-notes.ts';
 import type { ImportRow } from './rows.ts';
-import { inspectFile, limitLineLength, readRows, type FileImportChoices, type InspectedFile, type ImportSource } from './read-file.ts';
+import {
+  inspectFile,
+  limitLineLength,
+  readRows,
+  type FileImportChoices,
+  type InspectedFile,
+  type ImportSource,
+} from './read-file.ts';
 
 /** A record in the import dialog's preview table. */
 export type PreviewRecord = {

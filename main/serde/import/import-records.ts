@@ -340,6 +340,8 @@ export type DecodedRecordJson = Readonly<Record<'key' | 'value', string | null>>
 
 export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedRecordJson {
   const decodedIn = (column: string | null): string | null =>
-    column === null || form.kind !== 'json' || isPseudoColumn(column) ? null : extractDecodedFromBase64Wrapper(cells.get(column) ?? '');
+    column === null || form.kind !== 'json' || isPseudoColumn(column)
+      ? null
+      : extractDecodedFromBase64Wrapper(cells.get(column) ?? '');
   return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
 }

@@ -92,7 +92,10 @@ function createReaderForMapping({ form, layout, mapping }: FileAnalysis): RowRea
  * Throws UnreadableFile at a line that is too long, because readers buffer an incomplete line and a small compressed
  * file can expand to a huge one. Multi-line JSON is exempt, because its reader limits the length of each value instead.
  */
-export async function* limitLineLength(chunks: AsyncIterable<TextChunk>, view: FileAnalysis): AsyncGenerator<TextChunk> {
+export async function* limitLineLength(
+  chunks: AsyncIterable<TextChunk>,
+  view: FileAnalysis,
+): AsyncGenerator<TextChunk> {
   let unendedCharacters = 0;
   for await (const chunk of chunks) {
     const { text } = chunk;

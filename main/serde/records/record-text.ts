@@ -98,12 +98,28 @@ function jsonOfTextValue(bytes: string): string | null {
   return canEmbedAsJson(bytes) ? bytes : quoteJsonString(bytes);
 }
 
-function jsonLine(record: Omit<RecordWithPosition, 'key' | 'value'>, key: string, value: string, headers: string): string {
+function jsonLine(
+  record: Omit<RecordWithPosition, 'key' | 'value'>,
+  key: string,
+  value: string,
+  headers: string,
+): string {
   const { partition, offset, timestamp, timestampType } = record;
   const type = timestampType === createTime ? '' : `,"timestampType":${JSON.stringify(timestampType)}`;
   const position = `{"partition":${partition},"offset":${offset}`;
   // Joining makes one flat string. Concatenation would keep a tree of its parts alive until the line is written.
-  return [position, timestampMember(timestamp), type, ',"key":', key, ',"value":', value, ',"headers":', headers, '}'].join('');
+  return [
+    position,
+    timestampMember(timestamp),
+    type,
+    ',"key":',
+    key,
+    ',"value":',
+    value,
+    ',"headers":',
+    headers,
+    '}',
+  ].join('');
 }
 
 /** The last timestamp that was formatted as JSON. Records that were written together mostly share it. */

@@ -30,6 +30,8 @@ test('writes Avro strings of any length and alphabet, and pooled results do not 
     out.avroString(text);
     return out.toPooledBytes();
   });
-  const expected = texts.map((text) => Buffer.concat([Buffer.from(zigzag(BigInt(Buffer.byteLength(text)))), Buffer.from(text)]));
+  const expected = texts.map((text) =>
+    Buffer.concat([Buffer.from(zigzag(BigInt(Buffer.byteLength(text)))), Buffer.from(text)]),
+  );
   expect(expected.findIndex((bytes, index) => !bytes.equals(written[index] ?? Buffer.of()))).toBe(-1);
 });

@@ -60,9 +60,11 @@ function describeLatestExpiry(events: readonly JournalEvent[]): ConsumerFailure 
   const takeoverMs = moves.reduce((longest, { gainedMs }) => Math.max(longest, (gainedMs ?? 0) - event.wallMs), 0);
   const ofGroup = events.filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId);
   // A coordinator that is cut off and its successor both report the same member.
-  const expired = new Set(ofGroup.filter(
-    (each) => findExpiredSessionMs(each) !== null && event.wallMs - each.wallMs <= sessionMs,
-  ).map(({ entry }) => 'memberId' in entry && entry.memberId)).size;
+  const expired = new Set(
+    ofGroup
+      .filter((each) => findExpiredSessionMs(each) !== null && event.wallMs - each.wallMs <= sessionMs)
+      .map(({ entry }) => 'memberId' in entry && entry.memberId),
+  ).size;
   const joined = ofGroup.filter(
     ({ entry, wallMs }) => entry.kind === 'group.memberJoined' && wallMs > event.wallMs - sessionMs,
   ).length;
