@@ -73,10 +73,9 @@ export type RecordSelector = {
   readonly isFiltering: boolean;
   /**
    * Evaluates the filter on the batches that were just fetched, before the reader goes through their records one by
-   * one. The reader takes at most `wantedMax` records per partition from these batches, and scans at most `scanMax`
-   * records in all.
+   * one. The reader takes at most `wantedMax` records per partition from these batches.
    */
-  evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number, scanMax: number): Promise<void>;
+  evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
   /**
    * Returns whether the read should include this data record, or null if `evaluateFilter` has not evaluated the filter
    * for it yet.
@@ -269,7 +268,7 @@ export class MessageReader {
       fromOffset: readState.positions.get(partition) ?? 0,
       records,
     }));
-    await selector.evaluateFilter(pieces, share, input.scanMax - readState.scanned);
+    await selector.evaluateFilter(pieces, share);
     for (const response of rotated) {
       const cursor = collectMatches(readState, response, share);
       this.#fetcher.cacheUnconsumed(run, { ...response, cursor });

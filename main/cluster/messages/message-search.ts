@@ -34,11 +34,6 @@ type Query = Pick<
 
 const linesPerRead = 4000;
 const linesScanMax = 100_000;
-/**
- * The filter may examine this many records even if the reader will scan fewer. It also examines records that the reader
- * skips, such as aborted ones, so a lower limit could take many rounds to reach the few that are missing.
- */
-const examinedPerRoundMin = 5000;
 
 export class MessageSearch {
   readonly #reader: MessageReader;
@@ -69,7 +64,7 @@ export class MessageSearch {
             isFiltering: true,
             // Let the filter find up to `scanMax` matches instead of the usual limit, because `isCandidate` may reject
             // many of them afterwards.
-            evaluateFilter: (pieces, _, scanMax) => search.evaluateFilter(pieces, input.scanMax, scanMax),
+            evaluateFilter: (pieces) => search.evaluateFilter(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             onCollected: (view, record) => search.onCollected(view, record),
           },
@@ -205,12 +200,11 @@ class Search implements RecordSelector {
     this.decoder = new RecordDecoder(query.topic, query.decoders, this.#table);
   }
 
-  async evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number, scanMax: number): Promise<void> {
+  async evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void> {
     await this.#decodePending();
     if (!this.isFiltering) return;
     const { topic, text, expression, timeZone, decoders } = this.#query;
-    const limits = { wantedMax, examinedMax: Math.max(examinedPerRoundMin, scanMax) };
-    const request = { topic, text, expression, timeZone, decoders, schemas: this.#table, pieces, ...limits };
+    const request = { topic, text, expression, timeZone, decoders, schemas: this.#table, pieces, wantedMax };
     for (;;) {
       const { verdicts, missing, examined } = await this.#matcher.match(request);
       this.#verdicts = verdicts;

@@ -14,7 +14,6 @@ const matchRequest = {
   decoders: undefined,
   schemas: createNoRegistrySchemaTable(),
   wantedMax: 1,
-  examinedMax: 1,
   pieces: [{ partition: 0, fromOffset: 0, records }],
 };
 

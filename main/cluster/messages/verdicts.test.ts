@@ -20,7 +20,6 @@ const matchRequest: MatchRequest = {
   decoders: undefined,
   schemas: createNoRegistrySchemaTable(),
   wantedMax: 100,
-  examinedMax: 100,
   budgetMs: 50,
   pieces: [
     { partition: 0, fromOffset: 11, records },
@@ -43,13 +42,6 @@ test('the search of each partition runs from its start offset and stops at the m
   ]);
   expect(await summarizeVerdicts({ wantedMax: 1 })).toEqual([
     { endOffset: 13, matches: [12] },
-    { endOffset: 11, matches: [10] },
-  ]);
-});
-
-test('the search stops when it has examined the maximum number of records', async () => {
-  expect(await summarizeVerdicts({ examinedMax: 4 })).toEqual([
-    { endOffset: 14, matches: [12, 13] },
     { endOffset: 11, matches: [10] },
   ]);
 });

@@ -24,8 +24,6 @@ export type MatchRequest = MessageSearchQuery & {
   readonly pieces: readonly PartitionBatches[];
   /** Stop searching a partition after this many matches. */
   readonly wantedMax: number;
-  /** Stop after examining this many records in all. */
-  readonly examinedMax: number;
   readonly budgetMs: number;
 };
 
@@ -60,7 +58,7 @@ export type MatchResponse = { readonly id: number; readonly result: MatchResult 
 
 /** Throws FilterError if the expression is invalid. */
 export async function matchRecords(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
-  const { topic, decoders, schemas, pieces, wantedMax, examinedMax, budgetMs } = request;
+  const { topic, decoders, schemas, pieces, wantedMax, budgetMs } = request;
   await loadCompressionCodec();
   const match = compileRecordMatcher(request);
   const decoder = new RecordDecoder(topic, decoders, schemas);
@@ -75,7 +73,7 @@ export async function matchRecords(request: MatchRequest, nowMs: () => number): 
       while (found < wantedMax && cursor.next()) {
         const { offset } = cursor;
         if (offset < piece.fromOffset) continue;
-        if (examined >= examinedMax || (examined > 0 && nowMs() >= endMs)) return { verdicts, examined, missing: null };
+        if (examined > 0 && nowMs() >= endMs) return { verdicts, examined, missing: null };
         const source = cursor instanceof RecordCursor ? cursor : cursor.toRecord();
         const searchable = new SearchableRecord(piece.partition, source, decoder);
         if (!searchable.isReady) return { verdicts, examined, missing: decoder.missingSchemas(dataRecords(pieces)) };
