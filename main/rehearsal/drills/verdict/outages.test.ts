@@ -5,7 +5,7 @@ import type { DrillStepRecord } from '../../../contract/drill-views.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import type { DrillAction } from '../drill-plan.ts';
 import { planDrill } from '../plan-drill.ts';
-import { firstFaultAtMs, findReadOutages, findWriteOutages } from './outages.ts';
+import { clipOutage, firstFaultAtMs, findReadOutages, findWriteOutages } from './outages.ts';
 
 const sentRecord = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] = 'acknowledged'): SentRecord => {
   return {
@@ -93,4 +93,10 @@ test('reads stall while a partition is offline, and until the group reads the ba
     period(1, 17_000, 27_000),
     period(1, 28_000, 29_000),
   ]);
+});
+
+test('a stall that began before the first fault counts only if it lasts long enough after the fault', () => {
+  const stall = { client: 'billing', kind: 'reads', partition: 'orders-0', fromMs: 9000 } as const;
+  expect(clipOutage(9850, { ...stall, toMs: 9919 })).toEqual([]);
+  expect(clipOutage(9850, { ...stall, toMs: 10_400 })).toEqual([{ ...stall, fromMs: 9850, toMs: 10_400 }]);
 });

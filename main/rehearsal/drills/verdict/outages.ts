@@ -8,7 +8,7 @@ import type { DrillVerdictInput } from './evidence.ts';
 
 /** An acknowledgement that takes at least this long is reported as a write outage. */
 const unavailableThresholdMs = 250;
-/** A shorter time without reads is not reported as a read outage. */
+/** A shorter time without reads or results is not reported as an outage. */
 const readThresholdMs = 500;
 
 export type PartitionPeriod = Pick<ClientOutage, 'partition' | 'fromMs' | 'toMs'>;
@@ -45,7 +45,7 @@ export function findClientOutages(
       gaps.push({ client, kind: 'results', partition, ...period });
     }
   }
-  return gaps.sort((a, b) => a.fromMs - b.fromMs).flatMap((gap) => clippedTo(brokenMs, gap));
+  return gaps.sort((a, b) => a.fromMs - b.fromMs).flatMap((gap) => clipOutage(brokenMs, gap));
 }
 
 const clientFailureActions: ReadonlySet<string> = new Set([
@@ -72,9 +72,11 @@ export function firstFaultAtMs(run: PlannedAndRecordedSteps): number {
   return run.steps.find((step) => step.kind === 'fault' || clientFailures.includes(step))?.startMs ?? 0;
 }
 
-/** Returns the part of an outage that lies after `atMs`, or an empty list if there is none. */
-function clippedTo(atMs: number, gap: ClientOutage): readonly ClientOutage[] {
-  return gap.toMs <= atMs ? [] : [{ ...gap, fromMs: Math.max(gap.fromMs, Math.floor(atMs)) }];
+/** Returns the part of an outage that lies after `atMs`, or an empty list if that part is too short to report. */
+export function clipOutage(atMs: number, gap: ClientOutage): readonly ClientOutage[] {
+  if (gap.fromMs >= atMs) return [gap];
+  const isTooShort = gap.kind === 'writes' ? gap.toMs <= atMs : gap.toMs - atMs < readThresholdMs;
+  return isTooShort ? [] : [{ ...gap, fromMs: Math.floor(atMs) }];
 }
 
 /**
