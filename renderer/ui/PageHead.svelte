@@ -95,6 +95,10 @@
     font-size: var(--size-table);
     color: var(--text-2);
   }
+  .facts > :global(span:last-child) {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
   .divided {
     margin-left: -4px;
     padding-left: 16px;

@@ -267,7 +267,8 @@ function otherSentence(entry: JournalEntry): string {
 function processSentence(entry: JournalEntry): string {
   switch (entry.kind) {
     case 'process.started':
-      return `Broker ${entry.brokerId} was started as process ${entry.pid}.`;
+      // The pid is left out, because on Apache Kafka it belongs to the proxy that launches the JVM.
+      return `Broker ${entry.brokerId} was started.`;
     case 'process.exited':
       return entry.wanted
         ? `The process of broker ${entry.brokerId} ended${entry.signal === null ? ', as requested' : ` (${entry.signal})`}.`

@@ -85,7 +85,7 @@ function describeLatestExpiry(events: readonly JournalEvent[]): ConsumerFailure 
   return {
     sentences,
     brief: `The ${subject} in group ${groupId} expired.`,
-    caveat: `Its session expired after ${formatDuration(sessionMs)}.${repeats}`,
+    caveat: `The consumer’s session expired after ${formatDuration(sessionMs)}.${repeats}`,
     atMs: event.monotonicMs,
     silentMs: event.monotonicMs - sessionMs,
     endMs: event.monotonicMs + takeoverMs,

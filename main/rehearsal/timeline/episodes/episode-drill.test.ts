@@ -142,7 +142,7 @@ test('the result does not present a broker that has since failed as the new lead
     elections: [election],
   });
   expect(describeEpisodeResult(episode, evidence).sentences[1]).toBe(
-    'Broker 2 took over 1 partition of orders before broker 2 failed.',
+    'Broker 2 took over 1 partition of orders, but then broker 2 failed too.',
   );
   const elections = [{ ...election, of: 'quorum' }];
   const { sentences } = describeEpisodeResult(

@@ -102,7 +102,7 @@ function describeTakeover(episode: Episode): readonly string[] {
     const partitions = `${count} of ${topics.length <= topicsNamedMax ? formatList(topics) : plural(topics.length, 'topic')}`;
     const leaders = takeovers.map(({ leader }) => leader);
     const failed = takeovers.filter(hasFailedSince).map(({ leader }) => leader);
-    const since = failed.length === 0 ? '' : ` before ${formatBrokers(failed)} failed`;
+    const since = failed.length === 0 ? '' : `, but then ${formatBrokers(failed)} failed too`;
     sentences.push(`${capitalize(formatBrokers(leaders))} took over ${partitions}${since}.`);
   }
   const controller = episode.elections.findLast(({ of }) => of === 'quorum');
