@@ -34,7 +34,7 @@ export default {
   project: ['{app,main,build,renderer,tests}/**/*.{ts,mjs,cjs,svelte}'],
   ignoreExportsUsedInFile: true,
   ignore: ['main/wire/protocol/messages/**', 'tests/package/project/**'],
-  ignoreBinaries: ['java', 'kcat', 'ip', 'wine', 'apt-get', 'cc', 'go'],
+  ignoreBinaries: ['java', 'ip', 'wine', 'apt-get', 'cc', 'go'],
   rules: {
     types: 'off',
   },

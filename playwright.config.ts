@@ -1,5 +1,4 @@
-// Browser tests. They need `npm run build`. Playwright is pinned to 1.59: later versions take an accessibility snapshot
-// of the whole page whenever an expectation is not met yet, which costs more than the rest of a test.
+// Browser tests. They need `npm run build`.
 
 import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';

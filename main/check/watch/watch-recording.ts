@@ -15,7 +15,7 @@ const samplesMax = 3000;
 const eventsMax = 5000;
 
 type RecordedView = Pick<ClusterView, 'brokers' | 'quorum' | 'partitions' | 'groups'>;
-/** What changed in a frame. A long watch drops the frames of the lowest rank first. */
+/** The kinds of change in a frame. A long watch drops the frames of the lowest rank first. */
 const ranks = { offsets: 0, placement: 1, brokersUp: 2 } as const;
 type Frame = DrillRunRecord['deltas'][number] & { readonly rank: number };
 
