@@ -8,7 +8,8 @@
 // - Paths: value.a.b[0], headers["trace-id"]
 // - Functions: exists(x), length(x), lower(x)
 
-import { createJsonMemberFinder, type JsonMemberFinder } from '../../serde/json/byte-patterns.ts';
+import { createJsonMemberFinder } from '../../serde/json/byte-patterns.ts';
+import type { JsonMemberFinder } from '../../serde/json/json-grammar.ts';
 import { parseExactNumber } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';

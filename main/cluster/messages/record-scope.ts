@@ -3,7 +3,7 @@
 
 import { decodeAs, type DecodeResult } from '../../serde/decoders/decoders.ts';
 import type { RecordPart } from '../../serde/decoders/schema-reference.ts';
-import type { JsonMemberFinder } from '../../serde/json/byte-patterns.ts';
+import type { JsonMemberFinder } from '../../serde/json/json-grammar.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseJsonWithExactNumbers, unescapeUnicode } from '../../serde/json/exact-json.ts';
 import type { RecordCursor, StoredRecord } from '../../wire/records/record.ts';

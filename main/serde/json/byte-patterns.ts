@@ -5,9 +5,14 @@
 // The patterns accept only a subset of what is valid. If a function rejects its input, the caller must decode the bytes
 // and use the general functions.
 
-/** Longer input is rejected, because a regular expression has a limited backtracking stack. */
-const lengthMax = 65_536;
-/** Each level of nesting doubles the size of a pattern. */
+import {
+  containerSource,
+  createMemberFinder,
+  escapeSource,
+  patternInputLengthMax,
+  type JsonMemberFinder,
+} from './json-grammar.ts';
+
 const depthMax = 4;
 
 const tail = String.raw`[\x80-\xbf]`;
@@ -25,47 +30,22 @@ const readableRun = String.raw`[\t-\r -\x7f]*`;
 const readableTextPattern = new RegExp(`^${readableRun}(?:${nonAscii}${readableRun})*$`);
 
 const unescapedRun = String.raw`[ !#-[\]-\x7f]*`;
-const string = String.raw`"${unescapedRun}(?:(?:\\["\\/bfnrt]|\\u[\da-fA-F]{4}|${nonAscii})${unescapedRun})*"`;
-const scalar = String.raw`${string}|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null`;
-/** A member's name must be ASCII without escapes, so that each name has only one spelling. */
-const name = `"${unescapedRun}": ?`;
-const memberEnd = String.raw`(?:, ?(?=")|(?=\}))`;
-const itemEnd = String.raw`(?:, ?(?!\])|(?=\]))`;
-
-function containerSource(depth: number): string {
-  const value = valueSource(depth - 1);
-  return String.raw`\{(?:${name}${value}${memberEnd})*\}|\[(?:${value}${itemEnd})*\]`;
-}
-
-function valueSource(depth: number): string {
-  return depth === 0 ? `(?:${scalar})` : `(?:${scalar}|${containerSource(depth)})`;
-}
-
-const containerPattern = new RegExp(`^(?:${containerSource(depthMax)})$`);
+const tokens = {
+  string: `"${unescapedRun}(?:(?:${escapeSource}|${nonAscii})${unescapedRun})*"`,
+  name: `"${unescapedRun}"`,
+};
+const containerPattern = new RegExp(`^(?:${containerSource(tokens, depthMax)})$`);
 
 /** Whether the bytes are UTF-8 text without control characters other than whitespace. */
 export function isPlainText(bytes: string): boolean {
-  return bytes.length <= lengthMax && readableTextPattern.test(bytes);
+  return bytes.length <= patternInputLengthMax && readableTextPattern.test(bytes);
 }
 
 /** Whether the bytes are a JSON object or array whose only whitespace is one space after a comma or colon. */
 export function isCompactJsonContainer(bytes: string): boolean {
-  return bytes.length <= lengthMax && containerPattern.test(bytes);
+  return bytes.length <= patternInputLengthMax && containerPattern.test(bytes);
 }
 
-/**
- * Returns the bytes of one member's value, or undefined if the object lacks the member. Returns null if the bytes are
- * not recognized as a compact JSON object, or if the member occurs twice.
- */
-export type JsonMemberFinder = (bytes: string) => string | undefined | null;
-
 export function createJsonMemberFinder(wanted: string): JsonMemberFinder {
-  if (!/^\w+$/.test(wanted)) return () => null;
-  const value = valueSource(depthMax - 2);
-  const others = `(?:(?!"${wanted}")${name}${value}${memberEnd})*`;
-  const pattern = new RegExp(String.raw`^\{${others}(?:"${wanted}": ?(${value})${memberEnd}${others})?\}$`);
-  return (bytes) => {
-    const match = bytes.length <= lengthMax ? pattern.exec(bytes) : null;
-    return match && match[1];
-  };
+  return /^\w+$/.test(wanted) ? createMemberFinder(tokens, wanted, depthMax - 2) : () => null;
 }
