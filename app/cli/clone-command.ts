@@ -42,7 +42,7 @@ export const cloneCommandDefinition = {
     ),
     'max-brokers': valueOption('N', 'above this many brokers, some are left out (default 12)'),
     'max-replicas': valueOption('N', 'above this many replicas, only representative topics are kept (default 3000)'),
-    port: valueOption('PORT', "client port of the clone's first broker (default: a free one from 19092)"),
+    port: valueOption('PORT', "client port of the clone's first broker (default, or 0: a free one from 19092)"),
     ...confirmationOptions,
     registry: registryOption,
     ...clusterSelectionOptions,

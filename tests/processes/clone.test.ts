@@ -98,7 +98,7 @@ afterAll(async () => {
 test('a clone has the source’s topics, schemas and masked records, but no secrets', async () => {
   const dataDir = inScratch('clone');
   const records = ['--records', '3', '--mask', 'people:value.contact.email', '--secret-file', inScratch('secret')];
-  const cloned = await runHighwaterCli('clone', ...asReader, '--to', dataDir, ...records, '--yes');
+  const cloned = await runHighwaterCli('clone', ...asReader, '--to', dataDir, '--port', '0', ...records, '--yes');
   expect(cloned.code, cloned.stderr).toBe(0);
   const files = readdirSync(dataDir, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const stored = files.map((file) => readFileSync(join(file.parentPath, file.name), 'latin1')).join('');

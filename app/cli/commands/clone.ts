@@ -105,8 +105,8 @@ function parseCloneOptions(parsed: ArgumentsOf<'clone'>) {
   if (to === undefined && save === undefined) throw new UsageError('clone needs --to DIR, --save FILE or both');
   const records = parseCloneRecordOptions(parsed);
   if (records !== null && to === undefined) throw new UsageError('a project file holds no records: add --to DIR');
-  const [port, brokersMax] = [positiveIntegerOption(parsed, 'port'), positiveIntegerOption(parsed, 'max-brokers')];
-  if ((port ?? 0) > firstPortMax) throw new UsageError(`--port must be at most ${firstPortMax}`);
+  const [port, brokersMax] = [integerOption(parsed, 'port') ?? 0, positiveIntegerOption(parsed, 'max-brokers')];
+  if (port > firstPortMax) throw new UsageError(`--port must be at most ${firstPortMax}`);
   if ((brokersMax ?? 0) > brokersLimit) throw new UsageError(`--max-brokers must be at most ${brokersLimit}`);
   const selection = {
     topics: parsed.values.topics ?? '',
@@ -159,7 +159,7 @@ async function buildInterruptibly(
   io: CommandConsole,
   directory: ClusterDirectory,
   build: Pick<CloneBuildOptions, 'source' | 'prepared' | 'records' | 'resumes'>,
-  port: number | undefined,
+  port: number,
 ): Promise<CloneReport> {
   const runtime = nodeRuntime();
   // Check the destination again, because files may have been added to it while the user was reading the preview.
@@ -175,7 +175,7 @@ async function buildInterruptibly(
       dataDir: directory.path,
       brokerScript,
       choosePort: async (brokers, controllers) =>
-        port ?? findFreePortRange(runtime.network, brokers, portsOfOtherClusters(directory), controllers),
+        port > 0 ? port : findFreePortRange(runtime.network, brokers, portsOfOtherClusters(directory), controllers),
       signal: cancellation.signal,
       onProgress: ({ text }) => io.progress(text),
     });
