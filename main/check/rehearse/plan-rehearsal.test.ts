@@ -11,6 +11,7 @@ import type { OutageObservation } from '../../rehearsal/outage/outage-observer.t
 import {
   buildOutageComparisonRows,
   describeRehearsalCaveats,
+  describeRehearsalCoverage,
   describeRehearsalOutcome,
 } from '../../rehearsal/timeline/rehearsal-words.ts';
 import { compareOutageOutcomes } from './compare-outcomes.ts';
@@ -64,6 +65,15 @@ describe('planOutageRehearsal', () => {
     expect(plan.clone.topics.find(({ name }) => name === 'orders')?.replicaAssignment).toEqual([[2, 1, 3]]);
     expect(plan.prediction).toMatchObject({ offline: [], writesRefused: [], groupsStopped: [] });
     expect(plan.appliedFixes).toEqual(['Add replicas.']);
+  });
+
+  it('says that the fixes of topics cannot help if the outage also loses the quorum', () => {
+    const describeWithFix = (without: string[]) =>
+      describeRehearsalCoverage(
+        compareOutageOutcomes(planOutageRehearsal(reportOf(weakShape, singleReplica), { without }, true), nothingFails),
+      );
+    expect(describeWithFix(['broker:2', 'broker:3'])).toContain('cannot help while the quorum is lost');
+    expect(describeWithFix(['broker:2'])).not.toContain('quorum');
   });
 
   it('throws if the requested outage or fix does not exist or cannot be tested', () => {

@@ -110,8 +110,11 @@ export function describeRehearsalOutcome(
   ];
 }
 
-export function describeRehearsalCoverage({ tested }: OutageRehearsalResult): string {
-  return `Tested with real requests: ${plural(tested.partitions, 'partition')} and ${plural(tested.groups, 'group')}.`;
+export function describeRehearsalCoverage({ tested, appliedFixes, predicted }: OutageRehearsalResult): string {
+  const coverage = `Tested with real requests: ${plural(tested.partitions, 'partition')} and ${plural(tested.groups, 'group')}.`;
+  return appliedFixes.length > 0 && predicted.quorumLost === true
+    ? `${coverage} The applied fixes change only topics, and cannot help while the quorum is lost.`
+    : coverage;
 }
 
 export function describeRehearsalCaveats({
