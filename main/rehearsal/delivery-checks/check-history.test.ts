@@ -386,3 +386,9 @@ it('an idempotent retry acknowledged by a later leader does not count as two lea
   const events = [sent(0), sent(0, 'plain'), acknowledged(0, 0, 'safe', 2), acknowledged(0, 1, 'plain', 1)];
   expect(violatedRules(history(events, log(stored(0, 0), stored(1, 0, 'plain'))))).toEqual([]);
 });
+
+it('accepts a record at the high watermark of its response only if the broker reports stale bounds', () => {
+  const events = [sent(0), acknowledged(0, 0), read([stored(0, 0)], 0)];
+  expect(violatedRules(history(events, log(stored(0, 0))))).toEqual(['read-above-high-watermark']);
+  expect(violatedRules(history(events, log(stored(0, 0)), { hasStaleFetchBounds: true }))).toEqual([]);
+});

@@ -281,6 +281,7 @@ class HistoryCheck {
    * Each offset must hold the same record as in earlier reads, unless Kafka permits the loss of that record.
    */
   #checkRead(event: HistoryEventOfType<'read'>, seen: Map<number, FirstRead>): void {
+    const areBoundsExact = this.#history.hasStaleFetchBounds !== true;
     let previous = -1;
     for (const record of event.records) {
       this.#counts.read++;
@@ -293,11 +294,11 @@ class HistoryCheck {
         );
       }
       previous = record.offset;
-      if (event.highWatermark !== null && record.offset >= event.highWatermark) {
+      if (areBoundsExact && event.highWatermark !== null && record.offset >= event.highWatermark) {
         const message = `${event.reader} read ${name} at offset ${record.offset} with high watermark ${event.highWatermark}`;
         this.#addViolation('read-above-high-watermark', event, message);
       }
-      if (typeof event.lastStableOffset === 'number' && record.offset >= event.lastStableOffset) {
+      if (areBoundsExact && typeof event.lastStableOffset === 'number' && record.offset >= event.lastStableOffset) {
         const message = `${event.reader} read ${name} at offset ${record.offset} with last stable offset ${event.lastStableOffset}`;
         this.#addViolation('read-above-last-stable-offset', event, message);
       }

@@ -225,6 +225,11 @@ export type ClientHistory = {
   readonly uncleanTopics?: readonly string[];
   /** The partition of `__consumer_offsets` that holds a group, where known. */
   readonly groupPartitions?: ReadonlyMap<string, number>;
+  /**
+   * Set for Apache Kafka, which takes a response's high watermark and last stable offset before it reads the log. Both
+   * can advance in between, so a correct response may have records beyond them.
+   */
+  readonly hasStaleFetchBounds?: boolean;
 };
 
 export type DeliveryViolationKind =

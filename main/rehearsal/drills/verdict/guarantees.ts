@@ -34,6 +34,7 @@ export function findGuaranteeViolations(evidence: DrillVerdictInput): { count: n
     events: [...sent, ...historyWithoutDeadLetters(evidence).filter((event) => !isAfterReset(event))],
     logs,
     inSync: inSyncFacts(evidence),
+    hasStaleFetchBounds: evidence.snapshot?.engine?.name === 'apache-kafka',
     diskLosses: evidence.events.flatMap(({ entry, monotonicMs: atMs }) =>
       entry.kind === 'process.powerLost' ? [{ atMs, broker: entry.brokerId }] : [],
     ),
