@@ -39,3 +39,22 @@ export function listenForShutdownSignals({ process, nowMs }: Environment = thisP
     },
   };
 }
+
+/**
+ * Delays the first SIGINT or SIGTERM until `finish` has settled. The process then dies of that signal, so that a shell
+ * loop around it ends too. Returns a function that removes the handlers. After a signal, its promise never resolves.
+ */
+export function runBeforeTermination(finish: () => Promise<void>): () => Promise<void> {
+  const signals = ['SIGINT', 'SIGTERM'] as const;
+  let released = Promise.resolve();
+  const release = (): Promise<void> => {
+    for (const signal of signals) process.off(signal, receive);
+    return released;
+  };
+  const receive = (signal: NodeJS.Signals): void => {
+    void release();
+    released = new Promise(() => void finish().finally(() => process.kill(process.pid, signal)));
+  };
+  for (const signal of signals) process.on(signal, receive);
+  return release;
+}

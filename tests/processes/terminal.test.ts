@@ -449,6 +449,19 @@ test('consume --follow exits without an error when the downstream process closes
   expect([(await once(child, 'close'))[0], stderr]).toEqual([0, '']);
 });
 
+test.skipIf(process.platform === 'win32')('produce reports how many records it wrote before Ctrl-C', async () => {
+  await output('topic create interrupted --partitions 1');
+  const child = spawn(process.execPath, [cliPath, 'produce', 'interrupted', '--json', '--data', cluster.ready.dataDir]);
+  let stdout = '';
+  child.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString()));
+  child.stdin.write('line\n'.repeat(14_000));
+  await output('consume interrupted --follow --count 1');
+  child.kill('SIGINT');
+  expect(await once(child, 'close')).toEqual([null, 'SIGINT']);
+  const written = (await values('interrupted')).split(' ').length;
+  expect(JSON.parse(stdout)).toMatchObject({ written, unconfirmed: 0, stoppedBy: 'interrupted' });
+});
+
 test.each(['consume ranges', 'topic list'])('%s exits with code 1 if its output cannot be written', async (line) => {
   const readOnly = openSync(cliPath, 'r');
   const args = [cliPath, ...line.split(' '), '--data', cluster.ready.dataDir];

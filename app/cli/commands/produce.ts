@@ -17,6 +17,7 @@ import type { ImportRow } from '../../../main/serde/import/rows.ts';
 import type { RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { printResult, createStdioConsole, type CommandConsole } from '../console.ts';
+import { runBeforeTermination } from '../end-signal.ts';
 import { withCluster } from '../open-cluster.ts';
 import { choiceOption, integerOption, rejectCombinedOptions } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
@@ -105,6 +106,8 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
       const text = summaryText(topic, target.name, [...(schemas?.usedSubjects ?? [])], writer.result);
       printResult(io, parsed, { cluster: target.name, topic, subjects, ...writer.result }, text);
     };
+    // Repeating an interrupted command writes duplicates, so the user must learn how much of the input was written.
+    const releaseSignals = runBeforeTermination(() => writer.interrupt().then(summarize));
     try {
       if (single !== null) await write(single, null, { key: null, value: null }, false);
       else
@@ -116,8 +119,10 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
       await writer.finish();
       if (writer.result.written + writer.result.unconfirmed > 0) summarize();
       throw error instanceof UnreadableFile ? new ClusterError('UNREADABLE_FILE', error.message) : error;
+    } finally {
+      await writer.finish();
+      await releaseSignals();
     }
-    await writer.finish();
     if (writer.result.written > 0 && oldestTimestamp < Infinity) {
       const warning = await checkForExpiredTimestamps(client, topic, oldestTimestamp);
       if (warning !== null) io.note(`highwater: ${warning}`);

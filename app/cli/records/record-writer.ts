@@ -86,6 +86,12 @@ export class RecordWriter {
     while (this.#inFlight !== null) await this.#inFlight;
   }
 
+  /** Drops the queued records, and waits for the request in flight so that the result is final. */
+  async interrupt(): Promise<void> {
+    this.#stop('interrupted');
+    await this.finish();
+  }
+
   async #request(): Promise<void> {
     const { result } = this;
     const lines = this.#lines;
