@@ -33,6 +33,7 @@ test('imports an Avro container file that another library wrote', async () => {
   const records = await importedTextRecords(fixtureSource('orders.avro'));
   expect(records).toHaveLength(300);
   expect(records[299]).toEqual({ key: '299', value: '{"id":299,"name":"customer 299","amount":373.75}' });
+  expect((await scanToEnd(fixtureSource('orders.avro'))).notes[0]?.text).toMatch(/^format Avro, read as JSON lines;/);
 });
 
 test.each(['null', 'deflate', 'snappy'])(

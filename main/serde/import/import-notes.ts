@@ -5,6 +5,7 @@ import { formatCount, formatList } from '../../core/format.ts';
 import type { FileAnalysis, ImportQuestion } from './analyze-sample.ts';
 import { ColumnTypes } from './column-types.ts';
 import { fileEncodings, type FileEncoding } from './decode-file.ts';
+import type { ImportFilePackaging } from './file-contents.ts';
 import { isRecordFieldName, wholeLineColumn } from './import-format.ts';
 import { findColumn, isNumberCell, isPseudoColumn, type ImportRecord } from './import-records.ts';
 import type { ImportRow } from './rows.ts';
@@ -24,6 +25,9 @@ export type ImportNoteKind =
 
 /** `text` is a sentence without its capital letter and full stop, so that advice can follow it. */
 export type ImportNote = { readonly kind: ImportNoteKind; readonly text: string };
+
+/** The plan of a stream has no encoding or packaging. */
+type NotedPlan = FileAnalysis & { readonly encoding?: FileEncoding; readonly packaging?: ImportFilePackaging };
 
 /** Rows can have any number of different fields, so the notes about them are limited. */
 const notesMax = 20;
@@ -56,7 +60,7 @@ export class ImportNoteCollector {
   #keylessLine: number | null = null;
 
   /** A `scan` sees all rows before the first write. In a `stream`, earlier rows are already written. */
-  constructor(plan: FileAnalysis & { readonly encoding?: FileEncoding }, mode: 'scan' | 'stream') {
+  constructor(plan: NotedPlan, mode: 'scan' | 'stream') {
     const { form, mapping, columns, declinedColumns, encoding = 'utf-8' } = plan;
     this.#plan = plan;
     this.#isStream = mode === 'stream';
@@ -154,9 +158,9 @@ export class ImportNoteCollector {
   }
 }
 
-function describeMapping({ form, mapping }: FileAnalysis): string {
+function describeMapping({ form, mapping, packaging }: NotedPlan): string {
   if (form.kind === 'keyed' && mapping.value !== wholeLineColumn)
     return `format keyed; the key ends at the first ${JSON.stringify(form.separator)}`;
   const parts = Object.entries(mapping).flatMap(([part, column]) => (column === null ? [] : `${part}: ${column}`));
-  return `format ${form.kind}; ${parts.join(', ')}`;
+  return `format ${packaging?.isAvro === true ? 'Avro, read as JSON lines' : form.kind}; ${parts.join(', ')}`;
 }
