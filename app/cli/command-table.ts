@@ -347,7 +347,7 @@ export const commands = {
       ready: valueOption('TEXT', 'writes no records until the program has printed a line with this text'),
       partitions: valueOption('N', 'partitions of the topics (default 2)'),
       env: repeatableOption('NAME=VALUE', 'an environment variable of the program'),
-      only: valueOption('WORDS', 'tests only moments whose name contains this text'),
+      only: valueOption('WORDS', 'tests only moments whose printed name contains this text, such as "killed"'),
       output: flagOption("prints the program's output"),
       save: valueOption('FILE.yaml', 'saves the case that breaks the program as a drill'),
       report: valueOption('FILE.html', 'saves a report, replacing an existing file'),

@@ -42,7 +42,7 @@ test('`highwater probe` finds that committing offsets before writing loses recor
   expect(moments).toMatchObject([{ outcome: 'broken', stoodStill: false }]);
   expect(moments[0]?.lost).toBeGreaterThan(0);
   expect(findings).toMatchObject([{ cause: 'commits-first', moments: [0] }]);
-  expect(findings[0]?.advice).toContain('Await producer.send()');
+  expect(findings[0]?.advice).toContain('await producer.send()');
   expect(code).toBe(1);
 
   expect(await runHighwaterCli('drill', 'run', found)).toMatchObject({ code: 1 });

@@ -56,7 +56,8 @@ class StartProgress {
       if (report.type !== 'phase') return;
       if (report.phase === 'recovering' && ++this.#formatted === this.#spawned)
         this.#report('  log directories are ready');
-      if (report.phase === 'running') this.#report(`  ${++this.#running} of ${this.#spawned} nodes running`);
+      // An upgrade starts one node at a time, and "1 of 1" would read as the size of the cluster.
+      if (report.phase === 'running' && this.#spawned > 1) this.#report(`  ${++this.#running} of ${this.#spawned} nodes running`);
     });
   }
 }

@@ -240,7 +240,7 @@ function checkInSync(
     isMet: off === undefined,
     seen:
       off === undefined
-        ? `ISR ${wait.size}`
+        ? `ISR size ${wait.size}`
         : `ISR of ${off.topic}-${off.partition} is ${off.inSyncReplicas.join(', ')}`,
   };
 }

@@ -79,7 +79,7 @@ const commitOrderAdvice: AdviceByLibrary = {
   'kafka-go': 'Use FetchMessage, and call CommitMessages after the write. ReadMessage commits as soon as it reads.',
   'franz-go': 'Use kgo.DisableAutoCommit(), wait for ProduceSync, then call CommitRecords.',
   kafkajs:
-    'Await producer.send() inside eachMessage, so that the automatic commit happens after it. Or set autoCommit: false and call consumer.commitOffsets() after the write.',
+    'With the automatic commit, await producer.send() inside eachMessage. With autoCommit: false, call consumer.commitOffsets() only after the write.',
   java: 'Set enable.auto.commit=false, wait for the writes (producer.flush()), then call consumer.commitSync().',
   librdkafka:
     'Set enable.auto.commit to false, call producer.flush(), then commit(asynchronous=False). Or set enable.auto.offset.store to false and store each offset once its result is delivered.',

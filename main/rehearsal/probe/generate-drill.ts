@@ -31,7 +31,7 @@ export function generateDrillForFirstBug(report: ProbeReport, plan: ProgramPlan,
   // Generate a test that checks for such early commits.
   return formatDrill(report, plan, partitions, {
     title: finding.title,
-    teaches: `${finding.title}.`,
+    teaches: describePurpose(finding.title),
     story: `${finding.why} ${finding.advice}`,
     steps: [{ programWorks: plan.name }],
     expect: { earlyCommits: 0 },
@@ -54,12 +54,15 @@ export function generateDrillForFault(
   const kept = `The program keeps ${report.promise} at this moment.`;
   return formatDrill(report, plan, partitions, {
     title: capitalize(describeInjectedFault(found.moment)),
-    teaches: finding === undefined ? kept : `${finding.title}.`,
+    teaches: finding === undefined ? kept : describePurpose(finding.title),
     story: finding === undefined ? kept : `${finding.why} ${finding.advice}`,
     steps: [{ disturb: { ...faultStep(plan.name, found, report), ...repetitionOf(found, report.promise) } }],
     expect: expectationsByGuarantee[report.promise],
   });
 }
+
+/** The drill prints this even after the bug is fixed, so it must not read like a diagnosis of the current run. */
+const describePurpose = (title: string): string => `This drill tests for an earlier finding of the probe: “${title}”.`;
 
 type DrillParts = Readonly<Record<'title' | 'teaches' | 'story' | 'steps' | 'expect', unknown>>;
 
