@@ -184,7 +184,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('tab', { name: 'Your program' }).click();
       const command = `node ${relative(process.cwd(), service)} {bootstrap} commits-first`;
       await page.getByRole('textbox', { name: 'Command', exact: true }).fill(command);
-      await page.getByRole('textbox', { name: 'Reads topics' }).fill('payments');
+      await page.getByRole('textbox', { name: 'Reads topics' }).fill('orders');
       await page.getByRole('textbox', { name: 'Writes topics' }).fill('invoices');
       await page.getByRole('button', { name: 'Probe it' }).click();
       const probe = page.getByRole('region', { name: 'Running probe' });
