@@ -10,6 +10,7 @@ export const campaigns = {
   },
   bench: { file: 'tests/benchmarks/run.ts', summary: 'start, memory, throughput and failover, beside Apache Kafka' },
   'bench-first-screen': { file: 'tests/benchmarks/first-screen.ts', summary: 'the time to the first screen' },
+  'bench-idle': { file: 'tests/benchmarks/idle-app.ts', summary: 'the CPU that the open app uses while idle' },
   'bench-single': {
     file: 'tests/benchmarks/single-broker/run.ts',
     summary: 'one broker beside in-memory test brokers',

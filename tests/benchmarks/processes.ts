@@ -6,14 +6,33 @@ import { pause } from './clusters/cluster.ts';
 /** USER_HZ, fixed at 100 on every Linux that Node runs on. */
 const ticksPerSecond = 100;
 
+/** Returns the fields after the process name, which is in parentheses and may contain spaces. */
+function readStatFields(pid: number): readonly string[] {
+  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+  return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+}
+
+/** Returns a process and all its descendants. */
+export function listProcessTree(root: number): readonly number[] {
+  const parents = new Map<number, number>();
+  for (const pid of readdirSync('/proc').map(Number).filter(Number.isInteger)) {
+    try {
+      parents.set(pid, Number(readStatFields(pid)[1]));
+    } catch {
+      // The process has exited since the directory was listed.
+    }
+  }
+  const tree = [root];
+  for (const member of tree) for (const [pid, parent] of parents) if (parent === member) tree.push(pid);
+  return tree;
+}
+
 /** Returns the total user and system time of the processes, across all threads. */
 export function readCpuSeconds(pids: Iterable<number>): number {
   let ticks = 0;
   for (const pid of pids) {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The process name in parentheses may contain spaces. utime and stime are fields 14 and 15, the 12th and 13th after
-    // the name.
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    // utime and stime are fields 14 and 15, the 12th and 13th after the name.
+    const fields = readStatFields(pid);
     ticks += Number(fields[11]) + Number(fields[12]);
   }
   return ticks / ticksPerSecond;
