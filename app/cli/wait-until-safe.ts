@@ -24,7 +24,7 @@ import { isClusterError } from './usage.ts';
 type Assessment = { readonly verdict: CheckVerdict; readonly outage: OutageSummary | null; readonly reason: string };
 
 /**
- * The outage must be safe in two reads that are this far apart. A broker that has just been told to stop, or whose
+ * The outage must be safe in two reads that are this far apart. A broker that has just begun to shut down, or whose
  * metadata is behind, can make one read look safe.
  */
 const confirmationMs = 3000;

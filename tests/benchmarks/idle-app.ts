@@ -44,7 +44,11 @@ async function evaluateInMainProcess(inspector: WebSocket, expression: string): 
 
 function waitForPage(inspector: WebSocket, condition: string): Promise<true> {
   const expression = `${firstWindow}?.webContents.executeJavaScript(${JSON.stringify(condition)})`;
-  return pollUntil(condition, 60_000, async () => (await evaluateInMainProcess(inspector, expression)) === true || null);
+  return pollUntil(
+    condition,
+    60_000,
+    async () => (await evaluateInMainProcess(inspector, expression)) === true || null,
+  );
 }
 
 /** Returns the figures for the visible stage and for the hidden window. */

@@ -144,7 +144,7 @@ async function requireNoCanaryTopic({ kafka }: Setup): Promise<void> {
   report('No topic of a watch is left.', true);
 }
 
-/** The watch runs a command that stands for a restart script. It ends when its input closes. */
+/** The watch runs a command in place of a restart script. It ends when its input closes. */
 async function roll(setup: Setup): Promise<void> {
   const { kafka, admin, viewer, witness } = setup;
   const script = [process.execPath, '-e', 'process.stdin.resume()'];

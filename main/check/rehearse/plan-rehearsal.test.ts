@@ -67,7 +67,7 @@ describe('planOutageRehearsal', () => {
     expect(plan.appliedFixes).toEqual(['Add replicas.']);
   });
 
-  it('says that the fixes of topics cannot help if the outage also loses the quorum', () => {
+  it('reports that the fixes of topics cannot help if the outage also loses the quorum', () => {
     const describeWithFix = (without: string[]) =>
       describeRehearsalCoverage(
         compareOutageOutcomes(planOutageRehearsal(reportOf(weakShape, singleReplica), { without }, true), nothingFails),

@@ -1,5 +1,5 @@
 // Detects the loss of committed records in any topic, in the way that a consumer does (KIP-320). After a leader change,
-// the new leader is asked where the previous epoch ends in its log. An end below a high watermark of that epoch proves
+// it requests the end offset of the previous epoch from the new leader. An end below a high watermark of that epoch proves
 // a loss. Comparing high watermarks alone would miss it, because producers refill the log before the next poll.
 
 import type { LogRewind } from '../../contract/watch-views.ts';

@@ -1,5 +1,5 @@
 // Judges a watch. It fails if a record was lost, the operator's command failed, or a pause or a stall was not allowed.
-// Otherwise it passes only if nothing that it was asked to check remained unknown.
+// Otherwise it passes only if every requested check has a result.
 
 import type { ClientOutage, ClientTimelineEvent, DrillVerdict, ProducerVerdict } from '../../contract/drill-views.ts';
 import type { ClientPause, Episode } from '../../contract/episode-views.ts';

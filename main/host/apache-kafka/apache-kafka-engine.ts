@@ -57,7 +57,8 @@ class StartProgress {
       if (report.phase === 'recovering' && ++this.#formatted === this.#spawned)
         this.#report('  log directories are ready');
       // An upgrade starts one node at a time, and "1 of 1" would read as the size of the cluster.
-      if (report.phase === 'running' && this.#spawned > 1) this.#report(`  ${++this.#running} of ${this.#spawned} nodes running`);
+      if (report.phase === 'running' && this.#spawned > 1)
+        this.#report(`  ${++this.#running} of ${this.#spawned} nodes running`);
     });
   }
 }
