@@ -5,6 +5,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { assertDefined } from '../../main/core/assert.ts';
 
 export const checkoutRoot = fileURLToPath(new URL('../..', import.meta.url));
 export const moduleResolutions = ['node16', 'nodenext', 'bundler'] as const;
@@ -18,6 +19,7 @@ const packagedDocs = ['docs/DRILLS.md', 'docs/drill.schema.json', 'docs/highwate
 const bundledPackages = ['valibot', 'ws', 'yaml', 'snappyjs', 'electron', 'svelte'];
 
 export type Tarball = { readonly path: string; readonly bytes: number; readonly files: readonly string[] };
+type PackedPackage = { readonly filename: string; readonly size: number; readonly files: readonly { path: string }[] };
 type LockFile = { readonly packages: Readonly<Record<string, { readonly dev?: boolean }>> };
 
 /**
@@ -61,9 +63,9 @@ export async function runCommand(
  * source maps, bytecode, or anything from main/, tests/ or docs/. The files in `packagedDocs` are allowed.
  */
 export async function packTarball(source: string): Promise<Tarball> {
-  const [{ filename, size, files }] = JSON.parse(await runCommand(source, 'npm', ['pack', '--json'])) as [
-    { filename: string; size: number; files: { path: string }[] },
-  ];
+  // npm 12 prints an object with one entry per package, and earlier versions print an array.
+  const packed = JSON.parse(await runCommand(source, 'npm', ['pack', '--json'])) as Record<string, PackedPackage>;
+  const { filename, size, files } = assertDefined(Object.values(packed)[0], 'the packed package');
   const paths = files.map(({ path }) => path);
   const stray = paths.filter(
     (path) => !packagedDocs.includes(path) && /\.(map|bytecode)$|^(main|tests|docs)\//.test(path),
