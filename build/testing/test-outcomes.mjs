@@ -16,14 +16,16 @@ function causeOf(message) {
 }
 
 /**
- * Summarizes a Vitest JSON report. A skipped test counts as failed. The exception is a test tagged `@extended`, which
- * `npm test` skips on purpose. A file that fails outside its tests, for example on import, also counts as a failure.
+ * Summarizes a Vitest JSON report. A skipped test counts as failed. The exceptions are tests tagged `@extended`, which
+ * `npm test` skips on purpose, and on macOS and Windows the tests that need another system. A file that fails outside
+ * its tests, for example on import, also counts as a failure.
  */
-export function summarizeVitestReport(report, root) {
+export function summarizeVitestReport(report, root, platform = process.platform) {
   const failures = report.testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = relative(root, name).replaceAll('\\', '/');
+    const maySkip = ({ fullName }) => fullName.includes('@extended') || (platform !== 'linux' && status !== 'failed');
     const failed = assertionResults
-      .filter((test) => test.status !== 'passed' && !(test.status === 'skipped' && test.fullName.includes('@extended')))
+      .filter((test) => test.status !== 'passed' && !(test.status === 'skipped' && maySkip(test)))
       .map((test) => ({
         name: `${file}: ${test.fullName}`,
         cause: causeOf(test.failureMessages?.[0] ?? (message || test.status)),

@@ -36,6 +36,14 @@ test('an @extended test counts as a failure when it fails, but not when it is sk
   expect(failures.map(({ name }) => name)).toEqual(['main/a.test.ts: failed @extended']);
 });
 
+test('a test that skips itself is a failure only on Linux, where every test can run', () => {
+  const report = file('passed', '', passing, { fullName: 'freezes', status: 'skipped' });
+  const counts = (['linux', 'darwin', 'win32'] as const).map(
+    (platform) => summarizeVitestReport(report, root, platform).failures.length,
+  );
+  expect(counts).toEqual([1, 0, 0]);
+});
+
 test('a file that fails outside its tests counts as a failure', () => {
   expect(summarizeVitestReport(file('failed', 'no such module', passing), root).failures).toEqual([
     { name: 'main/a.test.ts', cause: ['no such module'] },

@@ -28,7 +28,7 @@ async function runInNewProcess(name: keyof typeof scenarios): Promise<unknown> {
   return JSON.parse(stdout);
 }
 
-test.skipIf(isBuiltIn)('a broker loads zstd at startup if share group state uses it', async () => {
+test('a broker loads zstd at startup if share group state uses it', async () => {
   expect(await runInNewProcess('shareState')).toEqual({ isLoaded: true });
 });
 
