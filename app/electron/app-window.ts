@@ -104,7 +104,7 @@ export class AppWindow {
   }
 
   setTitle(title: string): void {
-    this.#window.setTitle(title);
+    if (title !== this.#window.getTitle()) this.#window.setTitle(title);
   }
 
   #load(address: string): void {

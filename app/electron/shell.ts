@@ -170,11 +170,12 @@ export class DesktopIntegration {
     this.#homeBootstrap = homeStatus.figures?.bootstrap ?? this.#homeBootstrap;
     const status = clusterStatusOf(homeStatus);
     this.#tray.update(status);
-    const { workspaces } = this.#workspaces.list();
     const home = `Highwater: cluster ${formatClusterStatus(status)}`;
     this.#windows.setTitles((id) => {
-      const workspace = workspaces.find((each) => each.id === id);
-      return workspace === undefined || workspace.isHome ? home : workspaceTitle(workspace);
+      // This runs for every change in the home cluster, and listing the workspaces reads the disk.
+      if (id === this.#workspaces.homeId) return home;
+      const workspace = this.#workspaces.list().workspaces.find((each) => each.id === id);
+      return workspace === undefined ? home : workspaceTitle(workspace);
     });
   }
 

@@ -26,7 +26,7 @@ export class ClusterState {
   paused = $state(false);
   /** Number of cluster updates received since the view was paused. */
   heldBack = $state(0);
-  /** The page's monotonic clock, updated ten times per second, for ages and countdowns. */
+  /** The page's monotonic clock, updated ten times per second while it is visible, for ages and countdowns. */
   nowMs = $state(performance.now());
   /** The error message if loading the full cluster state failed, or null. Cleared when a retry succeeds. */
   snapshotProblem = $state<string | null>(null);
@@ -59,7 +59,8 @@ export class ClusterState {
       else this.#sync.onDisconnected();
     });
     const clock = setInterval(() => {
-      this.nowMs = performance.now();
+      // A hidden page gets no new model either, so a running clock would only redraw the old one as stale.
+      if (!document.hidden) this.nowMs = performance.now();
     }, clockTickMs);
     return () => {
       this.#isFollowed = false;

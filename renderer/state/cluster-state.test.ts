@@ -3,8 +3,20 @@ import type { EngineTransport } from '../../main/contract/contract.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 import { ClusterState } from './cluster-state.svelte.ts';
 
-beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+beforeEach(() => void vi.useFakeTimers().stubGlobal('document', { hidden: false }));
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
+
+test('the clock stands still while the page is hidden', () => {
+  const link = { bridge: { subscribe: () => () => undefined }, watch: () => () => undefined };
+  const state = new ClusterState(link as unknown as EngineLink);
+  const startMs = state.nowMs;
+  const leave = state.follow();
+  vi.stubGlobal('document', { hidden: true }).advanceTimersByTime(1000);
+  expect(state.nowMs).toBe(startMs);
+  vi.stubGlobal('document', { hidden: false }).advanceTimersByTime(100);
+  expect(state.nowMs).toBe(startMs + 1100);
+  leave();
+});
 
 test('stops retrying a failed snapshot request after unsubscribing', async () => {
   const request = vi.fn(() => Promise.reject(new Error('the cluster is stopped')));
