@@ -6,7 +6,7 @@ import { ClusterState } from './cluster-state.svelte.ts';
 beforeEach(() => void vi.useFakeTimers().stubGlobal('document', { hidden: false }));
 afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 
-test('the clock stands still while the page is hidden', () => {
+test('nowMs is not updated while the page is hidden', () => {
   const link = { bridge: { subscribe: () => () => undefined }, watch: () => () => undefined };
   const state = new ClusterState(link as unknown as EngineLink);
   const startMs = state.nowMs;

@@ -1,6 +1,6 @@
 // Detects the loss of committed records in any topic, in the way that a consumer does (KIP-320). After a leader change,
-// it requests the end offset of the previous epoch from the new leader. An end below a high watermark of that epoch proves
-// a loss. Comparing high watermarks alone would miss it, because producers refill the log before the next poll.
+// it requests the end offset of the previous epoch from the new leader. An end below a high watermark of that epoch
+// proves a loss. Comparing high watermarks alone would miss it, because producers refill the log before the next poll.
 
 import type { LogRewind } from '../../contract/watch-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
