@@ -18,15 +18,14 @@ export type KafkaTestOutcome = {
   readonly name: string;
   readonly id: string;
   /**
-   * The status of the test. Four of the values need explanation:
+   * The status of the test. Three of the values need explanation:
    * - `differs`: the test failed because of a known difference from Kafka.
    * - `inside`: the test was skipped, usually because it needs Kafka's internal classes or an unsupported cluster
    *   setup.
    * - `repeated`: the test's variant with separate controllers was skipped, because its variant with combined
    *   broker-controller nodes runs instead.
-   * - `complete`: this entry is not a test but a marker. See `markCompleteRun`.
    */
-  readonly is: 'passed' | 'failed' | 'differs' | 'inside' | 'repeated' | 'complete';
+  readonly is: 'passed' | 'failed' | 'differs' | 'inside' | 'repeated';
   readonly reason: string;
 };
 
@@ -38,27 +37,8 @@ export function classifyResult({ className, name, id, outcome, reason }: RawTest
   return known === null ? { ...base, is: 'failed' } : { ...base, is: 'differs', reason: known };
 }
 
-/**
- * Returns the marker for a test class in which all tests finished. It is saved before the class's outcomes. When result
- * files are merged, the marker discards the outcomes of that class's earlier runs. This also removes an earlier crash,
- * which is recorded under the class name, so no test's outcome would replace it.
- */
-export function markCompleteRun(className: string): KafkaTestOutcome {
-  return { className, name: 'complete run', id: className, is: 'complete', reason: '' };
-}
-
-/** Keeps only the last outcome of each test. A `complete` marker discards all earlier outcomes of its test class. */
-export function keepLatestOutcomePerTest(outcomes: readonly KafkaTestOutcome[]): KafkaTestOutcome[] {
-  const latest = new Map<string, KafkaTestOutcome>();
-  for (const outcome of outcomes) {
-    if (outcome.is !== 'complete') latest.set(outcome.id, outcome);
-    else for (const [id, { className }] of latest) if (className === outcome.className) latest.delete(id);
-  }
-  return [...latest.values()];
-}
-
 export function countOutcomes(outcomes: readonly KafkaTestOutcome[]): Record<KafkaTestOutcome['is'], number> {
-  const counts = { passed: 0, failed: 0, differs: 0, inside: 0, repeated: 0, complete: 0 };
+  const counts = { passed: 0, failed: 0, differs: 0, inside: 0, repeated: 0 };
   for (const { is } of outcomes) counts[is] += 1;
   return counts;
 }

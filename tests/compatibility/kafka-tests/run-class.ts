@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
-import { classifyResult, markCompleteRun, type KafkaTestOutcome, type RawTestResult } from './outcomes.ts';
+import type { RawTestResult } from './outcomes.ts';
 
 const flags = ['-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:+EnableDynamicAgentLoading'];
 const noLoggingFlags = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=OFF'];
@@ -13,7 +13,7 @@ const noLoggingFlags = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j
 const classTimeoutMs = 20 * 60_000;
 
 /** Runs the tests of class `name` whose names match the pattern `tests`. */
-export async function runKafkaTestClass(name: string, classPath: string, tests: string): Promise<KafkaTestOutcome[]> {
+export async function runKafkaTestClass(name: string, classPath: string, tests: string): Promise<RawTestResult[]> {
   const cli = join(findProjectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');
   const args = [...flags, ...noLoggingFlags, `-Dhighwater.cli=${cli}`, `-Dhighwater.tests=${tests}`, '-cp', classPath];
@@ -31,8 +31,8 @@ export async function runKafkaTestClass(name: string, classPath: string, tests: 
   const resultLines = output
     .split('\n')
     .flatMap((line) => (line.startsWith('test ') ? [line.slice('test '.length)] : []));
-  const outcomes = resultLines.map((line) => classifyResult(JSON.parse(line) as RawTestResult));
-  if (child.exitCode === 0) return tests === '' ? [markCompleteRun(name), ...outcomes] : outcomes;
+  const results = resultLines.map((line) => JSON.parse(line) as RawTestResult);
+  if (child.exitCode === 0) return results;
   const end = `ended with ${child.exitCode ?? child.signalCode}: ${errors}`;
-  return [...outcomes, { className: name, name: 'the rest of it', id: name, is: 'failed', reason: end }];
+  return [...results, { className: name, name: 'the rest of it', id: name, outcome: 'failed', reason: end, ms: 0 }];
 }

@@ -10,7 +10,7 @@ import { resolveReportPath } from '../../support/reports.ts';
 import { requireCommand, pinnedVersions, runCommand } from '../clients.ts';
 import { fetchJars, requireJava } from '../programs/jvm.ts';
 import { testClassGroups } from './classes.ts';
-import { keepLatestOutcomePerTest, formatOutcomes, type KafkaTestOutcome } from './outcomes.ts';
+import { classifyResult, formatOutcomes, type RawTestResult } from './outcomes.ts';
 import { renderReport } from './page.ts';
 import { runKafkaTestClass } from './run-class.ts';
 
@@ -19,8 +19,9 @@ const usage = `usage: npm run campaign -- kafka-tests [options]
   --tests PATTERN  run only tests whose name matches
   --kafka          use Apache Kafka's own brokers, to check that this machine can pass the tests
   --cache DIR      directory for the jars (default: highwater-clients in the temporary directory)
-  --json FILE      save the outcomes as JSON after every class
-  --with FILE,…    include the outcomes of earlier runs in the report
+  --parallel N     run N classes at the same time (default 1)
+  --json FILE      save the results as JSON after every class
+  --with FILE,…    continue from saved results; their classes are not run again
   --write-docs     write docs/reports/kafka-tests.md`;
 
 const artifacts = [
@@ -50,6 +51,7 @@ async function main(): Promise<number> {
       tests: { type: 'string', default: '' },
       kafka: { type: 'boolean', default: false },
       cache: { type: 'string' },
+      parallel: { type: 'string', default: '1' },
       json: { type: 'string' },
       with: { type: 'string' },
       'write-docs': { type: 'boolean', default: false },
@@ -63,30 +65,34 @@ async function main(): Promise<number> {
   const cache = resolve(values.cache ?? join(tmpdir(), 'highwater-clients'));
   const jars = await fetchTestJars(cache);
   const classes = await compileShim(jars);
-  const outcomes: KafkaTestOutcome[] = (values.with?.split(',') ?? []).flatMap(
-    (file) => JSON.parse(readFileSync(file, 'utf8')) as KafkaTestOutcome[],
+  const results = (values.with?.split(',') ?? []).flatMap(
+    (file) => JSON.parse(readFileSync(file, 'utf8')) as RawTestResult[],
   );
-  try {
-    const wanted = testClassGroups
-      .flatMap((group) => group.classes)
-      .filter((name) => new RegExp(values.only).test(name));
-    for (const name of wanted) {
-      // The `classes` directory overrides some of Kafka's test classes, so that the tests start Highwater brokers. With
-      // --kafka, put the directory last on the class path so that Kafka's own classes take precedence.
-      const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
+  // A class runs only once, so the report counts first attempts.
+  const waiting = testClassGroups
+    .flatMap((group) => group.classes)
+    .filter((name) => new RegExp(values.only).test(name) && !results.some(({ className }) => className === name));
+  // The `classes` directory overrides some of Kafka's test classes, so that the tests start Highwater brokers. With
+  // --kafka, put the directory last on the class path so that Kafka's own classes take precedence.
+  const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
+  const runWaitingClasses = async (): Promise<void> => {
+    for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {
       const found = await runKafkaTestClass(name, classPath, values.tests);
-      outcomes.push(...found);
-      for (const line of formatOutcomes(name, found)) console.log(line);
-      if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(outcomes, null, 1)}\n`);
+      results.push(...found);
+      for (const line of formatOutcomes(name, found.map(classifyResult))) console.log(line);
+      if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(results, null, 1)}\n`);
     }
+  };
+  try {
+    await Promise.all(Array.from({ length: Number(values.parallel) }, runWaitingClasses));
   } finally {
     rmSync(classes, { recursive: true, force: true });
   }
-  const last = keepLatestOutcomePerTest(outcomes);
+  const outcomes = results.map(classifyResult);
   const report = resolveReportPath('kafka-tests');
-  if (values['write-docs']) writeFileSync(report, renderReport(last, readFileSync(report, 'utf8')));
-  const unexplained = last.filter(({ is }) => is === 'failed');
-  console.log(`${last.filter(({ is }) => is === 'passed').length} passed, ${unexplained.length} failed`);
+  if (values['write-docs']) writeFileSync(report, renderReport(outcomes, readFileSync(report, 'utf8')));
+  const unexplained = outcomes.filter(({ is }) => is === 'failed');
+  console.log(`${outcomes.filter(({ is }) => is === 'passed').length} passed, ${unexplained.length} failed`);
   return unexplained.length === 0 ? 0 : 1;
 }
 

@@ -40,7 +40,7 @@ final class HighwaterProcess {
             directory = Files.createTempDirectory("highwater-kafka-tests");
             writeTopology(nodes, logDirs);
             List<String> command = new ArrayList<>(List.of("node", CLI, "up", "--json", "--data", directory.toString()));
-            command.addAll(List.of("--profile", "kafka", "--port", "0"));
+            command.addAll(List.of("--profile", "kafka", "--port", "0", "--host", "localhost"));
             configs.forEach((name, value) -> command.addAll(List.of("--config", name + "=" + value)));
             command.addAll(arguments);
             File errors = directory.resolve("up.log").toFile();
