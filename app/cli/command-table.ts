@@ -66,6 +66,7 @@ const upOptions = {
     'closed: only Highwater can use the plaintext port. Open (the default): every user account on this machine has full ' +
       'access there.',
   ),
+  host: valueOption('127.0.0.1|localhost', 'the name that the brokers advertise on this machine (default 127.0.0.1)'),
   advertise: valueOption(
     'HOST',
     'adds a listener for containers and other machines, which reach this one as HOST (for example ' +

@@ -78,6 +78,8 @@ export type StartClusterOptions = {
    * listener for them.
    */
   readonly advertise?: string;
+  /** The name that the brokers advertise on this machine. Defaults to 127.0.0.1 for a new cluster. */
+  readonly host?: '127.0.0.1' | 'localhost';
   /** Topics to create before `startCluster` resolves. */
   readonly topics?: readonly (string | FirstTopic)[];
   /** Also creates `__consumer_offsets`, so that the first group consumer does not have to wait for it. */
@@ -335,6 +337,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     ...(options.profile === undefined ? {} : { profile: options.profile }),
     ...(options.schemaRegistry === undefined ? {} : { schemaRegistry: options.schemaRegistry }),
     ...(options.quickRejoin === undefined ? {} : { quickRejoin: options.quickRejoin }),
+    ...(options.host === undefined ? {} : { host: options.host }),
     ...(options.logDirs === undefined ? {} : { logDirs: options.logDirs }),
     ...(Object.keys(securedAccess(options)).length === 0 ? {} : { secured: securedAccess(options) }),
     ...(options.configs === undefined ? {} : { configs: options.configs }),

@@ -49,6 +49,7 @@ const topologySchema = v.object({
   quickRejoin: v.optional(v.boolean()),
   engine: v.optional(v.string()),
   host: v.pipe(v.string(), v.minLength(1)),
+  localName: v.optional(v.literal('localhost')),
   brokers: v.pipe(
     v.array(
       v.object({

@@ -91,6 +91,8 @@ export type LaunchOptions = {
    * them. It must be given on every start, or only local clients can connect.
    */
   readonly advertise?: string;
+  /** The host that the brokers advertise to local clients. Defaults to the stored one, or 127.0.0.1 for a new cluster. */
+  readonly host?: LocalHost | undefined;
   /** Defaults to 60 s, or 240 s on Apache Kafka. */
   readonly startTimeoutMs?: number;
   /** Called when a broker exits unexpectedly after the cluster has started. */
@@ -112,6 +114,9 @@ export type LaunchOptions = {
   /** In a restart, the resources of the cluster's previous run. If the launch fails, that run must release it. */
   readonly reservations?: ClusterReservations;
 };
+
+export const localHosts = [loopbackHost, 'localhost'] as const;
+export type LocalHost = (typeof localHosts)[number];
 
 /** The locked data directory and the reserved ports of a cluster. */
 export type ClusterReservations = { readonly directory: ClusterDirectory; readonly freePorts: FreePortAllocator };
@@ -265,6 +270,7 @@ async function decideTopology(
     ...quickRejoinField(options.quickRejoin ?? quickRejoinDefault, options.engine),
     ...(options.engine === undefined ? {} : { engine: options.engine }),
     host: loopbackHost,
+    ...((options.host ?? stored?.localName) === 'localhost' ? { localName: 'localhost' } : {}),
     brokers,
     ...(controllers.length === 0 ? {} : { controllers }),
     ...(logDirs === 1 ? {} : { logDirs }),

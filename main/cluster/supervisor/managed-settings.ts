@@ -10,8 +10,9 @@ export const managedSettingReasons: Readonly<Record<string, string>> = {
   'process.roles': 'every broker is also a controller, unless --controllers adds dedicated ones',
   'node.id': 'brokers are numbered from 1',
   'controller.quorum.voters': 'it is derived from the ports',
-  listeners: 'it is derived from the first port',
-  'advertised.listeners': 'it is derived from the first port, and --advertise HOST adds a listener for other machines',
+  listeners: 'it is derived from the ports; for localhost:9092, use --host localhost --port 9092',
+  'advertised.listeners':
+    'it is derived from --host and --port, and --advertise HOST adds a listener for other machines',
   'controller.listener.names': 'it is always CONTROLLER',
   'inter.broker.listener.name': 'it is derived from the security between brokers',
   'listener.security.protocol.map': 'it is derived from the listeners',

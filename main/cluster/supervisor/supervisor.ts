@@ -32,10 +32,10 @@ import { assignPortsToNewBroker, assignRegistryPorts } from './port-assignment.t
 import {
   buildBrokerProperties,
   clientBootstrapServers,
+  nodeIdentity,
   otherBrokerPorts,
   schemaRegistryUrlOf,
   securedSchemaRegistryUrlOf,
-  hasControllerListener,
   initialVoters,
   isBrokerNode,
   type TopologyNode,
@@ -576,14 +576,8 @@ export class Supervisor implements ClusterControlOperations {
 
   #publish({ topologyEntry, metricsPort, status }: SupervisedBroker): void {
     this.#updateClusterState();
-    const { id, controllerPort: assignedPort } = topologyEntry;
-    const broker = isBrokerNode(topologyEntry) ? topologyEntry : null;
-    const { port = assignedPort, rack = null, isObserver: isAdded = false } = broker ?? {};
-    const controllerPort = hasControllerListener(this.#topology, topologyEntry) ? assignedPort : null;
-    const { host } = this.#topology;
-    const logDir = this.#options.directory.logDir(id);
-    const identity = { id, host, port, controllerPort, metricsPort, rack, isAdded, logDir };
-    this.view.setProcess(broker === null ? { ...identity, isDedicatedController: true } : identity, status);
+    const logDir = this.#options.directory.logDir(topologyEntry.id);
+    this.view.setProcess({ ...nodeIdentity(this.#topology, topologyEntry), metricsPort, logDir }, status);
     this.#notifyChange();
   }
 

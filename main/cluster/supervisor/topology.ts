@@ -52,6 +52,8 @@ export type Topology = {
   /** `apache-kafka@VERSION` or `apache-kafka@PATH`. Absent if the cluster runs Highwater's own brokers. */
   readonly engine?: string | undefined;
   readonly host: string;
+  /** The name that the local listeners advertise instead of `host`, on which they still listen. */
+  readonly localName?: 'localhost' | undefined;
   readonly brokers: readonly TopologyBroker[];
   /** The dedicated controllers. Absent if the brokers are also the controllers. */
   readonly controllers?: readonly TopologyController[] | undefined;
@@ -111,13 +113,13 @@ export function buildBrokerProperties(
   const [broker] = isBrokerNode(node) ? [node] : topology.brokers;
   if (broker === undefined) throw new Error('a cluster has at least one broker');
   const secured = securedListener(topology, broker);
-  const plain = `PLAINTEXT://${topology.host}:${broker.port}`;
-  const localListeners = secured === null ? plain : `${plain},${secured.name}://${secured.address}`;
+  const localListeners = (host: string): string =>
+    `PLAINTEXT://${host}:${broker.port}${secured === null ? '' : `,${secured.name}://${host}:${secured.port}`}`;
   const external = externalListener(topology, broker);
   const betweenNodes = secured === null || topology.secured?.betweenNodes === undefined ? 'PLAINTEXT' : secured.name;
   const hasControllerRole = hasControllerListener(topology, node);
   const listeners = [
-    ...(node === broker ? [`${localListeners}${external?.listener ?? ''}`] : []),
+    ...(node === broker ? [`${localListeners(topology.host)}${external?.listener ?? ''}`] : []),
     ...(hasControllerRole ? [`CONTROLLER://${topology.host}:${node.controllerPort}`] : []),
   ];
   return {
@@ -137,7 +139,9 @@ export function buildBrokerProperties(
     'node.id': String(node.id),
     'controller.quorum.voters': voters,
     listeners: listeners.join(','),
-    ...(node === broker ? { 'advertised.listeners': `${localListeners}${external?.advertised ?? ''}` } : {}),
+    ...(node === broker
+      ? { 'advertised.listeners': `${localListeners(advertisedLocalHost(topology))}${external?.advertised ?? ''}` }
+      : {}),
     'controller.listener.names': 'CONTROLLER',
     'inter.broker.listener.name': betweenNodes,
     'log.dirs': logDirs.join(','),
@@ -145,6 +149,9 @@ export function buildBrokerProperties(
     ...(node !== broker || broker.rack === null ? {} : { 'broker.rack': broker.rack }),
   };
 }
+
+/** Returns the host that the brokers advertise to clients on this machine. */
+const advertisedLocalHost = ({ localName, host }: Topology): string => localName ?? host;
 
 /** Returns the nodes that were quorum voters when the cluster was created. */
 export function initialVoters({ brokers, controllers }: Topology): readonly TopologyNode[] {
@@ -155,6 +162,18 @@ export function initialVoters({ brokers, controllers }: Topology): readonly Topo
 /** Whether the node has the controller role. Without dedicated controllers, every broker has it. */
 export function hasControllerListener({ controllers }: Topology, node: TopologyNode): boolean {
   return controllers === undefined || !isBrokerNode(node) || node.isVoter === true;
+}
+
+/** Returns a node's addresses and role as the cluster view shows them. */
+export function nodeIdentity(topology: Topology, node: TopologyNode) {
+  const { id } = node;
+  const controllerPort = hasControllerListener(topology, node) ? node.controllerPort : null;
+  if (isBrokerNode(node)) {
+    const { port, rack, isObserver: isAdded = false } = node;
+    return { id, host: advertisedLocalHost(topology), port, controllerPort, rack, isAdded };
+  }
+  const address = { host: topology.host, port: node.controllerPort, controllerPort };
+  return { id, ...address, rack: null, isAdded: false, isDedicatedController: true } as const;
 }
 
 /** Returns all ports that are assigned to a node. */
@@ -194,7 +213,7 @@ export function otherBrokerPorts(topology: Topology, brokerId: number): PeerBrok
  * port is closed to clients.
  */
 export function plaintextBootstrapServers(topology: Topology): string {
-  return topology.brokers.map((broker) => `${topology.host}:${broker.port}`).join(',');
+  return topology.brokers.map((broker) => `${advertisedLocalHost(topology)}:${broker.port}`).join(',');
 }
 
 /** Returns the schema registry URL for clients, or null if there is none. */
@@ -224,18 +243,15 @@ export function securedSchemaRegistryUrlOf({ host, secured, securedSchemaRegistr
 }
 
 /** Returns the broker's secured listener, or null if the cluster has none. */
-function securedListener(
-  topology: Topology,
-  { securedPort }: TopologyBroker,
-): { name: string; address: string } | null {
+function securedListener(topology: Topology, { securedPort }: TopologyBroker): { name: string; port: number } | null {
   if (topology.secured === undefined || securedPort === undefined) return null;
-  return { name: securityProtocolOf(topology.secured), address: `${topology.host}:${securedPort}` };
+  return { name: securityProtocolOf(topology.secured), port: securedPort };
 }
 
 /** Returns the bootstrap servers of the secured listener, or null if there is none. */
 export function securedBootstrapServers(topology: Topology): string | null {
-  const addresses = topology.brokers.flatMap((each) => securedListener(topology, each)?.address ?? []);
-  return addresses.length === 0 ? null : addresses.join(',');
+  const ports = topology.brokers.flatMap((each) => securedListener(topology, each)?.port ?? []);
+  return ports.length === 0 ? null : ports.map((port) => `${advertisedLocalHost(topology)}:${port}`).join(',');
 }
 
 /**

@@ -433,6 +433,7 @@ export class WorkspaceStore {
       ...(engineOf(settings) === undefined ? {} : { engine: settings.engine }),
       host,
       configs,
+      ...(known?.localName === undefined ? {} : { localName: known.localName }),
       ...(known?.logDirs === undefined ? {} : { logDirs: known.logDirs }),
       ...(known?.secured === undefined ? {} : { secured: known.secured }),
       ...(advertise === undefined ? {} : { advertise }),
