@@ -1,5 +1,6 @@
 // Registry errors with the numeric codes that clients rely on. The first three digits of a code are its HTTP status.
-// The module does no I/O.
+// The common errors have the messages of Confluent's registry, including their typing errors, because clients test for
+// them. The module does no I/O.
 
 import { InvalidSchema } from '../serde/schemas/invalid-schema.ts';
 
@@ -39,14 +40,37 @@ export const registryErrorCodes = {
 export class RegistryError extends Error {
   override readonly name = 'RegistryError';
   readonly code: number;
-  constructor(kind: keyof typeof registryErrorCodes, message: string, cause?: unknown) {
+  /** The text that Highwater's own screens and commands show. It is the message, unless Confluent's wording is unclear. */
+  readonly explanation: string;
+  constructor(kind: keyof typeof registryErrorCodes, message: string, cause?: unknown, explanation = message) {
     super(message, { cause });
     this.code = registryErrorCodes[kind];
+    this.explanation = explanation;
   }
 
   get status(): number {
     return Number(String(this.code).slice(0, 3));
   }
+}
+
+export const subjectNotFoundError = (subject: string) =>
+  new RegistryError('subjectNotFound', `Subject '${subject}' not found.`);
+
+export const versionNotFoundError = (version: number) =>
+  new RegistryError('versionNotFound', `Version ${version} not found.`);
+
+/** `id` is the requested id or GUID. A lookup by content has neither. */
+export const schemaNotFoundError = (id?: number | string) =>
+  new RegistryError('schemaNotFound', id === undefined ? 'Schema not found' : `Schema ${id} not found`);
+
+export function referenceExistsError(subject: string, version: number, referrer: string): RegistryError {
+  const message = `One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=${subject},version=${version}}.`;
+  return new RegistryError(
+    'isReferenced',
+    message,
+    undefined,
+    `version ${version} of "${subject}" is referred to by ${referrer}`,
+  );
 }
 
 /**
@@ -56,5 +80,5 @@ export class RegistryError extends Error {
 export function toRegistryError(error: unknown): RegistryError | null {
   if (error instanceof RegistryError) return error;
   if (!(error instanceof InvalidSchema)) return null;
-  return new RegistryError('invalidSchema', `this schema can’t be used: ${error.message}`, error);
+  return new RegistryError('invalidSchema', `Invalid schema, details: ${error.message}`, error);
 }

@@ -48,5 +48,6 @@ export function requireValidSubject(name: string): void {
   const { subject } = splitSubject(name);
   const hasControl = [...subject].some((character) => character < ' ' || character === '\u007f');
   if (!reservedSubjects.includes(subject) && !hasControl) return;
-  throw new RegistryError('invalidSubject', `"${name}" can't be the name of a subject`);
+  const message = `The specified subject '${name}' is not a valid.`;
+  throw new RegistryError('invalidSubject', message, undefined, `"${name}" can't be the name of a subject`);
 }

@@ -72,7 +72,7 @@ test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are
   const reopened = await world.settle(openRegistry(cluster), 30_000);
   expect(acknowledged.size).toBeGreaterThan(20);
   for (const [number, id] of acknowledged) {
-    expect(reopened.registry.requireById(id, '')[0]?.schema, `id ${id}`).toBe(schemaOf(number).schema);
+    expect(reopened.registry.findById(id, '')[0]?.schema, `id ${id}`).toBe(schemaOf(number).schema);
   }
   // The registry that made the writes must have the same state as a new registry that replayed the log.
   const all = (each: LogBackedRegistry) =>

@@ -51,7 +51,9 @@ test('an imported version that cannot be parsed is still shown, and is used for 
   const handlers = createLocalSchemaHandlers({ registry: new Registry(state) } as LogBackedRegistry);
   expect(await handlers['schemas.subject']({ subject })).toMatchObject({ numbers: [3, 2, 1] });
   expect(await handlers['schemas.resolve']({ subject, reference: 2 })).toMatchObject({ text: duplicateUnion });
-  await expect(handlers['schemas.resolve']({ subject, reference: 1 })).rejects.toThrow('does not exist');
+  await expect(handlers['schemas.resolve']({ subject, reference: 1 })).rejects.toThrow(
+    'No schema reference found for subject',
+  );
 });
 
 /** Creates a read-only registry with two Protobuf subjects. `offers-value` has the id `offerId` and imports `price`. */

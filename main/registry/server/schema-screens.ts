@@ -61,7 +61,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
       } catch (error) {
         const refused = toRegistryError(error);
         if (refused === null) throw error;
-        return { problem: refused.message, known: null, conflict: null, changes: [] };
+        return { problem: refused.explanation, known: null, conflict: null, changes: [] };
       }
     },
     'schemas.register': async (input) => {
@@ -179,7 +179,7 @@ function withClusterErrors(handlers: SchemaHandlers): SchemaHandlers {
       } catch (error) {
         const refused = toRegistryError(error);
         if (refused === null) throw error;
-        throw new ClusterError(`REGISTRY_${refused.code}`, refused.message, null, error);
+        throw new ClusterError(`REGISTRY_${refused.code}`, refused.explanation, null, error);
       }
     },
   ]);

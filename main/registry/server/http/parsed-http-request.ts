@@ -39,7 +39,10 @@ export class ParsedHttpRequest {
     if (given === 'latest' || given === '-1') return -1;
     const version = /^\d+$/.test(given) ? Number(given) : 0;
     if (version >= 1 && version <= versionMax) return version;
-    throw new RegistryError('invalidVersion', `${given} is not a version. Versions are numbers from 1, and "latest"`);
+    throw new RegistryError(
+      'invalidVersion',
+      `The specified version '${given}' is not a valid version id. Allowed values are between [1, 2^31-1] and the string "latest"`,
+    );
   }
 
   get id(): number {
@@ -100,7 +103,7 @@ export class ParsedHttpRequest {
     if (!isSchemaType(type)) {
       throw new RegistryError(
         'invalidSchema',
-        `${printJson(type)} is not a schema type. Valid types: AVRO, PROTOBUF and JSON`,
+        `Invalid schema type ${typeof type === 'string' ? type : printJson(type)}`,
       );
     }
     const references = body.get('references') ?? null;

@@ -1,7 +1,7 @@
 // Routes that list schemas, look them up by id or GUID, and check compatibility.
 
 import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
-import { registryErrorCodes, RegistryError } from '../../registry-error.ts';
+import { registryErrorCodes, RegistryError, schemaNotFoundError, versionNotFoundError } from '../../registry-error.ts';
 import { formatConflictMessages } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
@@ -16,15 +16,17 @@ const schemasMax = 1000;
 
 export function createSchemaRoutes(registry: Registry): readonly Route[] {
   const { state } = registry;
-  const withId = (call: ParsedHttpRequest) => registry.requireById(call.id, canonicalSubject(call.text('subject')));
+  const withId = (call: ParsedHttpRequest) => registry.findById(call.id, canonicalSubject(call.text('subject')));
   const first = (call: ParsedHttpRequest): SchemaVersion => {
     const [version] = withId(call);
-    if (version === undefined) throw new RegistryError('schemaNotFound', `there is no schema with id ${call.id}`);
+    if (version === undefined) throw schemaNotFoundError(call.id);
     return version;
   };
   const versionsWithId = (call: ParsedHttpRequest) => {
     const wanted = splitSubject(call.text('subject')).subject;
-    return withId(call).filter(
+    const versions = withId(call);
+    if (versions.length === 0) throw schemaNotFoundError();
+    return versions.filter(
       ({ subject, deleted }) =>
         (call.isSet('deleted') || !deleted) && (wanted === '' || splitSubject(subject).subject === wanted),
     );
@@ -78,7 +80,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
       path: '/schemas/guids/{guid}',
       handle: (call) => {
         const [version] = registry.requireByGuid(call.parameter('guid'));
-        if (version === undefined) throw new RegistryError('schemaNotFound', 'there is no schema with this GUID');
+        if (version === undefined) throw schemaNotFoundError(call.parameter('guid'));
         const schema = registry.textOf(version, call.text('format'));
         return toSchemaVersionResponse(version, { subject: undefined, version: undefined, id: undefined, schema });
       },
@@ -116,12 +118,7 @@ export function createCompatibilityRoutes(registry: Registry): readonly Route[] 
         const { version } = call;
         const live = registry.state.versions(canonicalSubject(call.parameter('subject')), 'live');
         const chosen = version === -1 ? live.slice(-1) : live.filter((each) => each.version === version);
-        if (chosen.length === 0 && version !== -1) {
-          throw new RegistryError(
-            'versionNotFound',
-            `subject "${call.parameter('subject')}" has no version ${version}`,
-          );
-        }
+        if (chosen.length === 0 && version !== -1) throw versionNotFoundError(version);
         return compatibilityResponse(call, chosen);
       },
     },

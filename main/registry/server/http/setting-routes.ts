@@ -31,7 +31,10 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
             return sortConfigFields(resolveEffectiveConfig(state, subject));
           const config = state.config(subject);
           if (config === null)
-            throw new RegistryError('configNotFound', `subject "${subject}" has no config of its own`);
+            throw new RegistryError(
+              'configNotFound',
+              `Subject '${subject}' does not have subject-level compatibility configured`,
+            );
           return sortConfigFields({
             compatibilityLevel: resolveEffectiveConfig(state, null).compatibilityLevel,
             ...config,
@@ -67,7 +70,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
           const subject = settingScopeOf(call);
           const explicitMode = state.mode(subject);
           if (explicitMode === null && subject !== null && !call.isSet('defaultToGlobal')) {
-            throw new RegistryError('modeNotFound', `subject "${subject}" has no mode of its own`);
+            throw new RegistryError('modeNotFound', `Subject '${subject}' does not have subject-level mode configured`);
           }
           return { mode: explicitMode ?? resolveEffectiveMode(state, subject) };
         },

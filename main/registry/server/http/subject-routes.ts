@@ -1,6 +1,6 @@
 // Routes that list, register, find and delete subjects and versions.
 
-import { RegistryError } from '../../registry-error.ts';
+import { schemaNotFoundError } from '../../registry-error.ts';
 import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
@@ -54,7 +54,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
         const deleted = call.isSet('deleted');
         registry.versionsOf(subject, deleted ? 'all' : 'live');
         const found = registration.find(subject, call.schema, { normalize: call.isSet('normalize'), deleted });
-        if (found === null) throw new RegistryError('schemaNotFound', `subject "${subject}" has no such schema`);
+        if (found === null) throw schemaNotFoundError();
         return { subject: found.subject, version: found.version, id: found.id, ...schemaResponseFields(found) };
       },
     },
@@ -84,7 +84,7 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
         const found = versions.find(({ metadata }) =>
           wanted.every(([key, value]) => metadata?.properties?.get(key) === value),
         );
-        if (found === undefined) throw new RegistryError('schemaNotFound', 'no version has these properties');
+        if (found === undefined) throw schemaNotFoundError();
         return view(call, found);
       },
     },

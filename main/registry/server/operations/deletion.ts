@@ -1,7 +1,7 @@
 // Two-step deletion, as in Confluent's registry. A soft delete hides a schema but keeps its id resolvable. Only
 // soft-deleted schemas can be deleted permanently. The module does no I/O.
 
-import { RegistryError } from '../../registry-error.ts';
+import { referenceExistsError, RegistryError, subjectNotFoundError } from '../../registry-error.ts';
 import type { RegistryRecord } from '../state/records.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
 import { defaultContext, qualifySubjectWithContext } from '../../subjects.ts';
@@ -15,7 +15,7 @@ export function deleteVersion(
 ): PlannedRegistryWrite<number> {
   const { subject, version: number } = version;
   if (!isPermanent && version.deleted) {
-    const message = `version ${number} of "${subject}" is deleted already. Add ?permanent=true to delete it permanently`;
+    const message = `Subject '${subject}' Version ${number} was soft deleted.Set permanent=true to delete permanently`;
     throw new RegistryError('versionSoftDeleted', message);
   }
   requireWritable(state, subject);
@@ -28,7 +28,7 @@ export function deleteVersion(
     };
   }
   if (!version.deleted) {
-    const message = `version ${number} of "${subject}" must be deleted first without ?permanent=true`;
+    const message = `Subject '${subject}' Version ${number} was not deleted first before being permanently deleted`;
     throw new RegistryError('versionNotSoftDeleted', message);
   }
   const isLast = state.versions(subject, 'all').length === 1;
@@ -48,11 +48,11 @@ export function deleteSubject(
   isPermanent: boolean,
 ): PlannedRegistryWrite<readonly number[]> {
   const all = state.versions(subject, 'all');
-  if (all.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
+  if (all.length === 0) throw subjectNotFoundError(subject);
   const live = all.filter(({ deleted }) => !deleted);
   if (!isPermanent && live.length === 0) {
-    const message = `subject "${subject}" is deleted already. Add ?permanent=true to delete it permanently`;
-    throw new RegistryError('subjectSoftDeleted', message);
+    const message = `Subject '${subject}' was soft deleted.Set permanent=true to delete permanently`;
+    throw new RegistryError('subjectSoftDeleted', message, undefined, `subject "${subject}" is already deleted`);
   }
   requireWritable(state, subject);
   const affected = isPermanent ? all : live;
@@ -62,7 +62,7 @@ export function deleteSubject(
   if (live.length > 0) {
     throw new RegistryError(
       'subjectNotSoftDeleted',
-      `subject "${subject}" must be deleted first without ?permanent=true`,
+      `Subject '${subject}' was not deleted first before being permanently deleted`,
     );
   }
   // Delete the newest version first, because it may reference older ones.
@@ -74,7 +74,7 @@ export function deleteSubject(
 
 export function deleteContext(state: RegistryState, context: string): PlannedRegistryWrite<null> {
   if (state.subjectsUnder(qualifySubjectWithContext(context, '')).length > 0) {
-    throw new RegistryError('contextNotEmpty', `context "${context}" still has subjects, possibly soft-deleted ones`);
+    throw new RegistryError('contextNotEmpty', `The specified context '${context}' is not empty.`);
   }
   const isKnown = context !== defaultContext && state.contexts().includes(context);
   return { records: isKnown ? [{ type: 'context', context, isDeleted: true }] : [], result: null };
@@ -102,6 +102,5 @@ function requireUnreferenced(
     .referringTo(subject, version, isPermanent ? 'all' : 'live')
     .find((each) => each.subject !== except);
   if (referring === undefined) return;
-  const referrerText = `version ${referring.version} of "${referring.subject}"`;
-  throw new RegistryError('isReferenced', `version ${version} of "${subject}" is referred to by ${referrerText}`);
+  throw referenceExistsError(subject, version, `version ${referring.version} of "${referring.subject}"`);
 }

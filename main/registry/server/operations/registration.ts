@@ -12,7 +12,7 @@ import {
   type StoredSchema,
 } from '../state/records.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
-import { subjectContext, defaultContext, requireValidSubject } from '../../subjects.ts';
+import { subjectContext, defaultContext, qualifySubjectWithContext, requireValidSubject } from '../../subjects.ts';
 import { findCompatibilityConflict, formatConflictMessages, type CompatibilityConflict } from './compatibility.ts';
 import type { SchemaReader } from './schema-reader.ts';
 import {
@@ -20,6 +20,7 @@ import {
   isImportMode,
   resolveEffectiveMode,
   requireWritable,
+  wrongModeError,
   type PlannedRegistryWrite,
 } from './settings.ts';
 
@@ -113,7 +114,7 @@ export class SchemaRegistrationService {
     const live = versions.filter(({ deleted }) => !deleted);
     const next = (versions.at(-1)?.version ?? 0) + 1;
     const complete = isImportMode(mode) ? sent : withInheritedFields(sent, live.at(-1) ?? null, config, next);
-    if (complete.schema.trim() === '') throw new RegistryError('invalidSchema', 'the schema is empty');
+    if (complete.schema.trim() === '') throw new RegistryError('invalidSchema', 'Empty schema');
     const isChecked = config.validateNewSchemas !== false && !isImportMode(mode);
     const prepared = this.#prepare(subject, complete, config, options.normalize && !isImportMode(mode), isChecked);
     if (sent.version === 0) {
@@ -122,7 +123,7 @@ export class SchemaRegistrationService {
     }
     if (!isImportMode(mode) && !options.force) this.#requireCompatible(subject, prepared, live, config);
     if (sent.version > 0 && sent.version !== next && !isImportMode(mode)) {
-      throw new RegistryError('invalidSchema', `version ${sent.version} is not the next one, which is ${next}`);
+      throw new RegistryError('invalidSchema', 'Version is not one more than previous version');
     }
     return this.#addVersion(subject, prepared, { id: sent.id, version: sent.version > 0 ? sent.version : next });
   }
@@ -138,7 +139,7 @@ export class SchemaRegistrationService {
     normalize: boolean,
   ): CompatibilityConflict | null {
     const config = resolveEffectiveConfig(this.#state, subject);
-    if (sent.schema.trim() === '') throw new RegistryError('invalidSchema', 'the schema is empty');
+    if (sent.schema.trim() === '') throw new RegistryError('invalidSchema', 'Empty schema');
     const { parsed, stored } = this.#prepare(subject, sent, config, normalize, config.validateNewSchemas !== false);
     return findCompatibilityConflict({ parsed, metadata: stored.metadata }, previous, config, this.#reader);
   }
@@ -180,13 +181,18 @@ export class SchemaRegistrationService {
   #requirePermitted(subject: string, { id }: SubmittedSchema, mode: string): void {
     requireWritable(this.#state, subject);
     if (id !== null && !isImportMode(mode)) {
-      throw new RegistryError(
-        'notPermitted',
-        `"${subject}" accepts schemas with an id only in mode IMPORT. Its mode is ${mode}`,
+      throw wrongModeError(
+        subject,
+        'is not in import mode',
+        `accepts schemas with an id only in mode IMPORT. Its mode is ${mode}`,
       );
     }
     if (id === null && mode !== 'READWRITE') {
-      throw new RegistryError('notPermitted', `"${subject}" is in mode ${mode} and accepts only schemas with an id`);
+      throw wrongModeError(
+        subject,
+        'is not in read-write mode',
+        `is in mode ${mode} and accepts only schemas with an id`,
+      );
     }
   }
 
@@ -200,7 +206,7 @@ export class SchemaRegistrationService {
     const conflict = findCompatibilityConflict({ parsed, metadata: stored.metadata }, live, config, this.#reader);
     if (conflict === null) return;
     const reasons = formatConflictMessages(conflict).join(', ');
-    const message = `the schema is not compatible with an earlier one of "${subject}": [${reasons}]`;
+    const message = `Schema being registered is incompatible with an earlier schema for subject "${subject}", details: [${reasons}]`;
     throw new RegistryError('incompatible', message);
   }
 
@@ -215,7 +221,10 @@ export class SchemaRegistrationService {
     const id = given.id ?? known?.id ?? this.#state.maxId(context) + 1;
     const [owner] = this.#state.withId(context, id);
     if (owner !== undefined && owner.guid !== guid) {
-      throw new RegistryError('notPermitted', `id ${id} belongs to another schema, that of "${owner.subject}"`);
+      throw new RegistryError(
+        'notPermitted',
+        `Overwrite new schema with id ${id} in context ${qualifySubjectWithContext(context, '')} is not permitted.`,
+      );
     }
     const value: StoredSchema = { subject, version: given.version, id, ...stored, ruleSet: null, deleted: false };
     const isNewContext = !this.#state.contexts().includes(context) && context !== defaultContext;

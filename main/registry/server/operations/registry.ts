@@ -2,7 +2,7 @@
 // returns the records to store and the response to send afterwards. The module does no I/O.
 
 import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
-import { RegistryError } from '../../registry-error.ts';
+import { schemaNotFoundError, subjectNotFoundError, versionNotFoundError } from '../../registry-error.ts';
 import type { RegistryState, SchemaVersion, VersionFilter } from '../state/registry-state.ts';
 import { subjectContext, defaultContext, qualifySubjectWithContext, splitSubject } from '../../subjects.ts';
 import { SchemaRegistrationService } from './registration.ts';
@@ -26,7 +26,7 @@ export class Registry {
   /** Returns the subject's versions that match the filter. Throws RegistryError if there are none. */
   versionsOf(subject: string, filter: VersionFilter): readonly SchemaVersion[] {
     const versions = this.state.versions(subject, filter);
-    if (versions.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
+    if (versions.length === 0) throw subjectNotFoundError(subject);
     return versions;
   }
 
@@ -39,7 +39,7 @@ export class Registry {
     const live = versions.filter(({ deleted }) => !deleted);
     const found = number === -1 ? (live.at(-1) ?? versions.at(-1)) : versions.find(({ version }) => version === number);
     if (found !== undefined) return found;
-    throw new RegistryError('versionNotFound', `subject "${subject}" has no version ${number}`);
+    throw versionNotFoundError(number);
   }
 
   /**
@@ -62,13 +62,6 @@ export class Registry {
     return [...versions.filter(isNamed), ...versions.filter((version) => !isNamed(version))];
   }
 
-  /** Like `findById`, but throws RegistryError if no version has the id. */
-  requireById(id: number, subject: string): readonly SchemaVersion[] {
-    const versions = this.findById(id, subject);
-    if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with id ${id}`);
-    return versions;
-  }
-
   /** Returns the versions that have this GUID, at most one per context. */
   findByGuid(guid: string): readonly SchemaVersion[] {
     return this.state.contexts().flatMap((context) => this.state.withGuid(context, guid.toLowerCase()).slice(0, 1));
@@ -77,7 +70,7 @@ export class Registry {
   /** Like `findByGuid`, but throws RegistryError if no version has the GUID. */
   requireByGuid(guid: string): readonly SchemaVersion[] {
     const versions = this.findByGuid(guid);
-    if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with GUID ${guid}`);
+    if (versions.length === 0) throw schemaNotFoundError(guid);
     return versions;
   }
 

@@ -36,15 +36,16 @@ export class SchemaReader {
    */
   parse(text: SchemaTextWithReferences, isNew: boolean): ParsedSchema {
     const references = new Map<string, ResolvedReference>();
-    this.#collect(text.subject, text.references, references);
     try {
+      this.#collect(text.subject, text.references, references);
       return parseSchema(text.schemaType, text.schema, { references: [...references.values()], isNew });
     } catch (error) {
       if (!(error instanceof InvalidSchema)) throw error;
       throw new RegistryError(
         'invalidSchema',
-        `this is not a valid ${text.schemaType} schema: ${error.message}`,
+        `Invalid schema of type ${text.schemaType}, details: ${error.message}`,
         error,
+        `this is not a valid ${text.schemaType} schema: ${error.message}`,
       );
     }
   }
@@ -61,11 +62,9 @@ export class SchemaReader {
 
   /** Replaces version −1 in references with the latest version number. */
   resolveLatestVersions(subject: string, references: readonly SchemaReference[]): readonly SchemaReference[] {
-    return references.map((reference) =>
-      reference.version === -1
-        ? { ...reference, version: this.#resolveReference(subject, reference).version }
-        : reference,
-    );
+    // A reference without a latest version stays unchanged, and `parse` rejects it.
+    const latestOf = (name: string) => this.#state.latest(resolveReferencedSubject(subject, name))?.version ?? -1;
+    return references.map((each) => (each.version === -1 ? { ...each, version: latestOf(each.subject) } : each));
   }
 
   /**
@@ -83,22 +82,17 @@ export class SchemaReader {
       if (found.has(reference.name)) continue;
       const referred = this.#resolveReference(subject, reference);
       if (ancestors.includes(referred)) {
-        const message = `the references of version ${referred.version} of "${referred.subject}" form a cycle`;
-        throw new RegistryError('invalidSchema', message);
+        throw new InvalidSchema(`the references of version ${referred.version} of "${referred.subject}" form a cycle`);
       }
       this.#collect(referred.subject, referred.references, found, [...ancestors, referred]);
       found.set(reference.name, { name: reference.name, schema: referred.schema });
     }
   }
 
-  #resolveReference(parent: string, { name, subject, version }: SchemaReference): SchemaVersion {
+  #resolveReference(parent: string, { subject, version }: SchemaReference): SchemaVersion {
     const full = resolveReferencedSubject(parent, subject);
     const found = version === -1 ? this.#state.latest(full) : this.#state.version(full, version);
     if (found !== null) return found;
-    const versionText = version === -1 ? 'a version' : `version ${version}`;
-    throw new RegistryError(
-      'invalidSchema',
-      `the reference "${name}" points to ${versionText} of "${subject}", which does not exist`,
-    );
+    throw new InvalidSchema(`No schema reference found for subject "${full}" and version ${version}`);
   }
 }

@@ -1,6 +1,6 @@
 // Resolves and updates compatibility settings and modes. The module does no I/O.
 
-import { RegistryError } from '../../registry-error.ts';
+import { referenceExistsError, RegistryError, subjectNotFoundError } from '../../registry-error.ts';
 import type { RegistryRecord, StoredConfig } from '../state/records.ts';
 import type { RegistryState } from '../state/registry-state.ts';
 import {
@@ -93,7 +93,13 @@ export function isImportMode(mode: string): boolean {
 export function requireWritable(state: RegistryState, subject: string | null): void {
   const mode = resolveEffectiveMode(state, subject);
   if (!mode.startsWith('READONLY')) return;
-  throw new RegistryError('notPermitted', `${subject ?? 'the registry'} is read-only: its mode is ${mode}`);
+  throw wrongModeError(subject, 'is in read-only mode', `is read-only: its mode is ${mode}`);
+}
+
+/** As in Confluent's registry, the message has an empty name for the default context, and `null` for no subject. */
+export function wrongModeError(subject: string | null, problem: string, explanation: string): RegistryError {
+  const message = `Subject ${subject} in context ${qualifySubjectWithContext(subjectContext(subject ?? ''), '')} ${problem}`;
+  return new RegistryError('notPermitted', message, undefined, `${subject ?? 'the registry'} ${explanation}`);
 }
 
 /** Updates a config. `changes` holds the settings to set, and `cleared` the names of those to remove. */
@@ -106,7 +112,7 @@ export function updateConfig(
   if (level !== undefined && !(compatibilityLevels as readonly string[]).includes(level)) {
     throw new RegistryError(
       'invalidLevel',
-      `${level} is not a compatibility level. Valid levels: ${compatibilityLevels.join(', ')}`,
+      'Invalid compatibility level. Valid values are none, backward, forward, full, backward_transitive, forward_transitive, and full_transitive',
     );
   }
   const policy = changes.compatibilityPolicy?.toUpperCase();
@@ -140,9 +146,7 @@ export function deleteCompatibilityLevel(
 /** Deletes a config. The response is the previous config. */
 export function deleteConfig(state: RegistryState, subject: string | null): PlannedRegistryWrite<StoredConfig> {
   const config = state.config(subject);
-  if (config === null && subject !== null) {
-    throw new RegistryError('subjectNotFound', `subject "${subject}" has no config of its own`);
-  }
+  if (config === null && subject !== null) throw subjectNotFoundError(subject);
   requireWritable(state, subject);
   return {
     records: config === null ? [] : [{ type: 'config', subject, value: null }],
@@ -158,7 +162,7 @@ export function updateMode(
 ): PlannedRegistryWrite<string> {
   const mode = wanted.toUpperCase();
   if (!modes.includes(mode)) {
-    throw new RegistryError('invalidMode', `${wanted} is not a mode. Valid modes: READWRITE, READONLY and IMPORT`);
+    throw new RegistryError('invalidMode', 'Invalid mode. Valid values are READWRITE, READONLY, IMPORT and FORWARD.');
   }
   const records: RegistryRecord[] = [];
   if (mode === 'IMPORT' && resolveEffectiveMode(state, subject) !== 'IMPORT' && !force) {
@@ -166,13 +170,11 @@ export function updateMode(
     // schemas, and permanently delete the soft-deleted ones.
     const subjects = state.subjectsUnder(subject);
     if (subjects.some((each) => state.latest(each) !== null)) {
-      const message = `${subject ?? 'the registry'} has schemas. Delete them first, or add ?force=true to import anyway`;
-      throw new RegistryError('notPermitted', message);
+      throw new RegistryError('notPermitted', 'Cannot import since found existing subjects');
     }
     for (const { subject: name, version } of subjects.flatMap((each) => state.versions(each, 'all'))) {
-      if (state.referringTo(name, version, 'all').length > 0) {
-        throw new RegistryError('isReferenced', `other schemas refer to version ${version} of "${name}"`);
-      }
+      if (state.referringTo(name, version, 'all').length > 0)
+        throw referenceExistsError(name, version, 'other schemas');
       records.push({ type: 'schema', subject: name, version, value: null });
     }
     records.push({ type: 'clear-subject', subject });
@@ -187,9 +189,7 @@ export function deleteModeSetting(
   recursive: boolean,
 ): PlannedRegistryWrite<string> {
   const mode = state.mode(subject);
-  if (mode === null && subject !== null) {
-    throw new RegistryError('subjectNotFound', `subject "${subject}" has no mode of its own`);
-  }
+  if (mode === null && subject !== null) throw subjectNotFoundError(subject);
   const isContext = subject === null || splitSubject(subject).subject === '';
   const below = recursive && isContext ? state.subjectsWithMode(subjectContext(subject ?? '')) : [];
   const subjectScope: readonly (string | null)[] = mode === null ? [] : [subject];
