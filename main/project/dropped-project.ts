@@ -112,6 +112,7 @@ export async function createWorkspaceFromProjectFile(
     ...topology,
     brokers: numbered,
     controllers: topology.controllers && placeControllers(controllerIds, first, numbered),
+    ...(cluster.host === 'localhost' ? { localName: cluster.host } : {}),
     logDirs: cluster.logDirs,
     secured: getProjectSecuritySettings(project),
     schemaRegistryPort: registryPort ?? topology.schemaRegistryPort,

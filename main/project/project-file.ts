@@ -52,6 +52,10 @@ const cluster = v.strictObject({
     v.pipe(v.array(integer(1, 65_535)), v.minLength(1), v.maxLength(brokersMax)),
     'The client port of each broker, such as [19092, 29092]. Use it instead of port.',
   ),
+  host: setting(
+    v.picklist(['127.0.0.1', 'localhost']),
+    'The name that the brokers advertise on this machine. Default: 127.0.0.1.',
+  ),
   profile: setting(v.picklist(['laptop', 'kafka']), "Short timeouts (laptop, the default), or Kafka's own."),
   quickRejoin: setting(
     v.boolean(),
@@ -102,7 +106,10 @@ const generate = v.strictObject({
 
 const topic = v.strictObject({
   partitions: setting(positiveIntegerSchema, "The number of partitions. Default: the brokers' num.partitions."),
-  replicationFactor: setting(positiveIntegerSchema, 'Replicas per partition. Default: 3, or all brokers if fewer.'),
+  replicationFactor: setting(
+    positiveIntegerSchema,
+    "Replicas per partition. Default: the brokers' default.replication.factor, which is 3, or all brokers if fewer, unless configs sets it.",
+  ),
   replicaAssignment: setting(
     v.pipe(v.array(v.pipe(v.array(brokerId), v.minLength(1))), v.minLength(1)),
     'The broker ids of each partition, with the preferred leader first, such as [[1, 2], [2, 3]].',

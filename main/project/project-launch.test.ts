@@ -32,6 +32,8 @@ test('starting an existing cluster reports exactly the settings that the project
   expect(laterStart('cluster: { racks: [a], port: 9092, profile: laptop }', {})?.changes).toEqual([]);
   expect(laterStart('cluster: { ports: [9092] }', {})?.changes).toEqual([]);
   expect(laterStart('cluster: { ports: [29092] }', {})?.changes).toEqual(['changed the ports to 29092']);
+  expect(laterStart('cluster: { host: 127.0.0.1 }', {})?.changes).toEqual([]);
+  expect(laterStart('cluster: { host: localhost }', {})?.changes).toEqual(['changed the advertised host to localhost']);
   const changed = 'cluster: { racks: [b], port: 9093, profile: kafka, logDirs: 2, schemaRegistry: true, tls: true }';
   expect(laterStart(changed, {})?.changes).toEqual([
     'moved broker 1 to rack b',

@@ -69,6 +69,7 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
     ...(port === undefined ? {} : { port }),
     ...(ports === undefined ? {} : { ports }),
     ...(cluster.engine === undefined ? {} : { engine: cluster.engine }),
+    ...(cluster.host === undefined ? {} : { host: cluster.host }),
     ...(profile === undefined ? {} : { profile }),
     ...(cluster.quickRejoin === undefined ? {} : { quickRejoin: cluster.quickRejoin }),
     ...(schemaRegistry === undefined ? {} : { schemaRegistry }),
@@ -128,7 +129,8 @@ function describeChanges(options: ClusterOptions, stored: Topology): string[] {
   const hadRegistry = stored.schemaRegistryPort !== undefined;
   const hasRegistry = options.schemaRegistry ?? hadRegistry;
   const hadQuickRejoin = stored.quickRejoin === true;
-  const { quickRejoin = hadQuickRejoin } = options;
+  const storedHost = stored.localName ?? stored.host;
+  const { quickRejoin = hadQuickRejoin, host = storedHost } = options;
   const rackChanges = stored.brokers.flatMap(({ id, rack: before }, index) => {
     const rack = racks.length === 0 ? before : (racks[index % racks.length] ?? null);
     if (rack === before) return [];
@@ -140,6 +142,7 @@ function describeChanges(options: ClusterOptions, stored: Topology): string[] {
     ...rackChanges,
     ...(port === 0 || port === stored.brokers[0]?.port ? [] : [`changed the port to ${port}`]),
     ...(hasNewPorts ? [`changed the ports to ${ports.join(', ')}`] : []),
+    ...(host === storedHost ? [] : [`changed the advertised host to ${host}`]),
     ...(profile === stored.profile ? [] : [`changed the profile to ${profile}`]),
     ...(quickRejoin === hadQuickRejoin ? [] : [`turned quick rejoin ${quickRejoin ? 'on' : 'off'}`]),
     ...(logDirs > (stored.logDirs ?? 1) ? [`increased the log directories per broker to ${logDirs}`] : []),

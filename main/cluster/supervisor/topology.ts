@@ -91,6 +91,23 @@ export const defaultPort = 19092;
 export const brokersMax = 32;
 export const logDirsMax = 16;
 
+/** Returns Highwater's replication settings for a cluster with `count` permanent brokers. */
+export function replicationDefaults(count: number): Record<string, string> {
+  // Cap the default replication factor at the number of brokers that can never be removed, so that the cluster always
+  // has enough brokers for that factor.
+  const replicationFactor = String(Math.min(3, count));
+  const minInSync = String(Math.min(2, count));
+  return {
+    'default.replication.factor': replicationFactor,
+    'min.insync.replicas': minInSync,
+    'offsets.topic.replication.factor': replicationFactor,
+    'transaction.state.log.replication.factor': replicationFactor,
+    'transaction.state.log.min.isr': minInSync,
+    'share.coordinator.state.topic.replication.factor': replicationFactor,
+    'share.coordinator.state.topic.min.isr': minInSync,
+  };
+}
+
 /**
  * Returns one node's Kafka properties, as in server.properties. The user's configs override the defaults, but not the
  * settings that Highwater manages, such as `listeners`.
@@ -103,10 +120,6 @@ export function buildBrokerProperties(
 ): Record<string, string> {
   const quorumVoters = initialVoters(topology);
   const count = topology.brokers.filter(({ isObserver }) => isObserver !== true).length;
-  // Cap the default replication factor at the number of brokers that can never be removed, so that the cluster always
-  // has enough brokers for that factor.
-  const replicationFactor = String(Math.min(3, count));
-  const minInSync = String(Math.min(2, count));
   const voters = quorumVoters.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
   // A dedicated controller gets the first broker's settings and then loses the client listeners. It needs the rest,
   // because the active controller applies the topic defaults and authorizes forwarded requests.
@@ -123,13 +136,7 @@ export function buildBrokerProperties(
     ...(hasControllerRole ? [`CONTROLLER://${topology.host}:${node.controllerPort}`] : []),
   ];
   return {
-    'default.replication.factor': replicationFactor,
-    'min.insync.replicas': minInSync,
-    'offsets.topic.replication.factor': replicationFactor,
-    'transaction.state.log.replication.factor': replicationFactor,
-    'transaction.state.log.min.isr': minInSync,
-    'share.coordinator.state.topic.replication.factor': replicationFactor,
-    'share.coordinator.state.topic.min.isr': minInSync,
+    ...replicationDefaults(count),
     ...profileConfigs(topology.profile, topology.engine),
     // With an authorizer, make the brokers and Highwater's own client super users, so that ACLs cannot lock them out.
     ...('authorizer.class.name' in topology.configs ? { 'super.users': defaultSuperUsers(topology.secured) } : {}),

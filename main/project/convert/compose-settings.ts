@@ -10,6 +10,7 @@ import { findOptionValues, parseSettingPairs } from './compose-topics.ts';
 import { parseNonNegativeInteger } from './conversion.ts';
 
 export type BrokerSetting = ComposeVariable & { readonly variable: string };
+export type ComposeBroker = { readonly service: ComposeService; readonly settings: ReadonlyMap<string, BrokerSetting> };
 
 /**
  * Matches the Docker Compose broker settings that are left out of the configs in highwater.yaml without a warning. They
@@ -18,12 +19,14 @@ export type BrokerSetting = ComposeVariable & { readonly variable: string };
 const replacedSetting =
   /^(?:(?:broker|node)\.id|broker\.rack|process\.roles|listeners|port|host\.name|advertised\..*|listener\.security\.protocol\.map|controller\.(?:listener\.names|quorum\.(?:voters|bootstrap\.servers))|inter\.broker\.listener\.name|zookeeper\..*|create\.topics.*|log\.dirs?|metadata\.log\.dir|(?:kraft\.)?cluster\.id|enable\.kraft)$/;
 
+export const jvmSetting = /^(?:jmx|log4j|heap|jvm|gc|tools)\.|(?:^|\.)opts$/;
+
 const skippedSettings: readonly (readonly [pattern: RegExp, reason: string])[] = [
   [
     /^(?:ssl|sasl|listener\.name|security|client|inter\.broker\.(?:user|password)|controller\.(?:user|password))\b/,
     'listener security is set with users and cluster.tls',
   ],
-  [/^(?:jmx|log4j|heap|jvm|gc|tools)\.|(?:^|\.)opts$/, 'it configures the JVM'],
+  [jvmSetting, 'it configures the JVM'],
   [/^confluent\./, 'it is a setting of Confluent Server'],
   [/^super\.users$/, 'it would replace the super users that Highwater needs; grant access with acls'],
   [

@@ -5,8 +5,9 @@ import { maxRackNameLength } from '../../contract/workspace-views.ts';
 import { controllersMax } from '../../core/nodes.ts';
 import type { YamlDocument } from '../../serde/yaml/yaml-documents.ts';
 import type { ProjectFileCluster } from '../project-file.ts';
+import { convertDefaults, findImageDefaults } from './compose-defaults.ts';
 import { readComposeServices, type ComposeService } from './compose-services.ts';
-import { brokerSettingsOf, convertBrokerSettings, type BrokerSetting } from './compose-settings.ts';
+import { brokerSettingsOf, convertBrokerSettings, type ComposeBroker } from './compose-settings.ts';
 import { findComposeTopics, findOptionValues } from './compose-topics.ts';
 import {
   asMapping,
@@ -23,7 +24,6 @@ export type DockerComposeConversion = {
   readonly serviceNames: readonly string[];
 };
 
-type Broker = { readonly service: ComposeService; readonly settings: ReadonlyMap<string, BrokerSetting> };
 type Listener = { readonly name: string; readonly host: string; readonly port: number };
 
 const localHost = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\]|host\.docker\.internal)$/;
@@ -76,8 +76,8 @@ function reportUnread({ name, role, fields, script, skipAt }: ComposeService, cr
   if (script !== '') skipAt('command')(`the command of service ${name}: scripts are never run`);
 }
 
-function convertCluster(brokers: readonly Broker[], services: readonly ComposeService[]): ProjectFileCluster {
-  const valueOf = ({ settings }: Broker, name: string) => settings.get(name)?.value ?? undefined;
+function convertCluster(brokers: readonly ComposeBroker[], services: readonly ComposeService[]): ProjectFileCluster {
+  const valueOf = ({ settings }: ComposeBroker, name: string) => settings.get(name)?.value ?? undefined;
   const ids = brokers.flatMap(
     (broker) => parseNonNegativeInteger(valueOf(broker, 'node.id') ?? valueOf(broker, 'broker.id')) ?? [],
   );
@@ -95,6 +95,9 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
     brokers.map(({ settings }) => settings),
     brokers.length,
   );
+  const [first] = brokers;
+  const defaults = first === undefined ? [] : convertDefaults(first, configs, brokers.length);
+  const allConfigs = [...configs, ...defaults];
   const controllers = services.reduce((sum, { role, replicas }) => sum + (role === 'controller' ? replicas : 0), 0);
   return {
     brokers: brokers.length,
@@ -102,8 +105,11 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
     brokerIds: hasOwnIds ? ids : undefined,
     racks: racks.some((rack) => rack !== null) ? racks : undefined,
     ...(areConsecutive ? { port: ports[0] } : { ports }),
+    host: first !== undefined && advertisedHostOf(first, ports[0]) === 'localhost' ? 'localhost' : undefined,
+    profile: 'kafka',
+    quickRejoin: false,
     ...convertRegistry(services, (port) => ports.includes(port)),
-    configs: configs.size === 0 ? undefined : parseConfigValues(configs),
+    configs: allConfigs.length === 0 ? undefined : parseConfigValues(allConfigs),
   };
 }
 
@@ -111,7 +117,7 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
  * Returns each broker's client port, or an empty list if no broker has a usable one. A broker without a usable port of
  * its own gets the next free one.
  */
-function convertPorts(brokers: readonly Broker[]): number[] {
+function convertPorts(brokers: readonly ComposeBroker[]): number[] {
   const published = brokers.map(clientPortOf);
   const usable = published.map((port, index) =>
     port !== undefined && port >= 1024 && port <= highestFirstPort && published.indexOf(port) === index
@@ -140,12 +146,29 @@ function convertPorts(brokers: readonly Broker[]): number[] {
   return ports;
 }
 
-/** Guesses the host port of the plaintext listener that clients outside Docker use. */
-function clientPortOf({ service, settings }: Broker): number | undefined {
+function advertisedListenersOf({ service, settings }: ComposeBroker): Listener[] {
   const words = service.script.replaceAll(/["']/g, '').split(/\s+/);
-  const advertised = settings.get('advertised.listeners');
   const [redpandaAddress] = findOptionValues(words, '--advertise-kafka-addr');
-  const listeners = parseListeners(advertised?.value ?? redpandaAddress ?? settings.get('listeners')?.value ?? '');
+  const advertised = settings.get('advertised.listeners')?.value ?? redpandaAddress;
+  return parseListeners(advertised ?? settings.get('listeners')?.value ?? '');
+}
+
+/** Returns the host that a broker advertises to the clients outside Docker, which connect to `clientPort`. */
+function advertisedHostOf(broker: ComposeBroker, clientPort: number | undefined): string | undefined {
+  const ofImage = broker.settings.has('advertised.listeners')
+    ? undefined
+    : findImageDefaults(broker)?.['advertised.listeners'];
+  const listeners = [...parseListeners(ofImage ?? ''), ...advertisedListenersOf(broker)].filter(
+    ({ name, host }) => name !== 'CONTROLLER' && (host === 'localhost' || host === '127.0.0.1'),
+  );
+  const listener = listeners.find(({ port }) => port === clientPort) ?? listeners[0];
+  return listener?.host ?? broker.settings.get('advertised.host.name')?.value ?? undefined;
+}
+
+/** Guesses the host port of the plaintext listener that clients outside Docker use. */
+function clientPortOf({ service, settings }: ComposeBroker): number | undefined {
+  const advertised = settings.get('advertised.listeners');
+  const listeners = advertisedListenersOf({ service, settings });
   const protocols = new Map(
     (settings.get('listener.security.protocol.map')?.value ?? '').split(',').map((pair) => {
       const [name = '', protocol = ''] = pair.trim().toUpperCase().split(':');

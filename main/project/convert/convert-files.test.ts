@@ -57,7 +57,10 @@ services:
     ports: [9092, 19_092],
     schemaRegistry: true,
     schemaRegistryPort: 8085,
-    configs: { 'num.partitions': '4' },
+    host: 'localhost',
+    profile: 'kafka',
+    quickRejoin: false,
+    configs: { 'num.partitions': '4', 'default.replication.factor': '1', 'min.insync.replicas': '1' },
   });
   expect(topics).toMatchObject([
     { name: 'events', partitions: 2, replicationFactor: 1, configs: { 'cleanup.policy': 'compact' } },
@@ -229,7 +232,10 @@ test.each([
   const services = published.map((port, index) => `  k${index}: { image: apache/kafka, ports: ['${port}:9092'] }`);
   expect(convert(`services:\n${services.join('\n')}`).cluster).toEqual({
     brokers: published.length,
-    configs: {},
+    host: 'localhost',
+    profile: 'kafka',
+    quickRejoin: false,
+    configs: expect.objectContaining({ 'min.insync.replicas': '1' }),
     ...expected,
   });
 });

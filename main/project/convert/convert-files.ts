@@ -21,6 +21,10 @@ import { findResourceTopics } from './topic-resources.ts';
 export type SourceFile = { readonly where: string; readonly text: string };
 
 const defaultBrokers = 3;
+const unknownBrokersNote =
+  "the brokers' settings: no file has them, so Highwater's defaults apply (3 replicas, min.insync.replicas=2, short timeouts)";
+const keptDefaultsComment = ` The profile, quickRejoin and configs keep the defaults that the compose file relies on.
+ For a failover in about one second instead of ten, set profile: laptop.`;
 
 class SourceFileError extends InvalidFileError {
   readonly code = 'BAD_SOURCE_FILE';
@@ -64,9 +68,10 @@ export function convertFilesToProjectFile(sources: readonly SourceFile[]): Proje
   const replicas = topics.map(({ replicationFactor }) => parseNonNegativeInteger(replicationFactor) ?? 1);
   const brokers = cluster?.brokers ?? Math.min(brokersMax, Math.max(defaultBrokers, ...replicas));
   const converted = convertToProjectFileTopics(topics, brokers);
-  const sorted = skipped.toSorted((a, b) => a.file - b.file || a.line - b.line);
+  const sorted = skipped.toSorted((a, b) => a.file - b.file || a.line - b.line).map(({ text }) => text);
   return {
     file: { cluster: cluster ?? { brokers }, topics: Object.keys(converted).length === 0 ? undefined : converted },
-    skipped: [...new Set(sorted.map(({ text }) => text))],
+    skipped: [...new Set(sorted), ...(cluster === null ? [unknownBrokersNote] : [])],
+    clusterComment: cluster === null ? undefined : keptDefaultsComment,
   };
 }

@@ -1,13 +1,15 @@
 // Renders the text of highwater.yaml: either a template for a new project, or a project converted from Docker Compose
 // files, Strimzi files or a clone's plan, with a list of what was skipped.
 
-import { Document, isScalar, visit } from 'yaml';
+import { Document, isMap, isScalar, visit } from 'yaml';
 import type { ProjectFile } from '../project-file.ts';
 
 export type ProjectConversionResult = {
   readonly file: ProjectFile;
   /** A description of each item that was not converted. */
   readonly skipped: readonly string[];
+  /** A YAML comment for the top of the `cluster` section. */
+  readonly clusterComment?: string | undefined;
 };
 
 /**
@@ -46,13 +48,16 @@ topics:
 `;
 }
 
-export function renderConvertedProject(header: ProjectHeader, { file, skipped }: ProjectConversionResult): string {
+export function renderConvertedProject(header: ProjectHeader, conversion: ProjectConversionResult): string {
+  const { file, skipped, clusterComment } = conversion;
   const document = new Document({ name: header.name, ...file }, { aliasDuplicateObjects: false });
   visit(document, {
     Seq(_, node) {
       node.flow = node.items.every(isScalar);
     },
   });
+  const cluster = document.get('cluster');
+  if (isMap(cluster)) cluster.commentBefore = clusterComment ?? null;
   const notes = skipped.length === 0 ? [] : ['', '# Not converted:', ...skipped.map((each) => `# - ${each}`)];
   const body = document.toString({ lineWidth: 0, flowCollectionPadding: false }).trimEnd();
   return `${[...headerLines(header), body, ...notes].join('\n')}\n`;
