@@ -82,6 +82,9 @@ const upOptions = {
   json: flagOption('prints one line of JSON: the addresses once the cluster is ready, or the error'),
 };
 
+// In `run`, standard input belongs to the command.
+const { 'with-stdin': _withStdin, ...runOptions } = upOptions;
+
 export const commands = {
   up: {
     task: 'run',
@@ -101,6 +104,29 @@ export const commands = {
       ...upOptions,
       port: valueOption('PORT', "port of the app (default: a free one); --cluster-port sets the brokers' ports"),
       ui: flagOption('has no effect: this command always serves the app'),
+    },
+  },
+  run: {
+    task: 'run',
+    summary: 'run a command on a cluster',
+    forms: [
+      [
+        '-- COMMAND…',
+        'Starts a temporary cluster, runs the command and exits with its code. After a failure, it prints the problems ' +
+          'that the brokers saw. The command gets KAFKA_BOOTSTRAP_SERVERS, the variables of Spring Boot and Quarkus, and ' +
+          'a "highwater" command that reaches this cluster. {bootstrap}, {registry}, {secured}, {external}, {data} and ' +
+          '{port} (a free port) are replaced in the command and in --env.',
+      ],
+    ],
+    options: {
+      env: repeatableOption('NAME=VALUE', 'an environment variable of the command'),
+      keep: flagOption("keeps the cluster's data as one of the app's clusters"),
+      ...runOptions,
+      data: valueOption('DIR', 'uses and keeps this data directory instead of a temporary one'),
+      port: valueOption('PORT', 'client port of the first broker (default: free ports)'),
+      ephemeral: flagOption('deletes a new cluster in --data too'),
+      'with-parent': flagOption('ends the command when the parent process ends'),
+      json: flagOption("prints the cluster's addresses as one line of JSON on standard error"),
     },
   },
   init: {

@@ -13,6 +13,7 @@ type CommandLoader = () => Promise<{ run(args: string[]): Promise<number> }>;
 
 const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'version'>, CommandLoader>> = {
   up: () => import('./commands/up.ts'),
+  run: () => import('./commands/run.ts'),
   app: () => import('./commands/app.ts'),
   init: () => import('./commands/init.ts'),
   clone: () => import('./commands/clone.ts'),
@@ -77,7 +78,8 @@ async function runCommand(argv: string[]): Promise<number> {
 function asksForHelp(argv: string[]): boolean {
   const [name, ...args] = argv;
   const beforeSeparator = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
-  const own = name === 'probe' || name === 'watch' ? splitOffCommand(args, commands[name]).own : beforeSeparator;
+  const runsProgram = name === 'run' || name === 'probe' || name === 'watch';
+  const own = runsProgram ? splitOffCommand(args, commands[name]).own : beforeSeparator;
   return own.includes('--help') || own.includes('-h');
 }
 

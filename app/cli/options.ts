@@ -131,6 +131,17 @@ export function parseConfigOptions(parsed: ArgumentsWith<'up', 'config'>): Recor
   return result;
 }
 
+/** Parses the values of a repeatable option such as `--env NAME=VALUE`. */
+export function pairsOption(name: string, pairs: readonly string[] = []): Record<string, string> {
+  return Object.fromEntries(
+    pairs.map((pair) => {
+      const equals = pair.indexOf('=');
+      if (equals < 1) throw new UsageError(`--${name} needs name=value, not "${pair}"`);
+      return [pair.slice(0, equals), pair.slice(equals + 1)];
+    }),
+  );
+}
+
 const clientAuths = ['none', 'requested', 'required'] as const;
 
 /**
@@ -202,6 +213,7 @@ function readLines(file: string): string[] {
 
 const distDir = join(dirname(fileURLToPath(import.meta.url)), '..');
 
+export const cliScript = join(distDir, 'cli', 'main.js');
 export const brokerScript = join(distDir, 'broker', 'process.js');
 /** The directory of the built-in drills: the scripted failure scenarios that `highwater drill` runs. */
 export const drillDirectory = join(distDir, 'drills');

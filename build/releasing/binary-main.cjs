@@ -38,5 +38,6 @@ if (brokerIndex >= 0) {
   globalThis.gc ??= require('node:vm').runInNewContext('gc');
 }
 const script = brokerIndex >= 0 ? broker : join(root, 'dist/cli/main.js');
-process.argv = [executable, script, ...args.slice(brokerIndex + 1)];
+// `highwater run` names the command's script too, as it would for Node.
+process.argv = [executable, script, ...args.slice(args.indexOf(script) + 1)];
 createRequire(script)(script.replace(/\.js$/, '.cjs'));

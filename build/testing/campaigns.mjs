@@ -54,7 +54,7 @@ export const campaigns = {
   simulate: { file: 'tests/simulation/run.ts', summary: 'whole clusters in one process under seeded faults' },
   'slow-stop': { file: 'tests/benchmarks/slow-stop/run.ts', summary: 'a shutdown on a slow disk' },
   'stage-pictures': { file: 'tests/screenshots/stage-pictures.ts', summary: "makes the README's animation" },
-  suites: { file: 'tests/suites/run.ts', summary: 'the examples for pytest, Go, JUnit, Vitest and Jest' },
+  suites: { file: 'tests/suites/run.ts', summary: 'the examples for pytest, Go, JUnit, Spring, Vitest and Jest' },
   systems: { file: 'tests/systems/run.ts', summary: 'behavior that differs between operating systems' },
   terminal: { file: 'tests/terminal/run.ts', summary: 'the terminal commands on Apache Kafka' },
   transitions: {

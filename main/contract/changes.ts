@@ -130,6 +130,7 @@ const effects: Readonly<Record<ClusterEndpoint, ImpactOnCluster>> = {
   'watch.report': 'none',
   'samples.broker': 'none',
   'samples.group': 'none',
+  'clients.problems': 'none',
   'producers.history': 'none',
   'producers.presets': 'none',
   'producers.measurements': 'none',

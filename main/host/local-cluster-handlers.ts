@@ -36,6 +36,7 @@ import type { Runtime, Timer } from '../runtime/runtime.ts';
 import { PresetCatalog } from '../rehearsal/presets/preset-catalog.ts';
 import { ProducerBenchmarkService } from '../rehearsal/presets/producer-benchmark-service.ts';
 import { CheckEndpointHandlers } from '../check/check-endpoint-handlers.ts';
+import { ClientProblemRecorder } from './client-problem-recorder.ts';
 
 export type LocalClusterHandlersOptions = {
   readonly runtime: Runtime;
@@ -73,6 +74,7 @@ export class LocalClusterHandlers {
   readonly #check: CheckEndpointHandlers;
   readonly #measurements: ProducerBenchmarkService;
   readonly #requests: RequestMonitor;
+  readonly #problems: ClientProblemRecorder;
   #timer: Timer | null = null;
 
   constructor(options: LocalClusterHandlersOptions) {
@@ -115,6 +117,7 @@ export class LocalClusterHandlers {
       consumerSignals: () =>
         supervisor.view.facts.engine?.name === 'apache-kafka' ? null : [...supervisor.consumerSignals.values()].flat(),
     });
+    this.#problems = new ClientProblemRecorder(runtime.clock, supervisor);
     this.#access = new AccessAdmin(this.#client, runtime);
     this.#quorum = new QuorumReader(this.#client, runtime, (nodeId) => this.#controllerAddress(nodeId));
     this.#transactions = new TransactionAdmin(this.#client, runtime.clock);
@@ -170,6 +173,7 @@ export class LocalClusterHandlers {
         return null;
       },
       'quorum.upgrade': () => upgradeToDynamicQuorum(this.#client).then(() => null),
+      'clients.problems': ({ isFinal }) => this.#problems.list(isFinal),
       'producers.history': () => this.#options.supervisor.view.producers.history.view(),
       'quorum.events': () => this.#options.supervisor.view.rareEvents('quorum'),
       'groups.setQuickRejoin': ({ isOn }) => {
@@ -229,6 +233,7 @@ export class LocalClusterHandlers {
     this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), sampleIntervalMs), () => {
       const sampled = supervisor.view.samplingView();
       this.#lag.observe(sampled);
+      this.#problems.observe();
       onSample(this.#samples.add(sampled, clock.wallMs(), clock.monotonicMs()));
       this.#scheduleSample();
     });

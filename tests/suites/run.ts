@@ -1,5 +1,5 @@
-// `npm run campaign -- suites` runs the examples in docs/examples with pytest, Go, JUnit, vitest and jest. Each
-// non-JavaScript runner is then killed mid-test, and its cluster must be gone within five seconds. When run as root,
+// `npm run campaign -- suites` runs the examples in docs/examples with pytest, Go, JUnit, Spring Boot, vitest and
+// jest. Each runner that starts `highwater up` is then killed mid-test, and its cluster must be gone within five seconds. When run as root,
 // this script also tests a client in another network namespace.
 //
 // Dependencies are installed on demand, and `-- pytest go` selects suites. Requires Linux, `npm run build`, Python, Go,
@@ -56,6 +56,15 @@ const pom = `<project xmlns="http://maven.apache.org/POM/4.0.0"><modelVersion>4.
 <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.2</version></plugin></plugins></build>
 </project>`;
 
+const springPom = `<project xmlns="http://maven.apache.org/POM/4.0.0"><modelVersion>4.0.0</modelVersion>
+<parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId><version>4.2.0</version></parent>
+<groupId>example</groupId><artifactId>orders</artifactId><version>1</version>
+<dependencies>
+<dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-kafka</artifactId></dependency>
+<dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId></dependency>
+</dependencies>
+</project>`;
+
 const suites: Readonly<Record<string, (path: string) => Suite>> = {
   pytest: (path) => ({
     files: { 'test_orders.py': 'test_orders.py' },
@@ -80,6 +89,12 @@ const suites: Readonly<Record<string, (path: string) => Suite>> = {
     prepare: () => writeFileSync(join(path, 'pom.xml'), pom),
     test: ['mvn', '-q', '-B', 'test'],
     spawnsCli: true,
+  }),
+  spring: (path) => ({
+    files: { 'OrdersSpringTest.java': 'src/test/java/example/OrdersSpringTest.java' },
+    prepare: () => writeFileSync(join(path, 'pom.xml'), springPom),
+    test: ['highwater', 'run', '--topic', 'orders:3', '--', 'mvn', '-q', '-B', 'test'],
+    spawnsCli: false,
   }),
   vitest: (path) => ({
     files: { 'orders.vitest.test.ts': 'orders.test.ts' },

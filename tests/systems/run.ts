@@ -2,7 +2,7 @@
 // does the same with the Windows build of Node.js under Wine. Both require `npm run build`.
 //
 // They cover topic names that differ only in case, reserved Windows device names, paths longer than 260 characters, a
-// frozen and a killed broker, a restart on the same data, compaction, topic deletion, a drill and the UI.
+// frozen and a killed broker, a restart on the same data, compaction, topic deletion, a drill, `highwater run` and the UI.
 
 import { parseArgs } from 'node:util';
 import { chromium, expect } from '@playwright/test';
@@ -12,6 +12,7 @@ import { ClusterPage } from '../e2e/pages/cluster-page.ts';
 import { eventually } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
 import { SmokeTestCluster } from './cluster.ts';
+import { checkRunCommand } from './run-command.ts';
 import { removeDataDirectory, runHighwaterCommand, createHostSystem } from './system.ts';
 import { defaultWineFolder, setUpWineSystem } from './wine.ts';
 
@@ -153,6 +154,7 @@ try {
     expect(verdict.passed, verdict.summary).toBe(true);
     return verdict.summary;
   });
+  await check('highwater run', () => checkRunCommand(system));
 } finally {
   await (cluster as SmokeTestCluster | null)?.kill();
   removeDataDirectory(system);

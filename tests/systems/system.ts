@@ -7,6 +7,8 @@ import { join } from 'node:path';
 
 export type SystemUnderTest = {
   readonly name: string;
+  /** Converts an absolute path that Highwater has printed to one that this script can open. */
+  readonly toLocalPath: (path: string) => string;
   /** The command that starts Highwater's CLI. */
   readonly command: readonly [string, ...string[]];
   readonly environment: Readonly<Record<string, string>>;
@@ -22,6 +24,7 @@ export function createHostSystem(): SystemUnderTest {
   return {
     name: `${process.platform} ${process.arch}, Node.js ${process.version}`,
     command: [process.execPath, join(process.cwd(), 'dist/cli/main.js')],
+    toLocalPath: (path) => path,
     environment: {},
     folder: { here, there: here },
   };

@@ -41,6 +41,7 @@ export function setUpWineSystem(given: string): SystemUnderTest {
   return {
     name: `Windows' Node.js ${nodeVersion} under Wine, ${hasNative ? 'with' : 'without'} native modules`,
     command: ['wine', node, `${windowsPath}\\app\\dist\\cli\\main.js`],
+    toLocalPath: (path) => join(prefix, 'drive_c', ...path.split('\\').slice(1)),
     environment,
     folder: { here, there: windowsPath },
   };

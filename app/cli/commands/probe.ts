@@ -15,7 +15,7 @@ import { confirmOutsidePaths } from '../confirm-project.ts';
 import { createStdioConsole } from '../console.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
-import { brokerScript, engineOption, printEngineProgress, integerOption } from '../options.ts';
+import { brokerScript, engineOption, printEngineProgress, integerOption, pairsOption } from '../options.ts';
 import { parseArguments, splitOffCommand } from '../parse-options.ts';
 import { writeFile } from '../output/write-file.ts';
 import { UsageError } from '../usage.ts';
@@ -77,7 +77,7 @@ function planOf(parsed: ArgumentsOf<'probe'>, command: readonly string[]): Progr
   if (ids === undefined) throw new UsageError(`--ids must be one of ${recordIdKinds.join(', ')}`);
   const plan = createProgramPlan('program', {
     command,
-    env: pairsOption(parsed, 'env'),
+    env: pairsOption('env', parsed.values.env),
     from: topics('in'),
     to: topics('out'),
     match: parsed.values.match,
@@ -87,7 +87,7 @@ function planOf(parsed: ArgumentsOf<'probe'>, command: readonly string[]): Progr
     send: shellOption('send'),
     record: parsed.values.record,
     key: parsed.values.key,
-    headers: pairsOption(parsed, 'header'),
+    headers: pairsOption('header', parsed.values.header),
     ids,
     schema: parsed.values.schema,
     message: parsed.values.message,
@@ -111,16 +111,6 @@ function portOption(parsed: ArgumentsOf<'probe'>, name: 'port' | 'registry-port'
 /** Wraps a command line so that the system shell runs it. */
 function shellCommand(command: string): readonly string[] {
   return process.platform === 'win32' ? ['cmd.exe', '/d', '/s', '/c', command] : ['/bin/sh', '-c', command];
-}
-
-function pairsOption(parsed: ArgumentsOf<'probe'>, name: 'env' | 'header'): Record<string, string> {
-  return Object.fromEntries(
-    (parsed.values[name] ?? []).map((pair) => {
-      const equals = pair.indexOf('=');
-      if (equals < 1) throw new UsageError(`--${name} needs name=value, not "${pair}"`);
-      return [pair.slice(0, equals), pair.slice(equals + 1)];
-    }),
-  );
 }
 
 function durationMs(value: string): number {

@@ -187,6 +187,8 @@ export class ConsumerSignalCollector {
       const rows = each.partitions ?? [];
       const isDenied = rows.some(({ errorCode }) => errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED);
       this.#update(context, `Read ${topic}`, { kind: 'topicDenied', topic, operation: 'Read' }, isDenied);
+      for (const { partitionIndex = 0, records } of rows)
+        if (records?.length) this.#fetching.markServed(context.connectionId, partitionName(topic, partitionIndex));
       if (request.isolationLevel !== readCommitted) continue;
       for (const { partitionIndex = 0, lastStableOffset: offset = -1, highWatermark = -1 } of rows) {
         const partition = partitionName(topic, partitionIndex);
@@ -205,7 +207,8 @@ export class ConsumerSignalCollector {
       for (const { partition: index, fetchOffset: offset } of partitions) {
         const partition = partitionName(this.#nameOf(topic, topicId), index);
         const key = logEndKey(context, partition);
-        if (this.#logEnds.get(key) === offset)
+        // A consumer that has read up to the end also requests the latest offset, to compute its lag.
+        if (this.#logEnds.get(key) === offset && !this.#fetching.wasServed(context.connectionId, partition))
           this.#update(context, partition, { kind: 'startedAtEnd', partition, offset });
         this.#logEnds.delete(key);
       }

@@ -12,6 +12,8 @@ type Connection = {
   readonly source: Omit<ConsumerSignal, 'kind'>;
   /** When each topic was last fetched. */
   readonly topics: Map<string, number>;
+  /** The partitions from which the connection has received records. */
+  readonly served: Set<string>;
 };
 
 export class FetchingConnections {
@@ -25,7 +27,7 @@ export class FetchingConnections {
     if (connection === undefined) {
       if (this.#connections.size >= connectionsMax) return;
       const client = { clientId: context.clientId ?? '', address, principal, connectionId };
-      connection = { source: { ...client, sinceMs: nowMs, closedMs: null }, topics: new Map() };
+      connection = { source: { ...client, sinceMs: nowMs, closedMs: null }, topics: new Map(), served: new Set() };
       this.#connections.set(connectionId, connection);
     }
     const known = connection.topics;
@@ -37,6 +39,14 @@ export class FetchingConnections {
       }
       known.set(topic, nowMs);
     }
+  }
+
+  markServed(connectionId: string, partition: string): void {
+    this.#connections.get(connectionId)?.served.add(partition);
+  }
+
+  wasServed(connectionId: string, partition: string): boolean {
+    return this.#connections.get(connectionId)?.served.has(partition) ?? false;
   }
 
   remove(connectionId: string): void {

@@ -112,12 +112,15 @@ export class GroupDiagnoser {
       this.#topics = { atMs: nowMs, count, names, likely: new Map() };
     }
     const { names, likely } = this.#topics;
-    if (!likely.has(topic)) {
-      const prefix = names.length > comparedTopicsMax ? topic.slice(0, 2) : '';
-      const isCandidate = (name: string): boolean =>
-        name !== topic && name.startsWith(prefix) && Math.abs(name.length - topic.length) <= lengthDifferenceMax;
-      likely.set(topic, findClosestName(topic, names.filter(isCandidate).slice(0, comparedTopicsMax)));
-    }
+    if (!likely.has(topic)) likely.set(topic, findLikelyTopic(topic, names));
     return likely.get(topic) ?? null;
   }
+}
+
+/** Returns the one of `names` that `topic` is probably a misspelling of. */
+export function findLikelyTopic(topic: string, names: readonly string[]): string | null {
+  const prefix = names.length > comparedTopicsMax ? topic.slice(0, 2) : '';
+  const isCandidate = (name: string): boolean =>
+    name !== topic && name.startsWith(prefix) && Math.abs(name.length - topic.length) <= lengthDifferenceMax;
+  return findClosestName(topic, names.filter(isCandidate).slice(0, comparedTopicsMax));
 }

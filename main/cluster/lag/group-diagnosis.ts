@@ -102,7 +102,7 @@ function listMissingTopics(signals: readonly ConsumerSignal[]): string[] {
   return signals.flatMap((signal) => (signal.kind === 'topicMissing' ? signal.topic : []));
 }
 
-function explainDenial(signals: readonly ConsumerSignal[]): GroupDiagnosis | undefined {
+export function explainDenial(signals: readonly ConsumerSignal[]): GroupDiagnosis | undefined {
   const denial =
     signals.find(({ kind }) => kind === 'groupDenied') ?? signals.find(({ kind }) => kind === 'topicDenied');
   if (denial === undefined) return undefined;
@@ -119,7 +119,10 @@ function explainMissingTopic(topics: readonly string[], evidence: DiagnosisEvide
 }
 
 /** Java and kafkajs consumers create the topics that they subscribe to, so a misspelled topic usually exists. */
-function explainUnwrittenTopic(topics: readonly string[], evidence: DiagnosisEvidence): GroupDiagnosis | undefined {
+export function explainUnwrittenTopic(
+  topics: readonly string[],
+  evidence: Pick<DiagnosisEvidence, 'wasWritten' | 'likelyTopic'>,
+): GroupDiagnosis | undefined {
   for (const topic of topics) {
     const likely = evidence.wasWritten(topic) === false ? evidence.likelyTopic(topic) : null;
     if (likely === null || topics.includes(likely) || evidence.wasWritten(likely) !== true) continue;
@@ -217,9 +220,12 @@ function explainStartAtEnd(group: Assignments, evidence: DiagnosisEvidence): Gro
     if (logStartOffset === null) return undefined;
     skipped += Math.max(0, start.offset - logStartOffset);
   }
-  if (skipped === 0) return undefined;
-  const sentence = `The group had no committed offset, so it started at the end (auto.offset.reset=latest) and skipped ${plural(skipped, 'record')}.`;
-  return { cause: 'latest', sentence };
+  return skipped === 0 ? undefined : { cause: 'latest', sentence: describeStartAtEnd(skipped) };
+}
+
+export function describeStartAtEnd(skipped: number, topics: readonly string[] = []): string {
+  const records = `${plural(skipped, 'record')}${topics.length === 0 ? '' : ` of ${formatList(topics)}`}`;
+  return `The group had no committed offset, so it started at the end (auto.offset.reset=latest) and skipped ${records}.`;
 }
 
 function explainIdleMembers({ protocolType, state, members, partitions }: GroupView): GroupDiagnosis | undefined {

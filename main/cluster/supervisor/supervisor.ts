@@ -99,6 +99,8 @@ export class Supervisor implements ClusterControlOperations {
   });
   /** The latest signals of each running broker. */
   readonly consumerSignals = new Map<number, readonly ConsumerSignal[]>();
+  /** The monotonic time of each node's latest telemetry. */
+  readonly reportedMs = new Map<number, number>();
   readonly #options: SupervisorOptions;
   /** The brokers and the dedicated controllers. */
   readonly #brokers: Map<number, SupervisedBroker>;
@@ -537,6 +539,7 @@ export class Supervisor implements ClusterControlOperations {
       case 'requests':
         return this.requestListener?.report(brokerId, report);
       case 'telemetry': {
+        this.reportedMs.set(brokerId, report.monotonicMs);
         if (report.consumerSignals) this.consumerSignals.set(brokerId, report.consumerSignals);
         const controllerIds = controllerIdsOf(this.#topology);
         const events = controllerIds.includes(brokerId)

@@ -45,6 +45,11 @@ export const groupEndpointInputs = {
    */
   'groups.watch': v.object({ groupId, isWatched: v.boolean() }),
   /** Turns quick rejoin on or off for all groups of a local cluster, now and for later starts. */
+  /**
+   * Describes the problems that the clients of a local cluster have had. They are recorded from the first request on,
+   * which should therefore precede the clients. With `isFinal`, it waits for the brokers' next reports.
+   */
+  'clients.problems': v.object({ isFinal: v.boolean() }),
   'groups.setQuickRejoin': v.object({ isOn: v.boolean() }),
   'groups.previewReset': reset,
   'groups.reset': reset,
@@ -71,6 +76,7 @@ export type GroupEndpointOutputs = {
   'groups.lagTimes': readonly GroupLagTimes[];
   'groups.lagHistory': LagHistoryView;
   'groups.watch': null;
+  'clients.problems': readonly string[];
   'groups.setQuickRejoin': null;
   'groups.previewReset': OffsetResetPlan;
   'groups.reset': OffsetResetResult;

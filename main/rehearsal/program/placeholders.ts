@@ -21,7 +21,8 @@ export function fillPlaceholders(text: string, values: PlaceholderValues): strin
 }
 
 /** Whether one of the plan's commands or environment variables needs the address of a schema registry. */
-export function usesRegistryPlaceholder({ command, check, verify, reset, send, env }: ProgramPlan): boolean {
+export function usesRegistryPlaceholder(plan: Pick<ProgramPlan, 'command' | 'env'> & Partial<ProgramPlan>): boolean {
+  const { command, check, verify, reset, send, env } = plan;
   const texts = [command, check ?? [], verify ?? [], reset ?? [], send ?? [], Object.values(env)].flat();
   return texts.some((text) => /(?<!\$)\{registry\}|HIGHWATER_REGISTRY/.test(text));
 }

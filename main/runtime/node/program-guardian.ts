@@ -23,7 +23,7 @@ const posixGuardian = `
 trap '' HUP INT TERM
 while read -r line; do groups=$line; done
 [ -n "$groups" ] || exit 0
-for group in $groups; do kill -s KILL -- "-$group"; done
+for group in $groups; do kill -s KILL -- "-$group" "$group"; done
 if [ -r /proc/self/environ ]; then marked=$(grep -ls "$1=" /proc/[0-9]*/environ | cut -d/ -f3)
 else marked=$(ps -axEww -o pid=,command= | awk -v name="$1" 'index($0, name "=") { print $1 }'); fi
 for pid in $marked; do kill -s KILL "$pid"; done`;
@@ -68,9 +68,9 @@ export type ProgramProcessTree = {
   adopt(pid: number): void;
   /**
    * Signals every process whose environment contains this run's `HIGHWATER_RUN_…` variable, even one that has left the
-   * process group. Does nothing on Windows.
+   * process group, and returns their number. Does nothing on Windows.
    */
-  signalMarked(name: NodeJS.Signals): void;
+  signalMarked(name: NodeJS.Signals | 0): number;
   /**
    * Stops tracking the program. On Windows, this also kills its remaining descendants. Call it after the program has
    * exited or has failed to start.
@@ -105,9 +105,8 @@ export class ProgramWatchdog {
         this.#running.add(pid);
         this.#report(`${pid} ${startMs}`);
       },
-      signalMarked: (name) => {
-        for (const pid of findMarked(`${this.#variable}=${value}`, older)) signalProcess(pid, name);
-      },
+      signalMarked: (name) =>
+        findMarked(`${this.#variable}=${value}`, older).filter((pid) => signalProcess(pid, name)).length,
       release: () => {
         if (leader !== null && this.#running.delete(leader)) this.#report(`${leader} ${startMs} ${Date.now()}`);
         if (this.#running.size > 0) return;
@@ -130,7 +129,7 @@ export class ProgramWatchdog {
       ? ['cmd.exe', '/d', '/c', 'powershell.exe', '-NoProfile', '-NonInteractive', '-EncodedCommand', script]
       : ['/bin/sh', '-c', posixGuardian, 'highwater-guardian', this.#variable];
     const child = spawnCommand(command, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows });
-    child.on('error', (error) => process.emitWarning(`programs may outlive a killed probe: ${error.message}`));
+    child.on('error', (error) => process.emitWarning(`programs may outlive a killed Highwater: ${error.message}`));
     // A write error means that the watchdog process has exited. Ignore it, because programs can still run without the
     // watchdog, although their processes may be left behind.
     child.stdin?.on('error', () => undefined);

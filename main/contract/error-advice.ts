@@ -1,6 +1,6 @@
 // Explains Kafka's error codes: what each one means and how clients react to it.
 
-import type { RequestError } from '../../../main/contract/request-views.ts';
+import type { RequestError } from './request-views.ts';
 
 export type ErrorAdvice = { readonly means: string; readonly clients: string };
 
@@ -150,6 +150,9 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
     'The client starts again with its bootstrap servers.',
   ],
 };
+
+/** Returns an empty string for an error without an explanation. */
+export const errorMeaning = (name: string): string => advice[name]?.[0] ?? '';
 
 export function errorAdvice({ name, isRetriable, refreshesMetadata }: RequestError): ErrorAdvice {
   const known = advice[name];

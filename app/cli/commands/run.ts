@@ -1,0 +1,113 @@
+// `highwater run -- COMMAND`: runs a command, such as a test suite, beside a temporary cluster, and exits with its code.
+// Standard input and output belong to the command, so everything here is printed on standard error.
+
+import { existsSync } from 'node:fs';
+import { constants } from 'node:os';
+import { join } from 'node:path';
+import { FreePortAllocator } from '../../../main/cluster/supervisor/free-ports.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { plural } from '../../../main/core/format.ts';
+import { usesRegistryPlaceholder } from '../../../main/rehearsal/program/placeholders.ts';
+import { systemErrorCode } from '../../../main/runtime/node/disk-errors.ts';
+import { runInForeground, type ForegroundExit } from '../../../main/runtime/node/foreground-program.ts';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { commands, type ArgumentsOf } from '../command-table.ts';
+import { pairsOption, rejectCombinedOptions, resolveDataDir, resolveWorkspacesDir } from '../options.ts';
+import { quotePath } from '../output/quote-path.ts';
+import { escapeToOneLine } from '../output/terminal.ts';
+import { watchParentExit } from '../parent-watch.ts';
+import { parseArguments, splitOffCommand } from '../parse-options.ts';
+import { startClusterProcess, type ReadyCluster } from '../run/cluster-process.ts';
+import { bindCommandToCluster, type UserCommand } from '../run/environment.ts';
+import { sendRequestToRunningCluster } from '../running.ts';
+import { UsageError } from '../usage.ts';
+
+const shownProblemsMax = 6;
+/** The exit codes that shells use. */
+const exitCodes = { notExecutable: 126, notFound: 127, signalBase: 128 };
+
+export async function run(args: string[]): Promise<number> {
+  const { own, command } = splitOffCommand(args, commands.run);
+  const parsed = parseArguments(own, { ...commands.run, takesArguments: true });
+  if (!command[0] || parsed.positionals.length > 0)
+    throw new UsageError('run needs a command after "--", as in: highwater run -- mvn test');
+  rejectCombinedOptions(parsed, 'keep', 'ephemeral');
+  const user = { command, env: pairsOption('env', parsed.values.env) };
+  const parentExit = new AbortController();
+  if (parsed.values['with-parent'] === true) watchParentExit(() => parentExit.abort());
+  const cluster = startClusterProcess(listUpArguments(parsed, user));
+  const ready = await cluster.ready;
+  if (ready === null || parentExit.signal.aborted) return (await cluster.stop()) || 1;
+  let exit: ForegroundExit;
+  try {
+    if (parsed.values.json === true) console.error(JSON.stringify(ready));
+    else if (ready.uiUrl !== null) console.error(`highwater: the app is at ${ready.uiUrl}`);
+    exit = await runOnCluster(user, ready, parentExit.signal);
+  } finally {
+    await cluster.stop();
+  }
+  if (parsed.values.keep === true)
+    console.error(
+      `highwater: the data is kept; open it with: highwater app --no-demo --data ${quotePath(ready.dataDir)}`,
+    );
+  // A shell ends its own loop or script after Ctrl-C only if the command has died of that signal.
+  if (exit.signal === 'SIGINT') process.kill(process.pid, exit.signal);
+  return exit.signal === null ? (exit.code ?? 1) : exitCodes.signalBase + constants.signals[exit.signal];
+}
+
+function listUpArguments(parsed: ArgumentsOf<'run'>, user: UserCommand): string[] {
+  const { env: _env, keep, json: _json, 'with-parent': _withParent, ...given } = parsed.values;
+  const data = given.data === undefined ? keep && newSavedClusterPath() : resolveDataDir(parsed);
+  // An existing cluster keeps its ports, which its other clients rely on.
+  const isNew = data === undefined || !existsSync(join(data, 'highwater', 'cluster.json'));
+  const values = {
+    ...(isNew && { port: '0' }),
+    ...(usesRegistryPlaceholder(user) && { 'schema-registry': true }),
+    ...given,
+    ...(data === undefined ? { ephemeral: true } : { data }),
+  };
+  return Object.entries(values).flatMap(([name, value]) =>
+    [value].flat().map((each) => (typeof each === 'boolean' ? `--${name}` : `--${name}=${each}`)),
+  );
+}
+
+/** Returns a path such as `~/.highwater/run-20261229-143005-4711`, where the app lists the cluster. */
+function newSavedClusterPath(): string {
+  const time = new Date().toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-');
+  return join(resolveWorkspacesDir(), `run-${time}-${process.pid}`);
+}
+
+async function runOnCluster(user: UserCommand, cluster: ReadyCluster, abort: AbortSignal): Promise<ForegroundExit> {
+  const ports = new FreePortAllocator(nodeRuntime());
+  const [freePort = 0] = await ports.allocate(1);
+  const { command, env } = bindCommandToCluster(user, cluster, freePort);
+  await sendRequestToRunningCluster(cluster.dataDir, 'clients.problems', { isFinal: false });
+  try {
+    const exit = await runInForeground(command, env, abort);
+    const failure = exit.signal === null ? `exited with ${exit.code}` : `was ended by ${exit.signal}`;
+    if (exit.code !== 0 && exit.signal !== 'SIGINT') await printProblems(cluster, `the command ${failure}`);
+    return exit;
+  } catch (error) {
+    const isMissing = systemErrorCode(error) === 'ENOENT';
+    console.error(`highwater: ${command[0]} ${isMissing ? 'was not found' : `cannot be run: ${errorMessage(error)}`}`);
+    return { code: isMissing ? exitCodes.notFound : exitCodes.notExecutable, signal: null };
+  } finally {
+    await ports.close();
+  }
+}
+
+async function printProblems({ dataDir, engine }: ReadyCluster, failure: string): Promise<void> {
+  const note = (text: string): void => console.error(`highwater: ${failure}${text}`);
+  try {
+    const problems = await sendRequestToRunningCluster(dataDir, 'clients.problems', { isFinal: true });
+    const isApacheKafka = engine.name === 'apache-kafka';
+    const caveat = isApacheKafka ? ' (Apache Kafka does not report skipped records or missing topics)' : '';
+    const checked = isApacheKafka ? 'rejected writes' : 'rejected writes, skipped records or missing topics';
+    if (problems.length === 0) return note(`. The brokers saw no ${checked}${caveat}.`);
+    const omitted = problems.length - shownProblemsMax;
+    note(`. The brokers saw${omitted > 0 ? ` ${plural(problems.length, 'problem')}, most recently` : ''}${caveat}:`);
+    for (const problem of problems.slice(-shownProblemsMax)) console.error(`  ${escapeToOneLine(problem)}`);
+  } catch (error) {
+    note(`, and what the brokers saw is unknown: ${errorMessage(error)}`);
+  }
+}

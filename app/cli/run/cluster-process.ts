@@ -1,0 +1,46 @@
+// Runs `highwater up` as a separate process for `highwater run`. That process removes the cluster when its standard
+// input closes, so nothing is left behind even if `highwater run` is killed.
+
+import { createInterface } from 'node:readline';
+import { spawnCommand } from '../../../main/runtime/node/spawn-command.ts';
+import { cliScript } from '../options.ts';
+
+/** The fields of the line that `highwater up --json` prints, as far as `highwater run` needs them. */
+export type ReadyCluster = Readonly<
+  Record<'bootstrap' | 'dataDir', string> &
+    Record<'securedBootstrap' | 'externalBootstrap' | 'schemaRegistryUrl' | 'uiUrl', string | null> & {
+      engine: { readonly name: string };
+    }
+>;
+
+export type ClusterProcess = {
+  /** Resolves with null if the cluster does not start. The reason has then been printed. */
+  readonly ready: Promise<ReadyCluster | null>;
+  /** Shuts the cluster down, and resolves with the exit code of its process. */
+  stop(): Promise<number>;
+};
+
+export function startClusterProcess(upArguments: readonly string[]): ClusterProcess {
+  const child = spawnCommand([process.execPath, cliScript, 'up', ...upArguments, '--json', '--with-stdin'], {
+    env: { ...process.env, HIGHWATER_DATA: undefined },
+    // Ctrl-C must not stop the cluster while the command is still shutting down.
+    detached: true,
+  });
+  child.stdin.on('error', () => undefined);
+  child.stderr.on('data', (chunk: Buffer) => process.stderr.write(chunk));
+  const closed = new Promise<number>((resolve, reject) => {
+    child.on('error', reject).on('close', (code) => resolve(code ?? 1));
+  });
+  const started = new Promise<ReadyCluster>((resolve) => {
+    createInterface({ input: child.stdout }).on('line', (line) => {
+      if (line.startsWith('{"version"')) resolve(JSON.parse(line) as ReadyCluster);
+    });
+  });
+  return {
+    ready: Promise.race([started, closed.then(() => null)]),
+    stop: () => {
+      child.stdin.end();
+      return closed;
+    },
+  };
+}

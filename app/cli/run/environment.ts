@@ -1,0 +1,55 @@
+// Builds the command line and the environment with which the command of `highwater run` finds its cluster.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { buildCommand } from '../../../main/rehearsal/program/placeholders.ts';
+import { cliScript } from '../options.ts';
+import type { ReadyCluster } from './cluster-process.ts';
+
+/** Quarkus reads the first one, and then starts no broker of its own. */
+const bootstrapVariables = [
+  'KAFKA_BOOTSTRAP_SERVERS',
+  'SPRING_KAFKA_BOOTSTRAP_SERVERS',
+  'SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS',
+];
+const registryVariables = [
+  'SCHEMA_REGISTRY_URL',
+  'SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL',
+  'MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_SCHEMA_REGISTRY_URL',
+];
+
+export type UserCommand = { readonly command: readonly string[]; readonly env: Readonly<Record<string, string>> };
+
+/** Returns the command with its placeholders filled in, and its complete environment. The user's `env` takes precedence. */
+export function bindCommandToCluster(
+  { command, env }: UserCommand,
+  cluster: ReadyCluster,
+  freePort: number,
+): { readonly command: readonly string[]; readonly env: NodeJS.ProcessEnv } {
+  const { bootstrap, schemaRegistryUrl: registry, securedBootstrap: secured, externalBootstrap: external } = cluster;
+  const addresses = Object.fromEntries([
+    ...bootstrapVariables.map((name) => [name, bootstrap] as const),
+    ...registryVariables.flatMap((name) => (registry === null ? [] : [[name, registry] as const])),
+  ]);
+  // Each placeholder is also a variable, so `data` becomes the HIGHWATER_DATA that other commands read.
+  const values = { bootstrap, data: cluster.dataDir, port: String(freePort), instance: '1' };
+  const optional = { ...(registry && { registry }), ...(secured && { secured }), ...(external && { external }) };
+  const built = buildCommand(command, { env: { ...addresses, ...env }, directory: null }, { ...values, ...optional });
+  // HIGHWATER_CLUSTER would take precedence over HIGHWATER_DATA, and may name a real cluster.
+  const variables: NodeJS.ProcessEnv = { ...process.env, HIGHWATER_CLUSTER: undefined, ...built.env };
+  const path = Object.keys(variables).find((name) => name.toUpperCase() === 'PATH') ?? 'PATH';
+  variables[path] = [writeLauncher(cluster.dataDir), variables[path] ?? []].flat().join(delimiter);
+  return { command: built.command, env: variables };
+}
+
+/** Writes a `highwater` command that runs this version, even if none is installed, and returns its directory. */
+function writeLauncher(dataDir: string): string {
+  const directory = join(dataDir, 'highwater', 'bin');
+  const words = [process.execPath, cliScript];
+  const forShell = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
+  const forCmd = words.map((word) => `"${word.replaceAll('%', '%%')}"`).join(' ');
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(join(directory, 'highwater'), `#!/bin/sh\nexec ${forShell} "$@"\n`, { mode: 0o755 });
+  if (process.platform === 'win32') writeFileSync(join(directory, 'highwater.cmd'), `@${forCmd} %*\r\n`);
+  return directory;
+}

@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { ConsumerObservation, ConsumerSignal } from '../../core/consumer-signals.ts';
+import { ClientProblems, type ObservedCluster } from './client-problems.ts';
+
+/** Builds a cluster whose topics have one partition each, from their high watermarks. */
+function cluster(ends: Record<string, number>, logStartOffset = 0): ObservedCluster {
+  const topics = Object.keys(ends).map((topic) => ({ topic, internal: false }));
+  const partitions = topics.map(({ topic }) => ({ topic, partition: 0, highWatermark: ends[topic], logStartOffset }));
+  return { topics, partitions, groups: [] } as unknown as ObservedCluster;
+}
+
+function signal(observation: ConsumerObservation, sinceMs = 0, closedMs: number | null = null): ConsumerSignal {
+  const client = { clientId: 'rdkafka', address: '127.0.0.1', principal: 'User:ANONYMOUS', connectionId: '1' };
+  return { ...observation, ...client, sinceMs, closedMs };
+}
+
+const lookup = (groupId: string, sinceMs: number, closedMs: number | null = null) =>
+  signal({ kind: 'uncommitted', groupId, partitions: ['orders-0'] }, sinceMs, closedMs);
+const start = (sinceMs: number) => signal({ kind: 'startedAtEnd', partition: 'orders-0', offset: 5 }, sinceMs);
+
+test('a missing topic is reported only if it never existed', () => {
+  const problems = new ClientProblems();
+  const signals = ['ordres', 'later', 'deleted'].map((topic) => signal({ kind: 'topicMissing', topic }));
+  problems.observe(cluster({ orders: 1, deleted: 1 }), [], []);
+  problems.observe(cluster({ orders: 1 }), signals, []);
+  problems.observe(cluster({ orders: 1, later: 0 }), [], []);
+  expect(problems.list()).toEqual(['A client requested topic ordres, which does not exist; did you mean orders?']);
+});
+
+test('skipped records are counted once, for the group that was starting, and survive the deletion of their topic', () => {
+  const problems = new ClientProblems();
+  const signals = [lookup('earlier', 0, 50), lookup('billing', 100, 300), start(110), lookup('next', 400)];
+  problems.observe(cluster({ orders: 5 }, 2), signals, []);
+  problems.observe(cluster({ orders: 5 }, 2), signals, []);
+  problems.observe(cluster({}), signals, []);
+  expect(problems.list()).toEqual([expect.stringMatching(/^Group billing: .* skipped 3 records of orders\.$/)]);
+});
+
+test('a consumer with committed offsets, or on a topic without retained records, has skipped nothing', () => {
+  const problems = new ClientProblems();
+  problems.observe(cluster({ orders: 5 }), [lookup('earlier', 0, 50), start(110)], []);
+  problems.observe(cluster({ orders: 5 }, 5), [lookup('billing', 200), start(210)], []);
+  expect(problems.list()).toEqual([]);
+});
+
+test('a topic that was empty when it was read is no misspelling once it has records or is deleted', () => {
+  const problems = new ClientProblems();
+  problems.observe(cluster({ orders: 1, ordres: 0 }), [signal({ kind: 'fetching', topics: ['ordres'] })], []);
+  expect(problems.list()).toEqual([expect.stringContaining('did you mean orders?')]);
+  problems.observe(cluster({ orders: 1 }), [], []);
+  expect(problems.list()).toEqual([]);
+  problems.observe(cluster({ orders: 1, ordres: 1 }), [], []);
+  expect(problems.list()).toEqual([]);
+});
+
+test('a rejected write is no problem once its retry has been accepted', () => {
+  const problems = new ClientProblems();
+  const lastError = { name: 'NOT_ENOUGH_REPLICAS', atMs: 0 };
+  const totals = {
+    clientId: 'shop',
+    topic: 'orders',
+    acks: -1,
+    records: 0,
+    failedRequests: 1,
+    lastSentMs: 0,
+    lastError,
+  };
+  problems.observe(cluster({}), [], [{ ...totals, rejectedRecords: 2 }]);
+  expect(problems.list()).toEqual([expect.stringMatching(/^Producer shop: 2 records .* min\.insync\.replicas/)]);
+  problems.observe(cluster({}), [], [{ ...totals, rejectedRecords: 0 }]);
+  expect(problems.list()).toEqual([]);
+});

@@ -1,0 +1,113 @@
+// Remembers the problems that clients have had, so that `highwater run` can report them after the clients have exited
+// and their topics have been deleted. The module does no I/O.
+
+import { errorMeaning } from '../../contract/error-advice.ts';
+import type { ProducerTotals } from '../../contract/producer-views.ts';
+import type { ClusterView, GroupDiagnosis } from '../../contract/views.ts';
+import type { ConsumerSignal } from '../../core/consumer-signals.ts';
+import { plural } from '../../core/format.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { partitionName } from '../../core/ids.ts';
+import { findLikelyTopic } from './group-diagnoser.ts';
+import { describeStartAtEnd, explainDenial, explainUnwrittenTopic } from './group-diagnosis.ts';
+import { clientOf } from './group-signals.ts';
+
+export type ObservedCluster = Pick<ClusterView, 'topics' | 'partitions' | 'groups'>;
+type StartAtEnd = Extract<ConsumerSignal, { kind: 'startedAtEnd' }>;
+
+/** Beyond this number, the oldest problems are dropped. */
+const problemsMax = 5000;
+/** These diagnoses are taken from the live view. The others are derived from signals, which outlive their clients. */
+const liveCauses = new Set<GroupDiagnosis['cause']>(['deadMember', 'silentMember', 'rebalances', 'transaction']);
+
+export class ClientProblems {
+  /** Each problem is worded at the end, because later events can resolve it. A missing topic may be created, for example. */
+  readonly #problems = new Map<string, () => string | undefined>();
+  readonly #everExisted = new Set<string>();
+  readonly #everWritten = new Set<string>();
+  /** The number of skipped records, by group and then by partition. */
+  readonly #skipped = new Map<string, Map<string, number>>();
+  #topics: readonly string[] = [];
+
+  observe(view: ObservedCluster, signals: readonly ConsumerSignal[], producers: readonly ProducerTotals[]): void {
+    this.#topics = view.topics.flatMap(({ topic, internal }) => (internal ? [] : topic));
+    for (const { topic } of view.topics) this.#everExisted.add(topic);
+    for (const { topic, highWatermark } of view.partitions) if ((highWatermark ?? 0) > 0) this.#everWritten.add(topic);
+    const logs = new Map(view.partitions.map((each) => [partitionName(each.topic, each.partition), each]));
+    for (const own of groupBy(signals, clientOf).values()) {
+      for (const signal of own) {
+        if (signal.kind === 'startedAtEnd') this.#addStart(signal, own, logs.get(signal.partition));
+        else if (signal.kind === 'topicMissing') this.#addMissingTopic(signal.topic);
+        else if (signal.kind === 'topicDenied' || signal.kind === 'groupDenied') this.#addDenial(signal);
+      }
+      const read = [...new Set(own.flatMap(listReadTopics))];
+      for (const topic of read) this.#addReadTopic(topic, read);
+    }
+    for (const { groupId, diagnosis } of view.groups)
+      if (diagnosis !== undefined && liveCauses.has(diagnosis.cause))
+        this.#add(`${diagnosis.cause} ${groupId}`, () => `Group ${groupId}: ${diagnosis.sentence}`);
+    for (const totals of producers)
+      if (totals.lastError !== null) this.#add(`rejected ${totals.topic} ${totals.clientId}`, () => rejection(totals));
+  }
+
+  /** Returns one or two sentences for each problem, in the order in which the problems began. */
+  list(): readonly string[] {
+    return [...this.#problems.values()].flatMap((word) => word() ?? []);
+  }
+
+  #add(key: string, word: () => string | undefined): void {
+    this.#problems.set(key, word);
+    if (this.#problems.size > problemsMax) this.#problems.delete(this.#problems.keys().next().value ?? key);
+  }
+
+  #addStart(start: StartAtEnd, own: readonly ConsumerSignal[], log?: ObservedCluster['partitions'][number]): void {
+    const lookups = own
+      .flatMap((each) => (each.kind === 'uncommitted' && each.partitions.includes(start.partition) ? each : []))
+      .filter(({ sinceMs, closedMs }) => sinceMs <= start.sinceMs && start.sinceMs <= (closedMs ?? Infinity));
+    const groupId = lookups.sort((one, other) => other.sinceMs - one.sinceMs)[0]?.groupId;
+    const count = start.offset - (log?.logStartOffset ?? Infinity);
+    if (groupId === undefined || count <= 0) return;
+    const skipped = this.#skipped.get(groupId) ?? new Map<string, number>();
+    this.#skipped.set(groupId, skipped.set(start.partition, count));
+    this.#add(`latest ${groupId}`, () => {
+      const total = [...skipped.values()].reduce((sum, each) => sum + each, 0);
+      return `Group ${groupId}: ${describeStartAtEnd(total, [...new Set([...skipped.keys()].map(topicOf))])}`;
+    });
+  }
+
+  #addMissingTopic(topic: string): void {
+    this.#add(`missing ${topic}`, () => {
+      if (this.#everExisted.has(topic)) return undefined;
+      const likely = findLikelyTopic(topic, this.#topics);
+      return `A client requested topic ${topic}, which does not exist${likely === null ? '.' : `; did you mean ${likely}?`}`;
+    });
+  }
+
+  #addDenial(denial: ConsumerSignal): void {
+    const sentence = `${'groupId' in denial ? `Group ${denial.groupId}: ` : ''}${explainDenial([denial])?.sentence}`;
+    this.#add(sentence, () => sentence);
+  }
+
+  #addReadTopic(topic: string, readByClient: readonly string[]): void {
+    const evidence = {
+      // A topic that has been deleted may have been written just before that.
+      wasWritten: (name: string) =>
+        this.#everWritten.has(name) || (name === topic && this.#topics.includes(name) ? false : null),
+      likelyTopic: (name: string) => findLikelyTopic(name, this.#topics),
+    };
+    this.#add(`read ${topic}`, () => explainUnwrittenTopic(readByClient, evidence)?.sentence);
+  }
+}
+
+const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
+
+function listReadTopics(signal: ConsumerSignal): readonly string[] {
+  if (signal.kind === 'fetching') return signal.topics;
+  return signal.kind === 'uncommitted' ? signal.partitions.map(topicOf) : [];
+}
+
+function rejection({ clientId, topic, rejectedRecords, lastError }: ProducerTotals): string | undefined {
+  if (rejectedRecords === 0 || lastError === null) return undefined;
+  const records = `${plural(rejectedRecords, 'record')} for ${topic} ${rejectedRecords === 1 ? 'was' : 'were'} rejected`;
+  return `Producer ${clientId || 'without a client id'}: ${records}, last with ${lastError.name}. ${errorMeaning(lastError.name)}`.trimEnd();
+}

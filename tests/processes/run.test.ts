@@ -1,0 +1,119 @@
+// Tests `highwater run` with real commands: their streams, variables, signals and cleanup, and the report of a failure.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { cliPath, eventually, isAlive } from '../support/cluster.ts';
+
+const isWindows = process.platform === 'win32';
+
+/** Starts `highwater run` in its own process group, with an empty temporary directory and an empty home. */
+function start(options: readonly string[], command: readonly string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'run-test-'));
+  const [temporary, home] = [join(folder, 'tmp'), join(folder, 'home')];
+  mkdirSync(temporary);
+  const child = spawn(process.execPath, [cliPath, 'run', ...options, '--', ...command], {
+    env: { ...process.env, TMPDIR: temporary, TEMP: temporary, HIGHWATER_HOME: home, HIGHWATER_CLUSTER: 'production' },
+    detached: !isWindows,
+  });
+  const seen = { stdout: '', stderr: '' };
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (seen.stdout += text));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (seen.stderr += text));
+  const ended = once(child, 'close').then(([code]) => ({ code: code as number | null, ...seen }));
+  const isClean = () => readdirSync(temporary).length === 0;
+  onTestFinished(async () => {
+    child.kill('SIGKILL');
+    await eventually('the cluster is deleted', isClean);
+    rmSync(folder, { recursive: true, force: true });
+  });
+  return { child, seen, ended, home, isClean };
+}
+
+const node = (script: string, ...args: string[]) => [process.execPath, '-e', script, '--', ...args];
+
+test('the command gets the streams, the addresses and a highwater command for its cluster', async () => {
+  const script = `
+    const { execSync } = require('node:child_process');
+    const killed = execSync('highwater broker kill 1').toString().trim();
+    const input = require('node:fs').readFileSync(0, 'utf8');
+    console.log(JSON.stringify({ env: process.env, args: process.argv.slice(1), killed, input }));`;
+  const options = ['--host', 'localhost', '--env', 'OWN={registry}/subjects'];
+  const { child, ended, isClean } = start(options, node(script, '{bootstrap}', '--help'));
+  child.stdin.end('from the caller');
+  const { code, stdout, stderr } = await ended;
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  const { env, args, ...rest } = JSON.parse(stdout) as { env: Record<string, string>; args: string[] };
+  expect(rest).toEqual({ killed: 'broker 1 killed', input: 'from the caller' });
+  expect(args).toEqual([expect.stringMatching(/^(localhost:\d+,?){3}$/), '--help']);
+  expect(env).toMatchObject({ KAFKA_BOOTSTRAP_SERVERS: args[0], SPRING_KAFKA_BOOTSTRAP_SERVERS: args[0] });
+  expect(env['OWN']).toBe(`${env['SCHEMA_REGISTRY_URL']}/subjects`);
+  expect(isClean()).toBe(true);
+});
+
+test('after a failure, it reports the mistakes of clients that have exited, and keeps the data on request', async () => {
+  const program = fileURLToPath(new URL('run-clients.mjs', import.meta.url));
+  const options = ['--brokers', '1', '--topic', 'orders', '--topic', 'ordres', '--keep'];
+  const { ended, home } = start(options, [process.execPath, program]);
+  const { code, stdout, stderr } = await ended;
+  expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
+  expect(stderr).toContain('highwater: the command exited with 3. The brokers saw:\n');
+  expect(stderr.match(/^ {2}[A-Z].*/gm)?.sort()).toEqual([
+    '  A consumer subscribes to topic ordres, which has never had a record; did you mean orders?',
+    '  Group late: The group had no committed offset, so it started at the end (auto.offset.reset=latest) and skipped 1 record of orders.',
+    '  Producer checkout: 1 record for payments was rejected, last with INVALID_RECORD. The broker rejected the records; compacted topics need keys.',
+  ]);
+  const [kept = ''] = readdirSync(home);
+  expect(stderr).toContain(kept);
+  expect(readdirSync(join(home, kept, 'node-1'))).toContain('orders-0');
+});
+
+test('a missing command exits with 127, and a cluster that cannot start does not run the command', async () => {
+  const missing = await start(['--brokers', '1'], ['no-such-command']).ended;
+  expect(missing).toMatchObject({ code: 127, stderr: 'highwater: no-such-command was not found\n' });
+  const refused = await start(['--config', 'listeners=x'], node('console.log("ran")')).ended;
+  expect(refused).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining('--host localhost') as string });
+});
+
+test.skipIf(isWindows)(
+  'a signal reaches the command once, whether it is sent to the group or only to run',
+  async () => {
+    const script = `
+    for (const name of ['SIGINT', 'SIGHUP']) process.on(name, () => console.log(name));
+    process.on('SIGTERM', () => process.exit(0));
+    console.log('ready');
+    setInterval(() => {}, 1000);`;
+    const { child, seen, ended } = start(['--brokers', '1'], node(script));
+    const pid = child.pid ?? NaN;
+    for (const [awaited, target, signal] of [
+      ['ready', -pid, 'SIGINT'],
+      ['SIGINT', pid, 'SIGHUP'],
+      ['SIGHUP', pid, 'SIGTERM'],
+    ] as const) {
+      await eventually(awaited, () => seen.stdout.includes(awaited));
+      process.kill(target, signal);
+    }
+    expect(await ended).toMatchObject({ code: 0, stdout: 'ready\nSIGINT\nSIGHUP\n' });
+  },
+);
+
+test.skipIf(isWindows).each(['exits', 'is killed'])('nothing is left when run %s', async (ending) => {
+  const script = `
+    const { execSync, spawn } = require('node:child_process');
+    const daemon = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { detached: true, stdio: 'ignore' });
+    const { brokers } = JSON.parse(execSync('highwater status --json'));
+    execSync('highwater broker freeze 2');
+    console.log(JSON.stringify([process.pid, daemon.pid, ...brokers.map(({ pid }) => pid)]));
+    process.stdin.on('data', () => process.exit(0));
+    setInterval(() => {}, 1000);`;
+  const { child, seen, isClean } = start([], node(script));
+  await eventually('the command runs', () => seen.stdout.includes('\n'));
+  const pids = JSON.parse(seen.stdout) as number[];
+  expect(pids.filter(isAlive)).toHaveLength(5);
+  if (ending === 'exits') child.stdin.write('\n');
+  else child.kill('SIGKILL');
+  await eventually('nothing is left', () => !pids.some(isAlive) && isClean());
+});
