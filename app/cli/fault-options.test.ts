@@ -34,6 +34,7 @@ describe('command lines from version 0.1', () => {
   test.each([
     ['cut', { kind: 'cut', ...link }],
     ['cut --peer 2 --direction out', { kind: 'cut', brokerId: 1, peer: 2, direction: 'out' }],
+    ['refuse --peer everyone', { kind: 'refuse', ...link, peer: 'everyone' }],
     ['flap --ms 500 --peer clients', { kind: 'flap', ...link, peer: 'clients', everyMs: 500 }],
     ['delay --ms 150', { kind: 'delay', ...link, delayMs: 150, jitterMs: 0 }],
     ['delay --ms 150 --jitter 20', { kind: 'delay', ...link, delayMs: 150, jitterMs: 20 }],

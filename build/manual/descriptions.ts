@@ -4,7 +4,7 @@
 export const steps = {
   'kill stop start restart freeze resume': 'SIGKILL, controlled shutdown, start, stop and start, SIGSTOP, SIGCONT',
   powerOff: 'kills the process and discards its unsynced data',
-  'cutOff flap delay loss bandwidth':
+  'cutOff refuse flap delay loss bandwidth':
     'network [faults](reference/faults.md): `{ of, from, direction }`; `from` is `brokers` (the default), `clients` or roles',
   'cutClientsOff slowDown':
     '`cutOff` from `clients`; a `delay` on all links, by default of 200 ms with 50 ms of jitter',

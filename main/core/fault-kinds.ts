@@ -120,6 +120,14 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
       isBothWays ? `Cut ${broker} off from ${others}` : `Drop ${traffic}`,
     cell: () => 'cut',
   },
+  refuse: {
+    on: 'link',
+    does: 'open connections are reset, and new ones fail at once',
+    amounts: {},
+    state: () => 'refuses connections',
+    step: (_, { broker, others }) => `Refuse connections between ${broker} and ${others}`,
+    cell: () => 'refused',
+  },
   flap: {
     on: 'link',
     does: 'alternates between cut and connected every N ms, starting with cut',

@@ -67,6 +67,8 @@ export type Fault =
    * fault is cleared.
    */
   | ({ readonly kind: 'cut' } & FaultTarget)
+  /** Resets the link's connections, and makes new ones fail at once. Either direction affects the whole link. */
+  | ({ readonly kind: 'refuse' } & FaultTarget)
   /** Repeatedly cuts and restores the link, switching every `everyMs`. The link is cut first. */
   | ({ readonly kind: 'flap'; readonly everyMs: number } & FaultTarget)
   /** Delays all traffic without reordering it. The delay varies uniformly by ±`jitterMs`. */

@@ -18,6 +18,8 @@ export type FlapSchedule = {
 /** The combined effect of all injected network faults on one direction of a link. */
 export type LinkCondition = {
   readonly isCut: boolean;
+  /** Whether a cut link resets and refuses connections instead of stalling them. */
+  readonly isRefused: boolean;
   readonly delayMs: number;
   readonly jitterMs: number;
   /** The fraction of TCP segments that are lost, from 0 to 1. */
@@ -29,6 +31,7 @@ export type LinkCondition = {
 
 export const faultFreeLink: LinkCondition = {
   isCut: false,
+  isRefused: false,
   delayMs: 0,
   jitterMs: 0,
   loss: 0,
@@ -41,6 +44,8 @@ export type NetworkFault = Extract<Fault, { direction: FaultDirection }>;
 export function isNetworkFault(fault: Fault): fault is NetworkFault {
   return 'direction' in fault;
 }
+
+export const stopsTraffic = (fault: Fault) => fault.kind === 'cut' || fault.kind === 'refuse';
 
 /** Whether a fault affects the traffic from `from` to `to`. */
 export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
@@ -90,7 +95,11 @@ type Effect<K extends LinkKind> = {
 const effects: { readonly [K in LinkKind]: Effect<K> } = {
   cut: {
     apply: (link) => ({ ...link, isCut: true }),
-    read: ({ isCut }) => (isCut ? [{}] : []),
+    read: ({ isCut, isRefused }) => (isCut && !isRefused ? [{}] : []),
+  },
+  refuse: {
+    apply: (link) => ({ ...link, isCut: true, isRefused: true }),
+    read: ({ isRefused }) => (isRefused ? [{}] : []),
   },
   flap: {
     apply: (link, { everyMs }, sinceMonotonicMs) => ({

@@ -185,6 +185,8 @@ export type Connection = {
   end(): void;
   /** Closes immediately, discarding unsent data. */
   destroy(): void;
+  /** Like `destroy`, but sends a TCP reset if the socket allows it. */
+  reset?(): void;
 };
 
 export type ListenOptions = {

@@ -49,7 +49,15 @@ test('faults on the same link are combined', () => {
     ),
     brokerIds,
   ).links;
-  expect(found?.out).toEqual({ isCut: false, delayMs: 15, jitterMs: 1, loss: 0.75, bytesPerSecond: 50, flapping: [] });
+  expect(found?.out).toEqual({
+    isCut: false,
+    isRefused: false,
+    delayMs: 15,
+    jitterMs: 1,
+    loss: 0.75,
+    bytesPerSecond: 50,
+    flapping: [],
+  });
 });
 
 test('disk and clock faults affect only their own broker', () => {

@@ -59,6 +59,7 @@ const client = { label: 'Only for client id', isAdvanced: true };
 /** The builder's words for each fault step and for each of its settings. */
 const stepWords: Readonly<Record<FaultKind, readonly [FormGroup, string, Readonly<Record<string, FormWords>>]>> = {
   cut: ['Faults', 'Cut off', {}],
+  refuse: ['Network', 'Refuse connections', {}],
   flap: ['Network', 'Flap a link', { every: { label: 'Interval', initial: '2s' } }],
   delay: ['Network', 'Delay traffic', { by: { label: 'Delay', initial: '200ms' }, jitter: { label: 'Jitter' } }],
   loss: ['Network', 'Lose packets', { percent: { label: 'Packet loss', hint: '%', initial: 10 } }],

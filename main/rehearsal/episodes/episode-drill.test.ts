@@ -129,6 +129,7 @@ const link = { brokerId: 1, peer: 4, direction: 'both' } as const;
 test.each<[Fault, string]>([
   [{ kind: 'cut', ...link }, 'cutOff: { of: broker 1, from: broker 3 }'],
   [{ kind: 'cut', brokerId: 2, peer: 'everyone', direction: 'in' }, 'from: [brokers, clients], direction: in'],
+  [{ kind: 'refuse', ...link }, 'refuse: { of: broker 1, from: broker 3 }'],
   [{ kind: 'flap', ...link, everyMs: 300 }, 'every: 300ms'],
   [{ kind: 'delay', ...link, delayMs: 200, jitterMs: 0 }, 'by: 200ms'],
   [{ kind: 'loss', ...link, share: 0.2 }, 'percent: 20'],

@@ -130,7 +130,8 @@ expect:
 ${setting.original === undefined ? '' : writeOriginal(setting.original, producers)}`;
 }
 
-const describeFaultInTitle = ({ kind }: Fault): string => (kind === 'cut' ? 'is cut off' : `has a ${kind} fault`);
+const describeFaultInTitle = ({ kind }: Fault): string =>
+  kind === 'cut' ? 'is cut off' : kind === 'refuse' ? 'refuses connections' : `has a ${kind} fault`;
 
 /** Replaces consecutive steps that together act on a whole rack of several brokers with one step on the rack. */
 function mergeRackSteps(all: string[], nodes: readonly { role: string; rack: string | undefined }[]): string[] {

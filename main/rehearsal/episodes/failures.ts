@@ -2,7 +2,7 @@
 
 import type { EpisodeFailure, FailureSubject, Period } from '../../contract/episode-views.ts';
 import type { BrokerView } from '../../contract/views.ts';
-import { affectsLink, isNetworkFault, type LinkEnd } from '../../core/link-conditions.ts';
+import { affectsLink, isNetworkFault, type LinkEnd, stopsTraffic } from '../../core/link-conditions.ts';
 import { aftermathMs } from '../../core/pauses.ts';
 import {
   entriesOfKind,
@@ -226,7 +226,7 @@ export function involves({ subject }: Failure, brokerId: number): boolean {
 
 /** Whether a failure cuts a link. A cut in one direction is enough, because it stalls either requests or responses. */
 export function cutsLink({ subject }: Failure, one: LinkEnd, other: LinkEnd): boolean {
-  if (subject.kind !== 'fault' || subject.fault.kind !== 'cut') return false;
+  if (subject.kind !== 'fault' || !stopsTraffic(subject.fault)) return false;
   return affectsLink(subject.fault, one, other) || affectsLink(subject.fault, other, one);
 }
 

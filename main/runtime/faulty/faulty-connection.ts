@@ -1,6 +1,6 @@
 // A connection over a link that may have faults. While the link is healthy, calls go straight to the underlying
 // connection. While it has faults, the data in each direction passes through an `InFlightDataQueue`. As on a real
-// network, a fault shows up as delay or silence, not as an error.
+// network, a fault shows up as delay or silence. Only a link that refuses connections closes them.
 
 import type { Clock, Connection, ConnectionCallbacks } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
@@ -114,10 +114,21 @@ export class FaultyConnection implements Connection {
   }
 
   #use(link: DuplexLink): void {
-    const endWatch = link.in.watch(() => this.#updateReading());
+    const onChange = (): void => (link.in.isRefused || link.out.isRefused ? this.#reset() : this.#updateReading());
+    const endWatches = [link.in.watch(onChange), link.out.watch(onChange)];
     this.#out = new InFlightDataQueue(this.#clock, link.out, (piece) => this.#forwardToSocket(piece));
     this.#in = new InFlightDataQueue(this.#clock, link.in, (piece) => this.#receive(piece));
-    this.#unwatch = endWatch;
+    this.#unwatch = () => endWatches.forEach((end) => end());
+    if (link.in.isRefused || link.out.isRefused) this.#reset();
+  }
+
+  #reset(): void {
+    this.#isDestroyed = true;
+    this.#in?.stop();
+    this.#out?.stop();
+    if (this.#base.reset === undefined) this.#base.destroy();
+    else this.#base.reset();
+    this.#clock.soon(() => this.#reportClose(null));
   }
 
   #onData(chunk: Buffer, receivers: ConnectionCallbacks): void {

@@ -22,13 +22,17 @@ let opened: Connection[];
 class TestPeer {
   text = '';
   isClosed = false;
+  closeReason: Error | null = null;
   drains = 0;
   readonly connection: Connection;
   constructor(connection: Connection) {
     this.connection = connection;
     connection.handle({
       onData: (chunk) => (this.text += chunk.toString()),
-      onClose: () => (this.isClosed = true),
+      onClose: (reason) => {
+        this.isClosed = true;
+        this.closeReason = reason;
+      },
       onDrain: () => this.drains++,
     });
   }
@@ -235,6 +239,43 @@ describe('a cut link', () => {
     link({ out: { isCut: true } }, 'clients');
     side.send('hello');
     await until(() => side.text === 'HELLO');
+  });
+});
+
+describe('a link that refuses connections', () => {
+  const refused = { ...faultFreeLink, isCut: true, isRefused: true };
+  const dial = async (port: number): Promise<TestPeer> => {
+    const connection = await nodeNetwork().connect({ host, port, timeoutMs: 5000 });
+    opened.push(connection);
+    return new TestPeer(connection);
+  };
+
+  it.each(['in', 'out'])('closes and refuses connections to a broker until it heals: %s', async (direction) => {
+    const side = await connect();
+    link({ [direction]: refused });
+    await until(() => side.isClosed);
+    await expect(connect()).rejects.toMatchObject({ code: 'refused' });
+    link({});
+    const next = await connect();
+    next.send('again');
+    await until(() => next.text === 'AGAIN');
+  });
+
+  it('resets old and new clients without delivering their requests, and still serves brokers', async () => {
+    const served: TestPeer[] = [];
+    const own = await network.listen({ host, port: 0 }, (connection) => served.push(new TestPeer(connection)));
+    const old = await dial(own.port);
+    old.send('old');
+    await until(() => served[0]?.text === 'old');
+    link({ in: refused, out: refused }, 'clients');
+    const [fresh, broker] = [await dial(own.port), await dial(own.port)];
+    fresh.send('fresh');
+    broker.send('broker-2');
+    await until(() => old.isClosed && fresh.isClosed && served.some(({ text }) => text === 'broker-2'));
+    for (const client of [old, fresh]) expect(client.closeReason?.message).toContain('ECONNRESET');
+    expect(served.map(({ text }) => text).sort()).toEqual(['', 'broker-2', 'old']);
+    expect(broker.isClosed).toBe(false);
+    await own.close();
   });
 });
 

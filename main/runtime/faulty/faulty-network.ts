@@ -107,6 +107,7 @@ export class FaultyNetwork implements Network {
   ) {
     const { clock } = this.#options;
     while (!out.isClear || !incoming.isClear) {
+      if (out.isRefused || incoming.isRefused) throw new NetworkError('refused', `${host}:${port} refused to connect`);
       const arrivalMs = clock.monotonicMs() + OneWayLink.roundTripMs(out, incoming);
       const isConnected = await new Promise<boolean>((resolve) => {
         const timer = clock.at(Math.min(arrivalMs, deadlineMs), () => end(arrivalMs <= deadlineMs));

@@ -37,6 +37,10 @@ export class OneWayLink {
     return this.#isCut;
   }
 
+  get isRefused(): boolean {
+    return this.#condition.isRefused;
+  }
+
   change(condition: LinkCondition): void {
     // Do nothing if the condition is unchanged, so that data in flight is not rescheduled. This method is called on
     // every link whenever any link changes.

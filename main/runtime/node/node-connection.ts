@@ -101,6 +101,12 @@ export class NodeConnection implements Connection {
   destroy(): void {
     this.#socket.destroy();
   }
+
+  reset(): void {
+    // Node cannot reset a Unix domain socket, a TLS socket, or a socket that is shutting down.
+    if (this.remotePort === 0 || 'encrypted' in this.#socket || !this.#socket.writable) this.destroy();
+    else this.#socket.resetAndDestroy();
+  }
 }
 
 export function connectionLostError(error: Error): NetworkError {

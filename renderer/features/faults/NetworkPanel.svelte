@@ -70,8 +70,9 @@
   }
   const toggle = (): void => {
     const isCut = !firstLinkCondition.isCut;
-    change((link) => ({ ...link, isCut }));
+    change((link) => ({ ...link, isCut, isRefused: false }));
   };
+  const refuse = (): void => change((link) => ({ ...link, isCut: true, isRefused: true }));
 
   /**
    * A number field that edits one setting of the selected links, such as their delay. `value` is null when the field is
@@ -191,6 +192,7 @@
         >
         <Switch label="Both ways" checked={bothDirections} onchange={(on) => (bothDirections = on)} />
       </div>
+      <Button size="small" disabled={chosenLinks.length === 0} onclick={refuse}>Refuse connections</Button>
       <Button size="small" tip={holdProblem} disabled={holdProblem !== undefined} onclick={holdMessage}
         >Hold a message on it…</Button
       >

@@ -46,6 +46,7 @@ test("healing one link of an isolated broker leaves the broker's other links cut
 test('applies several impairments to the same link', () => {
   const bad: LinkCondition = {
     isCut: false,
+    isRefused: false,
     delayMs: 20,
     jitterMs: 5,
     loss: 0.25,

@@ -12,7 +12,7 @@ export function linkEndpointName(end: NetworkLink['from'], controllerIds: readon
 
 /** Returns the text of a link's grid cell, or an empty string if the link has no faults. */
 export function linkConditionText(link: LinkCondition): string {
-  const faults = link.isCut ? [{ kind: 'cut' } as const] : linkConditionToFaults(link);
+  const faults = link.isCut ? [{ kind: link.isRefused ? 'refuse' : 'cut' } as const] : linkConditionToFaults(link);
   return faults.map(formatNetworkFaultLabel).join(' ');
 }
 

@@ -1,5 +1,6 @@
 // Writes the caption above the cluster diagram: what happened last, and what that means for the displayed topic.
 
+import { stopsTraffic } from '../../../main/core/link-conditions.ts';
 import type { Episode } from '../../../main/contract/episode-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import { describeFault } from '../../../main/core/fault-text.ts';
@@ -127,7 +128,7 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
   if (entry.kind === 'fault.added') {
     const { fault } = entry;
     const cut = describeCut(fault);
-    if (fault.kind !== 'cut' || listNodes(scene).find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
+    if (!stopsTraffic(fault) || listNodes(scene).find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
       return caption('degraded', cut === null ? `Fault: ${describeFault(fault)}.` : `The network is cut ${cut}.`);
     const leads = scene.partitions.some(({ leader }) => leader === fault.brokerId);
     const effect = leads ? 'It is still running, but cannot replicate, so it cannot commit new records.' : '';

@@ -6,7 +6,7 @@ import { controllerIdsOf, nameControllers } from '../../../main/core/nodes.ts';
 import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
 import type { Fault } from '../../../main/core/faults.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
-import { affectsLink, computeLinkCondition, isNetworkFault } from '../../../main/core/link-conditions.ts';
+import { affectsLink, computeLinkCondition, isNetworkFault, stopsTraffic } from '../../../main/core/link-conditions.ts';
 import { formatList } from '../../text/format.ts';
 import type { ControllerElection, ClusterStateFromEvents } from './state-from-events.ts';
 import { faultOn } from './stage-links.ts';
@@ -65,7 +65,7 @@ export function buildStageBrokers(
   // Two racks are cut off from each other, but only the target of the faults gets the label.
   const cutRackIds = [...groupBy(brokers, ({ rack }) => rack)].flatMap(([rack, members]) => {
     const ids = members.map(({ id }) => id);
-    const isTarget = facts.faults.some(({ fault }) => fault.kind === 'cut' && ids.includes(fault.brokerId));
+    const isTarget = facts.faults.some(({ fault }) => stopsTraffic(fault) && ids.includes(fault.brokerId));
     return rack !== null && isTarget && areCutOff(ids) ? ids : [];
   });
   const isIsolated = (id: number): boolean => areCutOff([id]) || cutRackIds.includes(id);
@@ -140,7 +140,7 @@ function estimateSession(
   if (controllerId === null || controllerId === id || facts.fenced.get(id) === true) return null;
   // A frozen controller cannot expire a session.
   if (facts.processes.get(controllerId) === 'paused') return null;
-  const cuts = facts.faults.filter(({ fault }) => fault.kind === 'cut' && affectsLink(fault, id, controllerId));
+  const cuts = facts.faults.filter(({ fault }) => stopsTraffic(fault) && affectsLink(fault, id, controllerId));
   const silentMs = Math.min(facts.silentSinceMs.get(id) ?? Infinity, ...cuts.map((cut) => cut.sinceMonotonicMs));
   if (silentMs === Infinity) return null;
   return { leftMs: Math.max(0, Math.max(silentMs, facts.controllerSinceMs) + timeoutMs - nowMs), timeoutMs };

@@ -86,6 +86,7 @@ export function faultOn(
   if (faults.length === 0) return null;
   const forward = computeLinkCondition(faults, one, other);
   const reverse = computeLinkCondition(faults, other, one);
+  if (forward.isRefused || reverse.isRefused) return { state: 'cut', label: 'refused' };
   if (forward.isCut || reverse.isCut)
     return { state: 'cut', label: forward.isCut && reverse.isCut ? 'cut' : 'cut one way' };
   const [fault] = [...linkConditionToFaults(forward), ...linkConditionToFaults(reverse)];
