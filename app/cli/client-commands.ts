@@ -52,6 +52,11 @@ const group = defineCommandWithSubcommands({
   subcommands: {
     list: { description: 'Lists the groups with their state and lag.' },
     describe: { operands: '[GROUP…]', description: 'Shows the members, offsets and lag of groups (default: all).' },
+    wait: {
+      operands: 'GROUP',
+      description: 'Waits until a group is stable and has its partitions. Exits with 1 at the timeout.',
+      options: ['members', 'caught-up', 'timeout'],
+    },
     reset: {
       operands: 'GROUP',
       description: 'Moves the committed offsets of a group that has no members.',
@@ -60,6 +65,9 @@ const group = defineCommandWithSubcommands({
     delete: { operands: 'GROUP…', description: 'Deletes groups with their offsets.', options: confirmationOptionNames },
   },
   options: {
+    members: valueOption('N', 'the least number of members'),
+    'caught-up': flagOption('waits until every record is committed instead'),
+    timeout: valueOption('DURATION', 'the longest time to wait (default 60s)'),
     to: valueOption('POSITION', 'the new position'),
     shift: valueOption('N', 'moves by N offsets instead; write --shift=-N to move back'),
     topic: valueOption('TOPIC', 'the topic (default: every topic for which the group has offsets)'),

@@ -13,7 +13,7 @@ import { sendRequestToRunningCluster } from './running.ts';
 import { resolveTargetConnection, type ClusterTarget } from './target/select-target.ts';
 
 export type CliClusterConnection = {
-  readonly cluster: Pick<ExternalCluster, 'refresh' | 'stop'>;
+  readonly cluster: Pick<ExternalCluster, 'checkGroup' | 'refresh' | 'stop'>;
   readonly client: EngineTransport;
   readonly target: ClusterTarget;
   readonly bootstrap: string;

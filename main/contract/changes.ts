@@ -47,6 +47,7 @@ const effects: Readonly<Record<ClusterEndpoint, ImpactOnCluster>> = {
   'broker.loggers': 'none',
   'broker.setLogLevel': 'change',
   'groups.describe': 'none',
+  'groups.signals': 'none',
   'groups.events': 'none',
   'groups.lagTimes': 'none',
   'groups.lagHistory': 'none',

@@ -17,6 +17,8 @@ export type ConsumerObservation =
   | { readonly kind: 'topicDenied'; readonly topic: string; readonly operation: 'Describe' | 'Read' }
   /** The client requested the group's offsets, and these partitions, such as `orders-0`, had none. */
   | { readonly kind: 'uncommitted'; readonly groupId: string; readonly partitions: readonly string[] }
+  /** ListOffsets gave the client an offset. `atMs` changes with each response, which renews `sinceMs`. */
+  | { readonly kind: 'listed'; readonly partition: string; readonly atMs: number }
   /** The client requested the partition's latest offset, and its next fetch started there. */
   | { readonly kind: 'startedAtEnd'; readonly partition: string; readonly offset: number }
   /** A read_committed fetch cannot pass `offset`, the last stable offset. */

@@ -19,6 +19,7 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import { ClusterSampler } from '../cluster/view/cluster-samples.ts';
 import { createCopyHandlers } from '../cluster/copy/copy-handlers.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
+import { checkGroup, type GroupGoal } from '../cluster/lag/group-readiness.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { MessageEndpointHandlers } from '../cluster/messages/messages.ts';
 import type { SentLetterStore } from '../cluster/messages/sent-letters.ts';
@@ -250,6 +251,8 @@ export class ExternalCluster implements LocalOrExternalCluster {
     await this.#watcher.pollNow(refreshTimeoutMs);
     return this.#watcher.view.facts.problem === null;
   }
+
+  readonly checkGroup = (goal: GroupGoal) => checkGroup(this.#client, this.#runtime.clock, goal);
 
   /** Closes the connections without affecting the cluster. A running watch is finished and saved first. */
   async stop(): Promise<void> {

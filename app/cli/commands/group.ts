@@ -1,4 +1,4 @@
-// `highwater group`: lists, describes, resets and deletes groups.
+// `highwater group`: lists, describes, waits for, resets and deletes groups.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { OffsetResetTarget } from '../../../main/contract/endpoints/groups.ts';
@@ -8,16 +8,18 @@ import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
 import { listLagWarnings, listGroupTopics, getGroupPosition } from '../../../main/contract/lag-views.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { plural } from '../../../main/core/format.ts';
+import { formatDuration, plural } from '../../../main/core/format.ts';
 import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
 import { requireTopic } from '../admin/describe-topic.ts';
 import { formatDurationCell, formatExpiryCell, formatLogEndCell } from '../admin/lag-cells.ts';
 import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
+import { waitForGroup } from '../admin/wait-for-group.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
+import { durationOption } from '../duration-option.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
-import { partitionsOption, rejectCombinedOptions } from '../options.ts';
+import { partitionsOption, positiveIntegerOption, rejectCombinedOptions } from '../options.ts';
 import { formatTable } from '../output/table.ts';
 import { escapeToOneLine } from '../output/terminal.ts';
 import { parsePositionOption, rejectTimeGivenAsOffset } from '../records/log-position.ts';
@@ -27,6 +29,7 @@ import { isClusterError, UsageError } from '../usage.ts';
 
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('group', commands.group, args);
+  if (subcommand === 'wait') return wait(parsed, io);
   const action = { list, describe, reset, delete: remove }[subcommand];
   const readOnly = subcommand === 'list' || subcommand === 'describe';
   return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
@@ -180,6 +183,18 @@ function groupText(group: GroupDescription, view: ClusterView): string {
         ]),
     ...(members.length === 0 ? [] : [formatTable(['member', 'client', 'host', 'assignment'], memberRows)]),
   ].join('\n\n');
+}
+
+async function wait(parsed: ArgumentsOf<'group'>, io: CommandConsole): Promise<number> {
+  const [groupId = ''] = parsed.positionals;
+  const isCaughtUp = parsed.values['caught-up'] === true;
+  const members = positiveIntegerOption(parsed, 'members') ?? (isCaughtUp ? 0 : 1);
+  const timeoutMs = durationOption(parsed, 'timeout') ?? 60_000;
+  const missing = await waitForGroup(io, selectTarget(parsed), { groupId, members, isCaughtUp }, timeoutMs);
+  const goal = isCaughtUp ? 'caught up' : 'ready';
+  const text = missing === null ? `is ${goal}.` : `is not ${goal} after ${formatDuration(timeoutMs)}: ${missing}`;
+  printResult(io, parsed, { groupId, isReady: missing === null, missing }, escapeToOneLine(`${groupId} ${text}`));
+  return missing === null ? 0 : 1;
 }
 
 function offsetTarget(parsed: ArgumentsOf<'group'>): OffsetResetTarget {

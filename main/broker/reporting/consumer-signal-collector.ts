@@ -36,6 +36,7 @@ export class ConsumerSignalCollector {
   readonly #logEnds = new Map<string, number>();
   readonly #fetching = new FetchingConnections();
   #hasChanged = false;
+  onSignal: () => void = () => undefined;
 
   constructor(clock: Pick<Clock, 'monotonicMs'>, topicNameOf: (topicId: string) => string | null) {
     this.#clock = clock;
@@ -172,8 +173,9 @@ export class ConsumerSignalCollector {
         requested.flatMap((each) => (each.timestamp === latestTimestamp ? each.partitionIndex : [])),
       );
       for (const { partitionIndex = 0, offset = -1 } of partitions) {
-        if (offset > 0 && latest.has(partitionIndex))
-          setBounded(this.#logEnds, logEndKey(context, partitionName(name, partitionIndex)), offset);
+        const [partition, atMs] = [partitionName(name, partitionIndex), this.#clock.monotonicMs()];
+        if (offset >= 0) this.#update(context, partition, { kind: 'listed', partition, atMs });
+        if (offset > 0 && latest.has(partitionIndex)) setBounded(this.#logEnds, logEndKey(context, partition), offset);
       }
     }
   };
@@ -233,6 +235,7 @@ export class ConsumerSignalCollector {
     const source = { clientId: context.clientId ?? '', address, principal, connectionId };
     setBounded(this.#signals, key, { ...observation, ...source, sinceMs: this.#clock.monotonicMs(), closedMs: null });
     this.#hasChanged = true;
+    this.onSignal();
   }
 }
 

@@ -1,6 +1,7 @@
 // Matches the brokers' consumer signals with groups. Unrelated services often share a default client id, such as
 // `rdkafka`, so the client id alone is not enough. The module does no I/O.
 
+import type { GroupDetail } from '../../contract/group-views.ts';
 import { closedSignalRetentionMs, type ConsumerSignal } from '../../core/consumer-signals.ts';
 import { groupBy } from '../../core/group-by.ts';
 
@@ -11,7 +12,7 @@ const startupMs = 10_000;
 /** A connection that closed this long before a group was last looked up belongs to an earlier run of the consumer. */
 const earlierRunMs = 1000;
 /** These signals only identify readers, and their times do not indicate the start of a consumer. */
-const readerKinds = new Set<ConsumerSignal['kind']>(['joined', 'offsetsRead', 'committed', 'fetching']);
+const readerKinds = new Set<ConsumerSignal['kind']>(['joined', 'offsetsRead', 'committed', 'fetching', 'listed']);
 
 /** Returns the signals of each group's current or latest consumers. */
 export function matchSignalsWithGroups(
@@ -36,6 +37,20 @@ export function matchSignalsWithGroups(
     matched.push(signal);
   }
   return byGroup;
+}
+
+/** Returns a partition of `uncommitted` for which no member has sent ListOffsets since it read the group's offsets. */
+export function findUnpositioned(all: readonly ConsumerSignal[], group: GroupDetail, uncommitted: readonly string[]) {
+  const own = all.filter((each) => 'groupId' in each && each.groupId === group.groupId && each.closedMs === null);
+  const reads = own.filter(({ kind }) => kind === 'offsetsRead');
+  const owners = group.members.filter(({ assignment }) => assignment.some(({ partitions }) => partitions.length > 0));
+  if (reads.length < owners.length) return uncommitted[0];
+  return uncommitted.find((name) => {
+    const misses = own.filter((each) => each.kind === 'uncommitted' && each.partitions.includes(name));
+    const startMs = Math.max(0, ...misses.map(({ sinceMs }) => sinceMs));
+    const listed = all.filter((each) => each.kind === 'listed' && each.partition === name && each.sinceMs >= startMs);
+    return !listed.some((each) => reads.some((read) => clientOf(read) === clientOf(each)));
+  });
 }
 
 export function clientOf({ address, principal, clientId }: ConsumerSignal): string {

@@ -65,11 +65,12 @@ export class LagMonitor {
     this.#diagnoser = new GroupDiagnoser(options.view);
   }
 
-  handlers(): Pick<EndpointHandlers, 'groups.lagTimes' | 'groups.lagHistory' | 'groups.watch'> {
+  handlers(): Pick<EndpointHandlers, 'groups.lagTimes' | 'groups.lagHistory' | 'groups.signals' | 'groups.watch'> {
     const { clock, view, onViewChange } = this.#options;
     return {
       'groups.lagTimes': ({ groupIds }) => this.#lagTimes(groupIds),
       'groups.lagHistory': ({ groupId }) => this.#store.view(groupId, clock.wallMs()),
+      'groups.signals': () => this.#options.consumerSignals?.() ?? null,
       'groups.watch': ({ groupId, isWatched }) => {
         this.#store.setWatched(groupId, isWatched);
         if (view.updateGroupAssessment(groupId, { isWatched })) onViewChange();

@@ -1,6 +1,7 @@
 // Endpoints of the Groups screen: group state and committed offsets.
 
 import * as v from 'valibot';
+import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import type { GroupDetail, OffsetChangeView, OffsetResetPlan, OffsetResetResult } from '../group-views.ts';
 import { maxGroupsPerLagRequest, type GroupLagTimes, type LagHistoryView } from '../lag-views.ts';
 import type { JournalEvent } from '../views.ts';
@@ -39,6 +40,8 @@ export const groupEndpointInputs = {
    * view are omitted.
    */
   'groups.lagTimes': v.object({ groupIds: v.pipe(v.array(groupId), v.maxLength(maxGroupsPerLagRequest)) }),
+  /** Returns the brokers' observations of consumers, or null if the brokers do not report them. */
+  'groups.signals': v.object({}),
   'groups.lagHistory': v.object({ groupId }),
   /**
    * Turns on or off the alert that Highwater raises when this group stalls or stops. Nothing changes in the cluster.
@@ -74,6 +77,7 @@ export type GroupEndpointOutputs = {
   'groups.describe': GroupDetail;
   'groups.events': readonly JournalEvent[];
   'groups.lagTimes': readonly GroupLagTimes[];
+  'groups.signals': readonly ConsumerSignal[] | null;
   'groups.lagHistory': LagHistoryView;
   'groups.watch': null;
   'clients.problems': readonly string[];

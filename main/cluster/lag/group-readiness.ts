@@ -1,0 +1,62 @@
+// Checks whether a group has its partitions, or has caught up. It requests everything from the brokers, because the
+// cluster view can be older than a record that the caller has just produced.
+
+import { plural } from '../../core/format.ts';
+import { partitionName } from '../../core/ids.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { fetchPartitionNumbers, listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
+import { requireOk } from '../cluster-error.ts';
+import { OldestUnreadRecordCache } from './unread-records.ts';
+import { GroupCoordinatorClient } from '../groups/group-coordinator.ts';
+import { describeGroup } from '../groups/group-description.ts';
+import { fetchShareOffsets } from '../groups/share-offsets.ts';
+
+export type GroupGoal = { readonly groupId: string; readonly members: number; readonly isCaughtUp: boolean };
+
+const nameOf = ({ topic, partition }: TopicPartition): string => partitionName(topic, partition);
+
+/** `missing` is null if the goal is reached. Throws if the group or a topic does not exist, or a broker is down. */
+export async function checkGroup(client: ClusterClient, clock: Clock, goal: GroupGoal) {
+  const coordinator = new GroupCoordinatorClient(client, clock);
+  const group = await describeGroup(client, coordinator, goal.groupId);
+  const { groupId, type, state, members } = group;
+  const result = (missing: string | null, uncommitted: string[] = []) => ({ group, missing, uncommitted });
+  if (members.length < goal.members) return result(`it has ${members.length} of ${plural(goal.members, 'member')}`);
+  if (members.length > 0 && state !== 'Stable') return result(`its state is ${state}`);
+  // A share group is always stable, and gives each member a partition.
+  if (type === 'share' && members.some((each) => each.assignment.length === 0)) return result('it is rebalancing');
+  const shared = (await fetchShareOffsets(client, group.coordinator, type === 'share' ? [groupId] : [])).get(groupId);
+  const committed = shared ? [] : await coordinator.fetchCommittedOffsets(groupId, { requireStable: false });
+  const offsets =
+    shared?.offsets.map((each) => ({ ...each, committedOffset: each.startOffset })) ??
+    [...committed.values()].flatMap((ofTopic) => [...ofTopic.values()]);
+  const positions = new Map(offsets.map((each) => [nameOf(each), each.committedOffset]));
+  const offsetOf = (each: TopicPartition): number | null => positions.get(nameOf(each)) ?? null;
+  const assigned = members.flatMap(({ assignment }) => assignment);
+  // Active members never advance the offsets of a topic that they no longer subscribe to.
+  const topics = (members.length > 0 ? assigned : offsets).map(({ topic }) => topic);
+  const partitions: TopicPartition[] = [];
+  for (const topic of new Set([...topics, ...members.flatMap((each) => each.topics)]))
+    for (const partition of await fetchPartitionNumbers(client, topic)) partitions.push({ topic, partition });
+  if (partitions.length === 0) return result('it has neither partitions nor committed offsets');
+  const owned = new Set(assigned.flatMap((each) => each.partitions.map((index) => partitionName(each.topic, index))));
+  const unowned = partitions.map(nameOf).find((name) => !owned.has(name));
+  if (!goal.isCaughtUp && unowned !== undefined) return result(`no member has ${unowned}`);
+  if (!goal.isCaughtUp) return result(null, partitions.filter((each) => offsetOf(each) === null).map(nameOf));
+
+  const ends = await listOffsets(client, partitions, { timestamp: listOffsetsSpecialTimestamps.latest });
+  for (const { errorCode } of ends) requireOk(errorCode);
+  const behind = ends
+    .filter((end) => (offsetOf(end) ?? 0) !== end.offset)
+    .map((end) => ({ ...end, committedOffset: offsetOf(end), logEndOffset: end.offset, lag: null, memberId: null }));
+  // Only markers and aborted records may remain. The cache is new, because an open transaction can still be aborted.
+  const unread = new OldestUnreadRecordCache(client, clock);
+  await unread.lookUp(behind);
+  const first = behind.find((each) => unread.get(each)?.kind !== 'none');
+  if (first === undefined) return result(null);
+  const found = unread.get(first);
+  const lag = `${nameOf(first)} ends at ${first.offset}, and its committed offset is ${offsetOf(first) ?? 'missing'}`;
+  return result(`${lag}${found?.kind === 'failed' ? ` (${found.problem})` : ''}; the group is ${state}`);
+}
