@@ -79,7 +79,7 @@ describe('command lines from version 0.1', () => {
 });
 
 test.each([
-  ['melt', 'there is no fault "melt"; valid kinds: cut, flap'],
+  ['melt', 'there is no fault "melt"; valid kinds: cut, refuse, flap'],
   ['flop', 'there is no fault "flop"; did you mean flap?'],
   ['cutof', 'did you mean cut-off?'],
   ['unfreeze', 'there is no fault "unfreeze"; valid kinds'],
