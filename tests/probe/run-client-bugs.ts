@@ -2,7 +2,7 @@
 // bug, and again with the release that fixes it. It stores each JSON report, and writes a table into
 // docs/reports/probes.md. Repeating the command skips the runs that already have a result.
 //
-//   --only TEXT,…   selects the bugs whose name contains one of these texts, or the groups `known` and `held-out`
+//   --only TEXT,…   selects the bugs whose name contains one of these texts
 //   --parallel N    runs N probes at the same time
 //   --engine NAME   is passed to the probe
 //   --for DURATION  is passed to the probe
@@ -18,13 +18,13 @@ import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { MissingPrerequisiteError } from '../compatibility/clients.ts';
 import { writeFiguresToReport } from '../support/reports.ts';
 import { abortOnSignals, parseIntegerOption, readCommit } from './campaign-setup.ts';
-import { clientBugs, clientLibraries, releases, type ClientBug, type Release } from './client-bugs.ts';
+import { clientBugs, clientLibraries, judgeBug, releases, type ClientBug, type Release, type ReleaseOutcome } from './client-bugs.ts';
 import { buildClientBug } from './programs.ts';
 import { row, table } from './results.ts';
 import { firstLine, runHighwater } from './trials.ts';
 
 type Job = { readonly bug: ClientBug; readonly release: Release; readonly command: readonly string[] };
-type Result = { readonly summary: string; readonly commit: string };
+type Result = ReleaseOutcome & { readonly summary: string; readonly commit: string };
 
 const engines = ['highwater', 'apache-kafka'];
 const { values } = parseArgs({
@@ -44,9 +44,7 @@ const parallel = parseIntegerOption('parallel', values.parallel, 1);
 const install = { cache: resolve(values.cache), kafkaLibs: null, schemaRegistry: null };
 const resultsDirectory = resolve(values.results ?? join(install.cache, 'probe', 'client-bug-results'));
 const limit = values.for === undefined ? [] : ['--for', values.for];
-const selected = clientBugs.filter(({ name, isHeldOut }) =>
-  values.only.split(',').some((text) => name.includes(text) || text === (isHeldOut ? 'held-out' : 'known')),
-);
+const selected = clientBugs.filter(({ name }) => values.only.split(',').some((text) => name.includes(text)));
 if (selected.length === 0) throw new Error(`no bug has "${values.only}" in its name`);
 const commit = await readCommit();
 const { signal } = abortOnSignals(parallel);
@@ -58,6 +56,8 @@ function readResult(bug: ClientBug, release: Release, engine: string): Result | 
   const file = join(directoryOf(bug, release, engine), 'result.json');
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Result) : null;
 }
+
+const listTitles = (entries: readonly { readonly title: string }[] = []): string[] => entries.map(({ title }) => title);
 
 function summarize(verdict: string, report: ProbeReport): string {
   const { findings, warnings = [], failure, undecided } = report;
@@ -75,9 +75,22 @@ async function probe({ bug, release, command }: Job): Promise<void> {
   const { verdict, stdout, stderr } = await runHighwater({ directory, env: {} }, 'report', args, signal);
   if (signal.aborted) return;
   if (verdict === 'error') return console.log(`✗ ${bug.name}, ${release}: no report: ${firstLine(stderr)}`);
-  const result: Result = { summary: summarize(verdict, JSON.parse(stdout) as ProbeReport), commit };
+  const report = JSON.parse(stdout) as ProbeReport;
+  const [findings, warnings] = [listTitles(report.findings), listTitles(report.warnings)];
+  const result: Result = { verdict, findings, warnings, summary: summarize(verdict, report), commit };
   writeFileSync(join(directory, 'result.json'), JSON.stringify(result));
   console.log(`${bug.name}, ${release}: ${result.summary}`);
+}
+
+function judge(bug: ClientBug): ReturnType<typeof judgeBug> | 'not run' {
+  const [buggy, fixed] = [readResult(bug, 'buggy', 'highwater'), readResult(bug, 'fixed', 'highwater')];
+  return buggy === null || fixed === null ? 'not run' : judgeBug(bug.symptom, buggy, fixed);
+}
+
+function formatHeadline(): string {
+  const count = (found: ReturnType<typeof judge>): number => clientBugs.filter((bug) => judge(bug) === found).length;
+  const probed = clientBugs.length - count('not run');
+  return `**Of ${probed} bugs that were known when the probe was tuned, it fails the service for ${count('verdict')}, and only warns about ${count('warning')} more.**`;
 }
 
 /** Formats one row for each bug. Results on Apache Kafka follow those on Highwater in the same cell. */
@@ -94,10 +107,10 @@ function formatTable(): string | null {
   };
   const rows = clientBugs.map((bug) => {
     const link = `[${bug.issue}](https://github.com/${clientLibraries[bug.library].repository}/issues/${bug.issue})`;
-    return row([bug.library, bug.about, link, bug.isHeldOut ? 'yes' : 'no', cell(bug, 'buggy'), cell(bug, 'fixed')]);
+    return row([bug.library, bug.about, link, judge(bug), cell(bug, 'buggy'), cell(bug, 'fixed')]);
   });
-  const head = ['library', 'bug', 'link', 'held out', 'release with the bug', 'release with the fix'];
-  return hasResults ? table(head, rows) : null;
+  const head = ['library', 'bug', 'link', 'found by', 'release with the bug', 'release with the fix'];
+  return hasResults ? `${formatHeadline()}\n\n${table(head, rows)}` : null;
 }
 
 const runs = selected.flatMap((bug) => releases.map((release) => ({ bug, release })));
