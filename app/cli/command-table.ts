@@ -11,6 +11,7 @@ import {
   confirmationOptions,
   dataDirOption,
   jsonOption,
+  localClusterOptions,
   registryOption,
   clusterSelectionOptions,
 } from './shared-options.ts';
@@ -168,7 +169,7 @@ export const commands = {
     options: {
       rack: valueOption('NAME', 'instead of ID: all brokers of this rack; add: rack of the new broker'),
       empty: flagOption('add: moves no replicas to the new broker'),
-      data: dataDirOption,
+      ...localClusterOptions,
       json: jsonOption,
     },
   },
@@ -186,7 +187,7 @@ export const commands = {
     options: {
       broker: valueOption('ID', 'add: the affected broker'),
       all: flagOption('heal: ends every fault'),
-      data: dataDirOption,
+      ...localClusterOptions,
       json: jsonOption,
       ...faultKindOptions,
     },
@@ -209,7 +210,7 @@ export const commands = {
       ],
     ],
     takesArguments: true,
-    options: { data: dataDirOption, json: jsonOption },
+    options: { ...localClusterOptions, json: jsonOption },
   },
   checkpoint: {
     task: 'run',
@@ -226,8 +227,7 @@ export const commands = {
     takesArguments: true,
     options: {
       replace: flagOption('save: replaces a checkpoint with the same name'),
-      cluster: clusterSelectionOptions.cluster,
-      data: dataDirOption,
+      ...localClusterOptions,
       ...confirmationOptions,
       json: jsonOption,
     },

@@ -44,6 +44,12 @@ export const clusterSelectionOptions = {
   ...routeOptions,
 };
 
+/** The options that select a local cluster. `selectLocalDataDir` reads them. */
+export const localClusterOptions = {
+  cluster: valueOption('NAME', 'a local cluster saved in the app (default: $HIGHWATER_CLUSTER)'),
+  data: dataDirOption,
+};
+
 /** The option for the client certificate's private key. `produce` uses `--cert-key`, because its `--key` is the record key. */
 export type PrivateKeyOption = 'key' | 'cert-key';
 

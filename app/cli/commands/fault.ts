@@ -58,7 +58,7 @@ async function add(parsed: ArgumentsOf<'fault'>, rest: readonly string[], asJson
 
 /** A freeze is a state of the process and not a fault, so `broker resume` ends it. */
 async function freeze(parsed: ArgumentsOf<'fault'>): Promise<number> {
-  const foreign = Object.keys(parsed.values).find((each) => !['data', 'json', 'broker'].includes(each));
+  const foreign = Object.keys(parsed.values).find((each) => !['cluster', 'data', 'json', 'broker'].includes(each));
   if (foreign !== undefined) throw new UsageError(`fault freeze does not take --${foreign}; it takes --broker`);
   const brokerId = brokerOf(parsed);
   await actOnBrokers('freeze', [brokerId], selectLocalDataDir(parsed), parsed.values.json === true);

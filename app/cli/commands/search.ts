@@ -108,7 +108,7 @@ function formatHits(hits: readonly SearchHit[], groups: readonly GroupView[]): s
       mark + formatPart(decoded.value, cellLengthMax.value),
     ];
   });
-  return formatTable(['TIME', 'TOPIC', 'PARTITION', 'OFFSET', 'COMMITTED PAST', 'NOT YET', 'KEY', 'VALUE'], rows);
+  return formatTable(['time', 'topic', 'partition', 'offset', 'committed past', 'not yet', 'key', 'value'], rows);
 }
 
 function formatPart(part: DecodedKeyOrValue | null, lengthMax: number): string {

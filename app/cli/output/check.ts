@@ -29,7 +29,7 @@ export function formatCheckSummary(cluster: string, summary: CheckSummary): stri
     ...findings.map(formatFinding),
     ...notChecked.map(formatNotChecked),
     formatTable(
-      outageTableHeadings.map((title) => title.toUpperCase()),
+      outageTableHeadings.map((title) => title.toLowerCase()),
       outageTableRows(summary),
     ),
     ...(hasCommands

@@ -61,6 +61,12 @@ test('selectLocalDataDir throws if $HIGHWATER_CLUSTER names an external cluster 
   expect(selectLocalDataDir(parseArguments(['--data', home], commands.quorum))).toBe(home);
 });
 
+test.each(['broker', 'fault', 'quorum'] as const)('%s takes --cluster, and rejects an external one', (name) => {
+  save('staging-eu', 'Staging EU', {});
+  const parsed = parseArguments(['--cluster', 'staging-eu'], commands[name]);
+  expect(() => selectLocalDataDir(parsed)).toThrow('--cluster names the external cluster Staging EU');
+});
+
 test.runIf(process.platform === 'linux')(
   'finds the desktop app’s connections, and rejects a name that two connections share',
   () => {

@@ -8,7 +8,7 @@ import type { SavedConnection } from '../../../main/host/workspaces/connection-s
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import type { UnixSocketListenerConfig } from '../../../main/runtime/node/private-sockets.ts';
 import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
-import { readEnvironmentVariable, resolveDataDir } from '../options.ts';
+import { readEnvironmentVariable, rejectCombinedOptions, resolveDataDir } from '../options.ts';
 import { loginOptions, type ClusterSelectionArguments, type PrivateKeyOption } from '../shared-options.ts';
 import { fetchRunningClusterView } from '../running.ts';
 import { UsageError } from '../usage.ts';
@@ -102,15 +102,18 @@ function selectCluster(parsed: ClusterSelectionArguments, keyOption: PrivateKeyO
 }
 
 /**
- * Returns the data directory of the selected local cluster. Throws UsageError if $HIGHWATER_CLUSTER selects an external
- * cluster.
+ * Returns the data directory of the selected local cluster. Throws UsageError if --cluster or $HIGHWATER_CLUSTER selects
+ * an external cluster.
  */
 export function selectLocalDataDir(parsed: ClusterSelectionArguments): string {
-  const name = parsed.values.data !== undefined ? undefined : readEnvironmentVariable('HIGHWATER_CLUSTER');
+  rejectCombinedOptions(parsed, 'cluster', 'data');
+  const { cluster, data } = parsed.values;
+  const name = cluster ?? (data === undefined ? readEnvironmentVariable('HIGHWATER_CLUSTER') : undefined);
   if (name === undefined) return resolveDataDir(parsed);
   const target = selectSavedClusterTarget(name);
   if (target.kind === 'local') return target.dataDir;
-  throw new UsageError(`$HIGHWATER_CLUSTER names the external cluster ${target.name}; select a local one with --data`);
+  const source = cluster === undefined ? '$HIGHWATER_CLUSTER' : '--cluster';
+  throw new UsageError(`${source} names the external cluster ${target.name}; select a local one with --data`);
 }
 
 /** Selects a cluster or connection that is saved in the app. Throws ClusterError. */
