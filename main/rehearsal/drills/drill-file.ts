@@ -305,7 +305,7 @@ const actions = {
     v.strictObject({
       broker: field('Target', brokerRoleSchema),
       to: field('New engine', engine, {
-        hint: 'such as apache-kafkav.strictObject({ broker: brokerRoleSchema, to: brokerEngineSchema })4.2',
+        hint: 'such as apache-kafka@4.2',
       }),
     }),
   ),
