@@ -69,8 +69,13 @@ export type ReleaseOutcome = {
  * A bug counts as found only if the fixed release lacks the symptom that the other release has. An undecided probe of
  * the fixed release does not show that.
  */
-export function judgeBug(symptom: RegExp, buggy: ReleaseOutcome, fixed: ReleaseOutcome): 'verdict' | 'warning' | 'neither' {
-  const isNew = (title: string): boolean => symptom.test(title) && ![...fixed.findings, ...fixed.warnings].includes(title);
+export function judgeBug(
+  symptom: RegExp,
+  buggy: ReleaseOutcome,
+  fixed: ReleaseOutcome,
+): 'verdict' | 'warning' | 'neither' {
+  const isNew = (title: string): boolean =>
+    symptom.test(title) && ![...fixed.findings, ...fixed.warnings].includes(title);
   if (fixed.verdict === 'undecided') return 'neither';
   return buggy.findings.some(isNew) ? 'verdict' : buggy.warnings.some(isNew) ? 'warning' : 'neither';
 }

@@ -18,7 +18,15 @@ import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { MissingPrerequisiteError } from '../compatibility/clients.ts';
 import { writeFiguresToReport } from '../support/reports.ts';
 import { abortOnSignals, parseIntegerOption, readCommit } from './campaign-setup.ts';
-import { clientBugs, clientLibraries, judgeBug, releases, type ClientBug, type Release, type ReleaseOutcome } from './client-bugs.ts';
+import {
+  clientBugs,
+  clientLibraries,
+  judgeBug,
+  releases,
+  type ClientBug,
+  type Release,
+  type ReleaseOutcome,
+} from './client-bugs.ts';
 import { buildClientBug } from './programs.ts';
 import { row, table } from './results.ts';
 import { firstLine, runHighwater } from './trials.ts';
