@@ -68,6 +68,10 @@ test('the Network panel previews the effect of a fault preset, and restores a si
   await page.keyboard.press('Delete');
   await network.getByRole('button', { name: 'Apply' }).click();
   await expect(faults.getByRole('listitem')).toHaveText(['broker 1 ↔ broker 3 cut', 'broker 2 → broker 1 cut']);
+  await network.getByRole('button', { name: 'Refuse connections' }).click();
+  await network.getByRole('button', { name: 'Apply' }).click();
+  await expect(grid.getByRole('gridcell', { name: 'From broker 1 to broker 2: refused', exact: true })).toBeVisible();
+  await expect(faults).toContainText('broker 1 → broker 2 refuses connections');
   await faults.getByRole('button', { name: 'Heal all faults' }).click();
   await expect(faults).toHaveCount(0);
   await server.close();
