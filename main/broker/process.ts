@@ -75,10 +75,13 @@ process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 
 const config = JSON.parse(readFileSync(configFile, 'utf8')) as BrokerProcessConfig;
+const { listeners = '', 'controller.listener.names': controllerName } = config.properties;
+const controllerListener = listeners.split(',').find((each) => each.startsWith(`${controllerName}:`));
 const { runtime, apply, setPeerPorts, dropMessage, losePower } = createFaultyRuntime(
   nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }),
   {
     neighbours: config.neighbours ?? [],
+    controllerPort: Number(controllerListener?.split(':').at(-1)),
     isFromBroker: isFrameFromBroker,
     block: createBoundedBlock(),
     messages: {

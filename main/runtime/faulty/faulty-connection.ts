@@ -14,6 +14,8 @@ const inHeldBytesMax = 256 * 1024;
 
 export type DuplexLink = { readonly out: OneWayLink; readonly in: OneWayLink };
 
+export const isRefused = (link: DuplexLink): boolean => link.out.isRefused || link.in.isRefused;
+
 export class FaultyConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
@@ -114,12 +116,12 @@ export class FaultyConnection implements Connection {
   }
 
   #use(link: DuplexLink): void {
-    const onChange = (): void => (link.in.isRefused || link.out.isRefused ? this.#reset() : this.#updateReading());
+    const onChange = (): void => (isRefused(link) ? this.#reset() : this.#updateReading());
     const endWatches = [link.in.watch(onChange), link.out.watch(onChange)];
     this.#out = new InFlightDataQueue(this.#clock, link.out, (piece) => this.#forwardToSocket(piece));
     this.#in = new InFlightDataQueue(this.#clock, link.in, (piece) => this.#receive(piece));
     this.#unwatch = () => endWatches.forEach((end) => end());
-    if (link.in.isRefused || link.out.isRefused) this.#reset();
+    if (isRefused(link)) this.#reset();
   }
 
   #reset(): void {

@@ -249,6 +249,11 @@ describe('a link that refuses connections', () => {
     opened.push(connection);
     return new TestPeer(connection);
   };
+  const tryToDial = (port: number): Promise<string> =>
+    dial(port).then(
+      () => 'connected',
+      (error: Error) => error.message,
+    );
 
   it.each(['in', 'out'])('closes and refuses connections to a broker until it heals: %s', async (direction) => {
     const side = await connect();
@@ -275,6 +280,15 @@ describe('a link that refuses connections', () => {
     for (const client of [old, fresh]) expect(client.closeReason?.message).toContain('ECONNRESET');
     expect(served.map(({ text }) => text).sort()).toEqual(['', 'broker-2', 'old']);
     expect(broker.isClosed).toBe(false);
+    await own.close();
+  });
+
+  it('closes a listener while every peer is refused, even if the fault is older than the listener', async () => {
+    network.apply((['clients', peerId] as const).map((peer) => ({ peer, in: refused, out: refused })));
+    const own = await network.listen({ host, port: 0 }, (connection) => new TestPeer(connection));
+    await expect.poll(() => tryToDial(own.port), { timeout: 10_000 }).toContain('refused the connection');
+    network.apply([]);
+    await expect.poll(() => tryToDial(own.port), { timeout: 10_000 }).toBe('connected');
     await own.close();
   });
 });

@@ -8,7 +8,7 @@ import type { Clock, Connection, SocketConnectOptions, Listener, ListenOptions, 
 import { NetworkError } from '../runtime.ts';
 import type { ClientTlsSettings, ClientTlsContext, ServerTlsSettings, TlsContext } from '../tls.ts';
 import type { LinkFaults, PeerBrokerPorts } from './broker-faults.ts';
-import { FaultyConnection, type DuplexLink } from './faulty-connection.ts';
+import { FaultyConnection, isRefused, type DuplexLink } from './faulty-connection.ts';
 import { InterceptingConnection } from './gated-connection.ts';
 import { OneWayLink } from './one-way-link.ts';
 import type { MessageInterceptor } from './message-gate.ts';
@@ -27,6 +27,8 @@ export type FaultyNetworkOptions = {
    * release or drop it.
    */
   readonly gate: MessageInterceptor;
+  /** The port of the controller listener, which never closes, because the node itself connects to it. */
+  readonly controllerPort?: number | undefined;
 };
 
 export class FaultyNetwork implements Network {
@@ -34,6 +36,7 @@ export class FaultyNetwork implements Network {
   readonly #clients: DuplexLink;
   readonly #peers = new Map<number, DuplexLink>();
   readonly #byPort = new Map<number, DuplexLink>();
+  readonly #listenerUpdates = new Set<() => void>();
 
   constructor(options: FaultyNetworkOptions) {
     this.#options = options;
@@ -59,6 +62,7 @@ export class FaultyNetwork implements Network {
       duplexLink.out.change(link?.out ?? faultFreeLink);
       duplexLink.in.change(link?.in ?? faultFreeLink);
     }
+    for (const update of this.#listenerUpdates) update();
   }
 
   /**
@@ -70,15 +74,45 @@ export class FaultyNetwork implements Network {
     onConnection: (connection: Connection) => void,
     peerOf = (firstBytes: Buffer): LinkEnd | null => (this.#options.isFromBroker(firstBytes) ? null : 'clients'),
   ): Promise<Listener> {
-    const { base, clock, gate } = this.#options;
+    const { base, clock, gate, controllerPort } = this.#options;
     const selectLink = (firstBytes: Buffer): DuplexLink | null => {
       const peer = peerOf(firstBytes);
       if (peer === null) return null;
       return peer === 'clients' ? this.#clients : (this.#peers.get(peer) ?? null);
     };
-    return base.listen(options, (connection) =>
-      onConnection(new InterceptingConnection(new FaultyConnection(clock, connection, selectLink), gate)),
-    );
+    const accept = (connection: Connection): void =>
+      onConnection(new InterceptingConnection(new FaultyConnection(clock, connection, selectLink), gate));
+    return options.port === controllerPort ? base.listen(options, accept) : this.#listenUnlessRefused(options, accept);
+  }
+
+  /**
+   * Closes the socket while every peer is refused, so that clients get ECONNREFUSED. If another program takes the port
+   * in the meantime, the rejection ends the process, just as it would end a start.
+   */
+  async #listenUnlessRefused(options: ListenOptions, accept: (connection: Connection) => void): Promise<Listener> {
+    const { base } = this.#options;
+    let socket: Listener | null = await base.listen(options, accept);
+    const current = { ...options, port: socket.port };
+    let queue = Promise.resolve();
+    const reconcile = async (): Promise<void> => {
+      const isOpen = this.#listenerUpdates.has(update) && ![this.#clients, ...this.#peers.values()].every(isRefused);
+      if (!isOpen) await socket?.close();
+      socket = isOpen ? (socket ?? (await base.listen(current, accept))) : null;
+    };
+    const update = (): void => void (queue = queue.then(reconcile));
+    this.#listenerUpdates.add(update);
+    update();
+    return {
+      port: current.port,
+      changeTls: (tls) => {
+        current.tls = tls;
+        socket?.changeTls?.(tls);
+      },
+      close: () => {
+        this.#listenerUpdates.delete(update);
+        return (queue = queue.then(reconcile));
+      },
+    };
   }
 
   tlsContext(tls: ServerTlsSettings): TlsContext {
@@ -107,7 +141,8 @@ export class FaultyNetwork implements Network {
   ) {
     const { clock } = this.#options;
     while (!out.isClear || !incoming.isClear) {
-      if (out.isRefused || incoming.isRefused) throw new NetworkError('refused', `${host}:${port} refused to connect`);
+      if (out.isRefused || incoming.isRefused)
+        throw new NetworkError('refused', `${host}:${port} refused the connection`);
       const arrivalMs = clock.monotonicMs() + OneWayLink.roundTripMs(out, incoming);
       const isConnected = await new Promise<boolean>((resolve) => {
         const timer = clock.at(Math.min(arrivalMs, deadlineMs), () => end(arrivalMs <= deadlineMs));

@@ -10,6 +10,7 @@ import { MessageInterceptor, type MessageInterceptorOptions } from './message-ga
 export type FaultyRuntimeOptions = {
   readonly neighbours: PeerBrokerPorts;
   readonly isFromBroker: BrokerConnectionDetector;
+  readonly controllerPort?: number | undefined;
   /** Blocks the whole process for `ms`. */
   readonly block: (ms: number) => void;
   readonly messages: MessageInterceptorOptions;
@@ -37,12 +38,12 @@ export type FaultyRuntime = {
 };
 
 export function createFaultyRuntime(base: Runtime, options: FaultyRuntimeOptions): FaultyRuntime {
-  const { neighbours, isFromBroker, block, messages } = options;
+  const { block, messages, ...peers } = options;
   const { random } = base;
   const clock = new FaultyClock(base.clock);
   const disk = new FaultyDisk({ base: base.disk, clock: base.clock, block: (ms) => (ms > 0 ? block(ms) : undefined) });
   const gate = new MessageInterceptor(messages);
-  const network = new FaultyNetwork({ base: base.network, clock: base.clock, random, neighbours, isFromBroker, gate });
+  const network = new FaultyNetwork({ base: base.network, clock: base.clock, random, gate, ...peers });
   return {
     runtime: {
       clock,

@@ -60,7 +60,9 @@ export class FaultProxy {
       onSenderClosed: (faultId) => send({ type: 'message-given-up', faultId }),
     });
     const gate = this.#gate;
-    this.#network = new FaultyNetwork({ base: network, clock, random, neighbours, isFromBroker: () => false, gate });
+    const controllerPort = listeners.find(({ kind }) => kind === 'controller')?.proxy.port;
+    const peers = { neighbours, controllerPort, isFromBroker: () => false };
+    this.#network = new FaultyNetwork({ base: network, clock, random, gate, ...peers });
     this.#errors = new InjectedErrorRegistry(clock, (faultId, failedRequests) =>
       send({ type: 'requests-failed', faultId, failedRequests }),
     );
