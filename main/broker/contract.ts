@@ -414,6 +414,8 @@ export type WriteOutcome = {
   readonly isFirstError: boolean;
   /** The start and end offset of each range for which an acknowledgement was written with acks=1. */
   readonly offsets: readonly number[];
+  /** Set if an `abandoned` batch is in the log. */
+  readonly isStored?: true;
   /** A hash of each record, or null if the records were not read. */
   readonly ids: readonly number[] | null;
 };

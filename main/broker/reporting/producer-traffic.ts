@@ -323,7 +323,9 @@ export class ProducerTraffic implements ResponseObserver {
     }
     const isError = kind === 'retriable' || kind === 'rejected';
     const error = !isError ? null : errorCode === null ? 'connection closed' : errorName(errorCode);
-    state.latest = { kind, partition, records, createdWallMs, receivedMs, atMs, error, isFirstError, offsets, ids };
+    const details = { error, isFirstError, offsets, ids };
+    const stored = kind === 'abandoned' && errorCode === ErrorCode.NONE ? ({ isStored: true } as const) : {};
+    state.latest = { kind, partition, records, createdWallMs, receivedMs, atMs, ...details, ...stored };
     traffic.outcomes.push(state.latest);
   }
 

@@ -461,6 +461,16 @@ test('a record that is sent again but never accepted counts as rejected in every
   expect(countsAt(100_000)).toEqual([undefined, 1, 1, 1]);
 });
 
+test('a retry that is stored just before its producer exits does not count as rejected', () => {
+  const { producers, at, report } = setUp();
+  for (const nowMs of [100, 300]) report(nowMs, 1, { sent: [refusal([1, 2], 100)] });
+  report(700, 1, { sent: [{ kind: 'abandoned', ids: [1], isStored: true, createdWallMs: 100 }], isConnected: false });
+  for (const nowMs of [5000, 100_000]) {
+    at(nowMs);
+    expect(producers.history.view().producers).toMatchObject([{ rejectedRecords: 1 }]);
+  }
+});
+
 test('a request that a client abandoned during a freeze gives an upper bound', () => {
   const { at, report, down, costs } = setUp({ isFrozen: true });
   report(100, 1, { sent: [{}] });

@@ -262,6 +262,7 @@ export class KnownProducers implements ProducerAccount {
       const isIgnored = isAnswer && writes.mayHaveGivenUp(brokerId, reported, createdMs, evidenceOf(producer));
       const outcome: WriteOutcome = isIgnored ? { ...reported, kind: 'abandoned', error: null } : reported;
       if (reported.kind === 'accepted') producer.records += reported.records;
+      if (reported.isStored || (isIgnored && reported.kind === 'accepted')) writes.rejected.markStored(reported);
       this.#addOffsets(brokerId, report, outcome, writes.trackDelivery(brokerId, outcome, createdMs));
       this.#addOutcome(brokerId, producer, writes, outcome, createdMs);
     }

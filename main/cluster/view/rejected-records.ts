@@ -12,6 +12,8 @@ type PendingRecord = {
   readonly sinceMs: number;
   rejectedMs: number;
   isResent: boolean;
+  /** Whether a retry is in the log, although its acknowledgement may not have reached the client. */
+  isStored?: true;
 };
 
 /** Records beyond this number are not followed, and stay counted as possibly final. */
@@ -77,13 +79,21 @@ export class RejectedRecords {
     return sinceMs;
   }
 
+  /** The records stay pending, because their producer may send them again or report them as failed. */
+  markStored({ ids }: WriteOutcome): void {
+    for (const id of ids ?? []) {
+      const record = this.#pending.get(id)?.find(({ isStored }) => !isStored);
+      if (record !== undefined) record.isStored = true;
+    }
+  }
+
   /** Stops following the records that will not be sent again. */
   expire(nowMs: number): void {
     for (const [id, list] of this.#pending) {
       while (nowMs - (list[0]?.rejectedMs ?? Infinity) > pendingMsMax) {
         const record = list.shift();
         if (record !== undefined) record.rejection.unconfirmed += 1;
-        this.#droppedCount += 1;
+        if (!record?.isStored) this.#droppedCount += 1;
         this.#count -= 1;
       }
       if (list.length === 0) this.#pending.delete(id);
@@ -101,7 +111,8 @@ export class RejectedRecords {
   /** Returns the change in the number of unconfirmed records since the last call. An accepted retry lowers it. */
   takeUnconfirmedChange(nowMs: number, isBlocked: boolean): number {
     const previous = this.#reportedCount;
-    this.#reportedCount = this.#droppedCount + this.#listUnconfirmed(nowMs, isBlocked).length;
+    const missing = this.#listUnconfirmed(nowMs, isBlocked).filter(({ isStored }) => !isStored);
+    this.#reportedCount = this.#droppedCount + missing.length;
     return this.#reportedCount - previous;
   }
 
