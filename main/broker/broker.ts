@@ -232,8 +232,9 @@ class BrokerNode implements RunningBroker {
     // Send telemetry soon after a change to any replica. Otherwise the first append to an idle broker would be reported
     // up to two seconds late. Skip this if `telemetryIntervalMs` is 0, as in tests/simulation, because every append
     // would then send a report.
-    if (config.telemetryIntervalMs > 0) this.#services.consumerSignals.onSignal = () => this.#telemetry.reportSoon();
-    if (config.telemetryIntervalMs > 0) this.#services.watchReplicaReports(() => this.#telemetry.reportSoon());
+    if (config.telemetryIntervalMs === 0) return;
+    this.#services.watchReplicaReports(() => this.#telemetry.reportSoon());
+    this.#services.consumerSignals.onSignal = () => this.#telemetry.reportSoon();
   }
 
   async start(): Promise<void> {

@@ -19,8 +19,16 @@ export type ConsumerObservation =
   | { readonly kind: 'uncommitted'; readonly groupId: string; readonly partitions: readonly string[] }
   /** ListOffsets gave the client an offset. `atMs` changes with each response, which renews `sinceMs`. */
   | { readonly kind: 'listed'; readonly partition: string; readonly atMs: number }
-  /** The client requested the partition's latest offset, and its next fetch started there. */
-  | { readonly kind: 'startedAtEnd'; readonly partition: string; readonly offset: number }
+  /**
+   * The client requested the partition's latest offset, and its next fetch started there. So does a consumer that has
+   * read up to the end, for which `servedMs` is the last time that this broker sent it records of the partition.
+   */
+  | {
+      readonly kind: 'startedAtEnd';
+      readonly partition: string;
+      readonly offset: number;
+      readonly servedMs?: number | undefined;
+    }
   /** A read_committed fetch cannot pass `offset`, the last stable offset. */
   | { readonly kind: 'heldBack'; readonly partition: string; readonly offset: number };
 

@@ -29,7 +29,7 @@ export class ClientProblemRecorder {
   }
 
   async list(isFinal: boolean): Promise<readonly string[]> {
-    const problems = (this.#problems ??= new ClientProblems());
+    const problems = (this.#problems ??= new ClientProblems(this.#supervisor.view.deliveries));
     const startMs = this.#clock.monotonicMs();
     while (isFinal && !this.#isCompleteUntil(startMs) && this.#clock.monotonicMs() - startMs < waitMsMax)
       await pause(this.#clock, pollIntervalMs);

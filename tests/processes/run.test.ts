@@ -62,7 +62,7 @@ test('after a failure, it reports the mistakes of clients that have exited, and 
   expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
   expect(stderr).toContain('highwater: the command exited with 3. The brokers saw:\n');
   expect(stderr.match(/^ {2}[A-Z].*/gm)?.sort()).toEqual([
-    '  A consumer subscribes to topic ordres, which has never had a record; did you mean orders?',
+    '  A consumer waited on topic ordres, which never had a record, but orders has records. Is one name misspelled?',
     '  Group late: The group had no committed offset, so it started at the end (auto.offset.reset=latest) and skipped 1 record of orders.',
     '  Producer checkout: 1 record for payments was rejected, last with INVALID_RECORD. The broker rejected the records; compacted topics need keys.',
   ]);
@@ -71,9 +71,11 @@ test('after a failure, it reports the mistakes of clients that have exited, and 
   expect(readdirSync(join(home, kept, 'node-1'))).toContain('orders-0');
 });
 
-test('a missing command exits with 127, and a cluster that cannot start does not run the command', async () => {
+test('a missing command exits with 127, and no command runs without its cluster or listener', async () => {
   const missing = await start(['--brokers', '1'], ['no-such-command']).ended;
   expect(missing).toMatchObject({ code: 127, stderr: 'highwater: no-such-command was not found\n' });
+  const unsecured = await start(['--brokers', '1'], node('console.log("ran")', '{secured}')).ended;
+  expect(unsecured).toMatchObject({ code: 2, stdout: '' });
   const refused = await start(['--config', 'listeners=x'], node('console.log("ran")')).ended;
   expect(refused).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining('--host localhost') as string });
 });

@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { buildCommand } from '../../../main/rehearsal/program/placeholders.ts';
 import { cliScript } from '../options.ts';
+import { UsageError } from '../usage.ts';
 import type { ReadyCluster } from './cluster-process.ts';
 
 /** Quarkus reads the first one, and then starts no broker of its own. */
@@ -34,6 +35,11 @@ export function bindCommandToCluster(
   // Each placeholder is also a variable, so `data` becomes the HIGHWATER_DATA that other commands read.
   const values = { bootstrap, data: cluster.dataDir, port: String(freePort), instance: '1' };
   const optional = { ...(registry && { registry }), ...(secured && { secured }), ...(external && { external }) };
+  const listeners = /(?<!\$)\{(secured|external)\}/g;
+  for (const [text, name = ''] of [...command, ...Object.values(env)].join(' ').matchAll(listeners)) {
+    const option = name === 'secured' ? '--user, --sasl or --tls' : '--advertise';
+    if (!(name in optional)) throw new UsageError(`${text} has no value without ${option}`);
+  }
   const built = buildCommand(command, { env: { ...addresses, ...env }, directory: null }, { ...values, ...optional });
   // HIGHWATER_CLUSTER would take precedence over HIGHWATER_DATA, and may name a real cluster.
   const variables: NodeJS.ProcessEnv = { ...process.env, HIGHWATER_CLUSTER: undefined, ...built.env };

@@ -1,6 +1,7 @@
 // Collects consumer signals (core/consumer-signals.ts) from the responses to clients, for the broker's telemetry.
 
 import { closedSignalRetentionMs, type ConsumerObservation, type ConsumerSignal } from '../../core/consumer-signals.ts';
+import { LatestDeliveries } from '../../core/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -35,6 +36,7 @@ export class ConsumerSignalCollector {
    */
   readonly #logEnds = new Map<string, number>();
   readonly #fetching = new FetchingConnections();
+  readonly #served = new LatestDeliveries();
   #hasChanged = false;
   onSignal: () => void = () => undefined;
 
@@ -189,8 +191,11 @@ export class ConsumerSignalCollector {
       const rows = each.partitions ?? [];
       const isDenied = rows.some(({ errorCode }) => errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED);
       this.#update(context, `Read ${topic}`, { kind: 'topicDenied', topic, operation: 'Read' }, isDenied);
-      for (const { partitionIndex = 0, records } of rows)
-        if (records?.length) this.#fetching.markServed(context.connectionId, partitionName(topic, partitionIndex));
+      for (const { partitionIndex = 0, highWatermark = 0, records } of rows) {
+        const [clientId, atMs] = [context.clientId ?? '', this.#clock.monotonicMs()];
+        if (records?.length)
+          this.#served.add({ clientId, partition: partitionName(topic, partitionIndex), highWatermark, atMs });
+      }
       if (request.isolationLevel !== readCommitted) continue;
       for (const { partitionIndex = 0, lastStableOffset: offset = -1, highWatermark = -1 } of rows) {
         const partition = partitionName(topic, partitionIndex);
@@ -209,9 +214,10 @@ export class ConsumerSignalCollector {
       for (const { partition: index, fetchOffset: offset } of partitions) {
         const partition = partitionName(this.#nameOf(topic, topicId), index);
         const key = logEndKey(context, partition);
-        // A consumer that has read up to the end also requests the latest offset, to compute its lag.
-        if (this.#logEnds.get(key) === offset && !this.#fetching.wasServed(context.connectionId, partition))
-          this.#update(context, partition, { kind: 'startedAtEnd', partition, offset });
+        if (this.#logEnds.get(key) === offset) {
+          const servedMs = this.#served.find(context.clientId ?? '', partition)?.atMs;
+          this.#update(context, partition, { kind: 'startedAtEnd', partition, offset, servedMs });
+        }
         this.#logEnds.delete(key);
       }
     }
@@ -233,9 +239,15 @@ export class ConsumerSignalCollector {
     }
     if (known !== undefined && JSON.stringify({ ...known, ...observation }) === JSON.stringify(known)) return;
     const source = { clientId: context.clientId ?? '', address, principal, connectionId };
+    // A lag monitor lists every partition, which must not push the rarer signals out.
+    if (known === undefined && this.#signals.size >= signalsMax) this.#dropOldestListed();
     setBounded(this.#signals, key, { ...observation, ...source, sinceMs: this.#clock.monotonicMs(), closedMs: null });
     this.#hasChanged = true;
     this.onSignal();
+  }
+
+  #dropOldestListed(): void {
+    for (const [key, { kind }] of this.#signals) if (kind === 'listed') return void this.#signals.delete(key);
   }
 }
 

@@ -12,8 +12,6 @@ type Connection = {
   readonly source: Omit<ConsumerSignal, 'kind'>;
   /** When each topic was last fetched. */
   readonly topics: Map<string, number>;
-  /** The partitions from which the connection has received records. */
-  readonly served: Set<string>;
 };
 
 export class FetchingConnections {
@@ -27,7 +25,7 @@ export class FetchingConnections {
     if (connection === undefined) {
       if (this.#connections.size >= connectionsMax) return;
       const client = { clientId: context.clientId ?? '', address, principal, connectionId };
-      connection = { source: { ...client, sinceMs: nowMs, closedMs: null }, topics: new Map(), served: new Set() };
+      connection = { source: { ...client, sinceMs: nowMs, closedMs: null }, topics: new Map() };
       this.#connections.set(connectionId, connection);
     }
     const known = connection.topics;
@@ -39,14 +37,6 @@ export class FetchingConnections {
       }
       known.set(topic, nowMs);
     }
-  }
-
-  markServed(connectionId: string, partition: string): void {
-    this.#connections.get(connectionId)?.served.add(partition);
-  }
-
-  wasServed(connectionId: string, partition: string): boolean {
-    return this.#connections.get(connectionId)?.served.has(partition) ?? false;
   }
 
   remove(connectionId: string): void {

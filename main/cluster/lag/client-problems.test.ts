@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ConsumerObservation, ConsumerSignal } from '../../core/consumer-signals.ts';
+import { LatestDeliveries } from '../../core/deliveries.ts';
 import { ClientProblems, type ObservedCluster } from './client-problems.ts';
 
 /** Builds a cluster whose topics have one partition each, from their high watermarks. */
@@ -19,7 +20,7 @@ const lookup = (groupId: string, sinceMs: number, closedMs: number | null = null
 const start = (sinceMs: number) => signal({ kind: 'startedAtEnd', partition: 'orders-0', offset: 5 }, sinceMs);
 
 test('a missing topic is reported only if it never existed', () => {
-  const problems = new ClientProblems();
+  const problems = new ClientProblems(new LatestDeliveries());
   const signals = ['ordres', 'later', 'deleted'].map((topic) => signal({ kind: 'topicMissing', topic }));
   problems.observe(cluster({ orders: 1, deleted: 1 }), [], []);
   problems.observe(cluster({ orders: 1 }), signals, []);
@@ -28,7 +29,7 @@ test('a missing topic is reported only if it never existed', () => {
 });
 
 test('skipped records are counted once, for the group that was starting, and survive the deletion of their topic', () => {
-  const problems = new ClientProblems();
+  const problems = new ClientProblems(new LatestDeliveries());
   const signals = [lookup('earlier', 0, 50), lookup('billing', 100, 300), start(110), lookup('next', 400)];
   problems.observe(cluster({ orders: 5 }, 2), signals, []);
   problems.observe(cluster({ orders: 5 }, 2), signals, []);
@@ -36,17 +37,45 @@ test('skipped records are counted once, for the group that was starting, and sur
   expect(problems.list()).toEqual([expect.stringMatching(/^Group billing: .* skipped 3 records of orders\.$/)]);
 });
 
+test('groups that start together under one client id are all named, but only as alternatives unless all skipped', () => {
+  const problems = new ClientProblems(new LatestDeliveries());
+  const signals = [lookup('one', 100), lookup('two', 105), start(110)];
+  problems.observe(cluster({ orders: 5 }), signals, []);
+  expect(problems.list()).toEqual([expect.stringMatching(/^Group one or two: /)]);
+  problems.observe(cluster({ orders: 5 }), [...signals, start(120)], []);
+  expect(problems.list()).toEqual([
+    expect.stringMatching(/^Group one: .* 5 records/),
+    expect.stringMatching(/^Group two: /),
+  ]);
+});
+
+test('a consumer that has read up to the end and reconnects there has skipped nothing, even after a failover', () => {
+  const deliveries = new LatestDeliveries();
+  const problems = new ClientProblems(deliveries);
+  const deliver = (atMs: number) =>
+    deliveries.add({ clientId: 'rdkafka', partition: 'orders-0', highWatermark: 5, atMs });
+  const reconnect = signal({ kind: 'startedAtEnd', partition: 'orders-0', offset: 5, servedMs: 150 }, 200);
+  problems.observe(cluster({ orders: 5 }), [lookup('billing', 100), reconnect], []);
+  for (const atMs of [150, 400]) {
+    deliver(atMs);
+    problems.observe(cluster({ orders: 5 }), [lookup('billing', 100), reconnect, start(300)], []);
+  }
+  expect(problems.list()).toEqual([]);
+  problems.observe(cluster({ orders: 5 }), [lookup('late', 500), start(510)], []);
+  expect(problems.list()).toEqual([expect.stringMatching(/^Group late: /)]);
+});
+
 test('a consumer with committed offsets, or on a topic without retained records, has skipped nothing', () => {
-  const problems = new ClientProblems();
+  const problems = new ClientProblems(new LatestDeliveries());
   problems.observe(cluster({ orders: 5 }), [lookup('earlier', 0, 50), start(110)], []);
   problems.observe(cluster({ orders: 5 }, 5), [lookup('billing', 200), start(210)], []);
   expect(problems.list()).toEqual([]);
 });
 
 test('a topic that was empty when it was read is no misspelling once it has records or is deleted', () => {
-  const problems = new ClientProblems();
+  const problems = new ClientProblems(new LatestDeliveries());
   problems.observe(cluster({ orders: 1, ordres: 0 }), [signal({ kind: 'fetching', topics: ['ordres'] })], []);
-  expect(problems.list()).toEqual([expect.stringContaining('did you mean orders?')]);
+  expect(problems.list()).toEqual([expect.stringContaining('but orders has records')]);
   problems.observe(cluster({ orders: 1 }), [], []);
   expect(problems.list()).toEqual([]);
   problems.observe(cluster({ orders: 1, ordres: 1 }), [], []);
@@ -54,7 +83,7 @@ test('a topic that was empty when it was read is no misspelling once it has reco
 });
 
 test('a rejected write is no problem once its retry has been accepted', () => {
-  const problems = new ClientProblems();
+  const problems = new ClientProblems(new LatestDeliveries());
   const lastError = { name: 'NOT_ENOUGH_REPLICAS', atMs: 0 };
   const totals = {
     clientId: 'shop',

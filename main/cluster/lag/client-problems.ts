@@ -5,12 +5,13 @@ import { errorMeaning } from '../../contract/error-advice.ts';
 import type { ProducerTotals } from '../../contract/producer-views.ts';
 import type { ClusterView, GroupDiagnosis } from '../../contract/views.ts';
 import type { ConsumerSignal } from '../../core/consumer-signals.ts';
+import type { LatestDeliveries } from '../../core/deliveries.ts';
 import { plural } from '../../core/format.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { findLikelyTopic } from './group-diagnoser.ts';
-import { describeStartAtEnd, explainDenial, explainUnwrittenTopic } from './group-diagnosis.ts';
-import { clientOf } from './group-signals.ts';
+import { describeStartAtEnd, explainDenial, findMisspelling } from './group-diagnosis.ts';
+import { clientOf, startupMs } from './group-signals.ts';
 
 export type ObservedCluster = Pick<ClusterView, 'topics' | 'partitions' | 'groups'>;
 type StartAtEnd = Extract<ConsumerSignal, { kind: 'startedAtEnd' }>;
@@ -25,9 +26,17 @@ export class ClientProblems {
   readonly #problems = new Map<string, () => string | undefined>();
   readonly #everExisted = new Set<string>();
   readonly #everWritten = new Set<string>();
-  /** The number of skipped records, by group and then by partition. */
-  readonly #skipped = new Map<string, Map<string, number>>();
+  /** The starts at the end of a partition, each with its groups and the number of skipped records. */
+  readonly #starts = new Map<
+    string,
+    { labels: readonly string[]; partition: string; count: number; servedMs: number }
+  >();
+  readonly #deliveries: LatestDeliveries;
   #topics: readonly string[] = [];
+
+  constructor(deliveries: LatestDeliveries) {
+    this.#deliveries = deliveries;
+  }
 
   observe(view: ObservedCluster, signals: readonly ConsumerSignal[], producers: readonly ProducerTotals[]): void {
     this.#topics = view.topics.flatMap(({ topic, internal }) => (internal ? [] : topic));
@@ -60,19 +69,33 @@ export class ClientProblems {
     if (this.#problems.size > problemsMax) this.#problems.delete(this.#problems.keys().next().value ?? key);
   }
 
+  /** A fetch names no group, so the start belongs to one of the groups that the same client id was starting then. */
   #addStart(start: StartAtEnd, own: readonly ConsumerSignal[], log?: ObservedCluster['partitions'][number]): void {
-    const lookups = own
-      .flatMap((each) => (each.kind === 'uncommitted' && each.partitions.includes(start.partition) ? each : []))
-      .filter(({ sinceMs, closedMs }) => sinceMs <= start.sinceMs && start.sinceMs <= (closedMs ?? Infinity));
-    const groupId = lookups.sort((one, other) => other.sinceMs - one.sinceMs)[0]?.groupId;
+    const { partition, sinceMs } = start;
     const count = start.offset - (log?.logStartOffset ?? Infinity);
-    if (groupId === undefined || count <= 0) return;
-    const skipped = this.#skipped.get(groupId) ?? new Map<string, number>();
-    this.#skipped.set(groupId, skipped.set(start.partition, count));
-    this.#add(`latest ${groupId}`, () => {
-      const total = [...skipped.values()].reduce((sum, each) => sum + each, 0);
-      return `Group ${groupId}: ${describeStartAtEnd(total, [...new Set([...skipped.keys()].map(topicOf))])}`;
-    });
+    if (count <= 0) return;
+    const key = `${start.connectionId} ${partition} ${sinceMs}`;
+    // Another broker may have served the client before a failover. Only the latest delivery is known, so it is kept.
+    const deliveredMs = this.#deliveries.find(start.clientId, partition)?.atMs ?? Infinity;
+    const servedMs =
+      deliveredMs < sinceMs ? deliveredMs : (this.#starts.get(key)?.servedMs ?? start.servedMs ?? -Infinity);
+    const near = own.filter((each) => Math.abs(each.sinceMs - sinceMs) <= startupMs);
+    const lookups = near
+      .flatMap((each) => (each.kind === 'uncommitted' && each.partitions.includes(partition) ? each : []))
+      .filter((each) => servedMs < each.sinceMs && each.sinceMs <= sinceMs && sinceMs <= (each.closedMs ?? Infinity));
+    const groupIds = [...new Set(lookups.map(({ groupId }) => groupId))].sort();
+    const startCount = near.filter((each) => each.kind === 'startedAtEnd' && each.partition === partition).length;
+    const labels = groupIds.length <= startCount ? groupIds : [groupIds.join(' or ')];
+    this.#starts.set(key, { labels, partition, count, servedMs });
+    for (const label of labels) this.#add(`latest ${label}`, () => this.#describeStarts(label));
+  }
+
+  #describeStarts(label: string): string | undefined {
+    const starts = [...this.#starts.values()].filter(({ labels }) => labels.includes(label));
+    const skipped = new Map(starts.map(({ partition, count }) => [partition, count]));
+    const total = [...skipped.values()].reduce((sum, each) => sum + each, 0);
+    const topics = [...new Set([...skipped.keys()].map(topicOf))];
+    return total === 0 ? undefined : `Group ${label}: ${describeStartAtEnd(total, topics)}`;
   }
 
   #addMissingTopic(topic: string): void {
@@ -95,7 +118,13 @@ export class ClientProblems {
         this.#everWritten.has(name) || (name === topic && this.#topics.includes(name) ? false : null),
       likelyTopic: (name: string) => findLikelyTopic(name, this.#topics),
     };
-    this.#add(`read ${topic}`, () => explainUnwrittenTopic(readByClient, evidence)?.sentence);
+    this.#add(`read ${topic}`, () => {
+      const written = findMisspelling(topic, readByClient, evidence);
+      return (
+        written &&
+        `A consumer waited on topic ${topic}, which never had a record, but ${written} has records. Is one name misspelled?`
+      );
+    });
   }
 }
 

@@ -119,19 +119,26 @@ function explainMissingTopic(topics: readonly string[], evidence: DiagnosisEvide
 }
 
 /** Java and kafkajs consumers create the topics that they subscribe to, so a misspelled topic usually exists. */
-export function explainUnwrittenTopic(
-  topics: readonly string[],
-  evidence: Pick<DiagnosisEvidence, 'wasWritten' | 'likelyTopic'>,
-): GroupDiagnosis | undefined {
+function explainUnwrittenTopic(topics: readonly string[], evidence: DiagnosisEvidence): GroupDiagnosis | undefined {
   for (const topic of topics) {
-    const likely = evidence.wasWritten(topic) === false ? evidence.likelyTopic(topic) : null;
-    if (likely === null || topics.includes(likely) || evidence.wasWritten(likely) !== true) continue;
-    // Names such as orders-v1 and orders-v2 differ on purpose.
-    if (likely.replaceAll(/\d/g, '') === topic.replaceAll(/\d/g, '')) continue;
+    const likely = findMisspelling(topic, topics, evidence);
+    if (likely === undefined) continue;
     const sentence = `A consumer subscribes to topic ${topic}, which has never had a record; did you mean ${likely}?`;
     return { cause: 'topic', sentence };
   }
   return undefined;
+}
+
+/** Returns a similar topic that has records and is not among those read, if `topic` has never had a record. */
+export function findMisspelling(
+  topic: string,
+  read: readonly string[],
+  evidence: Pick<DiagnosisEvidence, 'wasWritten' | 'likelyTopic'>,
+): string | undefined {
+  const likely = evidence.wasWritten(topic) === false ? evidence.likelyTopic(topic) : null;
+  if (likely === null || read.includes(likely) || evidence.wasWritten(likely) !== true) return undefined;
+  // Names such as orders-v1 and orders-v2 differ on purpose.
+  return likely.replaceAll(/\d/g, '') === topic.replaceAll(/\d/g, '') ? undefined : likely;
 }
 
 function explainDeadMember({ awaitedMembers = [] }: GroupView): GroupDiagnosis | undefined {

@@ -8,7 +8,7 @@ import { groupBy } from '../../core/group-by.ts';
 type GroupSignal = Extract<ConsumerSignal, { groupId: string }>;
 
 /** A signal on another connection belongs to a group if the same client named that group within this time. */
-const startupMs = 10_000;
+export const startupMs = 10_000;
 /** A connection that closed this long before a group was last looked up belongs to an earlier run of the consumer. */
 const earlierRunMs = 1000;
 /** These signals only identify readers, and their times do not indicate the start of a consumer. */

@@ -13,7 +13,7 @@ export type ForegroundExit = { readonly code: number | null; readonly signal: No
 const isWindows = process.platform === 'win32';
 const forwardedSignals: readonly NodeJS.Signals[] = isWindows
   ? ['SIGINT', 'SIGBREAK']
-  : ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR2'];
+  : ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'];
 /** The time between SIGTERM and SIGKILL for the processes that the program leaves behind. */
 const leftoverGraceMs = 3000;
 const leftoverPollMs = 20;
