@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { buildCommand } from '../../../main/rehearsal/program/placeholders.ts';
-import { cliScript } from '../options.ts';
+import { cliScript, readEnvironmentVariable } from '../options.ts';
 import { UsageError } from '../usage.ts';
 import type { ReadyCluster } from './cluster-process.ts';
 
@@ -41,8 +41,13 @@ export function bindCommandToCluster(
     if (!(name in optional)) throw new UsageError(`${text} has no value without ${option}`);
   }
   const built = buildCommand(command, { env: { ...addresses, ...env }, directory: null }, { ...values, ...optional });
-  // HIGHWATER_CLUSTER would take precedence over HIGHWATER_DATA, and may name a real cluster.
-  const variables: NodeJS.ProcessEnv = { ...process.env, HIGHWATER_CLUSTER: undefined, ...built.env };
+  // HIGHWATER_CLUSTER would take precedence over HIGHWATER_DATA, and may name a real cluster. The other variables that
+  // are dropped come from an enclosing `highwater run`.
+  const inherited = Object.entries(process.env).filter(
+    ([name, value]) =>
+      !/^HIGHWATER_(CLUSTER|SECURED|EXTERNAL)$/.test(name) && value !== readEnvironmentVariable('HIGHWATER_REGISTRY'),
+  );
+  const variables: NodeJS.ProcessEnv = { ...Object.fromEntries(inherited), ...built.env };
   const path = Object.keys(variables).find((name) => name.toUpperCase() === 'PATH') ?? 'PATH';
   variables[path] = [writeLauncher(cluster.dataDir), variables[path] ?? []].flat().join(delimiter);
   return { command: built.command, env: variables };
