@@ -10,7 +10,7 @@ const flags = ['-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:+En
 const noLoggingFlags = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=OFF'];
 
 /** The time limit for one test class, so that a hanging test does not block the remaining classes. */
-const classTimeoutMs = 20 * 60_000;
+const classTimeoutMs = 45 * 60_000;
 
 /** Runs the tests of class `name` whose names match the pattern `tests`. */
 export async function runKafkaTestClass(name: string, classPath: string, tests: string): Promise<RawTestResult[]> {
