@@ -3,7 +3,7 @@
 
 import { dirname, join } from 'node:path';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
-import { localHosts, type LocalHost } from '../../main/cluster/supervisor/launch.ts';
+import { localHosts } from '../../main/cluster/supervisor/launch.ts';
 import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervisor.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import { maxRackNameLength } from '../../main/contract/workspace-views.ts';
@@ -13,6 +13,7 @@ import { listProjectConcerns } from '../../main/project/project-ownership.ts';
 import { readProject } from '../../main/project/read-project.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import {
+  choiceOption,
   parseConfigOptions,
   validateHostNames,
   integerOption,
@@ -59,7 +60,7 @@ export async function parseEngineOptions(
   const profileName = profileOption(parsed);
   const secured = parseSecurityOptions(parsed);
   const advertise = advertisedHost(parsed);
-  const host = localHostOption(parsed);
+  const host = choiceOption(parsed, 'host', localHosts);
   const startTimeout = integerOption(parsed, 'start-timeout');
   const hosts = [...validateHostNames(parsed.values['tls-host'] ?? [], '--tls-host'), ...localCertificateHostNames()];
   rejectCombinedOptions(parsed, 'quick-rejoin', 'no-quick-rejoin');
@@ -112,14 +113,6 @@ function parseRacks(parsed: ArgumentsOf<'up'>): readonly string[] | undefined {
   const racks = given?.split(',').map((rack) => rack.trim());
   if (racks?.some((rack) => rack === '' || rack.length > maxRackNameLength) !== true) return racks;
   throw new UsageError(`--racks needs names of 1 to ${maxRackNameLength} characters, such as a,b,c, not "${given}"`);
-}
-
-function localHostOption({ values: { host: given } }: ArgumentsOf<'up'>): LocalHost | undefined {
-  const host = localHosts.find((each) => each === given);
-  if (given === undefined || host !== undefined) return host;
-  throw new UsageError(
-    `--host must be ${localHosts.join(' or ')}, not "${given}"; for other machines, use --advertise`,
-  );
 }
 
 function advertisedHost(parsed: ArgumentsOf<'up'>): string | undefined {

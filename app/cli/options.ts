@@ -122,13 +122,8 @@ export function profileOption(parsed: ArgumentsWith<'up', 'profile'>): 'laptop' 
 
 /** Parses the `--config name=value` pairs. */
 export function parseConfigOptions(parsed: ArgumentsWith<'up', 'config'>): Record<string, string> {
-  const result: Record<string, string> = {};
-  for (const pair of parsed.values.config ?? []) {
-    const equals = pair.indexOf('=');
-    if (equals < 1) throw new UsageError(`--config needs name=value, not "${pair}"`);
-    result[pair.slice(0, equals).trim()] = pair.slice(equals + 1).trim();
-  }
-  return result;
+  const pairs = Object.entries(pairsOption('config', parsed.values.config));
+  return Object.fromEntries(pairs.map(([name, value]) => [name.trim(), value.trim()]));
 }
 
 /** Parses the values of a repeatable option such as `--env NAME=VALUE`. */

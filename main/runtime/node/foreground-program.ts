@@ -53,7 +53,7 @@ async function endLeftovers(tree: ProgramProcessTree): Promise<void> {
 }
 
 /**
- * Tells a signal to the whole process group, such as Ctrl-C, from one to this process alone. Only the latter must be
+ * Detects whether a signal went to the whole process group, as Ctrl-C does. Such a signal must not be
  * forwarded, because many programs abort their shutdown on a second signal. Node does not reveal a signal's sender, so
  * a shell waits in the group: it has died of the signal if it no longer echoes.
  */
