@@ -86,6 +86,20 @@ describe('a consumer fetch', () => {
     }
   });
 
+  test('keeps waiting when its consumer closes the session, as in Kafka', async () => {
+    const cluster = await startSingleNode();
+    const { sessionId } = await fetch(cluster, request([fetchPosition(0, 0)], { sessionEpoch: 0 }));
+    const startMs = cluster.world.nowMs;
+    const waiting = cluster.send(1, fetchApi, request([], { sessionId, sessionEpoch: 1, maxWaitMs: 500 }));
+    await cluster.world.runFor(100);
+    const closing = cluster.send(1, fetchApi, request([], { sessionId, sessionEpoch: -1 }));
+    await cluster.world.settle(waiting);
+    expect(cluster.world.nowMs - startMs).toBeGreaterThanOrEqual(500);
+    expect(await cluster.world.settle(closing)).toMatchObject({ errorCode: ErrorCode.NONE, sessionId: 0 });
+    const afterwards = await fetch(cluster, request([], { sessionId, sessionEpoch: 2 }));
+    expect(afterwards.errorCode).toBe(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+  });
+
   test('waits at the log end until the next append', async () => {
     const cluster = await startSingleNode();
     await cluster.world.runFor(100);

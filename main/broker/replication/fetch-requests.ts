@@ -93,6 +93,11 @@ export class FetchRequestHandler {
     version: number,
     checkAccess: FetchParameters['checkAccess'] = null,
   ): Encodable<FetchResponse> | Promise<Encodable<FetchResponse>> {
+    // Kafka serves a connection's requests one at a time, so a consumer that closes its session first waits for its
+    // parked fetch. Applications notice that, because their consumer's `close()` takes as long.
+    const parked = request.sessionEpoch === finalSessionEpoch ? this.sessions.get(request.sessionId)?.wait : null;
+    if (parked instanceof FetchWait && !parked.fetch.isFollower)
+      return parked.response.then(() => this.handle(request, version, checkAccess));
     const nowMs = this.clock.monotonicMs();
     const fetch = this.parameters(request, version, checkAccess);
     const opened = this.openSession(request, version, fetch, nowMs);
@@ -103,10 +108,9 @@ export class FetchRequestHandler {
     const wantsToWait =
       fetch.maxWaitMs > 0 && hasReadable(session, fetch) && !reading.isUrgent && reading.bytes < fetch.minBytes;
     if (!wantsToWait) return this.respond(session, mode, fetch, reading, nowMs);
-    return new Promise((resolve) => {
-      const wait = new FetchWait(session, mode, fetch, resolve, this.woken);
-      this.startWaiting(wait, reading, nowMs);
-    });
+    const wait = new FetchWait(session, mode, fetch, this.woken);
+    this.startWaiting(wait, reading, nowMs);
+    return wait.response;
   }
 
   /**
@@ -418,7 +422,8 @@ class FetchWait implements FetchSessionWaiter {
   readonly session: FetchSession;
   readonly mode: Mode;
   readonly fetch: FetchParameters;
-  readonly resolve: (response: Encodable<FetchResponse>) => void;
+  resolve: (response: Encodable<FetchResponse>) => void = () => {};
+  readonly response = new Promise<Encodable<FetchResponse>>((resolve) => (this.resolve = resolve));
   readonly changed = new Set<FetchSessionEntry>();
   /** Each partition's share of `bytes`. A partition that is not listed counts as 0. */
   readonly bytesByEntry = new Map<FetchSessionEntry, number>();
@@ -432,17 +437,10 @@ class FetchWait implements FetchSessionWaiter {
   shortenWait: () => void = () => {};
   private readonly woken: FetchWait[];
 
-  constructor(
-    session: FetchSession,
-    mode: Mode,
-    fetch: FetchParameters,
-    resolve: (response: Encodable<FetchResponse>) => void,
-    wakeQueue: FetchWait[],
-  ) {
+  constructor(session: FetchSession, mode: Mode, fetch: FetchParameters, wakeQueue: FetchWait[]) {
     this.session = session;
     this.mode = mode;
     this.fetch = fetch;
-    this.resolve = resolve;
     this.woken = wakeQueue;
   }
 

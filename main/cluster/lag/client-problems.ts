@@ -18,8 +18,11 @@ type StartAtEnd = Extract<ConsumerSignal, { kind: 'startedAtEnd' }>;
 
 /** Beyond this number, the oldest problems are dropped. */
 const problemsMax = 5000;
-/** These diagnoses are taken from the live view. The others are derived from signals, which outlive their clients. */
-const liveCauses = new Set<GroupDiagnosis['cause']>(['deadMember', 'silentMember', 'rebalances', 'transaction']);
+/**
+ * These diagnoses are taken from the live view. The others are derived from signals, which outlive their clients.
+ * Frequent rebalances are left out, because tests that reuse a group id cause them too.
+ */
+const liveCauses = new Set<GroupDiagnosis['cause']>(['deadMember', 'silentMember', 'transaction']);
 
 export class ClientProblems {
   /** Each problem is worded at the end, because later events can resolve it. A missing topic may be created, for example. */

@@ -25,7 +25,7 @@ public final class KRaftQuorumImplementation implements QuorumImplementation {
         FaultHandler faultHandler
     ) {
         controller.shutdown();
-        harness = new OlderHarness(test);
+        harness = new OlderHarness(test, controller.bootstrapMetadata().featureLevel("transaction.version"));
     }
 
     public ControllerServer controllerServer() {

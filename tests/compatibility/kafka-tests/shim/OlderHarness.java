@@ -13,6 +13,9 @@ import kafka.server.ControllerServer;
 import kafka.server.KafkaBroker;
 import kafka.server.KafkaConfig;
 import kafka.server.SharedServer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.mockito.Mockito;
 import org.opentest4j.TestAbortedException;
 import scala.jdk.javaapi.CollectionConverters;
@@ -27,12 +30,14 @@ public final class OlderHarness {
     );
 
     private final Object test;
+    private final short transactionVersion;
     private final Map<Integer, OutsideBroker> brokers = new TreeMap<>();
     private HighwaterProcess process;
 
-    /** `test` is the instance of the test class. */
-    public OlderHarness(Object test) {
+    /** `test` is the instance of the test class, and `transactionVersion` the level that it formats its cluster with. */
+    public OlderHarness(Object test, short transactionVersion) {
         this.test = test;
+        this.transactionVersion = transactionVersion;
     }
 
     /** Returns a mock controller, with which a test's wait for brokers to catch up on metadata ends immediately. */
@@ -81,6 +86,16 @@ public final class OlderHarness {
         List<Integer> ports = process.ports("port");
         process.clientPorts().forEach((id, port) ->
             brokers.put(id, new OutsideBroker(process, id, port, ports.get(brokers.size()))));
+        if (transactionVersion < 2) lowerTransactionVersion();
+    }
+
+    private void lowerTransactionVersion() {
+        FeatureUpdate update = new FeatureUpdate(transactionVersion, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", process.bootstrap()))) {
+            admin.updateFeatures(Map.of("transaction.version", update), new UpdateFeaturesOptions()).all().get();
+        } catch (Exception error) {
+            throw new IllegalStateException(error);
+        }
     }
 
     private static Map<String, String> settingsOf(KafkaConfig config) {
