@@ -68,10 +68,11 @@ function readResult(bug: ClientBug, release: Release, engine: string): Result | 
 const listTitles = (entries: readonly { readonly title: string }[] = []): string[] => entries.map(({ title }) => title);
 
 function summarize(verdict: string, report: ProbeReport): string {
-  const { findings, warnings = [], failure, undecided } = report;
+  const { findings, warnings = [], failure, undecided, moments, notTried } = report;
   const reasons = [...findings.map(({ title }) => title), firstLine(failure ?? undecided ?? '')];
   const reason = reasons.filter((each) => each !== '').join('; ');
-  const outcome = reason === '' ? verdict : `${verdict}: ${reason}`;
+  const tried = `${verdict} after ${moments.length} of ${moments.length + notTried.length} moments`;
+  const outcome = reason === '' ? tried : `${tried}: ${reason}`;
   return [outcome, ...warnings.map(({ title }) => `warning: ${title}`)].join('; ');
 }
 
