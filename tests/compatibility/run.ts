@@ -127,11 +127,11 @@ async function main(): Promise<number> {
   }
   if (rows.length > 0) console.log(`\nAgainst ${values.bootstrap ?? product}:\n\n${formatClientMatrixTable(rows)}`);
   save(results, differences);
-  if (values['write-docs'] === true)
-    writeFileSync(
-      join(findProjectRoot(), 'docs/reports/clients.md'),
-      renderReport({ rows, results, differences, comparedCases, product }),
-    );
+  if (values['write-docs'] === true) {
+    const report = join(findProjectRoot(), 'docs/reports/clients.md');
+    const handWritten = /\n## Public test suites$.*/ms.exec(readFileSync(report, 'utf8'))?.[0] ?? '';
+    writeFileSync(report, renderReport({ rows, results, differences, comparedCases, product }) + handWritten);
+  }
   const areSame = differences?.every(({ reason }) => reason !== null) ?? true;
   return rows.every(allStepsPassed) && results.every(allCasesPassed) && areSame ? 0 : 1;
 }
