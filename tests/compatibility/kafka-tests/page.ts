@@ -18,12 +18,15 @@ export function renderReport(found: readonly KafkaTestOutcome[], previousReport:
     return `| ${[title, counts.passed, counts.failed, counts.differs, counts.inside].join(' | ')} |`;
   });
   const notRun = [...known].filter((name) => !hasRun(name));
-  const reasons = new Map<string, string[]>();
-  for (const { className, name, is, reason } of outcomes) {
-    if (is !== 'differs' && is !== 'failed') continue;
-    const names = reasons.get(reason) ?? [];
-    reasons.set(reason, [...names, `${simpleClassName(className)}.${name}`]);
-  }
+  const listByReason = (heading: string, status: KafkaTestOutcome['is']): string[] => {
+    const names = new Map<string, Set<string>>();
+    for (const { className, name, reason } of outcomes.filter(({ is }) => is === status))
+      names.set(reason, (names.get(reason) ?? new Set<string>()).add(`${simpleClassName(className)}.${name}`));
+    const items = [...names].map(([reason, tests]) => {
+      return `- ${status === 'failed' ? `\`${reason}\`` : reason} (${[...tests].join(', ')})`;
+    });
+    return items.length === 0 ? [] : [`## ${heading}`, '', ...items, ''];
+  };
   return `${[
     '# Apache Kafka’s own tests',
     '',
@@ -32,16 +35,15 @@ export function renderReport(found: readonly KafkaTestOutcome[], previousReport:
     'Apache Kafka 4.3.1 ships its integration tests as jars. Here they run against real Highwater clusters, with Kafka’s own clients and',
     'assertions. See `tests/compatibility/kafka-tests/README.md`.',
     '',
-    `**${all.passed} passed**, ${all.failed} failed, ${all.differs} differ for a reason listed below. ${all.inside} were skipped because they`,
+    `**At the first attempt, ${all.passed} passed, ${all.failed} failed, and ${all.differs} differ for a known reason.** ${all.inside} were skipped because they`,
     'inspect Kafka’s internal objects, load its plugins, need an unsupported cluster setup, or are disabled in Kafka.',
     '',
     '| area | passed | failed | differs | skipped |',
     '| --- | --- | --- | --- | --- |',
     ...rows,
     '',
-    ...(reasons.size === 0 ? [] : ['## Differences', '']),
-    ...[...reasons].map(([reason, names]) => `- ${reason} (${[...new Set(names)].join(', ')})`),
-    ...(reasons.size === 0 ? [] : ['']),
+    ...listByReason('Failures', 'failed'),
+    ...listByReason('Differences', 'differs'),
     '## Classes',
     '',
     ...areas.map(({ title, classes }) => `- **${title}:** ${listNames(classes.filter(hasRun))}.`),

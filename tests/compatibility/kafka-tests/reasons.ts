@@ -9,12 +9,12 @@ const reasons: readonly Reason[] = [
     reason: 'The test expects entries in the order of one of Kafka’s hash tables.',
   },
   {
-    tests: /^(ClusterToolTest\.testListEndpoints|DescribeClusterRequestTest\.)/,
-    reason: 'Brokers advertise 127.0.0.1, but the tests expect localhost.',
+    tests: /^ClusterToolTest\.testListEndpointsWithBootstrapController/,
+    reason: 'Controllers advertise 127.0.0.1, but the test expects localhost.',
   },
   {
     tests:
-      /^(ClusterToolTest\.testUnregister|DescribeFeaturesTest\.testSendRequestToWrongNodeType|StaticBrokerConfigTest\.testInternalConfigs|MetadataQuorumCommandTest\.testDescribeQuorum|PlaintextAdminIntegrationTest\.testElectUnclean)/,
+      /^(ClusterToolTest\.testUnregister|DescribeFeaturesTest\.testSendRequestToWrongNodeType|StaticBrokerConfigTest\.testInternalConfigs|MetadataQuorumCommandTest\.testDescribeQuorum|DescribeQuorumRequestTest\.|PlaintextAdminIntegrationTest\.testElectUnclean|PlaintextProducerSendTest\.testSendToPartitionWithFollowerShutdown|ResetConsumerGroupOffsetTest\.testResetOffsetsWithOfflinePartitionNotIn)/,
     reason:
       'The tests assume separate controllers, but the harness starts every broker as a controller too. It does not use `--controllers`.',
   },
@@ -40,11 +40,6 @@ const reasons: readonly Reason[] = [
   {
     tests: /^(ConsumerIntegrationTest\.testRackAwareAssignment|ShareConsumerRackAwareTest\.)/,
     reason: 'Highwater cannot load an assignor written as a Java class.',
-  },
-  {
-    tests: /^PlaintextConsumerCloseTest\.test(Classic|Async)ConsumerCloseWithDefaultTakesAtLeastFetchMaxWaitMs$/,
-    reason:
-      'The test compares durations with different start times: the last fetch is already waiting when close() is called.',
   },
   {
     tests:

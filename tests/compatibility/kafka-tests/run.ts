@@ -39,6 +39,7 @@ const artifacts = [
 ];
 const thirdPartyArtifacts = [
   'org.junit.platform:junit-platform-launcher:1.13.1',
+  'junit:junit:4.13.2',
   'org.mockito:mockito-core:5.20.0',
   'org.hamcrest:hamcrest:3.0',
   'org.slf4j:slf4j-simple:1.7.36',
