@@ -68,8 +68,7 @@ export class ClientProblems {
   }
 
   #add(key: string, word: () => string | undefined): void {
-    this.#problems.set(key, word);
-    if (this.#problems.size > problemsMax) this.#problems.delete(this.#problems.keys().next().value ?? key);
+    setBounded(this.#problems, key, word);
   }
 
   /** A fetch names no group, so the start belongs to one of the groups that the same client id was starting then. */
@@ -89,7 +88,7 @@ export class ClientProblems {
     const groupIds = [...new Set(lookups.map(({ groupId }) => groupId))].sort();
     const startCount = near.filter((each) => each.kind === 'startedAtEnd' && each.partition === partition).length;
     const labels = groupIds.length <= startCount ? groupIds : [groupIds.join(' or ')];
-    this.#starts.set(key, { labels, partition, count, servedMs });
+    setBounded(this.#starts, key, { labels, partition, count, servedMs });
     for (const label of labels) this.#add(`latest ${label}`, () => this.#describeStarts(label));
   }
 
@@ -129,6 +128,11 @@ export class ClientProblems {
       );
     });
   }
+}
+
+function setBounded<Value>(map: Map<string, Value>, key: string, value: Value): void {
+  map.set(key, value);
+  if (map.size > problemsMax) map.delete(map.keys().next().value ?? key);
 }
 
 const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
