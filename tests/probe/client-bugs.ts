@@ -50,7 +50,7 @@ const rows: readonly Row[] = [
   ['kafkajs-replica', 'kafkajs', 1351, '2.0.0', '2.0.1', 'kafkajs-service.mjs', 'does not retry REPLICA_NOT_AVAILABLE', exitsOrStalls],
   ['kp-fetch', 'kafka-python', 2554, '2.1.1', '2.1.2', 'kafka_python_batches.py', 'mishandles retriable Fetch errors', exitsOrStalls],
   ['sarama-offset-fetch', 'sarama', 3574, 'v1.49.0', 'v1.50.0', 'sarama-sync', 'does not retry the first offset fetch after a coordinator error', exitsOrStalls],
-  ['sarama-leaderless', 'sarama', 3101, 'v1.45.0', 'v1.45.1', 'sarama-sync', 'does not recover from a partition without a leader', exitsOrStalls],
+  ['sarama-leaderless', 'sarama', 3101, 'v1.45.0', 'v1.45.1', 'sarama-sync', 'does not recover from a partition without a leader', /stops processing|does not recover/],
 ];
 
 export const clientBugs: readonly ClientBug[] = rows.map((row) => {
