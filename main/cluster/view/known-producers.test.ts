@@ -317,6 +317,17 @@ test('a late acknowledgement on an open connection neither ends nor makes a paus
   expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 5000 }]);
 });
 
+test('an acknowledgement that comes after the producer’s own timeout is no certain loss, even on an open connection', () => {
+  const { apply, report, failOver } = setUp({ software: 'apache-kafka-java', acks: 1, isFrozen: true });
+  failOver();
+  const late = { records: 2, ids: [7, 8], createdWallMs: 1000, offsets: [10, 12] };
+  const timely = { ids: [9], createdWallMs: 5800, offsets: [12, 13] };
+  report(7000, 1, { sent: [late, timely], timeoutMs: 2000 });
+  expect(apply(7100, 1, { events: [truncation] })).toMatchObject([
+    { entry: { acknowledged: [{ records: 3, uncertain: 2 }] } },
+  ]);
+});
+
 test('the copies of a record that a client sent again on the same connection are not certain losses', () => {
   const { apply, report, failOver } = setUp({ software: '', acks: 1, isFrozen: true });
   failOver();

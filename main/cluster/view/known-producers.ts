@@ -263,7 +263,7 @@ export class KnownProducers implements ProducerAccount {
       const outcome: WriteOutcome = isIgnored ? { ...reported, kind: 'abandoned', error: null } : reported;
       if (reported.kind === 'accepted') producer.records += reported.records;
       if (reported.isStored || (isIgnored && reported.kind === 'accepted')) writes.rejected.markStored(reported);
-      this.#addOffsets(brokerId, report, outcome, writes.trackDelivery(brokerId, outcome, createdMs));
+      this.#addOffsets(brokerId, report, outcome, writes.trackDelivery(brokerId, outcome, createdMs, report.timeoutMs));
       this.#addOutcome(brokerId, producer, writes, outcome, createdMs);
     }
     if (producer === null) return;

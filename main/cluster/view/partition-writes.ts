@@ -181,13 +181,20 @@ export class PartitionWrites {
   }
 
   /** Returns the state of each record of an acknowledgement that may not have reached the client, or undefined if it did. */
-  trackDelivery(brokerId: number, { kind, ids, atMs }: WriteOutcome, createdMs: number): AcknowledgedRange['stateOf'] {
-    if (kind === 'accepted' && (ids === null || atMs - createdMs < timeoutMsMin)) return undefined;
+  trackDelivery(
+    brokerId: number,
+    { kind, ids, atMs }: WriteOutcome,
+    createdMs: number,
+    timeoutMs = Infinity,
+  ): AcknowledgedRange['stateOf'] {
+    // Java fails a batch in flight at its delivery timeout, which is at least its request timeout, and keeps the connection.
+    const mayBeIgnored = kind !== 'accepted' || atMs - createdMs >= Math.max(timeoutMsMin, timeoutMs - coveredMs);
+    if (!mayBeIgnored && (ids === null || atMs - createdMs < timeoutMsMin)) return undefined;
     return (index) => {
       const id = ids?.[index];
       if (this.#wasAcceptedElsewhere(brokerId, id)) return 'resent';
       // KafkaJS sends a record again on the same connection after a timeout, and ignores the earlier responses.
-      return kind !== 'accepted' || this.#acceptedBy.get(id ?? NaN) === null ? 'uncertain' : 'acknowledged';
+      return mayBeIgnored || this.#acceptedBy.get(id ?? NaN) === null ? 'uncertain' : 'acknowledged';
     };
   }
 
