@@ -14,6 +14,11 @@ import { RawClient } from '../support/raw-client.ts';
 const { startCluster } = (await import(new URL('../../dist/embed.js', import.meta.url).href)) as typeof embed;
 const seeds = (process.env['HIGHWATER_RESTORE_SEEDS'] ?? '2,3').split(',').map(Number);
 const topic = 'orders';
+/**
+ * The cluster must return at the same addresses, and holds no ports while it is stopped. It therefore stays below the
+ * ranges from which the clusters of other tests take theirs.
+ */
+const port = 12_000 + 200 * (process.pid % 30);
 
 type Client = { readonly producer: Producer; readonly isTransactional: boolean };
 type OpenTransaction = { readonly transaction: Transaction; readonly values: readonly string[] };
@@ -116,12 +121,12 @@ test.each(seeds)(
     const configs = seed % 2 === 0 ? { 'metadata.log.max.record.bytes.between.snapshots': '2000' } : {};
     let cluster = await startCluster({
       dataDir,
+      port,
       topics: [{ name: topic, partitions: 1 }],
       schemaRegistry: true,
       configs,
     });
-    const { bootstrap } = cluster;
-    const writers = new Writers(bootstrap);
+    const writers = new Writers(cluster.bootstrap);
     onTestFinished(() => writers.close().finally(() => cluster.stop().finally(remove)));
     const saved = new Map<string, readonly string[]>();
     let undo: readonly string[] | null = null;
@@ -131,7 +136,6 @@ test.each(seeds)(
     /** Restores a checkpoint, or undoes the last restore if `name` is null. */
     const restore = async (name: string | null, isOffline: boolean): Promise<void> => {
       if (isOffline) {
-        const port = Number(bootstrap.split(',')[0]?.split(':')[1]);
         await cluster.stop();
         const verb = name === null ? ['undo'] : ['restore', name];
         expect(await runHighwaterCli('checkpoint', ...verb, '--yes', '--data', dataDir)).toMatchObject({ code: 0 });
