@@ -50,13 +50,14 @@ export class HighwaterCluster {
     const supervisor = spawn(process.execPath, [resolveCliPath(), ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
     killOnExit(supervisor);
     let output = '';
+    let errors = '';
     const line = await new Promise<string>((resolve, reject) => {
-      supervisor.stderr.on('data', (chunk: Buffer) => (output += chunk.toString()));
+      supervisor.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()));
       supervisor.stdout.on('data', (chunk: Buffer) => {
         output += chunk.toString();
         if (output.includes('\n')) resolve(output.slice(0, output.indexOf('\n')));
       });
-      supervisor.on('exit', (code) => reject(new Error(`highwater up ended with code ${code}: ${output}`)));
+      supervisor.on('exit', (code) => reject(new Error(`highwater up ended with code ${code}: ${errors}`)));
     });
     const { bootstrap } = JSON.parse(line) as { bootstrap: string };
     return new HighwaterCluster(directory, bootstrap, supervisor);
