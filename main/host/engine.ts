@@ -49,6 +49,7 @@ import {
 } from '../check/rehearse/outage-rehearsal-service.ts';
 import type { Project } from '../project/project.ts';
 import { joinProgressLines } from './progress-lines.ts';
+import { waitForStartedView } from './wait-for-started-view.ts';
 import { runAllSteps } from './run-all-steps.ts';
 import { LocalClusterHandlers } from './local-cluster-handlers.ts';
 import { ClusterViewPublisher } from './cluster-view-publisher.ts';
@@ -325,6 +326,7 @@ export class Engine implements LocalOrExternalCluster {
     if (project !== undefined) await this.#applyProject(project);
     await createStartupTopics(this.#runtime, this.#endpoints, firstTopics);
     await this.#revertLeftoverChanges();
+    await waitForStartedView(this.#runtime.clock, () => this.view(), this.#options);
     return started;
   }
 

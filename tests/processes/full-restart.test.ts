@@ -35,3 +35,17 @@ test('a cluster restart restores the preferred leaders and keeps a schema regist
   });
   expect(await subjects()).toEqual([]);
 });
+
+test('the status lists the topics as soon as the cluster is ready, at its first launch and at the next one', async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'highwater-restart-'));
+  onTestFinished(() => rmSync(dataDir, { recursive: true }));
+  for (const firstTopics of [{ topics: [{ name: 'orders', partitions: 2 }], offsetsTopic: true }, {}]) {
+    const engine = await Engine.prepare({ dataDir, port: 0, brokerScript, brokers: 1, firstTopics });
+    try {
+      await engine.start();
+      expect(engine.view().partitions).toHaveLength(52);
+    } finally {
+      await engine.stop();
+    }
+  }
+});

@@ -128,7 +128,10 @@ export class TelemetryReporter<Replica = ReplicaReport, Group = GroupReport, Cou
         // records.
         if (delta.topics === null && delta.changedBrokers.size === 0) return;
         this.#noteDelta(delta);
-        this.reportSoon();
+        // A cluster's start waits for the report of its brokers' registrations, and these change only rarely.
+        if (delta.changedBrokers.size > 0 && this.#sources.isActiveController())
+          this.#schedule(this.#clock.monotonicMs());
+        else this.reportSoon();
       },
     };
   }
