@@ -3,6 +3,9 @@
 import { ClientProblems } from '../cluster/lag/client-problems.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { errorRetryMs } from '../cluster/view/rejected-records.ts';
+import type { EndpointOutputs } from '../contract/contract.ts';
+import type { BrokerView } from '../contract/views.ts';
+import { formatList } from '../core/format.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Clock } from '../runtime/runtime.ts';
 
@@ -13,6 +16,8 @@ const pollIntervalMs = 50;
 export class ClientProblemRecorder {
   readonly #clock: Clock;
   readonly #supervisor: Supervisor;
+  /** The brokers that have died without a last report. */
+  readonly #killed = new Set<number>();
   #problems: ClientProblems | null = null;
 
   constructor(clock: Clock, supervisor: Supervisor) {
@@ -24,26 +29,35 @@ export class ClientProblemRecorder {
     if (this.#problems === null) return;
     const { view, consumerSignals } = this.#supervisor;
     const current = view.view();
+    for (const { id, process } of current.brokers)
+      if (process === 'killed' || process === 'crashed') this.#killed.add(id);
     view.producers.update(current.monotonicMs);
     this.#problems.observe(current, [...consumerSignals.values()].flat(), view.producers.history.view().producers);
   }
 
-  async list(isFinal: boolean): Promise<readonly string[]> {
+  async list(isFinal: boolean): Promise<EndpointOutputs['clients.problems']> {
+    // A checkpoint replaces the engine, and with it the recorder that got the first request.
+    const gaps = isFinal && this.#problems === null ? ['A checkpoint has cleared the earlier problems.'] : [];
     const problems = (this.#problems ??= new ClientProblems(this.#supervisor.view.deliveries));
     const startMs = this.#clock.monotonicMs();
-    while (isFinal && !this.#isCompleteUntil(startMs) && this.#clock.monotonicMs() - startMs < waitMsMax)
+    const isWaiting = (): boolean => this.#listSilent(startMs).some(({ process }) => process === 'running');
+    while (isFinal && isWaiting() && this.#clock.monotonicMs() - startMs < waitMsMax)
       await pause(this.#clock, pollIntervalMs);
     this.observe();
-    return problems.list();
+    const silent = isFinal ? this.#listSilent(startMs).filter(({ process }) => process !== 'stopped') : [];
+    const ids = [...new Set([...this.#killed, ...silent.map(({ id }) => id)])].sort((first, second) => first - second);
+    const [brokers, their] = ids.length === 1 ? ['Broker', 'its'] : ['Brokers', 'their'];
+    if (ids.length > 0) gaps.push(`${brokers} ${formatList(ids)} may not have reported ${their} last requests.`);
+    return { problems: problems.list(), gaps };
   }
 
-  /** Whether every running broker has reported since `endMs`, and no retry of a rejected write can still be expected. */
-  #isCompleteUntil(endMs: number): boolean {
+  /** Lists the brokers that have not reported since `endMs`, or since the last time to expect a rejected write's retry. */
+  #listSilent(endMs: number): readonly BrokerView[] {
     const { view, reportedMs } = this.#supervisor;
     const retriesMs = view.producers.history
       .view()
       .producers.map(({ lastError }) => (lastError?.atMs ?? 0) + errorRetryMs);
     const dueMs = Math.max(endMs, ...retriesMs);
-    return view.brokerViews().every(({ id, process }) => process !== 'running' || (reportedMs.get(id) ?? 0) > dueMs);
+    return view.brokerViews().filter(({ id }) => (reportedMs.get(id) ?? 0) <= dueMs);
   }
 }

@@ -71,6 +71,17 @@ test('after a failure, it reports the mistakes of clients that have exited, and 
   expect(readdirSync(join(home, kept, 'node-1'))).toContain('orders-0');
 });
 
+test.each([
+  ['broker freeze 1', 'Broker 1 may not have reported its last requests.'],
+  ['broker kill 1', 'Broker 1 may not have reported its last requests.'],
+  ['checkpoint save first', 'A checkpoint has cleared the earlier problems.'],
+])('after `highwater %s`, the report of a failure says what is unknown', async (command, gap) => {
+  const script = `require('node:child_process').execSync('highwater ${command}'); process.exit(3);`;
+  const { code, stderr } = await start(['--brokers', '1'], node(script)).ended;
+  expect(code).toBe(3);
+  expect(stderr).toContain(`highwater: the command exited with 3. ${gap} The brokers reported no rejected writes`);
+});
+
 test('a missing command exits with 127, and no command runs without its cluster or listener', async () => {
   const missing = await start(['--brokers', '1'], ['no-such-command']).ended;
   expect(missing).toMatchObject({ code: 127, stderr: 'highwater: no-such-command was not found\n' });

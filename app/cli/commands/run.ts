@@ -39,13 +39,15 @@ export async function run(args: string[]): Promise<number> {
   const ready = await cluster.ready;
   if (ready === null || parentExit.signal.aborted) return (await cluster.stop()) || 1;
   let exit: ForegroundExit;
+  let clusterExitCode: number;
   try {
     if (parsed.values.json === true) console.error(JSON.stringify(ready));
     else if (ready.uiUrl !== null) console.error(`highwater: the app is at ${ready.uiUrl}`);
     exit = await runOnCluster(user, ready, parentExit.signal);
   } finally {
-    await cluster.stop();
+    clusterExitCode = await cluster.stop();
   }
+  if (clusterExitCode !== 0) console.error('highwater: the cluster did not shut down cleanly');
   if (parsed.values.keep === true)
     console.error(
       `highwater: the data is kept; open it with: highwater app --no-demo --data ${quotePath(ready.dataDir)}`,
@@ -99,13 +101,18 @@ async function runOnCluster(user: UserCommand, cluster: ReadyCluster, abort: Abo
 async function printProblems({ dataDir, engine }: ReadyCluster, failure: string): Promise<void> {
   const note = (text: string): void => console.error(`highwater: ${failure}${text}`);
   try {
-    const problems = await sendRequestToRunningCluster(dataDir, 'clients.problems', { isFinal: true });
+    const { problems, gaps } = await sendRequestToRunningCluster(dataDir, 'clients.problems', { isFinal: true });
     const isApacheKafka = engine.name === 'apache-kafka';
-    const caveat = isApacheKafka ? ' (Apache Kafka does not report skipped records or missing topics)' : '';
+    const caveats = [
+      ...gaps,
+      ...(isApacheKafka ? ['Apache Kafka does not report skipped records or missing topics.'] : []),
+    ];
+    const lead = ['.', ...caveats, `The brokers ${gaps.length > 0 ? 'reported' : 'saw'}`].join(' ');
     const checked = isApacheKafka ? 'rejected writes' : 'rejected writes, skipped records or missing topics';
-    if (problems.length === 0) return note(`. The brokers saw no ${checked}${caveat}.`);
-    const omitted = problems.length - shownProblemsMax;
-    note(`. The brokers saw${omitted > 0 ? ` ${plural(problems.length, 'problem')}, most recently` : ''}${caveat}:`);
+    if (problems.length === 0) return note(`${lead} no ${checked}.`);
+    note(
+      `${lead}${problems.length > shownProblemsMax ? ` ${plural(problems.length, 'problem')}, most recently` : ''}:`,
+    );
     for (const problem of problems.slice(-shownProblemsMax)) console.error(`  ${escapeToOneLine(problem)}`);
   } catch (error) {
     note(`, and what the brokers saw is unknown: ${errorMessage(error)}`);

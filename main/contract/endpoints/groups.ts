@@ -80,7 +80,8 @@ export type GroupEndpointOutputs = {
   'groups.signals': readonly ConsumerSignal[] | null;
   'groups.lagHistory': LagHistoryView;
   'groups.watch': null;
-  'clients.problems': readonly string[];
+  /** Each gap is a sentence that names something whose problems are unknown, such as a frozen broker. */
+  'clients.problems': { readonly problems: readonly string[]; readonly gaps: readonly string[] };
   'groups.setQuickRejoin': null;
   'groups.previewReset': OffsetResetPlan;
   'groups.reset': OffsetResetResult;
