@@ -1,5 +1,7 @@
 // The latest Fetch response with records, for each client id and partition. Stalls of consumers are measured with it.
 
+import { setBounded } from './set-bounded.ts';
+
 export type Delivery = {
   readonly clientId: string;
   /** The partition's name, such as `orders-0`. */
@@ -21,8 +23,7 @@ export class LatestDeliveries {
     // A former leader can report after its successor.
     if (delivery.atMs < (this.#latest.get(key)?.atMs ?? -Infinity)) return;
     this.#latest.delete(key);
-    this.#latest.set(key, delivery);
-    if (this.#latest.size > deliveriesMax) this.#latest.delete(this.#latest.keys().next().value ?? key);
+    setBounded(this.#latest, key, delivery, deliveriesMax);
   }
 
   find(clientId: string, partition: string): Delivery | undefined {

@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { buildCommand } from '../../../main/rehearsal/program/placeholders.ts';
+import { buildCommand, listPlaceholders } from '../../../main/rehearsal/program/placeholders.ts';
 import { cliScript, readEnvironmentVariable } from '../options.ts';
 import { UsageError } from '../usage.ts';
 import type { ReadyCluster } from './cluster-process.ts';
@@ -18,6 +18,10 @@ const registryVariables = [
   'SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL',
   'MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_SCHEMA_REGISTRY_URL',
 ];
+const listenerOptions = new Map([
+  ['secured', '--user, --sasl or --tls'],
+  ['external', '--advertise'],
+]);
 
 export type UserCommand = { readonly command: readonly string[]; readonly env: Readonly<Record<string, string>> };
 
@@ -35,10 +39,9 @@ export function bindCommandToCluster(
   // Each placeholder is also a variable, so `data` becomes the HIGHWATER_DATA that other commands read.
   const values = { bootstrap, data: cluster.dataDir, port: String(freePort), instance: '1' };
   const optional = { ...(registry && { registry }), ...(secured && { secured }), ...(external && { external }) };
-  const listeners = /(?<!\$)\{(secured|external)\}/g;
-  for (const [text, name = ''] of [...command, ...Object.values(env)].join(' ').matchAll(listeners)) {
-    const option = name === 'secured' ? '--user, --sasl or --tls' : '--advertise';
-    if (!(name in optional)) throw new UsageError(`${text} has no value without ${option}`);
+  for (const name of listPlaceholders([...command, ...Object.values(env)])) {
+    const option = listenerOptions.get(name);
+    if (option !== undefined && !(name in optional)) throw new UsageError(`{${name}} has no value without ${option}`);
   }
   const built = buildCommand(command, { env: { ...addresses, ...env }, directory: null }, { ...values, ...optional });
   // HIGHWATER_CLUSTER would take precedence over HIGHWATER_DATA, and may name a real cluster. The other variables that

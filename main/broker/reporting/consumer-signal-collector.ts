@@ -3,6 +3,7 @@
 import { closedSignalRetentionMs, type ConsumerObservation, type ConsumerSignal } from '../../core/consumer-signals.ts';
 import { LatestDeliveries } from '../../core/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
+import { setBounded } from '../../core/set-bounded.ts';
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -177,7 +178,8 @@ export class ConsumerSignalCollector {
       for (const { partitionIndex = 0, offset = -1 } of partitions) {
         const [partition, atMs] = [partitionName(name, partitionIndex), this.#clock.monotonicMs()];
         if (offset >= 0) this.#update(context, partition, { kind: 'listed', partition, atMs });
-        if (offset > 0 && latest.has(partitionIndex)) setBounded(this.#logEnds, logEndKey(context, partition), offset);
+        if (offset > 0 && latest.has(partitionIndex))
+          setBounded(this.#logEnds, logEndKey(context, partition), offset, signalsMax);
       }
     }
   };
@@ -241,7 +243,8 @@ export class ConsumerSignalCollector {
     const source = { clientId: context.clientId ?? '', address, principal, connectionId };
     // A lag monitor lists every partition, which must not push the rarer signals out.
     if (known === undefined && this.#signals.size >= signalsMax) this.#dropOldestListed();
-    setBounded(this.#signals, key, { ...observation, ...source, sinceMs: this.#clock.monotonicMs(), closedMs: null });
+    const signal = { ...observation, ...source, sinceMs: this.#clock.monotonicMs(), closedMs: null };
+    setBounded(this.#signals, key, signal, signalsMax);
     this.#hasChanged = true;
     this.onSignal();
   }
@@ -259,9 +262,4 @@ function isFromFollower(route: Route, request: unknown): boolean {
 
 function logEndKey({ clientAddress, clientId }: RequestContext, partition: string): string {
   return `${clientAddress} ${partition} ${clientId ?? ''}`;
-}
-
-function setBounded<Value>(map: Map<string, Value>, key: string, value: Value): void {
-  map.set(key, value);
-  if (map.size > signalsMax) map.delete(map.keys().next().value ?? key);
 }

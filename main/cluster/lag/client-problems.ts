@@ -9,6 +9,7 @@ import type { LatestDeliveries } from '../../core/deliveries.ts';
 import { plural } from '../../core/format.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
+import { setBounded } from '../../core/set-bounded.ts';
 import { findLikelyTopic } from './group-diagnoser.ts';
 import { describeStartAtEnd, explainDenial, findMisspelling } from './group-diagnosis.ts';
 import { clientOf, startupMs } from './group-signals.ts';
@@ -68,7 +69,7 @@ export class ClientProblems {
   }
 
   #add(key: string, word: () => string | undefined): void {
-    setBounded(this.#problems, key, word);
+    setBounded(this.#problems, key, word, problemsMax);
   }
 
   /** A fetch names no group, so the start belongs to one of the groups that the same client id was starting then. */
@@ -88,7 +89,7 @@ export class ClientProblems {
     const groupIds = [...new Set(lookups.map(({ groupId }) => groupId))].sort();
     const startCount = near.filter((each) => each.kind === 'startedAtEnd' && each.partition === partition).length;
     const labels = groupIds.length <= startCount ? groupIds : [groupIds.join(' or ')];
-    setBounded(this.#starts, key, { labels, partition, count, servedMs });
+    setBounded(this.#starts, key, { labels, partition, count, servedMs }, problemsMax);
     for (const label of labels) this.#add(`latest ${label}`, () => this.#describeStarts(label));
   }
 
@@ -128,11 +129,6 @@ export class ClientProblems {
       );
     });
   }
-}
-
-function setBounded<Value>(map: Map<string, Value>, key: string, value: Value): void {
-  map.set(key, value);
-  if (map.size > problemsMax) map.delete(map.keys().next().value ?? key);
 }
 
 const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));

@@ -8,6 +8,7 @@ import { copiesInputTimestamps, keepsTimestamps } from '../../core/client-librar
 import type { AcknowledgedLoss, JournalEntry, JournalEvent } from '../../core/journal.ts';
 import { demoClientId, isBuiltInProducerClientId } from '../../core/own-clients.ts';
 import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
+import { setBounded } from '../../core/set-bounded.ts';
 import { AcknowledgedOffsets, type AcknowledgedRange } from './acknowledged-offsets.ts';
 import type { ObservedBrokerTelemetry } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
@@ -355,8 +356,7 @@ export class KnownProducers implements ProducerAccount {
     if (known !== undefined) return known;
     const { clientId, topic } = producer.latest;
     const writes = new PartitionWrites((pause) => {
-      this.#pauses.set(pause, { clientId, topic, partition });
-      if (this.#pauses.size > pausesMax) this.#pauses.delete(this.#pauses.keys().next().value ?? pause);
+      setBounded(this.#pauses, pause, { clientId, topic, partition }, pausesMax);
       if (pause.cause !== 'slow' && pause.toMs - pause.fromMs >= pauseMsMin) addToLastFailure(producer, pause);
     });
     producer.partitions.set(partition, writes);

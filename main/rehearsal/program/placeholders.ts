@@ -20,11 +20,16 @@ export function fillPlaceholders(text: string, values: PlaceholderValues): strin
   return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => valueOf(values, name) ?? placeholder);
 }
 
+/** Lists the names of the placeholders in the words of a command or in the values of its environment. */
+export function listPlaceholders(texts: readonly string[]): string[] {
+  return texts.flatMap((text) => [...text.matchAll(commandPlaceholder)].map(([, name = '']) => name));
+}
+
 /** Whether one of the plan's commands or environment variables needs the address of a schema registry. */
 export function usesRegistryPlaceholder(plan: Pick<ProgramPlan, 'command' | 'env'> & Partial<ProgramPlan>): boolean {
   const { command, check, verify, reset, send, env } = plan;
   const texts = [command, check ?? [], verify ?? [], reset ?? [], send ?? [], Object.values(env)].flat();
-  return texts.some((text) => /(?<!\$)\{registry\}|HIGHWATER_REGISTRY/.test(text));
+  return listPlaceholders(texts).includes('registry') || texts.some((text) => text.includes('HIGHWATER_REGISTRY'));
 }
 
 /**
