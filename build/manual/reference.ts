@@ -14,7 +14,7 @@ import {
 } from '../../app/cli/shared-options.ts';
 import { checkNames } from '../../main/contract/findings.ts';
 import { probeFaultKinds } from '../../main/contract/probe-views.ts';
-import { faultKindDefinition, faultKindNames } from '../../main/core/fault-kinds.ts';
+import { defaultPeerForFault, faultKindDefinition, faultKindNames } from '../../main/core/fault-kinds.ts';
 import { projectSchema } from '../../main/project/project-file.ts';
 import { actionNames, drillFileSchema } from '../../main/rehearsal/drills/drill-file.ts';
 import { faultStepName } from '../../main/core/menu-faults.ts';
@@ -151,6 +151,22 @@ function faultKinds(): string {
   return table(['kind', 'options', 'drill step: settings', 'effect'], rows);
 }
 
+function faultFields(): string {
+  const rows = faultKindNames.map((kind) => {
+    const { on, amounts } = faultKindDefinition(kind);
+    const peer = on === 'link' || on === 'message' ? [['peer', defaultPeerForFault(kind)] as const] : [];
+    const direction = on === 'link' ? [['direction', 'both'] as const] : [];
+    const own = Object.entries(amounts).map(([name, { otherwise }]) => [name, otherwise] as const);
+    const fields = [...own, ...peer, ...direction];
+    const required = fields.flatMap(([name, otherwise]) => (otherwise === undefined ? code(name) : []));
+    const optional = fields.flatMap(([name, otherwise]) =>
+      otherwise === undefined ? [] : code(`${name}: ${JSON.stringify(otherwise).replaceAll('"', "'")}`),
+    );
+    return [code(kind), required.join(', '), optional.join(', ')];
+  });
+  return table(['kind', 'required', 'optional, with defaults'], rows);
+}
+
 const conditionNames = (): string[] => keysAt(drillFileSchema, ['steps', 'wait']).map(([name]) => name);
 
 /** The generated sections of each page in docs/, by the name in their opening comment. */
@@ -162,6 +178,7 @@ export const generatedSections: Readonly<Record<string, Readonly<Record<string, 
         .map(([name, command]) => commandSection(name, command))
         .join('\n\n'),
   },
+  'reference/api.md': { faults: faultFields },
   'reference/faults.md': { kinds: faultKinds },
   'reference/findings.md': {
     checks: () => table(['check', 'reported when'], describedRows(Object.keys(checkNames), descriptions.checks)),

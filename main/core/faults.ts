@@ -97,6 +97,11 @@ export type Fault =
 
 export type FaultKind = Fault['kind'];
 
+type RequiredFaultField = 'kind' | 'brokerId' | 'everyMs' | 'delayMs' | 'share' | 'bytesPerSecond' | 'api' | 'code';
+type WithDefaults<F> = F extends Fault ? Pick<F, RequiredFaultField & keyof F> & Partial<F> : never;
+/** A fault whose omitted fields get the same defaults as on the command line. */
+export type FaultOptions = WithDefaults<Fault>;
+
 /** The request or response that an injected `hold` fault is delaying. */
 export type HeldMessage = {
   readonly sinceWallMs: number;

@@ -9,11 +9,12 @@ import type { DeliveryGuarantee, ProbeReport } from '../contract/probe-views.ts'
 import type { ClusterView } from '../contract/views.ts';
 import type { ClientAuth, SecuredAccess } from '../cluster/security/secured-access.ts';
 import type { ProfileName } from '../cluster/supervisor/profiles.ts';
-import type { ActiveFault, Fault, PowerLossOptions } from '../core/faults.ts';
+import type { ActiveFault, FaultOptions, PowerLossOptions } from '../core/faults.ts';
 import { DrillLibrary } from '../rehearsal/drills/drill-library.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
 import type { FirstTopic } from '../cluster/topics/first-topic.ts';
+import { completeFault } from './complete-fault.ts';
 import { Engine, type EngineOptions } from './engine.ts';
 import { mergeProjectOptions } from '../project/project-launch.ts';
 import type { ProjectReport } from '../project/project-report.ts';
@@ -134,7 +135,7 @@ export type RunningCluster = {
    * they are cleared. An `error` fault also ends after `count` requests. A `hold` fault delays one request or response
    * for at most `forMs`.
    */
-  addFault(fault: Fault): Promise<ActiveFault>;
+  addFault(fault: FaultOptions): Promise<ActiveFault>;
   clearFault(faultId: string): Promise<void>;
   /**
    * Drops the message that a `hold` fault has caught, and breaks its connection. `clearFault` would deliver the message
@@ -275,10 +276,7 @@ export type ProbeOptions = {
    * (`file`) gives any input or output topic only one partition. A higher count in the project file takes precedence.
    */
   readonly partitions?: number;
-  /**
-   * The time limit for testing the program. After the limit, the probe finishes testing the current fault and skips the
-   * remaining faults. Defaults to five minutes.
-   */
+  /** The time limit, at which the probe stops even within a moment. Defaults to five minutes. */
   readonly forMs?: number;
   /**
    * Selects the faults whose description contains this text. To repeat one fault, copy its description from the output
@@ -388,7 +386,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     stopBroker: (brokerId) => engine.supervisor.stop(brokerId),
     pause: (brokerId) => engine.supervisor.pause(brokerId),
     resume: (brokerId) => engine.supervisor.resume(brokerId),
-    addFault: (fault) => engine.supervisor.addFault(fault),
+    addFault: async (fault) => engine.supervisor.addFault(completeFault(fault)),
     clearFault: (faultId) => engine.supervisor.clearFault(faultId),
     dropMessage: (faultId) => engine.supervisor.dropMessage(faultId),
     clearFaults: () => engine.supervisor.clearFaults(),

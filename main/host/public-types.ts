@@ -98,6 +98,7 @@ export type {
   Fault,
   FaultDirection,
   FaultKind,
+  FaultOptions,
   FaultPeer,
   HeldMessage,
   MessageHold,
