@@ -78,7 +78,7 @@ mkdirSync(cache, { recursive: true });
 const chosen = mutations.filter((mutation) => values.only === undefined || mutation.name.includes(values.only));
 const missed: string[] = [];
 for (const mutation of chosen) if (!(await testMutation(mutation))) missed.push(`- Not found: ${mutation.bug}.`);
-const summary = `The simulation found ${chosen.length - missed.length} of ${chosen.length} bugs.`;
+const summary = `With seeds that were chosen for these bugs, the simulation found ${chosen.length - missed.length} of ${chosen.length}.`;
 console.log(summary);
 if (values['write-docs'] === true) {
   const command = `npm run campaign -- mutations --seeds ${values.seeds}`;
