@@ -31,10 +31,13 @@ export function buildWitness(writer: Writer, writes: readonly Write[], stored: R
   const count = (outcome: string): number => writes.filter((each) => each.outcome === outcome).length;
   const lost = writes.filter(({ outcome, value }) => outcome === 'acknowledged' && !stored.has(value)).length;
   const slow = writes.filter(({ sentMs, doneMs }) => doneMs - sentMs >= slowMsMin);
-  let period = { fromMs: 0, toMs: 0 };
+  let period = { fromMs: 0, toMs: 0, hasFailed: false };
   let longestMs = 0;
-  for (const { sentMs, doneMs } of slow.toSorted((one, other) => one.sentMs - other.sentMs)) {
-    period = { fromMs: sentMs > period.toMs ? sentMs : period.fromMs, toMs: Math.max(period.toMs, doneMs) };
+  for (const { sentMs, doneMs, outcome } of slow.toSorted((one, other) => one.sentMs - other.sentMs)) {
+    // Java fails a whole batch at once, so nothing waits until the next write. A writer whose writes fail is still paused.
+    const isNew = sentMs > period.toMs + (period.hasFailed ? slowMsMin : 0);
+    const hasFailed = doneMs >= period.toMs ? outcome !== 'acknowledged' : period.hasFailed;
+    period = { fromMs: isNew ? sentMs : period.fromMs, toMs: Math.max(period.toMs, doneMs), hasFailed };
     longestMs = Math.max(longestMs, period.toMs - period.fromMs);
   }
   return {
