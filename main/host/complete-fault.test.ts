@@ -30,6 +30,10 @@ test.each([
     'direction of the fault "cut" must be ("both" | "in" | "out"), but is "up"',
   ],
   [{ kind: 'cut', brokerId: 1.5 }, 'brokerId of the fault "cut" is invalid'],
+  [{ kind: 'cut', brokerId: 1, peers: 'clients' }, 'the fault "cut" has no field peers; did you mean peer?'],
+  [{ kind: 'error', brokerId: 1, api: 'Produce', code: 'CORRUPT_MESSAGE', client: 'x' }, 'did you mean clientId?'],
+  [{ kind: 'error', brokerId: 1 }, 'api of the fault "error" must be string, but is undefined'],
+  [{ kind: 'slow-disk', brokerId: 1, ms: 500 }, 'the fault "slow-disk" needs syncMs or writeMs'],
   [{ kind: 'sever', brokerId: 1 }, 'there is no fault "sever"; valid kinds: cut, refuse'],
 ])('%j is refused with the name of its mistake', (given, message) => {
   expect(() => completeFault(given as FaultOptions)).toThrow(message);
