@@ -48,7 +48,7 @@ export class ClientProblemRecorder {
     const ids = [...new Set([...this.#killed, ...silent.map(({ id }) => id)])].sort((first, second) => first - second);
     const [brokers, their] = ids.length === 1 ? ['Broker', 'its'] : ['Brokers', 'their'];
     if (ids.length > 0) gaps.push(`${brokers} ${formatList(ids)} may not have reported ${their} last requests.`);
-    return { problems: problems.list(), gaps };
+    return { problems: problems.list(), gaps: [...gaps, ...problems.listGaps()] };
   }
 
   /** Lists the brokers that have not reported since `endMs`, or since the last time to expect a rejected write's retry. */

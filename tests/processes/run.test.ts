@@ -79,7 +79,7 @@ test.each([
   const script = `require('node:child_process').execSync('highwater ${command}'); process.exit(3);`;
   const { code, stderr } = await start(['--brokers', '1'], node(script)).ended;
   expect(code).toBe(3);
-  expect(stderr).toContain(`highwater: the command exited with 3. ${gap} The brokers reported no rejected writes`);
+  expect(stderr).toContain(`highwater: the command exited with 3. ${gap} The brokers reported no skipped records`);
 });
 
 test('a missing command exits with 127, and no command runs without its cluster or listener', async () => {

@@ -104,11 +104,13 @@ async function printProblems({ dataDir, engine }: ReadyCluster, failure: string)
     const { problems, gaps } = await sendRequestToRunningCluster(dataDir, 'clients.problems', { isFinal: true });
     const isApacheKafka = engine.name === 'apache-kafka';
     const caveats = [
-      ...gaps,
+      ...gaps.map(escapeToOneLine),
       ...(isApacheKafka ? ['Apache Kafka does not report skipped records or missing topics.'] : []),
     ];
     const lead = ['.', ...caveats, `The brokers ${gaps.length > 0 ? 'reported' : 'saw'}`].join(' ');
-    const checked = isApacheKafka ? 'rejected writes' : 'rejected writes, skipped records or missing topics';
+    const checked = isApacheKafka
+      ? 'writes that stayed rejected'
+      : 'skipped records, missing topics or writes that stayed rejected';
     if (problems.length === 0) return note(`${lead} no ${checked}.`);
     note(
       `${lead}${problems.length > shownProblemsMax ? ` ${plural(problems.length, 'problem')}, most recently` : ''}:`,

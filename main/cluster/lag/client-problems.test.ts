@@ -82,6 +82,30 @@ test('a topic that was empty when it was read is no misspelling once it has reco
   expect(problems.list()).toEqual([]);
 });
 
+test('a missing topic is reported if only the subscription of a group names it', () => {
+  const problems = new ClientProblems(new LatestDeliveries());
+  const groups = [{ groupId: 'billing', unassignedTopics: ['ordres', 'orders'] }];
+  problems.observe({ ...cluster({ orders: 1 }), groups } as unknown as ObservedCluster, [], []);
+  expect(problems.list()).toEqual(['A client requested topic ordres, which does not exist; did you mean orders?']);
+});
+
+test('skipped records are unknown if two groups with the same client id start at once', () => {
+  const problems = new ClientProblems(new LatestDeliveries());
+  problems.observe(cluster({ orders: 0 }), [lookup('one', 100), lookup('two', 105)], []);
+  problems.observe(cluster({ orders: 5 }), [lookup('earlier', 0, 50), lookup('one', 100), lookup('one', 105)], []);
+  expect(problems.listGaps()).toEqual([]);
+  problems.observe(cluster({ orders: 5 }), [lookup('one', 100), lookup('two', 105)], []);
+  expect(problems.listGaps()).toEqual([
+    'Several groups share the client id "rdkafka", which can hide skipped records.',
+  ]);
+});
+
+test('topics whose names differ in a single-letter word are not misspelled', () => {
+  const problems = new ClientProblems(new LatestDeliveries());
+  problems.observe(cluster({ 'tenant-a': 1, 'tenant-b': 0 }), [signal({ kind: 'fetching', topics: ['tenant-b'] })], []);
+  expect(problems.list()).toEqual([]);
+});
+
 test('a rejected write is no problem once its retry has been accepted', () => {
   const problems = new ClientProblems(new LatestDeliveries());
   const lastError = { name: 'NOT_ENOUGH_REPLICAS', atMs: 0 };

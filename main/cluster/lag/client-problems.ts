@@ -37,6 +37,7 @@ export class ClientProblems {
   >();
   readonly #deliveries: LatestDeliveries;
   #topics: readonly string[] = [];
+  #sharedClientId: string | undefined;
 
   constructor(deliveries: LatestDeliveries) {
     this.#deliveries = deliveries;
@@ -53,9 +54,13 @@ export class ClientProblems {
         else if (signal.kind === 'topicMissing') this.#addMissingTopic(signal.topic);
         else if (signal.kind === 'topicDenied' || signal.kind === 'groupDenied') this.#addDenial(signal);
       }
+      this.#sharedClientId ??= findSharedClientId(own, (topic) => this.#everWritten.has(topic));
       const read = [...new Set(own.flatMap(listReadTopics))];
       for (const topic of read) this.#addReadTopic(topic, read);
     }
+    // With the consumer protocol, librdkafka requests no metadata for a topic that is missing.
+    for (const topic of view.groups.flatMap(({ unassignedTopics = [] }) => unassignedTopics))
+      this.#addMissingTopic(topic);
     for (const { groupId, diagnosis } of view.groups)
       if (diagnosis !== undefined && liveCauses.has(diagnosis.cause))
         this.#add(`${diagnosis.cause} ${groupId}`, () => `Group ${groupId}: ${diagnosis.sentence}`);
@@ -66,6 +71,12 @@ export class ClientProblems {
   /** Returns one or two sentences for each problem, in the order in which the problems began. */
   list(): readonly string[] {
     return [...this.#problems.values()].flatMap((word) => word() ?? []);
+  }
+
+  /** Returns a sentence if groups that share a client id have made their starts impossible to tell apart. */
+  listGaps(): readonly string[] {
+    const id = this.#sharedClientId;
+    return id === undefined ? [] : [`Several groups share the client id "${id}", which can hide skipped records.`];
   }
 
   #add(key: string, word: () => string | undefined): void {
@@ -132,6 +143,25 @@ export class ClientProblems {
 }
 
 const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
+
+/** Returns the id of a client that has started two groups at once on a topic with records, both without offsets. */
+function findSharedClientId(
+  own: readonly ConsumerSignal[],
+  wasWritten: (topic: string) => boolean,
+): string | undefined {
+  const lookups = own
+    .flatMap((each) => (each.kind === 'uncommitted' ? each : []))
+    .sort((a, b) => a.sinceMs - b.sinceMs);
+  const previousByTopic = new Map<string, (typeof lookups)[number]>();
+  for (const lookup of lookups) {
+    const topic = topicOf(lookup.partitions[0] ?? '');
+    const previous = previousByTopic.get(topic) ?? lookup;
+    const isAtOnce = lookup.sinceMs <= Math.min(previous.sinceMs + startupMs, previous.closedMs ?? Infinity);
+    if (previous.groupId !== lookup.groupId && isAtOnce && wasWritten(topic)) return lookup.clientId;
+    previousByTopic.set(topic, lookup);
+  }
+  return undefined;
+}
 
 function listReadTopics(signal: ConsumerSignal): readonly string[] {
   if (signal.kind === 'fetching') return signal.topics;

@@ -137,8 +137,9 @@ export function findMisspelling(
 ): string | undefined {
   const likely = evidence.wasWritten(topic) === false ? evidence.likelyTopic(topic) : null;
   if (likely === null || read.includes(likely) || evidence.wasWritten(likely) !== true) return undefined;
-  // Names such as orders-v1 and orders-v2 differ on purpose.
-  return likely.replaceAll(/\d/g, '') === topic.replaceAll(/\d/g, '') ? undefined : likely;
+  // Names such as orders-v1 and orders-v2, or tenant-a and tenant-b, differ on purpose.
+  const stemOf = (name: string): string => name.replaceAll(/\d|(?<![a-z])[a-z](?![a-z])/gi, '');
+  return stemOf(likely) === stemOf(topic) ? undefined : likely;
 }
 
 function explainDeadMember({ awaitedMembers = [] }: GroupView): GroupDiagnosis | undefined {
