@@ -17,6 +17,8 @@ export type ConsumerObservation =
   | { readonly kind: 'topicDenied'; readonly topic: string; readonly operation: 'Describe' | 'Read' }
   /** The client requested the group's offsets, and these partitions, such as `orders-0`, had none. */
   | { readonly kind: 'uncommitted'; readonly groupId: string; readonly partitions: readonly string[] }
+  /** A ShareFetch has succeeded, so the group has a start offset in the partition, even if that is not stored yet. */
+  | { readonly kind: 'shareFetched'; readonly groupId: string; readonly partition: string }
   /** ListOffsets gave the client an offset. `atMs` changes with each response, which renews `sinceMs`. */
   | { readonly kind: 'listed'; readonly partition: string; readonly atMs: number }
   /**

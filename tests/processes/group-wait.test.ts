@@ -20,10 +20,24 @@ test('a record that is produced after group wait is consumed, and --caught-up wa
       eachMessage: ({ message }) => Promise.resolve(void received.push(String(message.value))),
     });
     expect(await waiting).toMatchObject({ code: 0, stdout: 'billing is ready.\n', stderr: '' });
+    const external = await runHighwaterCli(
+      'group',
+      'wait',
+      'billing',
+      '--json',
+      '--bootstrap',
+      cluster.ready.bootstrap,
+    );
+    expect(JSON.parse(external.stdout)).toMatchObject({
+      isReady: true,
+      warning: expect.stringMatching(
+        /^this cluster does not report whether a member has its position in orders-0;/,
+      ) as string,
+    });
     await producer.send({ topic: 'orders', messages: [{ value: 'first' }] });
     await running;
     const caughtUp = await run('group', 'wait', 'billing', '--caught-up', '--json');
-    expect(JSON.parse(caughtUp.stdout)).toEqual({ groupId: 'billing', isReady: true, missing: null });
+    expect(JSON.parse(caughtUp.stdout)).toEqual({ groupId: 'billing', isReady: true, missing: null, warning: null });
     expect(received).toEqual(['first']);
   } finally {
     await Promise.all([consumer.disconnect(), producer.disconnect()]);

@@ -7,7 +7,6 @@ import { nodeClock } from '../../../main/runtime/node/node-clock.ts';
 import { isSshRejection } from '../../../main/runtime/node/ssh-process.ts';
 import { pause, waitAtMost } from '../../../main/runtime/pause.ts';
 import { NetworkError } from '../../../main/runtime/runtime.ts';
-import type { CommandConsole } from '../console.ts';
 import { connectToCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { sendRequestToRunningCluster } from '../running.ts';
 import type { ClusterTarget } from '../target/select-target.ts';
@@ -21,23 +20,33 @@ const positionWaitMsMax = 5000;
 const permanentErrorCodes = /AUTHORIZATION|LOGIN_REFUSED|NOT_RUNNING/;
 const noGroup = 'there is no such group';
 
-/** Returns null, or the part of the goal that was still missing at the timeout. */
-export async function waitForGroup(io: CommandConsole, target: ClusterTarget, goal: GroupGoal, timeoutMs: number) {
+/** `missing` is the part of the goal that was not reached in time, and `warning` the part that could not be checked. */
+export type GroupWaitResult = { readonly missing: string | null; readonly warning: string | null };
+
+export async function waitForGroup(
+  target: ClusterTarget,
+  goal: GroupGoal,
+  timeoutMs: number,
+): Promise<GroupWaitResult> {
   const clock = nodeClock();
   const deadlineMs = clock.monotonicMs() + timeoutMs;
   let opened: CliClusterConnection | undefined;
   let assignedMs = Infinity;
+  let warning = null as string | null;
   const check = async ({ cluster }: CliClusterConnection): Promise<string | null> => {
     const { group, missing, uncommitted } = await cluster.checkGroup(goal);
     assignedMs = missing === null ? Math.min(assignedMs, clock.monotonicMs()) : Infinity;
     if (uncommitted.length === 0) return group.state === 'Dead' ? noGroup : missing;
     // A consumer with `auto.offset.reset=latest` skips new records until it has a position.
     const seen = target.kind === 'local' && (await sendRequestToRunningCluster(target.dataDir, 'groups.signals', {}));
-    const partition = group.type === 'share' ? uncommitted[0] : seen && findUnpositioned(seen, group, uncommitted);
-    if (typeof partition !== 'string') return null;
-    const unseen = `no member was seen looking up its position in ${partition}`;
-    if (clock.monotonicMs() - assignedMs < positionWaitMsMax) return unseen;
-    io.note(`highwater: warning: ${unseen}`);
+    const partition = seen ? findUnpositioned(seen, group, uncommitted) : uncommitted[0];
+    if (partition === undefined) return null;
+    const unseen = seen
+      ? `no member was seen looking up its position in ${partition}`
+      : `this cluster does not report whether a member has its position in ${partition}`;
+    // Without signals, only the start offset of a share group can still appear.
+    if ((seen || group.type === 'share') && clock.monotonicMs() - assignedMs < positionWaitMsMax) return unseen;
+    warning = `${unseen}; a consumer that starts at the latest offset may skip the next records`;
     return null;
   };
   try {
@@ -54,10 +63,10 @@ export async function waitForGroup(io: CommandConsole, target: ClusterTarget, go
       }
       if (missing !== null) await pause(clock, pollIntervalMs);
     } while (missing !== null && clock.monotonicMs() < deadlineMs);
-    if (missing !== noGroup || opened === undefined) return missing;
+    if (missing !== noGroup || opened === undefined) return { missing, warning };
     await waitAtMost(clock, checkMsMin, opened.cluster.refresh());
     const names = (await opened.client.request('cluster.snapshot', {})).view.groups.map(({ groupId }) => groupId);
-    return `${noGroup}${didYouMean(goal.groupId, names)}`;
+    return { missing: `${noGroup}${didYouMean(goal.groupId, names)}`, warning };
   } finally {
     await opened?.cluster.stop();
   }

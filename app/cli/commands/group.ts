@@ -190,10 +190,16 @@ async function wait(parsed: ArgumentsOf<'group'>, io: CommandConsole): Promise<n
   const isCaughtUp = parsed.values['caught-up'] === true;
   const members = positiveIntegerOption(parsed, 'members') ?? (isCaughtUp ? 0 : 1);
   const timeoutMs = durationOption(parsed, 'timeout') ?? 60_000;
-  const missing = await waitForGroup(io, selectTarget(parsed), { groupId, members, isCaughtUp }, timeoutMs);
+  const { missing, warning } = await waitForGroup(selectTarget(parsed), { groupId, members, isCaughtUp }, timeoutMs);
   const goal = isCaughtUp ? 'caught up' : 'ready';
   const text = missing === null ? `is ${goal}.` : `is not ${goal} after ${formatDuration(timeoutMs)}: ${missing}`;
-  printResult(io, parsed, { groupId, isReady: missing === null, missing }, escapeToOneLine(`${groupId} ${text}`));
+  if (warning !== null) io.note(`highwater: warning: ${escapeToOneLine(warning)}`);
+  printResult(
+    io,
+    parsed,
+    { groupId, isReady: missing === null, missing, warning },
+    escapeToOneLine(`${groupId} ${text}`),
+  );
   return missing === null ? 0 : 1;
 }
 

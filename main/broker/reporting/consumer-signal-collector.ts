@@ -16,6 +16,7 @@ import type { ListOffsetsRequest, ListOffsetsResponse } from '../../wire/protoco
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { OffsetCommitRequest, OffsetCommitResponse } from '../../wire/protocol/messages/offset-commit.ts';
 import type { OffsetFetchRequest, OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';
+import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { FetchingConnections } from './fetching-connections.ts';
 
@@ -59,6 +60,7 @@ export class ConsumerSignalCollector {
       [ApiKey.OffsetCommit, this.#onOffsetCommit],
       [ApiKey.ListOffsets, this.#onListOffsets],
       [ApiKey.Fetch, this.#onFetch],
+      [ApiKey.ShareFetch, this.#onShareFetch],
     ]);
     return routes.map((route) => {
       const observe = observers.get(route.api.key);
@@ -211,6 +213,20 @@ export class ConsumerSignalCollector {
     }
   };
 
+  readonly #onShareFetch = (
+    context: RequestContext,
+    { groupId }: ShareFetchRequest,
+    response: Encodable<ShareFetchResponse>,
+  ): void => {
+    if (groupId === null) return;
+    for (const { topicId, partitions = [] } of response.responses ?? []) {
+      for (const { partitionIndex = 0, errorCode } of partitions) {
+        const partition = partitionName(this.#nameOf('', topicId), partitionIndex);
+        if (!errorCode) this.#update(context, `${groupId} ${partition}`, { kind: 'shareFetched', groupId, partition });
+      }
+    }
+  };
+
   #noteStartsAtEnd(context: RequestContext, request: FetchRequest): void {
     for (const { topic, topicId, partitions } of request.topics) {
       for (const { partition: index, fetchOffset: offset } of partitions) {
@@ -250,7 +266,8 @@ export class ConsumerSignalCollector {
   }
 
   #dropOldestListed(): void {
-    for (const [key, { kind }] of this.#signals) if (kind === 'listed') return void this.#signals.delete(key);
+    for (const [key, { kind }] of this.#signals)
+      if (kind === 'listed' || kind === 'shareFetched') return void this.#signals.delete(key);
   }
 }
 

@@ -1,5 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
+import { ShareDeliveryHistory } from '../../broker/simulated/simulated-share-member.test-kit.ts';
 import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
@@ -76,4 +77,20 @@ test('only partitions with records need a commit to be caught up', async () => {
 test('a commit beyond the log end is not caught up', async () => {
   await commit(0, 7);
   expect(await findLag()).toContain('orders-0 ends at 0, and its committed offset is 7 (');
+});
+
+test('a share group is caught up once it has acknowledged every record', async () => {
+  const ledger = new ShareDeliveryHistory();
+  const member = cluster.shareMember({ group: 'workers', topic: 'orders', ledger });
+  const findShareLag = async () => (await check({ groupId: 'workers', members: 0, isCaughtUp: true })).missing;
+  void member.run();
+  await cluster.world.runFor(10_000);
+  await produce(1);
+  await cluster.world.runFor(60_000);
+  expect([...ledger.accepted]).toHaveLength(1);
+  expect(await findShareLag()).toBeNull();
+  member.stop();
+  await cluster.world.runFor(60_000);
+  await produce(1);
+  expect(await findShareLag()).toMatch(/^orders-1 ends at 2, and its start offset is /);
 });

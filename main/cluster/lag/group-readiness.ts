@@ -48,8 +48,10 @@ export async function checkGroup(client: ClusterClient, clock: Clock, goal: Grou
 
   const ends = await listOffsets(client, partitions, { timestamp: listOffsetsSpecialTimestamps.latest });
   for (const { errorCode } of ends) requireOk(errorCode);
+  // A share group's stored start offset trails its latest acknowledgements, but its lag includes them.
+  const delivered = new Set(shared?.offsets.filter(({ lag }) => lag === 0).map(nameOf));
   const behind = ends
-    .filter((end) => (offsetOf(end) ?? 0) !== end.offset)
+    .filter((end) => (offsetOf(end) ?? 0) !== end.offset && !delivered.has(nameOf(end)))
     .map((end) => ({ ...end, committedOffset: offsetOf(end), logEndOffset: end.offset, lag: null, memberId: null }));
   // Only markers and aborted records may remain. The cache is new, because an open transaction can still be aborted.
   const unread = new OldestUnreadRecordCache(client, clock);
@@ -57,6 +59,7 @@ export async function checkGroup(client: ClusterClient, clock: Clock, goal: Grou
   const first = behind.find((each) => unread.get(each)?.kind !== 'none');
   if (first === undefined) return result(null);
   const found = unread.get(first);
-  const lag = `${nameOf(first)} ends at ${first.offset}, and its committed offset is ${offsetOf(first) ?? 'missing'}`;
+  const position = `${type === 'share' ? 'start' : 'committed'} offset is ${offsetOf(first) ?? 'missing'}`;
+  const lag = `${nameOf(first)} ends at ${first.offset}, and its ${position}`;
   return result(`${lag}${found?.kind === 'failed' ? ` (${found.problem})` : ''}; the group is ${state}`);
 }

@@ -40,3 +40,11 @@ test.each([
   const signals = [...lookups, ...others];
   expect(findUnpositioned(signals, groupOf(memberCount), partitions)).toEqual(expected);
 });
+
+test('a share group has a position in each partition from which one of its connected members has fetched', () => {
+  const group = { ...groupOf(1), type: 'share' } as const;
+  const fetched = (partition: string, id = groupId) => signal({ kind: 'shareFetched', groupId: id, partition }, 10);
+  const others = [fetched('orders-1', 'audit'), { ...fetched('orders-1'), closedMs: 20 }];
+  expect(findUnpositioned([fetched('orders-0'), ...others], group, partitions)).toBe('orders-1');
+  expect(findUnpositioned([fetched('orders-0'), fetched('orders-1')], group, partitions)).toBeUndefined();
+});

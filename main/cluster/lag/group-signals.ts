@@ -12,7 +12,14 @@ export const startupMs = 10_000;
 /** A connection that closed this long before a group was last looked up belongs to an earlier run of the consumer. */
 const earlierRunMs = 1000;
 /** These signals only identify readers, and their times do not indicate the start of a consumer. */
-const readerKinds = new Set<ConsumerSignal['kind']>(['joined', 'offsetsRead', 'committed', 'fetching', 'listed']);
+const readerKinds = new Set<ConsumerSignal['kind']>([
+  'joined',
+  'offsetsRead',
+  'committed',
+  'fetching',
+  'listed',
+  'shareFetched',
+]);
 
 /** Returns the signals of each group's current or latest consumers. */
 export function matchSignalsWithGroups(
@@ -39,9 +46,14 @@ export function matchSignalsWithGroups(
   return byGroup;
 }
 
-/** Returns a partition of `uncommitted` for which no member has sent ListOffsets since it read the group's offsets. */
+/**
+ * Returns a partition of `uncommitted` for which no member has sent ListOffsets since it read the group's offsets, or
+ * from which no member of a share group has fetched.
+ */
 export function findUnpositioned(all: readonly ConsumerSignal[], group: GroupDetail, uncommitted: readonly string[]) {
   const own = all.filter((each) => 'groupId' in each && each.groupId === group.groupId && each.closedMs === null);
+  if (group.type === 'share')
+    return uncommitted.find((name) => !own.some((each) => each.kind === 'shareFetched' && each.partition === name));
   const reads = own.filter(({ kind }) => kind === 'offsetsRead');
   const owners = group.members.filter(({ assignment }) => assignment.some(({ partitions }) => partitions.length > 0));
   if (reads.length < owners.length) return uncommitted[0];
