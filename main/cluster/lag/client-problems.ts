@@ -73,7 +73,7 @@ export class ClientProblems {
     return [...this.#problems.values()].flatMap((word) => word() ?? []);
   }
 
-  /** Returns a sentence if groups that share a client id have made their starts impossible to tell apart. */
+  /** Returns a sentence if groups that share a client id have made their starts impossible to distinguish. */
   listGaps(): readonly string[] {
     const id = this.#sharedClientId;
     return id === undefined ? [] : [`Several groups share the client id "${id}", which can hide skipped records.`];
