@@ -17,6 +17,7 @@ beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral');
   kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, topic, partitions);
+  await cluster.until('the status lists the topic', (status) => status.partitions.some((each) => each.topic === topic));
 });
 
 afterAll(async () => {
