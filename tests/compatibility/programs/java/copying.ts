@@ -14,7 +14,16 @@ const internalTopics = ['__consumer_offsets', '__transaction_state'];
 export function createExactlyOnceCopyCases(classPath: string, context: ProgramTestContext): readonly ProgramTestCase[] {
   return (['classic', 'consumer'] as const).map((protocol) => ({
     name: `read, write and commit exactly once while all brokers are killed, protocol ${protocol}`,
-    run: () => withClusterObserver(context, (observer) => copyUnderKills(classPath, context, observer, protocol)),
+    run: () =>
+      withClusterObserver(context, async (observer) => {
+        const copiers: JvmProcess[] = [];
+        try {
+          return await copyUnderKills(classPath, context, observer, protocol, copiers);
+        } finally {
+          // A copier that outlived a failed case would slow the later cases down and keep the campaign from exiting.
+          await Promise.all(copiers.map((each) => each.end('SIGKILL')));
+        }
+      }),
   }));
 }
 
@@ -23,6 +32,7 @@ async function copyUnderKills(
   { bootstrap, cluster }: ProgramTestContext,
   observer: ClusterObserver,
   protocol: 'classic' | 'consumer',
+  copiers: JvmProcess[],
 ): Promise<string> {
   const [from, to] = [`originals-${protocol}`, `copies-${protocol}`];
   for (const topic of [from, to]) await observer.createTopic(topic, 4);
@@ -36,7 +46,7 @@ async function copyUnderKills(
       `${name}-${protocol}`,
       protocol,
     ]);
-  const copiers = [copier('first'), copier('second')];
+  copiers.push(copier('first'), copier('second'));
   let fed = 0;
   for (const { id } of cluster.nodes) {
     const before = await endOf(observer, to);

@@ -87,7 +87,8 @@ export function createGroupCliTestCases(tools: KafkaCliTools): readonly ProgramT
 }
 
 async function checkResets(tools: KafkaCliTools): Promise<string> {
-  const at = (n: number): string => new Date(firstMs + n).toISOString().replace('Z', '');
+  // The verifiable producer adds its running time to each later timestamp, so only the first one is predictable.
+  const firstTime = new Date(firstMs).toISOString().replace('Z', '');
   const outputs: string[] = [];
   for (const resetOption of [
     '--to-earliest',
@@ -96,7 +97,7 @@ async function checkResets(tools: KafkaCliTools): Promise<string> {
     '--shift-by 3',
     '--shift-by -5',
     '--shift-by 1000',
-    `--to-datetime ${at(50)}`,
+    `--to-datetime ${firstTime}`,
     '--by-duration P0DT0H0M1S',
     '--by-duration P3000D',
     '--to-current',
