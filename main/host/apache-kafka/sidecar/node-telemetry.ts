@@ -185,10 +185,10 @@ export class NodeTelemetry implements ResponseObserver {
         Math.abs(wallMs - (this.#sessionExpiries.get(id) ?? -Infinity)) <= expiryWindowMs,
     );
     const cause = hasSessionExpired ? sessionTimeoutCause : unknownCause;
-    addMetadataChangeToJournal(this.#journalAt(wallMs), { delta, after, cause });
+    addMetadataChangeToJournal(this.#journalAt(Math.max(wallMs, this.#quorum.commitWallMs)), { delta, after, cause });
   }
 
-  /** Returns a journal whose events get the time at which the controller appended a record, not the time it was read. */
+  /** Returns a journal whose events get the time at which a record took effect, not the time at which it was read. */
   #journalAt(wallMs: number): Journal {
     const agoMs = Math.max(0, this.#options.runtime.clock.wallMs() - wallMs);
     return { record: (entry, cause) => this.#journal.record(entry, cause, agoMs) };

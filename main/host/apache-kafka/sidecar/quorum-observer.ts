@@ -19,6 +19,7 @@ import { decodeMetadataRecord, type MetadataRecord } from '../../../wire/protoco
 import { readControlRecordType } from '../../../wire/records/control-records.ts';
 import { iterateBatches, type RecordBatch } from '../../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../wire/records/record.ts';
+import { CommitTimes } from './commit-times.ts';
 import type { NodeLayout } from './node-layout.ts';
 import { observerClientId, pollForever } from './poll-loop.ts';
 
@@ -45,6 +46,8 @@ export class QuorumObserver {
   readonly #stateConnections: NodeConnections;
   readonly #progressConnections: NodeConnections;
   readonly #logConnections: NodeConnections;
+  readonly #commitTimes = new CommitTimes();
+  #commitWallMs = -Infinity;
   #known: { readonly leaderId: number | null; readonly epoch: number } | null = null;
   #roleWithoutLeader: QuorumReport['role'] = 'unattached';
   #voterIds: readonly number[];
@@ -84,6 +87,11 @@ export class QuorumObserver {
   /** Whether this node leads the quorum, and the loader has everything that earlier leaders committed. */
   get isActiveController(): boolean {
     return this.#known?.leaderId === this.#options.layout.nodeId && this.#appliedEpoch >= this.#known.epoch;
+  }
+
+  /** The estimated time at which the batch that the loader has received last was committed. */
+  get commitWallMs(): number {
+    return this.#commitWallMs;
   }
 
   /** Sets the role to report while the node knows no leader. Kafka reveals that role only in its log. */
@@ -147,13 +155,15 @@ export class QuorumObserver {
 
   async #followLog(): Promise<void> {
     const { leaderId = null, epoch = 0 } = this.#known ?? {};
+    const sentWallMs = this.#options.runtime.clock.wallMs();
     const fetched = leaderId === null ? null : await this.#fetch(this.#logConnections, leaderId, epoch, fetchWaitMs);
     if (leaderId === null || fetched?.errorCode !== ErrorCode.NONE) {
       return pause(this.#options.runtime.clock, statePollMs);
     }
     if (fetched.snapshotId.endOffset > 0) return this.#loadSnapshot(leaderId, epoch, fetched.snapshotId);
-    for (const batch of iterateBatches(Buffer.concat([fetched.records ?? []].flat()))) {
-      if (batch.lastOffset >= fetched.highWatermark) break;
+    const batches = [...iterateBatches(Buffer.concat([fetched.records ?? []].flat()))];
+    for (const [batch, commitWallMs] of this.#commitTimes.takeCommitted(batches, fetched.highWatermark, sentWallMs)) {
+      this.#commitWallMs = Math.max(this.#commitWallMs, commitWallMs);
       if (batch.lastOffset > this.#options.loader.lastOffset) this.#apply(batch);
     }
   }
