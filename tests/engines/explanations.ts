@@ -15,6 +15,12 @@ export const explanations: readonly Explanation[] = [
     text: 'The lost records were written with acks=0, which may lose any record during a failover. Neither engine lost one written with acks=all.',
   },
   {
+    drills: ['random-3'],
+    text:
+      'The first attempt on Kafka reported an outage too early. The controller had appended a decision without a majority, ' +
+      'and Highwater dated it by the append. Such a decision is now dated by its commit.',
+  },
+  {
     drills: ['random-1'],
     isUnresolved: true,
     text:
