@@ -16,12 +16,14 @@ export const explanations: readonly Explanation[] = [
   },
   {
     drills: ['random-3'],
+    problem: /^servedWhileOffline /,
     text:
       'The first attempt on Kafka reported an outage too early. The controller had appended a decision without a majority, ' +
       'and Highwater dated it by the append. Such a decision is now dated by its commit.',
   },
   {
     drills: ['random-1'],
+    problem: /^unreportedOutage /,
     isUnresolved: true,
     text:
       'This drill can fail on Kafka on a busy machine. An outage ends when a broker becomes the leader, but a broker ' +

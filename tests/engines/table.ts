@@ -17,6 +17,8 @@ export type EngineResult = {
 export type Explanation = {
   readonly drills: readonly string[];
   readonly text: string;
+  /** Matches the problem of the failed runs that the text explains. Without it, the text explains only a difference. */
+  readonly problem?: RegExp;
   /** True for a failure that has no fix and may recur. The report lists it as a limit. */
   readonly isUnresolved?: boolean;
 };
@@ -35,11 +37,13 @@ export function listUnexplainedDrills(
   explanations: readonly Explanation[],
 ): string[] {
   const signOf = (count: number | null) => (count === null ? 'unknown' : count > 0);
-  const explained = new Set(explanations.flatMap(({ drills }) => drills));
   return [...new Set(results.map(({ drill }) => drill))].filter((drill) => {
     const runs = results.filter((each) => each.drill === drill);
     const outcomes = new Set(runs.map(({ lost, duplicated }) => `${signOf(lost)} ${signOf(duplicated)}`));
-    return !explained.has(drill) && (outcomes.size > 1 || runs.some(({ passed }) => !passed));
+    const own = explanations.filter(({ drills }) => drills.includes(drill));
+    const isExplained = ({ passed, problems }: EngineResult): boolean =>
+      passed || (problems.length > 0 && problems.every((text) => own.some(({ problem }) => problem?.test(text))));
+    return (outcomes.size > 1 && own.length === 0) || !runs.every(isExplained);
   });
 }
 

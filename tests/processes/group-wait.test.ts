@@ -8,7 +8,7 @@ test('a record that is produced after group wait is consumed, and --caught-up wa
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
   onTestFinished(() => cluster.down().then(() => undefined));
   const run = (...args: string[]) => runHighwaterCli(...args, '--data', cluster.ready.dataDir);
-  expect(await run('topic', 'create', 'orders')).toMatchObject({ code: 0 });
+  expect(await run('topic', 'create', 'orders', '--partitions', '2')).toMatchObject({ code: 0 });
   const kafka = createKafkaJsClient(cluster.brokerAddresses.join(','));
   const [consumer, producer] = [kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 }), kafka.producer()];
   const received: string[] = [];
@@ -20,6 +20,11 @@ test('a record that is produced after group wait is consumed, and --caught-up wa
       eachMessage: ({ message }) => Promise.resolve(void received.push(String(message.value))),
     });
     expect(await waiting).toMatchObject({ code: 0, stdout: 'billing is ready.\n', stderr: '' });
+    await producer.send({ topic: 'orders', messages: [{ partition: 0, value: 'first' }] });
+    await running;
+    const caughtUp = await run('group', 'wait', 'billing', '--caught-up', '--json');
+    expect(JSON.parse(caughtUp.stdout)).toEqual({ groupId: 'billing', isReady: true, missing: null, warning: null });
+    expect(received).toEqual(['first']);
     const external = await runHighwaterCli(
       'group',
       'wait',
@@ -31,14 +36,9 @@ test('a record that is produced after group wait is consumed, and --caught-up wa
     expect(JSON.parse(external.stdout)).toMatchObject({
       isReady: true,
       warning: expect.stringMatching(
-        /^this cluster does not report whether a member has its position in orders-0;/,
+        /^this cluster does not report whether a member has its position in orders-1;/,
       ) as string,
     });
-    await producer.send({ topic: 'orders', messages: [{ value: 'first' }] });
-    await running;
-    const caughtUp = await run('group', 'wait', 'billing', '--caught-up', '--json');
-    expect(JSON.parse(caughtUp.stdout)).toEqual({ groupId: 'billing', isReady: true, missing: null, warning: null });
-    expect(received).toEqual(['first']);
   } finally {
     await Promise.all([consumer.disconnect(), producer.disconnect()]);
   }

@@ -87,8 +87,8 @@ export function createGroupCliTestCases(tools: KafkaCliTools): readonly ProgramT
 }
 
 async function checkResets(tools: KafkaCliTools): Promise<string> {
-  // The verifiable producer adds its running time to each later timestamp, so only the first one is predictable.
-  const firstTime = new Date(firstMs).toISOString().replace('Z', '');
+  // The verifiable producer adds its running time to each later timestamp, so a time within the log is unpredictable.
+  const onDay = (day: number): string => new Date(firstMs + day * 86_400_000).toISOString().replace('Z', '');
   const outputs: string[] = [];
   for (const resetOption of [
     '--to-earliest',
@@ -97,7 +97,8 @@ async function checkResets(tools: KafkaCliTools): Promise<string> {
     '--shift-by 3',
     '--shift-by -5',
     '--shift-by 1000',
-    `--to-datetime ${firstTime}`,
+    `--to-datetime ${onDay(0)}`,
+    `--to-datetime ${onDay(30)}`,
     '--by-duration P0DT0H0M1S',
     '--by-duration P3000D',
     '--to-current',
