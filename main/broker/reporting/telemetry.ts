@@ -1,7 +1,7 @@
 // Sends a broker's state to the supervisor, the Highwater process that manages the brokers. While the state is
-// changing, a report is sent at most once per `intervalMs`. An idle broker reports every two seconds, to keep its CPU
-// and memory metrics current. Replicas, groups and topics are normally included only if they have changed since the
-// previous report.
+// changing, a report is sent at most once per `intervalMs`, except for a change of registrations. An idle broker reports
+// every two seconds, to keep its CPU and memory metrics current. Replicas, groups and topics are normally included only
+// if they have changed since the previous report.
 
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { JournalEvent } from '../../core/journal.ts';

@@ -1,12 +1,9 @@
 // Estimates when a batch of the metadata log was committed, which Kafka does not record. That is normally just after its
 // append, but a controller without a majority holds its decisions until the quorum is back. The module does no I/O.
 
-export type FetchedBatch = {
-  readonly lastOffset: number;
-  readonly partitionLeaderEpoch: number;
-  /** The wall-clock time of the append. */
-  readonly maxTimestamp: number;
-};
+import type { RecordBatch } from '../../../wire/records/record-batch.ts';
+
+type FetchedBatch = Pick<RecordBatch, 'lastOffset' | 'partitionLeaderEpoch' | 'maxTimestamp'>;
 
 /** A batch that waited for less than this may have been committed unobserved, just before its leader failed. */
 const heldMsMin = 250;
