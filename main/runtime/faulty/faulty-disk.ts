@@ -29,8 +29,9 @@ export class FaultyDisk implements Disk {
   readonly #base: Disk;
   readonly #clock: Clock;
   readonly #block: (ms: number) => void;
-  readonly #files = new UnsyncedFileTracker();
-  readonly #directoryChanges = new UnsyncedDirectoryChanges();
+  readonly #nowMs = (): number => this.#clock.monotonicMs();
+  readonly #files = new UnsyncedFileTracker(this.#nowMs);
+  readonly #directoryChanges = new UnsyncedDirectoryChanges(this.#nowMs);
   readonly #newDirectory = new NewDirectoryCache();
   readonly #host: FaultyFileDependencies;
   #faults: DiskFaults = noBrokerFaults.disk;
@@ -51,6 +52,7 @@ export class FaultyDisk implements Disk {
       check: (operation, path) => this.#check(operation, path),
       reserveSpace: (path, bytes) => this.#reserveSpace(path, bytes),
       syncDelay: () => this.#syncDelay(),
+      nowMs: this.#nowMs,
       directoryChangeMark: () => this.#directoryChanges.mark,
       markDirectoryChangesDurable: (mark) => this.#directoryChanges.markDurableUpTo(mark),
       addSavedBytes: (bytes) => this.#files.addSavedBytes(bytes),
@@ -64,7 +66,7 @@ export class FaultyDisk implements Disk {
   }
 
   /**
-   * Rolls the disk back to its synced state. If a random generator is passed as `torn`, a random part of the unsynced
+   * Undoes the changes that were neither synced nor written back. If a random generator is passed as `torn`, a random part of the unsynced
    * changes survives, as with a torn write. Later reads, writes and syncs fail.
    */
   losePower(torn: Random | null): { lostFiles: number; lostBytes: number } {
@@ -76,6 +78,7 @@ export class FaultyDisk implements Disk {
       const file = this.#base.open(path, 'write');
       const unsynced = this.#files.get(path, () => file.size());
       if (unsynced !== undefined) {
+        unsynced.writeBack(this.#nowMs());
         if (unsynced.lostBytes > 0) lostFiles++;
         lostBytes += unsynced.lostBytes;
         unsynced.rollBack(file, torn);
@@ -291,21 +294,21 @@ export class FaultyDisk implements Disk {
     } finally {
       file.close();
     }
-    this.#files
-      .get(path, () => contents.length)
-      ?.rollBack(
-        {
-          size: () => contents.length,
-          truncate: (length) => (contents = contents.subarray(0, length)),
-          write: (source, position) => {
-            const grown = Buffer.alloc(Math.max(contents.length, position + source.length));
-            contents.copy(grown);
-            grown.set(source, position);
-            contents = grown;
-          },
+    const unsynced = this.#files.get(path, () => contents.length);
+    unsynced?.writeBack(this.#nowMs());
+    unsynced?.rollBack(
+      {
+        size: () => contents.length,
+        truncate: (length) => (contents = contents.subarray(0, length)),
+        write: (source, position) => {
+          const grown = Buffer.alloc(Math.max(contents.length, position + source.length));
+          contents.copy(grown);
+          grown.set(source, position);
+          contents = grown;
         },
-        null,
-      );
+      },
+      null,
+    );
     return contents;
   }
 }

@@ -11,6 +11,7 @@ export type FaultyFileDependencies = {
   /** Reserves space for up to `bytes` more bytes and returns how many fit. Throws if the disk is already full. */
   reserveSpace(path: string, bytes: number): number;
   syncDelay(): { block(): void; wait(): Promise<void> | null };
+  nowMs(): number;
   directoryChangeMark(): number;
   markDirectoryChangesDurable(mark: number): void;
   /**
@@ -70,7 +71,7 @@ export class FaultyFile implements File {
     if (unsynced !== null) {
       // No free-space check is needed. `truncate` can also extend a file, but that only creates a sparse hole.
       const keptBefore = unsynced.keptBytes;
-      unsynced.beforeTruncate(length, this.#read);
+      unsynced.beforeTruncate(length, this.#read, this.#host.nowMs());
       this.#host.addSavedBytes(unsynced.keptBytes - keptBefore);
     }
     this.#base.truncate(length);
@@ -111,7 +112,7 @@ export class FaultyFile implements File {
     const growth = Math.max(0, position + length - unsynced.size);
     const fitting = growth === 0 ? length : length - growth + this.#host.reserveSpace(this.path, growth);
     const keptBefore = unsynced.keptBytes;
-    unsynced.beforeWrite(position, position + fitting, this.#read);
+    unsynced.beforeWrite(position, position + fitting, this.#read, this.#host.nowMs());
     if (unsynced.keptBytes > keptBefore) this.#host.addSavedBytes(unsynced.keptBytes - keptBefore);
     return fitting;
   }

@@ -3,8 +3,12 @@
 // saved.
 
 import type { Random } from '../runtime.ts';
+import { DirtyHistory, writebackTimeMs } from '../writeback.ts';
 
-type SavedRange = { readonly position: number; readonly bytes: Buffer };
+type SavedRange = { readonly position: number; readonly bytes: Buffer; readonly writebackMs: number };
+
+/** The compact state of a closed file of which nothing is on the disk yet. `writtenBytes` excludes preallocated space. */
+export type NeverSyncedFile = { readonly writtenBytes: number; readonly changedMs: number };
 
 /**
  * One empty array shared by all files that have no overwritten data to restore. A broker can have tens of thousands of
@@ -41,6 +45,9 @@ export class UnsyncedFile {
   #savedRanges = noSavedRanges;
   #keptBytes = 0;
   #changeCount = 0;
+  #changedMs = 0;
+  /** The earlier values of `#dataEnd`. A truncation lowers them, because the bytes after it are new. */
+  readonly #history = new DirtyHistory<{ dataEnd: number }>();
 
   /** Treats the file's existing `size` bytes as synced, assuming that the OS has already written them. */
   constructor(size: number) {
@@ -49,20 +56,19 @@ export class UnsyncedFile {
     this.#dataEnd = size;
   }
 
-  /** Creates the state of a file that was never synced. `writtenBytes` excludes preallocated space. */
-  static neverSynced(size: number, writtenBytes: number): UnsyncedFile {
+  /** Reverses `compact`. */
+  static neverSynced(size: number, { writtenBytes, changedMs }: NeverSyncedFile): UnsyncedFile {
     const file = new UnsyncedFile(0);
+    file.#beforeChange(changedMs);
     file.size = size;
     file.#dataEnd = writtenBytes;
     return file;
   }
 
-  get isNeverSynced(): boolean {
-    return this.#syncedSize === 0 && this.#savedRanges.length === 0;
-  }
-
-  get writtenBytes(): number {
-    return this.#dataEnd;
+  /** Returns the compact form of this state, or null if that form cannot represent it. */
+  compact(): NeverSyncedFile | null {
+    if (this.#syncedSize > 0 || this.#savedRanges.length > 0 || this.#history.states.length > 1) return null;
+    return { writtenBytes: this.#dataEnd, changedMs: this.#changedMs };
   }
 
   get isDurable(): boolean {
@@ -82,7 +88,8 @@ export class UnsyncedFile {
    * Records a write from `position` to `end`, and saves the synced bytes that it is about to overwrite, unless their
    * size exceeds `keptBytesMax`. `read` returns the file's current contents.
    */
-  beforeWrite(position: number, end: number, read: (position: number, length: number) => Buffer): void {
+  beforeWrite(position: number, end: number, read: (position: number, length: number) => Buffer, nowMs: number): void {
+    this.#beforeChange(nowMs);
     if (position < this.#syncedSize) this.#saveRange(position, Math.min(end, this.#syncedSize), read);
     if (end > this.size) this.size = end;
     if (end > this.#dataEnd) this.#dataEnd = end;
@@ -91,7 +98,9 @@ export class UnsyncedFile {
   /**
    * Records a truncation. Saves the synced bytes that it is about to remove, unless their size exceeds `keptBytesMax`.
    */
-  beforeTruncate(length: number, read: (position: number, length: number) => Buffer): void {
+  beforeTruncate(length: number, read: (position: number, length: number) => Buffer, nowMs: number): void {
+    this.#beforeChange(nowMs);
+    for (const state of this.#history.states) state.dataEnd = Math.min(state.dataEnd, length);
     if (length < this.#syncedSize) {
       this.#saveRange(length, this.#syncedSize, read);
       this.#syncedSize = length;
@@ -120,6 +129,16 @@ export class UnsyncedFile {
     this.finishSync(this.beginSync());
   }
 
+  /** Treats the changes that the operating system has written back by `nowMs` as synced. */
+  writeBack(nowMs: number): void {
+    const onDisk = this.#history.stateOnDisk(nowMs);
+    if (onDisk === null) return this.markDurable();
+    this.#syncedSize = Math.max(this.#syncedSize, onDisk.dataEnd);
+    if (this.#savedRanges.length === 0) return;
+    this.#savedRanges = this.#savedRanges.filter(({ writebackMs }) => writebackMs > nowMs);
+    this.#keptBytes = this.#savedRanges.reduce((sum, { bytes }) => sum + bytes.length, 0);
+  }
+
   /** Reverts the file to its synced state. With `torn`, a random part of the unsynced changes survives. */
   rollBack(file: RevertibleFile, torn: Random | null): void {
     const size = file.size();
@@ -139,11 +158,16 @@ export class UnsyncedFile {
     }
   }
 
+  #beforeChange(nowMs: number): void {
+    this.#changedMs = nowMs;
+    if (this.#history.beforeChange(nowMs, () => ({ dataEnd: this.#dataEnd }))) this.writeBack(nowMs);
+  }
+
   #saveRange(position: number, end: number, read: (position: number, length: number) => Buffer): void {
     this.#changeCount++;
     if (end - position > keptBytesMax) return;
     const bytes = read(position, end - position);
-    this.#savedRanges = [...this.#savedRanges, { position, bytes }];
+    this.#savedRanges = [...this.#savedRanges, { position, bytes, writebackMs: writebackTimeMs(this.#changedMs) }];
     this.#keptBytes += bytes.length;
   }
 }

@@ -1,9 +1,9 @@
 // Tracks the files that a simulated power loss would affect, by path. A broker with many partitions can have tens of
-// thousands of closed files that were never synced. To save memory, `#prune` stores such a file as just its number of
-// written bytes, instead of as an `UnsyncedFile`.
+// thousands of closed files that were never synced. To save memory, `#prune` stores such a file as a
+// `NeverSyncedFile`, instead of as an `UnsyncedFile`.
 
 import { PathTree } from './path-tree.ts';
-import { UnsyncedFile } from './unsynced-file.ts';
+import { UnsyncedFile, type NeverSyncedFile } from './unsynced-file.ts';
 
 /**
  * The memory limit for saved copies of overwritten or truncated bytes. See `addSavedBytes` for what happens when it is
@@ -16,8 +16,8 @@ const pruneFilesMin = 1024;
 const pruneGrowth = 1.25;
 
 export class UnsyncedFileTracker {
-  /** The tracked files. A file that was never synced may be stored as just its number of written bytes. */
-  readonly #files = new PathTree<UnsyncedFile | number>();
+  /** The tracked files. A file that was never synced may be stored in its compact form. */
+  readonly #files = new PathTree<UnsyncedFile | NeverSyncedFile>();
   /** The approximate number of tracked files. Removed files stay in the count until `#prune` next runs. */
   #count = 0;
   #pruneAtCount = pruneFilesMin;
@@ -26,6 +26,11 @@ export class UnsyncedFileTracker {
    * data from these copies.
    */
   #keptBytes = 0;
+  readonly #nowMs: () => number;
+
+  constructor(nowMs: () => number) {
+    this.#nowMs = nowMs;
+  }
 
   has(path: string): boolean {
     return this.#files.get(path) !== undefined;
@@ -37,7 +42,7 @@ export class UnsyncedFileTracker {
    */
   get(path: string, size: () => number): UnsyncedFile | undefined {
     const known = this.#files.get(path);
-    if (typeof known !== 'number') return known;
+    if (known === undefined || known instanceof UnsyncedFile) return known;
     const file = UnsyncedFile.neverSynced(size(), known);
     this.#files.set(path, file);
     return file;
@@ -57,9 +62,10 @@ export class UnsyncedFileTracker {
     this.#files.move(from, to);
   }
 
-  /** Yields the paths of the files that a power loss would change. */
+  /** Yields the paths of the files with unsynced changes, some of which may have been written back. */
   *unsyncedPaths(): Generator<string> {
-    for (const [path, file] of this.#files.entries()) if (typeof file === 'number' || !file.isDurable) yield path;
+    for (const [path, file] of this.#files.entries())
+      if (!(file instanceof UnsyncedFile) || !file.isDurable) yield path;
   }
 
   /**
@@ -74,10 +80,10 @@ export class UnsyncedFileTracker {
     this.#keptBytes += addedBytes;
     if (this.#keptBytes <= keptBytesMax) return;
     this.#keptBytes = 0;
-    for (const [, file] of this.#files.entries()) this.#keptBytes += typeof file === 'number' ? 0 : file.keptBytes;
+    for (const [, file] of this.#files.entries()) this.#keptBytes += file instanceof UnsyncedFile ? file.keptBytes : 0;
     if (this.#keptBytes <= keptBytesMax / 2) return;
     this.#count = this.#files.replaceAll((file) => {
-      if (typeof file === 'number') return null;
+      if (!(file instanceof UnsyncedFile)) return null;
       file.markDurable();
       return file;
     });
@@ -86,9 +92,9 @@ export class UnsyncedFileTracker {
 
   #prune(): void {
     this.#count = this.#files.replaceAll((file) => {
-      if (typeof file === 'number' || file.openCount > 0) return file;
-      if (file.isDurable) return null;
-      return file.isNeverSynced ? file.writtenBytes : file;
+      if (!(file instanceof UnsyncedFile) || file.openCount > 0) return file;
+      file.writeBack(this.#nowMs());
+      return file.isDurable ? null : (file.compact() ?? file);
     });
     this.#pruneAtCount = Math.max(pruneFilesMin, Math.ceil(this.#count * pruneGrowth));
   }

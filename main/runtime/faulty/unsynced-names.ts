@@ -3,6 +3,7 @@
 // file therefore makes all earlier changes durable, and a power loss undoes only the most recent ones.
 
 import type { Disk, Random } from '../runtime.ts';
+import { DirtyHistory } from '../writeback.ts';
 
 type NameChange =
   | { readonly kind: 'made-file' | 'made-directory'; readonly path: string }
@@ -21,6 +22,13 @@ export class UnsyncedDirectoryChanges {
   #changes: NameChange[] = [];
   #settledCount = 0;
   #keptBytes = 0;
+  /** The earlier values of `mark`. */
+  readonly #history = new DirtyHistory<number>();
+  readonly #nowMs: () => number;
+
+  constructor(nowMs: () => number) {
+    this.#nowMs = nowMs;
+  }
 
   /**
    * The number of directory changes recorded so far. A sync saves this number when it starts, and passes it to
@@ -31,6 +39,7 @@ export class UnsyncedDirectoryChanges {
   }
 
   add(change: NameChange): void {
+    this.#history.beforeChange(this.#nowMs(), () => this.mark);
     this.#changes.push(change);
     this.#keptBytes += bytesOf(change);
     if (this.#changes.length > changesMax || this.#keptBytes > keptBytesMax) this.markDurableUpTo(this.mark);
@@ -50,6 +59,7 @@ export class UnsyncedDirectoryChanges {
    * random generator is passed as `torn`, a random number of the oldest changes survives.
    */
   rollBack(disk: Disk, torn: Random | null): number {
+    this.markDurableUpTo(this.#history.stateOnDisk(this.#nowMs()) ?? this.mark);
     const kept = torn === null ? 0 : torn.below(this.#changes.length + 1);
     const lost = this.#changes.slice(kept).reverse();
     for (const change of lost) undo(disk, change);

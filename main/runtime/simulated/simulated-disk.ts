@@ -3,21 +3,22 @@
 
 import type { Random } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
+import { DirtyHistory } from '../writeback.ts';
 import type { SimulatedFile } from './simulated-file.ts';
 
 export class SimulatedDirectory {
   readonly kind = 'directory';
   modifiedMs = 0;
   names = new Map<string, Entry>();
-  /** The entries that survive a power loss, or null while they are the same as `names`. */
-  durableNames: Map<string, Entry> | null = null;
+  /** The earlier values of `names` since the directory was last synced. */
+  readonly history = new DirtyHistory<Map<string, Entry>>();
 
   /**
-   * Saves a copy of the last synced entries, so that a simulated power loss can roll back to them. Call it before every
+   * Saves a copy of the entries, so that a simulated power loss can roll back to them. Call it before every
    * change to this directory's entries.
    */
-  saveDurableEntries(): void {
-    this.durableNames ??= new Map(this.names);
+  saveDurableEntries(nowMs: number): void {
+    this.history.beforeChange(nowMs, () => new Map(this.names));
   }
 }
 
@@ -56,6 +57,12 @@ export class SimulatedDisk {
    * Selects, by file name and position, the unsynced bytes that a power loss may corrupt. The default is all of them.
    */
   mayFlip: (name: string, bytes: Buffer, at: number) => boolean = () => true;
+  /** Returns the world's virtual time. Writeback follows it, because it continues while the node is dead or paused. */
+  readonly nowMs: () => number;
+
+  constructor(nowMs: () => number) {
+    this.nowMs = nowMs;
+  }
 
   find(path: string): Entry | null {
     let entry: Entry = this.root;
@@ -101,14 +108,14 @@ export class SimulatedDisk {
       const name = this.nameIn(directory, part);
       const entry: Entry | undefined = directory.names.get(name);
       if (entry === undefined) return;
-      directory.durableNames?.set(name, entry);
+      for (const names of directory.history.states) names.set(name, entry);
       if (entry.kind !== 'directory') return;
       directory = entry;
     }
   }
 
   /**
-   * Discards everything that was not synced. With `torn`, some unsynced file pages and directory changes survive at
+   * Discards everything that was neither synced nor written back. With `torn`, some unsynced file pages and directory changes survive at
    * random.
    */
   losePower(torn: Random | null): void {
@@ -123,15 +130,15 @@ export class SimulatedDisk {
     this.locks.clear();
     this.powerMarks.clear();
     this.root.names = new Map();
-    this.root.durableNames = null;
+    this.root.history.clear();
     this.usedBytes = 0;
   }
 
   #applyPowerLoss(directory: SimulatedDirectory, torn: Random | null): void {
     // Keep or discard a directory's unsynced changes as a whole, so that a rename within the directory stays atomic.
     const isKept = torn !== null && torn.below(2) === 0;
-    if (directory.durableNames !== null && !isKept) directory.names = directory.durableNames;
-    directory.durableNames = null;
+    if (!isKept) directory.names = directory.history.stateOnDisk(this.nowMs()) ?? directory.names;
+    directory.history.clear();
     for (const [name, entry] of directory.names) {
       if (entry.kind === 'directory') this.#applyPowerLoss(entry, torn);
       else entry.losePower(torn, (bytes, at) => this.mayFlip(name, bytes, at));

@@ -1,6 +1,7 @@
 // A file on a simulated disk. It tracks both the current contents and the synced contents, which survive a power loss.
 
 import type { Random } from '../runtime.ts';
+import { DirtyHistory } from '../writeback.ts';
 
 const pageBytes = 4096;
 /** When a simulated power loss keeps an unsynced page, it corrupts that page with a probability of 1 in 8. */
@@ -53,6 +54,11 @@ function filledSizeOf(image: Buffer): number {
   return 0;
 }
 
+/** An earlier state of a file. `filled` is null while the file has only grown since, and so still holds these bytes. */
+type EarlierContents = { readonly size: number; readonly writeCount: number; filled: Buffer | null };
+
+type SyncStart = { readonly size: number; readonly changeCount: number; readonly writeCount: number };
+
 export class SimulatedFile {
   readonly kind = 'file';
   modifiedMs = 0;
@@ -79,6 +85,15 @@ export class SimulatedFile {
    * bytes changed while the sync ran.
    */
   #changeCount = 0;
+  /** Counts every write and truncation, to determine whether the synced or the written-back state is newer. */
+  #writeCount = 0;
+  #syncedWriteCount = 0;
+  readonly #history = new DirtyHistory<EarlierContents>();
+  readonly #nowMs: () => number;
+
+  constructor(nowMs: () => number) {
+    this.#nowMs = nowMs;
+  }
 
   get size(): number {
     return this.#size;
@@ -98,6 +113,7 @@ export class SimulatedFile {
   }
 
   write(source: Uint8Array, position: number): void {
+    this.#beforeChange();
     if (position < this.#size) this.#saveDurableContents();
     const end = position + source.length;
     this.#grow(end);
@@ -107,6 +123,7 @@ export class SimulatedFile {
   }
 
   truncate(length: number): void {
+    this.#beforeChange();
     if (length < this.#size) {
       this.#saveDurableContents();
       this.#size = length;
@@ -119,24 +136,26 @@ export class SimulatedFile {
   }
 
   /** Starts a sync, and captures the state that will be durable when it finishes. */
-  beginSync(): { readonly size: number; readonly changeCount: number } {
-    return { size: this.#size, changeCount: this.#changeCount };
+  beginSync(): SyncStart {
+    return { size: this.#size, changeCount: this.#changeCount, writeCount: this.#writeCount };
   }
 
-  finishSync(syncStart: { readonly size: number; readonly changeCount: number }): void {
+  finishSync(syncStart: SyncStart): void {
     if (syncStart.changeCount !== this.#changeCount) {
       // The file was overwritten or truncated during the sync, so either the old or the new contents may have reached
       // the device. Assume the new contents.
       this.#syncedSize = this.#size;
+      this.#syncedWriteCount = this.#writeCount;
     } else {
+      this.#syncedWriteCount = Math.max(this.#syncedWriteCount, syncStart.writeCount);
       this.#syncedSize = this.#durable === null ? Math.max(this.#syncedSize, syncStart.size) : syncStart.size;
     }
     this.#durable = null;
   }
 
-  /** Discards the unsynced bytes. With `torn`, any unsynced page may survive, possibly corrupted. */
+  /** Discards the dirty pages. With `torn`, any of them may survive, possibly corrupted. */
   losePower(torn: Random | null, mayFlip: BitFlipPredicate = () => true): void {
-    const { size, filled } = this.#durable ?? this.#syncedContents();
+    const { size, filled } = this.#contentsOnDisk();
     const left = torn === null ? filled : this.#tear(withZeros(filled, size), torn, mayFlip);
     this.#size = torn === null ? size : left.length;
     this.#filledSize = filledSizeOf(left);
@@ -144,6 +163,24 @@ export class SimulatedFile {
     this.#syncedSize = this.#size;
     this.#durable = null;
     this.#changeCount++;
+    this.#history.clear();
+    this.#syncedWriteCount = this.#writeCount;
+  }
+
+  /** Returns the synced or the written-back contents, whichever are newer. */
+  #contentsOnDisk(): { readonly size: number; readonly filled: Buffer } {
+    const { size, writeCount, filled } = this.#history.stateOnDisk(this.#nowMs()) ?? this.#currentState();
+    if (writeCount <= this.#syncedWriteCount) return this.#durable ?? this.#copyPrefix(this.#syncedSize);
+    return filled === null ? this.#copyPrefix(size) : { size, filled };
+  }
+
+  #currentState(): EarlierContents {
+    return { size: this.#size, writeCount: this.#writeCount, filled: null };
+  }
+
+  #beforeChange(): void {
+    this.#history.beforeChange(this.#nowMs(), () => this.#currentState());
+    this.#writeCount++;
   }
 
   #tear(durable: Buffer, random: Random, mayFlip: BitFlipPredicate): Buffer {
@@ -167,12 +204,12 @@ export class SimulatedFile {
 
   #saveDurableContents(): void {
     this.#changeCount++;
-    this.#durable ??= this.#syncedContents();
+    this.#durable ??= this.#copyPrefix(this.#syncedSize);
+    for (const state of this.#history.states) state.filled ??= this.#copyPrefix(state.size).filled;
   }
 
-  #syncedContents(): { readonly size: number; readonly filled: Buffer } {
-    const filledSize = Math.min(this.#syncedSize, this.#filledSize);
-    return { size: this.#syncedSize, filled: Buffer.from(this.#bytes.subarray(0, filledSize)) };
+  #copyPrefix(size: number): { readonly size: number; readonly filled: Buffer } {
+    return { size, filled: Buffer.from(this.#bytes.subarray(0, Math.min(size, this.#filledSize))) };
   }
 
   #grow(size: number): void {

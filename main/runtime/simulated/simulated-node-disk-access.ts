@@ -30,9 +30,9 @@ export class SimulatedNodeDiskAccess implements Disk {
     if (found !== null) return this.#fileHandle(path, found, mode !== 'read');
     if (mode !== 'create') throw new DiskError('not-found', path, `${path} does not exist`);
     const { directory, name } = this.#disk.parentOf(path);
-    const file = new SimulatedFile();
+    const file = new SimulatedFile(this.#disk.nowMs);
     file.modifiedMs = this.#owner.clock.wallMs();
-    directory.saveDurableEntries();
+    directory.saveDurableEntries(this.#disk.nowMs());
     directory.names.set(name, file);
     return this.#fileHandle(path, file, true);
   }
@@ -63,7 +63,7 @@ export class SimulatedNodeDiskAccess implements Disk {
       if (entry === undefined) {
         entry = new SimulatedDirectory();
         entry.modifiedMs = this.#owner.clock.wallMs();
-        directory.saveDurableEntries();
+        directory.saveDurableEntries(this.#disk.nowMs());
         directory.names.set(part, entry);
         first ??= prefix;
       }
@@ -104,8 +104,8 @@ export class SimulatedNodeDiskAccess implements Disk {
     }
     const source = this.#disk.parentOf(from);
     const destination = this.#disk.parentOf(to);
-    source.directory.saveDurableEntries();
-    destination.directory.saveDurableEntries();
+    source.directory.saveDurableEntries(this.#disk.nowMs());
+    destination.directory.saveDurableEntries(this.#disk.nowMs());
     source.directory.names.delete(source.name);
     if (target?.kind === 'file') this.#disk.usedBytes -= target.size;
     destination.directory.names.set(destination.name, entry);
@@ -117,7 +117,7 @@ export class SimulatedNodeDiskAccess implements Disk {
     const entry = directory.names.get(name);
     const spelling = path.slice(path.lastIndexOf('/') + 1);
     if (entry === undefined || spelling === name) return;
-    directory.saveDurableEntries();
+    directory.saveDurableEntries(this.#disk.nowMs());
     directory.names.delete(name);
     directory.names.set(spelling, entry);
   }
@@ -125,7 +125,7 @@ export class SimulatedNodeDiskAccess implements Disk {
   syncDirectory(path: string): void {
     this.#check(path, 'sync');
     this.#checkOpenFileLimit(path);
-    this.#directory(path).durableNames = null;
+    this.#directory(path).history.clear();
     this.#disk.syncNamesTo(path);
   }
 
@@ -264,7 +264,7 @@ export class SimulatedNodeDiskAccess implements Disk {
     const entry = directory.names.get(name);
     if (entry === undefined) return;
     this.#disk.usedBytes -= entry.kind === 'directory' ? directorySize(entry) : entry.size;
-    directory.saveDurableEntries();
+    directory.saveDurableEntries(this.#disk.nowMs());
     directory.names.delete(name);
   }
 

@@ -105,7 +105,7 @@ export class SimulatedWorld {
   disk(nodeId: number): SimulatedDisk {
     const known = this.#disks.get(nodeId);
     if (known !== undefined) return known;
-    const disk = new SimulatedDisk();
+    const disk = new SimulatedDisk(() => this.nowMs);
     this.#disks.set(nodeId, disk);
     return disk;
   }
