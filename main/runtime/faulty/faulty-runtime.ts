@@ -1,6 +1,7 @@
 // A Runtime that can inject network, disk and clock faults while a broker runs on it.
 
 import type { Runtime } from '../runtime.ts';
+import { createBoundedBlock } from './bounded-block.ts';
 import type { BrokerFaults, PeerBrokerPorts } from './broker-faults.ts';
 import { FaultyClock } from './faulty-clock.ts';
 import { FaultyDisk } from './faulty-disk.ts';
@@ -41,7 +42,7 @@ export function createFaultyRuntime(base: Runtime, options: FaultyRuntimeOptions
   const { block, messages, ...peers } = options;
   const { random } = base;
   const clock = new FaultyClock(base.clock);
-  const disk = new FaultyDisk({ base: base.disk, clock: base.clock, block: (ms) => (ms > 0 ? block(ms) : undefined) });
+  const disk = new FaultyDisk({ base: base.disk, clock: base.clock, block: createBoundedBlock(base.clock, block) });
   const gate = new MessageInterceptor(messages);
   const network = new FaultyNetwork({ base: base.network, clock: base.clock, random, gate, ...peers });
   return {

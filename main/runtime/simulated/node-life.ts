@@ -28,6 +28,9 @@ export class NodeIncarnation implements EventSchedulingNode {
   readonly #time: VirtualTime;
   #isAlive = true;
   #isPaused = false;
+  /** The time until which a blocking call occupies the node. */
+  #blockedUntilMs = 0;
+  #endedMs = Infinity;
   /** The events that became due while the node was paused, in order. */
   #held: QueuedEvent[] = [];
   /** An offset that is added to the node's wall clock. */
@@ -56,13 +59,23 @@ export class NodeIncarnation implements EventSchedulingNode {
   }
 
   get isPaused(): boolean {
-    return this.#isPaused;
+    return this.#isPaused || this.#time.nowMs < this.#blockedUntilMs;
+  }
+
+  /** The simulation's time as the node's code experiences it. It is ahead of the other nodes after a blocking call. */
+  get nowMs(): number {
+    return Math.max(this.#time.nowMs, this.#blockedUntilMs);
+  }
+
+  /** Whether the node lived until `timeMs`. Anything that it sends later, after a blocking call, is lost. */
+  hasReached(timeMs: number): boolean {
+    return timeMs <= this.#endedMs;
   }
 
   #ownMs(): number {
     // At normal speed, return the simulation's time directly to avoid rounding errors.
-    if (this.#rate === 1) return this.#time.nowMs;
-    return this.#startMs + (this.#time.nowMs - this.#startMs) * this.#rate;
+    if (this.#rate === 1) return this.nowMs;
+    return this.#startMs + (this.nowMs - this.#startMs) * this.#rate;
   }
 
   #worldMs(ownMs: number): number {
@@ -98,6 +111,17 @@ export class NodeIncarnation implements EventSchedulingNode {
     this.#isPaused = true;
   }
 
+  /**
+   * Simulates a blocking call. The call returns at once, but the node's clock jumps ahead by `durationMs`, and its
+   * events and the data that it sends wait until the simulation has caught up.
+   */
+  block(durationMs: number): void {
+    this.#blockedUntilMs = this.nowMs + durationMs;
+    this.#queue.push(this.#blockedUntilMs, null, () => {
+      if (!this.isPaused) this.resume();
+    });
+  }
+
   /** Resumes the node. The events that became due during the pause are rescheduled, in order, for the current time. */
   resume(): void {
     this.#isPaused = false;
@@ -110,6 +134,8 @@ export class NodeIncarnation implements EventSchedulingNode {
 
   end(): void {
     this.#isAlive = false;
+    this.#endedMs = this.#time.nowMs;
+    this.#blockedUntilMs = 0;
     this.#held = [];
   }
 }

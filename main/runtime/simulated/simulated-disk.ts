@@ -33,8 +33,8 @@ export function splitPath(path: string): string[] {
 
 export class SimulatedDisk {
   readonly root = new SimulatedDirectory();
-  /** Paths of lock files held by the running process. */
-  readonly locks = new Set<string>();
+  /** The holder of each lock file, by path. A lock is free again once its holder has died. */
+  readonly locks = new Map<string, { readonly isAlive: boolean }>();
   /**
    * Paths of the marker files that a node writes to detect a later power loss. A power loss or disk replacement clears
    * the set, so that `Disk.hasKeptPower` returns false.

@@ -135,12 +135,16 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
       this.#held.set(link, waiting.add(from));
       return;
     }
+    const sentMs = Math.max(this.#nowMs(), from.incarnation.nowMs);
     const arrivalMs = Math.max(
-      this.#nowMs() + this.#delayMs(from.incarnation.nodeId, to.incarnation.nodeId),
+      sentMs + this.#delayMs(from.incarnation.nodeId, to.incarnation.nodeId),
       from.lastArrivalMs,
     );
     from.lastArrivalMs = arrivalMs;
-    to.incarnation.at(arrivalMs, () => to.receiveSegment(segment));
+    const isDeferred = sentMs > this.#nowMs();
+    to.incarnation.at(arrivalMs, () => {
+      if (!isDeferred || from.incarnation.hasReached(sentMs)) to.receiveSegment(segment);
+    });
   }
 
   splitAt(bytes: Buffer): number {

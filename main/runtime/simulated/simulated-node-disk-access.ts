@@ -9,7 +9,7 @@ import { SimulatedDirectory, directorySize } from './simulated-disk.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
 /** The parts of a simulated node that its disk needs: the clock, and a check that the node is still alive. */
-export type SimulatedDiskOwner = { requireAlive(): void; readonly clock: Clock };
+export type SimulatedDiskOwner = { readonly isAlive: boolean; requireAlive(): void; readonly clock: Clock };
 
 type Operation = 'read' | 'write' | 'sync';
 
@@ -75,6 +75,7 @@ export class SimulatedNodeDiskAccess implements Disk {
 
   remove(path: string): void {
     this.#check(path, 'write');
+    this.#disk.powerMarks.delete(path);
     const entry = this.#disk.find(path);
     if (entry === null) return;
     if (entry.kind === 'directory' && entry.names.size > 0) {
@@ -187,9 +188,9 @@ export class SimulatedNodeDiskAccess implements Disk {
 
   lock(path: string): { release(): void } {
     this.#check(path, 'write');
-    if (this.#disk.locks.has(path)) throw new DiskError('busy', path, `${path} is locked by this node already`);
+    if (this.#disk.locks.get(path)?.isAlive === true) throw new DiskError('busy', path, `${path} is locked already`);
     this.open(path, 'create').close();
-    this.#disk.locks.add(path);
+    this.#disk.locks.set(path, this.#owner);
     return { release: () => void this.#disk.locks.delete(path) };
   }
 

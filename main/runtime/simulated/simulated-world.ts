@@ -18,6 +18,8 @@ export type SimulatedWorldOptions = {
   /** The nodes' wall-clock time at virtual time 0. Defaults to 2026-01-01. */
   readonly wallStartMs?: number;
   readonly delay?: LinkDelay;
+  /** If true, all nodes use one disk, like the processes of one machine. By default, each node has its own. */
+  readonly sharesDisk?: boolean;
   /** More pending events than this indicate runaway scheduling and fail the run. Defaults to 1,000,000. */
   readonly eventCountMax?: number;
   /**
@@ -83,7 +85,6 @@ export class SimulatedWorld {
     const incarnation = new NodeIncarnation(nodeId, this.#queue, this.#time, this.#clockRates.get(nodeId) ?? 1);
     incarnation.wallSkewMs = this.#wallSkews.get(nodeId) ?? 0;
     const disk = this.disk(nodeId);
-    disk.locks.clear();
     const runtime: Runtime = {
       clock: incarnation.clock,
       random: seededRandom(this.seed, 'node', nodeId, incarnationCount),
@@ -103,10 +104,11 @@ export class SimulatedWorld {
 
   /** Returns a node's disk, for injecting faults or inspecting it. The disk outlives the node. */
   disk(nodeId: number): SimulatedDisk {
-    const known = this.#disks.get(nodeId);
+    const diskId = this.#options.sharesDisk === true ? 0 : nodeId;
+    const known = this.#disks.get(diskId);
     if (known !== undefined) return known;
     const disk = new SimulatedDisk(() => this.nowMs);
-    this.#disks.set(nodeId, disk);
+    this.#disks.set(diskId, disk);
     return disk;
   }
 
@@ -143,6 +145,11 @@ export class SimulatedWorld {
 
   resume(nodeId: number): void {
     this.#nodes.get(nodeId)?.incarnation.resume();
+  }
+
+  /** Simulates a blocking call of the node's running code, such as a write to a slow disk. */
+  block(nodeId: number, durationMs: number): void {
+    this.#nodes.get(nodeId)?.incarnation.block(durationMs);
   }
 
   setWallSkew(nodeId: number, skewMs: number): void {
