@@ -12,8 +12,8 @@ export type QuitGuardOptions = {
   readonly settings: DesktopSettings;
   /** Returns the number of local brokers that are up. If it is 0, the app quits without prompting. */
   brokersUp(): number;
-  /** Shuts down the local clusters that this app runs, and closes its connections to external ones. */
-  stop(): Promise<void>;
+  /** Shuts down the local clusters that this app runs, and closes its connections to external ones. Returns warnings. */
+  stop(): Promise<readonly string[]>;
   /** Called when the user chooses to keep the app running in the tray. */
   onKeepRunning(): void;
   onCancelled(): void;
@@ -47,7 +47,7 @@ export class QuitGuard {
 
   /** Quits without prompting. Used for signals and the end of the login session, when the user cannot respond. */
   quitUnattended(): void {
-    if (this.#phase === 'running' || this.#phase === 'asking') this.#exitOnFailure(this.#stop());
+    if (this.#phase === 'running' || this.#phase === 'asking') this.#exitOnFailure(this.#stop({ isAttended: false }));
   }
 
   async #decide(): Promise<void> {
@@ -85,9 +85,12 @@ export class QuitGuard {
     return window;
   }
 
-  async #stop(): Promise<void> {
+  async #stop({ isAttended } = { isAttended: true }): Promise<void> {
     this.#phase = 'stopping';
-    await this.#options.stop();
+    const warnings = await this.#options.stop();
+    if (isAttended && warnings.length > 0) {
+      await dialog.showMessageBox({ type: 'warning', message: 'Records are at risk', detail: warnings.join('\n\n') });
+    }
     this.#phase = 'stopped';
     app.quit();
   }

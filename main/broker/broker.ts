@@ -70,6 +70,9 @@ export type RunningBroker = {
    * inter-broker requests are reported too.
    */
   watchRequests(forMs: number, brokers: boolean): void;
+  /** Holds all Produce requests, and then sends the `writes-held` report with this number. */
+  holdWrites(number: number): Promise<void>;
+  releaseWrites(): void;
   /** Applies retention to one topic now, ahead of the periodic check. */
   checkRetention(topic: string): void;
   /** Sends a last telemetry report, for a process that is about to end without a shutdown. */
@@ -325,6 +328,15 @@ class BrokerNode implements RunningBroker {
 
   watchRequests(forMs: number, brokers: boolean): void {
     if (!this.#isStopping) this.#requestWatch.watch(forMs, brokers);
+  }
+
+  async holdWrites(number: number): Promise<void> {
+    await this.#services.writeGate.close();
+    this.#channel.send({ type: 'writes-held', number, partitions: this.#services.listLedPartitions() });
+  }
+
+  releaseWrites(): void {
+    this.#services.writeGate.open();
   }
 
   checkRetention(topic: string): void {

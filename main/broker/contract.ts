@@ -64,6 +64,9 @@ export type BrokerCommand =
    * controller.
    */
   | { readonly type: 'no-quorum' }
+  /** Holds all Produce requests until `release-writes`. The broker responds with `writes-held` and the same `number`. */
+  | { readonly type: 'hold-writes'; readonly number: number }
+  | { readonly type: 'release-writes' }
   /** Replaces the broker's set of active faults. The broker confirms with `faultsApplied` and the same `number`. */
   | { readonly type: 'faults'; readonly number: number; readonly faults: BrokerFaults }
   /**
@@ -85,6 +88,9 @@ export type BrokerCommand =
    * Simulates a power loss: discard unsynced data and terminate immediately. With `torn`, a partial write may remain.
    */
   | { readonly type: 'power-loss'; readonly torn: boolean };
+
+/** A partition that a broker leads, with the number of records that a leader change could lose. */
+export type LedPartition = { readonly name: string; readonly recordsAtRisk: number };
 
 export type BrokerPhase = 'starting' | 'recovering' | 'registering' | 'fenced' | 'running' | 'stopping';
 
@@ -303,6 +309,8 @@ export type BrokerReport =
    * since its last report.
    */
   | { readonly type: 'closing-logs' }
+  /** Internal topics are omitted from `partitions`, because their coordinators wait for replication. */
+  | { readonly type: 'writes-held'; readonly number: number; readonly partitions: readonly LedPartition[] }
   | { readonly type: 'faultsApplied'; readonly number: number }
   /** An injected `hold` fault has intercepted a matching request or response and is holding it back. */
   | {

@@ -110,6 +110,10 @@ export class HostedBroker {
         return this.#host.exit(0);
       case 'no-quorum':
         return this.#running?.onQuorumStopped();
+      case 'hold-writes':
+        return void this.#running?.holdWrites(command.number).catch(this.#fail);
+      case 'release-writes':
+        return this.#running?.releaseWrites();
       case 'faults':
         this.#applyFaults(command.faults);
         return this.#host.channel.send({ type: 'faultsApplied', number: command.number });

@@ -36,7 +36,8 @@ import { StreamsTopicCreator } from './topic-creation/streams-topic-creator.ts';
 import type { BrokerLoggers } from './reporting/broker-loggers.ts';
 import { readReplicationConfig } from './broker-config.ts';
 import { BrokerConnections } from './broker-connections.ts';
-import type { BrokerCounters, GroupReport, ReplicaReport } from './contract.ts';
+import type { BrokerCounters, GroupReport, ReplicaReport, LedPartition } from './contract.ts';
+import { describeLedPartition, WriteGate } from './write-gate.ts';
 import type { ControllerChannel } from './registration/controller-channel.ts';
 import type { ResolvedListeners } from './listeners/listener-config.ts';
 import { cordonDirectories, reconcileLogsWithMetadata } from './log-placement.ts';
@@ -92,6 +93,7 @@ export type BrokerServicesOptions = {
 const telemetryKeys: ReadonlySet<number> = new Set([getTelemetrySubscriptionsApi.key, pushTelemetryApi.key]);
 
 export class BrokerServices {
+  readonly writeGate: WriteGate;
   readonly responseMemory = new ResponseMemoryLimiter();
   readonly #options: BrokerServicesOptions;
   readonly #replicas: ReplicaManager;
@@ -111,6 +113,7 @@ export class BrokerServices {
 
   constructor(options: BrokerServicesOptions) {
     this.#options = options;
+    this.writeGate = new WriteGate(options.runtime.clock, () => !options.isLeadershipCertain());
     const { runtime, settings, nodeId, loader, listeners, controllerChannel, brokerEpoch } = options;
     const { clock, random } = runtime;
     const image = (): MetadataImage => loader.image;
@@ -273,7 +276,7 @@ export class BrokerServices {
 
   clientRoutes(): Route[] {
     const { access, runtime } = this.#options;
-    const tracked = wrapRoutesWithMemberTracking(clientRoutes(this.#handlers), this.#groups);
+    const tracked = wrapRoutesWithMemberTracking(this.writeGate.wrapRoutes(clientRoutes(this.#handlers)), this.#groups);
     const routes = this.consumerSignals.wrapRoutes(wrapRoutesWithAuthorization(tracked, access, 'client'));
     const throttled = wrapRoutesWithQuotas(this.withErrorFaults(routes), this.#quotas, runtime.clock);
     return this.withRequestLog(throttled);
@@ -363,6 +366,15 @@ export class BrokerServices {
 
   takeReplicaReports(max: number): { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] } {
     return this.#replicas.takeReports(max);
+  }
+
+  listLedPartitions(): LedPartition[] {
+    return [...this.#replicas.partitions()].flatMap((replica) => {
+      const { topic, role, replicas, log } = replica;
+      if (role.kind !== 'leader' || isInternalTopic(topic)) return [];
+      const canElectUncleanly = log.config.uncleanLeaderElectionEnable && role.inSync.inSync.length < replicas.length;
+      return describeLedPartition(replica, log, canElectUncleanly);
+    });
   }
 
   onLogsMaintained(): void {

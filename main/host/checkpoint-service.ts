@@ -17,8 +17,8 @@ export type CheckpointServiceOptions = {
   readonly topology: () => Topology;
   /** Returns the ids of the connected clients, or null if they are unknown. */
   readonly listClients: () => Promise<readonly string[] | null>;
-  /** Stops the brokers, runs `change`, and starts them again if they were running. */
-  readonly whileStopped: (activity: string, change: () => Promise<void>) => Promise<void>;
+  /** Stops the brokers, runs `change`, and starts them again if they were running. Returns the stop's warning. */
+  readonly whileStopped: (activity: string, change: () => Promise<void>) => Promise<string | null>;
 };
 
 export type CheckpointHandlers = Pick<EndpointHandlers, keyof CheckpointEndpointOutputs>;
@@ -45,10 +45,10 @@ export class CheckpointService {
       'checkpoints.list': () => store.list(),
       'checkpoints.save': async ({ name, replace }) => {
         store.requireSavable(name, replace);
-        await this.#run(`Saving the checkpoint "${name}"`, (throwIfCancelled) =>
+        const warning = await this.#run(`Saving the checkpoint "${name}"`, (throwIfCancelled) =>
           store.save(name, topology(), throwIfCancelled),
         );
-        return store.get(name);
+        return { ...store.get(name), ...(warning !== null && { warning }) };
       },
       'checkpoints.previewRestore': async ({ name }) => {
         this.#requireIdle();
@@ -72,7 +72,7 @@ export class CheckpointService {
     };
   }
 
-  #run(activity: string, change: (throwIfCancelled: () => void) => Promise<unknown>): Promise<void> {
+  #run(activity: string, change: (throwIfCancelled: () => void) => Promise<unknown>): Promise<string | null> {
     return this.#options.jobs.run('checkpoint', (signal) =>
       this.#options.whileStopped(activity, async () => {
         this.#onRestarting();

@@ -219,7 +219,7 @@ export class Engine implements LocalOrExternalCluster {
       dataDir: directory.path,
       topology: () => supervisor.topology,
       listClients: () => listConnectedClients(runtime.clock, (receive) => this.#subscribe('requests.clients', receive)),
-      whileStopped: (activity, change) => this.#restart(activity, change),
+      whileStopped: (activity, change) => this.#restart(activity, change).then(() => this.stopWarning),
     });
   }
 
@@ -310,6 +310,7 @@ export class Engine implements LocalOrExternalCluster {
 
   async #start(): Promise<{ readyMs: number }> {
     const { secured, project, firstTopics = {} } = this.#options;
+    const { clock } = this.#runtime;
     this.#control = await startControlServer(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
     // Write the pids of the newly spawned broker processes to running.json.
@@ -318,7 +319,7 @@ export class Engine implements LocalOrExternalCluster {
     const [started] = await Promise.all([
       starting,
       this.#registry.startAfter(starting),
-      starting.then(() => this.#restoreLeaders()),
+      starting.then(() => Promise.race([this.supervisor.restorePreferredLeaders(), pause(clock, electionWaitMs)])),
     ]);
     this.directory.removeDocument('restored.json');
     // Replace the SCRAM credentials of the users that were given at this launch, whose passwords may have changed.
@@ -349,6 +350,7 @@ export class Engine implements LocalOrExternalCluster {
       () => this.#demo.governor.stop(),
       () => this.#registry.close(),
       () => this.supervisor.stopAll(mode),
+      () => this.stopWarning !== null && console.error(`highwater: ${this.stopWarning}`),
       () => this.#publisher.close(),
       () => this.#runtime.disk.removeTree(this.#socketDirectory),
     ]);
@@ -439,8 +441,8 @@ export class Engine implements LocalOrExternalCluster {
     return this.#projectReport;
   }
 
-  async #restoreLeaders(): Promise<void> {
-    await Promise.race([this.supervisor.restorePreferredLeaders(), pause(this.#runtime.clock, electionWaitMs)]);
+  get stopWarning(): string | null {
+    return this.supervisor.stopWarning;
   }
 
   /** Starts the demo workload at launch. With `opensWindow`, it slows down and pauses unless a window shows it. */

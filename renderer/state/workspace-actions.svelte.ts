@@ -91,7 +91,9 @@ export class WorkspaceActions {
   async saveCheckpoint({ id }: WorkspaceView, name: string, replace: boolean): Promise<void> {
     const saving = this.request('checkpoints.save', { name, replace }, id);
     if (!(await this.#awaitRestart(`Saving “${name}”`, saving))) return;
-    this.#notices.done(`Saved the checkpoint “${name}”.`);
+    const { warning } = await saving;
+    if (warning === undefined) this.#notices.done(`Saved the checkpoint “${name}”.`);
+    else this.#notices.warn(`Saved the checkpoint “${name}”, but records are at risk`, warning, null, 'checkpoint');
   }
 
   /** Restores a checkpoint, or undoes the last restore if `name` is null. */

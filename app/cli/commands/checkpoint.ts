@@ -44,6 +44,7 @@ export async function run(args: string[]): Promise<number> {
   else if (verb === 'save') {
     const saved = await request(directory, 'checkpoints.save', { name, replace: parsed.values.replace === true });
     printResult(io, parsed, saved, `Saved the checkpoint "${name}" (${formatBytes(saved.bytes)}).`);
+    if (saved.warning !== undefined) console.error(`highwater: ${saved.warning}`);
   } else if (verb === 'delete') {
     const checkpoint = store.get(name);
     const text = `The checkpoint "${name}" of ${formatTime(checkpoint.savedWallMs)} is deleted. The cluster does not change.`;
@@ -85,7 +86,7 @@ async function request<Name extends keyof CheckpointHandlers>(
       dataDir: directory.path,
       topology: () => requireTopology(directory),
       listClients: () => Promise.resolve([]),
-      whileStopped: (_activity, change) => change(),
+      whileStopped: (_activity, change) => change().then(() => null),
     });
     const handle = service.handlers()[endpoint] as EndpointHandlers[Name];
     return await handle(input);

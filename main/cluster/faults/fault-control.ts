@@ -6,6 +6,7 @@ import type { BrokerCommand } from '../../broker/contract.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ActiveFault, Fault, HeldMessage, MessageHold } from '../../core/faults.ts';
 import type { EventId, JournalEntry } from '../../core/journal.ts';
+import { isNetworkFault } from '../../core/link-conditions.ts';
 import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ActiveFaults } from './active-faults.ts';
@@ -185,6 +186,12 @@ export class FaultControl {
   /** Clears all `hold` faults before the cluster shuts down, because a held message could block the shutdown. */
   async releaseMessages(): Promise<void> {
     await this.#apply([...this.#expiryTimers.keys()].map((id) => this.#deactivate(id, 'cluster.stop').fault));
+  }
+
+  /** Clears the network faults before the cluster shuts down, so that the followers can catch up. */
+  async healNetwork(): Promise<void> {
+    const active = this.#active.all.filter(({ fault }) => isNetworkFault(fault));
+    await this.#apply(active.map(({ id }) => this.#deactivate(id, 'cluster.stop').fault));
   }
 
   #activate(fault: Fault, cause: string): ActiveFault {

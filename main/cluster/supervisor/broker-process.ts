@@ -14,6 +14,12 @@ export type BrokerProcessEvents = {
   onExit(status: ExitStatus, isExpected: boolean): void;
 };
 
+/** Receives the brokers' reports of the Kafka requests that they handle. */
+export type BrokerRequestObserver = {
+  report(brokerId: number, report: Extract<BrokerReport, { type: 'requests' }>): void;
+  onBrokerExit(brokerId: number): void;
+};
+
 export class BrokerProcess {
   readonly id: number;
   readonly #child: ChildProcess;

@@ -14,7 +14,9 @@ async function startClusterWithoutBroker3() {
   await cluster.world.runFor(500);
   await cluster.stop(3);
   await cluster.world.runFor(500);
-  const election = new PreferredLeaderElection(cluster.world.runtimeFor(200), [{ host: 'node-1', port: 19092 }]);
+  const election = new PreferredLeaderElection(cluster.world.runtimeFor(200), [{ host: 'node-1', port: 19092 }], {
+    aroundElection: async (names, elect) => void (await elect([...names])),
+  });
   const displaced = async () =>
     (await cluster.metadata(1, 'orders')).partitions.filter((each) => each.leaderId !== each.replicaNodes[0]).length;
   expect(await displaced()).toBe(2);

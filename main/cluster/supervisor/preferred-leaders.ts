@@ -2,13 +2,17 @@
 // controller corrects that only every five minutes by default. The supervisor requests the election earlier, as an
 // operator would with `kafka-leader-election`.
 
+import { partitionName } from '../../core/ids.ts';
+import { isInternalTopic } from '../../core/internal-topics.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { groupPartitionsByTopic } from '../client/partition-leaders.ts';
 import { ClusterError } from '../cluster-error.ts';
+import type { WritePause } from './write-pause.ts';
 
 const preferredElection = 0;
 const requestTimeoutMs = 5_000;
@@ -35,9 +39,11 @@ export class PreferredLeaderElection {
   readonly finished: Promise<void>;
   readonly #runtime: Runtime;
   readonly #client: ClusterClient;
+  readonly #writes: Pick<WritePause, 'aroundElection'>;
   #isCancelled = false;
 
-  constructor(runtime: Runtime, bootstrap: readonly NodeEndpoint[]) {
+  constructor(runtime: Runtime, bootstrap: readonly NodeEndpoint[], writes: Pick<WritePause, 'aroundElection'>) {
+    this.#writes = writes;
     this.#runtime = runtime;
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-supervisor' });
     this.finished = this.#run().finally(() => this.#client.close());
@@ -60,7 +66,7 @@ export class PreferredLeaderElection {
         const displaced = await this.#displacedPartitions(pending);
         if (displaced.length === 0 || this.#isCancelled) return;
         pending = new Set(displaced.map(({ key }) => key));
-        await this.#elect(displaced.filter(({ isPreferredInSync }) => isPreferredInSync));
+        await this.#electSafely(displaced.filter(({ isPreferredInSync }) => isPreferredInSync));
       } catch (error) {
         // Ignore a failed request or a rejected election. The next poll finds the partition again and retries.
         if (!(error instanceof ClusterError) && !this.#isCancelled) throw error;
@@ -80,13 +86,29 @@ export class PreferredLeaderElection {
     );
   }
 
-  async #elect(displaced: readonly DisplacedPartition[]): Promise<void> {
-    if (displaced.length === 0) return;
+  /** Skips the partitions that could lose a record. The next poll finds them again. */
+  async #electSafely(displaced: readonly DisplacedPartition[]): Promise<void> {
+    const byName = new Map(displaced.map((each) => [partitionName(each.topic, each.partition), each]));
+    if (displaced.every(({ topic }) => isInternalTopic(topic))) await this.#elect(displaced);
+    else
+      await this.#writes.aroundElection([...byName.keys()], (safe) =>
+        this.#elect(safe.flatMap((name) => byName.get(name) ?? [])),
+      );
+  }
+
+  /** Returns the names of the partitions that got a new leader. */
+  async #elect(displaced: readonly DisplacedPartition[]): Promise<string[]> {
+    if (displaced.length === 0 || this.#isCancelled) return [];
     const topicPartitions = groupPartitionsByTopic(displaced).map(({ name, partitions }) => ({
       topic: name,
       partitions,
     }));
     const request = { electionType: preferredElection, topicPartitions, timeoutMs: requestTimeoutMs };
-    await this.#client.sendToController(electLeadersApi, request, requestTimeoutMs);
+    const response = await this.#client.sendToController(electLeadersApi, request, requestTimeoutMs);
+    return response.replicaElectionResults.flatMap(({ topic, partitionResult }) =>
+      partitionResult.flatMap((each) =>
+        each.errorCode === ErrorCode.NONE ? partitionName(topic, each.partitionId) : [],
+      ),
+    );
   }
 }

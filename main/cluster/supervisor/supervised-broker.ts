@@ -2,7 +2,7 @@
 // process reported. This class starts, stops, pauses and kills the node. It handles the process's lifecycle reports,
 // and forwards all other reports to the supervisor.
 
-import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
+import type { BrokerCommand, BrokerReport, LedPartition } from '../../broker/contract.ts';
 import type { PowerLossOptions } from '../../core/faults.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import type { ExitStatus, Processes } from '../../runtime/processes.ts';
@@ -12,7 +12,7 @@ import type { BrokerProcessStatus } from '../view/known-broker.ts';
 import { BrokerProcess, type ProcessState } from './broker-process.ts';
 import { isBrokerNode, type TopologyNode } from './topology.ts';
 
-type LifecycleReportType = 'listening' | 'phase' | 'failed' | 'powerLost' | 'closing-logs';
+type LifecycleReportType = 'listening' | 'phase' | 'failed' | 'powerLost' | 'closing-logs' | 'writes-held';
 export type ForwardedBrokerReport = Exclude<BrokerReport, { type: LifecycleReportType }>;
 export type BrokerFailure = { readonly message: string; readonly advice: string };
 
@@ -59,6 +59,9 @@ export class SupervisedBroker {
   #startedWallMs: number | null = null;
   #phaseWaiters: (() => void)[] = [];
   #onStopProgress: (() => void) | null = null;
+  /** The callers of `holdWrites` that wait for a report, by the number of their command. */
+  readonly #holdWaiters = new Map<number, (partitions: readonly LedPartition[] | null) => void>();
+  #holdNumber = 0;
 
   constructor(options: SupervisedBrokerOptions) {
     this.#options = options;
@@ -175,6 +178,20 @@ export class SupervisedBroker {
     throw new ClusterError('BROKER_STOP_FORCED', message, advice);
   }
 
+  /** Holds the broker's Produce requests. Returns the partitions that it leads, or null if it exits or times out. */
+  async holdWrites(timeoutMs: number): Promise<readonly LedPartition[] | null> {
+    if (!this.isAlive) return null;
+    const { clock } = this.#options;
+    const number = ++this.#holdNumber;
+    const timer = clock.at(clock.monotonicMs() + timeoutMs, () => this.#holdWaiters.get(number)?.(null));
+    const report = new Promise<readonly LedPartition[] | null>((resolve) => this.#holdWaiters.set(number, resolve));
+    this.send({ type: 'hold-writes', number });
+    const partitions = await report;
+    timer.cancel();
+    this.#holdWaiters.delete(number);
+    return partitions;
+  }
+
   /** Signals a stopping broker not to wait for a controller, because the quorum has lost its majority. */
   notifyQuorumLost(): void {
     this.#process?.notifyQuorumLost();
@@ -241,6 +258,8 @@ export class SupervisedBroker {
         return supervisor.onStatusChange();
       case 'closing-logs':
         return this.#onStopProgress?.();
+      case 'writes-held':
+        return this.#holdWaiters.get(report.number)?.(report.partitions);
       case 'powerLost':
         if (this.#powerLost !== null) {
           this.#powerLost = { ...this.#powerLost, lostFiles: report.lostFiles, lostBytes: report.lostBytes };
@@ -255,6 +274,7 @@ export class SupervisedBroker {
     const { topologyEntry, supervisor, logFile } = this.#options;
     const brokerId = topologyEntry.id;
     this.#phase = null;
+    for (const resolve of this.#holdWaiters.values()) resolve(null);
     supervisor.onBrokerExit();
     if (this.#powerLost !== null) {
       this.#recordEvent({ kind: 'process.powerLost', brokerId, pid, ...this.#powerLost }, 'power-loss');

@@ -9,12 +9,12 @@ import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
-import type { BrokerProcessConfig, BrokerReport } from '../../broker/contract.ts';
+import type { BrokerProcessConfig } from '../../broker/contract.ts';
 import type { ActiveFault, Fault, PowerLossOptions } from '../../core/faults.ts';
 import type { EventId, JournalEntry, JournalEvent } from '../../core/journal.ts';
 import { FaultControl } from '../faults/fault-control.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { ProcessState } from './broker-process.ts';
+import type { BrokerRequestObserver, ProcessState } from './broker-process.ts';
 import type { ClusterControlOperations } from './cluster-control.ts';
 import { readIssuedIds } from './issued-ids-file.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
@@ -42,6 +42,7 @@ import {
   type TopologyBroker,
   type Topology,
 } from './topology.ts';
+import { WritePause } from './write-pause.ts';
 
 export type SupervisorOptions = {
   readonly runtime: Runtime;
@@ -74,12 +75,6 @@ export type SupervisorOptions = {
 
 export type UnexpectedBrokerExit = { readonly brokerId: number; readonly message: string; readonly advice: string };
 
-/** Receives the brokers' reports of the Kafka requests that they handle. */
-export type BrokerRequestObserver = {
-  report(brokerId: number, report: Extract<BrokerReport, { type: 'requests' }>): void;
-  onBrokerExit(brokerId: number): void;
-};
-
 const telemetryIntervalMs = 100;
 
 export class Supervisor implements ClusterControlOperations {
@@ -105,6 +100,9 @@ export class Supervisor implements ClusterControlOperations {
   /** The brokers and the dedicated controllers. */
   readonly #brokers: Map<number, SupervisedBroker>;
   readonly #faults: FaultControl;
+  readonly #writes: WritePause;
+  /** Set by `stopAll` if acknowledged records may be missing after the next start. */
+  stopWarning: string | null = null;
   requestListener: BrokerRequestObserver | null = null;
   #topology: Topology;
   #election: PreferredLeaderElection | null = null;
@@ -126,6 +124,7 @@ export class Supervisor implements ClusterControlOperations {
         this.#createSupervisedBroker(topologyEntry),
       ]),
     );
+    this.#writes = new WritePause(options.runtime.clock, () => this.#brokers.values());
     const eventsMax = Number(process.env['HIGHWATER_EVENTS_MAX']);
     this.view = new ClusterViewBuilder({
       ...(Number.isInteger(eventsMax) && eventsMax > 0 ? { eventsMax } : {}),
@@ -209,7 +208,7 @@ export class Supervisor implements ClusterControlOperations {
     const { host, brokers, configs } = this.#topology;
     if (this.#stopping || configs['auto.leader.rebalance.enable']?.trim().toLowerCase() === 'false') return;
     const bootstrap = brokers.map(({ port }) => ({ host, port }));
-    this.#election = new PreferredLeaderElection(this.#options.runtime, bootstrap);
+    this.#election = new PreferredLeaderElection(this.#options.runtime, bootstrap, this.#writes);
     await this.#election.finished;
   }
 
@@ -224,6 +223,7 @@ export class Supervisor implements ClusterControlOperations {
     this.#notifyChange();
     await this.#faults.releaseMessages();
     const isDataKept = isRestart || !this.#options.ephemeral;
+    if (isDataKept) this.stopWarning ??= await this.#writes.beforeStop(() => void this.#faults.healNetwork());
     const voterIds = initialVoters(this.#topology).map(({ id }) => id);
     const stops = await stopNodes(this.#options.runtime.clock, [...this.#brokers.values()], { voterIds, isDataKept });
     if (!isRestart) await this.#options.freePorts.close();

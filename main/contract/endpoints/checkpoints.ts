@@ -16,7 +16,8 @@ export const checkpointEndpointInputs = {
 
 export type CheckpointEndpointOutputs = {
   'checkpoints.list': CheckpointList;
-  'checkpoints.save': Checkpoint;
+  /** `warning` is present if the stop for the checkpoint put acknowledged records at risk. */
+  'checkpoints.save': Checkpoint & { readonly warning?: string };
   'checkpoints.previewRestore': RestorePreview;
   'checkpoints.restore': null;
   'checkpoints.delete': null;

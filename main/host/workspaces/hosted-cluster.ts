@@ -10,6 +10,8 @@ export type LocalOrExternalCluster = {
   start(): Promise<{ readyMs: number }>;
   /** Stops or disconnects from the cluster, and releases its resources. */
   stop(): Promise<void>;
+  /** Set by the stop of a local cluster if acknowledged records may be missing after its next start. */
+  readonly stopWarning?: string | null;
   api(): ClusterApi;
   figures(): WorkspaceMetrics;
   /** Records the URL of the web UI in the cluster's running.json. Does nothing for an external cluster. */

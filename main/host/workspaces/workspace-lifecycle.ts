@@ -181,7 +181,7 @@ export class WorkspaceLifecycle {
       this.#cluster = null;
       this.#isDrilling = false;
       this.#disconnect();
-      this.#setState('stopped');
+      this.#setState('stopped', cluster.stopWarning);
     }
   }
 

@@ -185,18 +185,21 @@ export class WorkspaceManager implements AppApi {
 
   /**
    * Stops all workspaces and cancels any clones and copies in progress. Deletes the root directory if it is ephemeral.
+   * Returns the warnings of the clusters whose acknowledged records are at risk.
    */
-  async close(): Promise<void> {
+  async close(): Promise<string[]> {
     this.#isClosed = true;
     this.#timer?.cancel();
     this.#coalesceTimer?.cancel();
     const hosted = [...this.#lifecycles.values()];
+    const clusters = hosted.map(({ cluster }) => cluster);
     const parts = [this.#clones, this.#store, ...hosted];
     const ended = await Promise.allSettled(parts.map((part) => part.close()));
     if (this.#options.isRootEphemeral) this.#options.runtime.disk.removeTree(this.#options.root);
     // Throw only after all workspaces have stopped, because the caller exits the process on an error.
     const failed = ended.find((each) => each.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
+    return clusters.flatMap((cluster) => cluster?.stopWarning ?? []);
   }
 
   cluster(workspace: string | null): ClusterApi {

@@ -9,6 +9,7 @@ import { InjectedErrorRegistry } from '../../../broker/error-faults/error-faults
 import { readClientId, senderFromClientId } from '../../../broker/listeners/connection-origin.ts';
 import { buildHeldMessageReport } from '../../../broker/requests/held-message.ts';
 import { RequestMonitor, type MonitoredServer } from '../../../broker/requests/request-watch.ts';
+import { WriteGate } from '../../../broker/write-gate.ts';
 import type { LinkEnd } from '../../../core/link-conditions.ts';
 import type { JournalEntry } from '../../../core/journal.ts';
 import type { BrokerFaults, PeerBrokerPorts } from '../../../runtime/faulty/broker-faults.ts';
@@ -39,6 +40,7 @@ const undecodedKindsMax = 100;
 export class FaultProxy {
   readonly traffic: ProxyTraffic = { bytesIn: 0, bytesOut: 0 };
   readonly requests: RequestMonitor;
+  readonly writeGate: WriteGate;
   readonly #options: FaultProxyOptions;
   readonly #gate: MessageInterceptor;
   readonly #network: FaultyNetwork;
@@ -54,6 +56,8 @@ export class FaultProxy {
     const { clock, random, network } = runtime;
     this.#options = options;
     this.#neighbours = neighbours;
+    // The sidecar cannot see its broker's session, so it must always assume that it was frozen.
+    this.writeGate = new WriteGate(clock, () => true);
     this.#gate = new MessageInterceptor({
       senderOf: (clientId) => this.#nodeNamedBy(clientId) ?? senderFromClientId(clientId),
       onIntercepted: (message) => send(buildHeldMessageReport(message)),
@@ -89,6 +93,7 @@ export class FaultProxy {
       responseObserver,
       onUndecoded,
       errors: this.#errors,
+      writeGate: this.writeGate,
       traffic: this.traffic,
     };
     const socket = await this.#network.listen(

@@ -1,7 +1,7 @@
 // Builds a Kafka node's telemetry from what can be observed outside the JVM, in the form that Highwater's brokers send.
 // Values that cannot be observed are null or absent.
 
-import type { BrokerCounters } from '../../../broker/contract.ts';
+import type { BrokerCounters, LedPartition } from '../../../broker/contract.ts';
 import {
   addMetadataChangeToJournal,
   sessionTimeoutCause,
@@ -114,6 +114,10 @@ export class NodeTelemetry implements ResponseObserver {
 
   topicName(topicId: string): string | null {
     return this.#loader.image.topics.byId.get(topicId)?.name ?? null;
+  }
+
+  listLedPartitions(): Promise<LedPartition[]> {
+    return this.#replicas.listLedPartitions(this.#loader.image);
   }
 
   begin(request: Pick<DecodedRequest, 'context' | 'body'>, path: ResponsePath): ResponseCallback | null {

@@ -103,7 +103,13 @@ async function stopWaitingForController({ broker }: NodeLayout): Promise<void> {
   if (broker !== null && (await isListening(broker))) exit({ code: 0, signal: null });
 }
 
-function dispatch(command: BrokerCommand, proxy: FaultProxy, layout: NodeLayout): void {
+/** Sends no report if Kafka does not respond. The supervisor then warns that records may be at risk. */
+async function holdWrites(number: number, proxy: FaultProxy, telemetry: NodeTelemetry): Promise<void> {
+  await proxy.writeGate.close();
+  send({ type: 'writes-held', number, partitions: await telemetry.listLedPartitions() });
+}
+
+function dispatch(command: BrokerCommand, proxy: FaultProxy, layout: NodeLayout, telemetry: NodeTelemetry): void {
   switch (command.type) {
     case 'shutdown':
       return shutDown();
@@ -111,6 +117,10 @@ function dispatch(command: BrokerCommand, proxy: FaultProxy, layout: NodeLayout)
       return exit({ code: 0, signal: null });
     case 'no-quorum':
       return void stopWaitingForController(layout);
+    case 'hold-writes':
+      return void holdWrites(command.number, proxy, telemetry).catch(console.error);
+    case 'release-writes':
+      return proxy.writeGate.open();
     case 'faults':
       proxy.apply(command.faults);
       return send({ type: 'faultsApplied', number: command.number });
@@ -158,8 +168,10 @@ async function runNode(earlyCommands: BrokerCommand[]): Promise<void> {
     send,
   });
   if (config.faults !== undefined) proxy.apply(config.faults);
-  process.removeAllListeners('message').on('message', (command) => dispatch(command as BrokerCommand, proxy, layout));
-  for (const command of earlyCommands) dispatch(command, proxy, layout);
+  process
+    .removeAllListeners('message')
+    .on('message', (command) => dispatch(command as BrokerCommand, proxy, layout, telemetry));
+  for (const command of earlyCommands) dispatch(command, proxy, layout, telemetry);
 
   let lastLine = '';
   const onLine = (line: string): void => {

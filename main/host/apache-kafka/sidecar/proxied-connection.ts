@@ -6,6 +6,7 @@ import type { InjectedErrorRegistry } from '../../../broker/error-faults/error-f
 import { wrapRoutesWithErrorInjection } from '../../../broker/error-faults/failing-routes.ts';
 import { isBrokerClientId, readClientId } from '../../../broker/listeners/connection-origin.ts';
 import { collectErrorCodesAndRecordSets } from '../../../broker/requests/message-scan.ts';
+import type { WriteGate } from '../../../broker/write-gate.ts';
 import type { Connection, Runtime } from '../../../runtime/runtime.ts';
 import { anonymousPrincipal, type ClientSoftware, type RequestContext } from '../../../wire/net/handler.ts';
 import type { RequestProgressCallbacks, RequestTap } from '../../../wire/net/request-tap.ts';
@@ -37,6 +38,7 @@ export type ProxiedConnectionOptions = {
   readonly listener: ProxiedListener;
   readonly server: { readonly tap: RequestTap | null };
   readonly errors: InjectedErrorRegistry;
+  readonly writeGate: WriteGate;
   readonly traffic: ProxyTraffic;
   readonly responseObserver: ResponseObserver;
   readonly topicName: (topicId: string) => string | null;
@@ -78,6 +80,7 @@ export class ProxiedConnection implements ResponsePath {
   /** Settles when the responses to all requests so far have been written. */
   #written: Promise<void> = Promise.resolve();
   #isClientClosed = false;
+  #isKafkaClosed = false;
   #isKafkaCongested = false;
 
   constructor(client: Connection, options: ProxiedConnectionOptions, onClose: () => void) {
@@ -110,7 +113,10 @@ export class ProxiedConnection implements ResponsePath {
     });
     runtime.network.connect({ ...listener.direct, timeoutMs: connectTimeoutMs }).then(
       (kafka) => this.#onConnected(kafka),
-      () => client.destroy(),
+      () => {
+        this.#onKafkaClosed();
+        client.destroy();
+      },
     );
   }
 
@@ -133,7 +139,7 @@ export class ProxiedConnection implements ResponsePath {
       onData: this.#splitInto((frame) => this.#onResponse(frame)),
       onDrain: () => this.#updateReading(false),
       onClose: () => {
-        for (const { resolve } of this.#awaited.splice(0)) resolve(null);
+        this.#onKafkaClosed();
         this.#updateReading(false);
         void this.#written.then(() => this.#client.end());
       },
@@ -142,6 +148,12 @@ export class ProxiedConnection implements ResponsePath {
     this.#unsent = [];
     if (unsent.length > 0) this.#updateReading(!kafka.write(unsent));
     if (this.#isClientClosed) kafka.end();
+  }
+
+  /** Ends every request that waits for Kafka, now or later, because the write gate waits for the requests in flight. */
+  #onKafkaClosed(): void {
+    this.#isKafkaClosed = true;
+    for (const { resolve } of this.#awaited.splice(0)) resolve(null);
   }
 
   #splitInto(onFrame: (frame: Buffer) => void): (chunk: Buffer) => void {
@@ -218,7 +230,10 @@ export class ProxiedConnection implements ResponsePath {
         ? withLengthPrefix(requestFrame)
         : encodeRequest(api, apiVersion, context, body as object);
     const hasResponse = api.key !== ApiKey.Produce || (body as ProduceRequest).acks !== 0;
-    const frame = await this.#send(chunks, hasResponse ? correlationId : null);
+    const send = () => this.#send(chunks, hasResponse ? correlationId : null);
+    const frame = await (api.key === ApiKey.Produce
+      ? this.#options.writeGate.pass(body as ProduceRequest, send)
+      : send());
     if (frame === null) return null;
     try {
       const reader = new WireReader(frame);
@@ -237,6 +252,7 @@ export class ProxiedConnection implements ResponsePath {
 
   /** `correlationId` is null for a request without a response. Resolves with null if no response arrives. */
   #send(chunks: readonly Uint8Array[], correlationId: number | null): Promise<Buffer | null> {
+    if (this.#isKafkaClosed) return Promise.resolve(null);
     const response = new Promise<Buffer | null>((resolve) => {
       if (correlationId === null) resolve(null);
       else this.#awaited.push({ correlationId, resolve });

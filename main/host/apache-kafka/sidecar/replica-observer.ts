@@ -1,8 +1,10 @@
 // Polls a Kafka broker for the roles and offsets of its replicas. The roles come from the broker's own metadata, so a
 // leader that is cut off from the controller still reports itself as the leader, as it does to clients.
 
+import type { LedPartition } from '../../../broker/contract.ts';
 import type { MetadataImage } from '../../../broker/metadata/metadata-image.ts';
 import { ConfigResourceType, configValues } from '../../../broker/metadata/settings-image.ts';
+import { describeLedPartition } from '../../../broker/write-gate.ts';
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { fetchReplicaOffsets } from '../../../cluster/client/replica-offsets.ts';
 import type { ObservedReplica } from '../../../cluster/view/cluster-report.ts';
@@ -15,7 +17,6 @@ import { PendingChanges } from './pending-changes.ts';
 const ownBroker = -1;
 /** Log starts, sizes and the offsets of internal topics are read only in one of this many polls. */
 const pollsPerFullPoll = 10;
-const minInSyncName = 'min.insync.replicas';
 
 export class ReplicaObserver {
   readonly changes = new PendingChanges<ObservedReplica>();
@@ -69,7 +70,10 @@ export class ReplicaObserver {
       if (isLeader && before?.role === 'leader' && before.logEndOffset !== null && logEndOffset !== null) {
         this.messagesIn += Math.max(0, logEndOffset - before.logEndOffset);
       }
-      const inSyncMin = Math.min(this.#minInSyncReplicas(image, topic), state.replicaNodes.length);
+      const inSyncMin = Math.min(
+        Number(this.#topicSetting(image, topic, 'min.insync.replicas') ?? 1),
+        state.replicaNodes.length,
+      );
       const replica: ObservedReplica = {
         topic,
         topicId,
@@ -89,6 +93,32 @@ export class ReplicaObserver {
     return metadata.brokers.some(({ nodeId }) => nodeId === this.#nodeId);
   }
 
+  /** Reads the current offsets of the partitions that this broker leads. Throws if the broker does not respond. */
+  async listLedPartitions(image: MetadataImage): Promise<LedPartition[]> {
+    const { topics } = await this.#client.send(ownBroker, metadataApi, { topics: null, allowAutoTopicCreation: false });
+    const led = topics.flatMap(({ name, isInternal, partitions }) =>
+      partitions
+        .filter(({ leaderId }) => leaderId === this.#nodeId && !isInternal)
+        .map((state) => ({ topic: name ?? '', partition: state.partitionIndex, state })),
+    );
+    const read = (offset: Parameters<typeof fetchReplicaOffsets>[3]) =>
+      fetchReplicaOffsets(this.#client, ownBroker, led, offset);
+    const [starts, highWatermarks, ends] = await Promise.all([read('logStart'), read('highWatermark'), read('logEnd')]);
+    return led.flatMap((replica) => {
+      const { topic, partition, state } = replica;
+      const key = partitionName(topic, partition);
+      const [logStartOffset = 0, logEndOffset] = [starts.get(key), ends.get(key)];
+      // A new leader does not report its high watermark until its followers have caught up.
+      const highWatermark = highWatermarks.get(key) ?? logStartOffset;
+      const isUnclean =
+        this.#topicSetting(image, topic, 'unclean.leader.election.enable')?.trim().toLowerCase() === 'true';
+      const canElectUncleanly = isUnclean && state.isrNodes.length < state.replicaNodes.length;
+      // A replica without a log end is offline, and acknowledges nothing.
+      if (logEndOffset === undefined) return [];
+      return describeLedPartition(replica, { logStartOffset, highWatermark, logEndOffset }, canElectUncleanly);
+    });
+  }
+
   async #fetchSizes(): Promise<ReadonlyMap<string, number>> {
     const { results } = await this.#client.send(ownBroker, describeLogDirsApi, { topics: null });
     return new Map(
@@ -102,13 +132,12 @@ export class ReplicaObserver {
     );
   }
 
-  #minInSyncReplicas({ configs }: MetadataImage, topic: string): number {
-    return Number(
-      configValues(configs, ConfigResourceType.TOPIC, topic).get(minInSyncName) ??
-        configValues(configs, ConfigResourceType.BROKER, String(this.#nodeId)).get(minInSyncName) ??
-        configValues(configs, ConfigResourceType.BROKER, '').get(minInSyncName) ??
-        this.#properties[minInSyncName] ??
-        1,
+  #topicSetting({ configs }: MetadataImage, topic: string, name: string): string | undefined {
+    return (
+      configValues(configs, ConfigResourceType.TOPIC, topic).get(name) ??
+      configValues(configs, ConfigResourceType.BROKER, String(this.#nodeId)).get(name) ??
+      configValues(configs, ConfigResourceType.BROKER, '').get(name) ??
+      this.#properties[name]
     );
   }
 }
