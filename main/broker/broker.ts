@@ -49,6 +49,7 @@ import { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { RequestMonitor } from './requests/request-watch.ts';
 import { BrokerServices } from './services.ts';
 import { SessionLease } from './registration/session-lease.ts';
+import { reportFirstClient } from './reporting/first-client.ts';
 import { ProducerTraffic } from './reporting/producer-traffic.ts';
 import { TelemetryReporter } from './reporting/telemetry.ts';
 import { TopicLogConfigs } from './topic-log-configs.ts';
@@ -215,7 +216,9 @@ class BrokerNode implements RunningBroker {
       controllerRoutes: this.#controllerRoutes(),
       clientRoutes: this.#clientRoutes(),
       responseMemory: this.#services.responseMemory,
-      ...(config.telemetryIntervalMs > 0 && { responseObserver: this.#producerTraffic }),
+      ...(config.telemetryIntervalMs > 0 && {
+        responseObserver: reportFirstClient(this.#producerTraffic, (report) => this.#channel.send(report)),
+      }),
       mutedUntilMs: (connectionId) => this.#services.mutedUntilMs(connectionId),
       onConnectionClosed: (connectionId, isByClient) => this.#services.connectionClosed(connectionId, isByClient),
       onProblem: (listener, problem) => this.#onProblem(listener, problem),

@@ -325,6 +325,8 @@ export type BrokerReport =
     }
   /** Sent when the peer closes a connection on which an injected `hold` fault is delaying a message. */
   | { readonly type: 'message-given-up'; readonly faultId: string }
+  /** Sent once, at the first request from a client that is neither a broker nor part of Highwater. */
+  | { readonly type: 'client-seen' }
   /** The total number of requests that an `error` fault has failed. */
   | { readonly type: 'requests-failed'; readonly faultId: string; readonly failedRequests: number }
   /**

@@ -38,6 +38,7 @@ export class ClientProblemRecorder {
   async list(isFinal: boolean): Promise<EndpointOutputs['clients.problems']> {
     // A checkpoint replaces the engine, and with it the recorder that got the first request.
     const gaps = isFinal && this.#problems === null ? ['A checkpoint has cleared the earlier problems.'] : [];
+    const isComplete = this.#problems !== null;
     const problems = (this.#problems ??= new ClientProblems(this.#supervisor.view.deliveries));
     const startMs = this.#clock.monotonicMs();
     const isWaiting = (): boolean => this.#listSilent(startMs).some(({ process }) => process === 'running');
@@ -48,7 +49,8 @@ export class ClientProblemRecorder {
     const ids = [...new Set([...this.#killed, ...silent.map(({ id }) => id)])].sort((first, second) => first - second);
     const [brokers, their] = ids.length === 1 ? ['Broker', 'its'] : ['Brokers', 'their'];
     if (ids.length > 0) gaps.push(`${brokers} ${formatList(ids)} may not have reported ${their} last requests.`);
-    return { problems: problems.list(), gaps: [...gaps, ...problems.listGaps()] };
+    const hadNoClient = isComplete && this.#supervisor.brokersWithClients.size === 0;
+    return { problems: problems.list(), gaps: [...gaps, ...problems.listGaps()], hadNoClient };
   }
 
   /** Lists the brokers that have not reported since `endMs`, or since the last time to expect a rejected write's retry. */

@@ -33,19 +33,22 @@ function start(options: readonly string[], command: readonly string[]) {
   return { child, seen, ended, home, isClean };
 }
 
+const noClientWarning = /^highwater: no Kafka client connected to this cluster.*\n$/;
+
 const node = (script: string, ...args: string[]) => [process.execPath, '-e', script, '--', ...args];
 
 test('the command gets the streams, the addresses and a highwater command for its cluster', async () => {
   const script = `
     const { execSync } = require('node:child_process');
-    const killed = execSync('highwater broker kill 1').toString().trim();
+    const killed = execSync('highwater topic list') && execSync('highwater broker kill 1').toString().trim();
     const input = require('node:fs').readFileSync(0, 'utf8');
     console.log(JSON.stringify({ env: process.env, args: process.argv.slice(1), killed, input }));`;
   const options = ['--host', 'localhost', '--env', 'OWN={registry}/subjects'];
   const { child, ended, isClean } = start(options, node(script, '{bootstrap}', '--help'));
   child.stdin.end('from the caller');
   const { code, stdout, stderr } = await ended;
-  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  // Neither the schema registry nor the highwater command counts as a client.
+  expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringMatching(noClientWarning) as string });
   const { env, args, ...rest } = JSON.parse(stdout) as { env: Record<string, string>; args: string[] };
   expect(rest).toEqual({ killed: 'broker 1 killed', input: 'from the caller' });
   expect(args).toEqual([expect.stringMatching(/^(localhost:\d+,?){3}$/), '--help']);
@@ -68,6 +71,7 @@ test('after a failure, it reports the mistakes of clients that have exited, and 
   ]);
   const [kept = ''] = readdirSync(home);
   expect(stderr).toContain(kept);
+  expect(stderr).not.toContain('no Kafka client');
   expect(readdirSync(join(home, kept, 'node-1'))).toContain('orders-0');
 });
 
@@ -81,6 +85,24 @@ test.each([
   expect(code).toBe(3);
   expect(stderr).toContain(`highwater: the command exited with 3. ${gap} The brokers reported no skipped records`);
 });
+
+test('a failed command is told that no client connected', async () => {
+  const { code, stderr } = await start(['--brokers', '1'], node('process.exit(3)')).ended;
+  expect({ code, stderr }).toEqual({ code: 3, stderr: expect.stringContaining('no Kafka client connected') as string });
+});
+
+test.each(['broker kill 1', 'checkpoint save first'])(
+  'a client is not forgotten after `highwater %s`',
+  async (command) => {
+    const script = `
+    const { Kafka } = require('kafkajs');
+    const admin = new Kafka({ brokers: [process.env.KAFKA_BOOTSTRAP_SERVERS], logLevel: 0 }).admin();
+    admin.connect().then(() => admin.disconnect()).then(() => require('node:child_process').execSync('highwater ${command}'));`;
+    const { code, stderr } = await start(['--brokers', '1'], node(script)).ended;
+    expect(code).toBe(0);
+    expect(stderr).not.toContain('highwater:');
+  },
+);
 
 test('a missing command exits with 127, and no command runs without its cluster or listener', async () => {
   const missing = await start(['--brokers', '1'], ['no-such-command']).ended;

@@ -23,6 +23,9 @@ import { sendRequestToRunningCluster } from '../running.ts';
 import { UsageError } from '../usage.ts';
 
 const shownProblemsMax = 6;
+const noClientWarning =
+  'highwater: no Kafka client connected to this cluster, apart from Highwater’s own. If the command uses Kafka, ' +
+  'check whether an address in its code or configuration sent it to another cluster.';
 /** The exit codes that shells use. */
 const exitCodes = { notExecutable: 126, notFound: 127, signalBase: 128 };
 
@@ -88,6 +91,7 @@ async function runOnCluster(user: UserCommand, cluster: ReadyCluster, abort: Abo
     const exit = await runInForeground(command, env, abort);
     const failure = exit.signal === null ? `exited with ${exit.code}` : `was ended by ${exit.signal}`;
     if (exit.code !== 0 && exit.signal !== 'SIGINT') await printProblems(cluster, `the command ${failure}`);
+    else if (exit.code === 0) await warnIfUnused(cluster);
     return exit;
   } catch (error) {
     const isMissing = systemErrorCode(error) === 'ENOENT';
@@ -98,10 +102,22 @@ async function runOnCluster(user: UserCommand, cluster: ReadyCluster, abort: Abo
   }
 }
 
+async function warnIfUnused({ dataDir }: ReadyCluster): Promise<void> {
+  try {
+    const { hadNoClient } = await sendRequestToRunningCluster(dataDir, 'clients.problems', { isFinal: false });
+    if (hadNoClient) console.error(noClientWarning);
+  } catch (error) {
+    console.error(`highwater: whether a client connected is unknown: ${errorMessage(error)}`);
+  }
+}
+
 async function printProblems({ dataDir, engine }: ReadyCluster, failure: string): Promise<void> {
   const note = (text: string): void => console.error(`highwater: ${failure}${text}`);
   try {
-    const { problems, gaps } = await sendRequestToRunningCluster(dataDir, 'clients.problems', { isFinal: true });
+    const { problems, gaps, hadNoClient } = await sendRequestToRunningCluster(dataDir, 'clients.problems', {
+      isFinal: true,
+    });
+    if (hadNoClient) console.error(noClientWarning);
     const isApacheKafka = engine.name === 'apache-kafka';
     const caveats = [
       ...gaps.map(escapeToOneLine),

@@ -18,6 +18,24 @@ const registryVariables = [
   'SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL',
   'MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_SCHEMA_REGISTRY_URL',
 ];
+/**
+ * Variables for the narrower keys, which would win over the general ones if the user's file sets them. Each follows the
+ * variable that it overrides, so that a value from `--env` reaches every client. A variable precedes its followers.
+ */
+const narrowerVariables: readonly (readonly [name: string, follows: string])[] = [
+  ['MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_BOOTSTRAP_SERVERS', 'KAFKA_BOOTSTRAP_SERVERS'],
+  ['SPRING_CLOUD_STREAM_KAFKA_STREAMS_BINDER_BROKERS', 'SPRING_KAFKA_BOOTSTRAP_SERVERS'],
+  ['SPRING_KAFKA_PROPERTIES_BOOTSTRAP_SERVERS', 'SPRING_KAFKA_BOOTSTRAP_SERVERS'],
+  ['SPRING_KAFKA_ADMIN_PROPERTIES_BOOTSTRAP_SERVERS', 'SPRING_KAFKA_PROPERTIES_BOOTSTRAP_SERVERS'],
+  ...['SPRING_KAFKA_PRODUCER', 'SPRING_KAFKA_CONSUMER', 'SPRING_KAFKA_STREAMS'].flatMap(
+    (client) =>
+      [
+        [`${client}_BOOTSTRAP_SERVERS`, 'SPRING_KAFKA_PROPERTIES_BOOTSTRAP_SERVERS'],
+        [`${client}_PROPERTIES_BOOTSTRAP_SERVERS`, `${client}_BOOTSTRAP_SERVERS`],
+        [`${client}_PROPERTIES_SCHEMA_REGISTRY_URL`, 'SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL'],
+      ] as const,
+  ),
+];
 const listenerOptions = new Map([
   ['secured', '--user, --sasl or --tls'],
   ['external', '--advertise'],
@@ -43,7 +61,9 @@ export function bindCommandToCluster(
     const option = listenerOptions.get(name);
     if (option !== undefined && !(name in optional)) throw new UsageError(`{${name}} has no value without ${option}`);
   }
-  const built = buildCommand(command, { env: { ...addresses, ...env }, directory: null }, { ...values, ...optional });
+  const chosen: Record<string, string> = { ...addresses, ...env };
+  for (const [name, follows] of narrowerVariables) if (chosen[follows] !== undefined) chosen[name] ??= chosen[follows];
+  const built = buildCommand(command, { env: chosen, directory: null }, { ...values, ...optional });
   // HIGHWATER_CLUSTER would take precedence over HIGHWATER_DATA, and may name a real cluster. The other variables that
   // are dropped come from an enclosing `highwater run`.
   const inherited = Object.entries(process.env).filter(
@@ -51,6 +71,8 @@ export function bindCommandToCluster(
       !/^HIGHWATER_(CLUSTER|SECURED|EXTERNAL)$/.test(name) && value !== readEnvironmentVariable('HIGHWATER_REGISTRY'),
   );
   const variables: NodeJS.ProcessEnv = { ...Object.fromEntries(inherited), ...built.env };
+  if (process.platform === 'win32')
+    Object.assign(variables, { HIGHWATER_NODE: process.execPath, HIGHWATER_CLI: cliScript });
   const path = Object.keys(variables).find((name) => name.toUpperCase() === 'PATH') ?? 'PATH';
   variables[path] = [writeLauncher(cluster.dataDir), variables[path] ?? []].flat().join(delimiter);
   return { command: built.command, env: variables };
@@ -61,7 +83,8 @@ function writeLauncher(dataDir: string): string {
   const directory = join(dataDir, 'highwater', 'bin');
   const words = [process.execPath, cliScript];
   const forShell = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
-  const forCmd = words.map((word) => `"${word.replaceAll('%', '%%')}"`).join(' ');
+  // cmd.exe reads a batch file in the OEM code page, which would garble a path such as C:\Users\José. Variables are Unicode.
+  const forCmd = '"%HIGHWATER_NODE%" "%HIGHWATER_CLI%"';
   mkdirSync(directory, { recursive: true });
   writeFileSync(join(directory, 'highwater'), `#!/bin/sh\nexec ${forShell} "$@"\n`, { mode: 0o755 });
   if (process.platform === 'win32') writeFileSync(join(directory, 'highwater.cmd'), `@${forCmd} %*\r\n`);

@@ -96,6 +96,7 @@ export class Supervisor implements ClusterControlOperations {
   readonly consumerSignals = new Map<number, readonly ConsumerSignal[]>();
   /** The monotonic time of each node's latest telemetry. */
   readonly reportedMs = new Map<number, number>();
+  readonly brokersWithClients = new Set<number>();
   readonly #options: SupervisorOptions;
   /** The brokers and the dedicated controllers. */
   readonly #brokers: Map<number, SupervisedBroker>;
@@ -536,6 +537,8 @@ export class Supervisor implements ClusterControlOperations {
         return this.#faults.onSenderDisconnected(report.faultId);
       case 'requests-failed':
         return this.#faults.onRequestsFailed(report.faultId, report.failedRequests);
+      case 'client-seen':
+        return void this.brokersWithClients.add(brokerId);
       case 'requests':
         return this.requestListener?.report(brokerId, report);
       case 'telemetry': {

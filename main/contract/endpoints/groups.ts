@@ -81,7 +81,12 @@ export type GroupEndpointOutputs = {
   'groups.lagHistory': LagHistoryView;
   'groups.watch': null;
   /** Each gap is a sentence that names something whose problems are unknown, such as a frozen broker. */
-  'clients.problems': { readonly problems: readonly string[]; readonly gaps: readonly string[] };
+  'clients.problems': {
+    readonly problems: readonly string[];
+    readonly gaps: readonly string[];
+    /** True if it is certain that the brokers received requests only from each other and from Highwater. */
+    readonly hadNoClient: boolean;
+  };
   'groups.setQuickRejoin': null;
   'groups.previewReset': OffsetResetPlan;
   'groups.reset': OffsetResetResult;

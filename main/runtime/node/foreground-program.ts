@@ -24,7 +24,7 @@ export async function runInForeground(
   env: NodeJS.ProcessEnv,
   abort: AbortSignal,
 ): Promise<ForegroundExit> {
-  const tree = new ProgramWatchdog().createProcessTree();
+  const tree = new ProgramWatchdog().createProcessTree({ sharesProcessGroup: true });
   // On Windows, the console sends its signals to all of its processes, and no others can be caught.
   const witness = isWindows ? null : new GroupSignalWitness();
   let child: ChildProcess | undefined;

@@ -10,7 +10,8 @@ import type { ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
-import { readCommandOutputSync, spawnCommand } from './spawn-command.ts';
+import { listProcessesWithPs, selectLeftovers } from './mac-leftovers.ts';
+import { spawnCommand } from './spawn-command.ts';
 
 /**
  * Shell script for the POSIX watchdog, which kills the user's programs if Highwater dies.
@@ -18,14 +19,17 @@ import { readCommandOutputSync, spawnCommand } from './spawn-command.ts';
  * Each input line lists the process groups of all running programs. When the input closes, the script acts on the last
  * line. If that line is empty, the script just exits. Otherwise it kills the listed groups, and every process that has
  * the environment variable named by `$1`. The variable identifies descendants that have left their process group.
+ * macOS hides the variable of its own shells, so there the script first lists the descendants by their parent pids.
  */
-const posixGuardian = `
+export const posixGuardian = `
 trap '' HUP INT TERM
 while read -r line; do groups=$line; done
 [ -n "$groups" ] || exit 0
+[ -r /proc/self/environ ] || marked=$(ps -axEww -o pid=,ppid=,command= | awk -v name="$1" -v roots=" $groups " '
+  /^ *[0-9]+ +[0-9]+ / { parent[$1] = $2; if (index($0, name "=") || index(roots, " " $1 " ")) own[$1] = 1 }
+  END { for (pid in parent) for (p = pid; p + 0 > 1 && (p in parent); p = parent[p]) if (p in own) { print pid; break } }')
 for group in $groups; do kill -s KILL -- "-$group" "$group"; done
-if [ -r /proc/self/environ ]; then marked=$(grep -ls "$1=" /proc/[0-9]*/environ | cut -d/ -f3)
-else marked=$(ps -axEww -o pid=,command= | awk -v name="$1" 'index($0, name "=") { print $1 }'); fi
+[ -r /proc/self/environ ] && marked=$(grep -ls "$1=" /proc/[0-9]*/environ | cut -d/ -f3)
 for pid in $marked; do kill -s KILL "$pid"; done`;
 
 /**
@@ -56,6 +60,7 @@ $all = Get-CimInstance Win32_Process
 foreach ($id in $running.Keys) { Stop-Descendants $all $id $running[$id] ([long]::MaxValue) }`;
 
 const isWindows = process.platform === 'win32';
+const needsPs = !isWindows && process.platform !== 'linux';
 
 /** All processes that belong to one run of a program: the first process and its descendants. */
 export type ProgramProcessTree = {
@@ -90,12 +95,16 @@ export class ProgramWatchdog {
 
   /**
    * Prepares the tracking of one program's processes, and starts the watchdog process if it is not running. Call it
-   * immediately before spawning the program.
+   * immediately before spawning the program. `sharesProcessGroup` is set if the program gets no group of its own.
    */
-  createProcessTree(): ProgramProcessTree {
+  createProcessTree({ sharesProcessGroup = false } = {}): ProgramProcessTree {
     this.#process ??= this.#spawn();
     const value = `${++this.#count}.`;
     const older = new Set(listLinuxProcesses());
+    const sharing =
+      needsPs && sharesProcessGroup
+        ? { pid: process.pid, older: new Set(listProcessesWithPs().map(({ pid }) => pid)) }
+        : null;
     const startMs = Date.now();
     let leader: number | null = null;
     return {
@@ -105,8 +114,11 @@ export class ProgramWatchdog {
         this.#running.add(pid);
         this.#report(`${pid} ${startMs}`);
       },
-      signalMarked: (name) =>
-        findMarked(`${this.#variable}=${value}`, older).filter((pid) => signalProcess(pid, name)).length,
+      signalMarked: (name) => {
+        const marker = `${this.#variable}=${value}`;
+        const pids = needsPs ? selectLeftovers(listProcessesWithPs(), marker, sharing) : findMarked(marker, older);
+        return pids.filter((pid) => signalProcess(pid, name)).length;
+      },
       release: () => {
         if (leader !== null && this.#running.delete(leader)) this.#report(`${leader} ${startMs} ${Date.now()}`);
         if (this.#running.size > 0) return;
@@ -176,16 +188,10 @@ function listLinuxProcesses(): readonly string[] {
 }
 
 /**
- * Returns the pids of the processes whose environment contains `marker`. On Linux, the pids in `older` are skipped,
+ * Returns the pids of the Linux processes whose environment contains `marker`. The pids in `older` are skipped,
  * because those processes existed before the program started.
  */
 function findMarked(marker: string, older: ReadonlySet<string>): readonly number[] {
-  if (isWindows) return [];
-  if (process.platform !== 'linux') {
-    const listed = readCommandOutputSync(['ps', '-axEww', '-o', 'pid=,command='], { maxBuffer: 2 ** 26 });
-    const lines = listed?.split('\n') ?? [];
-    return lines.filter((line) => line.includes(marker)).map((line) => Number.parseInt(line, 10));
-  }
   const isMarked = (pid: string): boolean => {
     try {
       return readFileSync(`/proc/${pid}/environ`).includes(marker);

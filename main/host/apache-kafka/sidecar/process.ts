@@ -5,6 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { BrokerCommand, BrokerCounters, BrokerProcessConfig, BrokerReport } from '../../../broker/contract.ts';
+import { reportFirstClient } from '../../../broker/reporting/first-client.ts';
 import { FreePortAllocator } from '../../../cluster/supervisor/free-ports.ts';
 import type { ObservedBrokerTelemetry } from '../../../cluster/view/cluster-report.ts';
 import { errorMessage } from '../../../core/error-message.ts';
@@ -163,7 +164,7 @@ async function runNode(earlyCommands: BrokerCommand[]): Promise<void> {
     listeners,
     neighbours,
     topicName,
-    responseObserver: telemetry,
+    responseObserver: reportFirstClient(telemetry, send),
     record: telemetry.record,
     send,
   });
