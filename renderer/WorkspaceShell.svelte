@@ -14,6 +14,7 @@
   import CourseBar from './features/learn/CourseBar.svelte';
   import { termExplainer } from './features/learn/terms-on-page.ts';
   import TermsDialog from './features/learn/TermsDialog.svelte';
+  import DataLossDialog from './features/shell/DataLossDialog.svelte';
   import ConfirmSendDialog from './features/messages/saved/ConfirmSendDialog.svelte';
   import Palette from './features/palette/Palette.svelte';
   import ConnectClientDialog from './features/settings/ConnectClientDialog.svelte';
@@ -38,6 +39,7 @@
   import { PreferenceStore } from './state/preference-store.svelte.ts';
   import { ProbeProgressTracker } from './state/probe-feed.svelte.ts';
   import { ProductionClusterGuard } from './state/production-cluster-guard.svelte.ts';
+  import { promptForPowerOff } from './state/data-loss-prompts.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
   import AddBrokerDialog from './features/brokers/AddBrokerDialog.svelte';
   import ErrorFaultDialog from './features/faults/ErrorFaultDialog.svelte';
@@ -73,11 +75,13 @@
     });
     const link = production.guard(linkForWorkspace(owners.link, workspace));
     const ownCluster = new ClusterState(link);
+    const ownScreen = new ClusterUiState();
     const ownActions = new ClusterActions(
       ownCluster.bridge,
       notices,
       () => owners.router.route.screen === 'cluster',
       () => controllerIdsOf(ownCluster.model?.facts ?? {}),
+      (ids) => ownScreen.confirmDataLoss(ownCluster.model && promptForPowerOff(ids, ownCluster.model)),
     );
     const drills = new DrillProgressTracker(link, owners.kept);
     const probes = new ProbeProgressTracker(link);
@@ -87,7 +91,7 @@
       drills,
       probes,
       generations,
-      screen: new ClusterUiState(),
+      screen: ownScreen,
       actions: ownActions,
     };
     const clusterPreferences = new PreferenceStore({
@@ -239,6 +243,7 @@
   <MoveDialog />
   <AddBrokerDialog />
   <RemoveBrokerDialog />
+  <DataLossDialog />
   {#if screen.brokerToFail !== null}
     <ErrorFaultDialog brokerId={screen.brokerToFail} onclose={() => (screen.brokerToFail = null)} />
   {/if}

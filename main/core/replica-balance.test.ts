@@ -55,3 +55,14 @@ test('adds replicas on the least loaded brokers, and keeps the leader when remov
   expect(planReplicationFactorChange(toPlacements([2, 1, 3]), 1, brokers)).toMatchObject([{ replicas: [2] }]);
   expect(planReplicationFactorChange(toPlacements([1, 2, 3, 4]), 5, brokers)).toEqual([]);
 });
+
+test.each([
+  ['drops a dead preferred leader', { replicas: [1, 4, 3], offline: [1] }, [4, 3]],
+  ['drops a dead replica before a lagging one', { replicas: [4, 1, 3], offline: [1], lagging: [3] }, [4, 3]],
+  ['keeps the racks apart', { replicas: [2, 4, 3] }, [2, 3]],
+  ['drops a lagging replica even if it is alone in its rack', { replicas: [2, 3, 4], lagging: [3] }, [2, 4]],
+])('lowering the replication factor %s', (_, placement, replicas) => {
+  const racked = brokers.map(({ id }) => ({ id, rack: id % 2 === 1 ? 'a' : 'b' }));
+  const partition = { topic: 'orders', partition: 0, ...placement };
+  expect(planReplicationFactorChange([partition], 2, racked)).toMatchObject([{ replicas }]);
+});

@@ -2,7 +2,9 @@
 
 import {
   canMoveReplica,
+  brokerOf,
   chooseBrokerForReplica,
+  isRackUnusedByReplicas,
   swapPreferredLeaderForBalance,
   BrokerReplicaCounts,
   type PartitionPlacement,
@@ -55,19 +57,24 @@ function moveOneReplica(
   return false;
 }
 
+/** A partition's placement with its replicas that are not in sync. */
+type PlacementWithHealth = PartitionPlacement & {
+  readonly lagging?: readonly number[];
+  readonly offline?: readonly number[];
+};
+
 /**
  * Plans a change of the replication factor, and returns the partitions that change. New replicas go to the least loaded
  * brokers, preferably in unused racks. With too few brokers, a partition gets fewer than `factor` replicas.
  */
 export function planReplicationFactorChange(
-  partitions: readonly PartitionPlacement[],
+  partitions: readonly PlacementWithHealth[],
   factor: number,
   brokers: readonly BrokerWithRack[],
 ): readonly PartitionPlacement[] {
   const loads = new BrokerReplicaCounts(partitions);
   const placed = partitions.map((partition) => {
-    // Always keep the first replica, which is the preferred leader.
-    const replicas = partition.replicas.slice(0, Math.max(1, factor));
+    const replicas = chooseReplicasToKeep(partition, Math.max(1, factor), brokers);
     while (replicas.length < factor) {
       const best = chooseBrokerForReplica(replicas, replicas.length, brokers, loads);
       if (best === undefined) break;
@@ -77,6 +84,28 @@ export function planReplicationFactorChange(
     return { ...partition, replicas };
   });
   return changedPlacements(partitions, placed);
+}
+
+/**
+ * Keeps up to `count` replicas in their order. Health comes first, because a reassignment that lowers the replication
+ * factor cannot finish until every remaining replica is in sync. Then comes an unused rack, and then the replica order,
+ * which keeps a healthy preferred leader.
+ */
+function chooseReplicasToKeep(
+  { replicas, lagging = [], offline = [] }: PlacementWithHealth,
+  count: number,
+  brokers: readonly BrokerWithRack[],
+): number[] {
+  const kept: number[] = [];
+  const healthRank = (id: number): number => (offline.includes(id) ? 2 : Number(lagging.includes(id)));
+  const rackRank = (id: number): number => Number(!isRackUnusedByReplicas(brokerOf(brokers, id), kept, brokers));
+  while (kept.length < count) {
+    const candidates = replicas.filter((id) => !kept.includes(id));
+    const [best] = candidates.sort((a, b) => healthRank(a) - healthRank(b) || rackRank(a) - rackRank(b));
+    if (best === undefined) break;
+    kept.push(best);
+  }
+  return replicas.filter((id) => kept.includes(id));
 }
 
 function changedPlacements(

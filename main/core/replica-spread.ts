@@ -201,12 +201,12 @@ export function chooseBrokerForReplica(
   return (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) => loads.compare(a.id, b.id, replicaIndex))[0];
 }
 
-function brokerOf(brokers: readonly BrokerWithRack[], id: number): BrokerWithRack {
+export function brokerOf(brokers: readonly BrokerWithRack[], id: number): BrokerWithRack {
   return brokers.find((each) => each.id === id) ?? { id, rack: null };
 }
 
 /** Whether the broker's rack holds none of the given replicas. Returns false for a broker without a rack. */
-function isRackUnusedByReplicas(
+export function isRackUnusedByReplicas(
   { rack }: BrokerWithRack,
   replicas: readonly number[],
   brokers: readonly BrokerWithRack[],

@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { listLogDirectories } from '../cluster/supervisor/own-files.ts';
+import { findRecordLoss } from '../core/config-losses.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import type { Project, ProjectOrigin } from './project.ts';
 
@@ -84,10 +85,8 @@ export function claimCluster(
 
 /** Whether changing a topic or broker setting from `current` to `value` can delete records that would have been kept. */
 export function canDeleteRecords(name: string, value: string, current: string | null): boolean {
-  if (value === current) return false;
-  if (/(?:^|\.)cleanup\.policy$/.test(name)) return true;
-  if (!/(?:^|\.)retention\.(?:ms|minutes|hours|bytes)$/.test(name) || Number(value) < 0) return false;
-  return current === null || Number(current) < 0 || Number(value) < Number(current);
+  const loss = findRecordLoss({ name, before: current, after: value });
+  return loss === 'retention' || loss === 'cleanup-policy';
 }
 
 /** Returns the warning for a setting that was left out because of `ProjectClaim.protectsRecords`. */

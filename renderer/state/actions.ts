@@ -46,6 +46,7 @@ export class ClusterActions {
   readonly #requestOrNotify: ReturnType<typeof withErrorNotices>;
   readonly #hasHeadline: () => boolean;
   readonly #name: (text: string) => string;
+  readonly #confirmPowerOff: (brokerIds: readonly number[]) => Promise<boolean>;
 
   /**
    * `hasHeadline` returns whether the current screen announces failures and offers their repair. If so, there is no
@@ -56,7 +57,9 @@ export class ClusterActions {
     notices: Notifier,
     hasHeadline = () => false,
     controllerIds = (): number[] => [],
+    confirmPowerOff = (_brokerIds: readonly number[]) => Promise.resolve(true),
   ) {
+    this.#confirmPowerOff = confirmPowerOff;
     this.#name = (text) => nameControllers(text, controllerIds());
     this.#hasHeadline = hasHeadline;
     this.#bridge = bridge;
@@ -140,7 +143,12 @@ export class ClusterActions {
     await this.#requestOrNotify('fault.clearAll', {}, 'The faults could not be healed');
   }
 
-  async losePower(brokerId: number): Promise<void> {
+  /** Powers the brokers off at the same time. Asks first if they hold the last copy of any record. */
+  async powerOff(brokerIds: readonly number[]): Promise<void> {
+    if (await this.#confirmPowerOff(brokerIds)) await Promise.all(brokerIds.map((id) => this.#losePower(id)));
+  }
+
+  async #losePower(brokerId: number): Promise<void> {
     const reply = await this.#requestOrNotify(
       'broker.powerLoss',
       { brokerId, torn: false },
@@ -149,7 +157,7 @@ export class ClusterActions {
     if (reply === undefined || this.#hasHeadline()) return;
     const start = { label: this.#name(`Start broker ${brokerId}`), run: () => void this.broker('start', brokerId) };
     this.#notices.done(
-      this.#name(`Broker ${brokerId} lost power and everything it had not synced.`),
+      this.#name(`Broker ${brokerId} lost power and its recent unsynced writes.`),
       start,
       `broker ${brokerId}`,
       'fault',

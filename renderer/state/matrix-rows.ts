@@ -1,6 +1,7 @@
 // Computes the rows of the partition matrix (the table of partitions by broker) and the health of partitions, topics
 // and brokers.
 
+import { isUnderReplicated } from '../../main/contract/partition-health.ts';
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
 import { formatCount, plural } from '../text/format.ts';
 import { sumKnownRates, type TotalRecordRate } from './rate-sum.ts';
@@ -122,14 +123,6 @@ export function hasNoLeaderInMetadata(partition: PartitionView): boolean {
 /** Whether the partition is unavailable because it has no leader, or the leader named in the metadata is offline. */
 export function isLeaderless(partition: PartitionView): boolean {
   return hasNoLeaderInMetadata(partition) || replicaOnBroker(partition, partition.leader)?.state === 'offline';
-}
-
-/**
- * Whether the ISR is smaller than the replica set. As in Kafka, the size of the replica set excludes replicas that a
- * reassignment is adding.
- */
-export function isUnderReplicated({ inSyncReplicas, replicas, move }: PartitionView): boolean {
-  return inSyncReplicas.length < replicas.length - (move?.adding.length ?? 0);
 }
 
 /** Whether the leader is up but rejects acks=all writes, because the ISR is smaller than min.insync.replicas. */

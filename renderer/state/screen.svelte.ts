@@ -3,6 +3,7 @@
 
 import type { ReplicaMove } from '../../main/contract/findings.ts';
 import { eventFamilies, type EventFamily } from '../../main/rehearsal/timeline/journal-sentences.ts';
+import type { DataLossPrompt } from './data-loss-prompts.ts';
 import { withItemToggled } from './toggled.ts';
 
 /**
@@ -44,6 +45,21 @@ export class ClusterUiState {
   topicsToDelete = $state.raw<readonly string[]>([]);
   /** The topics or the broker that the open reassignment dialog applies to, or null if the dialog is closed. */
   move = $state.raw<ReassignmentDialogTarget | null>(null);
+  /** The open question about an action that can destroy records. */
+  dataLoss = $state.raw<(DataLossPrompt & { answer(isConfirmed: boolean): void }) | null>(null);
+
+  /** Resolves with whether the action may proceed. A null `prompt` needs no confirmation. */
+  async confirmDataLoss(prompt: DataLossPrompt | null): Promise<boolean> {
+    if (prompt === null) return true;
+    this.dataLoss?.answer(false);
+    return new Promise((resolve) => {
+      const answer = (isConfirmed: boolean): void => {
+        this.dataLoss = null;
+        resolve(isConfirmed);
+      };
+      this.dataLoss = { ...prompt, answer };
+    });
+  }
 
   toggleFold(topic: string): void {
     this.folded = withItemToggled(this.folded, topic);

@@ -267,6 +267,7 @@ test('shows the error of a config change that is rejected after its editor was c
   const editor = page.getByRole('region', { name: 'retention.ms' });
   await editor.getByRole('textbox', { name: 'Value' }).fill('86400000');
   await editor.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Change anyway' }).click();
   await expect(editor.getByRole('button', { name: 'Saving…' })).toBeVisible();
   await editor.getByRole('button', { name: 'Close' }).click();
   await expect(editor).toHaveCount(0);

@@ -86,6 +86,7 @@ test('a topic, config and record created in the UI are visible to clients, and t
   await page.getByRole('row', { name: /^retention\.ms/ }).click();
   await page.getByLabel('Value', { exact: true }).fill('7200000');
   await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Change anyway' }).click();
   await expect(page.getByRole('row', { name: /^retention\.ms 7200000 2 h this topic/ })).toBeVisible();
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   const admin = kafka.admin();

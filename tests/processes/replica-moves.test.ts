@@ -10,6 +10,7 @@ import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { eventually, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
+import { createCommandRunner } from '../support/terminal-commands.ts';
 
 const directory = createTemporaryDirectory();
 let externalCluster: TestCluster;
@@ -106,6 +107,10 @@ test('a reassignment in progress does not change the displayed replication facto
   const { view } = await callEndpoint('cluster.snapshot', {});
   expect(view.topics.find(({ topic }) => topic === 'orders')?.replicationFactor).toBe(2);
   await externalCluster.untilMetadataPropagated();
+  const run = createCommandRunner('--data', externalCluster.ready.dataDir);
+  expect((await run('topic list')).stdout).toMatch(/^orders .* \d+ +1 moving$/m);
+  expect((await run('topic describe orders')).stdout).toContain('Partition 0 is moving from 1,2 to 1,3.');
+  expect((await run('topic alter orders --partitions 2 --dry-run')).stdout).toContain('new partition gets 3 replicas');
   expect(await throttleOfTopic('orders')).toEqual(['*', '*']);
   expect(await ratesOf(3)).toEqual(['1000', '1000']);
   await callEndpoint('partitions.move', { moves: [{ ...move, replicas: null }], bytesPerSecond: null });

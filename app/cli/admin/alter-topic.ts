@@ -1,6 +1,7 @@
 // `highwater topic alter`: changes individual settings with IncrementalAlterConfigs, and adds partitions.
 
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
+import { findRecordLoss, type SettingChange } from '../../../main/core/config-losses.ts';
 import { confirmChange, printResult, type CommandConsole } from '../console.ts';
 import type { CliClusterConnection } from '../open-cluster.ts';
 import { parseConfigOptions, positiveIntegerOption } from '../options.ts';
@@ -8,8 +9,6 @@ import type { ArgumentsOf } from '../command-table.ts';
 import { UsageError } from '../usage.ts';
 import { requireTopic } from './describe-topic.ts';
 import { formatCell } from './view-gaps.ts';
-
-type SettingChange = { readonly name: string; readonly before: string | null; readonly after: string | null };
 
 export async function alterTopic(
   { client, target }: CliClusterConnection,
@@ -22,7 +21,10 @@ export async function alterTopic(
   const names = [...Object.keys(set), ...unset];
   if (names.length === 0 && count === undefined)
     throw new UsageError('topic alter needs --config, --unset or --partitions');
-  const { partitionCount } = requireTopic((await client.request('cluster.snapshot', {})).view, topic);
+  const { view } = await client.request('cluster.snapshot', {});
+  const { partitionCount } = requireTopic(view, topic);
+  // As in Kafka, new partitions get as many replicas as the first one has now, including those of a reassignment.
+  const first = view.partitions.find((each) => each.topic === topic && each.partition === 0);
   const partitions = count === undefined || count === partitionCount ? null : { before: partitionCount, after: count };
   const apply = async (validateOnly: boolean): Promise<void> => {
     if (names.length > 0) await client.request('topic.alterConfigs', { topic, set, unset, validateOnly });
@@ -39,17 +41,20 @@ export async function alterTopic(
   });
   const lines = [
     ...changes.map((change) => {
-      const warning = mayLoseRecords(change) ? ' (can delete records)' : '';
+      const warning = findRecordLoss(change) === null ? '' : ' (can delete records)';
       return `  ${change.name}: ${formatCell(change.before)} → ${change.after ?? 'default'}${warning}`;
     }),
     ...(partitions === null
       ? []
       : [
           `  partitions: ${partitions.before} → ${partitions.after} (moves keys to other partitions; cannot be undone)`,
+          ...(first?.move
+            ? [`  each new partition gets ${first.replicas.length} replicas, because partition 0 is moving`]
+            : []),
         ]),
   ];
   const json = { cluster: target.name, topic, configs: changes, partitions };
-  if (partitions !== null || changes.some(mayLoseRecords) || parsed.values['dry-run'] !== undefined) {
+  if (partitions !== null || changes.some(findRecordLoss) || parsed.values['dry-run'] !== undefined) {
     const text = [`This changes ${topic} on ${target.name}:`, ...lines].join('\n');
     if (!(await confirmChange(io, parsed, target, { text, json, question: `Change ${topic}?` }))) return 0;
   }
@@ -71,13 +76,4 @@ function inheritedValue(config: ConfigView | undefined): string | null {
   const unitOf = (name: string): string | undefined => name.split('.').at(-1);
   const inherited = config.synonyms.find(({ source }) => source !== 'topic');
   return inherited !== undefined && unitOf(inherited.name) === unitOf(config.name) ? inherited.value : null;
-}
-
-function mayLoseRecords({ name, before, after }: SettingChange): boolean {
-  if (before === after) return false;
-  if (name === 'cleanup.policy' || name === 'remote.log.delete.on.disable') return true;
-  if (name === 'unclean.leader.election.enable') return after !== 'false';
-  if (!/retention\.(?:ms|bytes)$|compaction\.lag\.ms$/.test(name)) return false;
-  const limit = (value: string): number => (value === '-1' ? Infinity : Number(value));
-  return before === null || after === null || limit(after) < limit(before);
 }

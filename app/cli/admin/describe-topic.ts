@@ -2,6 +2,7 @@
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
+import { findMoveObstacle } from '../../../main/contract/partition-health.ts';
 import type { ClusterView, TopicView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { didYouMean } from '../usage.ts';
@@ -31,7 +32,8 @@ export async function describeTopic(
   const { topic, topicId, internal, replicationFactor } = requireTopic(view, name);
   const partitions = view.partitions
     .filter((each) => each.topic === topic)
-    .map(({ partition, leader, leaderEpoch, replicas, inSyncReplicas, logStartOffset, highWatermark }) => ({
+    .map((each) => ({ ...each, move: each.move ? { ...each.move, obstacle: findMoveObstacle(each) } : null }))
+    .map(({ partition, leader, leaderEpoch, replicas, inSyncReplicas, logStartOffset, highWatermark, move }) => ({
       partition,
       leader: leader < 0 ? null : leader,
       leaderEpoch,
@@ -40,6 +42,7 @@ export async function describeTopic(
       logStartOffset,
       highWatermark,
       sizeBytes: replicas.find(({ brokerId }) => brokerId === leader)?.sizeBytes ?? null,
+      move,
     }))
     .sort((a, b) => a.partition - b.partition);
   const settings = await request('topic.configs', { topic }).then(

@@ -2,6 +2,7 @@
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { pollUntil } from '../../../main/cluster/client/poll-until.ts';
+import { findMoveObstacle, isUnderReplicated } from '../../../main/contract/partition-health.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
@@ -52,9 +53,9 @@ function summarize({ topics, partitions }: ClusterView) {
         internal,
         offsets: Number.isNaN(offsets) ? null : offsets,
         offline: topicPartitions.filter(({ leader }) => leader < 0).length,
-        underReplicated: topicPartitions.filter(
-          ({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length,
-        ).length,
+        underReplicated: topicPartitions.filter(isUnderReplicated).length,
+        moving: topicPartitions.filter(({ move }) => move !== undefined).length,
+        blockedMoves: topicPartitions.filter(findMoveObstacle).length,
       };
     })
     .sort((a, b) => (a.topic < b.topic ? -1 : 1));
@@ -63,11 +64,15 @@ function summarize({ topics, partitions }: ClusterView) {
 async function list(opened: CliClusterConnection, parsed: ArgumentsOf<'topic'>, io: CommandConsole): Promise<number> {
   const view = await fetchView(opened);
   const topics = summarize(view).filter(({ internal }) => !internal || parsed.values.all !== undefined);
-  const rows = topics.map(({ topic, partitions, replicationFactor, offsets, offline, underReplicated }) => {
-    const problem =
-      offline > 0 ? `${offline} offline` : underReplicated > 0 ? `${underReplicated} under-replicated` : 'ok';
-    return [topic, partitions, replicationFactor, offsets, problem].map(formatCell);
-  });
+  const rows = topics.map(
+    ({ topic, partitions, replicationFactor, offsets, offline, underReplicated, moving, blockedMoves }) => {
+      const states = [
+        offline > 0 ? `${offline} offline` : underReplicated > 0 && `${underReplicated} under-replicated`,
+        moving > 0 && `${moving} moving${blockedMoves > 0 ? ` (${blockedMoves} blocked: see topic describe)` : ''}`,
+      ];
+      return [topic, partitions, replicationFactor, offsets, states.filter(Boolean).join(', ') || 'ok'].map(formatCell);
+    },
+  );
   printResult(io, parsed, topics, formatTable(['topic', 'partitions', 'replicas', 'offsets', 'health'], rows));
   // Print a note if some partition offsets could not be fetched. The command still succeeds, because the list of topics
   // is complete without them.
@@ -93,10 +98,17 @@ async function describe(
       formatCell,
     ),
   ]);
+  const moves = topic.partitions.flatMap(({ partition, replicas, move }) => {
+    if (move === null) return [];
+    const [from, to] = [move.adding, move.removing].map((ids) => replicas.filter((id) => !ids.includes(id)).join(','));
+    const obstacle = move.obstacle === null ? '' : `, and cannot finish while ${move.obstacle}`;
+    return [`Partition ${partition} is moving from ${from} to ${to}${obstacle}.`];
+  });
   const configs = topic.configs?.map((config) => [config.name, formatCell(config.value), config.source]);
   const sections = [
     `${name}: ${plural(partitions.length, 'partition')}, replication factor ${topic.replicationFactor}, id ${topic.topicId}`,
     formatTable(['partition', 'leader', 'replicas', 'isr', 'log start', 'high watermark', 'size'], partitions),
+    ...(moves.length === 0 ? [] : [moves.join('\n')]),
     ...(configs === undefined || configs.length === 0 ? [] : [formatTable(['setting', 'value', 'source'], configs)]),
   ];
   printResult(io, parsed, topic, sections.join('\n\n'));

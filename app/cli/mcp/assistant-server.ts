@@ -7,6 +7,7 @@
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
+import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { isGroupGap } from '../../../main/contract/record-readers.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
@@ -155,9 +156,7 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
         topics: topics.length,
         groups: groups.length,
         withoutLeader: partitions.filter(({ leader }) => leader < 0).map(name),
-        underReplicated: partitions
-          .filter(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length)
-          .map(name),
+        underReplicated: partitions.filter(isUnderReplicated).map(name),
         ...(unknown.length === 0 ? {} : { unknown }),
       });
     },

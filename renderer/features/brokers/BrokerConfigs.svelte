@@ -7,8 +7,9 @@
   import type { ConfigSource, ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { promptForSettingChange } from '../../state/data-loss-prompts.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { configSourceLabels } from '../../text/config-source.ts';
+  import { configSourceLabels, findInheritedConfig } from '../../text/config-source.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -26,7 +27,7 @@
   import ListenerLimitsDialog from './ListenerLimitsDialog.svelte';
 
   const { brokerId }: { brokerId: number } = $props();
-  const { cluster, router, notices } = getPage();
+  const { cluster, router, notices, screen } = getPage();
   const configsRequest = new RequestState(untrack(() => cluster.responses.last('broker.configs', { brokerId })));
   const reload = (): Promise<void> => configsRequest.load(cluster.responses.request('broker.configs', { brokerId }));
   $effect(() => {
@@ -74,6 +75,10 @@
     if (edited === null) return;
     const { name } = edited;
     const scopeText = forAll ? 'all brokers that have no value of their own' : `broker ${brokerId}`;
+    // This broker's own value says nothing about the value on the other brokers.
+    const before =
+      forAll && edited.source === 'broker' ? null : (edited.value ?? findInheritedConfig(edited)?.value ?? null);
+    if (!(await screen.confirmDataLoss(promptForSettingChange({ name, before, after: to }, scopeText)))) return;
     for (const change of planBrokerConfigChanges(edited, { brokerId, value: to, forAllBrokers: forAll })) {
       await cluster.bridge.request('broker.alterConfig', { ...change, name, validateOnly: true });
       await cluster.bridge.request('broker.alterConfig', { ...change, name, validateOnly: false });

@@ -72,7 +72,7 @@ export function buildFaultMenu(
     icon: PlugZap,
     danger: true,
     blocked: brokerActionDisabledReason('pause', broker),
-    run: () => void actions.losePower(broker.id),
+    run: () => void actions.powerOff([broker.id]),
   };
   if (broker.isDedicatedController === true) return [...faultItems, powerOff];
   return [...faultItems, failRequests, powerOff];

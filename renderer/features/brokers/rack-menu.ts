@@ -19,16 +19,16 @@ export function buildRackMenu(rack: string, model: ClusterModel, actions: Cluste
   const members = model.brokers.filter((broker) => broker.rack === rack);
   const ids = members.map(({ id }) => id);
   /** An action is enabled if it applies to at least one broker, and skips the others. */
-  const onEach = (verb: BrokerAction, act: (brokerId: number) => Promise<void>) => {
+  const onEach = (verb: BrokerAction, act: (brokerIds: readonly number[]) => Promise<unknown>) => {
     const reasons = members.map((broker) => brokerActionDisabledReason(verb, broker));
     const targets = ids.filter((_, index) => reasons[index] === null);
     const blocked = targets.length > 0 ? null : (reasons[0] ?? 'no brokers');
-    return { kind: 'action', blocked, run: () => targets.forEach((id) => void act(id)) } as const;
+    return { kind: 'action', blocked, run: () => void act(targets) } as const;
   };
   const verbs = (['kill', 'pause', 'resume', 'stop', 'start'] as const).map((verb): MenuItem => {
     const { label, hint } = brokerActionTexts[verb];
     return {
-      ...onEach(verb, (id) => actions.broker(verb, id)),
+      ...onEach(verb, (targets) => Promise.all(targets.map((id) => actions.broker(verb, id)))),
       label,
       hint,
       icon: actionIcons[verb],
@@ -58,7 +58,7 @@ export function buildRackMenu(rack: string, model: ClusterModel, actions: Cluste
       run: () => void actions.replaceFaults(faultIds, []),
     },
     {
-      ...onEach('pause', (id) => actions.losePower(id)),
+      ...onEach('pause', (targets) => actions.powerOff(targets)),
       label: 'Power off',
       hint: 'unsynced data is lost',
       icon: PlugZap,

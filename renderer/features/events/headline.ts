@@ -102,6 +102,7 @@ export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: n
   const moves = computeReassignmentProgress(
     [...model.partitions.values()].filter((list) => summarizePartitions(list).moving > 0).flat(),
   );
+  if (moves.obstacle !== undefined) return warningSummary(moves.obstacle);
   if (moves.partitions > 0) {
     const screenReaderText = 'All brokers are up. Partitions are moving.';
     return {

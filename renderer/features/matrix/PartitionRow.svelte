@@ -1,9 +1,9 @@
 <!-- One row of the partition table: a partition's leader epoch, replicas, ISR, high watermark and message rate. -->
 <script lang="ts">
   import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
+  import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
   import {
     hasNoLeaderInMetadata,
-    isUnderReplicated,
     preferredLeader,
     isOnlineButUnderMinIsr,
     replicaOnBroker,

@@ -3,7 +3,8 @@
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import type { SegmentEndpointOutputs } from '../../../main/contract/endpoints/segments.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
+  import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
+  import { preferredLeader } from '../../state/matrix-rows.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatRate, isrText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';

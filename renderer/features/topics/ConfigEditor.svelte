@@ -9,6 +9,7 @@
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { promptForSettingChange } from '../../state/data-loss-prompts.ts';
   import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { readableConfigValue, topicConfigHints } from './topic-configs.ts';
   import Button from '../../ui/Button.svelte';
@@ -18,7 +19,7 @@
 
   type Props = { topic: string; config: ConfigView; onsaved: () => Promise<void>; onclose: () => void };
   const { topic, config, onsaved, onclose }: Props = $props();
-  const { cluster, notices } = getPage();
+  const { cluster, notices, screen } = getPage();
 
   const checkDebounceMs = 250;
   let text = $state(untrack(() => config.value ?? ''));
@@ -67,10 +68,13 @@
 
   /**
    * Saves the change, reloads the configs and shows a notice. `outcome` returns the notice's text for the new value.
-   * Returns false if the change was rejected or the editor has been closed.
+   * Returns false if the change was declined or rejected, or the editor has been closed.
    */
   async function send(set: Record<string, string>, unset: string[], outcome: () => string): Promise<boolean> {
     const configLabel = `${config.name} of ${topic}`;
+    const change = { name: config.name, before: config.value, after: set[config.name] ?? inherited?.value ?? null };
+    const format = (value: string): string => readableConfigValue(change.name, value) ?? (value || 'empty');
+    if (!(await screen.confirmDataLoss(promptForSettingChange(change, topic, format)))) return false;
     saving = true;
     saveError = null;
     try {

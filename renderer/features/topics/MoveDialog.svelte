@@ -19,6 +19,7 @@
   import {
     topicPartitionNameOf,
     type ReassignmentPlan,
+    listConfinedToOneRack,
     planReassignments,
     setPreferredLeader,
     replicaBrokerIds,
@@ -70,6 +71,8 @@
       }),
   );
   const hasSingleReplica = $derived([...plan.values()].some((wanted) => wanted.length < 2) && brokers.length > 1);
+  const confined = $derived(hasSingleReplica ? [] : listConfinedToOneRack(plan, rows, model.current.brokers));
+  const progress = $derived(computeReassignmentProgress(moving));
 
   $effect(() => {
     const request = moveTarget;
@@ -171,8 +174,10 @@
 {/snippet}
 {#snippet leaderCell(row: PartitionView)}
   {#if row.move !== undefined}
-    {@const { share } = computeReassignmentProgress([row])}
-    <span>{share === null ? 'moving' : `${formatPercent(share)} copied`}</span>
+    {@const { share, obstacle } = computeReassignmentProgress([row])}
+    <span data-tip={obstacle}
+      >{obstacle ? 'blocked' : share === null ? 'moving' : `${formatPercent(share)} copied`}</span
+    >
     <Button size="small" onclick={() => void cancel([row])}>Cancel</Button>
   {:else}
     <select
@@ -250,11 +255,14 @@
         {plan.size === 1 ? 'changes' : 'change'}: {cost.isPartial ? 'at least ' : ''}{formatBytes(cost.bytes)} are copied,
         {[...cost.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.{/if}
       {#if hasSingleReplica}<span class="degraded">With one replica, losing its broker loses the data.</span>{/if}
+      {#if confined.length > 0}<span class="degraded"
+          >This puts all replicas of {confined.length === 1 ? confined[0] : `${confined.length} partitions`} in one rack.</span
+        >{/if}
+      {#if progress.obstacle}<span class="degraded">{progress.obstacle}</span>{/if}
       {#if planWarning !== ''}<span class="degraded">{planWarning}</span>{/if}
     </p>
     {#snippet before()}
       {#if moving.length > 0}
-        {@const progress = computeReassignmentProgress(moving)}
         <ProgressBar
           label="Replicas copied"
           done={progress.share ?? 0}

@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { GroupView, PartitionMove, PartitionView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { isLeaderless, hasNoLeaderInMetadata, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
+  import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
+  import { isLeaderless, hasNoLeaderInMetadata, preferredLeader } from '../../state/matrix-rows.ts';
   import { computeReassignmentProgress } from './partition-moves.ts';
   import {
     formatBytes,
@@ -141,8 +142,10 @@
     >
   {/each}
   {#if row.move !== undefined}
-    {@const { share } = computeReassignmentProgress([row])}
-    <span class="note" data-tip={moveTip(row.move)}>{share === null ? 'moving' : formatPercent(share)}</span>
+    {@const { share, obstacle } = computeReassignmentProgress([row])}
+    <span class="note" data-tip={obstacle ?? moveTip(row.move)}
+      >{obstacle ? 'move blocked' : share === null ? 'moving' : formatPercent(share)}</span
+    >
   {/if}
   {#if isUnderReplicated(row)}<span class="degraded"
       >{row.inSyncReplicas.length}/{row.replicas.length - (row.move?.adding.length ?? 0)}</span

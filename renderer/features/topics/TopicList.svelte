@@ -167,6 +167,8 @@
 {#snippet healthCell(row: TopicRow)}
   {#if row.offline > 0}
     <StateGlyph shape="ring" tone="lost" /><span class="lost">{formatCount(row.offline)} without leader</span>
+  {:else if row.moves.obstacle}
+    <StateGlyph shape="half" tone="degraded" /><span class="degraded" data-tip={row.moves.obstacle}>move blocked</span>
   {:else if row.underReplicated > 0}
     <StateGlyph shape="half" tone="degraded" /><span class="degraded"
       >{row.underReplicated} of {row.partitionCount} out of sync</span

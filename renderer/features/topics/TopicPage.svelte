@@ -102,8 +102,12 @@
             {
               label: 'Moving',
               value: `${row.moves.partitions} of ${row.partitionCount}`,
-              note: row.moves.share === null ? undefined : `${formatPercent(row.moves.share)} copied`,
-              tip: 'Partitions with a reassignment in progress (KIP-455)',
+              note: row.moves.obstacle
+                ? 'blocked'
+                : row.moves.share === null
+                  ? undefined
+                  : `${formatPercent(row.moves.share)} copied`,
+              tip: row.moves.obstacle ?? 'Partitions with a reassignment in progress (KIP-455)',
             },
           ]),
       {

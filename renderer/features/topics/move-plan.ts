@@ -4,7 +4,12 @@ import type { BrokerView, PartitionView } from '../../../main/contract/views.ts'
 import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import { partitionName } from '../../../main/core/ids.ts';
 import { planBalancedReplicas, planReplicationFactorChange } from '../../../main/core/replica-balance.ts';
-import { type PartitionPlacement, planBrokerRemoval, type BrokerWithRack } from '../../../main/core/replica-spread.ts';
+import {
+  brokerOf,
+  type PartitionPlacement,
+  planBrokerRemoval,
+  type BrokerWithRack,
+} from '../../../main/core/replica-spread.ts';
 import { leaderLogSizeBytes } from './topic-rows.ts';
 
 /** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
@@ -67,10 +72,12 @@ export function planReassignments(
   partitions: readonly PartitionView[],
   brokers: readonly BrokerView[],
 ): { readonly plan: ReassignmentPlan; readonly stuck: readonly string[] } {
-  const placed = partitions.map((each): PartitionPlacement => ({
+  const placed = partitions.map((each) => ({
     topic: each.topic,
     partition: each.partition,
     replicas: replicaBrokerIds(each),
+    lagging: each.replicas.filter(({ state }) => state === 'lagging').map(({ brokerId }) => brokerId),
+    offline: each.replicas.filter(({ state }) => state === 'offline').map(({ brokerId }) => brokerId),
   }));
   const liveBrokers = brokers.filter(isBrokerUp).map(({ id, rack }): BrokerWithRack => ({ id, rack }));
   const asPlan = (moves: readonly PartitionPlacement[]): ReassignmentPlan =>
@@ -89,6 +96,18 @@ export function planReassignments(
       return { plan: asPlan(moves), stuck: stuck.map(({ topic, partition }) => partitionName(topic, partition)) };
     }
   }
+}
+
+/** Lists the partitions that span several racks now, and that the plan would confine to one. */
+export function listConfinedToOneRack(
+  plan: ReassignmentPlan,
+  partitions: readonly PartitionView[],
+  brokers: readonly BrokerView[],
+): readonly string[] {
+  const countRacks = (ids: readonly number[]): number => new Set(ids.map((id) => brokerOf(brokers, id).rack)).size;
+  return partitions
+    .filter((each) => countRacks(targetReplicas(plan, each)) === 1 && countRacks(replicaBrokerIds(each)) > 1)
+    .map(topicPartitionNameOf);
 }
 
 export type ReassignmentCost = {

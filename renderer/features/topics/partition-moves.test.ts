@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { clusterStatus } from '../../state/cluster-status.ts';
 import { buildTestPartitionView, buildTestClusterView } from '../../state/fixtures.test-data.ts';
-import { isUnderReplicated } from '../../state/matrix-rows.ts';
+import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
 import { computeReassignmentProgress, describeReassignmentProgress } from './partition-moves.ts';
 
 const replica = (brokerId: number, sizeBytes: number | null) => ({
@@ -27,6 +27,7 @@ test("reports the fraction of a reassignment's bytes that has been copied", () =
   expect(computeReassignmentProgress([{ ...moving, move: { adding: [], removing: [2] } }])).toEqual({
     partitions: 1,
     share: null,
+    obstacle: 'The move of orders-0 cannot finish while the replica on broker 3 is out of sync.',
   });
 });
 

@@ -1,0 +1,52 @@
+// The questions that the app asks before an action that can destroy records. Each function returns null if the action
+// is safe.
+
+import { listLastCopies } from '../../main/contract/partition-health.ts';
+import { findRecordLoss, recordLossTexts, type SettingChange } from '../../main/core/config-losses.ts';
+import { partitionName } from '../../main/core/ids.ts';
+import { isInternalOrSchemasTopic } from '../../main/core/internal-topics.ts';
+import { formatList, plural } from '../text/format.ts';
+import type { ClusterModel } from './cluster-model.ts';
+
+export type DataLossPrompt = {
+  readonly title: string;
+  readonly consequences: readonly string[];
+  readonly submit: string;
+};
+
+/** `subject` names the topic or the brokers, and `format` makes a value readable. */
+export function promptForSettingChange(
+  change: SettingChange,
+  subject: string,
+  format: (value: string) => string = (value) => value,
+): DataLossPrompt | null {
+  const loss = findRecordLoss(change);
+  if (loss === null) return null;
+  const from = change.before === null ? '' : ` from ${format(change.before)}`;
+  const to = change.after === null ? 'its inherited value' : format(change.after);
+  return {
+    title: 'This change can delete records',
+    consequences: [
+      `${change.name} of ${subject} changes${from} to ${to}.`,
+      recordLossTexts[loss],
+      'Changing it back does not restore them.',
+    ],
+    submit: 'Change anyway',
+  };
+}
+
+export function promptForPowerOff(brokerIds: readonly number[], model: ClusterModel): DataLossPrompt | null {
+  const atRisk = listLastCopies(brokerIds, [...model.partitions.values()].flat(), model.brokers);
+  const example = atRisk.find(({ topic }) => !isInternalOrSchemasTopic(topic)) ?? atRisk[0];
+  if (example === undefined) return null;
+  const name = partitionName(example.topic, example.partition);
+  const partitions = atRisk.length === 1 ? name : `${plural(atRisk.length, 'partition')}, such as ${name}`;
+  return {
+    title: `Power off ${brokerIds.length === 1 ? 'broker' : 'brokers'} ${formatList(brokerIds)}?`,
+    consequences: [
+      `No other running broker has an in-sync copy of ${partitions}.`,
+      'Unflushed records of the last 35 seconds can be lost permanently, even with acks=all.',
+    ],
+    submit: 'Power off',
+  };
+}
