@@ -89,7 +89,7 @@ test('Power off asks only if it affects the last copy of a record', async ({ pag
   expect(await highwater('topic list')).toMatch(/clicks .* ok/);
 });
 
-test('a lower replication factor drops the dead broker and keeps racks apart, and a blocked move says why', async ({
+test('a lower replication factor drops the dead broker and keeps racks apart, and a blocked move has a reason', async ({
   page,
 }) => {
   await open(page, '#/topics/orders');

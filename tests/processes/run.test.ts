@@ -86,7 +86,7 @@ test.each([
   expect(stderr).toContain(`highwater: the command exited with 3. ${gap} The brokers reported no skipped records`);
 });
 
-test('a failed command is told that no client connected', async () => {
+test('the report of a failure warns that no client connected', async () => {
   const { code, stderr } = await start(['--brokers', '1'], node('process.exit(3)')).ended;
   expect({ code, stderr }).toEqual({ code: 3, stderr: expect.stringContaining('no Kafka client connected') as string });
 });

@@ -75,7 +75,7 @@
     if (edited === null) return;
     const { name } = edited;
     const scopeText = forAll ? 'all brokers that have no value of their own' : `broker ${brokerId}`;
-    // This broker's own value says nothing about the value on the other brokers.
+    // If this broker has its own value, the value on the other brokers is unknown.
     const before =
       forAll && edited.source === 'broker' ? null : (edited.value ?? findInheritedConfig(edited)?.value ?? null);
     if (!(await screen.confirmDataLoss(promptForSettingChange({ name, before, after: to }, scopeText)))) return;
