@@ -39,6 +39,7 @@ export default defineConfig({
             'tests/fuzz/**/*.test.ts',
             'tests/reading/**/*.test.ts',
             'tests/scenarios/**/*.test.ts',
+            'tests/simulated-drills/**/*.test.ts',
             'tests/simulation/**/*.test.ts',
           ],
           exclude,

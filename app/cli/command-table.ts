@@ -364,7 +364,10 @@ export const commands = {
     ],
     takesArguments: true,
     options: {
-      engine: engineOption,
+      engine: valueOption(
+        'NAME',
+        'the brokers to run: highwater (the default), apache-kafka[@VERSION|@PATH], which needs Java, or simulation, which repeats a seed exactly',
+      ),
       controllers: controllersOption,
       seed: valueOption('N', 'repeats the random choices of an earlier run (default: a random seed)'),
       level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),

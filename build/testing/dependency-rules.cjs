@@ -10,6 +10,10 @@ const pageFolders = ['episodes', 'timeline', 'wording', 'course', 'labs/models']
 /** Matches main/broker/contract.ts, which defines the messages that a broker and its supervisor exchange. */
 const brokerContract = '^main/broker/contract\\.ts$';
 
+/** The files beside simulated code that serve only real clusters: temporary directories, the control port and kafkajs. */
+const realMachineFiles =
+  '^main/(cluster/supervisor/(abandoned-clusters|control-server|ephemeral-marker|temporary-file)|rehearsal/clients/(broker-sockets|checked-socket|kafkajs))\\.ts$';
+
 /**
  * For each parent folder, its subfolders from the lowest layer to the highest. A subfolder must not import from a
  * sibling that is listed after it, which rules out cycles between them. Tests are exempt.
@@ -145,6 +149,15 @@ module.exports = {
       { path: '^(node:)?child_process$', dependencyTypesNot: ['type-only'] },
     ),
     rule(
+      'simulated-code-avoids-the-real-runtime',
+      'The supervisor, the account, results and drills also run in the simulation, so they must use the Runtime that they are given.',
+      {
+        path: mainPathPattern('cluster', 'rehearsal', 'host/simulation', 'host/restore'),
+        pathNot: [tests, '\\.test-kit\\.ts$', mainPathPattern('cluster/(copy|external|messages)'), realMachineFiles],
+      },
+      { path: mainPathPattern('runtime/node') },
+    ),
+    rule(
       'node-only-through-the-runtime',
       'Everything non-deterministic enters through the Runtime.',
       {
@@ -156,7 +169,10 @@ module.exports = {
           // is tested.
           '^main/serde/.*\\.test-(kit|data)\\.ts$',
           '^main/broker/process\\.ts$',
-          '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',
+          '^main/(cluster/(copy|external|messages)|registry|rehearsal/presets)/',
+          realMachineFiles,
+          // These two files use only the pure functions of node:path.
+          '^main/cluster/supervisor/(cluster-directory|checkpoint-store)\\.ts$',
           '^main/host/apache-kafka/',
           '^main/host/(engine|embed)\\.ts$',
           // read-project.ts is exempt because it only uses node:path to resolve the paths in a project file.

@@ -343,6 +343,8 @@ export type DrillChartKind = (typeof drillChartKinds)[number];
 
 export type DrillVerdict = {
   readonly passed: boolean;
+  /** Set if the run was simulated. Its latencies are then null, because computation took no time. */
+  readonly isSimulated?: true;
   /** A one-sentence summary. */
   readonly summary: string;
   /**

@@ -6,8 +6,12 @@ import type { Fault } from './faults.ts';
 
 export type BrokerEngineName = 'highwater' | 'apache-kafka';
 
+/** Runs Highwater's brokers in one process on a virtual clock. No client can connect, so only a drill can choose it. */
+export const simulationEngine = 'simulation';
+export type DrillEngineName = BrokerEngineName | typeof simulationEngine;
+
 /** The engine of a cluster or a run. During a rolling upgrade, `version` lists each version in use. */
-export type BrokerEngineView = { readonly name: BrokerEngineName; readonly version: string };
+export type BrokerEngineView = { readonly name: DrillEngineName; readonly version: string };
 
 export type BrokerEngineChoice =
   | { readonly kind: 'highwater' }
@@ -25,6 +29,7 @@ const patchReleases = ['3.7.2', '3.8.1', '3.9.2', '4.0.2', '4.1.2', '4.2.2', '4.
 export function parseBrokerEngine(text: string): BrokerEngineChoice | string {
   if (text === 'highwater') return { kind: 'highwater' };
   if (text === 'apache-kafka') return { kind: 'release', version: null };
+  if (text === simulationEngine) return `can be "${text}" only in "highwater drill run NAME --engine ${text}"`;
   const source = /^apache-kafka@(.+)$/.exec(text)?.[1];
   if (source === undefined) {
     return `must be highwater, apache-kafka, apache-kafka@VERSION or apache-kafka@PATH, not "${text}"`;
@@ -67,8 +72,14 @@ export function compareVersions(one: string, other: string): number {
 /** Returns a label such as `Apache Kafka 4.3.1`. Runs that earlier versions saved have no engine: it was Highwater. */
 export function formatBrokerEngine(engine: BrokerEngineView | undefined): string {
   if (engine === undefined) return 'Highwater';
-  return `${engine.name === 'highwater' ? 'Highwater' : 'Apache Kafka'} ${engine.version}`;
+  return `${engineLabels[engine.name]} ${engine.version}`;
 }
+
+const engineLabels: Readonly<Record<DrillEngineName, string>> = {
+  highwater: 'Highwater',
+  'apache-kafka': 'Apache Kafka',
+  simulation: 'Simulation of Highwater',
+};
 
 /** The first release of Apache Kafka whose log messages have not been checked against the sidecar's patterns. */
 const firstUncheckedLogVersion = '4.5';

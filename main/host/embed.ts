@@ -21,6 +21,8 @@ import type { ProjectReport } from '../project/project-report.ts';
 import { readProject } from '../project/read-project.ts';
 import { createProgramPlan, findPlanProblems } from '../rehearsal/program/program-plan.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
+import { simulateDrill } from './simulation/simulate-drill.ts';
+import { simulationEngine } from '../core/broker-engine.ts';
 import { choosePartitionCount, runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
 import type { ClusterRestarter } from './workspaces/hosted-cluster.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
@@ -198,13 +200,15 @@ export type EngineOption = { readonly engine?: string };
 
 /**
  * Runs a drill (a scripted failure scenario) on a temporary cluster. Pass the name of a built-in drill or the path of a
- * drill file.
+ * drill file. With `engine: 'simulation'`, the drill runs on a virtual clock, and a seed repeats exactly.
  */
 export function runDrill(nameOrFile: string, options: RunDrillOptions & EngineOption = {}): Promise<DrillRunRecord> {
   const found = new DrillLibrary(nodeRuntime().disk, join(distDirectory(), 'drills')).find(nameOrFile);
   const plan = { ...found, engine: options.engine ?? found.engine };
+  const { seed = 1 } = options;
+  if (plan.engine === simulationEngine) return simulateDrill({ plan, seed });
   const dataDir = makeTemporaryDirectory('highwater-drill-');
-  return runDrillOnFreshCluster({ plan, seed: options.seed ?? 1, dataDir, brokerScript: brokerScript() });
+  return runDrillOnFreshCluster({ plan, seed, dataDir, brokerScript: brokerScript() });
 }
 
 export type ProbeOptions = {

@@ -50,6 +50,7 @@ import {
 import type { Project } from '../project/project.ts';
 import { joinProgressLines } from './progress-lines.ts';
 import { waitForStartedView } from './wait-for-started-view.ts';
+import { readProcessOptions } from './process-options.ts';
 import { runAllSteps } from './run-all-steps.ts';
 import { LocalClusterHandlers } from './local-cluster-handlers.ts';
 import { ClusterViewPublisher } from './cluster-view-publisher.ts';
@@ -238,10 +239,7 @@ export class Engine implements LocalOrExternalCluster {
     const processes = nodeProcesses();
     const prepared = await prepareCluster(runtime, processes, {
       ...options,
-      loadApacheKafka: async (choice) => {
-        const { loadApacheKafkaEngine } = await import('./apache-kafka/apache-kafka-engine.ts');
-        return loadApacheKafkaEngine(choice, processes, options.onEngineProgress);
-      },
+      ...readProcessOptions(processes, options.onEngineProgress),
       socketDirectory,
       onChange: () => holder.engine?.onViewChanged(),
     });

@@ -1,5 +1,5 @@
 // The interface through which a drill controls and observes its cluster. The engine implements it with real broker
-// processes.
+// processes, and host/simulation with simulated ones.
 
 import type { ClusterDelta, ClusterView, JournalEntry } from '../contract/views.ts';
 import type { SchemaRegistryProvider } from '../cluster/messages/schema-cache.ts';
@@ -50,6 +50,8 @@ export type ProgramSetup = {
 
 export type DrillEnvironment = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
+  /** Set in a simulation. Computation takes no time there, so the clients' latencies are unknown. */
+  readonly isSimulated?: true;
   readonly control: ClusterControlOperations;
   readonly bootstrap: readonly NodeEndpoint[];
   /** Starts the user's own client programs, which a drill can test. */

@@ -10,7 +10,7 @@ import {
   listEnginePaths,
   requireSupportedDrill,
 } from '../../../main/rehearsal/drills/drill-engine.ts';
-import { brokerEngineNameOf } from '../../../main/core/broker-engine.ts';
+import { brokerEngineNameOf, simulationEngine } from '../../../main/core/broker-engine.ts';
 import { formatRunEngine } from '../../../main/rehearsal/wording/run-engine.ts';
 import { isDrillFile } from '../../../main/contract/drill-source.ts';
 import { buildDrillTemplate } from '../../../main/contract/drill-template.ts';
@@ -26,6 +26,7 @@ import { chooseIncident } from '../../../main/rehearsal/drills/choose-incident.t
 import { parseSavedRun } from '../../../main/rehearsal/drills/run-file.ts';
 import { formatDrillRunLog, verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
+import { simulateDrill, type SimulatedDrillOptions } from '../../../main/host/simulation/simulate-drill.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { InteractiveIncidentPrompt } from '../interactive-incident-prompt.ts';
@@ -69,7 +70,12 @@ function openLibrary(): DrillLibrary {
 /** Overrides the drill file with --engine and --controllers. Throws ClusterError if that engine cannot run the drill. */
 function onChosenEngine(plan: DrillPlan, parsed: ArgumentsOf<'drill'>): DrillPlan {
   const controllers = integerOption(parsed, 'controllers') ?? plan.controllers;
-  const chosen = { ...plan, controllers, engine: engineOption(parsed) ?? plan.engine };
+  const isSimulated = parsed.values.engine === simulationEngine;
+  const chosen = {
+    ...plan,
+    controllers,
+    engine: isSimulated ? simulationEngine : (engineOption(parsed) ?? plan.engine),
+  };
   requireSupportedDrill(chosen);
   return chosen;
 }
@@ -139,15 +145,20 @@ async function runSingleDrill(subject: string, parsed: ArgumentsOf<'drill'>): Pr
   const end = listenForShutdownSignals();
   const printer = asJson ? null : new StepPrinter(plan, seed);
   printProgramCommands(plan, asJson);
-  const record = await runDrillOnFreshCluster({
+  const options = {
     plan,
     seed,
-    dataDir: makeTemporaryDirectory('highwater-drill-'),
-    brokerScript,
-    onEngineProgress: printEngineProgress,
     onProgress: (progress) => printer?.show(progress),
     onStart: (started) => void end.whenRequested.then(() => started.abort()),
-  });
+  } satisfies SimulatedDrillOptions;
+  const record = await (plan.engine === simulationEngine
+    ? simulateDrill(options)
+    : runDrillOnFreshCluster({
+        ...options,
+        dataDir: makeTemporaryDirectory('highwater-drill-'),
+        brokerScript,
+        onEngineProgress: printEngineProgress,
+      }));
   end.release();
   return reportResult(record, parsed);
 }
@@ -226,7 +237,7 @@ class StepPrinter {
   #state: string | null = null;
 
   constructor(plan: DrillPlan, seed: number) {
-    const heading = `${plan.title}  (${plan.name}, seed ${seed}, ${describeNodeCounts(plan.brokers, plan.controllers)}, profile ${plan.profile})`;
+    const heading = `${plan.title}  (${plan.name}, seed ${seed}, ${describeNodeCounts(plan.brokers, plan.controllers)}, profile ${plan.profile}${plan.engine === simulationEngine ? ', simulated' : ''})`;
     console.log(stripTerminalCodes(plan.teaches === '' ? `${heading}\n` : `${heading}\n${plan.teaches}\n`));
   }
 

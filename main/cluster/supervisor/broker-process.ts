@@ -5,7 +5,6 @@
 
 import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
 import type { ChildProcess, ExitStatus, Processes } from '../../runtime/processes.ts';
-import { ClusterError } from '../cluster-error.ts';
 
 export type ProcessState = 'starting' | 'running' | 'paused' | 'stopping' | 'stopped' | 'killed' | 'crashed';
 
@@ -35,10 +34,6 @@ export class BrokerProcess {
     spawn: Parameters<Processes['spawn']>[0],
     events: BrokerProcessEvents,
   ) {
-    // Under Bun, brokers start but never form a quorum, which would be reported only after the start timeout.
-    if (process.versions['bun'] !== undefined) {
-      throw new ClusterError('UNSUPPORTED_RUNTIME', 'brokers cannot run on Bun', 'use Node.js 20.19 or later');
-    }
     this.id = id;
     this.#child = processes.spawn(spawn);
     this.#child.onMessage((message) => events.onReport(message as BrokerReport));

@@ -110,6 +110,8 @@ export type LaunchOptions = {
    */
   readonly socketDirectory: string;
   readonly brokerScript: string;
+  /** Shortens the view's event lists, so that a test can overflow them. */
+  readonly eventsMax?: number;
   readonly onChange?: () => void;
   /** In a restart, the resources of the cluster's previous run. If the launch fails, that run must release it. */
   readonly reservations?: ClusterReservations;
@@ -174,6 +176,7 @@ export async function prepareCluster(
       ephemeral: directory.isEphemeral,
       socketDirectory: options.socketDirectory,
       brokerScript: options.brokerScript,
+      eventsMax: options.eventsMax,
       ...(options.onChange === undefined ? {} : { onChange: options.onChange }),
       ...(options.onBrokerEnd === undefined ? {} : { onBrokerEnd: options.onBrokerEnd }),
       ...(options.startTimeoutMs === undefined ? {} : { startTimeoutMs: options.startTimeoutMs }),

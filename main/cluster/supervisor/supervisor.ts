@@ -64,6 +64,7 @@ export type SupervisorOptions = {
   readonly brokerScript: string;
   /** Time allowed for brokers to start serving. Each engine has its own default. */
   readonly startTimeoutMs?: number;
+  readonly eventsMax?: number | undefined;
   /**
    * Called after the supervisor changes the cluster view. Calls are frequent, so the receiver should batch them before
    * publishing.
@@ -126,7 +127,7 @@ export class Supervisor implements ClusterControlOperations {
       ]),
     );
     this.#writes = new WritePause(options.runtime.clock, () => this.#brokers.values());
-    const eventsMax = Number(process.env['HIGHWATER_EVENTS_MAX']);
+    const { eventsMax = 0 } = options;
     this.view = new ClusterViewBuilder({
       ...(Number.isInteger(eventsMax) && eventsMax > 0 ? { eventsMax } : {}),
       clusterId: options.topology.clusterId,

@@ -16,6 +16,8 @@ import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import { createStartupTopics, type StartupTopicOptions } from '../../cluster/topics/first-topics.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
 import type { ClusterDelta, ClusterView } from '../../contract/views.ts';
+import { simulationEngine } from '../../core/broker-engine.ts';
+import { highwaterVersion } from '../../core/version.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld, type NodeFailure } from '../../runtime/simulated/simulated-world.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -169,6 +171,7 @@ export class SimulatedCluster {
       brokerScript: 'simulated broker',
       onChange: () => publisher?.scheduleDelta(),
     });
+    supervisor.view.setFacts({ engine: { name: simulationEngine, version: highwaterVersion } });
     publisher = new ClusterViewPublisher(runtime.clock, supervisor, this.#pushes, directory);
     this.#launch = { runtime, supervisor, directory, publisher };
     return this.#launch;

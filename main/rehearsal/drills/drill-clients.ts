@@ -235,7 +235,10 @@ export class DrillClients {
       ignoresIds ? [] : [[name, { handled: outputCollector.copies.size }] as const],
     );
     const sampleProducer = (name: string, producer: PacedProducer) => {
-      const sample = producer.sample(nowMs);
+      const sample = {
+        ...producer.sample(nowMs),
+        ...(this.#world.isSimulated && { latencyP50Ms: null, latencyP99Ms: null }),
+      };
       // A producer cannot know that its leader was replaced, so this comes from the brokers' account of it.
       const { staleLeaders } =
         view.producers?.find(({ clientId, topic }) => clientId === name && topic === sample.topic) ?? {};

@@ -5,6 +5,7 @@ import {
   brokerEngineNameOf,
   findUnsupportedFaultReason,
   parseBrokerEngine,
+  simulationEngine,
   type BrokerEngineName,
 } from '../../core/broker-engine.ts';
 import type { DrillAction, DrillPlan } from './drill-plan.ts';
@@ -47,8 +48,22 @@ function findActionProblem(action: DrillAction, engine: BrokerEngineName): strin
   return isPowerLoss ? findUnsupportedFaultReason(engine, { kind: 'power-loss' }) : null;
 }
 
+/** Returns why the drill cannot be simulated, or null if it can. */
+export function findSimulationProblem(plan: DrillPlan): string | null {
+  const [program] = plan.programs;
+  if (program !== undefined) return `its program "${program.name}" is a real process, which needs real brokers`;
+  if (plan.schemaRegistry || plan.registrars.length > 0) return 'it needs the schema registry';
+  return listUpgradeEngines(plan).length > 0 ? 'it upgrades Apache Kafka' : null;
+}
+
 /** Throws ClusterError if the drill's engine cannot run one of its steps. */
 export function requireSupportedDrill(plan: DrillPlan): void {
+  if (plan.engine === simulationEngine) {
+    const obstacle = findSimulationProblem(plan);
+    if (obstacle === null) return;
+    const message = `${plan.name} cannot be simulated: ${obstacle}`;
+    throw new ClusterError('ENGINE_UNSUPPORTED', message, 'run it on real brokers, without --engine simulation');
+  }
   const engine = brokerEngineNameOf(plan.engine);
   const problem = findDrillEngineProblem(plan, engine);
   if (problem === null) return;

@@ -341,6 +341,7 @@ export class DrillRun {
       steps: this.#progress.steps,
       samples: this.#progress.samples,
       events: this.#recording.events,
+      isSimulated: world.isSimulated === true,
       isJournalComplete: this.#recording.hasAllEvents,
       snapshot,
       startedWallMs: this.#startedWallMs,

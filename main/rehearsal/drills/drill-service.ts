@@ -7,6 +7,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../../contract/drill-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { brokerEngineNameOf } from '../../core/broker-engine.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -184,7 +185,7 @@ export class DrillService {
 
   #startIncident(level: string | null, wanted: number | null): StartResult['started'] {
     const { random } = this.#options.runtime;
-    const engine = this.#options.world().view().engine?.name ?? 'highwater';
+    const engine = brokerEngineNameOf(this.#options.world().view().engine?.name);
     const plans = this.#library.plans().filter((plan) => findDrillEngineProblem(plan, engine) === null);
     const known = this.#runStore.list().filter(({ runId }) => runId.startsWith(incidentRunIdPrefix));
     const isKnown = (name: string) => known.slice(0, recentIncidentsAvoided).some(({ drill }) => drill === name);

@@ -139,15 +139,24 @@ export class StepRunner {
   /** Returns the current state of the cluster and the clients, for checking wait conditions. */
   facts(baseline: DrillObservations['baseline'] = emptyClientCounters): DrillObservations {
     const { clock, recording } = this.#options;
-    const roles = this.#roles();
+    const lastFault = this.#lastFault;
+    let roles: BrokerRoleResolutionContext | undefined;
+    // Most conditions read only a client's counters. Building the view for each poll took 7 % of a simulated run.
+    const getRoles = (): BrokerRoleResolutionContext => (roles ??= this.#roles());
     return {
       ...this.#clientFacts,
       nowMs: clock.nowMs,
-      view: roles.view,
-      roles,
-      lastFault: this.#lastFault,
+      lastFault,
       baseline,
-      events: recording.events.filter((event) => event.monotonicMs >= this.#lastFault.atMs),
+      get view() {
+        return getRoles().view;
+      },
+      get roles() {
+        return getRoles();
+      },
+      get events() {
+        return recording.events.filter((event) => event.monotonicMs >= lastFault.atMs);
+      },
     };
   }
 }

@@ -105,7 +105,9 @@ export function buildDrillCharts(input: ClientActivityHistory): readonly DrillCh
     createChart('lag', 'Lag', lag, stalled, null),
     createChart('offsets', 'Offsets, summed over partitions', offsets, blocked, null),
   ];
-  return charts.filter((chart) => chart.lines.length > 0);
+  // A simulated run has no latencies.
+  const hasLatency = latency.some(({ values }) => values.some((value) => value !== null));
+  return charts.filter((chart) => (chart.kind === 'latency' ? hasLatency : chart.lines.length > 0));
 }
 
 /** A program's input arrives in bursts, so its rate is averaged over about a second. */

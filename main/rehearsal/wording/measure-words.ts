@@ -54,6 +54,9 @@ export function extractCopierMeasures(measures: Readonly<Record<string, number |
   }));
 }
 
+export const simulationNote =
+  'This run was simulated. Computation took no time, so latency was not measured, and the rates only reflect the drill’s own load and limits.';
+
 const timeoutEffects: Readonly<Record<string, string>> = {
   'broker.session.timeout.ms': 'an unresponsive broker is fenced',
   'controller.quorum.fetch.timeout.ms': 'the voters detect a dead controller',

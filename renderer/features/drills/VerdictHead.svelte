@@ -5,6 +5,7 @@
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { buildDrillClientLanes } from '../../../main/rehearsal/wording/client-lanes.ts';
+  import { simulationNote } from '../../../main/rehearsal/wording/measure-words.ts';
   import { buildDrillResultHeadline, findHeadlineTone } from '../../../main/rehearsal/wording/verdict-headline.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import ClientTimeline from './ClientTimeline.svelte';
@@ -43,6 +44,7 @@
       <pre tabindex="0" aria-label="Output">{output}</pre>
     {/if}
     {#each unmet as text}<p>{text}</p>{/each}
+    {#if verdict.isSimulated}<p>{simulationNote}</p>{/if}
     <div class="below">
       <ClientTimeline timeline={buildDrillClientLanes(verdict)} />
       {#if lesson !== undefined}<p class="lesson">{lesson}</p>{/if}

@@ -60,7 +60,7 @@ ${headlineHtml(verdict)}${renderWatchHtml(verdict, verdict.watch)}
 <details><summary>Full log</summary><pre>${text(formatDrillRunLog(run))}</pre></details>`;
     return renderReportPage({ title: run.title, kind: 'watch report', style, body, scriptSha256: player?.sha256 });
   }
-  const body = `<p class="soft">${text(run.drill)} · ${formatReportTime(run.startedWallMs)} · ${text(describeNodeCounts(run.brokers, run.snapshot.controllers?.length))} · ${text(formatRunEngine(run))} · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
+  const body = `<p class="soft">${text(run.drill)} · ${verdict?.isSimulated ? 'simulated' : formatReportTime(run.startedWallMs)} · ${text(describeNodeCounts(run.brokers, run.snapshot.controllers?.length))} · ${text(formatRunEngine(run))} · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
 ${verdict === null ? '<p>No verdict.</p>' : headlineHtml(verdict)}
 ${verdict?.rehearsal ? renderOutageRehearsalHtml(verdict.rehearsal) : ''}
 ${renderReplayHtml(run, player)}
@@ -83,7 +83,7 @@ ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
 
 /** Renders the drill's YAML source, the command that repeats the run, and a suggestion for which drill to run next. */
 function repeatHtml(run: DrillRunRecord): string {
-  return `<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
+  return `<details><summary>The drill file: run it again with “highwater drill run FILE${run.verdict?.isSimulated ? ' --engine simulation' : ''} --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
 ${renderNextDrillHtml(run)}`;
 }
 

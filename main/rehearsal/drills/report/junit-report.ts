@@ -11,7 +11,8 @@ export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
   const suites = runs.map((run) => {
     const { verdict } = run;
     const expectations = verdict?.expectations ?? [];
-    const name = escapeMarkup(run.drill);
+    // Most CI systems do not display a suite's properties, so the name must distinguish a simulated run.
+    const name = escapeMarkup(verdict?.isSimulated ? `${run.drill} (simulated)` : run.drill);
     const cases = expectations.map(({ measure, expected, actual, passed }) => {
       const title = escapeMarkup(`${measure}: ${expected}`);
       const message = escapeMarkup(`${measure} is ${formatMeasureValue(measure, actual)}, expected ${expected}`);

@@ -6,7 +6,7 @@ import { findLongestElectionOutage, layOutElectionPhases } from '../../timeline/
 import { describeEpisodes } from '../../episodes/episode-words.ts';
 import { formatDuration } from '../../../core/format.ts';
 import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../timeline/ledger-bars.ts';
-import { describeShortenedTimeouts } from '../../wording/measure-words.ts';
+import { describeShortenedTimeouts, simulationNote } from '../../wording/measure-words.ts';
 import { suggestNextDrill } from '../../course/next-step.ts';
 import { buildDrillSummaryStatistics, type SummaryStatistic } from '../../wording/verdict-figures.ts';
 import { buildDrillResultHeadline, findHeadlineTone } from '../../wording/verdict-headline.ts';
@@ -32,6 +32,7 @@ export function headlineHtml(verdict: DrillVerdict): string {
   const remarks = [
     ...(output === null ? [] : [`<pre>${text(output)}</pre>`]),
     ...unmet.map((each) => `<p>${text(each)}</p>`),
+    ...(verdict.isSimulated ? [`<p class="soft">${simulationNote}</p>`] : []),
     ...(passed && !incident && teaches !== undefined ? [`<p class="soft">${text(teaches)}</p>`] : []),
   ];
   return `<div class="verdict"><b class="status${passed ? '' : ' is-lost'}">${text(status)}</b><div><p class="sentence"><i class="is-${findHeadlineTone(headline)}" aria-hidden="true"></i>${sentence.join('')}</p>${remarks.join('')}</div></div>`;

@@ -8,7 +8,12 @@ import { durationOf } from '../../episodes/periods.ts';
 import { splitRunFailure } from '../../wording/verdict-headline.ts';
 import { compareWithOriginal } from '../../wording/original-result.ts';
 import { plural } from '../../../core/format.ts';
-import { formatMeasureValue, formatWaitCaveat, describeShortenedTimeouts } from '../../wording/measure-words.ts';
+import {
+  formatMeasureValue,
+  formatWaitCaveat,
+  describeShortenedTimeouts,
+  simulationNote,
+} from '../../wording/measure-words.ts';
 import { formatIncidentReport } from '../../incidents/incident-text.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
 import { renderWatchText } from './watch-report.ts';
@@ -37,7 +42,8 @@ export function verdictText(verdict: DrillVerdict): string {
     lines.push(
       `producer ${each.producer} (${each.preset}, acks=${each.acks}): ${each.sent} sent, ${each.acknowledged} acknowledged, ` +
         `${each.failed} failed, ${deliveryText}; ` +
-        `writes ${classifyWriteOutage(each)} for ${ms(each.unavailableMs)}${formatWaitCaveat(each)}; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`,
+        `writes ${classifyWriteOutage(each)} for ${ms(each.unavailableMs)}${formatWaitCaveat(each)}` +
+        (verdict.isSimulated ? '' : `; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`),
     );
   }
   for (const each of verdict.groups) {
@@ -56,6 +62,7 @@ export function verdictText(verdict: DrillVerdict): string {
   if (replication.length > 0) lines.push(replication.join('; '));
   const timeouts = describeShortenedTimeouts(verdict.shortTimeouts);
   if (timeouts !== null) lines.push(timeouts);
+  if (verdict.isSimulated) lines.push(simulationNote);
   lines.push('');
   for (const { measure, expected, actual, passed } of verdict.expectations) {
     lines.push(`  ${passed ? '✓' : '✗'} ${measure}: ${formatMeasureValue(measure, actual)} (expected ${expected})`);

@@ -13,7 +13,7 @@ const drainedShare = 0.02;
 
 export function computeProducerVerdict(
   producer: PacedProducer,
-  { logs, prefix, originMs }: DrillVerdictInput,
+  { logs, prefix, originMs, isSimulated = false }: DrillVerdictInput,
   read: { stored: OffsetsByRecord; isRead: boolean; episodes: readonly Episode[]; lostRecords: LostRecord[] },
 ): ProducerVerdict {
   const { name, settings, preset, topic } = producer.plan;
@@ -25,7 +25,7 @@ export function computeProducerVerdict(
     counts.duplicated += Math.max(0, copies - 1);
     if (sending.outcome === 'acknowledged') {
       counts.acknowledged += 1;
-      latencies.push((sending.endMs ?? 0) - sending.sentMs);
+      if (!isSimulated) latencies.push((sending.endMs ?? 0) - sending.sentMs);
       if (copies > 0 || !read.isRead) continue;
       counts.lost += 1;
       const { number, partition, offset } = sending;

@@ -25,6 +25,7 @@ export type DrillVerdictInput = {
   readonly events: readonly JournalEvent[];
   /** False if the run had more events than it could record. */
   readonly isJournalComplete?: boolean;
+  readonly isSimulated?: boolean;
   /** The cluster at the start of the run. */
   readonly snapshot?: ClusterView;
   /** The wall-clock time at `originMs`. Programs are observed on the wall clock. */

@@ -57,11 +57,13 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   if (!plan.expectations.some(({ measure }) => measure === 'violations')) {
     expectations.push(checkExpectation('violations', 0, measures));
   }
-  const summary = summarizeVerdict(failure, producers, expectations, incident, measures, episodes);
+  const outcome = summarizeVerdict(failure, producers, expectations, incident, measures, episodes);
+  const summary = evidence.isSimulated === true ? `Simulated. ${outcome}` : outcome;
   if (incident !== null) expectations.push(...checkIncidentExpectations(incident, measures));
   const longestGaps = new Set(gaps.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs)).slice(0, gapsMax));
   return {
     passed: failure === null && disturbance === null && expectations.every((each) => each.passed),
+    ...(evidence.isSimulated === true && { isSimulated: true }),
     summary,
     ...(disturbance === null ? {} : { disturbance, summary: `${describeDisturbance(disturbance)}.` }),
     ...(plan.teaches === '' ? {} : { teaches: plan.teaches }),

@@ -1,0 +1,56 @@
+// Runs a drill on a simulated cluster. The same plan and seed always give the same record.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { DrillProgress, DrillRunRecord } from '../../contract/drill-views.ts';
+import { simulationEngine } from '../../core/broker-engine.ts';
+import type { DrillEnvironment } from '../../rehearsal/drill-environment.ts';
+import { requireSupportedDrill } from '../../rehearsal/drills/drill-engine.ts';
+import type { DrillPlan } from '../../rehearsal/drills/drill-plan.ts';
+import { DrillRun } from '../../rehearsal/drills/drill-run.ts';
+import { SimulatedCluster } from './simulated-cluster.ts';
+
+export type SimulatedDrillOptions = {
+  readonly plan: DrillPlan;
+  readonly seed: number;
+  readonly onProgress?: (progress: DrillProgress) => void;
+  /** Called when the drill starts. The caller can abort the run, or observe the cluster. */
+  readonly onStart?: (run: DrillRun, cluster: SimulatedCluster) => void;
+};
+
+/**
+ * Throws ClusterError if the drill cannot be simulated or its cluster cannot start. Failures during the run are
+ * reported in the returned record.
+ */
+export async function simulateDrill(options: SimulatedDrillOptions): Promise<DrillRunRecord> {
+  const { plan, seed, onProgress, onStart } = options;
+  requireSupportedDrill({ ...plan, engine: simulationEngine });
+  const { brokers, controllers, racks = [], profile, configs } = plan;
+  const cluster = new SimulatedCluster({ seed, brokers, controllers, racks, profile, configs });
+  await cluster.settle(cluster.start());
+  const world = createDrillEnvironment(cluster);
+  const run = new DrillRun({ plan, world, runId: `${plan.name}-${seed}`, seed, ...(onProgress && { onProgress }) });
+  onStart?.(run, cluster);
+  // Every wait of a drill has its own deadline.
+  return cluster.settle(run.run(), Infinity);
+}
+
+function createDrillEnvironment(cluster: SimulatedCluster): DrillEnvironment {
+  const { supervisor, publisher, bootstrap } = cluster;
+  return {
+    runtime: cluster.createClientRuntime(),
+    isSimulated: true,
+    control: supervisor,
+    bootstrap,
+    prefix: '',
+    withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
+    record: (entry) => supervisor.record(entry),
+    ...publisher.forDrill(),
+    programs: { start: refuseProgram, canFreeze: false },
+    programSetup: { prepare: refuseProgram, registry: refuseProgram, createTemporaryFile: refuseProgram },
+    requests: { follow: refuseProgram, details: refuseProgram },
+  };
+}
+
+function refuseProgram(): never {
+  throw new ClusterError('ENGINE_UNSUPPORTED', 'a program cannot connect to simulated brokers');
+}
