@@ -84,6 +84,15 @@ export class PolledCluster {
     await this.engine.start();
   }
 
+  /** Saves a checkpoint, which restarts the cluster on the same data and ports. */
+  async saveCheckpoint(): Promise<void> {
+    this.engine.allowRestarts(async (_activity, replace) => {
+      this.engine = await replace();
+      await this.engine.start();
+    });
+    await this.engine.api().handlers['checkpoints.save']({ name: 'campaign', replace: true });
+  }
+
   async close(): Promise<void> {
     await this.engine.stop().finally(this.#removeData);
   }

@@ -1,14 +1,16 @@
-// `npm run campaign -- relaunches [--count N] [--only ENGINE]`, after `npm run build`
+// `npm run campaign -- relaunches [--count N] [--checkpoints N] [--mode MODE] [--only ENGINE]`, after `npm run build`
 //
 // Keeps producers and consumers of Java, librdkafka and kafkajs attached while a cluster is stopped and started, first
 // on Apache Kafka and then on Highwater. It exits with 1 if an acknowledged record is missing from the log or was never
 // consumed, or if a client gets an error on Highwater that its library did not get on Kafka. Needs Java, Maven, Python
 // and kcat.
 //
-//   --count N       the number of relaunches on each engine (default: 20)
-//   --only ENGINE   run only `highwater` or `apache-kafka`, and list the errors without comparing them
+//   --count N         the number of relaunches on each engine (default: 20)
+//   --checkpoints N   the number of checkpoints that are saved after them (default: 5)
+//   --mode MODE       attach only the producers of this mode; repeatable
+//   --only ENGINE     run only `highwater` or `apache-kafka`, and list the errors without comparing them
 //
-// Each program in clients/ takes BOOTSTRAP TOPIC MODE, where MODE is `default` or `idempotent`. It prints
+// Each program in clients/ takes BOOTSTRAP TOPIC MODE, where MODE is `default`, `idempotent` or `acks1`. It prints
 // `acknowledged N`, `read N` and `error TEXT`. After a line on its input, it stops writing and prints `flushed`.
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -22,9 +24,18 @@ import { requirePositiveNumber } from '../support/campaign-options.ts';
 import { eventually } from '../support/cluster.ts';
 import { PolledCluster } from './polled-cluster.ts';
 
-const { values } = parseArgs({ options: { count: { type: 'string', default: '20' }, only: { type: 'string' } } });
+const { values } = parseArgs({
+  options: {
+    count: { type: 'string', default: '20' },
+    checkpoints: { type: 'string', default: '5' },
+    mode: { type: 'string', multiple: true, default: ['default', 'idempotent', 'acks1'] },
+    only: { type: 'string' },
+  },
+});
 const relaunchCount = requirePositiveNumber('--count', values.count);
+const restartCount = relaunchCount + requirePositiveNumber('--checkpoints', values.checkpoints);
 const waitMsMax = 180_000;
+const readMsMax = 60_000;
 
 async function prepareLibraries(): Promise<Record<string, ClientCommand>> {
   const cache = join(tmpdir(), 'highwater-clients');
@@ -59,7 +70,7 @@ async function runOn(engine: string, libraries: Record<string, ClientCommand>): 
   const clients: ReturnType<typeof startClient>[] = [];
   try {
     for (const [library, command] of Object.entries(libraries)) {
-      for (const mode of ['default', 'idempotent']) {
+      for (const mode of values.mode) {
         await cluster.createTopic(`${library}-${mode}`);
         await cluster.untilHealthy();
         clients.push(startClient(library, mode, command, cluster.bootstrap));
@@ -73,9 +84,10 @@ async function runOn(engine: string, libraries: Record<string, ClientCommand>): 
           throw new Error(`${topic} did not resume on ${engine}, after: ${[...error].join(', ')}`, { cause });
         });
       }
-      if (count === relaunchCount) break;
-      await cluster.relaunch();
-      console.log(`${engine}: relaunch ${count + 1} of ${relaunchCount}`);
+      if (count === restartCount) break;
+      const isRelaunch = count < relaunchCount;
+      await (isRelaunch ? cluster.relaunch() : cluster.saveCheckpoint());
+      console.log(`${engine}: restart ${count + 1} of ${restartCount} (${isRelaunch ? 'relaunch' : 'checkpoint'})`);
     }
     for (const client of clients) await audit(client, cluster.bootstrap);
     return new Set(clients.flatMap(({ library, error }) => [...error].map((each) => `${library}: ${each}`)));
@@ -90,10 +102,17 @@ async function audit(client: ReturnType<typeof startClient>, bootstrap: string):
   client.child.stdin.write('stop\n');
   await eventually(`${topic} has flushed`, () => client.isFlushed, waitMsMax);
   const isRead = () => [...acknowledged].every((value) => read.has(value));
-  await eventually(`${topic} has read every acknowledged record`, isRead, waitMsMax);
-  const log = new Set(execFileSync('kcat', ['-C', '-b', bootstrap, '-t', topic, '-eq']).toString().split('\n'));
+  const readLog = () =>
+    execFileSync('kcat', ['-C', '-b', bootstrap, '-t', topic, '-eq'], { maxBuffer: 2 ** 28 }).toString();
+  // A record with acks=1 is acknowledged before consumers can see it. If it is lost, the wait ends at its deadline.
+  const wasRead = await eventually('every record is read', isRead, readMsMax).then(
+    () => true,
+    () => false,
+  );
+  const log = new Set(readLog().split('\n'));
   const missing = [...acknowledged].filter((value) => !log.has(value)).length;
-  if (missing > 0) process.exitCode = 1;
+  if (missing > 0 || !wasRead) process.exitCode = 1;
+  if (!wasRead) console.log(`${topic}: the consumer did not read every acknowledged record`);
   console.log(
     `${topic}: ${acknowledged.size} acknowledged, ${missing} missing; errors: ${[...error].join(', ') || 'none'}`,
   );

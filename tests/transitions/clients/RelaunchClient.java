@@ -16,6 +16,8 @@ public class RelaunchClient {
     Properties config = new Properties();
     config.put("bootstrap.servers", args[0]);
     if (args[2].equals("idempotent")) config.put("enable.idempotence", "true");
+    boolean isLeaderOnly = args[2].equals("acks1");
+    if (isLeaderOnly) config.put("acks", "1");
     var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     for (int number = 0; System.in.available() == 0; number++) {
       String value = String.valueOf(number);
@@ -24,7 +26,7 @@ public class RelaunchClient {
           (metadata, error) ->
               System.out.println(
                   error == null ? "acknowledged " + value : "error delivery " + error.getClass().getSimpleName()));
-      Thread.sleep(50);
+      Thread.sleep(isLeaderOnly ? 2 : 50);
     }
     producer.flush();
     System.out.println("flushed");

@@ -24,10 +24,12 @@ const producer = kafka.producer({
 });
 await producer.connect();
 for (let number = 0; !stopped.signal.aborted; number++) {
-  await producer.send({ topic, messages: [{ key: `${number}`, value: `${number}` }] }).then(
-    () => console.log(`acknowledged ${number}`),
-    (error) => console.log(`error delivery ${nameOf(error)}`),
-  );
-  await sleep(50);
+  await producer
+    .send({ topic, acks: mode === 'acks1' ? 1 : -1, messages: [{ key: `${number}`, value: `${number}` }] })
+    .then(
+      () => console.log(`acknowledged ${number}`),
+      (error) => console.log(`error delivery ${nameOf(error)}`),
+    );
+  await sleep(mode === 'acks1' ? 2 : 50);
 }
 console.log('flushed');

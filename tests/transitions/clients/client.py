@@ -42,13 +42,14 @@ def on_delivery(error, message):
 
 threading.Thread(target=consume, daemon=True).start()
 threading.Thread(target=lambda: (sys.stdin.readline(), stopped.set()), daemon=True).start()
-producer = Producer({**common, **({"enable.idempotence": True} if mode == "idempotent" else {})})
+settings = {"default": {}, "idempotent": {"enable.idempotence": True}, "acks1": {"acks": 1}}
+producer = Producer({**common, **settings[mode]})
 number = 0
 while not stopped.is_set():
     producer.produce(topic, str(number), str(number), on_delivery=on_delivery)
     producer.poll(0)
     number += 1
-    time.sleep(0.05)
+    time.sleep(0.002 if mode == "acks1" else 0.05)
 producer.flush()
 report("flushed")
 sys.stdin.read()
