@@ -4,7 +4,7 @@
 import { dirname, join } from 'node:path';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
 import { localHosts } from '../../main/cluster/supervisor/launch.ts';
-import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervisor.ts';
+import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervised-broker.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import { maxRackNameLength } from '../../main/contract/workspace-views.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
@@ -104,8 +104,9 @@ export async function parseEngineOptions(
   return mergeProjectOptions(disk, { dataDir, ...options }, project, { confirmation, isDirectoryNamed });
 }
 
-function reportBrokerExit({ brokerId, message, advice }: UnexpectedBrokerExit): void {
-  console.error(`highwater: ${message}\n  ${advice}; start it again with: highwater broker start ${brokerId}`);
+function reportBrokerExit({ brokerId, message, advice, isFinal }: UnexpectedBrokerExit): void {
+  const restart = isFinal === true ? '' : `; start it again with: highwater broker start ${brokerId}`;
+  console.error(`highwater: ${message}\n  ${advice}${restart}`);
 }
 
 function parseRacks(parsed: ArgumentsOf<'up'>): readonly string[] | undefined {

@@ -32,6 +32,9 @@ export type LogDirectoriesOptions = {
   readonly log: (text: string) => void;
 };
 
+const batchMagicOffset = 16;
+const metadataLogIn = (mainPath: string): string => `${mainPath}/${metadataTopicName}-0`;
+
 export function openLogDirectories(options: LogDirectoriesOptions): LogDirectories {
   const [mainPath = '', ...otherPaths] = logDirectoryPaths(options.settings);
   rejectMissingMetadataLog(options, mainPath, otherPaths);
@@ -75,7 +78,7 @@ function rejectMissingMetadataLog(
 ): void {
   const mainTopics = listStoredTopics(disk, mainPath);
   // Skip the check if the main directory is unreadable. The disk error is reported when the directory is opened.
-  if (mainTopics === null || mainTopics.includes(metadataTopicName)) return;
+  if (mainTopics === null || (mainTopics.includes(metadataTopicName) && hasMetadataRecords(disk, mainPath))) return;
   const previousPath = otherPaths.find((path) => listStoredTopics(disk, path)?.includes(metadataTopicName) === true);
   if (previousPath !== undefined) {
     throw new StartupError(
@@ -85,12 +88,38 @@ function rejectMissingMetadataLog(
   }
   const voters = parseVoters(settings);
   if (voters.length !== 1 || voters[0]?.id !== settings.nodeId) return;
-  const usedPath = [mainPath, ...otherPaths].find((path) => (listStoredTopics(disk, path) ?? []).length > 0);
-  if (usedPath === undefined) return;
+  const usedPath = [mainPath, ...otherPaths].find((path) =>
+    listStoredTopics(disk, path)?.some((topic) => topic !== metadataTopicName),
+  );
+  // A dedicated controller has no partitions. A producer snapshot shows that its metadata log once held records.
+  const wasUsed =
+    mainTopics.includes(metadataTopicName) &&
+    disk.list(metadataLogIn(mainPath)).some((name) => name.endsWith('.snapshot'));
+  if (usedPath === undefined && !wasUsed) return;
   throw new StartupError(
-    `${mainPath} has no metadata log, so starting would abandon the partitions in ${usedPath}`,
+    `${mainPath} has no metadata log, so starting would abandon the partitions in ${usedPath ?? 'the cluster'}`,
     `restore ${mainPath} or the previous metadata.log.dir, or pass a new directory to --data`,
   );
+}
+
+/** Whether the metadata log has a snapshot or a segment that starts with a batch. Recovery empties any other segment. */
+function hasMetadataRecords(disk: Disk, mainPath: string): boolean {
+  const directory = metadataLogIn(mainPath);
+  const startsWithBatch = (name: string): boolean => {
+    const [file, header] = [disk.open(`${directory}/${name}`, 'read'), new Uint8Array(batchMagicOffset + 1)];
+    file.read(header, 0, header.length, 0);
+    file.close();
+    return header[batchMagicOffset] === 2;
+  };
+  try {
+    return disk
+      .list(directory)
+      .some((name) => name.endsWith('.checkpoint') || (name.endsWith('.log') && startsWithBatch(name)));
+  } catch (error) {
+    // The disk error is reported when the directory is opened.
+    if (error instanceof DiskError) return true;
+    throw error;
+  }
 }
 
 /** Returns the topic of each live partition log in a directory, or null if the directory cannot be read. */
@@ -162,7 +191,7 @@ function cleanerSettings(settings: BrokerSettings, image: MetadataImage): Cleane
 }
 
 function toStartupError(error: LogDirectoryError): StartupError {
-  const advice = 'pass this cluster’s directory, or a new one, to --data';
+  const advice = error.advice ?? 'pass this cluster’s directory, or a new one, to --data';
   return new StartupError(error.message, advice, error);
 }
 

@@ -17,7 +17,8 @@ import { BrokerFleet } from '../cluster/supervisor/fleet/broker-fleet.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
 import { startControlServer } from '../cluster/supervisor/control-server.ts';
 import { ensureScramUsers } from '../cluster/supervisor/scram-users.ts';
-import { prepareCluster, type ClusterReservations, type LaunchOptions } from '../cluster/supervisor/launch.ts';
+import { abandonLaunch, prepareCluster } from '../cluster/supervisor/launch.ts';
+import type { ClusterReservations, LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { readConnectSettingsFile } from '../connect/connect-file.ts';
 import { createConnectHandlers } from '../connect/connect-handlers.ts';
@@ -243,8 +244,8 @@ export class Engine implements LocalOrExternalCluster {
       socketDirectory,
       onChange: () => holder.engine?.onViewChanged(),
     });
-    holder.engine = new Engine(runtime, prepared, options, socketDirectory);
-    return holder.engine;
+    const create = async () => (holder.engine = new Engine(runtime, prepared, options, socketDirectory));
+    return create().catch((error: unknown) => abandonLaunch(prepared, options, error));
   }
 
   /**
@@ -366,6 +367,7 @@ export class Engine implements LocalOrExternalCluster {
     if (this.#restarter === null || this.#isStarting || this.#isStopping) {
       throw new ClusterError('CLUSTER_BUSY', 'the cluster cannot be restarted now', 'try again when it is ready');
     }
+    this.directory.requireInPlace();
     const { dataDir, brokerScript, onBrokerEnd, startTimeoutMs, advertise, project } = this.#options;
     // The directory holds all other options. The project file is applied again only to continue its seeding, because
     // it would also revert the user's later changes.
@@ -571,8 +573,7 @@ export class Engine implements LocalOrExternalCluster {
   }
 
   async #finishStartup(starting: Promise<void>): Promise<void> {
-    this.#writeRunningFile();
-    await starting;
+    await runAllSteps([() => this.#writeRunningFile(), () => starting]);
     await this.#revertLeftoverChanges();
   }
 

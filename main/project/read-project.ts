@@ -4,12 +4,16 @@ import { dirname, resolve } from 'node:path';
 import { expandHome } from '../runtime/node/home-path.ts';
 import { mapBrokerEnginePath } from '../core/broker-engine.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
+import { maxProjectFileLength } from '../contract/project-source.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import { decodeTextFile } from '../serde/file-text.ts';
 import { loadProject, loadSchema } from './load-project.ts';
 import { findProjectOrigin } from './project-origin.ts';
 import type { Project, ProjectTopicSchema } from './project.ts';
+
+/** A larger file is refused unread. It cannot be within the limit of any format, even at four bytes per character. */
+const textFileBytesMax = 16 * maxProjectFileLength;
 
 /** Throws ClusterError or ProjectFileError. */
 export function readProject(disk: Disk, path: string): Project {
@@ -50,14 +54,14 @@ export function resolvePath(directory: string | null, path: string): string {
 /** Throws ClusterError. */
 export function readTextFile(disk: Disk, path: string): string {
   try {
-    return decodeTextFile(readExistingFile(disk, resolve(path)));
+    return decodeTextFile(readExistingFile(disk, resolve(path), textFileBytesMax));
   } catch (error) {
     throw new ClusterError('FILE_NOT_READ', `${path} can't be read: ${errorMessage(error)}`, null, error);
   }
 }
 
-function readExistingFile(disk: Disk, path: string): Uint8Array {
+function readExistingFile(disk: Disk, path: string, bytesMax?: number): Uint8Array {
   if (disk.isDirectory(path)) throw new Error(`${path} is a directory`);
   if (!disk.exists(path)) throw new Error(`there is no file ${path}`);
-  return disk.readFile(path);
+  return disk.readFile(path, bytesMax);
 }

@@ -99,6 +99,8 @@ export type Disk = {
   open(path: string, mode: OpenMode): File;
   exists(path: string): boolean;
   isDirectory(path: string): boolean;
+  /** Whether two paths lead to the same directory, as through a symbolic link. Absent if the disk has no links. */
+  isSameDirectory?(first: string, second: string): boolean;
   /** Returns the sorted names (not paths) of a directory's entries. */
   list(path: string): string[];
   /**
@@ -121,7 +123,8 @@ export type Disk = {
   syncDirectory(path: string): void;
   /** Like `syncDirectory`, but without blocking the process. */
   syncDirectoryAsync(path: string): Promise<void>;
-  readFile(path: string): Uint8Array;
+  /** The real disk refuses a file of more than `bytesMax` bytes without reading it. */
+  readFile(path: string, bytesMax?: number): Uint8Array;
   /** Replaces a file atomically: writes a temporary file, syncs it, renames it over `path` and syncs the directory. */
   writeFileAtomic(path: string, bytes: Uint8Array): void;
   modifiedMs(path: string): number;

@@ -46,4 +46,11 @@ export class UnexpectedAppendOffsetError extends Error {
 /** A log directory is unusable, for example because it is missing, damaged or in use, or belongs to another node. */
 export class LogDirectoryError extends Error {
   override readonly name = 'LogDirectoryError';
+  /** The repair for a damaged file, or null if there is no specific one. */
+  readonly advice: string | null;
+
+  constructor(message: string, options: ErrorOptions & { readonly advice?: string } = {}) {
+    super(message, options);
+    this.advice = options.advice ?? null;
+  }
 }

@@ -22,15 +22,18 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   if (!disk.exists(path)) return null;
   const properties = parseProperties(Buffer.from(disk.readFile(path)).toString('latin1'));
   const version = properties.get('version');
-  if (version !== '1') {
+  if (version !== undefined && version !== '1') {
     throw new LogDirectoryError(
-      `${path} has version ${version ?? '(none)'}: only version 1 (KRaft) is supported. Use another directory, or one that Kafka 3.3 or later has formatted.`,
+      `${path} has version ${version}: only version 1 (KRaft) is supported. Use another directory, or one that Kafka 3.3 or later has formatted.`,
     );
   }
   const clusterId = properties.get('cluster.id');
   const nodeId = Number(properties.get('node.id'));
-  if (clusterId === undefined || !Number.isSafeInteger(nodeId) || nodeId < 0) {
-    throw new LogDirectoryError(`${path} lacks cluster.id or node.id. Restore it, or format a new directory.`);
+  if (version === undefined || clusterId === undefined || !Number.isSafeInteger(nodeId) || nodeId < 0) {
+    throw new LogDirectoryError(`${path} is damaged: it lacks version, cluster.id or node.id`, {
+      advice:
+        'restore it, or delete it and start twice: the first start gives the directory a new id and keeps its records',
+    });
   }
   return { clusterId, nodeId, directoryId: properties.get('directory.id') ?? '' };
 }

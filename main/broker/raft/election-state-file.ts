@@ -7,7 +7,8 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
-import type { Disk } from '../../runtime/runtime.ts';
+import { DiskError, type Disk } from '../../runtime/runtime.ts';
+import { LogDirectoryError } from '../log/log-error.ts';
 import type { ElectionState } from './quorum-types.ts';
 import { nodeIdOrNull } from './wire-messages.ts';
 
@@ -26,9 +27,10 @@ export function readElectionFile(disk: Disk, directory: string): ElectionState |
     return parseElectionState(Buffer.from(disk.readFile(path)).toString('utf8'));
   } catch (error) {
     const reason = errorMessage(error);
-    throw new Error(`${path} can't be read (${reason}): this node cannot start without knowing its last vote`, {
-      cause: error,
-    });
+    const message = `${path} can't be read (${reason}): this node cannot start without knowing its last vote`;
+    // Once every node has stopped, no election is in progress in which the forgotten vote could count twice.
+    const advice = 'restore it, or delete it while the whole cluster is stopped: it holds no records';
+    throw new LogDirectoryError(message, { cause: error, ...(!(error instanceof DiskError) && { advice }) });
   }
 }
 

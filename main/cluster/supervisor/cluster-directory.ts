@@ -3,7 +3,7 @@
 // of broker N.
 
 import { controllersMax } from '../../core/nodes.ts';
-import { dirname } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import * as v from 'valibot';
 import { errorMessage } from '../../core/error-message.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -19,6 +19,7 @@ import {
   buildEphemeralClusterMarker,
   writeEphemeralClusterMarker,
 } from './ephemeral-marker.ts';
+import { listFormattedDirectories, opensAll } from './folder-shape.ts';
 import { listBrokerApplicationLogs, listLogDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
 import type { SavedCordonSettings } from './fleet/leaving-cordon.ts';
 import type { SavedReassignmentThrottles } from '../topics/move-throttle.ts';
@@ -99,6 +100,8 @@ const throttleSchema = v.union([
   }),
 ]);
 
+const brokerConfigSchema = v.object({ logFile: v.string(), dataDir: v.optional(v.string()) });
+
 const cordonSchema = v.record(v.string(), v.nullable(v.string()));
 
 /** The contents of `running.json`: which supervisor runs this directory, and how CLI commands reach it. */
@@ -125,10 +128,15 @@ type DocumentName =
  */
 const killedWithinMs = 2000;
 
+/** A copy of cluster.json, which replaces that file if it is lost. */
+const backupName = 'cluster-backup.json';
+
 export class ClusterDirectory {
   readonly path: string;
   readonly #disk: Disk;
   #lock: { release(): void } | null = null;
+  /** The content of the lock file that `acquire()` wrote. */
+  #lockText: string | null = null;
   /**
    * The outermost directory that `acquire()` had to create, or null. After a failed launch, `abandon()` removes it if
    * it is empty.
@@ -172,10 +180,64 @@ export class ClusterDirectory {
   async acquire(processes: Processes, clock: Clock, { ephemeral }: { ephemeral: boolean }): Promise<void> {
     const marker = ephemeral ? buildEphemeralClusterMarker(this.#disk, this.path) : null;
     this.#prepare();
+    this.#forgetOriginal(processes);
     this.#lock = this.#takeLock();
+    this.#lockText = this.#readText('lock');
     await this.#endOrphanedBrokers(processes, clock);
     if (marker !== null) writeEphemeralClusterMarker(this.#disk, this.path, marker);
     else unmarkClusterAsEphemeral(this.#disk, this.path);
+  }
+
+  /** Deletes the locks and running.json of a copy, because they name the live processes of the original. */
+  #forgetOriginal(processes: Processes): void {
+    const running = this.#readOrIgnore(() => this.readRunningFile());
+    if (running === null || this.#locate(running, processes).kind !== 'copy') return;
+    for (const path of this.#logDirectories()) this.#disk.remove(`${path}/.highwater-lock`);
+    const nodeLocks = this.#disk.list(this.file('')).filter((name) => /^node-\d+\.lock/.test(name));
+    for (const name of [...nodeLocks, 'lock', 'running.json']) this.#disk.remove(this.file(name));
+  }
+
+  /**
+   * Finds the directory that the supervisor in running.json uses. A copied or moved directory has that file too. Every
+   * release writes the directory's path into the brokers' config files, so this also works for an older supervisor.
+   */
+  #locate(running: RunningSupervisor, processes: Pick<Processes, 'lockHolder'>) {
+    const name = `broker-${running.brokers[0]?.id}.json`;
+    const config = v.safeParse(
+      brokerConfigSchema,
+      this.#readOrIgnore(() => this.#readJson(name)),
+    );
+    const path = config.success
+      ? (config.output.dataDir ?? dirname(dirname(dirname(config.output.logFile))))
+      : this.path;
+    // An older release may have written a relative path, which identifies no directory.
+    if (
+      !isAbsolute(path) ||
+      resolve(path) === resolve(this.path) ||
+      this.#disk.isSameDirectory?.(`${path}/highwater`, this.file('')) === true
+    )
+      return { kind: 'here', path } as const;
+    const isOriginalLive = processes.lockHolder(`${path}/highwater/lock`) === running.supervisorPid;
+    return { kind: isOriginalLive ? 'copy' : 'moved', path } as const;
+  }
+
+  /** Returns an error if the directory that `acquire()` locked has been moved or deleted since. */
+  findMove(): ClusterError | null {
+    if (this.#lock === null) return null;
+    const lockText = this.#readText('lock');
+    if (lockText === null ? this.#disk.exists(this.file('cluster.json')) : lockText === this.#lockText) return null;
+    const message = `data directory ${this.path} was moved or deleted while its cluster was running`;
+    return new ClusterError(
+      'DIRECTORY_MOVED',
+      message,
+      'stop the cluster, and start it with --data in its new directory',
+    );
+  }
+
+  /** Throws the error of `findMove`, so that nothing is written to a path that another cluster may use by now. */
+  requireInPlace(): void {
+    const moved = this.findMove();
+    if (moved !== null) throw moved;
   }
 
   /**
@@ -184,7 +246,7 @@ export class ClusterDirectory {
    * cluster's brokers, because its pid may have been reused.
    */
   async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
-    for (const { id, pid } of this.#readStaleRunningFile()?.brokers ?? []) {
+    for (const { id, pid } of this.#readOrIgnore(() => this.readRunningFile())?.brokers ?? []) {
       const isOrphan = processes.commandLine(pid)?.includes(this.file('broker-')) === true;
       if (isOrphan) processes.signal(pid, 'SIGKILL');
       const isPresent = () =>
@@ -194,13 +256,10 @@ export class ClusterDirectory {
     }
   }
 
-  /**
-   * Reads the running.json that an exited supervisor left behind. A damaged file is ignored, so that it cannot block a
-   * start.
-   */
-  #readStaleRunningFile(): RunningSupervisor | null {
+  /** Returns null if the file that `read` reads is damaged, so that a dispensable file cannot block a start. */
+  #readOrIgnore<Value>(read: () => Value): Value | null {
     try {
-      return this.readRunningFile();
+      return read();
     } catch (error) {
       if (error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED') return null;
       throw error;
@@ -269,11 +328,24 @@ export class ClusterDirectory {
         'use the version that wrote it, or another directory',
       );
     }
-    return stored === undefined ? null : this.#validate('cluster.json', topologySchema, stored);
+    return stored === undefined ? this.#readBackup() : this.#validate('cluster.json', topologySchema, stored);
+  }
+
+  /** Returns the backup only if it describes the data. Older releases change a cluster without updating its backup. */
+  #readBackup(): Topology | null {
+    const backup = v.safeParse(
+      topologySchema,
+      this.#readOrIgnore(() => this.#readJson(backupName)),
+    );
+    if (!backup.success) return null;
+    const found = listFormattedDirectories(this.#disk, this.path);
+    const hasClusterId = found.some(({ nodeId }) => this.existingClusterId(nodeId) === backup.output.clusterId);
+    return hasClusterId && opensAll(backup.output, found) ? backup.output : null;
   }
 
   writeTopology(topology: Topology): void {
-    this.#writeJson('cluster.json', topology);
+    this.requireInPlace();
+    for (const name of ['cluster.json', backupName]) this.#writeJson(name, topology);
   }
 
   readRunningFile(): RunningSupervisor | null {
@@ -283,20 +355,30 @@ export class ClusterDirectory {
 
   /**
    * Returns the running supervisor, or null. running.json is trusted only if its supervisor holds the directory's lock,
-   * because a killed supervisor leaves the file behind and its pid may be reused.
+   * because a killed supervisor leaves the file behind and its pid may be reused. No supervisor runs in a copy. Throws
+   * ClusterError if the directory was moved away from its supervisor.
    */
   readLiveSupervisor(processes: Pick<Processes, 'lockHolder'>): RunningSupervisor | null {
     const holder = processes.lockHolder(this.file('lock'));
     const running = holder === null ? null : this.readRunningFile();
-    return running?.supervisorPid === holder ? running : null;
+    if (running === null || running.supervisorPid !== holder) return null;
+    const { kind, path } = this.#locate(running, processes);
+    if (kind !== 'moved') return kind === 'here' ? running : null;
+    throw new ClusterError(
+      'DIRECTORY_MOVED',
+      `the cluster in ${this.path} was started in ${path}, and that directory was moved while it was running`,
+      `stop highwater with pid ${holder}, and start the cluster again in its new directory`,
+    );
   }
 
   writeRunningFile(running: RunningSupervisor): void {
+    this.requireInPlace();
     this.#writeJson('running.json', running);
   }
 
-  writeBrokerConfig(brokerId: number, config: unknown): string {
-    this.#writeJson(`broker-${brokerId}.json`, config);
+  writeBrokerConfig(brokerId: number, config: object): string {
+    this.requireInPlace();
+    this.#writeJson(`broker-${brokerId}.json`, { ...config, dataDir: resolve(this.path) });
     return this.file(`broker-${brokerId}.json`);
   }
 
@@ -395,7 +477,7 @@ export class ClusterDirectory {
   remove(): void {
     // Delete workspace.json and cluster.json first, so that a half-deleted directory is not listed as a cluster after a
     // crash.
-    for (const name of ['workspace.json', 'cluster.json']) this.#disk.remove(this.file(name));
+    for (const name of ['workspace.json', backupName, 'cluster.json']) this.#disk.remove(this.file(name));
     for (const path of this.#logDirectories()) this.#disk.removeTree(path);
     removeHighwaterFolder(this.#disk, this.path);
     removeIfEmpty(this.#disk, this.path);
@@ -404,8 +486,9 @@ export class ClusterDirectory {
   /** Unlocks the directory, and deletes the cluster if it is ephemeral. */
   release(): void {
     if (this.#lock === null) return;
-    const marker = readEphemeralClusterMarker(this.#disk, this.path);
-    this.#disk.remove(this.file('running.json'));
+    const isInPlace = this.findMove() === null;
+    const marker = isInPlace ? readEphemeralClusterMarker(this.#disk, this.path) : null;
+    if (isInPlace) this.#disk.remove(this.file('running.json'));
     this.#lock.release();
     this.#lock = null;
     if (marker !== null) removeEphemeralCluster(this.#disk, this.path, marker);
@@ -424,20 +507,26 @@ export class ClusterDirectory {
     }
   }
 
+  #readText(name: string): string | null {
+    const path = this.file(name);
+    return this.#disk.exists(path) ? Buffer.from(this.#disk.readFile(path)).toString('utf8') : null;
+  }
+
+  #adviceForDamage(name: string): string {
+    if (name !== 'cluster.json') return 'restore it, or delete it: only its own contents are lost';
+    return this.#readBackup() === null
+      ? 'restore it, or delete it and start the cluster with its earlier options, which the next start helps you to find'
+      : `correct it, or delete it: the cluster then starts with the settings in ${backupName}`;
+  }
+
   /** Returns undefined if the file is missing. */
   #readJson(name: string): unknown {
-    const path = this.file(name);
-    if (!this.#disk.exists(path)) return undefined;
-    const text = Buffer.from(this.#disk.readFile(path)).toString('utf8');
+    const text = this.#readText(name);
+    if (text === null) return undefined;
     try {
       return JSON.parse(text) as unknown;
     } catch (error) {
-      throw new ClusterError(
-        'DIRECTORY_DAMAGED',
-        `${path} is not JSON`,
-        'restore it, or delete it: only its own contents are lost',
-        error,
-      );
+      throw new ClusterError('DIRECTORY_DAMAGED', `${this.file(name)} is not JSON`, this.#adviceForDamage(name), error);
     }
   }
 
@@ -448,7 +537,7 @@ export class ClusterDirectory {
     throw new ClusterError(
       'DIRECTORY_DAMAGED',
       `${this.file(name)} is damaged: ${v.getDotPath(issue) ?? 'top level'}: ${issue.message}`,
-      'restore it, or delete it: only its own contents are lost',
+      this.#adviceForDamage(name),
     );
   }
 

@@ -20,8 +20,10 @@ import {
 } from '../security/secured-access.ts';
 import { rejectManagedSettings } from './managed-settings.ts';
 import { removeAbandonedClusters } from './abandoned-clusters.ts';
-import { Supervisor, type UnexpectedBrokerExit } from './supervisor.ts';
+import type { UnexpectedBrokerExit } from './supervised-broker.ts';
+import { Supervisor } from './supervisor.ts';
 import { ensureCertificates } from '../security/tls-material.ts';
+import { requireMatchingFolders } from './folder-shape.ts';
 import { FreePortAllocator } from './free-ports.ts';
 import {
   loopbackHost,
@@ -156,6 +158,7 @@ export async function prepareCluster(
     const engine = await engines.decide(options.engine, stored, directory.path);
     for (const choice of options.upgradeEngines ?? []) await engines.load(choice);
     const topology = await decideTopology(runtime, freePorts, directory, stored, { ...options, engine });
+    if (stored === null) requireMatchingFolders(runtime.disk, directory.path, topology, options.brokers !== undefined);
     directory.writeTopology(topology);
     const { disk, clock } = runtime;
     if (topology.secured?.isOnlyWay === true) disk.makeDirectory(options.socketDirectory);
@@ -183,11 +186,20 @@ export async function prepareCluster(
     });
     return { supervisor, directory, freePorts };
   } catch (error) {
-    if (reservations !== undefined) throw error;
-    await freePorts.close();
-    directory.abandon();
-    throw error;
+    return abandonLaunch({ directory, freePorts }, options, error);
   }
+}
+
+/** Releases the directory and the ports of a failed launch, unless an earlier run owns them, and throws `error`. */
+export async function abandonLaunch(
+  { directory, freePorts }: ClusterReservations,
+  options: Pick<LaunchOptions, 'reservations'>,
+  error: unknown,
+): Promise<never> {
+  if (options.reservations !== undefined) throw error;
+  await freePorts.close();
+  directory.abandon();
+  throw error;
 }
 
 /**

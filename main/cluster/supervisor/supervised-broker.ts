@@ -14,7 +14,9 @@ import { isBrokerNode, type TopologyNode } from './topology.ts';
 
 type LifecycleReportType = 'listening' | 'phase' | 'failed' | 'powerLost' | 'closing-logs' | 'writes-held';
 export type ForwardedBrokerReport = Exclude<BrokerReport, { type: LifecycleReportType }>;
-export type BrokerFailure = { readonly message: string; readonly advice: string };
+/** With `isFinal`, the broker cannot start again until the whole cluster is restarted. */
+export type BrokerFailure = { readonly message: string; readonly advice: string; readonly isFinal?: true };
+export type UnexpectedBrokerExit = BrokerFailure & { readonly brokerId: number };
 
 export type SupervisorCallbacks = {
   /** Adds an event to the journal (the cluster's event log). */
@@ -31,6 +33,8 @@ export type SupervisorCallbacks = {
   onFailure(failure: BrokerFailure): void;
   /** Whether the cluster is stopping, in which case an exit is not a failure. */
   isStopping(): boolean;
+  /** Returns an error if the data directory was moved, which is then the cause of any failure. */
+  findMove?(): ClusterError | null;
 };
 
 export type SupervisedBrokerOptions = {
@@ -282,6 +286,9 @@ export class SupervisedBroker {
     const hasFailed = !wanted && !supervisor.isStopping();
     if (hasFailed) {
       const exitReason = status.signal === null ? `with code ${status.code}` : `on ${status.signal}`;
+      const moved = supervisor.findMove?.();
+      if (moved)
+        this.#failure = { message: `${this.name} exited: ${moved.message}`, advice: moved.advice ?? '', isFinal: true };
       this.#failure ??= { message: `${this.name} exited unexpectedly ${exitReason}`, advice: `see ${logFile}` };
     }
     this.#recordEvent({ kind: 'process.exited', brokerId, pid, ...status, wanted }, null);

@@ -25,9 +25,11 @@ import { PreferredLeaderElection } from './preferred-leaders.ts';
 import { resolveBrokerTimeouts } from './profiles.ts';
 import { QuickRejoinControl } from './quick-rejoin-control.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
-import { SupervisedBroker, withoutLogAdvice, type ForwardedBrokerReport } from './supervised-broker.ts';
+import { SupervisedBroker, withoutLogAdvice } from './supervised-broker.ts';
+import type { ForwardedBrokerReport, UnexpectedBrokerExit } from './supervised-broker.ts';
 import { buildSecuredListenerView } from './secured-view.ts';
 import type { FreePortAllocator } from './free-ports.ts';
+import { requireAddedBroker } from './removable-brokers.ts';
 import { assignPortsToNewBroker, assignRegistryPorts } from './port-assignment.ts';
 import {
   buildBrokerProperties,
@@ -73,8 +75,6 @@ export type SupervisorOptions = {
   /** Called when a broker exits unexpectedly after the cluster has started. */
   readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
 };
-
-export type UnexpectedBrokerExit = { readonly brokerId: number; readonly message: string; readonly advice: string };
 
 const telemetryIntervalMs = 100;
 
@@ -257,14 +257,7 @@ export class Supervisor implements ClusterControlOperations {
 
   /** Throws ClusterError if the broker does not exist or is one of the cluster's initial nodes. */
   requireRemovable(brokerId: number): void {
-    const { topologyEntry, name } = this.#broker(brokerId);
-    if (isBrokerNode(topologyEntry) && topologyEntry.isObserver === true) return;
-    const isVoter = initialVoters(this.#topology).some(({ id }) => id === brokerId);
-    throw new ClusterError(
-      'BROKER_VOTES',
-      `${name} is one of the cluster's initial ${isVoter ? 'quorum voters' : 'brokers'} and cannot be removed`,
-      'only brokers that were added later can be removed; for a smaller cluster, create a new one',
-    );
+    requireAddedBroker(this.#topology, this.#broker(brokerId));
   }
 
   isAlive(brokerId: number): boolean {
@@ -487,6 +480,7 @@ export class Supervisor implements ClusterControlOperations {
           if (this.#wasReady) onBrokerEnd?.({ brokerId, ...failure });
         },
         isStopping: () => this.#stopping,
+        findMove: () => this.#options.directory.findMove(),
       },
     });
     return broker;

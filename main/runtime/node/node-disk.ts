@@ -24,6 +24,7 @@ import {
 } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { formatBytes } from '../../core/format.ts';
 import { DiskError, type Disk, type OpenMode } from '../runtime.ts';
 import { systemErrorCode, toDiskError } from './disk-errors.ts';
 import { sharedFsyncBatcher } from './sync-batcher.ts';
@@ -90,8 +91,10 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
     },
     syncDirectory: (path) => run(path, 'sync directory', () => syncDirectory(path)),
     syncDirectoryAsync: (path) => runAsync(path, 'sync directory', () => syncDirectoryAsync(path)),
-    readFile: (path) => run(path, 'read', () => retryWhileInUse(() => readWholeFile(path))),
+    readFile: (path, bytesMax = Infinity) =>
+      run(path, 'read', () => retryWhileInUse(() => readWholeFile(path, bytesMax))),
     writeFileAtomic: (path, bytes) => run(path, 'write', () => writeFileAtomic(path, bytes)),
+    isSameDirectory: (first, second) => run(first, 'inspect', () => identify(first) === identify(second)),
     modifiedMs: (path) => run(path, 'read time', () => statSync(path).mtimeMs),
     setModifiedMs: (path, ms) => run(path, 'set time', () => utimesSync(path, ms / 1000, ms / 1000)),
     markPower: (path) => run(path, 'write', () => writePowerLossMarker(path)),
@@ -105,13 +108,20 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
   };
 }
 
+function identify(path: string): string {
+  const entry = existsSync(path) ? statSync(path, { bigint: true }) : null;
+  return entry === null ? path : `${entry.dev}:${entry.ino}`;
+}
+
 /** The limit for a pipe or a device such as /dev/zero, which has no size and may never end. */
 const streamBytesMax = 64 * 1024 * 1024;
 
-function readWholeFile(path: string): Buffer {
+function readWholeFile(path: string, bytesMax: number): Buffer {
   const descriptor = openSync(path, 'r');
   try {
-    if (fstatSync(descriptor).isFile()) return readFileSync(descriptor);
+    const entry = fstatSync(descriptor);
+    if (entry.size > bytesMax) throw new Error(`it is too large (${formatBytes(entry.size)})`);
+    if (entry.isFile()) return readFileSync(descriptor);
     const bytes = Buffer.allocUnsafe(streamBytesMax + 1);
     for (let length = 0; length < bytes.length;) {
       const count = readSync(descriptor, bytes, length, bytes.length - length, null);
