@@ -1,6 +1,7 @@
 // A Kafka client that caches cluster metadata (broker addresses, partition leaders and group coordinators) and connects
 // to brokers on demand. It uses only the Kafka protocol, so it also works with external clusters.
 
+import type { ClientSoftware } from '../../wire/net/handler.ts';
 import type { LinkMonitor } from '../../wire/net/link-monitor.ts';
 import { LoginGate } from '../../wire/net/login-gate.ts';
 import { NodeConnections, type NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -23,6 +24,8 @@ export type ClusterClientOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly clientId: string;
+  /** The name and version in ApiVersions requests. Defaults to Highwater's. */
+  readonly software?: ClientSoftware;
   readonly credentials?: SaslCredentials | null;
   /**
    * Limits the login rate, and blocks logins for a while after a broker has rejected the credentials. Clients with the
@@ -113,6 +116,7 @@ export class ClusterClient {
       clientId,
       negotiate: true,
       link: options.link,
+      software: options.software,
       ...(credentials === null
         ? {}
         : {

@@ -4,6 +4,7 @@
 
 import type { Api, Encodable } from '../protocol/schema.ts';
 import { NetworkError, type Clock, type Network, type Random } from '../../runtime/runtime.ts';
+import type { ClientSoftware } from './handler.ts';
 import type { LinkMonitor } from './link-monitor.ts';
 import type { LoginGate } from './login-gate.ts';
 import type { PeerSecurity } from './peer-security.ts';
@@ -17,6 +18,7 @@ export type NodeConnectionsOptions = {
   readonly network: Network;
   readonly random: Random;
   readonly clientId: string;
+  readonly software?: ClientSoftware | undefined;
   /**
    * Returns a node's current endpoint, or null if it is unknown. Called for every request, in case the node has moved.
    */
@@ -228,6 +230,7 @@ export class NodeConnections {
       network,
       clientId,
       link: this.#options.link,
+      software: this.#options.software,
       ...state.endpoint,
       ...(negotiate === undefined ? {} : { negotiate }),
       ...(connectTimeoutMs === undefined ? {} : { connectTimeoutMs }),

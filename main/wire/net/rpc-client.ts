@@ -38,7 +38,7 @@ export type RpcClientOptions = {
   readonly negotiate?: boolean;
   /** If absent, the connection uses plaintext without authentication. */
   readonly security?: PeerSecurity | null;
-  readonly software?: { readonly name: string; readonly version: string };
+  readonly software?: { readonly name: string; readonly version: string } | undefined;
   /** If given, a request does not time out while its response may be queued behind other data on the link. */
   readonly link?: LinkMonitor | undefined;
   readonly onClose?: (reason: Error | null) => void;
