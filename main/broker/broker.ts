@@ -78,6 +78,7 @@ export type RunningBroker = {
   checkRetention(topic: string): void;
   /** Sends a last telemetry report, for a process that is about to end without a shutdown. */
   sendLastReport(): void;
+  reportNow(): void;
   setQuickRejoin(state: QuickRejoinState): void;
   /** Adds a journal event stating that a native library could not be loaded. */
   noteMissingLibrary(missing: MissingNativeLibrary): void;
@@ -346,6 +347,10 @@ class BrokerNode implements RunningBroker {
     if (!this.#isStopping) this.#maintenance?.checkRetention(topic);
   }
 
+  reportNow(): void {
+    this.#telemetry.reportNow();
+  }
+
   sendLastReport(): void {
     this.#telemetry.stop();
   }
@@ -489,7 +494,7 @@ class BrokerNode implements RunningBroker {
         groups: () => this.#services.takeGroupReports(),
         deliveries: () => this.#services.consumerTraffic.takeReports(),
         consumerSignals: () => this.#services.consumerSignals.takeReport(),
-        producers: (isUrgent) => this.#producerTraffic.takeReports(isUrgent),
+        producers: (isLast) => this.#producerTraffic.takeReports(isLast),
         quorum: () => this.#quorum.raft.report(),
         counters: () => ({
           ...this.#services.counters(),

@@ -82,6 +82,8 @@ export type BrokerCommand =
   /** Drops the request or response that this injected `hold` fault is delaying, and breaks its connection. */
   | { readonly type: 'drop-message'; readonly faultId: string }
   | { readonly type: 'quick-rejoin'; readonly state: QuickRejoinState }
+  /** Sends a telemetry report now. */
+  | { readonly type: 'report' }
   /** Applies retention to this topic now. Other topics wait for `log.retention.check.interval.ms`. */
   | { readonly type: 'check-retention'; readonly topic: string }
   /**
@@ -361,7 +363,7 @@ export type BrokerReport =
       readonly groups: readonly GroupReport[];
       readonly removedGroups: readonly string[];
       /** The Produce traffic since the last report. Absent if the broker does not count it. */
-      readonly producers?: readonly (ProducerReport | TopicLookup)[];
+      readonly producers?: readonly ProducerObservation[];
       /** The latest responses with records to consumers since the last report. Absent if there were none. */
       readonly deliveries?: readonly Delivery[];
       /** All of the broker's current signals. Absent if they have not changed since the last report. */
@@ -399,8 +401,37 @@ export type ProducerReport = {
   /** The number of requests whose responses had an error for this topic. */
   readonly failedRequests: number;
   readonly outcomes: readonly WriteOutcome[];
+  readonly receipts: readonly WriteReceipt[];
   readonly isConnected: boolean;
 };
+
+/** The offsets at which a leader appended a client's records, and what the client was told about them. */
+export type WriteReceipt = {
+  /**
+   * - `acknowledged`: the client was told in time that the records are written, or the request has acks=0
+   * - `late`: the client was told so, but may have sent the records again while it waited
+   * - `uncertain`: the acknowledgement may not have reached the client, or the client may have ignored it
+   * - `failed`, `unanswered`: the response had an error, or there was none
+   *
+   * The range is empty if its offsets are unknown. An `uncertain` receipt whose response is still in flight is reported again with its final state.
+   */
+  readonly state: 'acknowledged' | 'late' | 'uncertain' | 'failed' | 'unanswered';
+  readonly partition: number;
+  readonly from: number;
+  readonly to: number;
+  /** Consecutive acknowledged batches share a receipt. These are the arrival of the first and of the last one. */
+  readonly firstMs: number;
+  readonly lastMs: number;
+  /** The offset of the last batch. */
+  readonly lastFrom: number;
+  readonly isIdempotent: boolean;
+  /** A hash of each record, or null if the records were not read. */
+  readonly ids: readonly number[] | null;
+};
+
+/** A request that is missing from the reports, because the broker already follows `maxObservedProducers` others. */
+export type UnobservedWrite = { readonly unobservedMs: number };
+export type ProducerObservation = ProducerReport | TopicLookup | UnobservedWrite;
 
 /** The response to one batch, or to several consecutive batches that were accepted. */
 export type WriteOutcome = {
@@ -408,7 +439,7 @@ export type WriteOutcome = {
    * - `accepted`: the acknowledgement has left on an open connection, or the request has acks=0
    * - `rejected`: the response has an error after which no producer sends the records again
    * - `retriable`: the response has any other error
-   * - `waiting`: the response has not left yet, and is overdue or acknowledges records that may have been truncated
+   * - `waiting`: the response has not left yet, and is overdue
    * - `abandoned`: the connection was closed before the response left, or so soon after it that it may not have been read
    */
   readonly kind: 'accepted' | 'rejected' | 'retriable' | 'waiting' | 'abandoned';
@@ -422,8 +453,6 @@ export type WriteOutcome = {
   readonly error: string | null;
   /** Whether this is the topic's first error in its request, so that failed requests can be counted. */
   readonly isFirstError: boolean;
-  /** The start and end offset of each range for which an acknowledgement was written with acks=1. */
-  readonly offsets: readonly number[];
   /** Set if an `abandoned` batch is in the log. */
   readonly isStored?: true;
   /** A hash of each record, or null if the records were not read. */

@@ -129,6 +129,8 @@ export class HostedBroker {
         return this.#running?.setQuickRejoin(command.state);
       case 'check-retention':
         return this.#running?.checkRetention(command.topic);
+      case 'report':
+        return this.#running?.reportNow();
       case 'power-loss':
         return this.#losePower(command.torn);
     }

@@ -2,6 +2,7 @@
 // captions and the workload panel all describe outages in these terms. A figure that was not observed is null.
 
 import type { Fault } from '../core/faults.ts';
+import type { Interval } from '../core/interval.ts';
 
 /** A period of time. `toMs` is null if the period had not ended when the observation did. */
 export type Period = { readonly fromMs: number; readonly toMs: number | null };
@@ -163,43 +164,48 @@ export type Episode = {
   readonly clients: readonly ClientCost[];
 };
 
-/** One row of a result: the effect of the episode on one client. A figure that is unknown is null. */
+/** One row of a result: the effect of the episode on one client. A figure that does not apply to its role is null. */
 export type ClientResult = {
   /** The demo workload, a producer's client id, or a group id. */
   readonly name: string;
   readonly role: 'workload' | 'producer' | 'group';
-  readonly pauseMs: number | null;
+  readonly pauseMs: Interval;
   /**
    * When the pause began, counted from the start of the episode. It is negative for a write that was already in flight.
    * Absent if no pause was measured, and in results that earlier versions stored.
    */
   readonly pauseStartMs?: number | undefined;
-  /** True if the pause may be longer: it has not ended, or the brokers could observe only a part of it. */
-  readonly isPauseMinimum: boolean;
-  /** True if the pause may be shorter, because the brokers did not see since when the client had a write waiting. */
-  readonly isPauseMaximum: boolean;
-  /** The workload's failed records, or a producer's requests to which a broker responded with an error. */
+  /** The workload's failed records, or a producer's requests to which a broker responded with an error. Null if unknown. */
   readonly failed: number | null;
-  /** The records that a broker rejected and that no broker has accepted since. It is null for any other role. */
-  readonly rejected: number | null;
-  /** True if the producer may still retry some of the `rejected` records. It does not bound the failed writes. */
-  readonly isRejectedMaximum: boolean;
-  /** The records that a broker rejected and that were accepted in a retry, each counted once. */
+  /** The records that got an error and are not in the log. Records that expire in the producer are not counted. */
+  readonly rejected: Interval | null;
+  /** The records that got an error and were accepted in a retry, each counted once. */
   readonly retried: number | null;
-  /** The acknowledged records that were lost. It is null for a group, which writes no records. */
-  readonly lost: number | null;
-  /** True if the acknowledgements of some of the `lost` records may not have reached the client. */
-  readonly isLostMaximum: boolean;
+  /** The records that were acknowledged, and of which the logs hold no copy. */
+  readonly lost: Interval | null;
+  /** The parts of `lost` that may be above zero, by topic. Absent in results that earlier versions stored. */
+  readonly lostByTopic?: readonly { readonly topic: string; readonly lost: Interval }[] | undefined;
+  /** The copies of records beyond the first. Null in results that earlier versions stored. */
+  readonly duplicated: Interval | null;
 };
 
+export type IntervalName = 'pauseMs' | 'rejected' | 'lost' | 'duplicated';
+
+/** A row as `highwater status --json` prints it. Each figure is one value, which is null if it is unknown. */
+export type PublicClientResult = Omit<ClientResult, IntervalName | 'lostByTopic'> &
+  Readonly<Record<IntervalName, number | null>> &
+  Readonly<Record<'isPauseMinimum' | `is${'Pause' | 'Rejected' | 'Lost' | 'Duplicated'}Maximum`, boolean>> & {
+    readonly intervals: Pick<ClientResult, IntervalName>;
+  };
+
 export type EpisodeResult = {
-  /** One short sentence: what failed, and whether records were lost. `sentences` has the whole account. */
+  /** One sentence: the worst outcomes first, then their causes. `sentences` has the whole account. */
   readonly summary: string;
   readonly sentences: readonly string[];
   /** The basis of the claims, and the remaining unknowns. */
   readonly caveat: string;
   readonly hasLoss: boolean;
-  /** Whether records that a producer considers written may be missing, although no committed record is. */
+  /** Whether records that a producer considers written may be missing, although none is known to be. */
   readonly mayHaveLoss: boolean;
 };
 
@@ -214,3 +220,4 @@ export type FailureResultView = EpisodeResult & {
 
 /** A result without its episode, whose monotonic times are meaningless after a relaunch. */
 export type StoredResult = Omit<FailureResultView, 'episode'>;
+export type PublicResult = Omit<StoredResult, 'clients'> & { readonly clients: readonly PublicClientResult[] };

@@ -1,5 +1,7 @@
 // Types for the account of the producers, and for the Producers screen.
 
+import type { Interval } from '../core/interval.ts';
+
 /** The totals of one client id's writes to one topic. Times are comparable to `ClusterView.monotonicMs`. */
 export type ProducerTotals = {
   /** Empty if the client sends no client id. */
@@ -29,14 +31,16 @@ export const maxRememberedProducers = 2000;
 /** One client id and a partition that it writes to. */
 export type WritePath = { readonly clientId: string; readonly topic: string; readonly partition: number };
 
-/** A period in which a write waited. The true wait can be longer than a `minimum`, and shorter than a `maximum`. */
-export type WritePause = WritePath & {
+/** A period in which a write waited, or may have. */
+export type Wait = {
   readonly fromMs: number;
   readonly toMs: number;
-  readonly bound: 'exact' | 'minimum' | 'maximum';
-  /** Whether there are signs that the producer gave up on records that no working broker has seen. */
-  readonly mayHaveExpired?: boolean;
+  /** It is exact if a broker saw the wait. Its `most` is null if the wait may have begun earlier or ended later. */
+  readonly durationMs: Interval;
 };
+
+/** The waits of one client for one partition, from the first sign of a problem until its next acknowledged write. */
+export type WriteBlock = WritePath & { readonly waits: readonly Wait[] };
 
 /** The records that were first rejected with one error at about the same time. */
 export type WriteRejection = WritePath & {
@@ -51,14 +55,55 @@ export type WriteRejection = WritePath & {
   readonly retried: number;
 };
 
-export type ProducerCosts = { readonly pauses: readonly WritePause[]; readonly rejections: readonly WriteRejection[] };
+export type ProducerCosts = {
+  readonly blocks: readonly WriteBlock[];
+  readonly rejections: readonly WriteRejection[];
+  /** False if some producers were not observed, because there were more than `maxObservedProducers`. */
+  readonly isComplete: boolean;
+};
+
+/** The limits of the comparison with the logs: the bytes that are read, and the receipts of writes that are kept. */
+export const comparedBytesMax = 32 * 1024 * 1024;
+export const receiptsMax = 300_000;
+
+export type HarmQuery = {
+  /** The period in monotonic time. `toMs` is Infinity until the next failure has begun. */
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly nowMs: number;
+  readonly topics: ReadonlySet<string>;
+  /** Whether a replica that lacked committed records can have become a leader. */
+  readonly mayLoseCommitted: boolean;
+  /** Whether this is the comparison for a final result. */
+  readonly isLast: boolean;
+};
+
+export type ClientHarm = {
+  /** The records that were acknowledged, and of which the logs hold no copy. */
+  readonly lost: Interval;
+  /** The copies of records beyond the first. */
+  readonly duplicated: Interval;
+  /** The records that are in the logs although a response to them had an error, and those that got no other response. */
+  readonly storedWithError: number;
+  readonly storedOnlyWithError: number;
+};
+
+/** The differences between what the producers were told and what the logs hold. */
+export type Harm = Pick<ClientHarm, 'lost' | 'duplicated'> & {
+  readonly clients: readonly (ClientHarm & { readonly clientId: string; readonly topic: string })[];
+  /** The limits that have left a figure without an upper bound. */
+  readonly limits: readonly ('bytes' | 'receipts')[];
+};
 
 /** The account of the responses to each producer, as far as the result of a failure needs it. */
 export type ProducerAccount = {
-  /** Returns the pauses that overlap a period of monotonic time, and the rejections within it. */
+  /** Returns the blocks that overlap a period of monotonic time, and the rejections within it. */
   findCosts(fromMs: number, toMs: number): ProducerCosts;
-  /** Whether a broker has acknowledged records at or above an offset with acks=1, and has not committed them. */
-  hasAcknowledgedFrom(brokerId: number, topic: string, partition: number, offset: number): boolean;
+  readonly ledger: {
+    findHarm(query: HarmQuery): Harm;
+    /** Drops what no result can need. `neededFromMs` is the start of the oldest unfinished failure, or Infinity. */
+    release(nowMs: number, neededFromMs: number): void;
+  };
 };
 
 export type ProducerPresetSettingView = {

@@ -75,8 +75,6 @@ type FaultKindRow<F extends Fault> = {
   readonly amounts: {
     readonly [Name in keyof FaultParameters<F>]-?: ParameterFor<Exclude<FaultParameters<F>[Name], undefined>>;
   };
-  /** Set for a disk fault that cannot remove records from a log. Without it, a result does not rule out such a loss. */
-  readonly keepsRecords?: true;
   /** If true, the user must give at least one of the fault's optional parameters. */
   readonly requiresAnyParameter?: boolean;
   /**
@@ -221,7 +219,6 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
   },
   'disk-full': {
     on: 'disk',
-    keepsRecords: true,
     does: 'files stop growing after N more bytes; the last write is truncated',
     amounts: { freeBytes: { ...bytesParameter('free-bytes', 'freeBytes', 'the free bytes', 0), otherwise: 0 } },
     state: ({ freeBytes }) => `disk full${freeBytes > 0 ? ` after ${bytesText(freeBytes)} more` : ''}`,
@@ -230,7 +227,6 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
   },
   'slow-disk': {
     on: 'disk',
-    keepsRecords: true,
     does: 'syncs and writes take longer; the metadata quorum adapts its timeouts',
     amounts: {
       syncMs: durationParameter('sync-ms', 'by', 'the sync delay', { otherwise: 0 }),
@@ -305,7 +301,6 @@ export type FaultKindDefinition = {
   readonly on: 'link' | 'message' | 'requests' | 'disk' | 'clock';
   readonly does: string;
   readonly amounts: Readonly<Record<string, FaultParameter>>;
-  readonly keepsRecords?: true;
   readonly requiresAnyParameter?: boolean;
   state(amounts: unknown): string;
   step(amounts: unknown, words: StepPhrases): string;
@@ -329,10 +324,6 @@ export function makeFault(kind: FaultKind, target: FaultTarget, amounts: Readonl
     ...(on === 'link' ? { direction } : {}),
     ...amounts,
   } as unknown as Fault;
-}
-
-export function canRemoveRecords(kind: FaultKind): boolean {
-  return faultKinds[kind].on === 'disk' && faultKinds[kind].keepsRecords !== true;
 }
 
 export function defaultPeerForFault(kind: FaultKind): FaultPeer {

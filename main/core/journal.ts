@@ -116,11 +116,6 @@ export type JournalEntry =
       readonly partition: number;
       readonly leaderEpoch: number;
       readonly logEndOffset: number;
-      /**
-       * The records beyond this log's end that other brokers had acknowledged with acks=1. The supervisor adds them if
-       * there are any. Null if they are unknown.
-       */
-      readonly unreplicated?: readonly AcknowledgedLoss[] | null;
     }
   | {
       readonly kind: 'replica.following';
@@ -136,11 +131,6 @@ export type JournalEntry =
       readonly from: number;
       readonly to: number;
       readonly leaderEpoch: number;
-      /**
-       * The truncated records that this broker had acknowledged with acks=1. The supervisor adds them from its account of
-       * the producers. Null or absent if they are unknown.
-       */
-      readonly acknowledged?: readonly AcknowledgedLoss[] | null;
     }
   | {
       /**
@@ -155,8 +145,6 @@ export type JournalEntry =
       readonly from: number;
       readonly to: number;
       readonly leaderEpoch: number;
-      /** The discarded records that this broker had acknowledged with acks=1. Null if they are unknown. */
-      readonly acknowledged: readonly AcknowledgedLoss[] | null;
     }
   | {
       readonly kind: 'log.recovered';
@@ -347,13 +335,6 @@ export type JournalEntry =
     }
   | { readonly kind: 'client.error'; readonly client: string; readonly error: string; readonly detail: string }
   | { readonly kind: 'client.recovered'; readonly client: string; readonly unavailableMs: number };
-
-export type AcknowledgedLoss = {
-  readonly clientId: string;
-  readonly records: number;
-  /** The number of these records whose acknowledgements may not have reached the client. Absent in older recordings. */
-  readonly uncertain?: number;
-};
 
 export type JournalKind = JournalEntry['kind'];
 

@@ -25,3 +25,6 @@ const drillOrLabNamePattern = /^(drill-|highwater-(trial|lab)-|lab-(compaction|r
 export function isDrillOrLabResource(name: string): boolean {
   return drillOrLabNamePattern.test(name);
 }
+
+/** The account of the producers follows at most this many pairs of client id and topic at a time. */
+export const maxObservedProducers = 1000;

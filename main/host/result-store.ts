@@ -3,12 +3,15 @@
 import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
-import type { FailureResultView, StoredResult } from '../contract/episode-views.ts';
-import { listResults, resultsMax } from '../contract/stored-results.ts';
+import type { ClientResult, FailureResultView, StoredResult } from '../contract/episode-views.ts';
+import { listResults, resultsMax, toPublicResult } from '../contract/stored-results.ts';
+import { unknown, type Interval } from '../core/interval.ts';
 import { DiskError } from '../runtime/runtime.ts';
 
 const figure = v.nullable(v.number());
-const clientSchema = v.object({
+const interval = v.object({ least: v.number(), most: figure });
+const count = v.nullable(interval);
+const rowSchema = v.object({
   name: v.string(),
   role: v.picklist(['workload', 'producer', 'group']),
   pauseMs: figure,
@@ -21,7 +24,23 @@ const clientSchema = v.object({
   retried: figure,
   lost: figure,
   isLostMaximum: v.boolean(),
+  intervals: v.optional(v.object({ pauseMs: interval, rejected: count, lost: count, duplicated: count })),
 });
+
+/** Earlier versions stored one value for each figure, and counted no duplicates. */
+function toRow(row: v.InferOutput<typeof rowSchema>): ClientResult {
+  const { name, role, pauseStartMs, failed, retried } = row;
+  const toInterval = (value: number | null, isMaximum: boolean, isMinimum = false): Interval =>
+    value === null ? unknown : { least: isMaximum ? 0 : value, most: isMinimum ? null : value };
+  const intervals = row.intervals ?? {
+    pauseMs: toInterval(row.pauseMs, row.isPauseMaximum, row.isPauseMinimum),
+    rejected: role === 'producer' ? toInterval(row.rejected, row.isRejectedMaximum) : null,
+    lost: role === 'group' ? null : toInterval(row.lost, row.isLostMaximum),
+    duplicated: null,
+  };
+  return { name, role, ...(pauseStartMs === undefined ? {} : { pauseStartMs }), failed, retried, ...intervals };
+}
+
 const resultsSchema = v.array(
   v.object({
     startWallMs: v.number(),
@@ -30,7 +49,7 @@ const resultsSchema = v.array(
     caveat: v.string(),
     hasLoss: v.boolean(),
     mayHaveLoss: v.boolean(),
-    clients: v.array(clientSchema),
+    clients: v.array(v.pipe(rowSchema, v.transform(toRow))),
     isFinal: v.boolean(),
   }),
 );
@@ -70,7 +89,7 @@ export class ResultStore {
       result.isFinal ? result : { ...result, isFinal: true, caveat: `${interruptedCaveat} ${result.caveat}`.trim() },
     );
     try {
-      this.#directory.writeDocument('results.json', results.slice(-resultsMax));
+      this.#directory.writeDocument('results.json', results.slice(-resultsMax).map(toPublicResult));
     } catch (error) {
       // The results stay in memory, and the next save writes them all again.
       if (!(error instanceof DiskError)) throw error;

@@ -33,7 +33,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   await expect(clusterPage.workload()).toContainText(/[1-9]\d\d acknowledged/, eventually);
 
   await clusterPage.brokerAction(1, 'Kill');
-  await expect(headline).toContainText(/Broker 1 was killed: nothing [a-z ]*was lost\./, eventually);
+  await expect(headline).toContainText(/broker 1 was killed, but nothing [a-z ]*lost so far\./, eventually);
   await expect(headline.getByRole('row', { name: /^Workload/ })).toContainText(/\d m?s/, eventually);
   await expect(
     page.getByText('Broker 1 was killed.', { exact: true }).and(page.locator('[aria-label="Notices"] *')),
@@ -60,7 +60,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   await headline.getByRole('button', { name: 'Show results' }).click();
   const results = page.getByRole('dialog', { name: 'Recent results' });
   await results.getByRole('button', { name: 'Replay' }).click();
-  const replay = page.getByRole('dialog', { name: /^Broker 1 was killed/ });
+  const replay = page.getByRole('dialog', { name: /after broker 1 was killed/ });
   await expect(replay.getByRole('region', { name: 'Stage' })).toContainText('took over');
   await replay.getByRole('button', { name: 'Close' }).click();
   await results.getByRole('button', { name: 'Close' }).click();
@@ -72,7 +72,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
 
   // The result outlasts the drill, and goes only when it is dismissed.
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();
-  await expect(headline).toContainText('Broker 1 was killed:');
+  await expect(headline).toContainText('broker 1 was killed');
   await headline.getByRole('button', { name: 'Dismiss the result' }).click();
   await expect(headline).not.toContainText('was killed');
 

@@ -88,7 +88,7 @@ test('killing a leader from the broker menu shows the failure, the election and 
   await expect.poll(() => clusterPage.leaderEpoch(row)).toBe(epoch + 1);
   await expect(clusterPage.isr(row)).toHaveText(/^1 3/);
   await expect(clusterPage.event('Broker 2 left the ISR')).toBeVisible();
-  await expect(clusterPage.headline()).toContainText('Broker 2 was killed:');
+  await expect(clusterPage.headline()).toContainText('broker 2 was killed');
   await expect(clusterPage.headline().getByRole('row', { name: /^Workload/ })).toContainText(/\d m?s\s*none lost$/);
 
   await clusterPage.page.getByRole('button', { name: 'Start broker 2' }).first().click();

@@ -1,5 +1,6 @@
 // One running app with its page, its API and the attached clients, and the checks that compare them.
 
+import { sumIntervals } from '../../main/core/interval.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import type { FailureResultView } from '../../main/contract/episode-views.ts';
@@ -127,13 +128,14 @@ export class AppSession {
     if (losses.get('ledger')?.lost !== 0) report(`Records were lost with acks=all: ${JSON.stringify([...losses])}`);
     for (const [clientId, { lost, timedOut }] of hasResult ? losses : []) {
       const rows = added.flatMap((result) => result.clients.filter(({ name }) => name === clientId));
-      const shown = rows.reduce((sum, row) => sum + (row.lost ?? 0), 0);
-      const isUnknown = rows.some((row) => row.lost === null);
-      const isDenied = added.every(({ sentences }) => /Nothing (acknowledged )?was lost/.test(sentences.join(' ')));
+      const { least, most } = sumIntervals(rows.flatMap((row) => row.lost ?? []));
+      const isUnknown = most === null;
       this.counts[isUnknown ? 'lossesUnknown' : 'lossesCompared'] += 1;
       if (!isUnknown) this.counts.recordsLost += lost;
-      if (shown > lost + timedOut || (shown < lost && (!isUnknown || isDenied)))
-        report(`${clientId} lost ${lost} records and ${timedOut} timed out, but the app shows ${shown}: ${context}`);
+      if (least > lost + timedOut || (most ?? Infinity) < lost)
+        report(
+          `${clientId} lost ${lost} records and ${timedOut} timed out, but the app shows ${least} to ${most}: ${context}`,
+        );
     }
     await this.#checkDisplayedResults(results);
   }

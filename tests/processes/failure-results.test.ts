@@ -113,8 +113,10 @@ test('the loss in a producer’s row equals the acknowledged records that are mi
   expect(view.partitions[0]?.highWatermark).toBe(10);
   const [result] = finalResultsOf(view);
   expect(result?.sentences.at(-1)).toBe('“web-shop” lost 52 acknowledged records.');
-  expect(result?.summary).toMatch(/^The network was cut [^.]*“web-shop” lost 52 acknowledged records\.$/);
-  expect(result?.clients).toMatchObject([{ name: 'web-shop', role: 'producer', failed: 0, lost: 52 }]);
+  expect(result?.summary).toMatch(/^“web-shop” lost 52 acknowledged records after broker \d was cut off from/);
+  expect(result?.clients).toMatchObject([
+    { name: 'web-shop', role: 'producer', failed: 0, lost: { least: 52, most: 52 } },
+  ]);
 }, 120_000);
 
 test('injected errors lead the result of the client that got them, and the results survive a relaunch', async () => {
@@ -144,16 +146,16 @@ test('injected errors lead the result of the client that got them, and the resul
   await expect(send('d', 'e')).rejects.toMatchObject({ type: 'MESSAGE_TOO_LARGE' });
   const { producers } = await until(
     'the rejection is in the account',
-    (view) => view.results?.[1]?.clients[0]?.rejected === 2 && view.producers?.[0]?.rejectedRecords === 2,
+    (view) => view.results?.[1]?.clients[0]?.rejected?.least === 2 && view.producers?.[0]?.rejectedRecords === 2,
   );
   await producer.disconnect();
   expect(producers).toMatchObject([{ clientId: 'tracker', failedRequests: 3, lastError: 'MESSAGE_TOO_LARGE' }]);
   const { results } = await cluster.status();
-  expect(results.map(({ summary }) => summary.slice(0, summary.indexOf('.')))).toEqual([
-    '3 writes from “tracker” were rejected and retried',
-    '2 writes from “tracker” were rejected',
+  expect(results[0]?.summary).toMatch(/^Writes paused for .* with NOT_ENOUGH_REPLICAS, but nothing was lost\.$/);
+  expect(results[1]?.summary).toMatch(/^2 writes from “tracker” were rejected after .* with MESSAGE_TOO_LARGE/);
+  expect(results[0]?.clients).toMatchObject([
+    { name: 'tracker', failed: 2, rejected: 0, retried: 3, lost: 0, duplicated: 0 },
   ]);
-  expect(results[0]?.clients).toMatchObject([{ name: 'tracker', failed: 2, rejected: 0, retried: 3, lost: 0 }]);
   // The first backoff takes at least 800 ms, and the brokers cannot have seen a longer wait than the client did.
   expect(results[0]?.clients[0]?.pauseMs).toBeGreaterThan(750);
   expect(results[0]?.clients[0]?.pauseMs).toBeLessThan(waitedMs + 100);

@@ -8,6 +8,7 @@ import { kafkaJs } from '../results-campaign/writers.ts';
 
 test.for([
   ['cut-off', 'lost'],
+  ['error:NOT_ENOUGH_REPLICAS:response', 'duplicated'],
   ['error:MESSAGE_TOO_LARGE:request', 'rejected'],
 ] as const)(
   'the result of %s agrees with the records that kafkajs counts as %s',

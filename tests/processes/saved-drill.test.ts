@@ -31,7 +31,7 @@ test('a saved freeze loses records as the original did, because its producer has
     elections: [],
     quorumLosses: [],
   } as unknown as Episode;
-  const client = { role: 'producer', pauseMs: 6000, isPauseMinimum: false, failed: 1 } as const;
+  const client = { role: 'producer', pauseMs: { least: 6000, most: 6000 } } as const;
   const setting = {
     brokerIds: [1, 2, 3],
     controllerId: 3,
@@ -41,7 +41,10 @@ test('a saved freeze loses records as the original did, because its producer has
     replicationFactor: 3,
     inSyncMin: 2,
     producers: [{ clientId: 'checkout', acks: 1, recordsPerSecond: 30, timeoutMs: 30_000, software: 'librdkafka' }],
-    original: { summary: 'Broker 2 was frozen.', clients: [{ ...client, name: 'checkout', lost: 52 }] },
+    original: {
+      summary: 'Broker 2 was frozen.',
+      clients: [{ ...client, name: 'checkout', lost: { least: 52, most: 52 } }],
+    },
   };
   const verdict = await run(writeEpisodeDrill(episode, setting, 'mine'));
   expect(verdict).toMatchObject({ passed: false, failure: null });

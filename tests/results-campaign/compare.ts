@@ -1,6 +1,7 @@
 // Compares the result of a failure with the clients' own counts and the records that are in the logs.
 
 import type { ClientResult, StoredResult } from '../../main/contract/episode-views.ts';
+import { formatInterval, isUnknown, none, type Interval } from '../../main/core/interval.ts';
 import type { Write, Writer } from './writers.ts';
 
 const pauseToleranceMs = 500;
@@ -13,6 +14,7 @@ type Range = readonly [least: number, most: number];
 export type Witness = {
   readonly writer: Writer;
   readonly lost: Range;
+  readonly duplicated: Range;
   /** A write that the client abandoned may or may not have been rejected before. */
   readonly rejected: Range;
   /** From the slowest write to the longest period of overlapping slow writes. They differ if writes finish meanwhile. */
@@ -22,13 +24,16 @@ export type Witness = {
 export type Check = {
   readonly clientId: string;
   /** Only `pause` checks depend on the speed of the machine. */
-  readonly subject: 'headline' | 'row' | 'lost' | 'rejected' | 'pause';
+  readonly subject: 'headline' | 'row' | 'lost' | 'duplicated' | 'rejected' | 'pause';
   readonly outcome: 'exact' | 'bound' | 'unknown' | 'wrong';
   readonly text: string;
 };
 
-export function buildWitness(writer: Writer, writes: readonly Write[], stored: ReadonlySet<string>): Witness {
-  const count = (outcome: string): number => writes.filter((each) => each.outcome === outcome).length;
+/** `stored` has the number of copies of each value in the logs. */
+export function buildWitness(writer: Writer, writes: readonly Write[], stored: ReadonlyMap<string, number>): Witness {
+  const count = (outcome: string): number =>
+    writes.filter((each) => each.outcome === outcome && !stored.has(each.value)).length;
+  const duplicated = writes.reduce((sum, { value }) => sum + (stored.get(value) ?? 1) - 1, 0);
   const lost = writes.filter(({ outcome, value }) => outcome === 'acknowledged' && !stored.has(value)).length;
   const slow = writes.filter(({ sentMs, doneMs }) => doneMs - sentMs >= slowMsMin);
   let period = { fromMs: 0, toMs: 0, hasFailed: false };
@@ -43,60 +48,55 @@ export function buildWitness(writer: Writer, writes: readonly Write[], stored: R
   return {
     writer,
     lost: [lost, lost],
+    duplicated: [duplicated, duplicated],
     rejected: [count('rejected'), count('rejected') + count('abandoned')],
     pause: [Math.max(0, ...slow.map(({ sentMs, doneMs }) => doneMs - sentMs)), longestMs],
   };
 }
 
-type Claim = { readonly value: number | null; readonly isMinimum?: boolean; readonly isMaximum: boolean };
-
-function checkClaim(name: string, claim: Claim, [least, most]: Range, tolerance = 0): Pick<Check, 'outcome' | 'text'> {
-  const { value, isMinimum = false, isMaximum } = claim;
-  const stated = `${isMinimum ? 'at least ' : ''}${isMaximum ? 'up to ' : ''}${value ?? 'unknown'}`;
-  const text = `${name}: the result has ${stated}, the client ${least === most ? least : `${least} to ${most}`}`;
-  if (value === null) return { outcome: 'unknown', text };
-  const isWrong = (!isMinimum && value < least - tolerance) || (!isMaximum && value > most + tolerance);
-  return { outcome: isWrong ? 'wrong' : isMinimum || isMaximum ? 'bound' : 'exact', text };
+function checkFigure(
+  name: string,
+  stated: Interval,
+  [least, most]: Range,
+  tolerance = 0,
+): Pick<Check, 'outcome' | 'text'> {
+  const text = `${name}: the result has ${formatInterval(stated, String)}, the client ${least === most ? least : `${least} to ${most}`}`;
+  if (stated.least > most + tolerance || (stated.most ?? Infinity) < least - tolerance)
+    return { outcome: 'wrong', text };
+  const isNarrow = (stated.most ?? Infinity) - stated.least <= tolerance;
+  return { outcome: isUnknown(stated) ? 'unknown' : isNarrow ? 'exact' : 'bound', text };
 }
 
-/** A missing row claims that the client lost nothing, was not rejected and did not pause. */
-function checkClient({ writer, lost, rejected, pause }: Witness, row: ClientResult | undefined): readonly Check[] {
+/** A missing row claims that the client lost and duplicated nothing, was not rejected and did not pause. */
+function checkClient(witness: Witness, row: ClientResult | undefined, affectsAll: boolean): readonly Check[] {
+  const { writer, lost, duplicated, rejected, pause } = witness;
   const { clientId, role } = writer;
-  if (role === 'bystander' || role === 'idle') {
+  if (!affectsAll && (role === 'bystander' || role === 'idle')) {
     const text = `row: the ${role} writer has ${row ? `one (${JSON.stringify(row)})` : 'none'}, and lost ${lost[0]}`;
     return [{ clientId, subject: 'row', outcome: (row === undefined) === (lost[0] === 0) ? 'exact' : 'wrong', text }];
   }
-  const claim = (value: number | null | undefined, isMaximum = false) => ({
-    value: row ? (value ?? null) : 0,
-    isMaximum,
-  });
-  const pauseClaim = { ...claim(row?.pauseMs, row?.isPauseMaximum), isMinimum: row?.isPauseMinimum === true };
-  const isEmpty = row !== undefined && lost[1] + rejected[1] + pause[1] + (row.failed ?? 0) + (row.retried ?? 0) === 0;
   return [
-    { clientId, subject: 'lost', ...checkClaim('lost', claim(row?.lost, row?.isLostMaximum), lost) },
-    {
-      clientId,
-      subject: 'rejected',
-      ...checkClaim('rejected', claim(row?.rejected, row?.isRejectedMaximum), rejected),
-    },
-    { clientId, subject: 'pause', ...checkClaim('pause in ms', pauseClaim, pause, pauseToleranceMs) },
-    // A row that only states a bound is needed, because the brokers cannot know that the client was unaffected.
-    ...(isEmpty && !row.isLostMaximum && !row.isPauseMaximum && !(row.pauseMs ?? 0)
-      ? [{ clientId, subject: 'pause', outcome: 'wrong', text: 'row: an unaffected writer has one' } as const]
-      : []),
+    { clientId, subject: 'lost', ...checkFigure('lost', row?.lost ?? none, lost) },
+    { clientId, subject: 'duplicated', ...checkFigure('duplicated', row?.duplicated ?? none, duplicated) },
+    { clientId, subject: 'rejected', ...checkFigure('rejected', row?.rejected ?? none, rejected) },
+    { clientId, subject: 'pause', ...checkFigure('pause in ms', row?.pauseMs ?? none, pause, pauseToleranceMs) },
   ];
 }
 
-export function compareResults(results: readonly StoredResult[], witnesses: readonly Witness[]): readonly Check[] {
+export function compareResults(
+  results: readonly StoredResult[],
+  witnesses: readonly Witness[],
+  affectsAll: boolean,
+): readonly Check[] {
   const [result] = results;
   const summary = results.map((each) => each.summary).join(' | ');
-  const isLost = witnesses.some(({ lost }) => lost[0] > 0);
-  const isRejected = witnesses.some(({ rejected }) => rejected[0] > 0);
+  const has = (name: 'lost' | 'duplicated' | 'rejected'): boolean => witnesses.some((each) => each[name][0] > 0);
   const rules = {
-    'one action is one failure': results.length <= 1 && !/overlapped/.test(summary),
-    'a loss is in the headline': !isLost || result?.hasLoss === true || result?.mayHaveLoss === true,
-    'a loss that did not happen is stated only as a bound': isLost || !result?.hasLoss || /up to/i.test(summary),
-    'rejected writes are in the headline': !isRejected || /rejected/.test(summary),
+    'one action is one failure': results.length <= 1 && !/, then /.test(summary),
+    'a loss is in the headline': !has('lost') || /\d acknowledged record/.test(summary),
+    'a loss that did not happen is stated only as a bound': has('lost') || !result?.hasLoss,
+    'duplicates are in the headline': !has('duplicated') || /\d duplicate/.test(summary),
+    'rejected writes are in the headline': !has('rejected') || /rejected/.test(summary),
   };
   const rowOf = ({ clientId }: Writer) => result?.clients.find(({ name }) => name === clientId);
   return [
@@ -108,6 +108,6 @@ export function compareResults(results: readonly StoredResult[], witnesses: read
         text: `${text}: ${summary}`,
       };
     }),
-    ...witnesses.flatMap((witness) => checkClient(witness, rowOf(witness.writer))),
+    ...witnesses.flatMap((witness) => checkClient(witness, rowOf(witness.writer), affectsAll)),
   ];
 }

@@ -49,7 +49,8 @@ export async function runScenario(scenario: Scenario, libraries: readonly Librar
     const results = readResults();
     const kafka = createKafkaJsClient(engine.view().bootstrap, 'audit');
     const records = await Promise.all(['orders', 'elsewhere'].map((topic) => readAllRecords(kafka, topic)));
-    const stored = new Set(records.flat().map(({ value }) => value));
+    const stored = new Map<string, number>();
+    for (const { value } of records.flat()) stored.set(value, (stored.get(value) ?? 0) + 1);
     const witnesses = processes.flatMap((each) =>
       each.writers.map((writer) => {
         // A write from before the failure matters only if the failure removed it from the log.
@@ -61,7 +62,7 @@ export async function runScenario(scenario: Scenario, libraries: readonly Librar
         return buildWitness(writer, writes, stored);
       }),
     );
-    return { results, witnesses, checks: compareResults(results, witnesses) };
+    return { results, witnesses, checks: compareResults(results, witnesses, scenario.affectsAll === true) };
   } finally {
     for (const each of processes) each.close();
     await engine.stop().finally(directory.remove);

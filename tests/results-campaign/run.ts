@@ -54,14 +54,17 @@ const all: Check[] = [];
 for (const scenario of selected) {
   try {
     const { results, witnesses, checks } = await runScenario(scenario, libraries);
-    const failed = checks.filter(({ outcome }) => outcome === 'wrong' || outcome === 'unknown');
-    const total = (name: 'lost' | 'rejected') => witnesses.reduce((sum, each) => sum + each[name][0], 0);
+    // No broker sees a write that waits for an unreachable leader, so only a pause may be unknown.
+    const failed = checks.filter(
+      ({ outcome, subject }) => outcome === 'wrong' || (outcome === 'unknown' && subject !== 'pause'),
+    );
+    const total = (name: 'lost' | 'duplicated' | 'rejected') => witnesses.reduce((sum, each) => sum + each[name][0], 0);
     const slowestMs = Math.max(...witnesses.map(({ pause }) => pause[0]));
     // The failure does not touch the bystanders, so their slowest write shows the delay that a busy machine adds.
     const noiseMs = Math.max(...witnesses.map(({ writer, pause }) => (writer.role === 'bystander' ? pause[0] : 0)));
     console.log(`${failed.length === 0 ? 'ok    ' : 'FAILED'} ${scenario.name}: ${tally(checks)}`);
     console.log(
-      `  clients: ${total('lost')} lost, ${total('rejected')} rejected, slowest write ${slowestMs} ms, of a bystander ${noiseMs} ms`,
+      `  clients: ${total('lost')} lost, ${total('duplicated')} duplicated, ${total('rejected')} rejected, slowest write ${slowestMs} ms, of a bystander ${noiseMs} ms`,
     );
     for (const { summary } of results) console.log(`  result: ${summary}`);
     for (const each of values.verbose ? checks : failed)

@@ -10,6 +10,8 @@ export type Scenario = {
   readonly name: string;
   /** Moving replicas needs a broker that was added to the cluster. It is no failure, so it need not have a result. */
   readonly isRemoval?: true;
+  /** Set if the failure also affects the idle writers and the bystanders. */
+  readonly affectsAll?: true;
   /** `otherIds` are the brokers that remain. */
   inject(handlers: ClusterApi['handlers'], brokerId: number, otherIds: readonly number[]): unknown;
 };
@@ -59,6 +61,14 @@ export const scenarios: readonly Scenario[] = [
     .filter((name) => !repairs.includes(name))
     .map((name): Scenario => ({ name, inject: (handlers, brokerId) => handlers[`broker.${name}`]({ brokerId }) })),
   { name: 'power-off', inject: (handlers, brokerId) => handlers['broker.powerLoss']({ brokerId, torn: false }) },
+  {
+    name: 'power-off-all',
+    affectsAll: true,
+    inject: (handlers, victim, otherIds) =>
+      Promise.all(
+        [victim, ...otherIds].map(async (brokerId) => handlers['broker.powerLoss']({ brokerId, torn: false })),
+      ),
+  },
   {
     name: 'move-off',
     isRemoval: true,

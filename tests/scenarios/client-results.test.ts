@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { ConsumerTraffic } from '../../main/broker/reporting/consumer-traffic.ts';
-import type { WritePause, WriteRejection } from '../../main/contract/producer-views.ts';
+import type { Wait, WriteRejection } from '../../main/contract/producer-views.ts';
 import type {
   ClusterResizeProgress,
   GroupView,
@@ -13,7 +13,8 @@ import type {
   ProducerView,
 } from '../../main/contract/views.ts';
 import type { Fault } from '../../main/core/faults.ts';
-import type { AcknowledgedLoss } from '../../main/core/journal.ts';
+import { possibleWait, seenWait } from '../../main/contract/waits.ts';
+import { atLeast, exactly, none, unknown, upTo } from '../../main/core/interval.ts';
 import { LatestDeliveries } from '../../main/core/deliveries.ts';
 import { parseSavedRun } from '../../main/rehearsal/drills/run-file.ts';
 import { FailureResultTracker } from '../../main/rehearsal/episodes/result-tracker.ts';
@@ -45,9 +46,10 @@ class Script {
   producers = [producer('web-shop', { acks: 1 })];
   brokers = snapshot.brokers;
   fleet: ClusterResizeProgress | null = null;
-  pauses: WritePause[] = [];
+  pauses: { clientId: string; wait: Wait }[] = [];
   rejections: WriteRejection[] = [];
-  hasUnreplicatedRecords = false;
+  loss = { atMs: NaN, records: 0 };
+  isComplete = true;
   #partition: PartitionView = {
     ...pay,
     leader: 3,
@@ -77,10 +79,20 @@ class Script {
     this.#deliveries,
     {
       findCosts: (_, toMs) => ({
-        pauses: this.pauses.filter(({ fromMs }) => fromMs <= toMs),
+        blocks: this.pauses.flatMap(({ clientId, wait }) =>
+          wait.fromMs <= toMs ? { clientId, ...pay, waits: [wait] } : [],
+        ),
         rejections: this.rejections,
+        isComplete: this.isComplete,
       }),
-      hasAcknowledgedFrom: () => this.hasUnreplicatedRecords,
+      ledger: {
+        findHarm: ({ fromMs, toMs }) => {
+          const lost = this.loss.atMs >= fromMs && this.loss.atMs <= toMs ? exactly(this.loss.records) : none;
+          const harm = { lost, duplicated: none, storedWithError: 0, storedOnlyWithError: 0 };
+          return { ...harm, clients: [{ ...harm, clientId: 'web-shop', topic: 'pay' }], limits: [] };
+        },
+        release: () => undefined,
+      },
     },
   );
 
@@ -116,16 +128,16 @@ class Script {
     this.elect();
   }
 
-  elect(unreplicated: readonly AcknowledgedLoss[] = [], inSync = [1, 2]): void {
+  elect(inSync = [1, 2]): void {
     const election = { ...pay, leader: 1, leaderEpoch: 1, inSyncReplicas: inSync };
     this.#partition = { ...this.#partition, ...election };
     this.record({ kind: 'partition.leaderElected', ...election, previousLeader: 3, unclean: false }, 1);
-    this.record({ kind: 'replica.leading', ...pay, leaderEpoch: 1, logEndOffset: 100, unreplicated }, 1);
+    this.record({ kind: 'replica.leading', ...pay, leaderEpoch: 1, logEndOffset: 100 }, 1);
   }
 
-  truncate(records: number, { known = records, uncertain = 0 } = {}): void {
-    const acknowledged = known === 0 ? [] : [{ clientId: 'web-shop', records: known, uncertain }];
-    this.record({ kind: 'replica.truncated', ...pay, from: 100 + records, to: 100, leaderEpoch: 1, acknowledged });
+  truncate(records: number): void {
+    this.loss = { atMs: this.nowMs, records };
+    this.record({ kind: 'replica.truncated', ...pay, from: 100 + records, to: 100, leaderEpoch: 1 });
   }
 
   /** Completes a reassignment that replaces broker 3 with broker 4. */
@@ -166,9 +178,11 @@ function loseAfterRepair(delayMs: number): Script {
 test('a broker that is fenced just after a repair adds its leader change and its loss to the same result', () => {
   const { results } = loseAfterRepair(1000);
   expect(results).toMatchObject([{ isFinal: true, hasLoss: true }]);
-  expect(results[0]?.summary).toMatch(/^The network was cut .*“web-shop” lost 459 acknowledged records\.$/);
+  expect(results[0]?.summary).toMatch(
+    /^“web-shop” lost 459 acknowledged records after broker 3 was cut off from its clients\.$/,
+  );
   expect(results[0]?.sentences).toContain('Broker 1 took over 1 partition of pay.');
-  expect(results[0]?.clients[0]).toMatchObject({ name: 'web-shop', lost: 459 });
+  expect(results[0]?.clients[0]).toMatchObject({ name: 'web-shop', lost: exactly(459) });
 });
 
 test.each([4900, 5100, 5300, 20_000])('the latest result reports a loss %i ms after a repair', (delayMs) => {
@@ -180,7 +194,7 @@ test('a truncation of acknowledged records gets a result without any failure', (
   script.truncate(7);
   script.wait(7000);
   expect(script.results).toMatchObject([{ isFinal: true, hasLoss: true }]);
-  expect(script.results[0]?.summary).toMatch(/^No failure was observed, but .*“web-shop” lost 7 acknowledged records/);
+  expect(script.results[0]?.summary).toMatch(/^“web-shop” lost 7 acknowledged records after a leader changed/);
 });
 
 test('a fencing that the user did not cause gets no result if nothing is truncated', () => {
@@ -203,19 +217,18 @@ test('the rows include a stalled group, omit an exited producer, and are ordered
   script.wait(10_000);
   script.respond([]);
   script.wait(10_000);
-  expect(script.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', lost: null });
   script.cut('fault.cleared', 'brokers');
   script.wait(600);
   script.truncate(796);
   script.rejoin();
   script.respond();
   script.producers = [...others, producer('safe')];
-  script.pauses = [{ clientId: 'safe', ...pay, fromMs: 1000, toMs: 23_000, bound: 'exact' }];
+  script.pauses = [{ clientId: 'safe', wait: seenWait(1000, 23_000) }];
   script.wait(7000);
   expect(script.results[0]?.clients).toMatchObject([
-    { name: 'web-shop', lost: 796 },
-    { name: 'safe', pauseMs: 22_000, pauseStartMs: 0 },
-    { name: 'audit', pauseMs: 21_800, pauseStartMs: 0, isPauseMinimum: false },
+    { name: 'web-shop', lost: exactly(796) },
+    { name: 'safe', pauseMs: exactly(22_000), pauseStartMs: 0 },
+    { name: 'audit', pauseMs: exactly(21_800), pauseStartMs: 0 },
   ]);
 });
 
@@ -225,14 +238,14 @@ test('the pause of a group is unknown if its partition changed leaders and none 
   script.wait(1200);
   script.fence();
   script.wait(1000);
-  expect(script.results[0]?.clients.at(-1)).toMatchObject({ name: 'audit', pauseMs: null });
+  expect(script.results[0]?.clients.at(-1)).toMatchObject({ name: 'audit', pauseMs: unknown });
 });
 
 test('a leader that is cut off from its clients is described as unreachable instead of offline', () => {
   const script = new Script();
   script.cut('fault.added', 'clients');
   script.wait(2000);
-  expect(script.results[0]?.summary).toMatch(/: clients cannot reach the leader of 1 partition\.$/);
+  expect(script.results[0]?.summary).toMatch(/^Clients cannot reach the leader of 1 partition after /);
   script.cut('fault.cleared', 'clients');
   script.wait(7000);
   expect(script.results[0]?.sentences).toContain('Clients could not reach the leader of 1 partition for 2.0 s.');
@@ -242,66 +255,41 @@ const failProduce = { kind: 'error', brokerId: 3, api: 'Produce', clientId: 'web
 const noRejection = { clientId: 'web-shop', ...pay, atMs: 1500, requests: 9, final: 0, unconfirmed: 0, retried: 0 };
 
 test.each([
-  ['MESSAGE_TOO_LARGE', { final: 212 }, '212 writes from “web-shop” were rejected. ', { rejected: 212, retried: 0 }],
-  ['NOT_ENOUGH_REPLICAS', { retried: 40 }, '40 writes from “web-shop” were rejected and retried. ', { rejected: 0 }],
+  ['MESSAGE_TOO_LARGE', { final: 212 }, '212 writes from “web-shop” were rejected after', { rejected: exactly(212) }],
+  ['NOT_ENOUGH_REPLICAS', { retried: 40 }, 'Nothing has been lost since', { rejected: none, retried: 40 }],
   [
     'NOT_ENOUGH_REPLICAS',
     { unconfirmed: 3 },
-    '3 writes from “web-shop” were rejected and not accepted since. More may have timed out unsent. ',
-    { isRejectedMaximum: true },
+    'Up to 3 writes from “web-shop” were rejected and some writes may have timed out after',
+    { rejected: upTo(3) },
   ],
 ])('%s with %o leads the summary, and only the rejected client has a row', (code, counts, lead, row) => {
   const script = new Script();
   script.producers = [...script.producers, producer('bystander')];
   script.inject({ ...failProduce, code });
   script.rejections = [{ ...noRejection, error: code, ...counts }];
-  script.pauses = [{ clientId: 'bystander', ...pay, fromMs: 1200, toMs: 1622, bound: 'exact' }];
+  script.pauses = [{ clientId: 'bystander', wait: seenWait(1200, 1622) }];
   script.wait(2000);
   expect(script.results[0]?.summary.slice(0, lead.length)).toBe(lead);
-  expect(script.results[0]?.clients).toMatchObject([{ name: 'web-shop', pauseMs: 0, failed: 9, lost: 0, ...row }]);
+  expect(script.results[0]?.clients).toMatchObject([
+    { name: 'web-shop', pauseMs: none, failed: 9, lost: none, ...row },
+  ]);
 });
 
 test.each([
-  [-1, 'Writes from “web-shop” paused for 1.2 s.'],
-  [1, 'No partition went offline.'],
+  [-1, 'Writes paused for 1.2 s after broker 2 was killed, but nothing has been lost so far.'],
+  [1, 'Nothing has been lost since broker 2 was killed.'],
 ])('with acks=%i, a pause during a follower’s failure is reported as "%s"', (acks, sentence) => {
   const script = new Script();
   script.producers = [producer('web-shop', { acks })];
   script.record();
   script.record({ kind: 'process.killed', brokerId: 2, pid: 1 });
   script.pauses = [
-    { clientId: 'web-shop', ...pay, fromMs: -9000, toMs: 100, bound: 'exact' },
-    { clientId: 'web-shop', ...pay, fromMs: 1000, toMs: 2200, bound: 'exact' },
+    { clientId: 'web-shop', wait: seenWait(-9000, 100) },
+    { clientId: 'web-shop', wait: seenWait(1000, 2200) },
   ];
   script.wait(2000);
-  expect(script.results[0]?.sentences).toContain(sentence);
-});
-
-test.each([
-  ['process.paused', { uncertain: 40 }],
-  ['process.killed', { known: 0 }],
-] as const)('after %s, the summary says "up to" if the acknowledgements may not have arrived', (kind, counts) => {
-  const script = new Script();
-  script.record({ kind, brokerId: 3, pid: 1 });
-  script.wait(1000);
-  script.fence();
-  script.record({ kind: kind === 'process.paused' ? 'process.resumed' : 'process.started', brokerId: 3, pid: 1 });
-  script.truncate(40, counts);
-  script.rejoin();
-  script.wait(7000);
-  expect(script.results).toMatchObject([{ hasLoss: false, mayHaveLoss: true }]);
-  expect(script.results[0]?.summary).toContain('“web-shop” lost up to 40 acknowledged records.');
-  expect(script.results[0]?.clients[0]).toMatchObject({ lost: 40, isLostMaximum: true });
-});
-
-test.each([false, true])('a clean stop warns of a loss only if the new leader lacks records (%s)', (isLacking) => {
-  const script = new Script();
-  script.hasUnreplicatedRecords = isLacking;
-  script.record({ kind: 'process.stopping', brokerId: 3, pid: 1 });
-  script.elect();
-  script.wait(2000);
-  expect(script.results).toMatchObject([{ mayHaveLoss: isLacking }]);
-  expect(script.results[0]?.clients).toMatchObject(isLacking ? [{ name: 'web-shop', pauseMs: 0, lost: null }] : []);
+  expect(script.results[0]?.summary).toBe(sentence);
 });
 
 test('a full disk is one failure, although the broker loses a log directory and exits', () => {
@@ -311,14 +299,14 @@ test('a full disk is one failure, although the broker loses a log directory and 
   script.record({ kind: 'log.directoryFailed', directory: 'node-3', reason: 'no space left' });
   script.record({ kind: 'process.exited', brokerId: 3, pid: 1, code: 1, signal: null, wanted: false });
   script.wait(500);
-  expect(script.results[0]?.summary).toMatch(/^Fault: broker 3 [^;]*full[^;]*; 1 partition is offline\.$/);
+  expect(script.results[0]?.summary).toMatch(/^1 partition is offline after the disk of broker 3 filled up\.$/);
 });
 
 test('the cut of a rack with one broker is one failure', () => {
   const script = new Script();
   for (const peer of [1, 2]) script.inject({ kind: 'cut', brokerId: 3, peer, direction: 'both' });
   script.wait(500);
-  expect(script.results[0]?.summary).toMatch(/^Broker 3 was cut off from brokers 1 and 2: /);
+  expect(script.results[0]?.summary).toMatch(/ broker 3 was cut off from brokers 1 and 2\.$/);
 });
 
 test('a power loss is one failure, even if a sample shows the dead process before the journal does', () => {
@@ -327,68 +315,34 @@ test('a power loss is one failure, even if a sample shows the dead process befor
   script.wait(200);
   script.record({ kind: 'process.powerLost', brokerId: 3, pid: 1, torn: false, lostFiles: 0, lostBytes: 0 });
   script.wait(500);
-  expect(script.results[0]?.summary).toMatch(/^Broker 3 lost power: /);
+  expect(script.results[0]?.summary).toMatch(/ after broker 3 lost power\.$/);
 });
-
-test.each([
-  [2, 12],
-  [null, null],
-])(
-  'a power loss with %o lost files has a loss of %o, because only the first has sent its last report',
-  (lostFiles, lost) => {
-    const script = new Script();
-    script.record({ kind: 'process.powerLost', brokerId: 3, pid: 1, torn: false, lostFiles, lostBytes: lostFiles });
-    script.wait(1000);
-    script.elect([{ clientId: 'web-shop', records: 12 }]);
-    script.record({ kind: 'process.started', brokerId: 3, pid: 2 });
-    script.rejoin();
-    script.wait(7000);
-    expect(script.results[0]?.summary).toContain(
-      `lost up to 12 acknowledged records${lost === null ? ' so far' : '.'}`,
-    );
-    expect(script.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', lost });
-  },
-);
 
 test('a reassignment gets a result if it discards acknowledged records, and none if it costs nothing', () => {
   const [safe, lossy] = [new Script(), new Script()];
   for (const script of [safe, lossy]) {
     script.moveOff();
-    script.elect([], [1, 2, 4]);
+    script.elect([1, 2, 4]);
     script.wait(200);
   }
-  const acknowledged = [{ clientId: 'web-shop', records: 2 }];
-  lossy.record({ kind: 'replica.discarded', brokerId: 3, ...pay, from: 102, to: 100, leaderEpoch: 1, acknowledged });
+  lossy.loss = { atMs: lossy.nowMs, records: 2 };
+  lossy.record({ kind: 'replica.discarded', brokerId: 3, ...pay, from: 102, to: 100, leaderEpoch: 1 });
   for (const script of [safe, lossy]) script.wait(12_000);
   expect(safe.results).toEqual([]);
   expect(lossy.results).toMatchObject([{ isFinal: true, hasLoss: true }]);
   expect(lossy.results[0]?.summary).toMatch(
-    /^A reassignment removed a leader: .*“web-shop” lost 2 acknowledged records\.$/,
+    /^“web-shop” lost 2 acknowledged records after a reassignment removed a leader\.$/,
   );
-  expect(lossy.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', lost: 2, isLostMaximum: false });
-});
-
-test('the losses with acks=1 stay unknown if a killed leader is removed before it rejoins', () => {
-  const script = new Script();
-  script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
-  script.wait(1000);
-  script.fence();
-  script.wait(1000);
-  script.moveOff();
-  script.brokers = snapshot.brokers.filter(({ id }) => id !== 3);
-  script.record({ kind: 'broker.fenced', brokerId: 3, reason: 'unregistered', trigger: 'unregistered' }, 1);
-  script.wait(12_000);
-  expect(script.results[0]?.summary).toMatch(/^Broker 3 was killed: .*writes with acks=1 may be lost\.$/);
-  expect(script.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', lost: null });
+  expect(lossy.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', lost: exactly(2) });
 });
 
 test('a pause is a lower bound while a rejected record may still be backing off', () => {
   const script = new Script();
   script.inject({ ...failProduce, code: 'NOT_ENOUGH_REPLICAS' });
   script.rejections = [{ ...noRejection, error: 'NOT_ENOUGH_REPLICAS', unconfirmed: 1 }];
-  script.pauses = [{ clientId: 'web-shop', ...pay, fromMs: 1000, toMs: 2500, bound: 'exact' }];
+  script.pauses = [{ clientId: 'web-shop', wait: seenWait(1000, 2500) }];
   script.wait(2000);
-  expect(script.results[0]?.clients).toMatchObject([{ name: 'web-shop', pauseMs: 1500, isPauseMinimum: true }]);
+  expect(script.results[0]?.clients).toMatchObject([{ name: 'web-shop', pauseMs: atLeast(1500) }]);
 });
 
 test('a block that is only assumed does not stall a group', () => {
@@ -404,16 +358,16 @@ test('the removal of a broker has one result, which includes a pause that began 
   const script = new Script();
   script.fleet = { brokerId: 3, isLeaving: true, done: 0, of: 1, problem: null };
   script.moveOff();
-  script.elect([], [1, 2, 4]);
+  script.elect([1, 2, 4]);
   script.wait(200);
   script.record({ kind: 'process.stopping', brokerId: 3, pid: 1 });
   script.record({ kind: 'broker.fenced', brokerId: 3, reason: 'it shuts down' }, 1);
-  script.pauses = [{ clientId: 'web-shop', ...pay, fromMs: 3000, toMs: 4400, bound: 'exact' }];
+  script.pauses = [{ clientId: 'web-shop', wait: seenWait(3000, 4400) }];
   script.wait(7000);
   expect(script.results).toMatchObject([
     {
-      summary: 'A reassignment removed a leader: nothing was lost.',
-      clients: [{ name: 'web-shop', pauseMs: 1400 }],
+      summary: 'Writes paused for 1.4 s after a reassignment removed a leader, but nothing was lost.',
+      clients: [{ name: 'web-shop', pauseMs: exactly(1400) }],
     },
   ]);
 });
@@ -424,7 +378,44 @@ test('the summary reports possible timeouts instead of claiming that nothing was
   script.cut('fault.added', 'clients');
   script.wait(6000);
   script.cut('fault.cleared', 'clients');
-  script.pauses = [{ clientId: 'web-shop', ...pay, fromMs: 5000, toMs: 7000, bound: 'minimum', mayHaveExpired: true }];
+  script.pauses = [{ clientId: 'web-shop', wait: possibleWait(1000, 7000) }];
   script.wait(7000);
-  expect(script.results[0]?.summary).toMatch(/nothing acknowledged was lost\. Some writes may have timed out\.$/);
+  expect(script.results[0]?.summary).toMatch(
+    /^Some writes may have timed out after .*, but nothing acknowledged was lost\.$/,
+  );
+});
+
+test('the result claims no safety if some producers were not observed, and states the limit', () => {
+  const script = new Script();
+  script.isComplete = false;
+  script.record({ kind: 'process.killed', brokerId: 2, pid: 1 });
+  script.wait(2000);
+  expect(script.results).toMatchObject([
+    { mayHaveLoss: true, summary: expect.stringMatching(/^Losses are unknown/) as unknown },
+  ]);
+  expect(script.results[0]?.caveat).toContain('More than 1,000 pairs of client id and topic');
+});
+
+test('the headline names overlapping causes in their order, and the faults of one action once', () => {
+  const script = new Script();
+  for (const brokerId of [1, 2])
+    script.inject({ kind: 'delay', brokerId, peer: 3, direction: 'out', delayMs: 100, jitterMs: 0 });
+  script.wait(1000);
+  script.record({ kind: 'process.killed', brokerId: 2, pid: 1 });
+  expect(script.results[0]?.summary).toBe(
+    'Nothing has been lost since links of brokers 1 and 2 were slowed down, then broker 2 was killed.',
+  );
+});
+
+test('the result does not present a broker that has since failed as the new leader', () => {
+  const script = new Script();
+  script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
+  script.wait(1000);
+  script.fence();
+  script.wait(1000);
+  script.record({ kind: 'process.killed', brokerId: 1, pid: 2 });
+  expect(script.results[0]?.sentences).toContain(
+    'Broker 1 took over 1 partition of pay, but then broker 1 failed too.',
+  );
+  expect(script.results[0]?.summary).toBe('1 partition is offline after brokers 1 and 3 were killed.');
 });

@@ -137,7 +137,7 @@ test('with acks=1, the diagram shows the old leader’s log diverging and being 
   const run = load('acks-one-loses');
   const replay = new ReplayStageBuilder(run);
   const oldLeader = (atMs: number) => replay.at(atMs, topic).partitions[0]?.replicas[0];
-  const lost = (atMs: number) => replay.at(atMs, topic).producers.map((producer) => producer.lost);
+  const lost = (atMs: number) => replay.at(atMs, topic).producers.map((producer) => producer.lost?.most ?? null);
   expect(oldLeader(2000)).toMatchObject({ role: 'leader', logEndOffset: 336, divergesAt: null });
   expect(lost(2000)).toEqual([null, 0]);
   expect(oldLeader(2263)).toMatchObject({ role: 'out-of-sync', leaderEpoch: 0, logEndOffset: 336, divergesAt: 271 });

@@ -1,7 +1,7 @@
 // `highwater status`: shows the brokers, quorum and partitions of a running cluster.
 
 import { formatBrokerEngine } from '../../../main/core/broker-engine.ts';
-import { listResults } from '../../../main/contract/stored-results.ts';
+import { listResults, toPublicResult } from '../../../main/contract/stored-results.ts';
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
 import { fetchRunningClusterView } from '../running.ts';
@@ -83,7 +83,7 @@ export function clusterStatusJson(view: ClusterView) {
       highWatermark: partition.highWatermark,
     })),
     faults: view.faults,
-    results: listResults(view),
+    results: listResults(view).map(toPublicResult),
     groups: view.groups.map((group) => ({
       groupId: group.groupId,
       state: group.state,

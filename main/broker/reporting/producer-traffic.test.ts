@@ -34,9 +34,9 @@ function setUp(software = 'librdkafka') {
       onWritten?.({ responses: [{ topicId: 'id', partitionResponses }] });
     };
   };
-  const reportAfter = (ms: number, isUrgent = false) => {
+  const reportAfter = (ms: number, isLast = false) => {
     time.nowMs += ms;
-    return traffic.takeReports(isUrgent);
+    return traffic.takeReports(isLast);
   };
   const lookUp = () =>
     traffic.begin({ context: contextOf(ApiKey.Metadata), body: { topics: [{ name: 'orders' }] } }, path);
@@ -53,7 +53,7 @@ test('a request counts as one failure, and its final errors are distinguished fr
       software: 'librdkafka',
       failedRequests: 1,
       outcomes: [
-        { kind: 'accepted', partition: 0, records: 2, offsets: [40, 42] },
+        { kind: 'accepted', partition: 0, records: 2 },
         { kind: 'rejected', partition: 1, records: 2, error: 'MESSAGE_TOO_LARGE', isFirstError: true },
         { kind: 'retriable', partition: 2, error: 'NOT_ENOUGH_REPLICAS', isFirstError: false },
       ],
@@ -74,7 +74,9 @@ test('an overdue request is reported as waiting until its connection closes, whi
   expect(reportAfter(200)).toMatchObject([{ outcomes: [] }]);
   expect(reportAfter(100)).toMatchObject([{ outcomes: [{ kind: 'waiting' }], failedRequests: 0, isConnected: true }]);
   path.isOpen = false;
-  expect(reportAfter(100)).toMatchObject([{ outcomes: [{ kind: 'abandoned', offsets: [] }], isConnected: false }]);
+  expect(reportAfter(100)).toMatchObject([
+    { outcomes: [{ kind: 'abandoned' }], receipts: [{ state: 'unanswered' }], isConnected: false },
+  ]);
   expect(reportAfter(100)).toEqual([]);
 });
 
@@ -96,7 +98,8 @@ test.each([
   produce({ ageMs: 10_000 })(ErrorCode.NONE);
   expect(reportAfter(1)).toMatchObject([{ outcomes: [] }]);
   path.isOpen = isOpen;
-  expect(reportAfter(1, true)).toMatchObject([{ outcomes: [{ kind, offsets: [40, 42] }] }]);
+  const reports = [1, 1, 1].flatMap((ms) => reportAfter(ms));
+  expect(reports.at(-1)).toMatchObject({ outcomes: [{ kind }], receipts: [{ from: 40, to: 42, state: 'uncertain' }] });
 });
 
 test('Metadata requests are reported only for a client whose timestamps do not survive a retry', () => {
@@ -110,17 +113,34 @@ test('Metadata requests are reported only for a client whose timestamps do not s
 test('long-silent producers with open connections make room for new ones', () => {
   const { produce, reportAfter } = setUp();
   for (let index = 0; index <= 1000; index++) produce({ clientId: `early-${index}` })(ErrorCode.NONE);
-  expect(reportAfter(10)).toHaveLength(1000);
+  const reports = reportAfter(10);
+  expect([reports.length, reports[0]]).toEqual([1001, { unobservedMs: 10_000 }]);
   expect(reportAfter(200_000)).toEqual([]);
   produce({ clientId: 'late' })(ErrorCode.NONE);
   expect(reportAfter(10)).toMatchObject([{ clientId: 'late' }]);
 });
 
-test('an urgent report includes the offsets of an acknowledgement that has not left, and no later report repeats them', () => {
+test('an acknowledgement is reported as uncertain while it is in flight, and again when it has left', () => {
   const { path, produce, reportAfter } = setUp();
   path.unsentBytes = 50;
   produce()(ErrorCode.NONE);
-  expect(reportAfter(100, true)).toMatchObject([{ outcomes: [{ kind: 'waiting', records: 0, offsets: [40, 42] }] }]);
+  expect(reportAfter(100)).toMatchObject([{ receipts: [{ state: 'uncertain', from: 40, to: 42 }] }]);
+  expect(reportAfter(100)).toMatchObject([{ receipts: [] }]);
   path.unsentBytes = 0;
-  expect(reportAfter(100, true)).toMatchObject([{ outcomes: [{ kind: 'accepted', records: 2, offsets: [] }] }]);
+  expect(reportAfter(100)).toMatchObject([{ receipts: [{ state: 'acknowledged', from: 40, to: 42 }] }]);
+});
+
+test('the last report states that a pending request was never answered', () => {
+  const { produce, reportAfter } = setUp();
+  produce({ acks: -1 });
+  expect(reportAfter(1, true)).toMatchObject([{ receipts: [{ state: 'unanswered' }] }]);
+});
+
+test.each([
+  ['librdkafka', 'acknowledged'],
+  ['', 'uncertain'],
+])('for the library "%s", the successful part of a request with an error is %s', (software, state) => {
+  const { produce, reportAfter } = setUp(software);
+  produce({ partitions: 2 })(ErrorCode.NONE, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+  expect(reportAfter(10)).toMatchObject([{ receipts: [{ state }, { state: 'failed' }] }]);
 });

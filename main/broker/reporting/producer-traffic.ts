@@ -5,7 +5,7 @@
 // only if they may be sent again or may have been sent before, and only up to a limit per report.
 
 import { keepsTimestamps, splitsLargeBatches } from '../../core/client-libraries.ts';
-import { isBuiltInProducerClientId } from '../../core/own-clients.ts';
+import { isBuiltInProducerClientId, maxObservedProducers } from '../../core/own-clients.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -16,20 +16,30 @@ import type { MetadataRequest } from '../../wire/protocol/messages/metadata.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
-import type { ProducerReport, TopicLookup, WriteOutcome } from '../contract.ts';
-import { identifyRecords } from './record-ids.ts';
+import { identifyRecords } from '../../wire/records/record-ids.ts';
+import type { ProducerObservation, TopicLookup, UnobservedWrite, WriteOutcome, WriteReceipt } from '../contract.ts';
 
 type Context = Pick<RequestContext, 'apiKey' | 'clientId' | 'clientSoftware' | 'receivedMs'>;
-type Outcome = { -readonly [Name in keyof WriteOutcome]: WriteOutcome[Name] } & { readonly offsets: number[] };
+type Mutable<Type> = { -readonly [Name in keyof Type]: Type[Name] };
+type Outcome = Mutable<WriteOutcome>;
+type PartitionTraffic = {
+  requestMs: number;
+  /** The time until which a write may be a retry. */
+  retryUntilMs: number;
+  latest: Outcome | null;
+  receipt: Mutable<WriteReceipt> | null;
+};
 
 /** The writes of one client id to one topic since the previous report. */
 type Traffic = {
   readonly clientId: string;
   readonly topic: string;
   readonly paths: Set<ResponsePath>;
-  /** For each partition, the time of the latest request, and the time until which a write may be a retry. */
-  readonly partitions: Map<number, { requestMs: number; retryUntilMs: number; latest: Outcome | null }>;
+  readonly partitions: Map<number, PartitionTraffic>;
   outcomes: Outcome[];
+  receipts: WriteReceipt[];
+  /** The smallest age that a batch had when it was acknowledged. It is large if the application sets old timestamps. */
+  usualAgeMs: number | null;
   acks: number;
   timeoutMs: number;
   software: string | undefined;
@@ -41,13 +51,12 @@ type Traffic = {
 type Write = {
   readonly traffic: Traffic;
   readonly partition: number;
+  readonly state: PartitionTraffic;
   readonly batch: RecordBatch | null;
   readonly createdWallMs: number;
   ids: readonly number[] | null;
   errorCode: number | null;
   baseOffset: number;
-  /** Whether the offsets of an acknowledgement were reported before it had left. */
-  areOffsetsReported: boolean;
 };
 
 /** A Produce request whose response is not known to have reached the client. */
@@ -61,10 +70,10 @@ type Exchange = {
   leftMs: number | null;
   /** The number of reports that must still find the connection open before the response counts as delivered. */
   checksLeft: number;
+  /** Whether the acknowledgements were reported while they were in flight. */
+  isAnnounced: boolean;
 };
 
-/** Pairs of client id and topic beyond this number are not counted. */
-const producersMax = 1000;
 /**
  * Every report inspects every pair. Above this number, pairs that have been silent for `silentMsMax` are therefore
  * dropped even if their connections are open. This also makes room for new pairs.
@@ -86,6 +95,8 @@ const turnedSilenceMs = 2000;
  */
 const lateMs = 500;
 const lateChecks = 4;
+/** No client is expected to send records again, or to fail them, while their request is younger than this. */
+const resendMsMin = 1000;
 /** An idempotent producer recovers from these errors, although Kafka does not list them as retriable. */
 const sequenceErrors: ReadonlySet<number> = new Set([
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
@@ -102,6 +113,7 @@ export class ProducerTraffic implements ResponseObserver {
   readonly #heldPaths = new Set<ResponsePath>();
   readonly #lookups = new Map<string, TopicLookup>();
   #identified = { records: 0, bytes: 0 };
+  #unobserved: UnobservedWrite | null = null;
 
   /** `onChange` is called when there is something to report. */
   constructor(
@@ -137,6 +149,7 @@ export class ProducerTraffic implements ResponseObserver {
       endBytes: Infinity,
       leftMs: null,
       checksLeft: 0,
+      isAnnounced: false,
     };
     this.#exchanges.add(exchange);
     this.#onChange();
@@ -145,19 +158,20 @@ export class ProducerTraffic implements ResponseObserver {
 
   /**
    * Returns the traffic since the previous call. A producer whose connections have all closed is reported one last time.
-   * Set `isUrgent` if the report must include every response that has left, as it must before a truncation is reported.
+   * If `isLast` is set, the broker is about to exit, so the responses that have not left never will.
    */
-  takeReports(isUrgent = false): (ProducerReport | TopicLookup)[] {
+  takeReports(isLast = false): ProducerObservation[] {
     const nowMs = this.#clock.monotonicMs();
     this.#heldPaths.clear();
-    for (const exchange of this.#exchanges) this.#check(exchange, nowMs, isUrgent);
+    for (const exchange of this.#exchanges) this.#check(exchange, nowMs, isLast);
     // A report, even an empty one, keeps the reporter at its short interval until the response has left.
     const pending = new Set([...this.#exchanges].flatMap(({ writes }) => writes.map(({ traffic }) => traffic)));
-    const reports: (ProducerReport | TopicLookup)[] = [...this.#lookups.values()];
+    const reports: ProducerObservation[] = [...this.#lookups.values(), ...(this.#unobserved ? [this.#unobserved] : [])];
+    this.#unobserved = null;
     this.#lookups.clear();
     this.#identified = { records: 0, bytes: 0 };
     for (const [key, traffic] of this.#traffic) {
-      const { clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, paths } = traffic;
+      const { clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, receipts, paths } = traffic;
       for (const path of paths) if (!path.isOpen) paths.delete(path);
       const isConnected = paths.size > 0;
       if (!isConnected) this.#traffic.delete(key);
@@ -166,9 +180,13 @@ export class ProducerTraffic implements ResponseObserver {
           this.#traffic.delete(key);
         continue;
       }
-      reports.push({ clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, isConnected });
-      for (const partition of traffic.partitions.values()) partition.latest = null;
+      reports.push({ clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, receipts, isConnected });
+      for (const partition of traffic.partitions.values()) {
+        partition.latest = null;
+        partition.receipt = null;
+      }
       traffic.outcomes = [];
+      traffic.receipts = [];
       traffic.failedRequests = 0;
     }
     return reports;
@@ -178,7 +196,7 @@ export class ProducerTraffic implements ResponseObserver {
     const id = (clientId ?? '').slice(0, clientIdLengthMax);
     if (keepsTimestamps(clientSoftware?.name, id) || isBuiltInProducerClientId(id)) return;
     for (const { name: topic } of topics ?? []) {
-      if (topic === null || this.#lookups.size >= producersMax || this.#lookups.has(`${topic} ${id}`)) continue;
+      if (topic === null || this.#lookups.size >= maxObservedProducers || this.#lookups.has(`${topic} ${id}`)) continue;
       this.#lookups.set(`${topic} ${id}`, { clientId: id, topic, lookupMs: receivedMs });
       this.#onChange();
     }
@@ -187,18 +205,23 @@ export class ProducerTraffic implements ResponseObserver {
   #beginWrite(traffic: Traffic, partition: number, records: Buffer | null, receivedMs: number): Write {
     const batch = records === null || records.length < recordBatchOverheadBytes ? null : new RecordBatch(records);
     const createdWallMs = batch?.baseTimestamp ?? -1;
+    const state = traffic.partitions.get(partition) ?? {
+      requestMs: -Infinity,
+      retryUntilMs: 0,
+      latest: null,
+      receipt: null,
+    };
+    traffic.partitions.set(partition, state);
     const write: Write = {
       traffic,
       partition,
+      state,
       batch,
       createdWallMs,
       ids: null,
       errorCode: null,
       baseOffset: -1,
-      areOffsetsReported: false,
     };
-    const state = traffic.partitions.get(partition) ?? { requestMs: -Infinity, retryUntilMs: 0, latest: null };
-    traffic.partitions.set(partition, state);
     if (receivedMs - state.requestMs > turnedSilenceMs) state.retryUntilMs = receivedMs + retryWindowMs;
     state.requestMs = receivedMs;
     // The records are read now, because an append can overwrite their timestamps.
@@ -248,36 +271,22 @@ export class ProducerTraffic implements ResponseObserver {
     exchange.checksLeft = isLate ? lateChecks : 0;
   }
 
-  #check(exchange: Exchange, nowMs: number, isUrgent: boolean): void {
-    const { path, receivedMs } = exchange;
+  #check(exchange: Exchange, nowMs: number, isLast: boolean): void {
+    const { path, receivedMs, writes } = exchange;
     if (!path.isOpen)
       return this.#finish(exchange, exchange.leftMs ?? nowMs, exchange.leftMs !== null && exchange.checksLeft <= 0);
     if (exchange.leftMs === null && path.writtenBytes - path.unsentBytes >= exchange.endBytes)
       this.#noteLeft(exchange, nowMs);
-    if (exchange.leftMs === null) {
-      if (isUrgent && exchange.acks === 1)
-        for (const write of exchange.writes) this.#addInFlight(write, exchange, nowMs);
-      if (nowMs - receivedMs >= pauseMsMin)
-        for (const write of exchange.writes) this.#add(write, exchange, 'waiting', nowMs);
-      return;
-    }
-    exchange.checksLeft -= 1;
-    if (isUrgent || (exchange.checksLeft <= 0 && !this.#heldPaths.has(path)))
-      this.#finish(exchange, exchange.leftMs, true);
-    else this.#heldPaths.add(path);
-  }
-
-  /** Reports an acknowledgement that the network still holds. It can reach the client after its records were truncated. */
-  #addInFlight(write: Write, { receivedMs }: Exchange, atMs: number): void {
-    const { traffic, partition, createdWallMs, errorCode, baseOffset } = write;
-    const state = traffic.partitions.get(partition);
-    if (state === undefined || errorCode !== ErrorCode.NONE || write.areOffsetsReported) return;
-    write.areOffsetsReported = true;
-    this.#identify(write);
-    const acknowledgement = { records: 0, offsets: [baseOffset, baseOffset + countRecords(write)], ids: write.ids };
-    const times = { createdWallMs, receivedMs, atMs };
-    state.latest = { kind: 'waiting', partition, error: null, isFirstError: false, ...times, ...acknowledgement };
-    traffic.outcomes.push(state.latest);
+    const { leftMs } = exchange;
+    if (leftMs !== null) exchange.checksLeft -= 1;
+    if (isLast || (leftMs !== null && exchange.checksLeft <= 0 && !this.#heldPaths.has(path)))
+      return this.#finish(exchange, leftMs ?? nowMs, leftMs !== null && exchange.checksLeft <= 0);
+    if (leftMs !== null) this.#heldPaths.add(path);
+    else if (nowMs - receivedMs >= pauseMsMin) for (const write of writes) this.#add(write, exchange, 'waiting', nowMs);
+    if (exchange.isAnnounced || exchange.endBytes === Infinity) return;
+    // The acknowledgements may reach the client, and this broker may be killed before it can report that.
+    exchange.isAnnounced = true;
+    for (const write of writes) if (write.errorCode === ErrorCode.NONE) this.#addReceipt(write, exchange, 'uncertain');
   }
 
   #finish(exchange: Exchange, atMs: number, isDelivered: boolean): void {
@@ -285,8 +294,8 @@ export class ProducerTraffic implements ResponseObserver {
     let failed: Traffic | null = null;
     for (const write of exchange.writes) {
       const kind = classify(write, exchange.acks, isDelivered);
-      const mayBeResent = kind === 'abandoned' || (exchange.checksLeft > 0 && write.errorCode === ErrorCode.NONE);
-      if (kind === 'retriable' || (mayBeResent && exchange.acks === 1)) this.#identify(write);
+      if (kind === 'retriable') this.#identify(write);
+      this.#addReceipt(write, exchange, this.#judgeDelivery(write, exchange, kind, atMs));
       const isFirstError = (kind === 'retriable' || kind === 'rejected') && write.traffic !== failed;
       this.#add(write, exchange, kind, atMs, isFirstError);
       if (!isFirstError) continue;
@@ -295,35 +304,77 @@ export class ProducerTraffic implements ResponseObserver {
     }
   }
 
-  #add(
+  #judgeDelivery(
     write: Write,
-    { acks, receivedMs }: Exchange,
+    { acks, writes }: Exchange,
     kind: WriteOutcome['kind'],
     atMs: number,
-    isFirstError = false,
-  ): void {
-    const { traffic, partition, createdWallMs, errorCode, baseOffset } = write;
-    const state = traffic.partitions.get(partition);
-    if (state === undefined || traffic.outcomes.length >= outcomesMax) return;
+  ): WriteReceipt['state'] {
+    const { traffic, errorCode, createdWallMs } = write;
+    if (acks === 0) return kind === 'accepted' ? 'acknowledged' : 'uncertain';
+    if (errorCode !== ErrorCode.NONE) return errorCode === null ? 'unanswered' : 'failed';
+    if (kind !== 'accepted') return 'uncertain';
+    // KafkaJS sends a whole request again if any of its partitions has failed.
+    const isPartial = writes.length > 1 && writes.some((each) => each.errorCode !== ErrorCode.NONE);
+    if (isPartial && !keepsTimestamps(traffic.software, traffic.clientId)) return 'uncertain';
+    const ageMs = Math.max(0, this.#clock.wallMs() - (this.#clock.monotonicMs() - atMs) - createdWallMs);
+    const delayMs = ageMs - (traffic.usualAgeMs ?? 0);
+    traffic.usualAgeMs = Math.min(traffic.usualAgeMs ?? ageMs, ageMs);
+    if (delayMs < resendMsMin) return 'acknowledged';
+    // Java fails a batch in flight at its delivery timeout, which is at least its request timeout, and keeps the connection.
+    return delayMs + lateMs >= traffic.timeoutMs ? 'uncertain' : 'late';
+  }
+
+  #addReceipt(write: Write, { acks, receivedMs, isAnnounced }: Exchange, state: WriteReceipt['state']): void {
+    const { traffic, partition, batch } = write;
+    // A record that is lost cannot be read from the log, so its id must be kept to recognize another copy of it.
+    const isAtRisk = acks === 1 && write.errorCode === ErrorCode.NONE;
+    if (isAtRisk && state !== 'acknowledged') this.#identify(write);
+    const from = findBaseOffset(write);
+    const to = from < 0 ? from : from + countRecords(write);
+    const ids = isAtRisk ? write.ids : null;
+    const latest = write.state.receipt;
+    const isPlain = state === 'acknowledged' && ids === null && !isAnnounced;
+    if (isPlain && latest !== null && latest.to === from) {
+      latest.to = to;
+      latest.lastMs = receivedMs;
+      latest.lastFrom = from;
+      return;
+    }
+    const isIdempotent = batch?.hasProducerId === true;
+    const receipt = {
+      state,
+      partition,
+      from,
+      to,
+      firstMs: receivedMs,
+      lastMs: receivedMs,
+      lastFrom: from,
+      isIdempotent,
+      ids,
+    };
+    write.state.receipt = isPlain ? receipt : null;
+    traffic.receipts.push(receipt);
+  }
+
+  #add(write: Write, { receivedMs }: Exchange, kind: WriteOutcome['kind'], atMs: number, isFirstError = false): void {
+    const { traffic, partition, state, createdWallMs, errorCode } = write;
+    if (traffic.outcomes.length >= outcomesMax) return;
     if (kind === 'retriable') state.retryUntilMs = atMs + retryWindowMs;
-    const isAnswered = kind !== 'waiting' && errorCode !== null && !write.areOffsetsReported;
     const records = kind === 'waiting' ? 0 : countRecords(write);
-    const offsets = isAnswered && acks === 1 && errorCode === ErrorCode.NONE ? [baseOffset, baseOffset + records] : [];
     const ids = kind === 'waiting' || kind === 'rejected' ? null : write.ids;
     const { latest } = state;
     // The oldest waiting write represents the others, and plain acknowledgements are merged into the slowest one.
     if (latest?.kind === kind && kind === 'waiting') return;
     if (latest?.kind === kind && kind === 'accepted' && latest.ids === null && ids === null) {
       latest.records += records;
-      if (latest.offsets.at(-1) === offsets[0]) latest.offsets.splice(-1, 1, ...offsets.slice(1));
-      else latest.offsets.push(...offsets);
       if (atMs - createdWallMs > latest.atMs - latest.createdWallMs)
         Object.assign(latest, { createdWallMs, receivedMs, atMs });
       return;
     }
     const isError = kind === 'retriable' || kind === 'rejected';
     const error = !isError ? null : errorCode === null ? 'connection closed' : errorName(errorCode);
-    const details = { error, isFirstError, offsets, ids };
+    const details = { error, isFirstError, ids };
     const stored = kind === 'abandoned' && errorCode === ErrorCode.NONE ? ({ isStored: true } as const) : {};
     state.latest = { kind, partition, records, createdWallMs, receivedMs, atMs, ...details, ...stored };
     traffic.outcomes.push(state.latest);
@@ -341,13 +392,18 @@ export class ProducerTraffic implements ResponseObserver {
     const key = `${topic} ${clientId}`;
     let traffic = this.#traffic.get(key);
     if (traffic === undefined) {
-      if (this.#traffic.size >= producersMax) return null;
+      if (this.#traffic.size >= maxObservedProducers) {
+        this.#unobserved = { unobservedMs: context.receivedMs };
+        return null;
+      }
       traffic = {
         clientId,
         topic,
         paths: new Set(),
         partitions: new Map(),
         outcomes: [],
+        receipts: [],
+        usualAgeMs: null,
         acks: 0,
         timeoutMs: 0,
         software: undefined,
@@ -366,6 +422,14 @@ export class ProducerTraffic implements ResponseObserver {
 
 /** The count comes from a header that may not have been validated, so it can be negative. */
 const countRecords = ({ batch }: Write): number => Math.max(0, batch?.recordCount ?? 0);
+
+/**
+ * Returns the offset at which a batch was appended, or −1 if it was not or if that is unknown. A response with an error
+ * has no offset, and there is no response with acks=0, but Highwater's brokers also write the offset into the batch.
+ */
+function findBaseOffset({ baseOffset, batch }: Write): number {
+  return baseOffset >= 0 || batch === null || batch.baseOffset <= 0 ? baseOffset : batch.baseOffset;
+}
 
 function classify(write: Write, acks: number, isDelivered: boolean): WriteOutcome['kind'] {
   const { errorCode, traffic } = write;

@@ -25,10 +25,9 @@ import type {
   BrokerCounters,
   BrokerReport,
   GroupReport,
-  ProducerReport,
+  ProducerObservation,
   QuorumReport,
   ReplicaReport,
-  TopicLookup,
   TopicReport,
 } from '../contract.ts';
 
@@ -37,8 +36,8 @@ export type TelemetrySources<Replica = ReplicaReport, Group = GroupReport, Count
   events(max: number): readonly JournalEvent[];
   replicas(max: number): { readonly changed: readonly Replica[]; readonly removed: readonly string[] };
   groups(): { readonly changed: readonly Group[]; readonly removed: readonly string[] };
-  /** `isUrgent` is set if the report must include every response so far. Absent if the node cannot observe its producers. */
-  producers?(isUrgent: boolean): readonly (ProducerReport | TopicLookup)[];
+  /** `isLast` is set if no later report will follow. Absent if the node cannot observe its producers. */
+  producers?(isLast: boolean): readonly ProducerObservation[];
   /** Absent if the node cannot observe its consumers. */
   deliveries?(): readonly Delivery[];
   /** Returns null if the signals have not changed. Absent if the node cannot observe its consumers. */
@@ -107,6 +106,10 @@ export class TelemetryReporter<Replica = ReplicaReport, Group = GroupReport, Cou
     if (this.#dueMs - this.#clock.monotonicMs() > this.#intervalMs) {
       this.#schedule(Math.max(this.#clock.monotonicMs(), this.#lastSentMs + this.#intervalMs));
     }
+  }
+
+  reportNow(): void {
+    this.#schedule(this.#clock.monotonicMs());
   }
 
   /** Sends a final report with everything that is pending. */
@@ -182,9 +185,7 @@ export class TelemetryReporter<Replica = ReplicaReport, Group = GroupReport, Cou
     const changedReplicas = replicas(max);
     const changedGroups = groups();
     const newEvents = events(max);
-    const mayHaveLoss =
-      changedReplicas.removed.length > 0 || newEvents.some(({ entry }) => entry.kind === 'replica.truncated');
-    const producers = this.#sources.producers?.(mayHaveLoss || max === Infinity);
+    const producers = this.#sources.producers?.(max === Infinity);
     const deliveries = this.#sources.deliveries?.() ?? [];
     const consumerSignals = this.#sources.consumerSignals?.();
     this.#lastSentMs = this.#clock.monotonicMs();

@@ -37,12 +37,13 @@ export class PartitionFiles {
   /** The prefix of this partition's line in a checkpoint file, such as `orders 0 `. */
   readonly #checkpointPrefix: string;
 
-  constructor(disk: Disk, logDir: string, topic: string, partition: number) {
+  /** `names` are the entries of the log directory, if the caller has listed them. */
+  constructor(disk: Disk, logDir: string, topic: string, partition: number, names?: readonly string[]) {
     this.#disk = disk;
     this.#logDir = logDir;
     this.#checkpointPrefix = `${topic} ${partition} `;
     const found = disk.isDirectory(logDir)
-      ? disk.list(logDir).find((name) => isPartitionDirectoryName(name, topic, partition))
+      ? (names ?? disk.list(logDir)).find((name) => isPartitionDirectoryName(name, topic, partition))
       : null;
     this.directory = `${logDir}/${found ?? `${topic}-${partition}`}`;
     this.exists = typeof found === 'string' && disk.isDirectory(this.directory);

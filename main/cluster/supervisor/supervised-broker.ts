@@ -5,6 +5,7 @@
 import type { BrokerCommand, BrokerReport, LedPartition } from '../../broker/contract.ts';
 import type { PowerLossOptions } from '../../core/faults.ts';
 import type { JournalEntry } from '../../core/journal.ts';
+import { waitAtMost } from '../../runtime/pause.ts';
 import type { ExitStatus, Processes } from '../../runtime/processes.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -52,6 +53,8 @@ export type SupervisedBrokerOptions = {
 /** How long a stopping broker may go without reporting progress before it is killed. */
 const stopTimeoutMs = 30_000;
 const powerLossTimeoutMs = 5000;
+/** A kill waits at most this long for the broker's latest acknowledgements. */
+const reportTimeoutMs = 50;
 
 export class SupervisedBroker {
   readonly #options: SupervisedBrokerOptions;
@@ -66,6 +69,7 @@ export class SupervisedBroker {
   /** The callers of `holdWrites` that wait for a report, by the number of their command. */
   readonly #holdWaiters = new Map<number, (partitions: readonly LedPartition[] | null) => void>();
   #holdNumber = 0;
+  readonly #reportWaiters: (() => void)[] = [];
 
   constructor(options: SupervisedBrokerOptions) {
     this.#options = options;
@@ -201,8 +205,17 @@ export class SupervisedBroker {
     this.#process?.notifyQuorumLost();
   }
 
+  /** A killed broker cannot report which client wrote its last records, so it is first asked for a report. */
   async kill(): Promise<void> {
     const process = this.#requireLiveProcess();
+    if (process.state === 'running' && process.send({ type: 'report' })) {
+      await waitAtMost(
+        this.#options.clock,
+        reportTimeoutMs,
+        new Promise<void>((resolve) => this.#reportWaiters.push(resolve)),
+      );
+      if (!process.isAlive) return void (await process.exited);
+    }
     this.#recordEvent({ kind: 'process.killed', brokerId: this.topologyEntry.id, pid: process.pid }, 'broker.kill');
     process.kill();
     await process.exited;
@@ -269,6 +282,9 @@ export class SupervisedBroker {
           this.#powerLost = { ...this.#powerLost, lostFiles: report.lostFiles, lostBytes: report.lostBytes };
         }
         return;
+      case 'telemetry':
+        for (const wake of this.#reportWaiters.splice(0)) wake();
+        return supervisor.onReport(report);
       default:
         return supervisor.onReport(report);
     }

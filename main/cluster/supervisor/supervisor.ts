@@ -20,9 +20,9 @@ import { readIssuedIds } from './issued-ids-file.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import { requireSupportedFault, withBrokerEngine, type ClusterEngines } from './cluster-engines.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { ClusterViewBuilder, idleWorkload } from '../view/cluster-view.ts';
+import type { ClusterViewBuilder } from '../view/cluster-view.ts';
+import { createInitialView } from './initial-view.ts';
 import { PreferredLeaderElection } from './preferred-leaders.ts';
-import { resolveBrokerTimeouts } from './profiles.ts';
 import { QuickRejoinControl } from './quick-rejoin-control.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
 import { SupervisedBroker, withoutLogAdvice } from './supervised-broker.ts';
@@ -127,26 +127,7 @@ export class Supervisor implements ClusterControlOperations {
       ]),
     );
     this.#writes = new WritePause(options.runtime.clock, () => this.#brokers.values());
-    const { eventsMax = 0 } = options;
-    this.view = new ClusterViewBuilder({
-      ...(Number.isInteger(eventsMax) && eventsMax > 0 ? { eventsMax } : {}),
-      clusterId: options.topology.clusterId,
-      bootstrap: clientBootstrapServers(options.topology),
-      secured: buildSecuredListenerView(options.topology, options.directory.tls, options.certificateEndsMs),
-      schemaRegistryUrl: schemaRegistryUrlOf(options.topology),
-      securedSchemaRegistryUrl: securedSchemaRegistryUrlOf(options.topology),
-      dataDir: options.directory.path,
-      profile: options.topology.profile,
-      engine: options.engines.describe(options.topology),
-      timeoutsMs: resolveBrokerTimeouts(options.topology.profile, options.topology.configs, options.topology.engine),
-      external: null,
-      ephemeral: options.ephemeral,
-      state: 'starting',
-      readyMs: null,
-      problem: null,
-      workload: idleWorkload,
-      faults: [],
-    });
+    this.view = createInitialView(options);
     this.#faults = new FaultControl({
       clock: options.runtime.clock,
       brokerIds: () => [...this.#brokers.keys()],
@@ -544,7 +525,7 @@ export class Supervisor implements ClusterControlOperations {
           ? report.events.map((event) => ({ ...event, controllerIds }))
           : report.events;
         this.view.applyTelemetry(brokerId, { ...report, events }, this.#options.runtime.clock.wallMs());
-        for (const entry of this.view.producers.takeDiscards()) this.record(entry);
+        for (const entry of this.view.producers.ledger.takeDiscards()) this.record(entry);
         return this.#notifyChange();
       }
     }

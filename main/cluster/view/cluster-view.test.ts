@@ -2,7 +2,8 @@
 
 import { beforeEach, expect, test } from 'vitest';
 import type { BrokerReport } from '../../broker/contract.ts';
-import { ClusterViewBuilder, idleWorkload } from './cluster-view.ts';
+import { ClusterViewBuilder } from './cluster-view.ts';
+import { idleWorkload } from './idle-workload.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 

@@ -17,12 +17,12 @@ import type {
   ProducerView,
   QuorumView,
   PackedTopicMetrics,
-  WorkloadView,
 } from '../../contract/views.ts';
 import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
 import { packPartitionMetrics } from '../../contract/partition-metrics.ts';
 import { partitionName } from '../../core/ids.ts';
 import { computeLinkCondition } from '../../core/link-conditions.ts';
+import type { ReadStoredBatches } from '../inspection/stored-batches.ts';
 import { buildGroupView, type PartitionLogRange } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
 import type { ObservedBrokerTelemetry, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
@@ -72,24 +72,9 @@ const metricUpdatesPerSecondMax = 5000;
 /** The minimum interval between updates of the producers, unless one is new or blocked. */
 const producersIntervalMs = 500;
 
-export const idleWorkload: WorkloadView = {
-  running: false,
-  topic: '',
-  targetPerSecond: 0,
-  sent: 0,
-  acknowledged: 0,
-  failed: 0,
-  consumed: 0,
-  acknowledgedPerSecond: 0,
-  consumedPerSecond: 0,
-  latencyP50Ms: null,
-  latencyP99Ms: null,
-  unavailableForMs: null,
-  lastError: null,
-};
-
 export class ClusterViewBuilder {
   #facts: ClusterFacts;
+  readonly #readBatches: ReadStoredBatches | undefined;
   /** The brokers and the dedicated controllers. */
   readonly #brokers = new Map<number, KnownBroker>();
   readonly #topics = new Map<string, TopicReport>();
@@ -101,6 +86,8 @@ export class ClusterViewBuilder {
    */
   readonly #recentGroups = new Map<string, number>();
   readonly producers = new KnownProducers({
+    readBatches: (replica, offset, bytesMax) => this.#readBatches?.(replica, offset, bytesMax) ?? null,
+    replicaOf: (id, topic, partition) => this.#brokers.get(id)?.replicas.get(partitionName(topic, partition)),
     assignmentOf: (topic, partition) => this.#partitions.get(partitionName(topic, partition))?.report,
     isReachable: (brokerId) =>
       this.#brokers.get(brokerId)?.isWorking === true &&
@@ -141,7 +128,9 @@ export class ClusterViewBuilder {
   readonly #partitionsWithNewMetrics = new Set<string>();
   #metricsPublishedMs = -Infinity;
 
-  constructor(facts: ClusterFacts) {
+  /** Only a local cluster has `readBatches`. */
+  constructor(facts: ClusterFacts, readBatches?: ReadStoredBatches) {
+    this.#readBatches = readBatches;
     this.#facts = facts;
   }
 
@@ -241,6 +230,7 @@ export class ClusterViewBuilder {
       this.#monotonicMs = Math.max(this.#monotonicMs, monotonicMs);
       this.#wallMs = Math.max(this.#wallMs, wallMs);
     }
+    if (this.#readBatches) for (const event of events) this.producers.ledger.addEvent(event);
     this.#events.add(events, this.#facts.eventsMax);
   }
 
@@ -279,7 +269,8 @@ export class ClusterViewBuilder {
     if (broker === undefined) return;
     this.#monotonicMs = Math.max(this.#monotonicMs, report.monotonicMs);
     this.#wallMs = Math.max(this.#wallMs, wallMs);
-    this.addEvents(this.producers.apply(brokerId, report, wallMs));
+    this.addEvents(report.events);
+    this.producers.apply(brokerId, report, wallMs);
     if (broker.setQuorum(report.quorum)) this.#quorumChanged = true;
     broker.recordCounters(report.monotonicMs, report.counters);
     this.#changes.brokers.touch(brokerId);

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ProducerReport, WriteOutcome } from '../../broker/contract.ts';
 import { maxRememberedProducers } from '../../contract/producer-views.ts';
+import { findPauses } from '../../contract/waits.ts';
+import { atLeast, between, exactly, upTo } from '../../core/interval.ts';
+import { maxObservedProducers } from '../../core/own-clients.ts';
 import { KnownProducers } from './known-producers.ts';
 
 type Sent = Partial<WriteOutcome>;
@@ -10,29 +13,26 @@ type Changes = Partial<ProducerReport> & { readonly sent?: readonly Sent[] };
 function setUp({ software = 'librdkafka', acks = -1, isFrozen = false } = {}) {
   const leaders = [1, 2];
   const down = new Set<number>();
-  const removed = new Set<number>();
   const producers = new KnownProducers({
     assignmentOf: (_, partition) => {
       const leader = leaders[partition];
-      return leader === undefined ? undefined : { leader, replicas: [1, 2, 3].filter((id) => !removed.has(id)) };
+      return leader === undefined ? undefined : { leader, leaderEpoch: 0, replicas: [1, 2, 3] };
     },
+    replicaOf: () => undefined,
+    readBatches: () => null,
     isReachable: (brokerId) => brokerId >= 0 && !down.has(brokerId),
     isRefusing: () => !isFrozen,
   });
   const at = (nowMs: number) => producers.update(nowMs)[0];
   const apply = (monotonicMs: number, brokerId: number, changes: Partial<Parameters<KnownProducers['apply']>[1]>) =>
-    producers.apply(
-      brokerId,
-      { monotonicMs, producers: [], events: [], replicas: [], removedReplicas: [], ...changes },
-      monotonicMs,
-    );
+    producers.apply(brokerId, { monotonicMs, producers: [], removedReplicas: [], ...changes }, monotonicMs);
   const send = (atMs: number, brokerId: number, { sent = [], ...changes }: Changes) => {
-    const plain = { kind: 'accepted', partition: 0, records: 1, error: null, offsets: [], ids: null } as const;
+    const plain = { kind: 'accepted', partition: 0, records: 1, error: null, ids: null } as const;
     const times = { createdWallMs: atMs, receivedMs: atMs, atMs };
     const outcomes = sent.map((each) => ({ ...plain, ...times, isFirstError: 'error' in each, ...each }));
     const failedRequests = outcomes.filter(({ isFirstError }) => isFirstError).length;
     const client = { clientId: 'checkout', topic: 'orders', acks, software, isConnected: true };
-    apply(atMs, brokerId, { producers: [{ ...client, failedRequests, outcomes, ...changes }] });
+    apply(atMs, brokerId, { producers: [{ ...client, failedRequests, outcomes, receipts: [], ...changes }] });
   };
   const report = (nowMs: number, brokerId: number, changes: Changes) => {
     send(nowMs, brokerId, changes);
@@ -55,19 +55,12 @@ function setUp({ software = 'librdkafka', acks = -1, isFrozen = false } = {}) {
     for (const lookupMs of timesMs)
       apply(lookupMs, 2, { producers: [{ clientId: 'checkout', topic: 'orders', lookupMs }] });
   };
-  const costs = () => producers.findCosts(0, Infinity);
-  return { producers, leaders, down, removed, at, apply, send, report, writeSteadily, failOver, lookUp, costs };
+  const costs = () => {
+    const { blocks, ...others } = producers.findCosts(0, Infinity);
+    return { ...others, pauses: blocks.flatMap(({ waits }) => findPauses(waits)) };
+  };
+  return { producers, leaders, down, at, send, report, writeSteadily, failOver, lookUp, costs };
 }
-
-const truncation = {
-  id: 'broker-1:1',
-  source: 'broker-1',
-  sequence: 1,
-  wallMs: 0,
-  monotonicMs: 0,
-  cause: null,
-  entry: { kind: 'replica.truncated', topic: 'orders', partition: 0, from: 17, to: 10, leaderEpoch: 1 },
-} as const;
 
 const refusal = (ids: number[], createdWallMs: number): Sent => ({
   kind: 'retriable',
@@ -221,11 +214,11 @@ test('a producer with nothing to send during an outage has no pause', () => {
   expect(costs().pauses).toEqual([]);
 });
 
-test('the pause is a lower bound if a steady producer may have dropped its oldest records', () => {
+test('the pause is an interval if a steady producer may have dropped its oldest records', () => {
   const { report, failOver, costs } = setUp();
   failOver();
   report(12_000, 2, { sent: [{ createdWallMs: 9000 }] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 9000, toMs: 12_000, bound: 'minimum', mayHaveExpired: true }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 12_000, durationMs: between(3000, 11_000) }]);
 });
 
 test('timestamps that the application has set in the past do not make a pause', () => {
@@ -239,7 +232,7 @@ test('a client that stamps each attempt again is paused from its first search fo
   failOver();
   lookUp(4000, 4300, 4900, 6100);
   report(8500, 2, { sent: [{}] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 4000, toMs: 8500, bound: 'minimum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 4000, durationMs: atLeast(4500) }]);
 });
 
 test('a search for the leader is a pause even after a planned handover', () => {
@@ -248,18 +241,18 @@ test('a search for the leader is a pause even after a planned handover', () => {
   leaders[0] = 2;
   lookUp(1100, 1400);
   report(2000, 2, { sent: [{}] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 1100, toMs: 2000, bound: 'minimum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 1100, durationMs: atLeast(900) }]);
 });
 
-test('a frozen broker that resumes corrects the upper bound of a pause with the first attempt', () => {
+test('the first attempt that a resumed broker finds belongs to the pause that its retry has ended', () => {
   const { report, down, failOver, lookUp, costs } = setUp({ software: 'sarama', isFrozen: true });
   failOver();
   lookUp(4700);
   report(5000, 2, { sent: [{}] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 5000, bound: 'maximum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 5000, durationMs: atLeast(300) }]);
   down.delete(1);
   expect(report(11_000, 1, { sent: [{ kind: 'abandoned', createdWallMs: 1700 }] })?.blockedMs).toBe(0);
-  expect(costs().pauses).toMatchObject([{ fromMs: 1700, toMs: 5000, bound: 'minimum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 5000, durationMs: atLeast(300) }]);
 });
 
 test('a record counts as retried once, however often it is rejected and however it is batched', () => {
@@ -269,7 +262,7 @@ test('a record counts as retried once, however often it is rejected and however 
   report(2100, 1, { sent: [refusal([1, 2, 3], 1100)] });
   report(3100, 1, { sent: [{ records: 4, ids: [1, 2, 3, 4], createdWallMs: 1100 }] });
   expect(costs()).toMatchObject({
-    pauses: [{ fromMs: 1100, toMs: 3100, bound: 'exact' }],
+    pauses: [{ fromMs: 1100, durationMs: exactly(2000) }],
     rejections: [
       { requests: 2, retried: 2, unconfirmed: 0, final: 0 },
       { requests: 1, retried: 1, unconfirmed: 0, final: 0 },
@@ -283,7 +276,7 @@ test('a long backoff between two attempts does not split a pause', () => {
   at(4000);
   report(5000, 1, { sent: [refusal([1], 5000)] });
   report(5100, 1, { sent: [{ ids: [2] }] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 100, toMs: 5000, bound: 'minimum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 100, durationMs: atLeast(4900) }]);
 });
 
 test('a record with a retriable error that is never sent again is not counted as retried', () => {
@@ -296,17 +289,6 @@ test('a record with a retriable error that is never sent again is not counted as
   }
 });
 
-test('a truncation loses no record that was sent again, and marks the acknowledgements that may not have arrived', () => {
-  const { apply, report, failOver } = setUp({ acks: 1, isFrozen: true });
-  failOver();
-  report(5000, 2, { sent: [{ records: 2, ids: [7, 8], offsets: [10, 12] }] });
-  const abandoned = { kind: 'abandoned', records: 3, ids: [7, 8, 9], offsets: [14, 17] } as const;
-  report(11_000, 1, { sent: [{ records: 4, offsets: [10, 14] }, abandoned] });
-  expect(apply(11_100, 1, { events: [truncation] })).toMatchObject([
-    { entry: { acknowledged: [{ clientId: 'checkout', records: 5, uncertain: 1 }] } },
-  ]);
-});
-
 test('a late acknowledgement on an open connection neither ends nor makes a pause if the record was sent again', () => {
   const { report, down, failOver, costs } = setUp({ acks: 1, isFrozen: true });
   failOver();
@@ -317,83 +299,14 @@ test('a late acknowledgement on an open connection neither ends nor makes a paus
   expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 5000 }]);
 });
 
-test('an acknowledgement that comes after the producer’s own timeout is no certain loss, even on an open connection', () => {
-  const { apply, report, failOver } = setUp({ software: 'apache-kafka-java', acks: 1, isFrozen: true });
-  failOver();
-  const late = { records: 2, ids: [7, 8], createdWallMs: 1000, offsets: [10, 12] };
-  const timely = { ids: [9], createdWallMs: 5800, offsets: [12, 13] };
-  report(7000, 1, { sent: [late, timely], timeoutMs: 2000 });
-  expect(apply(7100, 1, { events: [truncation] })).toMatchObject([
-    { entry: { acknowledged: [{ records: 3, uncertain: 2 }] } },
-  ]);
-});
-
-test('the copies of a record that a client sent again on the same connection are not certain losses', () => {
-  const { apply, report, failOver } = setUp({ software: '', acks: 1, isFrozen: true });
-  failOver();
-  const copies = [0, 1, 2].map((index) => ({
-    ids: [7],
-    createdWallMs: 1000 + 3000 * index,
-    offsets: [10 + index, 11 + index],
-  }));
-  report(11_000, 1, { sent: copies });
-  expect(apply(11_100, 1, { events: [truncation] })).toMatchObject([
-    { entry: { acknowledged: [{ records: 3, uncertain: 3 }] } },
-  ]);
-});
-
-test('the event of a new leader lists the acknowledged records that it lacks', () => {
-  const { apply, report } = setUp({ acks: 1 });
-  report(100, 1, { sent: [{ records: 7, offsets: [10, 17] }] });
-  const entry = { kind: 'replica.leading', topic: 'orders', partition: 0, leaderEpoch: 1, logEndOffset: 15 } as const;
-  expect(apply(2000, 2, { events: [{ ...truncation, entry }] })).toMatchObject([
-    { entry: { unreplicated: [{ clientId: 'checkout', records: 2 }] } },
-  ]);
-});
-
-function takeover(leaderEpoch: number, logEndOffset: number) {
-  const entry = { kind: 'replica.leading', topic: 'orders', partition: 0, leaderEpoch, logEndOffset } as const;
-  return { events: [{ ...truncation, entry }] };
-}
-
-test.each(['before', 'after'])(
-  'a removed leader discards the records that its successor lacks, if the takeover is reported %s the removal',
-  (order) => {
-    const { producers, removed, apply, report } = setUp({ acks: 1 });
-    apply(0, 1, takeover(0, 0));
-    if (order === 'before') apply(100, 2, takeover(1, 15));
-    report(100, 1, { sent: [{ records: 7, offsets: [10, 17] }] });
-    apply(200, 1, { removedReplicas: ['orders-0'] });
-    if (order === 'after') apply(300, 2, takeover(1, 15));
-    apply(400, 3, takeover(2, 40));
-    // A replica whose disk has failed is closed too, but stays assigned.
-    expect(producers.takeDiscards()).toEqual([]);
-    removed.add(1);
-    expect(producers.takeDiscards()).toMatchObject([
-      { brokerId: 1, from: 17, to: 15, acknowledged: [{ clientId: 'checkout', records: 2, uncertain: 0 }] },
-    ]);
-    expect(producers.takeDiscards()).toEqual([]);
-  },
-);
-
-test('a removed leader discards nothing if its successor has every acknowledged record', () => {
-  const { producers, removed, apply, report } = setUp({ acks: 1 });
-  apply(0, 1, takeover(0, 0));
-  report(100, 1, { sent: [{ records: 7, offsets: [10, 17] }] });
-  apply(200, 2, takeover(1, 17));
-  apply(200, 1, { removedReplicas: ['orders-0'] });
-  removed.add(1);
-  expect(producers.takeDiscards()).toEqual([]);
-});
-
 test('the time between a record that the producer gave up on and its next record is no pause', () => {
   const { report, costs } = setUp();
   for (const nowMs of [100, 2000, 4800]) report(nowMs, 1, { sent: [refusal([1], 100)] });
   report(5400, 1, { sent: [refusal([2], 5400)] });
   report(6200, 1, { sent: [{ ids: [2], createdWallMs: 5400 }] });
   expect(costs().pauses).toMatchObject([
-    { fromMs: 100, toMs: 4800, bound: 'minimum' },
-    { fromMs: 5400, toMs: 6200, bound: 'minimum' },
+    { fromMs: 100, durationMs: exactly(4700) },
+    { fromMs: 5400, durationMs: exactly(800) },
   ]);
 });
 
@@ -417,7 +330,7 @@ test.each([
   at(1100);
   leaders[0] = 2;
   report(9000, 2, { clientId, sent: [{ createdWallMs: 1100, receivedMs: 8700 }] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 8700, toMs: 9000, bound: 'minimum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 8700, durationMs: atLeast(300) }]);
 });
 
 test('a record counts as retried if the new leader reports its retry before the old one reports its rejection', () => {
@@ -430,31 +343,26 @@ test('a record counts as retried if the new leader reports its retry before the 
 });
 
 test.each([
-  ['rejected', 'INVALID_PRODUCER_EPOCH'],
-  ['abandoned', null],
-] as const)('a request that is %s after it waited for an unreachable leader gives an upper bound', (kind, error) => {
-  const { at, report, down, writeSteadily, costs } = setUp({ isFrozen: true });
-  writeSteadily();
-  down.add(1);
-  at(1000);
-  down.delete(1);
-  report(7000, 1, { sent: [{ kind, error, createdWallMs: 1100 }, {}] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 1100, toMs: 7000, bound: 'maximum' }]);
-});
-
-test('an acknowledgement that is still in flight at a truncation is a possible loss', () => {
-  const { apply, report } = setUp({ acks: 1 });
-  report(100, 1, { sent: [{ kind: 'waiting', records: 0, offsets: [14, 17] }] });
-  expect(apply(100, 1, { events: [truncation] })).toMatchObject([
-    { entry: { acknowledged: [{ records: 3, uncertain: 3 }] } },
-  ]);
-});
+  ['rejected', 'INVALID_PRODUCER_EPOCH', 5900],
+  ['abandoned', null, 6000],
+] as const)(
+  'a request that is %s after it waited for an unreachable leader gives an upper bound',
+  (kind, error, most) => {
+    const { at, report, down, writeSteadily, costs } = setUp({ isFrozen: true });
+    writeSteadily();
+    down.add(1);
+    at(1000);
+    down.delete(1);
+    report(7000, 1, { sent: [{ kind, error, createdWallMs: 1100 }, {}] });
+    expect(costs().pauses).toMatchObject([{ durationMs: upTo(most) }]);
+  },
+);
 
 test('a slow write of a client that stamps each attempt is a lower bound, because the client may have timed out', () => {
   const { report, writeSteadily, costs } = setUp({ software: 'sarama' });
   writeSteadily();
   report(6000, 1, { sent: [{ createdWallMs: 1100 }] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 1100, toMs: 6000, bound: 'minimum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 1100, durationMs: atLeast(4900) }]);
 });
 
 test('a record that is sent again but never accepted counts as rejected in every view, until it is accepted', () => {
@@ -490,15 +398,7 @@ test('a request that a client abandoned during a freeze gives an upper bound', (
   down.delete(1);
   expect(report(9000, 1, { sent: [{ kind: 'abandoned', createdWallMs: 4100 }] })?.isBlockAssumed).toBe(true);
   expect(at(13_000)).toMatchObject({ lastBlockedMs: 4900, isLastBlockMaximum: true });
-  expect(costs().pauses).toMatchObject([{ fromMs: 4100, toMs: 9000, bound: 'maximum' }]);
-});
-
-test('a search for the leader gives an upper bound if the next record of the client is newer', () => {
-  const { report, failOver, lookUp, costs } = setUp({ isFrozen: true });
-  failOver();
-  lookUp(2500, 3500, 5000, 8000);
-  report(10_400, 2, { sent: [{}] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 10_400, bound: 'maximum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 4100, durationMs: upTo(4900) }]);
 });
 
 test('an abandoned request that is older than the accepted records turns their pause into an upper bound', () => {
@@ -507,15 +407,15 @@ test('an abandoned request that is older than the accepted records turns their p
   report(6000, 2, { sent: [{ createdWallMs: 5000 }] });
   down.delete(1);
   report(7000, 1, { sent: [{ kind: 'abandoned', createdWallMs: 1100 }] });
-  expect(costs().pauses).toMatchObject([{ fromMs: 1100, toMs: 6000, bound: 'maximum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 6000, durationMs: between(1000, 5000) }]);
 });
 
-test('a request that is abandoned amid retriable errors leaves the pause a lower bound', () => {
+test('a request that is abandoned amid retriable errors counts as waiting until its connection closes', () => {
   const { at, report, costs } = setUp();
   report(2000, 1, { sent: [refusal([1], 1000)] });
   report(3000, 1, { sent: [{ kind: 'abandoned', createdWallMs: 1500 }] });
   at(7000);
-  expect(costs().pauses).toMatchObject([{ fromMs: 1000, toMs: 3000, bound: 'minimum' }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 1000, durationMs: exactly(2000) }]);
 });
 
 test.each([
@@ -527,8 +427,8 @@ test.each([
   lookUp(...attemptsMs, nextRecordMs);
   report(nextRecordMs + 300, 2, { sent: [{}] });
   expect(costs().pauses).toMatchObject([
-    { fromMs: 1100, toMs: attemptsMs.at(-1), bound: 'minimum', mayHaveExpired: true },
-    { fromMs: nextRecordMs, toMs: nextRecordMs + 300, bound: 'minimum' },
+    { fromMs: 1100, toMs: attemptsMs.at(-1), durationMs: { most: null } },
+    { fromMs: nextRecordMs, durationMs: atLeast(300) },
   ]);
 });
 
@@ -537,12 +437,21 @@ test('a search that no write follows is still a pause', () => {
   failOver();
   lookUp(1100, 1350, 1600);
   at(20_000);
-  expect(costs().pauses).toMatchObject([{ fromMs: 1100, toMs: 1600, mayHaveExpired: true }]);
+  expect(costs().pauses).toMatchObject([{ fromMs: 1100, durationMs: atLeast(500) }]);
 });
 
 test('a producer that delivers the oldest record of an outage is not suspected of dropping any', () => {
   const { report, failOver, costs } = setUp();
   failOver();
   report(12_000, 2, { sent: [{ createdWallMs: 1900 }] });
-  expect(costs().pauses.map(({ mayHaveExpired }) => mayHaveExpired)).toEqual([undefined]);
+  expect(costs().pauses.map(({ durationMs }) => durationMs)).toEqual([exactly(10_100)]);
+});
+
+test('the costs are incomplete once there are more producers than the account follows', () => {
+  const { send, costs } = setUp();
+  for (let index = 0; index < maxObservedProducers; index++)
+    send(100, 1, { clientId: `client-${index}`, sent: [refusal([1], 100)] });
+  expect([costs().isComplete, costs().rejections.length]).toEqual([true, maxObservedProducers]);
+  send(200, 1, { clientId: 'one-more', sent: [refusal([1], 200)] });
+  expect(costs().isComplete).toBe(false);
 });

@@ -2,34 +2,29 @@
 // stage, Flow, the Producers screen and the results of failures all read it. No clock is read.
 
 import type { ProducerReport, TopicLookup, WriteOutcome } from '../../broker/contract.ts';
-import type { ProducerAccount, ProducerCosts, WritePause } from '../../contract/producer-views.ts';
+import type { ProducerAccount, ProducerCosts, Wait, WritePath } from '../../contract/producer-views.ts';
 import type { ProducerView } from '../../contract/views.ts';
+import { findPauses, toPublicPause } from '../../contract/waits.ts';
 import { copiesInputTimestamps, keepsTimestamps } from '../../core/client-libraries.ts';
-import type { AcknowledgedLoss, JournalEntry, JournalEvent } from '../../core/journal.ts';
-import { demoClientId, isBuiltInProducerClientId } from '../../core/own-clients.ts';
+import { isExact, type Interval } from '../../core/interval.ts';
+import { demoClientId, isBuiltInProducerClientId, maxObservedProducers } from '../../core/own-clients.ts';
 import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import { setBounded } from '../../core/set-bounded.ts';
-import { AcknowledgedOffsets, type AcknowledgedRange } from './acknowledged-offsets.ts';
 import type { ObservedBrokerTelemetry } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
-import { FormerLeaders } from './former-leaders.ts';
-import { PartitionWrites, recentMs, steadyMs, type MeasuredPause, type ProducerEvidence } from './partition-writes.ts';
+import { PartitionWrites, recentMs, steadyMs, type Block, type ProducerEvidence } from './partition-writes.ts';
 import { ProducerHistory } from './producer-history.ts';
 import type { CountedRejection } from './rejected-records.ts';
+import { WriteLedger, type LedgerSurroundings } from './write-ledger.ts';
 
-export type ProducerSurroundings = {
-  /** Returns a partition's replicas and its leader, which is −1 if it has none. Undefined if the partition does not exist. */
-  assignmentOf(
-    topic: string,
-    partition: number,
-  ): { readonly leader: number; readonly replicas: readonly number[] } | undefined;
+export type ProducerSurroundings = LedgerSurroundings & {
   /** Whether a broker is working and not cut off from clients. */
   isReachable(brokerId: number): boolean;
   /** Whether a broker's process is gone, so that connections to it are refused, while another broker is reachable. */
   isRefusing(brokerId: number): boolean;
 };
 
-type Telemetry = Pick<ObservedBrokerTelemetry, 'monotonicMs' | 'producers' | 'events' | 'replicas' | 'removedReplicas'>;
+type Telemetry = Pick<ObservedBrokerTelemetry, 'monotonicMs' | 'producers' | 'removedReplicas'>;
 
 type KnownProducer = {
   readonly partitions: Map<number, PartitionWrites>;
@@ -48,14 +43,13 @@ type KnownProducer = {
   rejectedRecords: number;
   lastError: string | null;
   /** The pauses of the latest failure. */
-  lastPauses: Set<MeasuredPause>;
+  lastPauses: readonly Wait[];
 };
 
 /** A silent producer, and the duration of its last block, stay listed for this long. */
 const listedMs = 60_000;
-const producersMax = 500;
 /** Beyond these numbers, the oldest entries are dropped. */
-const pausesMax = 5000;
+const blocksMax = 20_000;
 const rejectionsMax = 20_000;
 const lookupsMax = 1000;
 const clockSamplesMax = 30;
@@ -66,96 +60,51 @@ const usualAgeMs = { min: -250, max: 1500 };
 
 export class KnownProducers implements ProducerAccount {
   readonly history = new ProducerHistory();
+  readonly ledger: WriteLedger;
   readonly #producers = new Map<string, KnownProducer>();
   readonly #surroundings: ProducerSurroundings;
-  /** The offsets that were acknowledged with acks=1, by partition name and broker id. */
-  readonly #acknowledged = new Map<string, AcknowledgedOffsets>();
-  readonly #formerLeaders = new FormerLeaders();
-  readonly #pauses = new Map<MeasuredPause, Pick<WritePause, 'clientId' | 'topic' | 'partition'>>();
+  readonly #blocks = new Map<Block, WritePath>();
   readonly #rejections: CountedRejection[] = [];
   /** Samples of the wall clock minus the monotonic clock. Each is too large by the time that its report took. */
   readonly #clockOffsetsMs: number[] = [];
-  readonly #brokerIds = new Set<number>();
+  /** The last time at which a producer's writes were left out, because there were too many producers. */
+  #unobservedMs = -Infinity;
   #nowMs = 0;
 
   constructor(surroundings: ProducerSurroundings) {
     this.#surroundings = surroundings;
+    this.ledger = new WriteLedger(surroundings);
   }
 
-  /**
-   * Takes a broker's report, which arrived at `wallMs`. Returns its events, with the acknowledged records that each
-   * truncation has lost and that each new leader lacks.
-   */
-  apply(
-    brokerId: number,
-    { monotonicMs, producers, events, replicas, removedReplicas }: Telemetry,
-    wallMs: number,
-  ): readonly JournalEvent[] {
-    if (producers === undefined) return events;
-    this.#brokerIds.add(brokerId);
+  /** Takes a broker's report, which arrived at `wallMs`. */
+  apply(brokerId: number, { monotonicMs, producers, removedReplicas }: Telemetry, wallMs: number): void {
+    if (producers === undefined) return;
     if (this.#clockOffsetsMs.push(wallMs - monotonicMs) > clockSamplesMax) this.#clockOffsetsMs.shift();
     for (const report of producers) {
       if ('lookupMs' in report) this.#addLookup(report);
+      else if ('unobservedMs' in report) this.#unobservedMs = monotonicMs;
       else this.#addReport(brokerId, report, monotonicMs);
     }
-    const counted = events.map((event) => {
-      const { entry } = event;
-      if (entry.kind === 'replica.leading') {
-        this.#formerLeaders.addTakeover(brokerId, entry);
-        const unreplicated = this.#countUnreplicated(brokerId, entry.topic, entry.partition, entry.logEndOffset);
-        return unreplicated?.length === 0 ? event : { ...event, entry: { ...entry, unreplicated } };
-      }
-      if (entry.kind !== 'replica.truncated') return event;
-      const offsets = this.#acknowledged.get(replicaKey(entry.topic, entry.partition, brokerId));
-      return { ...event, entry: { ...entry, acknowledged: offsets === undefined ? [] : offsets.truncateTo(entry.to) } };
-    });
-    for (const { topic, partition, highWatermark } of this.#acknowledged.size > 0 ? replicas : []) {
-      const key = replicaKey(topic, partition, brokerId);
-      const offsets = this.#acknowledged.get(key);
-      offsets?.commit(highWatermark ?? 0);
-      if (offsets?.isEmpty) this.#acknowledged.delete(key);
-    }
-    for (const name of removedReplicas) this.#formerLeaders.closeReplica(brokerId, name);
-    return counted;
-  }
-
-  /** Returns a journal entry for each leader that a reassignment has removed together with acknowledged records. */
-  takeDiscards(): readonly JournalEntry[] {
-    const isReplica = (topic: string, partition: number, brokerId: number): boolean =>
-      this.#surroundings.assignmentOf(topic, partition)?.replicas.includes(brokerId) ?? false;
-    return this.#formerLeaders.takeRemoved(isReplica).flatMap(({ brokerId, successor }) => {
-      const { topic, partition, leaderEpoch, logEndOffset: to } = successor;
-      const key = replicaKey(topic, partition, brokerId);
-      const offsets = this.#acknowledged.get(key);
-      this.#acknowledged.delete(key);
-      if (offsets === undefined || !offsets.hasRecordsFrom(to)) return [];
-      const [from, acknowledged] = [offsets.endOffset, offsets.countFrom(to)];
-      return { kind: 'replica.discarded', brokerId, topic, partition, from, to, leaderEpoch, acknowledged } as const;
-    });
+    for (const name of removedReplicas) this.ledger.closeReplica(brokerId, name);
   }
 
   /** Removes the producers of a deleted topic, so that they are not listed for a new topic with the same name. */
   forgetTopic(topic: string): void {
     this.history.forgetTopic(topic);
-    this.#formerLeaders.forgetTopic(topic);
+    this.ledger.forgetTopic(topic);
     for (const [key, { latest }] of this.#producers) if (latest.topic === topic) this.#producers.delete(key);
-    for (const key of this.#acknowledged.keys()) if (key.startsWith(`${topic} `)) this.#acknowledged.delete(key);
-  }
-
-  hasAcknowledgedFrom(brokerId: number, topic: string, partition: number, offset: number): boolean {
-    return this.#acknowledged.get(replicaKey(topic, partition, brokerId))?.hasRecordsFrom(offset) ?? false;
   }
 
   findCosts(fromMs: number, toMs: number): ProducerCosts {
-    const pauses = [...this.#pauses]
-      .filter(([pause]) => pause.toMs > fromMs && pause.fromMs <= toMs && pause.toMs - pause.fromMs >= pauseMsMin)
-      .map(([pause, writer]) => ({ ...writer, ...pause }));
+    const blocks = [...this.#blocks]
+      .filter(([{ waits }]) => waits.some((wait) => wait.toMs > fromMs && wait.fromMs <= toMs))
+      .map(([{ waits }, path]) => ({ ...path, waits }));
     const rejections = new Map(
       this.#rejections.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).map((each) => [each, { ...each }]),
     );
     for (const { partitions } of this.#producers.values())
       for (const writes of partitions.values()) writes.rejected.addPending(rejections, this.#nowMs, writes.isBlocked);
-    return { pauses, rejections: [...rejections.values()] };
+    return { blocks, rejections: [...rejections.values()], isComplete: this.#unobservedMs < fromMs - recentMs };
   }
 
   /** Advances every producer to `nowMs`, and returns the views sorted by client id. */
@@ -174,9 +123,9 @@ export class KnownProducers implements ProducerAccount {
       const staleLeaders = [...partitions].flatMap(([partition, { staleLeader: brokerId, seenMs }]) =>
         brokerId !== null && nowMs - seenMs <= recentMs ? [{ partition, brokerId }] : [],
       );
-      const blockedMs = Math.round(nowMs - (block?.fromMs ?? nowMs));
-      const [lastPause] = [...producer.lastPauses].filter(({ toMs }) => nowMs - toMs < listedMs).sort(longestFirst);
-      const lastBlockedMs = lastPause === undefined ? 0 : lastPause.toMs - lastPause.fromMs;
+      const blockedMs = block?.most ?? 0;
+      const [lastPause] = producer.lastPauses.filter(({ toMs }) => nowMs - toMs < listedMs).sort(longestFirst);
+      const lastBlocked = lastPause && toPublicPause(lastPause.durationMs);
       views.push({
         clientId: latest.clientId,
         topic: latest.topic,
@@ -188,9 +137,9 @@ export class KnownProducers implements ProducerAccount {
         rejectedRecords,
         lastError,
         blockedMs: blockedMs < pauseMsMin ? 0 : blockedMs,
-        ...(block?.isAssumed ? { isBlockAssumed: true } : {}),
-        lastBlockedMs: lastBlockedMs < pauseMsMin ? null : Math.round(lastBlockedMs),
-        ...(lastPause?.bound === 'maximum' ? { isLastBlockMaximum: true } : {}),
+        ...(block !== null && !isExact(block) ? { isBlockAssumed: true } : {}),
+        lastBlockedMs: lastBlocked?.pauseMs ?? null,
+        ...(lastBlocked?.isPauseMaximum ? { isLastBlockMaximum: true } : {}),
         partitions: [...partitions.keys()].sort((one, other) => one - other),
         ...(staleLeaders.length === 0 ? {} : { staleLeaders }),
       });
@@ -198,8 +147,8 @@ export class KnownProducers implements ProducerAccount {
     return views.sort((one, other) => one.clientId.localeCompare(other.clientId, 'en'));
   }
 
-  /** Starts and ends the blocks of a producer's partitions, and returns the oldest one. A proven block takes precedence. */
-  #updatePartitions(producer: KnownProducer, nowMs: number): ReturnType<PartitionWrites['update']> {
+  /** Starts and ends the blocks of a producer's partitions, and returns the longest one. A proven block takes precedence. */
+  #updatePartitions(producer: KnownProducer, nowMs: number): Interval | null {
     const { assignmentOf, isReachable, isRefusing } = this.#surroundings;
     const evidence = evidenceOf(producer);
     const blocks = [...producer.partitions].flatMap(([partition, writes]) => {
@@ -214,24 +163,10 @@ export class KnownProducers implements ProducerAccount {
         producer.partitions.delete(partition);
       return block ?? [];
     });
-    const isProven = (block: (typeof blocks)[number]): boolean =>
-      !block.isAssumed && nowMs - block.fromMs >= pauseMsMin;
+    const provenMs = ({ least }: Interval): number => (least >= pauseMsMin ? least : 0);
     return (
-      blocks.sort((one, other) => Number(isProven(other)) - Number(isProven(one)) || one.fromMs - other.fromMs)[0] ??
-      null
+      blocks.sort((one, other) => provenMs(other) - provenMs(one) || (other.most ?? 0) - (one.most ?? 0))[0] ?? null
     );
-  }
-
-  #countUnreplicated(
-    leader: number,
-    topic: string,
-    partition: number,
-    logEndOffset: number,
-  ): readonly AcknowledgedLoss[] | null {
-    const counts = [...this.#brokerIds].map((id) =>
-      id === leader ? undefined : this.#acknowledged.get(replicaKey(topic, partition, id))?.countFrom(logEndOffset),
-    );
-    return counts.includes(null) ? null : counts.flatMap((each) => each ?? []);
   }
 
   #addLookup({ clientId, topic, lookupMs }: TopicLookup): void {
@@ -242,10 +177,10 @@ export class KnownProducers implements ProducerAccount {
 
   #addReport(brokerId: number, report: ProducerReport, nowMs: number): void {
     this.history.add(report, nowMs);
-    const producer = isBuiltInProducerClientId(report.clientId) ? null : this.#producerOf(report);
+    this.ledger.addReport(brokerId, report, nowMs);
+    const producer = isBuiltInProducerClientId(report.clientId) ? null : this.#producerOf(report, nowMs);
     for (const reported of report.outcomes) {
       if (producer === null) {
-        this.#addOffsets(brokerId, report, reported, undefined);
         // The workload measures its own pauses and retries, but only the brokers know which failures were rejections.
         const { kind, partition, error, atMs, records } = reported;
         if (report.clientId === demoClientId && kind === 'rejected' && error !== null)
@@ -264,7 +199,6 @@ export class KnownProducers implements ProducerAccount {
       const outcome: WriteOutcome = isIgnored ? { ...reported, kind: 'abandoned', error: null } : reported;
       if (reported.kind === 'accepted') producer.records += reported.records;
       if (reported.isStored || (isIgnored && reported.kind === 'accepted')) writes.rejected.markStored(reported);
-      this.#addOffsets(brokerId, report, outcome, writes.trackDelivery(brokerId, outcome, createdMs, report.timeoutMs));
       this.#addOutcome(brokerId, producer, writes, outcome, createdMs);
     }
     if (producer === null) return;
@@ -294,12 +228,11 @@ export class KnownProducers implements ProducerAccount {
     outcome: WriteOutcome,
     createdMs: number,
   ): void {
-    const { kind, partition, records, atMs, error, ids } = outcome;
-    const { clientId, topic, acks } = producer.latest;
+    const { kind, partition, records, atMs, error } = outcome;
+    const { clientId, topic } = producer.latest;
     if (kind === 'accepted') {
       writes.staleLeader = this.#surroundings.assignmentOf(topic, partition)?.leader === brokerId ? null : brokerId;
       writes.accept(brokerId, outcome, createdMs, evidenceOf(producer));
-      if (acks === 1 && ids !== null) writes.noteAccepted(brokerId, ids);
     } else if (kind === 'waiting' || kind === 'abandoned')
       writes.wait(brokerId, outcome, createdMs, evidenceOf(producer));
     if (error === null) return;
@@ -314,23 +247,6 @@ export class KnownProducers implements ProducerAccount {
     writes.reject(outcome, createdMs, evidenceOf(producer));
     rejection.final += records;
     producer.rejectedRecords += records;
-  }
-
-  #addOffsets(
-    brokerId: number,
-    { clientId, topic }: ProducerReport,
-    outcome: WriteOutcome,
-    stateOf: AcknowledgedRange['stateOf'],
-  ): void {
-    const { partition, offsets } = outcome;
-    if (offsets.length === 0) return;
-    const key = replicaKey(topic, partition, brokerId);
-    const known = this.#acknowledged.get(key) ?? new AcknowledgedOffsets();
-    this.#acknowledged.set(key, known);
-    for (let index = 0; index < offsets.length; index += 2) {
-      const [from = 0, to = 0] = offsets.slice(index, index + 2);
-      known.add({ clientId, from, to, ...(stateOf && { stateOf }) });
-    }
   }
 
   #rejectionOf(subject: Omit<CountedRejection, 'requests' | 'final' | 'unconfirmed' | 'retried'>): CountedRejection {
@@ -355,20 +271,24 @@ export class KnownProducers implements ProducerAccount {
     const known = producer.partitions.get(partition);
     if (known !== undefined) return known;
     const { clientId, topic } = producer.latest;
-    const writes = new PartitionWrites((pause) => {
-      setBounded(this.#pauses, pause, { clientId, topic, partition }, pausesMax);
-      if (pause.cause !== 'slow' && pause.toMs - pause.fromMs >= pauseMsMin) addToLastFailure(producer, pause);
+    const writes = new PartitionWrites((block) => {
+      setBounded(this.#blocks, block, { clientId, topic, partition }, blocksMax);
+      if (block.cause !== 'slow') addToLastFailure(producer, block);
     });
     producer.partitions.set(partition, writes);
     return writes;
   }
 
-  #producerOf(report: ProducerReport): KnownProducer | null {
+  #producerOf(report: ProducerReport, nowMs: number): KnownProducer | null {
     const key = `${report.topic} ${report.clientId}`;
     const known = this.#producers.get(key);
     if (known !== undefined) return known;
     // The closing of an idle connection does not bring back a producer that is no longer listed.
-    if (report.outcomes.length === 0 || this.#producers.size >= producersMax) return null;
+    if (report.outcomes.length === 0) return null;
+    if (this.#producers.size >= maxObservedProducers) {
+      this.#unobservedMs = nowMs;
+      return null;
+    }
     const producer: KnownProducer = {
       partitions: new Map(),
       brokerIds: new Set(),
@@ -382,17 +302,14 @@ export class KnownProducers implements ProducerAccount {
       failedRequests: 0,
       rejectedRecords: 0,
       lastError: null,
-      lastPauses: new Set(),
+      lastPauses: [],
     };
     this.#producers.set(key, producer);
     return producer;
   }
 }
 
-const replicaKey = (topic: string, partition: number, brokerId: number): string => `${topic} ${partition} ${brokerId}`;
-
-const longestFirst = (one: MeasuredPause, other: MeasuredPause): number =>
-  other.toMs - other.fromMs - (one.toMs - one.fromMs);
+const longestFirst = (one: Wait, other: Wait): number => other.toMs - other.fromMs - (one.toMs - one.fromMs);
 
 const areTimestampsCurrent = (ageMs: number): boolean => ageMs >= usualAgeMs.min && ageMs <= usualAgeMs.max;
 
@@ -402,6 +319,7 @@ function evidenceOf({ latest, usualAgeMs: ageMs, copiesTimestamps, lookupsMs }: 
     hasExactTimestamps: isCurrent && keepsTimestamps(latest.software, latest.clientId),
     copiesTimestamps: !isCurrent,
     usualWaitMs: isCurrent ? Math.max(0, ageMs ?? 0) : 0,
+    timeoutMs: latest.timeoutMs ?? Infinity,
     lookupsMs,
   };
 }
@@ -410,9 +328,10 @@ function evidenceOf({ latest, usualAgeMs: ageMs, copiesTimestamps, lookupsMs }: 
  * Overlapping pauses of several partitions belong to the same failure. So does a pause in its aftermath without the loss
  * of a leader, as when a resumed broker rejects the waiting requests. Only the longest and the latest pause are kept.
  */
-function addToLastFailure(producer: KnownProducer, pause: MeasuredPause): void {
-  const gapMsMax = pause.cause === 'lostLeader' ? 0 : aftermathMs;
-  const known = [...producer.lastPauses].sort(longestFirst);
-  const isSameFailure = known.some(({ toMs }) => pause.fromMs - toMs < gapMsMax);
-  producer.lastPauses = new Set([...(isSameFailure ? known.slice(0, 1) : []), pause]);
+function addToLastFailure(producer: KnownProducer, { waits, cause }: Block): void {
+  const [pause] = findPauses(waits).toSorted(longestFirst);
+  if (pause === undefined) return;
+  const known = producer.lastPauses.toSorted(longestFirst);
+  const isSameFailure = known.some(({ toMs }) => pause.fromMs - toMs < (cause === 'lostLeader' ? 0 : aftermathMs));
+  producer.lastPauses = [...(isSameFailure ? known.slice(0, 1) : []), pause];
 }

@@ -3,8 +3,8 @@
 
 export type Search = { readonly fromMs: number; readonly toMs: number };
 
-/** The longest pause after the first request of a search. librdkafka and Java repeat their request about every second. */
-const firstGapMs = { keptTimestamps: 1500, others: 700 };
+/** The longest pause after the first request of a search. */
+const gapMsMin = 700;
 /** A client's backoff doubles, and its jitter adds to that. */
 const growthMax = 3;
 const gapMsMax = 10_000;
@@ -18,9 +18,7 @@ const lastGapMsMin = 3000;
 export function findSearches(
   lookupsMs: readonly number[],
   toMs: number,
-  keepsTimestamps: boolean,
 ): { readonly ended: readonly Search[]; readonly openSinceMs: number } {
-  const gapMsMin = keepsTimestamps ? firstGapMs.keptTimestamps : firstGapMs.others;
   const ended: Search[] = [];
   let [firstMs, lastMs, allowedMs] = [Infinity, -Infinity, 0];
   for (const atMs of [...lookupsMs, toMs]) {
@@ -28,11 +26,7 @@ export function findSearches(
     if (gapMs > allowedMs) {
       if (lastMs > firstMs) ended.push({ fromMs: firstMs, toMs: lastMs });
       [firstMs, allowedMs] = [atMs, gapMsMin];
-    } else
-      allowedMs =
-        !keepsTimestamps && gapMs >= lastGapMsMin
-          ? gapMsMin
-          : Math.min(gapMsMax, Math.max(allowedMs, growthMax * gapMs));
+    } else allowedMs = gapMs >= lastGapMsMin ? gapMsMin : Math.min(gapMsMax, Math.max(allowedMs, growthMax * gapMs));
     lastMs = atMs;
   }
   return { ended, openSinceMs: firstMs < toMs ? firstMs : Infinity };

@@ -1,37 +1,38 @@
 // Gathers the evidence about one episode, and builds its result.
 
 import type { Episode, FailureResultView } from '../../contract/episode-views.ts';
-import type { ProducerAccount } from '../../contract/producer-views.ts';
-import type { JournalEvent, PartitionView } from '../../contract/views.ts';
+import type { ProducerAccount, Wait, WritePath } from '../../contract/producer-views.ts';
+import type { JournalEvent } from '../../contract/views.ts';
+import { findPauses, seenWait } from '../../contract/waits.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
-import { demoClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
+import { none, sumIntervals, unknown } from '../../core/interval.ts';
+import { demoClientId, isBuiltInProducerClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import { aftermathMs } from '../../core/pauses.ts';
 import { ClientPaths } from './client-paths.ts';
-import { listClientResults } from './client-results.ts';
+import { buildWriterRow, compareHarm, listGroupRows, type WriterEvidence } from './client-results.ts';
 import { isRepeatable } from './episode-drill.ts';
-import { isTruncation } from './episode-input.ts';
 import { nodesOf, userTopicsOf, type ClusterState, type EpisodeJournal } from './episode-journal.ts';
-import { describeEpisodeResult, findOpenBlocks, type EpisodeEvidence } from './episode-result.ts';
-import { findLongestPauseMs } from './episodes.ts';
+import { describeEpisodeResult, findOpenBlocks } from './episode-result.ts';
 import type { GroupStalls } from './group-stalls.ts';
-import {
-  countAcknowledgedLosses,
-  findRemovedLeaders,
-  hasUncheckedLeader,
-  isDiskFailureAccounted,
-  isHandoverSafe,
-  sumProducerCosts,
-} from './producer-costs.ts';
 
 type ResultSources = {
   readonly journal: EpisodeJournal;
   readonly account: ProducerAccount;
   readonly stalls: GroupStalls;
   readonly drillSteps: readonly JournalEvent[];
+  readonly state: ClusterState;
+  readonly nowMs: number;
+  /** The start of the next episode, or Infinity. */
+  readonly nextEpisodeMs: number;
 };
 
 /** A failure that follows a drill's step within this time was caused by it. */
 const stepEffectMs = 2000;
+/** A write that was already in flight can have waited this long before the failure. Any earlier wait has another cause. */
+const leadMs = 1000;
+/** If no broker saw this much of a pause, the producer may have given up on the records from that time. */
+const unseenMsMax = 1400;
 
 /**
  * Returns null if the user caused none of the episode's failures, none of the user's records were at risk, and no
@@ -39,10 +40,26 @@ const stepEffectMs = 2000;
  */
 export function buildFailureResult(
   episode: Episode,
-  state: ClusterState,
-  { journal, account, stalls, drillSteps }: ResultSources,
-  nowMs: number,
-): Omit<FailureResultView, 'isFinal'> | null {
+  sources: ResultSources,
+  isFinal: boolean,
+): FailureResultView | null {
+  const { journal, account, stalls, drillSteps, state, nowMs } = sources;
+  // The times of an episode are rounded to milliseconds.
+  const [fromMs, toMs] = [episode.startMs - 1, (episode.endMs ?? Infinity) + 1];
+  const first = journal.baselines.findLastIndex(({ failureMs }) => failureMs <= fromMs + 2);
+  const baselines = journal.baselines.slice(Math.max(0, first)).filter(({ failureMs }) => failureMs <= toMs);
+  const [before] = baselines;
+  if (before === undefined) return null;
+  const next = journal.baselines.find(({ failureMs }) => failureMs > toMs);
+  const nextMs = Math.min(next?.failureMs ?? Infinity, sources.nextEpisodeMs) - 2;
+  const harm = account.ledger.findHarm({
+    fromMs,
+    toMs: nextMs,
+    nowMs,
+    topics: new Set([...userTopicsOf(state)].filter((topic) => !isDrillOrLabResource(topic))),
+    mayLoseCommitted: episode.uncleanElections !== 0 || episode.failures.some(({ kind }) => kind === 'powerLost'),
+    isLast: isFinal,
+  });
   const isManual = episode.failures.some(
     (failure) =>
       isRepeatable(failure) &&
@@ -51,94 +68,129 @@ export function buildFailureResult(
       (failure.kind !== 'stopped' || nodesOf(state).some(({ id }) => id === failure.brokerId)) &&
       !isDuringDrill(drillSteps, failure.atMs),
   );
-  // The times of an episode are rounded to milliseconds.
-  const [fromMs, toMs] = [episode.startMs - 1, (episode.endMs ?? Infinity) + 1];
-  const first = journal.baselines.findLastIndex(({ failureMs }) => failureMs <= fromMs + 2);
-  const baselines = journal.baselines.slice(Math.max(0, first)).filter(({ failureMs }) => failureMs <= toMs);
-  const [before] = baselines;
   const isReassignment =
-    episode.failures.length === 0 &&
-    findRemovedLeaders(episode, state).some(({ of }) => !isDrillOrLabResource(of)) &&
-    !isDuringDrill(drillSteps, episode.startMs);
-  if (before === undefined || (!isManual && !isReassignment && (episode.truncatedRecords ?? 0) === 0)) return null;
-  const next = journal.baselines.find(({ failureMs }) => failureMs > toMs);
-  const events = journal.events.filter(({ monotonicMs }) => monotonicMs >= fromMs && monotonicMs <= toMs);
-  const userTopics = userTopicsOf(state);
-  const userEvents = events.filter(({ entry }) => 'topic' in entry && userTopics.has(entry.topic));
-  const ownEvents = userEvents.filter(({ entry }) => 'topic' in entry && !isDrillOrLabResource(entry.topic));
-  const truncations = ownEvents.flatMap(({ entry }) => (isTruncation(entry) ? entry : []));
-  const hasAcknowledgedLoss = truncations.some(({ acknowledged }) => (acknowledged?.length ?? 0) > 0);
+    episode.failures.length === 0 && hasRemovedLeader(episode, state) && !isDuringDrill(drillSteps, episode.startMs);
+  const harms = harm.clients.filter(
+    ({ clientId }) => clientId === demoClientId || !isBuiltInProducerClientId(clientId),
+  );
+  // A drill reports on its own records.
+  const isDrill = episode.failures.some(({ atMs }) => isDuringDrill(drillSteps, atMs));
+  const isAtRisk = isDrill ? harms.some(({ lost }) => lost.least > 0) : (harm.lost.most ?? harm.lost.least) > 0;
+  if (!isManual && !isReassignment && !isAtRisk) return null;
 
-  const { workload, producers } = state.facts;
-  const writers = baselines.flatMap((each) => [...each.writers.values()]);
   const paths = new ClientPaths(episode, before, state);
-  const hasWorkload = workload.running && before.facts.workload.running;
+  // A client learns of a change only with its next request, so errors can follow the recovery.
+  const costs = account.findCosts(fromMs, Math.min(toMs + aftermathMs, nextMs));
+  const rejections = groupBy(
+    costs.rejections.filter((each) => paths.affectsWrites(each)),
+    ({ clientId }) => clientId,
+  );
+  // So can a pause, if the client had to find a new leader.
+  const moved = new Set(episode.elections.map(({ of }) => of));
+  const isOwn = (pause: Wait, { topic, partition }: WritePath): boolean =>
+    pause.toMs > fromMs &&
+    (pause.fromMs <= toMs || (pause.toMs <= nextMs && moved.has(partitionName(topic, partition))));
+  const blocksByPath = groupBy(
+    costs.blocks.filter((each) => paths.affectsWrites(each)),
+    (each) => `${each.topic} ${each.partition} ${each.clientId}`,
+  );
+  const allPauses = [...blocksByPath.values()].flatMap((blocks) =>
+    findPauses(
+      blocks.flatMap(({ waits }) => waits),
+      fromMs - leadMs,
+    ).flatMap((pause) => {
+      const [path] = blocks;
+      return path !== undefined && isOwn(pause, path) ? { ...pause, clientId: path.clientId } : [];
+    }),
+  );
+  const pauses = groupBy(allPauses, ({ clientId }) => clientId);
+  const { workload, producers = [], monotonicMs } = state.facts;
   const isWorkloadAffected = paths.affectsWorkload(workload.topic);
-  const acks = [...(before.facts.producers ?? []), ...writers].map((each) => each.acks);
-  const open = findOpenBlocks(episode, {
-    ...state.facts,
-    producers: (producers ?? []).filter((each) =>
+  const { blocks } = findOpenBlocks(episode, {
+    monotonicMs,
+    workload: isWorkloadAffected ? workload : { ...workload, unavailableForMs: null },
+    producers: producers.filter((each) =>
       each.partitions.some((partition) => paths.affectsWrites({ ...each, partition })),
     ),
   });
-  // A client learns of a change only with its next request, so errors can follow the recovery.
-  const nextMs = next?.failureMs ?? Infinity;
-  const { pauses: found, rejections } = account.findCosts(fromMs, Math.min(toMs + aftermathMs, nextMs));
-  // So can a pause, if the client had to find a new leader.
-  const moved = new Set(episode.elections.map(({ of }) => of));
-  const pauses = found.filter(
-    (each) => each.fromMs <= toMs || (each.toMs <= nextMs && moved.has(partitionName(each.topic, each.partition))),
+  const writers = groupBy(
+    baselines.flatMap((each) => [...each.writers.values()]),
+    ({ clientId }) => clientId,
   );
-  const isUnchecked = hasUncheckedLeader(episode, userEvents, state);
-  const after = next?.facts.workload ?? workload;
-  // The workload's records also count if it was started or stopped during the failure.
-  const sent = after.sent - before.facts.workload.sent;
-  const isCounted = isWorkloadAffected && (hasWorkload ? sent >= 0 : sent > 0);
-  const workloadFailed = isCounted ? Math.max(0, after.failed - before.facts.workload.failed) : null;
-  const ofWorkload = rejections.filter(({ clientId }) => clientId === demoClientId);
-  const ofProducers = rejections.filter(({ clientId }) => clientId !== demoClientId);
-  const evidence: EpisodeEvidence = {
-    ...open,
-    workloadBlockedMs: isWorkloadAffected ? open.workloadBlockedMs : 0,
-    workloadPauseMs: isWorkloadAffected ? (findLongestPauseMs([episode], 'writes') ?? 0) : 0,
-    hasWorkload,
-    costs: sumProducerCosts(episode, { pauses, rejections: ofProducers }, paths),
-    workloadRejections: {
-      // The workload resends records after a sequence error, and also fails a batch when it is stopped.
-      count: Math.min(
-        workloadFailed ?? 0,
-        ofWorkload.reduce((sum, { final }) => sum + final, 0),
-      ),
-      errors: ofWorkload.map(({ error }) => error),
-    },
-    acks: producers === undefined ? [] : [...acks, ...(hasWorkload ? [-1] : []), ...(hasAcknowledgedLoss ? [1] : [])],
-    isJournalComplete: journal.completeFromMs < fromMs,
-    isHandoverSafe: producers !== undefined && isHandoverSafe(episode, userEvents, account),
-    isDiskFailureAccounted: producers !== undefined && isDiskFailureAccounted(episode, events),
-    missingRecords: countMissingRecords(before, userEvents),
-    hasUncheckedLeader: isUnchecked,
-    isReassignment,
-    acknowledgedLosses: isUnchecked
-      ? null
-      : countAcknowledgedLosses(episode, isManual ? userEvents : ownEvents, writers),
-  };
-  const result = describeEpisodeResult(episode, evidence);
-  // A drill reports on its own records.
-  const isAtRisk =
-    truncations.length > 0 &&
-    (result.hasLoss || result.mayHaveLoss) &&
-    !episode.failures.some(({ atMs }) => isDuringDrill(drillSteps, atMs));
-  const isFelt = isReassignment && [...evidence.costs.values()].some((cost) => cost.pauseMs + cost.rejected > 0);
-  if (!isManual && !hasAcknowledgedLoss && !isAtRisk && !isFelt) return null;
+  const offline = new Set(episode.outages.flatMap(({ partition, toMs: endMs }) => (endMs === null ? partition : [])));
+  const harmsOf = groupBy(harms, ({ clientId }) => clientId);
+  const clientIds = new Set([
+    demoClientId,
+    ...[writers, rejections, pauses, blocks, harmsOf].flatMap((each) => [...each.keys()]),
+  ]);
+  const evidence = [...clientIds].map((clientId): WriterEvidence => {
+    const [own, durationMs] = [writers.get(clientId) ?? [], blocks.get(clientId)];
+    return {
+      clientId,
+      pauses: pauses.get(clientId) ?? [],
+      open: durationMs && { durationMs, atMs: monotonicMs },
+      isHidden: own.some(({ topic, partition }) => offline.has(partitionName(topic, partition))),
+      rejections: rejections.get(clientId) ?? [],
+      harms: harmsOf.get(clientId) ?? [],
+      hasUnacknowledgedWrites: own.some((each) => each.acks === 0 && paths.affectsWrites(each)),
+      ...(clientId === demoClientId && observeWorkload(episode, before, next ?? state, isWorkloadAffected)),
+    };
+  });
+  const writerRows = evidence.flatMap((each) => buildWriterRow(episode, each) ?? []);
+  if (!isManual && !isAtRisk && writerRows.length === 0) return null;
   const groups = before.groups.filter((group) => paths.affectsGroup(group));
-  const sampledMs = state.facts.monotonicMs;
-  const observed = { writers, groups, stalls: stalls.findLongest(fromMs, toMs), workload, workloadFailed, sampledMs };
-  return {
-    ...result,
-    episode,
-    startWallMs: Math.round(before.facts.wallMs + episode.startMs - before.facts.monotonicMs),
-    clients: listClientResults(episode, evidence, observed, nowMs),
-  };
+  const clients = [...writerRows, ...listGroupRows(episode, groups, stalls.findLongest(fromMs, toMs), nowMs)].sort(
+    compareHarm,
+  );
+  const hasUnacknowledgedWrites = evidence.some((each) => each.hasUnacknowledgedWrites);
+  const allRejections = [...rejections.values()].flat();
+  const result = describeEpisodeResult(
+    {
+      episode,
+      clients,
+      lost: sumIntervals([harm.lost, hasUnacknowledgedWrites || !costs.isComplete ? unknown : none]),
+      duplicated: sumIntervals([harm.duplicated, costs.isComplete ? none : unknown]),
+      storedWithError: harms.reduce((sum, each) => sum + each.storedWithError, 0),
+      hasUnacknowledgedWrites,
+      // A producer that retries until its delivery timeout also drops records that it has never sent.
+      mayHaveTimedOut:
+        allRejections.some(({ unconfirmed }) => unconfirmed > 0) ||
+        allPauses.some((each) => each.toMs - each.fromMs - each.durationMs.least > unseenMsMax),
+      isBlocked: blocks.size > 0,
+    },
+    {
+      isReassignment,
+      errors: [...new Set(allRejections.map(({ error }) => error))],
+      limits: [...harm.limits, ...(costs.isComplete ? [] : (['producers'] as const))],
+    },
+  );
+  const startWallMs = Math.round(before.facts.wallMs + episode.startMs - before.facts.monotonicMs);
+  return { ...result, episode, startWallMs, clients, isFinal };
+}
+
+/** The workload measures its own pauses and failures. Its records also count if it was started or stopped meanwhile. */
+function observeWorkload(
+  { clients }: Episode,
+  { facts: { workload: before } }: ClusterState,
+  { facts: { workload: after } }: ClusterState,
+  isAffected: boolean,
+): Pick<WriterEvidence, 'pauses' | 'failedRecords'> {
+  if (!isAffected) return { pauses: [], failedRecords: 0 };
+  const pauses = clients.flatMap(({ activity, longestPause, pauseMs }) =>
+    activity === 'writes' && longestPause && pauseMs
+      ? seenWait(longestPause.fromMs, longestPause.fromMs + pauseMs)
+      : [],
+  );
+  return { pauses, failedRecords: after.sent < before.sent ? null : Math.max(0, after.failed - before.failed) };
+}
+
+/** Whether a previous leader of one of the user's partitions has been removed from it since. */
+function hasRemovedLeader({ elections }: Episode, { partitions }: ClusterState): boolean {
+  return elections.some(({ of, previousLeader }) => {
+    const dash = of.lastIndexOf('-');
+    const view = isDrillOrLabResource(of) ? undefined : partitions.get(of.slice(0, dash))?.[Number(of.slice(dash + 1))];
+    return (previousLeader ?? -1) >= 0 && view?.replicas.every(({ brokerId }) => brokerId !== previousLeader) === true;
+  });
 }
 
 function isDuringDrill(events: readonly JournalEvent[], atMs: number): boolean {
@@ -149,18 +201,4 @@ function isDuringDrill(events: readonly JournalEvent[], atMs: number): boolean {
   const [previous, next] = [steps[index], steps[index + 1]];
   if (previous === undefined) return false;
   return atMs - previous.monotonicMs < stepEffectMs || (next?.drill === previous.drill && next.step > previous.step);
-}
-
-/** Compares the log end of each new leader with the partition's high watermark from before the failure. */
-function countMissingRecords({ partitions }: ClusterState, events: readonly JournalEvent[]): number {
-  const missing = new Map<PartitionView, number>();
-  const recreated = new Set<string>();
-  for (const { entry } of events) {
-    if (entry.kind === 'topic.deleted') recreated.add(entry.topic);
-    if (entry.kind !== 'replica.leading' || recreated.has(entry.topic)) continue;
-    const view = partitions.get(entry.topic)?.[entry.partition];
-    if (view === undefined || entry.leaderEpoch <= view.leaderEpoch) continue;
-    missing.set(view, Math.max(missing.get(view) ?? 0, (view.highWatermark ?? 0) - entry.logEndOffset));
-  }
-  return [...missing.values()].reduce((sum, count) => sum + count, 0);
 }

@@ -1,121 +1,110 @@
-// Builds the rows of a result: the pause, the failures and the losses of each client that an episode affected.
+// Builds the rows of a result: the pause, the errors, the losses and the duplicates of each client that an episode affected.
 
 import type { ClientResult, Episode } from '../../contract/episode-views.ts';
-import type { ClusterView, GroupView } from '../../contract/views.ts';
-import { groupBy } from '../../core/group-by.ts';
+import type { Harm, Wait, WriteRejection } from '../../contract/producer-views.ts';
+import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
-import { isDrillOrLabResource } from '../../core/own-clients.ts';
-import type { ObservedWriter } from './episode-journal.ts';
-import { findAcksWithoutLoss, type EpisodeEvidence } from './episode-result.ts';
+import {
+  atLeast,
+  between,
+  exactly,
+  largestInterval,
+  mayBePositive,
+  none,
+  sumIntervals,
+  unknown,
+  type Interval,
+} from '../../core/interval.ts';
+import { demoClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import type { GroupStall } from '../../core/pauses.ts';
-import { durationOf, largestOf } from './periods.ts';
+import { durationOf } from './periods.ts';
 
-/** The clients as they were observed during one episode. */
-export type ObservedClients = {
-  readonly writers: readonly ObservedWriter[];
-  /** The groups whose path the episode touched. */
-  readonly groups: readonly GroupView[];
-  /** The longest stall of each group, as the brokers observed it. */
-  readonly stalls: ReadonlyMap<string, GroupStall>;
-  /** The workload's records that failed. Null if the workload was restarted, which resets its counters. */
-  readonly workloadFailed: number | null;
-  readonly workload: ClusterView['workload'];
-  /** The time of the sample up to which the open blocks are measured. */
-  readonly sampledMs: number;
+/** The evidence about one client id's writes during an episode. */
+export type WriterEvidence = {
+  readonly clientId: string;
+  readonly pauses: readonly Wait[];
+  /** The duration of a block that has not ended, and the time up to which it is measured. */
+  readonly open: { readonly durationMs: Interval; readonly atMs: number } | undefined;
+  /** Whether the client writes to a partition that is offline, so that no broker sees whether it has a write waiting. */
+  readonly isHidden: boolean;
+  readonly rejections: readonly WriteRejection[];
+  readonly harms: Harm['clients'];
+  /** Whether the episode touched the path of writes with acks=0, of which no broker knows unless they arrive. */
+  readonly hasUnacknowledgedWrites: boolean;
+  /** The workload's own count of its failed records. Null if it was restarted, which resets its counters. */
+  readonly failedRecords?: number | null;
 };
 
-const uncounted = {
-  isPauseMaximum: false,
-  rejected: null,
-  isRejectedMaximum: false,
-  retried: null,
-  isLostMaximum: false,
-};
+/** The figures of a pause that has not ended are rounded, so that the result is not published again for every sample. */
+function toOpenPause({ durationMs: { least, most }, atMs }: NonNullable<WriterEvidence['open']>): Wait {
+  const fromMs = Math.round((atMs - (most ?? least)) / 100) * 100;
+  const durationMs =
+    least > 0
+      ? atLeast(least < 1000 ? least : least - (least % 1000))
+      : between(0, Math.ceil((most ?? 0) / 1000) * 1000);
+  return { fromMs, toMs: atMs, durationMs };
+}
 
-export function listClientResults(
+const startOf = (pause: { readonly fromMs: number } | undefined, { startMs }: Episode) =>
+  pause === undefined ? {} : { pauseStartMs: Math.round(pause.fromMs - startMs) || 0 };
+
+/** Returns null if the episode cost the client nothing. */
+export function buildWriterRow(episode: Episode, evidence: WriterEvidence): ClientResult | null {
+  const { clientId, open, rejections, harms, failedRecords } = evidence;
+  const sum = (name: 'requests' | 'final' | 'unconfirmed' | 'retried'): number =>
+    rejections.reduce((total, each) => total + each[name], 0);
+  const pauses = [...evidence.pauses, ...(open === undefined ? [] : [toOpenPause(open)])];
+  const [longest] = pauses.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
+  const measuredMs = largestInterval(pauses.map(({ durationMs }) => durationMs));
+  // A record that has not been sent again may still be backing off.
+  const mayBeLonger = longest === undefined ? evidence.isHidden : sum('unconfirmed') > 0 && measuredMs.least > 0;
+  const storedRecords = harms.reduce((total, each) => total + each.storedOnlyWithError, 0);
+  // The workload resends records after a sequence error, and also fails a batch when it is stopped.
+  const rejectedMax = Math.max(
+    0,
+    Math.min(sum('final') + sum('unconfirmed'), failedRecords === undefined ? Infinity : (failedRecords ?? 0)) -
+      storedRecords,
+  );
+  const lost = sumIntervals([...harms.map((each) => each.lost), evidence.hasUnacknowledgedWrites ? unknown : none]);
+  const isWorkload = clientId === demoClientId;
+  const row = {
+    name: isWorkload ? 'Workload' : clientId,
+    role: isWorkload ? 'workload' : 'producer',
+    pauseMs: mayBeLonger ? atLeast(measuredMs.least) : measuredMs,
+    ...startOf(longest, episode),
+    failed: failedRecords === undefined ? sum('requests') : failedRecords,
+    rejected: between(Math.max(0, Math.min(rejectedMax, sum('final') - storedRecords)), rejectedMax),
+    retried: isWorkload ? null : sum('retried'),
+    lost,
+    lostByTopic: harms.flatMap((each) => (mayBePositive(each.lost) ? { topic: each.topic, lost: each.lost } : [])),
+    duplicated: sumIntervals(harms.map((each) => each.duplicated)),
+  } as const;
+  const isAffected =
+    [row.pauseMs, row.rejected, row.lost, row.duplicated].some(mayBePositive) || !!row.failed || !!row.retried;
+  return isAffected ? row : null;
+}
+
+/** `groups` are those whose path the episode touched, and `stalls` has the longest stall of each. */
+export function listGroupRows(
   episode: Episode,
-  evidence: EpisodeEvidence,
-  { writers, groups, stalls, workload, workloadFailed, sampledMs }: ObservedClients,
+  groups: readonly GroupView[],
+  stalls: ReadonlyMap<string, GroupStall>,
   nowMs: number,
 ): readonly ClientResult[] {
-  const { costs, openBlocks, workloadBlockedMs, workloadPauseMs: workloadMs, acknowledgedLosses } = evidence;
-  const safeAcks = findAcksWithoutLoss(episode, evidence);
-  const affected = new Set([
-    ...episode.outages.map(({ partition }) => partition),
-    ...episode.elections.map(({ of }) => of),
-  ]);
   const isPlanned = episode.failures.every(({ kind }) => kind === 'stopped');
-  const rows: ClientResult[] = [];
-  // The duration of an unfinished pause is rounded down, so that the result is not published again for every sample.
-  const pauseOf = (finishedMs: number, openMs: number) => ({
-    pauseMs: Math.max(finishedMs, openMs < 1000 ? openMs : openMs - (openMs % 1000)),
-    isPauseMinimum: openMs > 0,
-  });
-  const startAt = (fromMs: number | undefined) =>
-    fromMs === undefined ? {} : { pauseStartMs: Math.round(fromMs - episode.startMs) };
-  // The start of an open block varies slightly from sample to sample, so it is rounded for the same reason.
-  const startOfLonger = (finishedFromMs: number | undefined, finishedMs: number, openMs: number) =>
-    openMs > finishedMs
-      ? { pauseStartMs: Math.round((sampledMs - openMs - episode.startMs) / 100) * 100 || 0 }
-      : startAt(finishedFromMs);
-  const wasRunning = workload.running || workloadMs > 0 || (evidence.workloadRejections?.count ?? 0) > 0;
-  if (workloadMs + workloadBlockedMs + (workloadFailed ?? 0) > 0 && wasRunning) {
-    const lost = safeAcks.includes(-1) ? 0 : null;
-    const longest = episode.clients.find(({ activity, pauseMs }) => activity === 'writes' && pauseMs === workloadMs);
-    rows.push({
-      ...uncounted,
-      name: 'Workload',
-      role: 'workload',
-      ...pauseOf(workloadMs, workloadBlockedMs),
-      ...startOfLonger(longest?.longestPause?.fromMs, workloadMs, workloadBlockedMs),
-      failed: workloadFailed,
-      lost,
-    });
-  }
-  const producers = groupBy(writers, ({ clientId }) => clientId);
-  const offline = new Set(episode.outages.flatMap(({ partition, toMs }) => (toMs === null ? partition : [])));
-  for (const name of new Set([...producers.keys(), ...costs.keys(), ...(acknowledgedLosses?.keys() ?? [])])) {
-    const own = producers.get(name) ?? [];
-    const moved = own.filter(({ topic, partition }) => affected.has(partitionName(topic, partition)));
-    const [cost, open, loss] = [costs.get(name), openBlocks.get(name), acknowledgedLosses?.get(name)];
-    if (moved.length === 0 && !cost && !open && !loss) continue;
-    const { pauseMs } = pauseOf(cost?.pauseMs ?? 0, open?.durationMs ?? 0);
-    const isAssumed = open !== undefined && open.isAssumed && open.durationMs > (cost?.pauseMs ?? 0);
-    const isPauseMaximum = isAssumed || cost?.pauseBound === 'maximum';
-    // While a partition is offline, no broker sees whether an occasional writer has something waiting for it.
-    const isHidden =
-      pauseMs === 0 && moved.some(({ topic, partition }) => offline.has(partitionName(topic, partition)));
-    const isCounted = (each: number): boolean =>
-      safeAcks.includes(each) ||
-      (each === 1 && safeAcks.includes(-1) && episode.endMs !== null && !!acknowledgedLosses);
-    // Without a new leader, a producer that was rejected or slowed down cannot have lost an acknowledged record.
-    const isLossKnown = (loss !== undefined && own.length === 0 ? [{ acks: 1 }] : moved).every(({ acks }) =>
-      isCounted(acks),
-    );
-    const row: ClientResult = {
-      name,
-      role: 'producer',
-      pauseMs: isHidden ? null : isAssumed ? Math.ceil(open.durationMs / 1000) * 1000 : pauseMs,
-      ...startOfLonger(cost?.pauseFromMs, cost?.pauseMs ?? 0, open?.durationMs ?? 0),
-      isPauseMinimum: !isPauseMaximum && (open !== undefined || cost?.pauseBound === 'minimum'),
-      isPauseMaximum,
-      failed: cost?.failedRequests ?? 0,
-      rejected: cost?.rejected ?? 0,
-      isRejectedMaximum: (cost?.unconfirmed ?? 0) > 0,
-      retried: cost?.retried ?? 0,
-      lost: isLossKnown && !own.some(({ acks }) => acks === 0) ? (loss?.records ?? 0) : null,
-      isLostMaximum: isLossKnown && (loss?.uncertain ?? 0) > 0,
-    };
-    if ([row.pauseMs, row.failed, row.rejected, row.retried, row.lost].some((figure) => figure !== 0)) rows.push(row);
-  }
-  for (const { groupId, members, partitions } of groups) {
-    if (members.length === 0 || isDrillOrLabResource(groupId)) continue;
-    const read = new Set(partitions.map(({ topic, partition }) => partitionName(topic, partition)));
-    const outages = episode.outages.filter(({ partition }) => read.has(partition));
-    const longestMs = largestOf(outages.map((outage) => durationOf(outage, nowMs)));
-    const row = { ...uncounted, name: groupId, role: 'group', failed: null, lost: null } as const;
+  return groups.flatMap(({ groupId, members, partitions }): ClientResult[] => {
+    if (members.length === 0 || isDrillOrLabResource(groupId)) return [];
+    const row = {
+      name: groupId,
+      role: 'group',
+      failed: null,
+      rejected: null,
+      retried: null,
+      lost: null,
+      duplicated: null,
+    } as const;
     const stall = stalls.get(groupId);
-    if (stall) {
+    if (stall !== undefined) {
       const ms = Math.round(stall.untilMs - stall.fromMs);
       // A Fetch request does not name its group, so the reads of another group can hide a part of the stall.
       const isShared = groups.some(
@@ -123,29 +112,36 @@ export function listClientResults(
           other.groupId !== groupId &&
           other.members.some(({ clientId }) => members.some((member) => member.clientId === clientId)),
       );
-      const pause = !stall.hasResumed ? pauseOf(0, ms) : { pauseMs: ms, isPauseMinimum: isShared };
-      rows.push({ ...row, ...pause, ...startAt(stall.fromMs) });
-    } else if (longestMs !== null || (!isPlanned && [...read].some((partition) => affected.has(partition)))) {
-      const pauseMs = episode.offlineMs === null || outages.some(({ toMs }) => toMs === null) ? null : longestMs;
-      const longest = outages.find((outage) => durationOf(outage, nowMs) === pauseMs);
-      rows.push({ ...row, pauseMs, ...startAt(longest?.fromMs), isPauseMinimum: true });
+      const pauseMs = !stall.hasResumed
+        ? toOpenPause({ durationMs: exactly(ms), atMs: nowMs }).durationMs
+        : (isShared ? atLeast : exactly)(ms);
+      return [{ ...row, pauseMs, ...startOf(stall, episode) }];
     }
-  }
-  return rows.sort(compareHarm);
+    const read = new Set(partitions.map(({ topic, partition }) => partitionName(topic, partition)));
+    const outages = episode.outages.filter(({ partition }) => read.has(partition));
+    const [longest] = outages.toSorted((one, other) => durationOf(other, nowMs) - durationOf(one, nowMs));
+    if (longest === undefined && (isPlanned || !episode.elections.some(({ of }) => read.has(of)))) return [];
+    const isKnown = longest !== undefined && episode.offlineMs !== null && outages.every(({ toMs }) => toMs !== null);
+    return [
+      isKnown
+        ? { ...row, pauseMs: atLeast(durationOf(longest, nowMs)), ...startOf(longest, episode) }
+        : { ...row, pauseMs: unknown },
+    ];
+  });
 }
 
-/** The card has room for only the first rows: losses, rejections, possible losses, pauses, then failures. */
-function compareHarm(one: ClientResult, other: ClientResult): number {
-  const mayHaveLost = ({ role, lost }: ClientResult): number => Number(role !== 'group' && lost === null);
-  // Every group of an offline partition has the same lower bound, so such rows must not displace a measured pause.
-  const measuredPause = ({ role, pauseMs, isPauseMinimum, isPauseMaximum }: ClientResult): number =>
-    role === 'group' && isPauseMinimum ? -1 : isPauseMaximum ? 1 : (pauseMs ?? 0);
-  return (
-    (other.lost ?? 0) - (one.lost ?? 0) ||
-    (other.rejected ?? 0) - (one.rejected ?? 0) ||
-    mayHaveLost(other) - mayHaveLost(one) ||
-    measuredPause(other) - measuredPause(one) ||
-    (other.pauseMs ?? 0) - (one.pauseMs ?? 0) ||
-    (other.failed ?? 0) - (one.failed ?? 0)
-  );
+/** The card has room for only the first rows: losses, duplicates, rejections, possible losses, pauses, then failures. */
+export function compareHarm(one: ClientResult, other: ClientResult): number {
+  const rank = ({ role, lost, duplicated, rejected, pauseMs, failed }: ClientResult): readonly number[] => [
+    lost?.least ?? 0,
+    duplicated?.least ?? 0,
+    rejected?.most ?? 0,
+    Number(mayBePositive(lost ?? none)),
+    // Every group of an offline partition has the same lower bound, so such rows must not displace a measured pause.
+    role === 'group' && pauseMs.most === null ? -1 : pauseMs.least,
+    pauseMs.most ?? pauseMs.least,
+    failed ?? 0,
+  ];
+  const [first, second] = [rank(one), rank(other)];
+  return second.map((value, index) => value - (first[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
 }

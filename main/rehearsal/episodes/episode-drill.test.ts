@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { ElectionRecord, Episode, EpisodeFailure } from '../../contract/episode-views.ts';
+import type { Episode, EpisodeFailure } from '../../contract/episode-views.ts';
 import type { Fault } from '../../core/faults.ts';
+import { exactly } from '../../core/interval.ts';
 import { menuFaults } from '../../core/menu-faults.ts';
 import { spreadFault } from '../../core/racks.ts';
 import { planDrill } from '../drills/plan-drill.ts';
 import { type EpisodeSetting, writeEpisodeDrill } from './episode-drill.ts';
-import { describeEpisodeResult } from './episode-result.ts';
 import { describeFailures } from './episode-words.ts';
 
 const setting: EpisodeSetting = {
@@ -84,10 +84,8 @@ test('a drill imitates the acks, rates and timeouts of the observed producers, a
   const client = {
     name: 'shop-eu',
     role: 'producer',
-    pauseMs: 9500,
-    isPauseMinimum: false,
-    failed: 1,
-    lost: 52,
+    pauseMs: exactly(9500),
+    lost: exactly(52),
   } as const;
   const original = { summary: 'Broker 1 was frozen: "52" were lost.', clients: [client] };
   const episode = episodeOf([failure('frozen', 1, 0, 35_000)]);
@@ -144,66 +142,6 @@ test.each<[Fault, string]>([
   const times = { atMs: 0, repairedAtMs: null, isStartObserved: true };
   const steps = stepsOf(episodeOf([{ kind: 'fault', brokerId: fault.brokerId, fault, ...times }]));
   expect(steps).toEqual([expect.stringContaining(expected), 'wait: 10s', expect.stringMatching(/^heal: /)]);
-});
-
-test('the result makes no claim about loss without evidence, and reports missing records', () => {
-  const evidence = {
-    hasWorkload: false,
-    workloadBlockedMs: 0,
-    openBlocks: new Map(),
-    workloadPauseMs: 0,
-    costs: new Map(),
-    isHandoverSafe: false,
-    acks: [],
-    isJournalComplete: true,
-    missingRecords: 0,
-  };
-  const lastOf = (kind: 'killed' | 'powerLost', changes: Partial<Episode>, seen = {}) =>
-    describeEpisodeResult(episodeOf([failure(kind, 1, 0, 9)], { endMs: 10, ...changes }), {
-      ...evidence,
-      ...seen,
-    }).sentences.at(-1);
-  expect(lastOf('killed', {})).toBe('Nothing was lost.');
-  expect(lastOf('killed', { truncatedRecords: 3 })).toBe('Writes without acks=all may be lost.');
-  expect(lastOf('killed', { truncatedRecords: 3 }, { acks: [-1] })).toBe('Nothing acknowledged was lost.');
-  expect(lastOf('powerLost', {}, { workloadBlockedMs: 900 })).toBe('Broker 1 lost power.');
-  const cost = { pauseMs: 1500, pauseBound: 'exact', rejected: 0, retried: 0 };
-  expect(lastOf('powerLost', {}, { costs: new Map([['shop', cost]]) })).toBe('Writes from “shop” paused for 1.5 s.');
-  expect(lastOf('powerLost', {})).toBe('No partition went offline.');
-  expect(lastOf('killed', {}, { isJournalComplete: false })).toBe('No partition went offline.');
-  expect(lastOf('killed', { uncleanElections: 1 })).toBe('Committed records may be lost.');
-  expect(lastOf('killed', {}, { missingRecords: 7 })).toBe('A new leader lacked at least 7 committed records.');
-});
-
-test('the result does not present a broker that has since failed as the new leader', () => {
-  const evidence = {
-    hasWorkload: false,
-    workloadBlockedMs: 0,
-    openBlocks: new Map(),
-    workloadPauseMs: 0,
-    costs: new Map(),
-    isHandoverSafe: false,
-    acks: [],
-    isJournalComplete: true,
-    missingRecords: 0,
-  };
-  const election = { of: 'orders-0', leader: 2, previousLeader: 1, decidedAtMs: 500, metadataMs: 5 } as ElectionRecord;
-  const episode = episodeOf([failure('killed', 1, 0, null), failure('killed', 2, 900, null)], {
-    elections: [election],
-  });
-  expect(describeEpisodeResult(episode, evidence).sentences[1]).toBe(
-    'Broker 2 took over 1 partition of orders, but then broker 2 failed too.',
-  );
-  const elections = [{ ...election, of: 'quorum' }];
-  const { sentences } = describeEpisodeResult(
-    { ...episode, elections, quorumLosses: [{ fromMs: 900, toMs: null }] },
-    evidence,
-  );
-  expect(sentences.slice(0, 2)).toEqual(['Brokers 1 and 2 were killed.', 'The quorum is lost.']);
-  expect(sentences.join()).not.toContain('controller');
-  expect(describeEpisodeResult(episode, { ...evidence, acks: [-1, 1] }).sentences.at(-1)).toBe(
-    'Writes with acks=1 may be lost.',
-  );
 });
 
 test('a failure of dedicated controllers is named as such, and is repeated on a cluster that has them', () => {

@@ -46,8 +46,6 @@ export class EpisodeJournal {
   /** Oldest first. It is empty while no episode is being tracked. */
   baselines: Baseline[] = [];
   events: readonly JournalEvent[] = [];
-  /** Events before this time may be missing. */
-  completeFromMs = -Infinity;
   /** When each partition was added, if that happened during the observation. The journal does not record it. */
   readonly #createdAtMs = new Map<string, number>();
 
@@ -72,7 +70,6 @@ export class EpisodeJournal {
     }
     if (events.length > 0) {
       const all = [...this.events, ...events].sort((one, other) => one.monotonicMs - other.monotonicMs);
-      if (all.length > eventsMax) this.completeFromMs = all.at(-1)?.monotonicMs ?? Infinity;
       this.events = all.slice(-eventsMax);
     }
     const changed = (delta.partitions ?? []).filter(({ topic, partition, leaderEpoch, partitionEpoch }) => {

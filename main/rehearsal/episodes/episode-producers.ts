@@ -2,10 +2,11 @@
 
 import type { ClientResult } from '../../contract/episode-views.ts';
 import type { ProducerView } from '../../contract/views.ts';
+import { toPublicPause } from '../../contract/waits.ts';
+import { isExact } from '../../core/interval.ts';
 
 export type ObservedProducer = Pick<ProducerView, 'clientId' | 'acks' | 'recordsPerSecond' | 'timeoutMs' | 'software'>;
-type OriginalClient = Pick<ClientResult, 'name' | 'role' | 'lost' | 'pauseMs' | 'isPauseMinimum'> &
-  Partial<ClientResult>;
+type OriginalClient = Pick<ClientResult, 'name' | 'role' | 'lost' | 'pauseMs'>;
 export type OriginalResult = { readonly summary: string; readonly clients: readonly OriginalClient[] };
 
 export type ImitatedProducer = ObservedProducer & {
@@ -65,9 +66,10 @@ export function writeOriginal({ summary, clients }: OriginalResult, producers: r
     const matches = clients.filter((client) => client.role !== 'group' && client.name === clientId);
     const [client] = matches;
     if (client === undefined || matches.length > 1) return [];
-    const { lost, pauseMs, isPauseMinimum, isPauseMaximum, isLostMaximum } = client;
+    const { lost } = client;
+    const { pauseMs, isPauseMinimum, isPauseMaximum } = toPublicPause(client.pauseMs);
     const figures = [
-      ...(lost === null || isLostMaximum ? [] : [`lost: ${lost}`]),
+      ...(lost !== null && isExact(lost) ? [`lost: ${lost.least}`] : []),
       ...(pauseMs === null || isPauseMaximum
         ? []
         : [`${isPauseMinimum ? 'pauseAtLeastMs' : 'pauseMs'}: ${Math.round(pauseMs)}`]),

@@ -30,7 +30,7 @@ export type EpisodeDescription = {
 /** The maximum number of record ids in a sentence. */
 const idsShownMax = 10;
 
-const failureVerbs = {
+export const failureVerbs = {
   killed: ['was killed', 'were killed'],
   crashed: ['crashed', 'crashed'],
   powerLost: ['lost power', 'lost power'],

@@ -8,15 +8,11 @@ import { isBrokerUp } from '../../contract/broker-status.ts';
 import type { Episode, FailureResultView } from '../../contract/episode-views.ts';
 import type { ProducerAccount } from '../../contract/producer-views.ts';
 import { resultsMax } from '../../contract/stored-results.ts';
-import {
-  maxRetainedJournalEvents,
-  type ClusterDelta,
-  type ClusterView,
-  type JournalEvent,
-} from '../../contract/views.ts';
+import { type ClusterDelta, type ClusterView, type JournalEvent } from '../../contract/views.ts';
 import { assert } from '../../core/assert.ts';
 import { LatestDeliveries } from '../../core/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
+import { none, unknown } from '../../core/interval.ts';
 import { aftermathMs } from '../../core/pauses.ts';
 import { buildFailureResult } from './build-result.ts';
 import { isRelevantToEpisodes } from './episode-input.ts';
@@ -31,9 +27,10 @@ const failureKinds = /^(fault\.added|process\.(killed|powerLost|exited|paused|st
 /** These events start the tracking even without a failure, because records can be lost with them. */
 const lossKinds = /^(broker\.fenced|partition\.leaderElected|replica\.(truncated|discarded))/;
 
+/** Without the brokers' reports, nothing is known about the producers. */
 const emptyAccount: ProducerAccount = {
-  findCosts: () => ({ pauses: [], rejections: [] }),
-  hasAcknowledgedFrom: () => false,
+  findCosts: () => ({ blocks: [], rejections: [], isComplete: true }),
+  ledger: { findHarm: () => ({ clients: [], lost: unknown, duplicated: none, limits: [] }), release: () => undefined },
 };
 
 export class FailureResultTracker {
@@ -93,9 +90,9 @@ export class FailureResultTracker {
     if (this.isTracking) {
       if (this.#journal.add(delta, events, before)) this.#isOutdated = true;
       if (events.length > 0) this.#unsettledMs = this.#nowMs;
-      if ((delta.events?.length ?? 0) >= maxRetainedJournalEvents) this.#journal.completeFromMs = this.#nowMs;
       this.#update(events.some(({ source }) => source === 'supervisor'));
     }
+    this.#account.ledger.release(this.#nowMs, this.#journal.baselines[0]?.failureMs ?? Infinity);
     if (finished === this.#finished && unfinished === this.#unfinished) return delta;
     return { ...delta, cluster: { ...delta.cluster, results: this.results } };
   }
@@ -141,7 +138,6 @@ export class FailureResultTracker {
     if (!isHealthy) this.#unsettledMs = nowMs;
     // If the journal lacks the end of an episode, the present state still proves that it is over.
     if (nowMs > this.#unsettledMs + aftermathMs && this.#episodes.at(-1)?.endMs === null) {
-      this.#journal.completeFromMs = nowMs;
       this.#episodes = this.#episodes.map((each) => (each.endMs === null ? close(each, this.#unsettledMs) : each));
     }
     if (!this.#isOutdated) this.#finishWhile((episode) => this.#isSettled(episode));
@@ -166,9 +162,8 @@ export class FailureResultTracker {
   #isSettled(episode: Episode): boolean {
     const { endMs } = episode;
     if (endMs === null || this.#nowMs <= endMs + aftermathMs) return false;
-    const { openBlocks, workloadBlockedMs } = findOpenBlocks(episode, this.#state.facts);
     const hasNextFailure = this.#journal.baselines.some(({ failureMs }) => failureMs > endMs);
-    return hasNextFailure || (openBlocks.size === 0 && workloadBlockedMs === 0);
+    return hasNextFailure || findOpenBlocks(episode, this.#state.facts).blocks.size === 0;
   }
 
   /** Stores the results of the oldest episodes, and drops the observations that only they needed. */
@@ -199,9 +194,11 @@ export class FailureResultTracker {
       account: this.#account,
       stalls: this.#stalls,
       drillSteps: this.#drillSteps,
+      state: this.#state,
+      nowMs: this.#nowMs,
+      nextEpisodeMs: this.#episodes.find(({ startMs }) => startMs > episode.startMs)?.startMs ?? Infinity,
     };
-    const result = buildFailureResult(episode, this.#state, sources, this.#nowMs);
-    return result && { ...result, isFinal };
+    return buildFailureResult(episode, sources, isFinal);
   }
 }
 

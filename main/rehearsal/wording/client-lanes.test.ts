@@ -1,37 +1,35 @@
 import { expect, test } from 'vitest';
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import type { ClientResult } from '../../contract/episode-views.ts';
+import { atLeast, between, exactly, none, unknown, upTo } from '../../core/interval.ts';
 import { buildDrillClientLanes, buildResultClientLanes, type ClientLanes } from './client-lanes.ts';
 
 const client = (name: string, changes: Partial<ClientResult>): ClientResult => ({
   name,
   role: 'producer',
-  pauseMs: 0,
-  isPauseMinimum: false,
-  isPauseMaximum: false,
+  pauseMs: none,
   failed: 0,
-  rejected: 0,
-  isRejectedMaximum: false,
+  rejected: none,
   retried: 0,
-  lost: 0,
-  isLostMaximum: false,
+  lost: none,
+  duplicated: none,
   ...changes,
 });
-const group = { role: 'group', failed: null, rejected: null, retried: null, lost: null } as const;
+const group = { role: 'group', failed: null, rejected: null, retried: null, lost: null, duplicated: null } as const;
 const rowsOf = ({ lanes }: ClientLanes): readonly string[] =>
   lanes.map(({ label, paused, loss, effects }) => [label, paused, loss, ...effects].join(' | '));
 
 test('the lanes keep the bounds of their figures, and place each pause relative to the failure', () => {
   const clients = [
-    client('tracker', { pauseMs: 2000, pauseStartMs: -1000, isPauseMaximum: true, lost: 1322, isLostMaximum: true }),
-    client('checkout', { failed: 9, rejected: 212, retried: 3 }),
+    client('tracker', { pauseMs: upTo(2000), pauseStartMs: -1000, lost: between(1319, 1322) }),
+    client('checkout', { failed: 9, rejected: exactly(212), duplicated: upTo(7), retried: 3 }),
     client('', { failed: 1 }),
-    client('billing', { ...group, pauseMs: 5000, pauseStartMs: 4000, isPauseMinimum: true }),
+    client('billing', { ...group, pauseMs: atLeast(5000), pauseStartMs: 4000 }),
   ];
   const timeline = buildResultClientLanes({ clients, isFinal: true });
   expect(rowsOf(timeline)).toEqual([
-    'tracker | ≤ 2.0 s | ≤ 1,322 lost',
-    'checkout | 0 s | none lost | 212 rejected | 3 retried',
+    'tracker | ≤ 2.0 s | 1,319 to 1,322 lost',
+    'checkout | 0 s | none lost | up to 7 duplicated | 212 rejected | 3 retried',
     'No client id | 0 s | none lost | 1 failed request',
     'Group billing | ≥ 5.0 s | ',
   ]);
@@ -44,7 +42,7 @@ test('the lanes keep the bounds of their figures, and place each pause relative 
 });
 
 test('unknown figures are marked in their lanes, and explained once', () => {
-  const clients = [client('a', { pauseMs: null, lost: null }), client('b', { ...group, pauseMs: null })];
+  const clients = [client('a', { pauseMs: unknown, lost: unknown }), client('b', { ...group, pauseMs: unknown })];
   const timeline = buildResultClientLanes({ clients, isFinal: false });
   expect(rowsOf(timeline)).toEqual(['a | ? | ? lost', 'Group b | ? | ']);
   expect(timeline.note).toBe(
@@ -54,7 +52,7 @@ test('unknown figures are marked in their lanes, and explained once', () => {
 });
 
 test('a stored result without the starts of its pauses compares their lengths, and marks no failure', () => {
-  const clients = [client('a', { pauseMs: 4000 }), client('b', { pauseMs: 1000 })];
+  const clients = [client('a', { pauseMs: exactly(4000) }), client('b', { pauseMs: exactly(1000) })];
   const { lanes, failures, axis } = buildResultClientLanes({ clients, isFinal: true });
   expect(lanes.map(({ bars }) => bars[0]?.width)).toEqual([100, 25]);
   expect([failures, axis]).toEqual([[], ['length only', '4.0 s']]);

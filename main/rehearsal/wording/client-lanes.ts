@@ -3,8 +3,10 @@
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import type { ClientActivity, ClientCost, ClientResult, StoredResult } from '../../contract/episode-views.ts';
+import { toPublicPause } from '../../contract/waits.ts';
 import { capitalize, formatCount, formatDuration, plural } from '../../core/format.ts';
 import { groupBy } from '../../core/group-by.ts';
+import { formatInterval, isUnknown, type Interval } from '../../core/interval.ts';
 import { largestOf } from '../episodes/periods.ts';
 import { formatWaitCaveat } from './measure-words.ts';
 import { classifyWriteOutage } from '../timeline/client-gaps.ts';
@@ -45,10 +47,14 @@ const boundMarks: Readonly<Record<Bound, string>> = { exact: '', minimum: '≥ '
 
 const formatPause = (ms: number | null, prefix: string): string =>
   ms === null ? unknownMark : ms === 0 ? '0 s' : `${prefix}${formatDuration(ms)}`;
-const formatLoss = (lost: number | null, prefix = ''): string =>
-  `${lost === null ? unknownMark : lost === 0 ? 'none' : prefix + formatCount(lost)} lost`;
+const formatLoss = (lost: number | null): string =>
+  `${lost === null ? unknownMark : lost === 0 ? 'none' : formatCount(lost)} lost`;
 const formatEffect = (count: number | null | undefined, effect: string): readonly string[] =>
   count ? [`${formatCount(count)} ${effect}`] : [];
+const formatCounted = (count: Interval | null, effect: string): readonly string[] =>
+  count === null || count.most === 0
+    ? []
+    : [`${isUnknown(count) ? unknownMark : formatInterval(count, formatCount)} ${effect}`];
 
 /**
  * Returns the lanes of a live failure, for its first `lanesMax` clients. `context` is the text that is shown with them,
@@ -61,7 +67,9 @@ export function buildResultClientLanes(
 ): ClientLanes {
   const shown = clients.slice(0, lanesMax);
   // An earlier version stored no starts. Its bars then compare only the lengths, and the axis has no failure.
-  const hasStarts = shown.every(({ pauseMs, pauseStartMs }) => !pauseMs || pauseStartMs !== undefined);
+  const hasStarts = shown.every(
+    ({ pauseMs, pauseStartMs }) => !toPublicPause(pauseMs).pauseMs || pauseStartMs !== undefined,
+  );
   const contents = shown.map((client) => describeResultLane(client, isFinal, hasStarts));
   const layout = layOutLanes(contents, hasStarts ? [0] : [], context);
   return {
@@ -72,9 +80,10 @@ export function buildResultClientLanes(
 }
 
 function describeResultLane(client: ClientResult, isFinal: boolean, hasStarts: boolean): LaneContent {
-  const { name, role, pauseMs, pauseStartMs = 0, failed, rejected, retried, lost } = client;
-  const bound = client.isPauseMinimum ? 'minimum' : client.isPauseMaximum ? 'maximum' : 'exact';
-  const rejections = [...formatEffect(rejected, 'rejected'), ...formatEffect(retried, 'retried')];
+  const { name, role, pauseStartMs = 0, failed, rejected, retried, lost, duplicated } = client;
+  const { pauseMs, isPauseMinimum, isPauseMaximum } = toPublicPause(client.pauseMs);
+  const bound = isPauseMinimum ? 'minimum' : isPauseMaximum ? 'maximum' : 'exact';
+  const rejections = [...formatCounted(rejected, 'rejected'), ...formatEffect(retried, 'retried')];
   const requests = rejections.length === 0 && failed ? [plural(failed, 'failed request')] : rejections;
   const isFailedUnknown = role === 'workload' && failed === null;
   const records = isFailedUnknown ? [`${unknownMark} failed`] : formatEffect(failed, 'failed');
@@ -82,14 +91,15 @@ function describeResultLane(client: ClientResult, isFinal: boolean, hasStarts: b
     label: role === 'group' ? `Group ${name}` : name || 'No client id',
     pauses: pauseMs ? [{ fromMs: hasStarts ? pauseStartMs : 0, durationMs: pauseMs, bound }] : [],
     paused: formatPause(pauseMs, boundMarks[bound]),
-    loss: role === 'group' ? '' : formatLoss(lost, client.isLostMaximum ? boundMarks.maximum : ''),
-    hasLoss: (lost ?? 0) > 0,
-    effects: role === 'workload' ? records : requests,
+    loss: lost === null ? '' : (formatCounted(lost, 'lost')[0] ?? formatLoss(0)),
+    hasLoss: (lost?.least ?? 0) > 0,
+    effects: [...formatCounted(duplicated, 'duplicated'), ...(role === 'workload' ? records : requests)],
     unknowns: [
       ...(pauseMs === null ? ['no broker could see whether the client waited'] : []),
-      ...(role !== 'group' && lost === null
+      ...(lost !== null && isUnknown(lost)
         ? [`no broker can tell ${isFinal ? '' : 'yet '}which records survived`]
         : []),
+      ...(duplicated !== null && isUnknown(duplicated) ? ['the logs were not read to their end'] : []),
       ...(isFailedUnknown ? ['the workload’s counters were reset'] : []),
     ],
   };

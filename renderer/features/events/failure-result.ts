@@ -2,6 +2,7 @@
 
 import type { Episode, FailureResultView, StoredResult } from '../../../main/contract/episode-views.ts';
 import { eventsMaxOf, withoutPartialHistory } from '../../../main/contract/event-retention.ts';
+import { mayBePositive, none } from '../../../main/core/interval.ts';
 import { controllerIdsOf } from '../../../main/core/nodes.ts';
 import type { EpisodeSetting } from '../../../main/rehearsal/episodes/episode-drill.ts';
 import { describeOpenBlocks, findOpenBlocks } from '../../../main/rehearsal/episodes/episode-result.ts';
@@ -32,7 +33,8 @@ export function findFailureResult(model: ClusterModel, recorder: FailureRecorder
 }
 
 export function findResultTone({ hasLoss, mayHaveLoss, clients }: StoredResult): 'bad' | 'warn' | 'plain' {
-  return hasLoss ? 'bad' : mayHaveLoss || clients.some(({ rejected }) => (rejected ?? 0) > 0) ? 'warn' : 'plain';
+  const counts = clients.flatMap(({ rejected, duplicated }) => [rejected ?? none, duplicated ?? none]);
+  return hasLoss ? 'bad' : mayHaveLoss || counts.some(mayBePositive) ? 'warn' : 'plain';
 }
 
 /** Returns the result that began at `startWallMs`, if the page still has its recording and all of its events. */

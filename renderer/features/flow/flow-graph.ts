@@ -6,6 +6,7 @@ import type { GroupDiagnosis, GroupPartitionView, GroupView, TopicView } from '.
 import { groupBy } from '../../../main/core/group-by.ts';
 import { computeLinkCondition } from '../../../main/core/link-conditions.ts';
 import { isDrillOrLabResource, isHighwaterClientId } from '../../../main/core/own-clients.ts';
+import { none } from '../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { isUnderReplicated } from '../../../main/contract/partition-health.ts';
@@ -198,10 +199,10 @@ function findUnavailable(topic: string, used: readonly number[], outage: Outage,
 function findRecentPause({ facts }: ClusterModel, role: 'group' | 'workload', name?: string): ClientProblem | null {
   const result = facts.results?.at(-1);
   const client = result?.clients.find((each) => each.role === role && (name === undefined || each.name === name));
-  const pauseMs = client?.pauseMs ?? 0;
+  const { least: pauseMs, most } = client?.pauseMs ?? none;
   if (result === undefined || pauseMs < pauseMsMin) return null;
   if (facts.monotonicMs > result.episode.startMs + pauseMs + pauseShownMs) return null;
-  return { tone: 'degraded', text: `was paused ${client?.isPauseMinimum ? '≥ ' : ''}${formatDuration(pauseMs)}` };
+  return { tone: 'degraded', text: `was paused ${most !== pauseMs ? '≥ ' : ''}${formatDuration(pauseMs)}` };
 }
 
 function mostSerious(problems: readonly (ClientProblem | null)[]): ClientProblem | null {

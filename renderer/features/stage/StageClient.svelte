@@ -1,5 +1,6 @@
 <!-- A producer's or consumer group's card in the cluster diagram: its rate, its backlog or lag, and its errors or members. -->
 <script lang="ts">
+  import { formatInterval, isExact } from '../../../main/core/interval.ts';
   import { formatCompactNumber, formatCount, formatDuration, formatRate, plural } from '../../text/format.ts';
   import { formatProducerErrors } from '../../text/producer-errors.ts';
   import { type Box, clientHeights } from './stage-layout.ts';
@@ -30,7 +31,7 @@
   class="client"
   class:stalled={isStalled}
   class:misdirected={isMisdirected}
-  class:loser={lost !== null && lost > 0}
+  class:loser={lost !== null && lost.most !== 0}
   aria-hidden="true"
   style:left="{box.x}px"
   style:top="{box.y}px"
@@ -84,8 +85,12 @@
     </div>
   {/if}
   {#if lost !== null && isLossShown}
-    <div class="losses">
-      {lost > 0 ? `✕ ${producer?.isLostMaximum ? '≤ ' : ''}${formatCount(lost)} ${lossText}` : '✓ none lost'}
+    {@const count = formatInterval(lost, formatCount)}
+    <div
+      class="losses truncate"
+      data-tip={producer?.lostPeriod && `Acknowledged, then lost ${producer.lostPeriod}: ${count}`}
+    >
+      {lost.most === 0 ? '✓ none lost' : `✕ ${count} ${isExact(lost) ? lossText : 'lost'}`}
     </div>
   {/if}
 </div>

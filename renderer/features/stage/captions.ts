@@ -307,7 +307,7 @@ function describeTruncation(events: readonly JournalEvent[], { producers }: Scen
 /** Returns the known losses. A producer that was not counted rules out a result of 0, but hides no other's loss. */
 function countLost(producers: Scene['producers']): number | null {
   // The losses of an observed producer include earlier failures, so they do not describe the current event.
-  const total = producers.reduce((sum, { lost, observed }) => sum + (observed ? 0 : (lost ?? 0)), 0);
+  const total = producers.reduce((sum, { lost, observed }) => sum + (observed ? 0 : (lost?.least ?? 0)), 0);
   return total === 0 && (producers.length === 0 || producers.some(({ lost, observed }) => lost === null || observed))
     ? null
     : total;
@@ -317,7 +317,7 @@ function describeOutcome({ producers, topic }: Picture): StageCaption {
   const lost = countLost(producers);
   if (lost === null) return caption('plain', 'The run is over.');
   if (lost === 0) return caption('ok', `The run is over. Every acknowledged record is in ${topic}: none was lost.`);
-  const losers = producers.filter(({ lost, observed }) => !observed && (lost ?? 0) > 0);
+  const losers = producers.filter(({ lost, observed }) => !observed && (lost?.least ?? 0) > 0);
   const producerNames = formatList(losers.map(({ name, detail }) => `${name} (${detail})`));
   return caption('lost', `The run is over. Producer ${producerNames} lost ${plural(lost, 'acknowledged record')}.`);
 }

@@ -4,6 +4,7 @@
 import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { GroupView, ProducerView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
+import { exactly, sumIntervals } from '../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
 import { type BandwidthUsageByBroker, computeLinkLoads } from '../../../main/rehearsal/timeline/link-load.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -76,6 +77,7 @@ export function findDrillClients({
     .filter(([, sample]) => (sample.topic ?? topic) === topic)
     .map(([name, sample]): StageProducer => {
       const verdict = verdictOf?.(name);
+      const lost = verdict?.lost ?? null;
       const acks = sample.acks ?? verdict?.acks;
       const wasStalled = sample.unansweredMs >= pauseMsMin;
       // Whether the producer has recovered since the last sample. If so, its stall is over, but its new rate is not
@@ -94,7 +96,7 @@ export function findDrillClients({
             : average((each) => each.producers[name]?.acknowledgedPerSecond),
         backlog: sample.pending ?? null,
         stalledMs: isStalled ? sample.unansweredMs + atMs - sampledMs : 0,
-        lost: verdict?.lost ?? null,
+        lost: lost === null ? null : exactly(lost),
         staleLeaders: sample.staleLeaders,
       };
     });
@@ -140,19 +142,20 @@ function measureBandwidthShares(samples: readonly DrillSample[], index: number):
 }
 
 function toStageProducer(view: ProducerView, { facts }: ClusterModel): StageProducer {
-  // A result names only the client id, and a topic can lose records only if one of its partitions had an election.
-  const losses = (facts.results ?? [])
-    .filter(({ episode }) => episode.elections.some(({ of }) => of.slice(0, of.lastIndexOf('-')) === view.topic))
+  const { results = [] } = facts;
+  const losses = results
     .flatMap(({ clients }) => clients)
-    .filter(({ role, name, lost }) => role === 'producer' && name === view.clientId && (lost ?? 0) > 0);
+    .flatMap(({ role, name, lostByTopic = [] }) => (role === 'producer' && name === view.clientId ? lostByTopic : []))
+    .flatMap(({ topic, lost }) => (topic === view.topic ? lost : []));
+  const lost = sumIntervals(losses);
   return {
     name: view.clientId || 'No client id',
     detail: `acks=${view.acks === -1 ? 'all' : view.acks}`,
     perSecond: view.recordsPerSecond,
     backlog: null,
     stalledMs: view.blockedMs,
-    lost: losses.length === 0 ? null : losses.reduce((sum, { lost }) => sum + (lost ?? 0), 0),
-    isLostMaximum: losses.some(({ isLostMaximum }) => isLostMaximum),
+    lost: (lost.most ?? lost.least) === 0 ? null : lost,
+    lostPeriod: `in the last ${results.length === 1 ? 'failure' : plural(results.length, 'failure')}`,
     staleLeaders: view.staleLeaders,
     observed: view,
   };

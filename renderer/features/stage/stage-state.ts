@@ -2,6 +2,7 @@
 // report all compute a `StageState` with `buildStageState`, so they show the same picture for the
 // same data.
 
+import type { Interval } from '../../../main/core/interval.ts';
 import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
 import type { BrokerView, JournalEvent, ProducerView } from '../../../main/contract/views.ts';
 import type { LinkEnd } from '../../../main/core/link-conditions.ts';
@@ -62,9 +63,9 @@ export type StageProducer = {
    * The number of acknowledged records that have been lost as of the displayed time. Null unless a finished drill has
    * counted them by reading the logs back, or the result of a failure reports a loss.
    */
-  readonly lost: number | null;
-  /** True if the acknowledgements of some of the `lost` records may not have reached the client. */
-  readonly isLostMaximum?: boolean;
+  readonly lost: Interval | null;
+  /** The period that `lost` covers in a live cluster, such as `in the last 3 failures`. */
+  readonly lostPeriod?: string;
   readonly staleLeaders?: ProducerView['staleLeaders'];
   /** The brokers' observations of one of the user's own producers. Absent for any other producer. */
   readonly observed?: Pick<

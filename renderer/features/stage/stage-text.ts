@@ -1,5 +1,6 @@
 // The labels of the cluster diagram, and its text version for screen readers.
 
+import { formatInterval } from '../../../main/core/interval.ts';
 import { formatCount, formatDuration, formatRate, plural } from '../../text/format.ts';
 import type {
   StageBrokerState,
@@ -153,23 +154,26 @@ export function describeStageAsText(stage: StageState): readonly string[] {
   const sentence = (subject: string, facts: readonly (string | false)[]): string =>
     `${subject}: ${facts.filter((fact) => fact !== false && fact !== '').join(', ')}.`;
   return [
-    ...producers.map(({ name, isAggregate, detail, perSecond, backlog, stalledMs, lost, isLostMaximum, observed }) => {
-      const target = links.find(({ kind, peer, state }) => kind === 'produce' && peer === name && state !== 'idle');
-      return sentence(isAggregate ? name : `Producer ${name}`, [
-        detail,
-        `${formatRate(perSecond)} records per second`,
-        target !== undefined && `sends to broker ${target.brokerId}`,
-        target?.state === 'misdirected' && 'which is no longer the leader',
-        observed !== undefined && plural(observed.failedRequests, 'error'),
-        !!observed?.rejectedRecords && `${plural(observed.rejectedRecords, 'record')} rejected`,
-        observed?.lastError ?? false,
-        !!observed?.lastBlockedMs &&
-          `was blocked for ${observed.isLastBlockMaximum ? 'up to ' : ''}${formatDuration(observed.lastBlockedMs)}`,
-        stalledMs > 0 && `blocked for ${formatDuration(stalledMs)}`,
-        stalledMs > 0 && backlog !== null && `${plural(backlog, 'record')} waiting`,
-        lost !== null && `${isLostMaximum ? 'up to ' : ''}${plural(lost, 'acknowledged record')} lost`,
-      ]);
-    }),
+    ...producers.map(
+      ({ name, isAggregate, detail, perSecond, backlog, stalledMs, lost, lostPeriod = '', observed }) => {
+        const target = links.find(({ kind, peer, state }) => kind === 'produce' && peer === name && state !== 'idle');
+        return sentence(isAggregate ? name : `Producer ${name}`, [
+          detail,
+          `${formatRate(perSecond)} records per second`,
+          target !== undefined && `sends to broker ${target.brokerId}`,
+          target?.state === 'misdirected' && 'which is no longer the leader',
+          observed !== undefined && plural(observed.failedRequests, 'error'),
+          !!observed?.rejectedRecords && `${plural(observed.rejectedRecords, 'record')} rejected`,
+          observed?.lastError ?? false,
+          !!observed?.lastBlockedMs &&
+            `was blocked for ${observed.isLastBlockMaximum ? 'up to ' : ''}${formatDuration(observed.lastBlockedMs)}`,
+          stalledMs > 0 && `blocked for ${formatDuration(stalledMs)}`,
+          stalledMs > 0 && backlog !== null && `${plural(backlog, 'record')} waiting`,
+          lost !== null &&
+            `${formatInterval(lost, (count) => plural(count, 'acknowledged record'), String)} lost ${lostPeriod}`.trim(),
+        ]);
+      },
+    ),
     ...stage.controllers.map((node) =>
       sentence(`Controller ${node.id}`, [
         brokerLabels(node)

@@ -187,12 +187,12 @@ test('a producer that still writes to the replaced leader is linked to that brok
 });
 
 test.each([
-  ['orders-0', false, ', 201 acknowledged records lost.'],
-  ['orders-0', true, ', up to 201 acknowledged records lost.'],
-  ['orders-eu-0', false, '.'],
-])('after a loss on %s (an upper bound: %s), the producer’s description ends in "%s"', (of, isLostMaximum, ending) => {
-  const clients = [{ name: 'shop', role: 'producer', lost: 201, isLostMaximum }];
-  const results = [{ episode: { elections: [{ of }] }, clients }] as unknown as FailureResultView[];
+  ['orders', 201, ', 402 acknowledged records lost in the last 2 failures.'],
+  ['orders', 0, ', up to 402 acknowledged records lost in the last 2 failures.'],
+  ['orders-eu', 201, '.'],
+])('after two losses on %s of at least %i records, the producer’s description ends in "%s"', (topic, least, ending) => {
+  const clients = [{ name: 'shop', role: 'producer', lostByTopic: [{ topic, lost: { least, most: 201 } }] }];
+  const results = [{ clients }, { clients }] as unknown as FailureResultView[];
   const text = describeStageAsText(stageOf({ results, producers: [producer('shop'), producer('checkout')] }));
   expect(text.filter((line) => line.startsWith('Producer')).map((line) => line.split('0 errors')[1])).toEqual([
     ending,

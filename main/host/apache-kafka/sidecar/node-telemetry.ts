@@ -99,7 +99,7 @@ export class NodeTelemetry implements ResponseObserver {
         events: (max) => this.#journal.take(max),
         replicas: (max) => this.#replicas.changes.take(max),
         groups: () => this.#groups.take(),
-        producers: (isUrgent) => this.#producers.takeReports(isUrgent),
+        producers: (isLast) => this.#producers.takeReports(isLast),
         deliveries: () => this.#consumers.takeReports(),
         quorum: () => this.#quorum.report(),
         counters: (): Partial<BrokerCounters> => ({ ...counters(), messagesIn: this.#replicas.messagesIn }),
@@ -139,6 +139,10 @@ export class NodeTelemetry implements ResponseObserver {
     };
     const groupPolls = broker === null ? [] : [this.#followGroups(broker)];
     return Promise.race([this.#quorum.run(), pollForever(runtime.clock, intervalMs, pollNode), ...groupPolls]);
+  }
+
+  reportNow(): void {
+    this.#reporter.reportNow();
   }
 
   /** Sends a last report with everything that is pending. */

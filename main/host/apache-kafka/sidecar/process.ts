@@ -131,6 +131,8 @@ function dispatch(command: BrokerCommand, proxy: FaultProxy, layout: NodeLayout,
       return proxy.dropMessage(command.faultId);
     case 'watch-requests':
       return proxy.requests.watch(command.forMs, command.brokers);
+    case 'report':
+      return telemetry.reportNow();
     // Kafka checks retention only on its own schedule, and the supervisor refuses a power loss and quick rejoin.
     case 'quick-rejoin':
     case 'check-retention':

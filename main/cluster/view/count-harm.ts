@@ -1,0 +1,153 @@
+// Counts each client's lost and duplicated records, from the copies of its records that one topic holds or has lost.
+//
+// Copies with the same key and value are taken to be one record that was sent several times. That is wrong for an
+// application that writes equal records, so a client's copies are matched only if its acknowledged ones all differ.
+// Otherwise, each copy that the client may have sent again widens its intervals.
+
+import type { WriteReceipt } from '../../broker/contract.ts';
+import type { ClientHarm } from '../../contract/producer-views.ts';
+import { between, sumIntervals, upTo, type Interval } from '../../core/interval.ts';
+
+/** Consecutive records about which their client was told the same. */
+export type Copies = {
+  /** Null if no receipt names the client. The records then belong to one of `suspects`, or to an unknown client. */
+  readonly clientId: string | null;
+  readonly suspects: readonly string[];
+  readonly state: WriteReceipt['state'];
+  readonly records: number;
+  /** A hash of each record's key and value, or null if the records were removed before they were read. */
+  readonly ids: readonly number[] | null;
+  readonly isIdempotent: boolean;
+  readonly isInLog: boolean;
+  /** False if the records were written before the failure, so that an earlier result has counted their duplicates. */
+  readonly isNew: boolean;
+};
+
+type Range = { least: number; most: number };
+type Tally = {
+  readonly lost: Range;
+  readonly duplicated: Range;
+  readonly suspected: { lost: number; duplicated: number };
+  /** The ids of the first acknowledged records. It becomes null when one of them repeats. */
+  sample: Set<number> | null;
+  /** The records in the log that were never acknowledged. Each may be another copy of a lost record without an id. */
+  spare: number;
+  storedWithError: number;
+  storedOnlyWithError: number;
+};
+
+const sampleMax = 5000;
+
+export type TopicHarm = {
+  readonly clients: ReadonlyMap<string, ClientHarm>;
+  /** A record that no receipt names is in the `most` of each of its suspects, but counts once in these totals. */
+  readonly lost: Interval;
+  readonly duplicated: Interval;
+};
+
+export function countHarm(all: readonly Copies[]): TopicHarm {
+  const tallies = new Map<string | null, Tally>();
+  const tallyOf = (clientId: string | null): Tally => {
+    const known = tallies.get(clientId);
+    if (known !== undefined) return known;
+    const counts = { suspected: { lost: 0, duplicated: 0 }, spare: 0, storedWithError: 0, storedOnlyWithError: 0 };
+    const tally = {
+      lost: { least: 0, most: 0 },
+      duplicated: { least: 0, most: 0 },
+      sample: new Set<number>(),
+      ...counts,
+    };
+    tallies.set(clientId, tally);
+    return tally;
+  };
+  const records = new Map<number, Copies[]>();
+  for (const { state, isInLog, ids } of all)
+    if (state !== 'acknowledged' || !isInLog) for (const id of ids ?? []) records.set(id, []);
+  for (const copies of all) {
+    const tally = tallyOf(copies.clientId);
+    for (const id of copies.ids ?? []) {
+      records.get(id)?.push(copies);
+      if (copies.state !== 'acknowledged' || tally.sample === null) continue;
+      if (tally.sample.has(id)) tally.sample = null;
+      else if (tally.sample.size < sampleMax || records.has(id)) tally.sample.add(id);
+    }
+  }
+  const addUnowned = ({ suspects }: Copies, figure: 'lost' | 'duplicated', count: number): void => {
+    tallyOf(null)[figure].most += count;
+    for (const clientId of suspects) tallyOf(clientId).suspected[figure] += count;
+  };
+  for (const copies of records.values()) {
+    const owners = new Set(copies.flatMap(({ clientId }) => clientId ?? []));
+    const unowned = copies.filter(({ clientId }) => clientId === null);
+    const isDistinct = (clientId: string): boolean => (tallyOf(clientId).sample?.size ?? 0) > 1;
+    const isMatched = owners.size === 1 && [...owners].every(isDistinct);
+    for (const clientId of owners) {
+      const own = isMatched ? copies : copies.filter((each) => each.clientId === clientId);
+      if (isDistinct(clientId)) addRecord(tallyOf(clientId), own);
+      else addEqualRecords(tallyOf(clientId), own);
+    }
+    const stored = copies.filter(({ isInLog }) => isInLog).length;
+    for (const each of isMatched ? [] : unowned) {
+      if (!each.isInLog) addUnowned(each, 'lost', 1);
+      else if (stored > 1 && each.isNew && !each.isIdempotent) addUnowned(each, 'duplicated', 1);
+      if (each.isInLog) for (const clientId of each.suspects) tallyOf(clientId).spare += 1;
+    }
+  }
+  for (const copies of all) {
+    if (copies.ids !== null) continue;
+    if (copies.clientId === null) addUnowned(copies, 'lost', copies.records);
+    else addLoss(tallyOf(copies.clientId), copies, copies.records);
+  }
+  const countOwn = (tally: Tally, figure: 'lost' | 'duplicated'): Interval =>
+    between(tally[figure].least, tally[figure].most);
+  const sumOf = (figure: 'lost' | 'duplicated'): Interval =>
+    sumIntervals([...tallies.values()].map((each) => countOwn(each, figure)));
+  const clients = new Map<string, ClientHarm>();
+  for (const [clientId, tally] of tallies) {
+    const { suspected, storedWithError, storedOnlyWithError } = tally;
+    const lost = sumIntervals([countOwn(tally, 'lost'), upTo(suspected.lost)]);
+    const duplicated = sumIntervals([countOwn(tally, 'duplicated'), upTo(suspected.duplicated)]);
+    if (clientId !== null) clients.set(clientId, { lost, duplicated, storedWithError, storedOnlyWithError });
+  }
+  return { clients, lost: sumOf('lost'), duplicated: sumOf('duplicated') };
+}
+
+/** Counts the copies of one record. */
+function addRecord(tally: Tally, copies: readonly Copies[]): void {
+  const stored = copies.filter(({ isInLog }) => isInLog);
+  const isAcknowledged = copies.some(({ state }) => state === 'acknowledged' || state === 'late');
+  const extra = Math.min(stored.length - 1, stored.filter(({ isNew }) => isNew).length);
+  if (stored.length === 0) {
+    tally.lost.least += Number(isAcknowledged);
+    tally.lost.most += 1;
+    return;
+  }
+  tally.duplicated.least += extra;
+  tally.duplicated.most += extra;
+  tally.spare += Number(!isAcknowledged);
+  if (!stored.some(({ state, isNew }) => state === 'failed' && isNew)) return;
+  tally.storedWithError += 1;
+  tally.storedOnlyWithError += Number(copies.every(({ state }) => state === 'failed'));
+}
+
+/** Counts copies that are equal, but may be different records. */
+function addEqualRecords(tally: Tally, copies: readonly Copies[]): void {
+  const stored = copies.filter(({ isInLog }) => isInLog);
+  const doubts = stored.filter(({ state }) => state !== 'acknowledged');
+  // A broker recognizes the retry of an idempotent batch, and does not append it.
+  const resendable = doubts.filter(({ isIdempotent }) => !isIdempotent).length;
+  tally.duplicated.most += Math.max(
+    0,
+    Math.min(resendable, stored.length - 1, stored.filter(({ isNew }) => isNew).length),
+  );
+  tally.spare += doubts.length;
+  for (const each of copies) if (!each.isInLog) addLoss(tally, each, 1);
+}
+
+/** Counts removed records that cannot be matched with their other copies. */
+function addLoss(tally: Tally, { state }: Copies, records: number): void {
+  const doubted = state === 'acknowledged' ? Math.min(records, tally.spare) : records;
+  if (state === 'acknowledged') tally.spare -= doubted;
+  tally.lost.least += records - doubted;
+  tally.lost.most += records;
+}

@@ -1,0 +1,301 @@
+// Remembers what the producers of one partition were told about each offset, and compares that with the partition's log.
+
+import type { WriteReceipt } from '../../broker/contract.ts';
+import type { HarmQuery } from '../../contract/producer-views.ts';
+import { withoutTimestamp } from '../../wire/records/record-ids.ts';
+import type { StoredBatch } from '../inspection/stored-batches.ts';
+import type { Copies } from './count-harm.ts';
+import { findCommonEnd, LeaderTerms, type Term } from './leader-terms.ts';
+
+type Receipt = { -readonly [Name in keyof WriteReceipt]: WriteReceipt[Name] } & {
+  readonly brokerId: number;
+  readonly clientId: string;
+};
+
+/** A batch at the end of the log of a leader that has died or frozen. Its receipt may never be reported. */
+type TailBatch = StoredBatch & { readonly brokerId: number; readonly atMs: number; readonly needsAllReplicas: boolean };
+
+export type ReadLog = (brokerId: number, offset: number, bytesMax: number) => readonly StoredBatch[] | null;
+type Period = Pick<HarmQuery, 'fromMs' | 'toMs'>;
+type Writer = { readonly acks: number; readonly isIdempotent: boolean; readonly atMs: number };
+
+/** Consecutive acknowledgements of one client share a receipt for this long. */
+const mergedMsMax = 1000;
+/** A process that ends resets its connections, which can discard a response that left this recently. */
+const resetMs = 20;
+const stepBytesMax = 1024 * 1024;
+/** A small record costs as much time and memory to compare as this many bytes. */
+const recordBytesMin = 128;
+
+/** Whether a retry by this writer is appended as a new record. */
+export const mayResend = ({ acks, isIdempotent }: Writer): boolean => acks !== 0 && !isIdempotent;
+
+export class PartitionLedger {
+  readonly terms = new LeaderTerms();
+  /** The `acks` of each client that has written here. */
+  readonly writers = new Map<string, Writer>();
+  /** The time of the latest takeover. A restarted leader reports one even if its epoch has not changed. */
+  ledMs = -Infinity;
+  /** The end of the records that are older than the receipts. */
+  #releasedEnd = 0;
+  #receipts: Receipt[] = [];
+  /** The receipts that a later report or a retry can replace, by client id and offset. */
+  readonly #doubts = new Map<string, Receipt>();
+  readonly #tails = new Map<string, TailBatch>();
+  /** The part of the log that has been read. It belongs to the log of `term`. */
+  #scan: { readonly from: number; to: number; term: Term; batches: StoredBatch[] } | null = null;
+  readonly #read: ReadLog;
+
+  constructor(read: ReadLog) {
+    this.#read = read;
+  }
+
+  get size(): number {
+    return this.#receipts.length;
+  }
+
+  addTakeover(takeover: Omit<Term, 'parent'>): void {
+    this.terms.add(takeover, (brokerId, offset) => {
+      const [batch] = this.#read(brokerId, offset, 0) ?? [];
+      return batch === undefined || batch.from > offset ? null : batch.leaderEpoch;
+    });
+    this.ledMs = Math.max(this.ledMs, takeover.sinceMs);
+    this.#releasedEnd = Math.max(this.#releasedEnd, this.terms.first?.startOffset ?? 0);
+  }
+
+  add(brokerId: number, clientId: string, acks: number, reported: WriteReceipt): void {
+    const { state, from, isIdempotent, lastMs } = reported;
+    this.writers.set(clientId, { acks, isIdempotent, atMs: lastMs });
+    const key = `${from} ${clientId}`;
+    const doubt = this.#doubts.get(key);
+    const isSameWrite = doubt?.brokerId === brokerId && doubt.firstMs === reported.firstMs;
+    const last = this.#receipts.at(-1);
+    // A leader responds to the retry of an idempotent batch with the offsets of the first attempt, if it has that.
+    const term = isIdempotent && doubt?.isIdempotent ? this.terms.ofWrite(brokerId, lastMs) : undefined;
+    if (doubt !== undefined && (isSameWrite || (term !== undefined && from < this.#findSharedEnd(doubt, term)))) {
+      Object.assign(doubt, reported, { brokerId });
+      if (state === 'acknowledged') this.#doubts.delete(key);
+    } else if (
+      last?.to === from &&
+      last.clientId === clientId &&
+      last.brokerId === brokerId &&
+      [last, reported].every((each) => each.state === 'acknowledged' && each.ids === null) &&
+      lastMs - last.firstMs <= mergedMsMax
+    )
+      Object.assign(last, { to: reported.to, lastMs, lastFrom: reported.lastFrom });
+    else {
+      const receipt = { ...reported, brokerId, clientId };
+      this.#receipts.push(receipt);
+      if (state !== 'acknowledged') this.#doubts.set(key, receipt);
+    }
+  }
+
+  /**
+   * Reads the end of a silent leader's log, before a restart can truncate it. `reported` are the offsets in the leader's
+   * last report, which included every acknowledgement with acks=1 up to that log end.
+   */
+  addTail(brokerId: number, reported: { highWatermark: number; logEndOffset: number }, atMs: number): void {
+    for (let offset = reported.highWatermark; ;) {
+      const batches = this.#read(brokerId, offset, stepBytesMax) ?? [];
+      for (const batch of batches) {
+        const needsAllReplicas = batch.isIdempotent || batch.from < reported.logEndOffset;
+        const key = `${batch.leaderEpoch} ${batch.from}`;
+        if (batch.ids?.length !== 0 && !this.#tails.has(key))
+          this.#tails.set(key, { ...batch, brokerId, atMs, needsAllReplicas });
+      }
+      const last = batches.at(-1);
+      if (last === undefined) return;
+      offset = last.to;
+    }
+  }
+
+  /** Takes the end of a broker's process. The last acknowledgement to each client may not have been read. */
+  addExit(brokerId: number, atMs: number): void {
+    const recent = this.#receipts.filter((each) => each.brokerId === brokerId && each.lastMs >= atMs - resetMs);
+    for (const receipt of new Map(recent.map((each) => [each.clientId, each])).values()) {
+      if (receipt.state !== 'acknowledged') continue;
+      const { lastFrom: from, lastMs: firstMs } = receipt;
+      const doubt: Receipt = { ...receipt, state: 'uncertain', from, firstMs };
+      Object.assign(receipt, { to: from, ids: null });
+      this.#receipts.push(doubt);
+      this.#doubts.set(`${from} ${doubt.clientId}`, doubt);
+    }
+  }
+
+  /** Forgets the receipts from before a time. If their records are lost later, their clients are unknown. */
+  release(beforeMs: number): void {
+    const { first } = this.terms;
+    this.terms.release(beforeMs);
+    const term = this.terms.first;
+    // The end of a replaced term means nothing in the log of its successor.
+    if (term !== first) this.#releasedEnd = term?.startOffset ?? 0;
+    for (const receipt of this.#receipts) {
+      if (receipt.lastMs >= beforeMs) continue;
+      if (this.terms.ofWrite(receipt.brokerId, receipt.lastMs) === term && receipt.state === 'acknowledged')
+        this.#releasedEnd = Math.max(this.#releasedEnd, receipt.to);
+    }
+    this.#receipts = this.#receipts.filter(({ lastMs }) => lastMs >= beforeMs);
+    for (const [key, { lastMs }] of this.#doubts) if (lastMs < beforeMs) this.#doubts.delete(key);
+    for (const [key, { atMs }] of this.#tails) if (atMs < beforeMs) this.#tails.delete(key);
+    for (const [key, { atMs }] of this.writers) if (atMs < beforeMs) this.writers.delete(key);
+  }
+
+  /** Returns the time of the first write in a period that its client may send again, or Infinity. */
+  findFirstDoubtMs({ fromMs, toMs }: Period): number {
+    let firstMs = Infinity;
+    const timesMs = [...this.#doubts.values()].map(({ lastMs }) => lastMs);
+    for (const atMs of [...timesMs, ...[...this.#tails.values()].map((each) => each.atMs)])
+      if (atMs >= fromMs && atMs <= toMs) firstMs = Math.min(firstMs, atMs);
+    return firstMs;
+  }
+
+  /** Returns the records that left the log in a period, or null if it is unknown in which term some were written. */
+  findRemoved({ fromMs, toMs, mayLoseCommitted }: HarmQuery): readonly Copies[] | null {
+    const [before, after] = [this.terms.latestAt(fromMs) ?? this.terms.first, this.terms.latestAt(toMs)];
+    if (before === undefined || after === undefined) return this.#receipts.length === 0 ? [] : null;
+    const removed: Copies[] = [];
+    const addRemoved = (term: Term, atMs: number, from: number, to: number, copies: Omit<Copies, 'records'>): void => {
+      const start = Math.max(from, findCommonEnd(term, after));
+      const end = atMs >= fromMs ? to : Math.min(to, findCommonEnd(term, before));
+      const ids = copies.ids?.slice(start - from, end - from).map(withoutTimestamp) ?? null;
+      if (start < end && atMs <= toMs) removed.push({ ...copies, ids, records: end - start });
+    };
+    const place = { isInLog: false, isNew: true, suspects: [] } as const;
+    for (const { brokerId, clientId, state, from, to, lastMs, ids, isIdempotent } of this.#receipts) {
+      if (state === 'failed' || state === 'unanswered') continue;
+      const term = this.terms.ofWrite(brokerId, lastMs);
+      if (term === undefined && lastMs >= fromMs) return null;
+      if (term !== undefined && term !== after)
+        addRemoved(term, lastMs, from, to, { ...place, clientId, state, ids, isIdempotent });
+    }
+    const unowned = { ...place, clientId: null, state: 'uncertain' } as const;
+    for (const { brokerId, leaderEpoch, from, to, ids, isIdempotent, needsAllReplicas, atMs } of this.#tails.values()) {
+      // A term that no log continues was never reported, so only its place among the epochs is known.
+      const term = this.terms.ofEpoch(leaderEpoch) ?? {
+        brokerId,
+        epoch: leaderEpoch,
+        startOffset: from,
+        sinceMs: atMs,
+        parent: before,
+      };
+      if (term.epoch >= after.epoch || (term.brokerId !== brokerId && term.brokerId >= 0)) continue;
+      const isCovered = this.#receipts.findLast(
+        (each) =>
+          each.from <= from &&
+          from < each.to &&
+          each.brokerId === brokerId &&
+          this.terms.ofWrite(brokerId, each.lastMs) === term,
+      );
+      // With acks=all, a batch is acknowledged only once it is committed.
+      const isAtRisk = (acks: number): boolean => (acks === -1 ? mayLoseCommitted : !needsAllReplicas);
+      const suspects = this.listWriters((each) => each.isIdempotent === isIdempotent && isAtRisk(each.acks));
+      if (isCovered === undefined && suspects.length > 0)
+        addRemoved(term, atMs, from, to, { ...unowned, ids, isIdempotent, suspects });
+    }
+    const old = { ...unowned, ids: null, isIdempotent: false, suspects: [...this.writers.keys()] };
+    addRemoved(this.terms.first ?? before, -Infinity, 0, this.#releasedEnd, old);
+    return removed;
+  }
+
+  /**
+   * Reads more of the log, from the first write since `sinceMs` on, and returns the number of bytes that it has read.
+   * `endOffset` is the reported high watermark, because the receipts of later records may not have been reported yet.
+   */
+  scan(sinceMs: number, endOffset: number, bytesMax: number): number {
+    const term = this.terms.latestAt(Infinity);
+    if (term === undefined) return 0;
+    const scan = (this.#scan ??= this.#startScan(sinceMs, term));
+    if (scan.term !== term) {
+      const end = findCommonEnd(scan.term, term);
+      scan.batches = scan.batches.filter(({ to }) => to <= end);
+      scan.to = Math.min(scan.to, end);
+      scan.term = term;
+    }
+    let bytes = 0;
+    while (scan.to < endOffset && bytes < bytesMax) {
+      const read = this.#read(term.brokerId, scan.to, Math.min(stepBytesMax, bytesMax - bytes)) ?? [];
+      const end = read.findIndex((each) => each.to > endOffset || each.ids === null || each.leaderEpoch > term.epoch);
+      const batches = end < 0 ? read : read.slice(0, end);
+      if (batches.length === 0) break;
+      for (const batch of batches) {
+        scan.batches.push(batch);
+        scan.to = batch.to;
+        bytes += Math.max(batch.bytes, (batch.to - batch.from) * recordBytesMin);
+      }
+    }
+    return bytes;
+  }
+
+  #startScan(sinceMs: number, term: Term) {
+    const doubts = [...this.#doubts.values()].filter(({ lastMs, from }) => lastMs >= sinceMs && from >= 0);
+    const tails = [...this.#tails.values()].filter(({ atMs }) => atMs >= sinceMs);
+    const from = [...doubts, ...tails].reduce(
+      (least, each) => Math.min(least, each.from),
+      this.#findEndAt(sinceMs, term),
+    );
+    return { from, to: from, term, batches: [] };
+  }
+
+  hasScanned(endOffset: number): boolean {
+    return (this.#scan?.to ?? 0) >= endOffset;
+  }
+
+  endScan(): void {
+    this.#scan = null;
+  }
+
+  /** Returns the records that the log held at the end of a period, as far as they have been read. */
+  findStored({ fromMs, toMs }: Period): readonly Copies[] {
+    const scan = this.#scan;
+    if (scan === null) return [];
+    // A later receipt for the same offset replaces an earlier one, whose append failed or was truncated.
+    const stored = this.#receipts.filter(
+      (each) => each.to > scan.from && each.from < this.#findSharedEnd(each, scan.term),
+    );
+    const doubts = new Map(stored.filter(({ state }) => state !== 'acknowledged').map((each) => [each.from, each]));
+    const acknowledged = stored
+      .filter(({ state }) => state === 'acknowledged')
+      .sort((one, other) => one.from - other.from);
+    const newFrom = this.#findEndAt(fromMs, scan.term);
+    const end = toMs === Infinity ? Infinity : this.#findEndAt(toMs, scan.term);
+    const suspects = this.listWriters(mayResend);
+    let next = 0;
+    return scan.batches.flatMap(({ from, ids, isIdempotent }): Copies[] => {
+      while ((acknowledged[next]?.to ?? Infinity) <= from) next += 1;
+      const receipt = (acknowledged[next]?.from ?? Infinity) <= from ? acknowledged[next] : doubts.get(from);
+      if (ids === null || (receipt === undefined ? from >= end : receipt.firstMs > toMs)) return [];
+      const owner = { clientId: receipt?.clientId ?? null, state: receipt?.state ?? 'uncertain', suspects } as const;
+      return [{ ...owner, ids, records: ids.length, isIdempotent, isInLog: true, isNew: from >= newFrom }];
+    });
+  }
+
+  /** Returns the offsets that a broker acknowledged and the present log lacks, or null if there are none. */
+  findDiverged(brokerId: number): { readonly from: number; readonly to: number; readonly leaderEpoch: number } | null {
+    const [own, latest] = [this.terms.ofWrite(brokerId, Infinity), this.terms.latestAt(Infinity)];
+    const last = this.#receipts.findLast((each) => each.brokerId === brokerId && each.state === 'acknowledged');
+    if (own === undefined || latest === undefined || last === undefined) return null;
+    const to = findCommonEnd(own, latest);
+    return last.to > to && last.lastMs >= own.sinceMs ? { from: last.to, to, leaderEpoch: latest.epoch } : null;
+  }
+
+  listWriters(isIncluded: (writer: Writer) => boolean): string[] {
+    return [...this.writers].flatMap(([clientId, writer]) => (isIncluded(writer) ? [clientId] : []));
+  }
+
+  /** Returns the offset below which the log of a term has the records of a receipt's leader. */
+  #findSharedEnd({ brokerId, lastMs }: Receipt, term: Term): number {
+    const own = this.terms.ofWrite(brokerId, lastMs);
+    return own === undefined ? 0 : findCommonEnd(own, term);
+  }
+
+  /** Returns the end of the records in the log of a term that were acknowledged before a time. */
+  #findEndAt(atMs: number, term: Term): number {
+    const first = this.terms.first ?? term;
+    return this.#receipts
+      .filter(({ lastMs, state }) => lastMs < atMs && state === 'acknowledged')
+      .reduce(
+        (end, each) => Math.max(end, Math.min(each.to, this.#findSharedEnd(each, term))),
+        Math.min(this.#releasedEnd, findCommonEnd(first, term)),
+      );
+  }
+}

@@ -1,0 +1,227 @@
+// Compares what producers were told with what the logs hold, for every `acks` setting and every cause of a loss.
+//
+// Brokers report a receipt for each write, and the start offset of each term as a leader. A record is lost if the present
+// leader's log has parted from the log in which the record was acknowledged before its offset. A record can be duplicated
+// only if its client was left in doubt about it, so the logs are read only after such a write. No clock is read.
+
+import type { ProducerReport } from '../../broker/contract.ts';
+import { comparedBytesMax, receiptsMax, type Harm, type HarmQuery } from '../../contract/producer-views.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { atLeast, none, sumIntervals, type Interval } from '../../core/interval.ts';
+import type { JournalEntry, JournalEvent } from '../../core/journal.ts';
+import { setBounded } from '../../core/set-bounded.ts';
+import type { ReadStoredBatches } from '../inspection/stored-batches.ts';
+import type { ObservedReplica } from './cluster-report.ts';
+import { countHarm, type Copies } from './count-harm.ts';
+import { mayResend, PartitionLedger } from './partition-ledger.ts';
+
+export type LedgerSurroundings = {
+  readonly readBatches: ReadStoredBatches;
+  /** Returns a partition's replicas and its leader, which is −1 if it has none. Undefined if the partition does not exist. */
+  assignmentOf(
+    topic: string,
+    partition: number,
+  ): { readonly leader: number; readonly leaderEpoch: number; readonly replicas: readonly number[] } | undefined;
+  /** Returns a broker's last report about its replica. */
+  replicaOf(brokerId: number, topic: string, partition: number): ObservedReplica | undefined;
+};
+
+type Entry = { readonly topic: string; readonly partition: number; readonly ledger: PartitionLedger };
+
+/** A power loss can remove the records of the last 35 s, so receipts are kept this long even while nothing fails. */
+const receiptsKeptMs = 60_000;
+/** A client is expected to send a record again within this time after the write that left it in doubt. */
+const retryMsMax = 35_000;
+/** A large ledger is compared less often: each millisecond between two comparisons pays for this many receipts. */
+const comparisonsPerMs = 100;
+const comparisonMsMin = 400;
+/** The logs are read from this long before the first write in doubt, to see whether a client's records differ. */
+const scanLeadMs = 1000;
+/** One comparison reads at most this much, so that it does not block the engine. The last one reads all that is left. */
+const stepBytesMax = 4 * 1024 * 1024;
+
+export class WriteLedger {
+  readonly #surroundings: LedgerSurroundings;
+  readonly #entries = new Map<string, Entry>();
+  /** When each broker was last known to run: the time of its last report of writes, or of its kill. */
+  readonly #aliveMs = new Map<number, number>();
+  /** When each broker's process last ended. */
+  readonly #exitedMs = new Map<number, number>();
+  /** The replicas that their brokers have closed since they led them. */
+  readonly #closed = new Map<string, Entry & { readonly brokerId: number }>();
+  /** The latest comparison for each period, by its start. */
+  readonly #latest = new Map<number, { readonly harm: Harm; readonly validUntilMs: number }>();
+  #scannedBytes = 0;
+  #releasedMs = -Infinity;
+  /** The last time at which receipts were dropped to stay within their limit. */
+  #overflowMs = -Infinity;
+
+  constructor(surroundings: LedgerSurroundings) {
+    this.#surroundings = surroundings;
+  }
+
+  addEvent({ entry, monotonicMs: sinceMs, source }: JournalEvent): void {
+    if (entry.kind === 'process.killed') this.#aliveMs.set(entry.brokerId, sinceMs);
+    if (entry.kind === 'process.paused' || entry.kind === 'process.exited')
+      this.#addSilence(entry.brokerId, sinceMs, entry.kind === 'process.exited');
+    if (entry.kind !== 'replica.leading' || entry.topic.startsWith('__')) return;
+    this.#latest.clear();
+    const brokerId = Number(source.slice('broker-'.length));
+    const takeover = { brokerId, epoch: entry.leaderEpoch, startOffset: entry.logEndOffset, sinceMs };
+    this.#ledgerOf(entry.topic, entry.partition).addTakeover(takeover);
+  }
+
+  addReport(brokerId: number, { clientId, topic, acks, receipts }: ProducerReport, nowMs: number): void {
+    this.#aliveMs.set(brokerId, nowMs);
+    for (const receipt of receipts)
+      if (this.#surroundings.assignmentOf(topic, receipt.partition) !== undefined || receipt.from >= 0)
+        this.#ledgerOf(topic, receipt.partition).add(brokerId, clientId, acks, receipt);
+  }
+
+  /** Takes a broker that has stopped reporting, because it is frozen or its process has ended. */
+  #addSilence(brokerId: number, atMs: number, hasExited: boolean): void {
+    this.#latest.clear();
+    if (hasExited) this.#exitedMs.set(brokerId, atMs);
+    for (const { topic, partition, ledger } of this.#entries.values()) {
+      const replica = ledger.writers.size > 0 ? this.#surroundings.replicaOf(brokerId, topic, partition) : undefined;
+      const isLeader =
+        replica?.role === 'leader' || this.#surroundings.assignmentOf(topic, partition)?.leader === brokerId;
+      const highWatermark = replica?.highWatermark ?? 0;
+      if (replica !== undefined && isLeader)
+        ledger.addTail(brokerId, { highWatermark, logEndOffset: replica.logEndOffset ?? highWatermark }, atMs);
+      if (hasExited) ledger.addExit(brokerId, this.#aliveMs.get(brokerId) ?? atMs);
+    }
+  }
+
+  /** `name` has the form `topic-partition`. */
+  closeReplica(brokerId: number, name: string): void {
+    const entry = this.#entries.get(name);
+    if (entry?.ledger.terms.ofWrite(brokerId, Infinity))
+      this.#closed.set(`${brokerId} ${name}`, { ...entry, brokerId });
+  }
+
+  /** Returns a journal entry for each leader that a reassignment has removed together with acknowledged records. */
+  takeDiscards(): readonly JournalEntry[] {
+    return [...this.#closed].flatMap(([key, { brokerId, topic, partition, ledger }]) => {
+      // A broker also closes a replica whose disk has failed, but that one stays assigned.
+      const isAssigned = this.#surroundings.assignmentOf(topic, partition)?.replicas.includes(brokerId) ?? false;
+      if (isAssigned || ledger.terms.latestAt(Infinity)?.brokerId === brokerId) return [];
+      this.#closed.delete(key);
+      const diverged = ledger.findDiverged(brokerId);
+      return diverged === null ? [] : ({ kind: 'replica.discarded', brokerId, topic, partition, ...diverged } as const);
+    });
+  }
+
+  forgetTopic(topic: string): void {
+    for (const map of [this.#entries, this.#closed])
+      for (const [key, entry] of map) if (entry.topic === topic) map.delete(key);
+  }
+
+  release(nowMs: number, neededFromMs: number): void {
+    const entries = [...this.#entries.values()];
+    if (neededFromMs === Infinity && this.#scannedBytes > 0) {
+      for (const { ledger } of entries) ledger.endScan();
+      this.#scannedBytes = 0;
+    }
+    const countReceipts = (): number => entries.reduce((sum, { ledger }) => sum + ledger.size, 0);
+    let beforeMs = Math.min(nowMs, neededFromMs) - receiptsKeptMs;
+    if (beforeMs < this.#releasedMs + receiptsKeptMs / 10 && countReceipts() <= receiptsMax) return;
+    for (;;) {
+      for (const { ledger } of entries) ledger.release(beforeMs);
+      this.#releasedMs = beforeMs;
+      if (countReceipts() <= receiptsMax * 0.9) return;
+      this.#overflowMs = beforeMs += (nowMs - beforeMs) / 4;
+    }
+  }
+
+  findHarm(query: HarmQuery): Harm {
+    const known = this.#latest.get(query.fromMs);
+    if (known !== undefined && !query.isLast && query.nowMs < known.validUntilMs) return known.harm;
+    const entries = [...this.#entries.values()].filter(({ topic }) => query.topics.has(topic));
+    const bytesMax = Math.min(comparedBytesMax, this.#scannedBytes + (query.isLast ? Infinity : stepBytesMax));
+    const topics = [...groupBy(entries, ({ topic }) => topic)].map(([topic, each]) =>
+      this.#compare(topic, each, query, bytesMax),
+    );
+    const harm: Harm = {
+      clients: topics.flatMap(({ clients }) => clients),
+      lost: sumIntervals(topics.map(({ lost }) => lost)),
+      duplicated: sumIntervals(topics.map(({ duplicated }) => duplicated)),
+      limits: [...new Set(topics.flatMap(({ limits }) => limits))],
+    };
+    const work = entries.reduce((sum, { ledger }) => sum + 1 + ledger.size, this.#scannedBytes / 256);
+    setBounded(
+      this.#latest,
+      query.fromMs,
+      { harm, validUntilMs: query.nowMs + comparisonMsMin + work / comparisonsPerMs },
+      50,
+    );
+    return harm;
+  }
+
+  #compare(topic: string, entries: readonly Entry[], query: HarmQuery, bytesMax: number): Harm {
+    const doubtPeriod = { fromMs: query.fromMs - retryMsMax, toMs: query.toMs };
+    const doubtsMs = entries.map(({ ledger }) => ledger.findFirstDoubtMs(doubtPeriod));
+    const sinceMs = doubtsMs.reduce((one, other) => Math.min(one, other), Infinity) - scanLeadMs;
+    const isOverflowed = this.#overflowMs >= query.fromMs - receiptsKeptMs;
+    const copies: (readonly Copies[])[] = [];
+    const unchecked: PartitionLedger[] = [];
+    let isRead = true;
+    for (const entry of entries) {
+      const { ledger, partition } = entry;
+      const removed = ledger.findRemoved(query);
+      const hasMoved = ledger.terms.latestAt(query.fromMs) !== ledger.terms.latestAt(query.toMs);
+      if (removed === null || (isOverflowed && hasMoved) || (query.toMs === Infinity && !this.#isLed(entry)))
+        unchecked.push(ledger);
+      copies.push(removed ?? []);
+      if (sinceMs === Infinity || ledger.writers.size === 0) continue;
+      // A client can choose another partition for a retry, so all partitions are read.
+      const leader = ledger.terms.latestAt(Infinity)?.brokerId ?? -1;
+      const end = this.#surroundings.replicaOf(leader, topic, partition)?.highWatermark ?? 0;
+      this.#scannedBytes += ledger.scan(sinceMs, end, bytesMax - this.#scannedBytes);
+      isRead &&= ledger.hasScanned(end);
+      copies.push(ledger.findStored(query));
+    }
+    const isAtLimit = !isRead && this.#scannedBytes >= comparedBytesMax;
+    const resenders = entries.flatMap(({ ledger }, index) =>
+      (isAtLimit || (!isRead && query.isLast)) && doubtsMs[index] !== Infinity ? ledger.listWriters(mayResend) : [],
+    );
+    const atRisk = unchecked.flatMap((ledger) => [...ledger.writers.keys()]);
+    const counted = countHarm(copies.flat());
+    const widen = (interval: Interval, isOpen: boolean): Interval => (isOpen ? atLeast(interval.least) : interval);
+    return {
+      clients: [...new Set([...counted.clients.keys(), ...atRisk, ...resenders])].map((clientId) => {
+        const harm = counted.clients.get(clientId) ?? {
+          lost: none,
+          duplicated: none,
+          storedWithError: 0,
+          storedOnlyWithError: 0,
+        };
+        const lost = widen(harm.lost, atRisk.includes(clientId));
+        return { ...harm, clientId, topic, lost, duplicated: widen(harm.duplicated, resenders.includes(clientId)) };
+      }),
+      lost: widen(counted.lost, unchecked.length > 0),
+      duplicated: widen(counted.duplicated, resenders.length > 0),
+      limits: [
+        ...(isOverflowed && unchecked.length > 0 ? (['receipts'] as const) : []),
+        ...(isAtLimit && resenders.length > 0 ? (['bytes'] as const) : []),
+      ],
+    };
+  }
+
+  /** Whether the partition's present leader has reported the log with which it took over. */
+  #isLed({ topic, partition, ledger }: Entry): boolean {
+    const [assignment, term] = [this.#surroundings.assignmentOf(topic, partition), ledger.terms.latestAt(Infinity)];
+    if (assignment === undefined) return true;
+    const isCurrent = term !== undefined && term.epoch >= assignment.leaderEpoch;
+    return isCurrent && ledger.ledMs > (this.#exitedMs.get(term.brokerId) ?? -Infinity);
+  }
+
+  #ledgerOf(topic: string, partition: number): PartitionLedger {
+    const key = `${topic}-${partition}`;
+    const read = (brokerId: number, offset: number, bytesMax: number) =>
+      this.#surroundings.readBatches({ brokerId, topic, partition }, offset, bytesMax);
+    const entry = this.#entries.get(key) ?? { topic, partition, ledger: new PartitionLedger(read) };
+    this.#entries.set(key, entry);
+    return entry.ledger;
+  }
+}

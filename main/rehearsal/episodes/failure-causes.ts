@@ -1,0 +1,78 @@
+// Names the causes of an episode in one clause, such as "broker 3 was cut off from its clients, then broker 2 was killed".
+
+import type { EpisodeFailure } from '../../contract/episode-views.ts';
+import type { Fault, FaultKind, FaultOf, FaultPeer } from '../../core/faults.ts';
+import { plural } from '../../core/format.ts';
+import { describeSplit, failureVerbs, findCauses, formatBrokers } from './episode-words.ts';
+
+/** One action can add several faults, as a split of the network does. They begin within this time of each other. */
+const actionMs = 500;
+const actionsNamedMax = 3;
+
+const formatPeer = (peer: FaultPeer): string =>
+  typeof peer === 'number'
+    ? `broker ${peer}`
+    : { brokers: 'the other brokers', clients: 'its clients', everyone: 'all brokers and clients' }[peer];
+
+/** `brokers` names the brokers of all the faults that the action added. */
+const faultClauses: { readonly [Kind in FaultKind]: (brokers: string, fault: FaultOf<Kind>) => string } = {
+  cut: (brokers) => `links of ${brokers} were cut`,
+  refuse: (brokers) => `${brokers} refused connections`,
+  flap: (brokers) => `links of ${brokers} flapped`,
+  delay: (brokers) => `links of ${brokers} were slowed down`,
+  loss: (brokers) => `links of ${brokers} dropped packets`,
+  bandwidth: (brokers) => `the bandwidth of ${brokers} was limited`,
+  hold: (brokers, { api, message }) =>
+    `${brokers} held back one ${api} ${message === 'answer' ? 'response' : 'request'}`,
+  error: (brokers, { api, code }) => `${brokers} responded to ${api} with ${code}`,
+  'disk-full': (brokers) => `the disk of ${brokers} filled up`,
+  'slow-disk': (brokers) => `the disk of ${brokers} slowed down`,
+  'disk-error': (brokers) => `the disk of ${brokers} had I/O errors`,
+  'clock-skew': (brokers) => `the clock of ${brokers} was skewed`,
+};
+
+function describeFaults(first: Fault, faults: readonly Fault[]): string {
+  const split = describeSplit(faults, 1);
+  if (split !== null)
+    return `${split.inside} ${split.inside.startsWith('brokers') ? 'were' : 'was'} cut off from ${split.outside}`;
+  if (faults.length === 1 && first.kind === 'cut' && first.direction === 'both')
+    return `broker ${first.brokerId} was cut off from ${formatPeer(first.peer)}`;
+  const describe = faultClauses[first.kind] as (brokers: string, fault: Fault) => string;
+  return describe(formatBrokers(faults.map(({ brokerId }) => brokerId)), first);
+}
+
+function describeAction(first: EpisodeFailure, failures: readonly EpisodeFailure[]): string {
+  if (first.kind === 'client') return first.text.charAt(0).toLowerCase() + first.text.slice(1);
+  if (first.kind === 'fault')
+    return describeFaults(
+      first.fault,
+      failures.flatMap((each) => (each.kind === 'fault' ? each.fault : [])),
+    );
+  const ids = [...new Set(failures.flatMap(({ brokerId }) => brokerId ?? []))];
+  return `${formatBrokers(ids)} ${failureVerbs[first.kind][ids.length === 1 ? 0 : 1]}`;
+}
+
+function isSameAction(one: EpisodeFailure, next: EpisodeFailure): boolean {
+  if (one.kind !== 'fault' || next.kind !== 'fault') return one.kind === next.kind && one.kind !== 'client';
+  const isAlike =
+    'api' in one.fault
+      ? JSON.stringify({ ...one.fault, brokerId: 0 }) === JSON.stringify({ ...next.fault, brokerId: 0 })
+      : one.fault.kind === next.fault.kind;
+  return isAlike && next.atMs - one.atMs <= actionMs;
+}
+
+/** Returns one clause for each action, oldest first. */
+export function listCauses(failures: readonly EpisodeFailure[]): readonly string[] {
+  const actions: [EpisodeFailure, ...EpisodeFailure[]][] = [];
+  for (const failure of findCauses(failures)) {
+    const last = actions.at(-1);
+    if (last !== undefined && isSameAction(last.at(-1) ?? last[0], failure)) last.push(failure);
+    else actions.push([failure]);
+  }
+  return actions.map((action) => describeAction(action[0], action));
+}
+
+export function joinCauses(causes: readonly string[]): string {
+  if (causes.length <= actionsNamedMax) return causes.join(', then ');
+  return `${causes.slice(0, actionsNamedMax - 1).join(', then ')}, followed by ${plural(causes.length - actionsNamedMax + 1, 'other failure')}`;
+}

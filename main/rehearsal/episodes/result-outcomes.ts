@@ -1,0 +1,176 @@
+// The outcomes of a live failure, from the worst to the mildest, and the headline that is made of them.
+
+import type { ClientResult, Episode } from '../../contract/episode-views.ts';
+import { toPublicPause } from '../../contract/waits.ts';
+import { capitalize, formatCount, formatDuration, formatList, plural } from '../../core/format.ts';
+import {
+  formatInterval,
+  largestInterval,
+  mayBePositive,
+  none,
+  sumIntervals,
+  type Interval,
+} from '../../core/interval.ts';
+import { findTakeovers } from './episode-words.ts';
+
+export type ResultFacts = {
+  readonly episode: Episode;
+  readonly clients: readonly ClientResult[];
+  /** These totals include the records of unknown clients. */
+  readonly lost: Interval;
+  readonly duplicated: Interval;
+  /** The records that are in the logs although a response to them had an error. */
+  readonly storedWithError: number;
+  readonly hasUnacknowledgedWrites: boolean;
+  /** Whether producers may have given up on records that no broker saw. */
+  readonly mayHaveTimedOut: boolean;
+  readonly isBlocked: boolean;
+};
+
+type Outcome = {
+  /** The headline has every `harm`. Without any, it has the first `delay`. */
+  readonly weight: 'harm' | 'delay';
+  /** Returns a clause, or '' if the outcome did not occur. */
+  readonly describe: (facts: ResultFacts) => string;
+};
+
+export const formatClient = ({ name, role }: Pick<ClientResult, 'name' | 'role'>): string =>
+  role === 'workload' ? 'the workload' : name === '' ? 'a producer' : `“${name}”`;
+
+export function formatClients(clients: readonly Pick<ClientResult, 'name' | 'role'>[]): string {
+  return clients.length > 2 ? plural(clients.length, 'producer') : formatList(clients.map(formatClient));
+}
+
+export const formatPause = (pauseMs: Interval): string =>
+  formatInterval(
+    toPublicPause(pauseMs).isPauseMaximum || pauseMs.most === null
+      ? pauseMs
+      : { least: pauseMs.most, most: pauseMs.most },
+    formatDuration,
+  );
+
+const formatRecords = (count: Interval, noun: string): string =>
+  formatInterval(count, (value) => plural(value, noun), formatCount);
+const verbOf = ({ least, most }: Interval): string => ((most ?? least) === 1 ? 'was' : 'were');
+
+/** Describes a count, and names its clients if it is known that each of them had a part in it. */
+function describeCount({ clients }: ResultFacts, total: Interval, figure: 'lost' | 'duplicated', noun: string): string {
+  const counts = clients.flatMap((client) =>
+    mayBePositive(client[figure] ?? none) ? [{ ...client, count: client[figure] ?? none }] : [],
+  );
+  const [first] = counts;
+  const isNamed =
+    counts.length === 1
+      ? first?.count.most === total.most
+      : counts.length > 1 && counts.every(({ count }) => count.least > 0);
+  const records = formatRecords(total, noun);
+  const [past, participle] = figure === 'lost' ? ['lost', 'lost'] : ['wrote', 'written'];
+  if (isNamed) return `${formatClients(counts)} ${total.least > 0 ? past : `may have ${participle}`} ${records}`;
+  return `${records} ${total.least > 0 ? verbOf(total) : 'may have been'} ${participle}`;
+}
+
+const isCounted = ({ least, most }: Interval): boolean => (most ?? least) > 0;
+export const isOffline = ({ outages }: Episode): boolean => outages.some(({ toMs }) => toMs === null);
+const formatLeadersOf = (count: number): string =>
+  `the ${count === 1 ? 'leader' : 'leaders'} of ${plural(count, 'partition')}`;
+
+function describeOffline({ episode }: ResultFacts): string {
+  const open = episode.outages.filter(({ toMs }) => toMs === null);
+  if (open.length === 0) return '';
+  return open.every(({ waits }) => waits.some(({ reason, toMs }) => reason === 'leaderUnreachable' && toMs === null))
+    ? `clients cannot reach ${formatLeadersOf(open.length)}`
+    : `${plural(open.length, 'partition')} ${open.length === 1 ? 'is' : 'are'} offline`;
+}
+
+function describeOutage({ episode: { outages, offlineMs } }: ResultFacts): string {
+  const count = new Set(outages.map(({ partition }) => partition)).size;
+  if (count === 0 || outages.some(({ toMs }) => toMs === null)) return '';
+  const duration = offlineMs === null ? '' : ` for ${count > 1 ? 'up to ' : ''}${formatDuration(offlineMs)}`;
+  return outages.every(({ waits }) => waits.some(({ reason }) => reason === 'leaderUnreachable'))
+    ? `clients could not reach ${formatLeadersOf(count)}${duration}`
+    : `${plural(count, 'partition')} ${count === 1 ? 'was' : 'were'} offline${duration}`;
+}
+
+function describeRejections({ clients }: ResultFacts): string {
+  const affected = clients.filter(({ rejected }) => mayBePositive(rejected ?? none));
+  const total = sumIntervals(affected.map(({ rejected }) => rejected ?? none));
+  return affected.length === 0
+    ? ''
+    : `${formatRecords(total, 'write')} from ${formatClients(affected)} ${verbOf(total)} rejected`;
+}
+
+function describePause({ clients, isBlocked, episode }: ResultFacts): string {
+  const pauseMs = largestInterval(clients.flatMap((each) => (each.role === 'group' ? [] : each.pauseMs)));
+  if (isBlocked || isOffline(episode) || !isCounted(pauseMs)) return '';
+  return `writes ${pauseMs.least > 0 ? 'paused' : 'may have paused'} for ${formatPause(pauseMs)}`;
+}
+
+const outcomes: readonly Outcome[] = [
+  {
+    weight: 'harm',
+    describe: (facts) => (isCounted(facts.lost) ? describeCount(facts, facts.lost, 'lost', 'acknowledged record') : ''),
+  },
+  {
+    weight: 'harm',
+    describe: ({ episode }) => (episode.quorumLosses?.at(-1)?.toMs === null ? 'the quorum is lost' : ''),
+  },
+  { weight: 'harm', describe: describeOffline },
+  {
+    weight: 'harm',
+    describe: (facts) =>
+      isCounted(facts.duplicated) ? describeCount(facts, facts.duplicated, 'duplicated', 'duplicate') : '',
+  },
+  {
+    // A change of leaders fails the writes that wait for their followers as a matter of course.
+    weight: 'harm',
+    describe: ({ storedWithError: count, episode }) =>
+      count > 0 && findTakeovers(episode).length === 0
+        ? `${plural(count, 'write')} ${count === 1 ? 'was' : 'were'} stored despite an error`
+        : '',
+  },
+  { weight: 'harm', describe: describeRejections },
+  {
+    weight: 'harm',
+    describe: ({ lost, episode, hasUnacknowledgedWrites }) =>
+      isCounted(lost) || lost.most === 0 || isOffline(episode)
+        ? ''
+        : hasUnacknowledgedWrites
+          ? 'writes with acks=0 may be lost'
+          : 'losses are unknown',
+  },
+  {
+    weight: 'harm',
+    describe: ({ duplicated }) => (duplicated.least === 0 && duplicated.most === null ? 'duplicates are unknown' : ''),
+  },
+  { weight: 'harm', describe: ({ mayHaveTimedOut }) => (mayHaveTimedOut ? 'some writes may have timed out' : '') },
+  { weight: 'delay', describe: describePause },
+  { weight: 'delay', describe: describeOutage },
+];
+
+/** Returns the claim that the comparison with the logs found no loss, or '' if it did not. */
+function describeSafety(facts: ResultFacts): string {
+  const { lost, episode, mayHaveTimedOut } = facts;
+  if (lost.most !== 0 || isOffline(episode)) return '';
+  // A record that failed is missing from the log too, although its producer knows that.
+  const subject = mayHaveTimedOut || describeRejections(facts) !== '' ? 'nothing acknowledged' : 'nothing';
+  return `${subject} ${episode.endMs === null ? 'has been lost so far' : 'was lost'}`;
+}
+
+const listClauses = (facts: ResultFacts, weight: Outcome['weight']): readonly string[] =>
+  outcomes.flatMap((outcome) => (outcome.weight === weight && outcome.describe(facts)) || []);
+
+/** `cause` completes the clause "after …". */
+export function writeHeadline(facts: ResultFacts, cause: string): string {
+  const harms = listClauses(facts, 'harm');
+  const clauses = harms.length > 0 ? harms : listClauses(facts, 'delay').slice(0, 1);
+  const safety = describeSafety(facts);
+  if (clauses.length === 0)
+    return `${capitalize(safety.replace('has been lost so far', 'has been lost'))} ${facts.episode.endMs === null ? 'since' : 'after'} ${cause}.`;
+  return `${capitalize(formatList(clauses))} after ${cause}${safety === '' ? '' : `, but ${safety}`}.`;
+}
+
+/** Returns a sentence for every outcome, ending with the worst. */
+export function listOutcomes(facts: ResultFacts): readonly string[] {
+  const clauses = [describeSafety(facts), ...listClauses(facts, 'harm'), ...listClauses(facts, 'delay')];
+  return clauses.flatMap((clause) => (clause === '' ? [] : `${capitalize(clause)}.`)).toReversed();
+}
