@@ -55,6 +55,10 @@ export const campaigns = {
     summary: 'Java, librdkafka and kafkajs clients through restarts of both engines',
   },
   screenshots: { file: 'tests/screenshots/run.ts', summary: 'a screenshot of every screen' },
+  statements: {
+    file: 'tests/simulation/statements/run.ts',
+    summary: "the results of failures against the simulation's truth",
+  },
   simulate: { file: 'tests/simulation/run.ts', summary: 'whole clusters in one process under seeded faults' },
   'slow-stop': { file: 'tests/benchmarks/slow-stop/run.ts', summary: 'a shutdown on a slow disk' },
   'stage-pictures': { file: 'tests/screenshots/stage-pictures.ts', summary: "makes the README's animation" },

@@ -12,8 +12,11 @@ export const slowUnitFiles = [
   'main/check/watch/watch-bounds.test.ts',
 ];
 
-/** The short simulation of the quick tier, which runs one seed twice and compares the two journals. */
-export const quickSimulationFiles = ['tests/simulation/simulation.test.ts'];
+/** The short simulations of the quick tier: one checks the results of failures, and one that a seed repeats exactly. */
+export const quickSimulationFiles = [
+  'tests/simulation/statements/statements.test.ts',
+  'tests/simulation/simulation.test.ts',
+];
 
 /** The main journeys on real broker processes: a client's day, a failover, a restart, and the demo. */
 export const journeyFiles = [

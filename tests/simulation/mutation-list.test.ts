@@ -4,7 +4,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { mutations } from './mutation-list.ts';
+import { statementMutations } from './statements/mutation-list.ts';
 
-it.each(mutations)('mutation $name matches its source file exactly once', ({ file, from }) => {
-  expect(readFileSync(file, 'utf8').split(from)).toHaveLength(2);
-});
+it.each([...mutations, ...statementMutations])(
+  'mutation $name matches its source file exactly once',
+  ({ file, from }) => {
+    expect(readFileSync(file, 'utf8').split(from)).toHaveLength(2);
+  },
+);

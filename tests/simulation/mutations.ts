@@ -1,6 +1,7 @@
 // `npm run campaign -- mutations [--seeds 1..60] [--only NAME] [--write-docs]` measures how well the simulation detects
 // bugs. It injects each deliberate bug into a bundle of the engine, never into the source tree, and runs seeds until
-// one fails. By default it uses the seeds of `npm test`.
+// one fails. By default it uses the seeds of `npm test`. With `--statements`, the bugs are in the account of a failure,
+// and the seeds are those of the `statements` campaign.
 
 import { build, type Plugin } from 'esbuild';
 import { spawn } from 'node:child_process';
@@ -9,16 +10,23 @@ import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeFiguresToReport } from '../support/reports.ts';
 import { mutations, type SourceMutation } from './mutation-list.ts';
+import { statementMutations } from './statements/mutation-list.ts';
+import { quickSeeds } from './statements/scenario.ts';
 import { testedSeeds } from './tested-seeds.ts';
 
 const { values } = parseArgs({
   options: {
-    seeds: { type: 'string', default: testedSeeds.join(',') },
+    seeds: { type: 'string' },
+    statements: { type: 'boolean', default: false },
     only: { type: 'string' },
     'write-docs': { type: 'boolean' },
   },
 });
 
+const subject = values.statements
+  ? { entry: 'tests/simulation/statements/run.ts', mutations: statementMutations, seeds: quickSeeds }
+  : { entry: 'tests/simulation/run.ts', mutations, seeds: testedSeeds };
+const chosenSeeds = values.seeds ?? subject.seeds.join(',');
 const cache = resolve('node_modules/.cache/mutations');
 
 function mutationPlugin({ file, from, to }: SourceMutation): Plugin {
@@ -39,7 +47,7 @@ function mutationPlugin({ file, from, to }: SourceMutation): Plugin {
 async function bundle(mutation: SourceMutation): Promise<string> {
   const outfile = join(cache, `${mutation.name}-${process.pid}.mjs`);
   await build({
-    entryPoints: [resolve('tests/simulation/run.ts')],
+    entryPoints: [resolve(subject.entry)],
     outfile,
     bundle: true,
     platform: 'node',
@@ -66,22 +74,22 @@ function runCampaign(file: string, seeds: string): Promise<string> {
 
 async function testMutation(mutation: SourceMutation): Promise<boolean> {
   const file = await bundle(mutation);
-  const text = await runCampaign(file, values.seeds);
+  const text = await runCampaign(file, chosenSeeds);
   rmSync(file, { force: true });
   const found = /^seed (\d+) FAILED: (.*)$/m.exec(text);
-  const resultText = found === null ? `NOT FOUND in seeds ${values.seeds}` : `found by seed ${found[1]} (${found[2]})`;
+  const resultText = found === null ? `NOT FOUND in seeds ${chosenSeeds}` : `found by seed ${found[1]} (${found[2]})`;
   console.log(`${mutation.name}: ${mutation.bug}\n  ${resultText}`);
   return found !== null;
 }
 
 mkdirSync(cache, { recursive: true });
-const chosen = mutations.filter((mutation) => values.only === undefined || mutation.name.includes(values.only));
+const chosen = subject.mutations.filter((mutation) => values.only === undefined || mutation.name.includes(values.only));
 const missed: string[] = [];
 for (const mutation of chosen) if (!(await testMutation(mutation))) missed.push(`- Not found: ${mutation.bug}.`);
 const summary = `With seeds that were chosen for these bugs, the simulation found ${chosen.length - missed.length} of ${chosen.length}.`;
 console.log(summary);
-if (values['write-docs'] === true) {
-  const command = `npm run campaign -- mutations --seeds ${values.seeds}`;
+if (values['write-docs'] === true && !values.statements) {
+  const command = `npm run campaign -- mutations --seeds ${chosenSeeds}`;
   writeFiguresToReport('mutations', command, [`**${summary}**`, ...missed].join('\n'));
 }
 process.exit(missed.length === 0 ? 0 : 1);

@@ -1,0 +1,183 @@
+// Compares the results of an act with the truth: what each simulated producer saw, and what the logs hold.
+
+import type { ClientResult, FailureResultView } from '../../../main/contract/episode-views.ts';
+import type { Interval } from '../../../main/core/interval.ts';
+import type { Failure, WriterPlan } from './scenario.ts';
+import type { Write } from './writers.ts';
+
+export type Truth = {
+  readonly plan: WriterPlan;
+  readonly lost: number;
+  readonly duplicated: number;
+  /** The writes since the act began, and whether each is in the log. */
+  readonly writes: readonly (Write & { readonly isStored: boolean })[];
+  readonly hasRetried: boolean;
+};
+
+/** `width` is null if the stated interval has no upper bound. */
+export type Count = { readonly figure: 'lost' | 'duplicated'; readonly truth: number; readonly width: number | null };
+export type Findings = { readonly problems: string[]; readonly counts: Count[]; needlessRows: number; rows: number };
+
+const pauseToleranceMs = 500;
+const slowMsMin = 250;
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+/** Returns the slowest write, and the longest period of overlapping slow or failing writes. */
+function measurePause(writes: readonly Write[]): readonly [least: number, most: number] {
+  let [fromMs, toMs, longestMs] = [0, -Infinity, 0];
+  for (const { sentMs, doneMs, outcome } of writes) {
+    if (doneMs - sentMs < slowMsMin && outcome === 'acknowledged') continue;
+    // A writer whose writes fail is still paused until its next one.
+    const next = outcome === 'acknowledged' ? undefined : writes.find((each) => each.sentMs > doneMs);
+    if (sentMs > toMs + slowMsMin) fromMs = sentMs;
+    toMs = Math.max(toMs, next?.sentMs ?? doneMs);
+    longestMs = Math.max(longestMs, toMs - fromMs);
+  }
+  return [Math.max(0, ...writes.map(({ sentMs, doneMs }) => doneMs - sentMs)), longestMs];
+}
+
+function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Findings): void {
+  const { plan, writes } = truth;
+  const check = (
+    figure: string,
+    intervals: readonly (Interval | null)[],
+    [least, most]: readonly [number, number],
+    tolerance = 0,
+  ) => {
+    const combine = (values: number[]): number => (figure === 'pause' ? Math.max(0, ...values) : sum(values));
+    const stated = [
+      combine(intervals.map((each) => each?.least ?? 0)),
+      combine(intervals.map((each) => (each ? (each.most ?? Infinity) : 0))),
+    ] as const;
+    if (stated[0] > most + tolerance || stated[1] < least - tolerance)
+      findings.problems.push(
+        `${figure} of ${plan.clientId}: stated ${stated.join(' to ')}, true ${Math.round(least)} to ${Math.round(most)}`,
+      );
+    return stated[1] === Infinity ? null : stated[1] - stated[0];
+  };
+  for (const figure of ['lost', 'duplicated'] as const) {
+    const width = check(
+      figure,
+      rows.map((row) => row[figure]),
+      [truth[figure], truth[figure]],
+    );
+    if (plan.role === 'writer') findings.counts.push({ figure, truth: truth[figure], width });
+  }
+  const failed = writes.filter(({ outcome }) => outcome !== 'acknowledged');
+  const rejected = failed.filter(({ outcome, isStored }) => outcome === 'rejected' && !isStored).length;
+  // With acks=0, a client counts a rejected record as acknowledged.
+  check(
+    'rejected',
+    rows.map((row) => row.rejected),
+    [rejected, failed.length + (plan.acks === 0 ? truth.lost : 0)],
+  );
+  const pause = measurePause(writes);
+  if (plan.acks !== 0)
+    check(
+      'pause',
+      rows.map((row) => row.pauseMs),
+      pause,
+      pauseToleranceMs,
+    );
+  const isHarmed = truth.lost + truth.duplicated + failed.length > 0 || pause[0] >= slowMsMin * 0.8 || truth.hasRetried;
+  findings.rows += Number(rows.length > 0);
+  if (isHarmed || rows.length === 0) return;
+  // The brokers cannot always know that a client on the failure's path was unharmed. Its row then has only bounds.
+  const claimsHarm = rows.some((row) =>
+    [row.pauseMs, row.lost, row.duplicated, row.rejected].some((each) => (each?.least ?? 0) > 0),
+  );
+  if (plan.role !== 'writer' || (claimsHarm && plan.acks !== 0))
+    findings.problems.push(`row of ${plan.clientId}: it was not harmed`);
+  else findings.needlessRows += 1;
+}
+
+/** Returns the interval that a headline states before a noun, such as `lost 3 to 5 acknowledged records`. */
+function readCount(summary: string, noun: string): readonly [least: number, most: number] | null {
+  const match = new RegExp(`(at least |up to )?(?:([\\d,]+) to )?([\\d,]+) ${noun}`, 'i').exec(summary);
+  if (match === null) return null;
+  const [bound, least, value] = [match[1]?.toLowerCase(), match[2] ?? match[3], match[3]];
+  const toNumber = (text = ''): number => Number(text.replaceAll(',', ''));
+  return [bound === 'up to ' ? 0 : toNumber(least), bound === 'at least ' ? Infinity : toNumber(value)];
+}
+
+const causePatterns = {
+  kill: /killed/,
+  stop: /shut down/,
+  freeze: /frozen/,
+  power: /lost power/,
+  torn: /lost power/,
+  move: /./,
+};
+const faultPatterns = {
+  cut: /cut/,
+  refuse: /refused/,
+  flap: /flapped/,
+  delay: /slowed down/,
+  loss: /dropped packets/,
+  bandwidth: /bandwidth/,
+  hold: /held back/,
+  error: /responded to Produce/,
+  'disk-full': /filled up/,
+  'slow-disk': /slowed down/,
+  'disk-error': /I\/O errors/,
+  'clock-skew': /skewed/,
+};
+
+function checkHeadlines(
+  truths: readonly Truth[],
+  results: readonly FailureResultView[],
+  failures: readonly Failure[],
+  problems: string[],
+): void {
+  const summaries = results.map(({ summary }) => summary);
+  const text = summaries.join(' ');
+  for (const [figure, noun, unknown] of [
+    ['lost', 'acknowledged records?', /acks=0 may be lost|losses are unknown/i],
+    ['duplicated', 'duplicates?', /duplicates are unknown/i],
+  ] as const) {
+    const counts = summaries.map((summary) => readCount(summary, noun) ?? [0, unknown.test(summary) ? Infinity : 0]);
+    const [least, most] = [sum(counts.map(([value = 0]) => value)), sum(counts.map(([, value = 0]) => value))];
+    const truth = sum(truths.map((each) => each[figure]));
+    if (truth < least || truth > most) problems.push(`headline: ${truth} ${figure}`);
+  }
+  const writes = truths.flatMap((truth) => truth.writes);
+  if (writes.some(({ outcome, isStored }) => outcome === 'rejected' && !isStored) && !/rejected/.test(text))
+    problems.push('headline: the rejected writes are missing');
+  const lost = sum(truths.map((each) => each.lost));
+  if (lost > 0 && !results.some(({ hasLoss, mayHaveLoss }) => hasLoss || mayHaveLoss))
+    problems.push('headline: the loss has no warning color');
+  if (lost === 0 && results.some(({ hasLoss }) => hasLoss)) problems.push('headline: it is red without a loss');
+  const account = results.flatMap(({ sentences }) => sentences).join(' ');
+  const patterns = failures.map((each) =>
+    each.kind === 'faults' ? faultPatterns[each.faults[0]?.kind ?? 'cut'] : causePatterns[each.kind],
+  );
+  for (const [index, pattern] of patterns.entries())
+    if (failures[index]?.kind !== 'move' && !pattern.test(failures.length <= 3 ? text : account))
+      problems.push(`headline: no cause matches ${pattern}`);
+  const causes = sum(summaries.map((summary) => summary.split(', then ').length));
+  if (causes > failures.length && failures.every(({ kind }) => kind !== 'move'))
+    problems.push(`headline: ${causes} causes for ${failures.length} actions`);
+  for (const summary of summaries)
+    if (
+      /nothing( acknowledged)? was lost/i.test(summary) &&
+      /\d acknowledged|may be lost|losses are unknown/i.test(summary)
+    )
+      problems.push('headline: it contradicts itself');
+}
+
+/** `failures` are the actions that were carried out. */
+export function checkStatements(
+  truths: readonly Truth[],
+  results: readonly FailureResultView[],
+  failures: readonly Failure[],
+  findings: Findings,
+): void {
+  for (const truth of truths)
+    checkClient(
+      truth,
+      results.flatMap(({ clients }) => clients.filter(({ name }) => name === truth.plan.clientId)),
+      findings,
+    );
+  checkHeadlines(truths, results, failures, findings.problems);
+}

@@ -1,0 +1,76 @@
+// Deliberate bugs in the account of a failure, which `npm run campaign -- mutations --statements` must find.
+
+import type { SourceMutation } from '../mutation-list.ts';
+
+export const statementMutations: readonly SourceMutation[] = [
+  {
+    name: 'acks-all-has-no-receipt',
+    bug: 'only writes with acks=1 are compared with the logs',
+    file: 'main/broker/reporting/producer-traffic.ts',
+    from: 'traffic.receipts.push(receipt);',
+    to: 'if (acks === 1) traffic.receipts.push(receipt);',
+  },
+  {
+    name: 'abandoned-is-acknowledged',
+    bug: 'a response counts as delivered although its connection had closed',
+    file: 'main/broker/reporting/producer-traffic.ts',
+    from: "if (kind !== 'accepted') return 'uncertain';",
+    to: "if (kind !== 'accepted') return 'acknowledged';",
+  },
+  {
+    name: 'loss-off-by-one',
+    bug: 'the first record after the point of divergence is not counted as lost',
+    file: 'main/cluster/view/leader-terms.ts',
+    from: 'return Math.min(olderEnd, newerEnd);',
+    to: 'return Math.min(olderEnd, newerEnd) + 1;',
+  },
+  {
+    name: 'parent-is-guessed',
+    bug: 'a new leader is assumed to continue the log of the latest one',
+    file: 'main/cluster/view/leader-terms.ts',
+    from: 'const read = readEpoch(brokerId, startOffset - 1);',
+    to: 'const read = null;',
+  },
+  {
+    name: 'earlier-loss-counts-again',
+    bug: 'a result includes the losses of the previous failure',
+    file: 'main/cluster/view/partition-ledger.ts',
+    from: 'atMs >= fromMs ? to : Math.min(to, findCommonEnd(term, before));',
+    to: 'to;',
+  },
+  {
+    name: 'duplicates-not-counted',
+    bug: 'at most one extra copy of a record is counted',
+    file: 'main/cluster/view/count-harm.ts',
+    from: 'const extra = Math.min(stored.length - 1,',
+    to: 'const extra = Math.min(1, stored.length - 1,',
+  },
+  {
+    name: 'equal-records-are-duplicates',
+    bug: 'equal records of an application are taken for copies of one record',
+    file: 'main/cluster/view/count-harm.ts',
+    from: 'if (tally.sample.has(id)) tally.sample = null;',
+    to: 'if (tally.sample.has(id)) tally.sample.add(-1);',
+  },
+  {
+    name: 'acks-zero-is-safe',
+    bug: 'a producer with acks=0 is said to have lost only what a broker saw',
+    file: 'main/rehearsal/episodes/build-result.ts',
+    from: 'each.acks === 0 && paths.affectsWrites(each)',
+    to: 'false',
+  },
+  {
+    name: 'expired-writes-have-no-pause',
+    bug: 'the wait of records that expired unseen is left out of the pause',
+    file: 'main/cluster/view/partition-writes.ts',
+    from: 'const gapMs = firstMs - loss.atMs;',
+    to: 'const gapMs = 0;',
+  },
+  {
+    name: 'duplicates-not-in-headline',
+    bug: 'the headline omits duplicates',
+    file: 'main/rehearsal/episodes/result-outcomes.ts',
+    from: 'isCounted(facts.duplicated) ?',
+    to: 'false ?',
+  },
+];

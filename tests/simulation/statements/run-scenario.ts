@@ -1,0 +1,165 @@
+// Runs a generated scenario on the simulated engine, and checks its results after each act.
+
+import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import type { FailureResultView } from '../../../main/contract/episode-views.ts';
+import { SimulatedCluster } from '../../../main/host/simulation/simulated-cluster.ts';
+import { pause } from '../../../main/runtime/pause.ts';
+import type { Runtime } from '../../../main/runtime/runtime.ts';
+import { alterPartitionReassignmentsApi } from '../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
+import { checkStatements, type Findings, type Truth } from './check-statements.ts';
+import { LogWitness } from './log-witness.ts';
+import type { Act, Failure, Scenario } from './scenario.ts';
+import { Writer } from './writers.ts';
+
+export type ScenarioOutcome = Findings & {
+  readonly results: readonly FailureResultView[];
+  readonly truths: readonly Truth[];
+};
+
+const recoveryMsMax = 200_000;
+
+/** Causes a failure, waits, and repairs it. It is added to `done` unless its broker has already failed. */
+async function cause(cluster: SimulatedCluster, runtime: Runtime, failure: Failure, done: Failure[]): Promise<void> {
+  const { supervisor } = cluster;
+  const attempt = async (action: () => Promise<unknown>): Promise<boolean> => {
+    try {
+      await action();
+      return true;
+    } catch (error) {
+      if (error instanceof ClusterError) return false;
+      throw error;
+    }
+  };
+  await pause(runtime.clock, failure.afterMs);
+  if (failure.kind === 'move') {
+    const client = new ClusterClient({ runtime, bootstrap: cluster.bootstrap, clientId: 'operator' });
+    const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, replicas: [...failure.replicas] }] }];
+    if (await attempt(() => client.sendToAny(alterPartitionReassignmentsApi, { topics }))) done.push(failure);
+    return client.close();
+  }
+  if (failure.kind === 'faults') {
+    done.push(failure);
+    const added = await Promise.all(failure.faults.map((fault) => supervisor.addFault(fault)));
+    await pause(runtime.clock, failure.forMs);
+    for (const { id } of added) await attempt(() => supervisor.clearFault(id));
+    return;
+  }
+  const actions = {
+    kill: (id: number) => supervisor.kill(id),
+    stop: (id: number) => supervisor.stop(id),
+    freeze: (id: number) => supervisor.pause(id),
+    power: (id: number) => supervisor.powerLoss(id),
+    torn: (id: number) => supervisor.powerLoss(id, { torn: true }),
+  };
+  const alive = failure.brokerIds.filter((id) =>
+    supervisor.brokers().some((each) => each.id === id && each.state === 'running'),
+  );
+  if (alive.length === 0) return;
+  done.push(failure);
+  await Promise.all(alive.map((id) => attempt(() => actions[failure.kind](id))));
+  await pause(runtime.clock, failure.forMs);
+  for (const id of alive)
+    void attempt(() => (failure.kind === 'freeze' ? supervisor.resume(id) : supervisor.start(id)));
+}
+
+/** Starts the brokers that have exited, until all replicas are in sync and every result is final. */
+async function recover(cluster: SimulatedCluster): Promise<boolean> {
+  for (const untilMs = cluster.world.nowMs + recoveryMsMax; cluster.world.nowMs < untilMs;) {
+    await cluster.world.runFor(1000);
+    const { brokers, partitions, results = [] } = cluster.view();
+    for (const { id } of brokers) {
+      if (!cluster.supervisor.isAlive(id)) void cluster.supervisor.start(id).catch(() => undefined);
+    }
+    const isInSync = partitions.every(
+      ({ leader, inSyncReplicas, replicas }) => leader >= 0 && inSyncReplicas.length === replicas.length,
+    );
+    if (isInSync && brokers.every(({ process }) => process === 'running') && results.every(({ isFinal }) => isFinal))
+      return true;
+  }
+  return false;
+}
+
+export async function runScenario(seed: number, scenario: Scenario): Promise<ScenarioOutcome> {
+  const { brokers, topics, hasRetention } = scenario;
+  const configs = hasRetention ? { 'log.retention.check.interval.ms': '1000', 'log.initial.task.delay.ms': '0' } : {};
+  const cluster = new SimulatedCluster({ seed, brokers, configs, firstTopics: { topics } });
+  const { world } = cluster;
+  await cluster.settle(cluster.start());
+  const runtime = cluster.createClientRuntime();
+  const witness = new LogWitness(cluster);
+  const writers = scenario.writers.map((plan) => new Writer(plan, cluster.createClientRuntime(), cluster.bootstrap));
+  await cluster.settle(Promise.all(writers.map((writer) => writer.start())));
+  const outcome = {
+    problems: [] as string[],
+    counts: [],
+    needlessRows: 0,
+    rows: 0,
+    results: [] as FailureResultView[],
+    truths: [] as Truth[],
+  };
+  const watchLogs = (): void => {
+    witness.read();
+    runtime.clock.at(runtime.clock.monotonicMs() + 1000, watchLogs);
+  };
+  if (hasRetention) watchLogs();
+  const setSending = (isSending: boolean): void => {
+    for (const writer of writers) writer.isSending = isSending && writer.plan.role !== 'idle';
+  };
+  /** Waits for the writes in flight, and returns each writer's losses and duplicates since the start. */
+  const takeStock = async () => {
+    setSending(false);
+    await world.runUntil(
+      () => writers.every(({ writes }) => writes.every((each) => each.outcome !== 'pending')),
+      recoveryMsMax,
+    );
+    await world.runFor(100);
+    const copies = witness.countCopies();
+    const stocks = writers.map(({ writes }) => ({
+      sent: writes.length,
+      lost: writes.filter((each) => each.outcome === 'acknowledged' && !copies.has(each.id)).length,
+      duplicated: writes.reduce((total, { id }) => total + (copies.get(id) ?? 1) - 1, 0),
+    }));
+    setSending(true);
+    return { copies, stocks };
+  };
+  const prepare = async ({ before }: Act): Promise<void> => {
+    if (before === 'relaunch') await cluster.settle(cluster.stop().then(() => cluster.start()));
+    if (before === 'restore') await cluster.settle(cluster.saveCheckpoint('one'));
+    await world.runFor(before === 'restore' ? 2000 : 0);
+    if (before === 'restore') await cluster.settle(cluster.restoreCheckpoint('one'));
+    await world.runFor(before === 'nothing' ? 1000 : 8000);
+    for (const { summary } of before === 'nothing' ? [] : (cluster.view().results ?? []))
+      outcome.problems.push(`a ${before} has the result “${summary}”`);
+  };
+  for (const act of scenario.acts) {
+    await prepare(act);
+    const start = await takeStock();
+    await world.runFor(3500);
+    for (const writer of writers) writer.hasRetried = false;
+    const [known, done] = [cluster.view().results?.length ?? 0, [] as Failure[]];
+    await cluster.settle(Promise.all(act.failures.map((failure) => cause(cluster, runtime, failure, done))));
+    if (!(await recover(cluster))) {
+      outcome.problems.push('the cluster did not recover, or a result did not become final');
+      break;
+    }
+    const { copies, stocks } = await takeStock();
+    // A change of leaders that no failure preceded gets its result only now.
+    await recover(cluster);
+    const truths = writers.map(({ plan, writes, hasRetried }, index): Truth => {
+      const [before, after] = [start.stocks[index], stocks[index]];
+      return {
+        plan,
+        hasRetried,
+        lost: (after?.lost ?? NaN) - (before?.lost ?? NaN),
+        duplicated: (after?.duplicated ?? NaN) - (before?.duplicated ?? NaN),
+        writes: writes.slice(before?.sent, after?.sent).map((write) => ({ ...write, isStored: copies.has(write.id) })),
+      };
+    });
+    const results = cluster.view().results?.slice(known) ?? [];
+    checkStatements(truths, results, done, outcome);
+    outcome.results.push(...results);
+    outcome.truths.push(...truths);
+  }
+  return outcome;
+}

@@ -1,0 +1,109 @@
+// Checks the results of failures against the simulation's truth, with generated scenarios and with known cases.
+
+import { expect, test } from 'vitest';
+import { runScenario } from './run-scenario.ts';
+import { generateScenario, quickSeeds, type Failure, type WriterPlan } from './scenario.ts';
+
+const timeoutMs = 120_000;
+
+test.each(quickSeeds)(
+  'the results of seed %i make no false statement',
+  async (seed) => {
+    const { problems, results } = await runScenario(seed, generateScenario(seed));
+    expect(problems, `npm run campaign -- statements --seeds ${seed} --show`).toEqual([]);
+    expect(results.length).toBeGreaterThan(0);
+  },
+  timeoutMs,
+);
+
+/** Runs failures against producers that write to one partition, which broker 1 leads. */
+async function run(failures: readonly Failure[], ...writers: readonly Partial<WriterPlan>[]) {
+  const plain = {
+    library: 'java',
+    topic: 'orders',
+    partition: 0,
+    acks: -1,
+    isIdempotent: false,
+    intervalMs: 100,
+    compression: 'none',
+    role: 'writer',
+  } as const;
+  const defaults = {
+    ...plain,
+    clientId: 'pay',
+    requestTimeoutMs: 10_000,
+    deliveryTimeoutMs: 120_000,
+    hasEqualRecords: false,
+  };
+  const { problems, results, truths } = await runScenario(1, {
+    brokers: 3,
+    topics: [{ name: 'orders', replicaAssignment: [[1, 2, 3]] }],
+    hasRetention: false,
+    writers: writers.map((each) => ({ ...defaults, ...each })),
+    acts: [{ before: 'nothing', failures }],
+  });
+  expect([problems, results.length]).toEqual([[], 1]);
+  return { summary: results[0]?.summary, rows: results[0]?.clients ?? [], truths };
+}
+
+const failResponses: Failure = {
+  kind: 'faults',
+  afterMs: 0,
+  forMs: 3000,
+  faults: [{ kind: 'error', brokerId: 1, api: 'Produce', code: 'REQUEST_TIMED_OUT', fail: 'response' }],
+};
+
+test(
+  'retries after failed responses are counted as duplicates, unless the producer is idempotent',
+  async () => {
+    const { summary, rows, truths } = await run([failResponses], {}, { clientId: 'safe', isIdempotent: true });
+    const count = truths[0]?.duplicated ?? 0;
+    expect(count).toBeGreaterThan(5);
+    expect(summary).toMatch(
+      new RegExp(`^“pay” wrote ${count} duplicates and \\d+ writes were stored despite an error after`),
+    );
+    expect(rows.map(({ duplicated }) => duplicated)).toEqual([
+      { least: count, most: count },
+      { least: 0, most: 0 },
+    ]);
+  },
+  timeoutMs,
+);
+
+test(
+  'the duplicates of an application that writes equal records are only an upper bound',
+  async () => {
+    const { summary } = await run([failResponses], { hasEqualRecords: true });
+    expect(summary).toMatch(/^“pay” may have written up to \d+ duplicates/);
+  },
+  timeoutMs,
+);
+
+test(
+  'a power loss of all brokers is counted for each client, also with acks=all',
+  async () => {
+    const { rows, truths } = await run(
+      [{ kind: 'power', brokerIds: [1, 2, 3], afterMs: 0, forMs: 1000 }],
+      { isIdempotent: true, intervalMs: 40 },
+      { clientId: 'web', acks: 1 },
+    );
+    expect(rows.map(({ name }) => name)).toEqual(['pay', 'web']);
+    for (const [index, { lost }] of truths.entries()) {
+      expect(lost).toBeGreaterThan(30);
+      expect(rows[index]?.lost?.least).toBeGreaterThanOrEqual(lost - 1);
+    }
+  },
+  timeoutMs,
+);
+
+test(
+  'a record that was sent again to the new leader is not lost with the log of the frozen one',
+  async () => {
+    const { summary } = await run([{ kind: 'freeze', brokerIds: [1], afterMs: 0, forMs: 6000 }], {
+      acks: 1,
+      requestTimeoutMs: 2000,
+    });
+    expect(summary).toMatch(/after broker 1 was frozen, but nothing was lost\.$/);
+  },
+  timeoutMs,
+);

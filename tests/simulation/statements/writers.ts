@@ -1,0 +1,122 @@
+// Simulated producers that keep their own account of every record. They behave like their libraries in the respects that
+// the results depend on: the reported name, timestamps in retries, requests in flight, timeouts and partitioning.
+
+import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
+import { BatchingProducer } from '../../../main/rehearsal/clients/client-producer.ts';
+import { kafkaDefaults } from '../../../main/rehearsal/clients/producer-presets.ts';
+import { pause } from '../../../main/runtime/pause.ts';
+import type { Runtime } from '../../../main/runtime/runtime.ts';
+import type { NodeEndpoint } from '../../../main/wire/net/node-connections.ts';
+import { isRetriable } from '../../../main/wire/protocol/errors.ts';
+import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
+import { buildBatch, type NewRecord } from '../../../main/wire/records/batch-builder.ts';
+import type { WriterPlan } from './scenario.ts';
+
+export type Write = {
+  readonly id: string;
+  readonly sentMs: number;
+  doneMs: number;
+  /** A write is `rejected` if its last attempt got a final error from a broker, and `abandoned` after any other failure. */
+  outcome: 'pending' | 'acknowledged' | 'rejected' | 'abandoned';
+};
+
+const softwareNames = { java: 'apache-kafka-java', librdkafka: 'librdkafka', kafkajs: 'unnamed' };
+const kafkajsRetries = 5;
+
+export class Writer {
+  readonly plan: WriterPlan;
+  readonly writes: Write[] = [];
+  isSending = false;
+  /** Whether a request has failed since this was last reset, even if its retry succeeded. */
+  hasRetried = false;
+  readonly #runtime: Runtime;
+  readonly #client: ClusterClient;
+  readonly #producer: BatchingProducer | null;
+  #nextPartition = 0;
+
+  constructor(plan: WriterPlan, runtime: Runtime, bootstrap: readonly NodeEndpoint[]) {
+    const { clientId, library, requestTimeoutMs, deliveryTimeoutMs, acks } = plan;
+    this.plan = plan;
+    this.#runtime = runtime;
+    const software = { name: softwareNames[library], version: '1' };
+    this.#client = new ClusterClient({ runtime, bootstrap, clientId, requestTimeoutMs, software });
+    const settings = {
+      ...kafkaDefaults,
+      acks: acks === -1 ? 'all' : acks,
+      enableIdempotence: plan.isIdempotent,
+      maxInFlightRequestsPerConnection: library === 'java' || plan.isIdempotent ? 5 : 1000,
+      compressionType: plan.compression,
+      requestTimeoutMs,
+      deliveryTimeoutMs,
+    } as const;
+    const onEvent = (): void => void (this.hasRetried = true);
+    this.#producer =
+      library === 'kafkajs' ? null : new BatchingProducer({ runtime, client: this.#client, settings, onEvent });
+  }
+
+  async start(): Promise<void> {
+    await (this.#producer?.start([this.plan.topic]) ?? this.#client.refresh([this.plan.topic]));
+    const { clock, random } = this.#runtime;
+    const tick = (): void => {
+      if (this.isSending) this.#send();
+      clock.at(clock.monotonicMs() + this.plan.intervalMs * (0.8 + 0.4 * random.next()), tick);
+    };
+    this.isSending = true;
+    tick();
+  }
+
+  #choosePartition(): number {
+    const count = this.#client.topic(this.plan.topic)?.partitions.length ?? 1;
+    return this.plan.partition ?? this.#nextPartition++ % count;
+  }
+
+  #send(): void {
+    const { clock } = this.#runtime;
+    const { clientId, topic, hasEqualRecords, library, deliveryTimeoutMs } = this.plan;
+    const id = `${clientId}:${this.writes.length}`;
+    const write: Write = { id, sentMs: clock.monotonicMs(), doneMs: Infinity, outcome: 'pending' };
+    this.writes.push(write);
+    const finish = (outcome: Write['outcome']): void => {
+      // Java fails a batch at its delivery timeout, even while its request is in flight.
+      const deadlineMs = library === 'java' ? write.sentMs + deliveryTimeoutMs : Infinity;
+      write.outcome = clock.monotonicMs() > deadlineMs ? 'abandoned' : outcome;
+      write.doneMs = Math.min(clock.monotonicMs(), deadlineMs);
+    };
+    const record = {
+      key: null,
+      value: Buffer.from(hasEqualRecords ? 'ping' : id),
+      headers: [{ key: 'id', value: Buffer.from(id) }],
+    };
+    if (this.#producer === null) return void this.#sendLikeKafkajs(record).then(finish);
+    this.#producer.send({ topic, partition: this.#choosePartition(), ...record }, (outcome) =>
+      finish(
+        outcome.type === 'acknowledged'
+          ? 'acknowledged'
+          : outcome.error === 'POLICY_VIOLATION'
+            ? 'rejected'
+            : 'abandoned',
+      ),
+    );
+  }
+
+  /** Each send retries by itself, with a new timestamp and a newly chosen partition, after it has refreshed the metadata. */
+  async #sendLikeKafkajs(record: Omit<NewRecord, 'timestamp'>): Promise<Write['outcome']> {
+    const { clock, random } = this.#runtime;
+    const { topic, acks, requestTimeoutMs } = this.plan;
+    for (let attempt = 0; attempt <= kafkajsRetries; attempt++) {
+      const index = this.#choosePartition();
+      const partitionData = [{ index, records: buildBatch({}, [{ ...record, timestamp: clock.wallMs() }]) }];
+      const request = { acks, timeoutMs: requestTimeoutMs, topicData: [{ name: topic, partitionData }] };
+      const leader = this.#client.leaderOf(topic, index);
+      const response =
+        leader < 0 ? Promise.resolve(null) : this.#client.send(leader, produceApi, request, { version: 7 });
+      const errorCode = (await response.catch(() => null))?.responses[0]?.partitionResponses[0]?.errorCode;
+      if (errorCode === 0) return 'acknowledged';
+      this.hasRetried = true;
+      if (errorCode !== undefined && !isRetriable(errorCode)) return 'rejected';
+      await this.#client.refreshAfterFailure([topic]).catch(() => undefined);
+      if (attempt < kafkajsRetries) await pause(clock, 300 * 2 ** attempt * (0.8 + 0.4 * random.next()));
+    }
+    return 'abandoned';
+  }
+}
