@@ -42,6 +42,10 @@ export const campaigns = {
   probes: { file: 'tests/probe/run.ts', summary: 'the probe on weak and sound services in four languages' },
   'protocol-table': { file: 'tests/compatibility/write-protocol-table.ts', summary: 'writes the table of APIs' },
   'random-drills': { file: 'tests/random-drills/run.ts', summary: 'verdicts of random drills against a witness' },
+  'simulated-drills': {
+    file: 'tests/simulated-drills/run-generated.ts',
+    summary: 'verdicts, captions and blamed settings of simulated drills against a witness',
+  },
   'simulated-library': {
     file: 'tests/simulated-drills/run-library.ts',
     summary: 'the drill library in the simulation, on many seeds',

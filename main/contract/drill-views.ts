@@ -162,6 +162,8 @@ export type ClientTimelineEvent = {
     | 'note';
   /** The affected `topic-partition`. Set only for a producer's events. */
   readonly partition?: string;
+  /** The broker that a `leader` event names, or that took the write of a `recovered` event. Absent in earlier runs. */
+  readonly brokerId?: number;
   readonly text: string;
   /** Number of identical events between `atMs` and `untilMs`. */
   readonly count: number;
@@ -176,6 +178,28 @@ export type ClientOutage = {
   readonly client: string;
   readonly kind: ClientActivity;
   readonly partition: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /**
+   * Whether acknowledgements kept arriving, so that writes were slow and not blocked. This field and `waits` are set
+   * only for the writes of a drill's producer, and are absent in runs saved by earlier versions.
+   */
+  readonly isSlow?: boolean;
+  readonly waits?: readonly ProducerWait[];
+};
+
+/**
+ * A period in which a partition's batches waited for one thing:
+ * - `response`: a Produce request to `brokerId` was in flight
+ * - `connection`: the producer was connecting to `brokerId`, or waiting to try again
+ * - `metadata`: a metadata request was in flight
+ * - `backoff`: the producer paused before it retried a write or requested metadata again
+ * - `refused`: the same pause, after NOT_ENOUGH_REPLICAS
+ */
+export type ProducerWait = {
+  readonly reason: 'response' | 'connection' | 'metadata' | 'backoff' | 'refused';
+  /** The leader according to the producer, or −1 if the reason does not involve it. */
+  readonly brokerId: number;
   readonly fromMs: number;
   readonly toMs: number;
 };
@@ -211,6 +235,13 @@ export type ProducerVerdict = {
   readonly latencyP99Ms: number | null;
   readonly latencyMaxMs: number | null;
   readonly unavailableMs: number;
+  /** Whether writes were only slow during `unavailableMs`. Absent in runs saved by earlier versions. */
+  readonly isSlow?: boolean;
+  /**
+   * The number of records whose copies could not be counted, because retention had deleted the part of the log that may
+   * have held them. The other counts leave them out. Absent if there are none.
+   */
+  readonly unverified?: number;
   /** The shortened timeouts that expired, so that the preset's own could have given another wait. Absent if none did. */
   readonly shortenedTimeouts?: readonly ShortenedPresetTimeout[];
 };
@@ -256,7 +287,8 @@ export type LostRecord = {
  * - `twice`: two or more copies
  * - `lost`: no copy, and the write was acknowledged, rejected, or sent without error with acks=0. It does not always
  *   mean data loss.
- * - `unknown`: no copy, and the producer never learned whether the write succeeded, for example after a timeout
+ * - `unknown`: no copy, and the producer never learned whether the write succeeded, for example after a timeout,
+ *   or retention deleted the part of the log that may have held it
  */
 export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
 

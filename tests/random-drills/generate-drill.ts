@@ -203,7 +203,7 @@ function chooseRepairs(
 
 const roleOf = (id: number): string => `${brokerIds.includes(id) ? 'broker' : 'controller'} ${id}`;
 
-function formatStep(step: RandomStep): string {
+export function formatStep(step: RandomStep): string {
   switch (step.verb) {
     case 'wait':
       return `wait: ${step.until}`;

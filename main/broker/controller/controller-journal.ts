@@ -155,7 +155,8 @@ function journalPartition(
     partitionCause = journal.record(entry, cause);
   }
   const lost = before.inSyncReplicas.filter((id) => !inSyncReplicas.includes(id));
-  const gained = inSyncReplicas.filter((id) => !before.inSyncReplicas.includes(id));
+  // A leader enters the ISR by its election, whatever its log lacks. Only a follower has caught up.
+  const gained = inSyncReplicas.filter((id) => id !== now.leader && !before.inSyncReplicas.includes(id));
   const isr = { topic, partition, inSyncReplicas, leaderEpoch };
   if (lost.length > 0) journal.record({ kind: 'partition.isrShrunk', ...isr, changed: lost }, partitionCause);
   if (gained.length > 0) journal.record({ kind: 'partition.isrExpanded', ...isr, changed: gained }, partitionCause);

@@ -37,6 +37,7 @@ export type BatchingProducerOptions = {
   readonly settings: ProducerSettings;
   readonly onEvent?: (event: ProducerEvent) => void;
   readonly onTimeout?: SenderOptions['onTimeout'];
+  readonly onWait?: SenderOptions['onWait'];
 } & (
   | { readonly bootstrap: readonly NodeEndpoint[]; readonly clientId: string }
   /** A client for this producer alone, such as one with a login. The producer closes it. */
@@ -53,7 +54,7 @@ export class BatchingProducer {
 
   constructor(options: BatchingProducerOptions) {
     this.#options = options;
-    const { runtime, settings, onEvent = () => undefined, onTimeout = () => undefined } = options;
+    const { runtime, settings, onEvent = () => undefined, onTimeout = () => undefined, onWait } = options;
     const { requestTimeoutMs } = settings;
     this.#client =
       'client' in options
@@ -62,7 +63,7 @@ export class BatchingProducer {
     this.#partitioner = new StickyPartitioner(runtime.random, settings.batchSize);
     this.#accumulator = new RecordAccumulator(settings);
     const accumulator = this.#accumulator;
-    this.#sender = new Sender({ runtime, client: this.#client, settings, accumulator, onEvent, onTimeout });
+    this.#sender = new Sender({ runtime, client: this.#client, settings, accumulator, onEvent, onTimeout, onWait });
   }
 
   get counters(): ProducerCounters {

@@ -4,14 +4,13 @@ import type { ClientOutage, GroupSample } from '../../contract/drill-views.ts';
 import { stallMsMin } from '../../core/pauses.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { FinalLog } from '../delivery-checks/history.ts';
 import { OffsetSet } from './offset-set.ts';
 import { GroupMember } from './group-member.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 
 export type ConsumerGroupWorkloadOptions = Omit<
   GroupMemberOptions,
-  'name' | 'owns' | 'read' | 'fetched' | 'workPerRecordMs' | 'firstUnhandled' | 'deadLetterTopic' | 'died'
+  'name' | 'owns' | 'read' | 'fetched' | 'working' | 'workPerRecordMs' | 'firstUnhandled' | 'deadLetterTopic' | 'died'
 > & {
   /** The dead letter topic, used once `sendDeadLetters` has been called. Null if there is none. */
   readonly deadLetters: string | null;
@@ -34,6 +33,8 @@ type PartitionProgress = {
    */
   behindSinceMs: number | null;
   lastReadMs: number;
+  /** The time since `behindSinceMs` that the partition's owner has spent processing records, or is about to spend. */
+  busyMs: number;
   owner: string | null;
   unownedSinceMs: number | null;
   lastOwner: string | null;
@@ -51,6 +52,8 @@ export class ConsumerGroupWorkload {
   readonly #options: ConsumerGroupWorkloadOptions;
   readonly #members: GroupMember[] = [];
   readonly #partitions = new Map<number, PartitionProgress>();
+  /** The end of each member's latest processing of records. */
+  readonly #busyUntilMs = new Map<string, number>();
   readonly #generations = new Set<number>();
   readonly gaps: ClientOutage[] = [];
   /** The bytes of record batches that the members have received, by broker id. */
@@ -156,6 +159,7 @@ export class ConsumerGroupWorkload {
       owns: (partitions, generation) => this.#onAssignment(member, partitions, generation),
       read: (partition, offsets, position, highWatermark) => this.#onRead(partition, offsets, position, highWatermark),
       fetched: (brokerId, bytes) => this.fetchedBytes.set(brokerId, (this.fetchedBytes.get(brokerId) ?? 0) + bytes),
+      working: (durationMs) => this.#onWork(name, durationMs),
       workPerRecordMs: () => this.#workPerRecordMs,
       firstUnhandled: (partition, offsets) => this.#firstUnhandled(partition, offsets),
       deadLetterTopic: () => (this.#sendsDeadLetters ? this.#options.deadLetters : null),
@@ -198,11 +202,8 @@ export class ConsumerGroupWorkload {
     return this.#crashes;
   }
 
-  /** Counts the records of a partition that the group has moved past without processing them. */
-  skippedIn({ partition, records }: FinalLog): number {
-    const done = this.#processedOffsets.get(partition);
-    const { nextOffset = 0 } = this.#partitions.get(partition) ?? {};
-    return records.filter(({ offset }) => offset < nextOffset && done?.has(offset) !== true).length;
+  hasProcessed(partition: number, offset: number): boolean {
+    return this.#processedOffsets.get(partition)?.has(offset) === true;
   }
 
   #firstUnhandled(partition: number, offsets: readonly number[]): number | null {
@@ -270,14 +271,14 @@ export class ConsumerGroupWorkload {
   noteLogEnd(partition: number, highWatermark: number): void {
     const progress = this.#progress(partition);
     progress.highWatermark = Math.max(progress.highWatermark, highWatermark);
-    if (isBehind(progress)) progress.behindSinceMs ??= this.#nowMs;
+    if (isBehind(progress)) this.#beginGap(progress);
   }
 
   /** Updates the end of a partition's acknowledged records. It decreases when a new leader lacks some of them. */
   noteAcknowledgedEnd(partition: number, offset: number): void {
     const progress = this.#progress(partition);
     progress.acknowledgedEnd = offset;
-    if (isBehind(progress)) progress.behindSinceMs ??= this.#nowMs;
+    if (isBehind(progress)) this.#beginGap(progress);
     else this.#endGap(partition, progress, this.#nowMs);
   }
 
@@ -309,6 +310,7 @@ export class ConsumerGroupWorkload {
       acknowledgedEnd: 0,
       behindSinceMs: null,
       lastReadMs: this.#nowMs,
+      busyMs: 0,
       owner: null,
       unownedSinceMs: null,
       lastOwner: null,
@@ -369,14 +371,27 @@ export class ConsumerGroupWorkload {
       this.#endGap(partition, progress, nowMs);
       progress.lastReadMs = nowMs;
     }
-    progress.behindSinceMs = isBehind(progress) ? (progress.behindSinceMs ?? nowMs) : null;
+    if (isBehind(progress)) this.#beginGap(progress);
+    else progress.behindSinceMs = null;
+  }
+
+  #onWork(member: string, durationMs: number): void {
+    this.#busyUntilMs.set(member, this.#nowMs + durationMs);
+    for (const progress of this.#partitions.values()) if (progress.owner === member) progress.busyMs += durationMs;
+  }
+
+  #beginGap(progress: PartitionProgress): void {
+    if (progress.behindSinceMs !== null) return;
+    progress.behindSinceMs = this.#nowMs;
+    progress.busyMs = Math.max(0, (this.#busyUntilMs.get(progress.owner ?? '') ?? 0) - this.#nowMs);
   }
 
   #endGap(partition: number, progress: PartitionProgress, nowMs: number): void {
     const fromMs = progress.behindSinceMs;
     if (fromMs === null) return;
     const beganMs = Math.max(fromMs, progress.lastReadMs);
-    if (nowMs - beganMs >= stallMsMin) {
+    // A consumer that is busy with other records is slow, which shows as lag. Only the time without work is a stall.
+    if (nowMs - beganMs - progress.busyMs >= stallMsMin) {
       const { plan, topic } = this.#options;
       this.gaps.push({
         client: plan.name,

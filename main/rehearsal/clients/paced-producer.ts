@@ -8,6 +8,7 @@ import { BatchingProducer, type ProducerEvent, type ProducerTimeoutName } from '
 import { formatRecordIdPrefix, type HistoryEvent } from '../delivery-checks/history.ts';
 import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
 import { createKeyGenerator, type KeyGenerator, stripHotKeySuffix } from './keys.ts';
+import { ProducerWaitTracker } from './producer/wait-tracker.ts';
 
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
@@ -60,6 +61,7 @@ export class PacedProducer {
   readonly sentRecords: SentRecord[] = [];
   /** The offset after the latest acknowledged record, by partition. */
   readonly acknowledgedEnds = new Map<number, number>();
+  readonly waits = new ProducerWaitTracker();
   readonly #options: PacedProducerOptions;
   #producer: BatchingProducer;
   /** The `close()` promises of the old producers that `restart()` replaced. */
@@ -98,14 +100,19 @@ export class PacedProducer {
 
   #createProducer(): BatchingProducer {
     const { runtime, random, bootstrap, plan } = this.#options;
-    return new BatchingProducer({
+    const producer: BatchingProducer = new BatchingProducer({
       runtime: { ...runtime, random },
       bootstrap,
       clientId: plan.name,
       settings: plan.settings,
       onEvent: (event) => this.#onEvent(event),
       onTimeout: (setting) => this.expiredTimeouts.add(setting),
+      onWait: (partition, state) => {
+        // After a restart, the old producer runs beside the new one for a moment.
+        if (producer === this.#producer) this.waits.update(partition, state, this.#nowMs);
+      },
     });
+    return producer;
   }
 
   get acknowledged(): number {
@@ -303,6 +310,7 @@ export class PacedProducer {
         addMark({
           ...base,
           kind: 'leader',
+          brokerId: leader,
           text: `learned from metadata that broker ${leader} leads ${partitionName}`,
         });
       else if (leader < 0)
@@ -311,7 +319,7 @@ export class PacedProducer {
       return;
     }
     if (event.type === 'recovered') {
-      addMark({ ...base, kind: 'recovered', text: `resumed writing to ${partitionName}` });
+      addMark({ ...base, kind: 'recovered', brokerId: event.leader, text: `resumed writing to ${partitionName}` });
       return;
     }
     if (event.type === 'unreachable') {

@@ -352,9 +352,9 @@ class HistoryCheck {
         if (event.type === 'committed') this.#counts.commits++;
         const bound = acknowledged.findLast((each) => each.atMs < event.startMs);
         const isBelow = bound !== undefined && (event.offset ?? -1) < bound.offset;
-        // The group's partition of `__consumer_offsets`, or null if it is unknown.
-        const partition = this.#history.groupPartitions?.get(event.group) ?? null;
-        if (isBelow && !isLossPermitted({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
+        // After a permitted fall, the earlier commits no longer bound the later ones.
+        if (isBelow && this.#mayCommitFall(bound, event)) acknowledged.length = 0;
+        else if (isBelow) {
           const verb = event.type === 'committed' ? 'committed' : 'fetched';
           const message = `group ${event.group} had ${bound.offset} acknowledged, then ${verb} ${event.offset ?? 'none'}`;
           this.#addViolation('commit-fell', event, message);
@@ -364,6 +364,21 @@ class HistoryCheck {
       const last = acknowledged.at(-1);
       if (last !== undefined) this.#checkGroupReads(last, readsByGroup.get(key) ?? []);
     }
+  }
+
+  /** Whether Kafka permits `later` to show a lower offset than the acknowledged commit `bound`, or none. */
+  #mayCommitFall(
+    bound: HistoryEventOfType<'committed'>,
+    later: HistoryEventOfType<'committed'> | HistoryEventOfType<'committedRead'>,
+  ): boolean {
+    const { offsetsRetentionMs = Infinity, groupPartitions } = this.#history;
+    const atMs = bound.startMs;
+    if (later.offset === null && later.atMs - atMs >= offsetsRetentionMs) return true;
+    // A consumer resets its position, and commits it, if the log has lost the records that it had reached.
+    if (later.type === 'committed' && isLossPermitted({ ...partitionOf(bound), atMs }, this.#history)) return true;
+    // The group's partition of `__consumer_offsets`, or null if it is unknown.
+    const partition = groupPartitions?.get(bound.group) ?? null;
+    return isLossPermitted({ topic: offsetsTopic, partition, atMs }, this.#history);
   }
 
   /** Checks that a group received every record below its committed offset. */

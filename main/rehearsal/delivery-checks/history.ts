@@ -223,6 +223,8 @@ export type ClientHistory = {
   readonly uncleanEnds?: readonly UncleanShutdown[];
   /** Topics that allow unclean elections. The resulting losses are counted but are not violations. */
   readonly uncleanTopics?: readonly string[];
+  /** The time for which a committed offset is guaranteed to be kept. By default, it never expires. */
+  readonly offsetsRetentionMs?: number;
   /** The partition of `__consumer_offsets` that holds a group, where known. */
   readonly groupPartitions?: ReadonlyMap<string, number>;
   /**

@@ -149,9 +149,9 @@ test('without a quorum, time counts from the kills, and the wait for the restart
     ],
   });
   expect(phasesOf(episode)).toEqual([
-    ['noticed', 20],
+    ['controller timeout', 20],
     ['repair', 15_780],
-    ['session', 1000],
+    ['session timeout', 1000],
     ['metadata', 20],
   ]);
   expect(describeEpisodes([episode])[0]?.cluster).toEqual([
@@ -194,7 +194,7 @@ test('a partition without an in-sync replica waits until the broker that leads n
   });
   const repair = [signal(9000, 'started', 1), unfenced(9700, 1), elected(9700, 2, -1, 1, [1]), leading(9750, 2, 1)];
   expect(phasesOf(onlyEpisodeOf([...events, ...repair]))).toEqual([
-    ['noticed', 1000],
+    ['session timeout', 1000],
     ['repair', 7000],
     ['election', 700],
     ['metadata', 50],
@@ -339,7 +339,7 @@ test('a wait for a repair between an election and the first write is not counted
   const acknowledgements = [{ client: 'a', partition: 'payments-0', atMs: 17_400 }];
   const episode = onlyEpisodeOf(events, { writes: { acknowledgements, refusals: [], notLeaderErrors: [] } });
   expect(phasesOf(episode)).toEqual([
-    ['noticed', 905],
+    ['session timeout', 905],
     ['metadata', 20],
     ['clients', 75],
     ['repair', 15_000],

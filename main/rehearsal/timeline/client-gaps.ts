@@ -13,14 +13,14 @@ export type ClientInterruption = {
    * The affected partitions. Empty while the run is in progress, because the live samples have no per-partition data.
    */
   readonly partitions: readonly string[];
-  /**
-   * An interruption may combine several overlapping outages. This is the duration of the longest one, or null while the
-   * interruption is ongoing.
-   */
-  readonly longestMs: number | null;
+  /** The overlapping outages that the interruption combines, longest first. Empty while it is ongoing. */
+  readonly parts: readonly InterruptionPart[];
   /** True if writes were only slow during this period, rather than blocked. */
   readonly isSlow?: boolean;
 };
+
+/** `partition` is empty if the whole client paused, or if the partition is unknown. */
+type InterruptionPart = { readonly partition: string; readonly ms: number; readonly isSlow?: boolean | undefined };
 
 export type ClientActivityHistory = {
   readonly samples: readonly DrillSample[];
@@ -37,8 +37,8 @@ export type ClientActivityHistory = {
  */
 const slowWriteThresholdMs = 2000;
 /**
- * The fraction of a bar that its longest outage must cover for the label to show that outage's duration. Overlapping
- * partition outages are drawn as one bar, so one outage's duration may not match the bar's width.
+ * The fraction of a duration that another must reach for a label to treat the two as equal. Overlapping outages are
+ * drawn as one bar, so an outage's duration may match neither the bar's width nor that of the other outages.
  */
 const coveredShareMin = 0.9;
 
@@ -58,11 +58,11 @@ export function findClientInterruptions(
       ? clients.flatMap((client) => sampled(client, samples))
       : gaps
           .filter((gap) => gap.kind === kind && clients.includes(gap.client))
-          .map(({ fromMs, toMs, partition }) => ({
+          .map(({ fromMs, toMs, partition, isSlow }) => ({
             fromMs,
             toMs,
             partitions: partition === '' ? [] : [partition],
-            longestMs: toMs - fromMs,
+            parts: [{ partition, ms: toMs - fromMs, isSlow }],
           }));
   const merged: ClientInterruption[] = [];
   for (const gap of found.toSorted((one, other) => one.fromMs - other.fromMs)) {
@@ -70,46 +70,51 @@ export function findClientInterruptions(
     if (last === undefined || gap.fromMs > (last.toMs ?? Infinity)) merged.push(gap);
     else merged[merged.length - 1] = joinGaps(last, gap);
   }
-  return kind !== 'writes' ? merged : merged.map((gap) => ({ ...gap, isSlow: areWritesSlow(gap, clients, samples) }));
+  if (kind !== 'writes') return merged;
+  return merged.map((gap) => ({ ...gap, isSlow: gap.parts[0]?.isSlow ?? areWritesSlow(gap, clients, samples) }));
 }
 
 function joinGaps(first: ClientInterruption, second: ClientInterruption): ClientInterruption {
-  const longer = (one: number | null, other: number | null) =>
-    one === null || other === null ? null : Math.max(one, other);
-  const longestMs = longer(first.longestMs, second.longestMs);
+  const toMs = first.toMs === null || second.toMs === null ? null : Math.max(first.toMs, second.toMs);
+  const parts = toMs === null ? [] : [...first.parts, ...second.parts].sort((one, other) => other.ms - one.ms);
   // If a whole program paused for most of the time, a count of the partitions that resumed late would understate it.
-  const isWholeClient = [first, second].some(
-    (gap) => gap.partitions.length === 0 && (gap.longestMs ?? 0) >= (longestMs ?? 0) / 2,
-  );
-  return {
-    fromMs: first.fromMs,
-    toMs: longer(first.toMs, second.toMs),
-    partitions: isWholeClient ? [] : [...new Set([...first.partitions, ...second.partitions])],
-    longestMs,
-  };
-}
-
-/** Returns a label such as `writes blocked 1.2 s on 3 partitions`. */
-export function formatInterruptionLabel(kind: ClientOutage['kind'], gap: ClientInterruption): string {
-  const { fromMs, toMs, longestMs, partitions, isSlow } = gap;
-  const state = { reads: 'reads stalled', results: 'no results', writes: isSlow ? 'writes slow' : 'writes blocked' }[
-    kind
-  ];
-  const isCovered = toMs !== null && longestMs !== null && longestMs >= (toMs - fromMs) * coveredShareMin;
-  // A program's partitions resume one after another, which lengthens the bar. Its longest pause is still worth showing.
-  const bound = kind === 'results' && longestMs !== null ? ` ${formatDuration(longestMs)} at a stretch` : '';
-  const duration = isCovered ? ` ${formatDuration(longestMs)}` : bound;
-  return `${state}${duration}${partitions.length === 0 ? '' : ` on ${plural(partitions.length, 'partition')}`}`;
+  const isWholeClient = parts.some(({ partition, ms }) => partition === '' && ms >= (parts[0]?.ms ?? 0) / 2);
+  const partitions = isWholeClient ? [] : [...new Set([...first.partitions, ...second.partitions])];
+  return { fromMs: first.fromMs, toMs, partitions, parts };
 }
 
 /**
- * Whether writes were slow rather than blocked during `gap`, a period of late acknowledgements. They count as slow only
- * if no record failed and the longest wait was less than half of the gap. If writes were blocked, the oldest record
- * would have waited for the whole gap.
+ * Returns a label such as `writes blocked 6.1 s on 1 partition, up to 2.0 s on 2 more`. A duration is stated only for
+ * the partitions that had an outage of about that length.
+ */
+export function formatInterruptionLabel(kind: ClientOutage['kind'], gap: ClientInterruption): string {
+  const { fromMs, toMs, parts, partitions, isSlow = false } = gap;
+  const stateOf = (isPartSlow: boolean): string => (isPartSlow ? 'slow' : 'blocked');
+  const state = { reads: 'reads stalled', results: 'no results', writes: `writes ${stateOf(isSlow)}` }[kind];
+  const [longest] = parts;
+  if (longest === undefined || toMs === null) return state;
+  const stretch = longest.ms >= (toMs - fromMs) * coveredShareMin ? '' : ' at a stretch';
+  const head = `${state} ${formatDuration(longest.ms)}${stretch}`;
+  if (partitions.length === 0) return head;
+  const longestOfEach = partitions.flatMap((name) => parts.find(({ partition }) => partition === name) ?? []);
+  const others = longestOfEach
+    .filter((part) => part.ms < longest.ms * coveredShareMin || part.isSlow !== longest.isSlow)
+    .sort((one, other) => other.ms - one.ms);
+  const label = `${head} on ${plural(longestOfEach.length - others.length, 'partition')}`;
+  if (others[0] === undefined) return label;
+  const otherStates = [...new Set(others.map((part) => stateOf(part.isSlow ?? isSlow)))].sort().join(' or ');
+  const otherState = otherStates === stateOf(isSlow) ? '' : `${otherStates} `;
+  return `${label}, ${otherState}up to ${formatDuration(others[0].ms)} on ${others.length} more`;
+}
+
+/**
+ * Estimates from samples whether writes were slow rather than blocked during `gap`, for a run whose outages do not
+ * record it. They count as slow only if no record failed and the longest wait was less than half of the gap. If writes
+ * were blocked, the oldest record would have waited for the whole gap.
  */
 function areWritesSlow(gap: ClientInterruption, clients: readonly string[], samples: readonly DrillSample[]): boolean {
   const toMs = gap.toMs ?? samples.at(-1)?.atMs ?? gap.fromMs;
-  const lengthMs = gap.longestMs ?? toMs - gap.fromMs;
+  const lengthMs = gap.parts[0]?.ms ?? toMs - gap.fromMs;
   const during = samples.filter(({ atMs }) => atMs >= gap.fromMs && atMs <= toMs);
   const producers = clients.map((name) => during.flatMap((sample) => sample.producers[name] ?? []));
   if (lengthMs < slowWriteThresholdMs || producers.some((each) => each.at(-1)?.failed !== each[0]?.failed))
@@ -119,7 +124,7 @@ function areWritesSlow(gap: ClientInterruption, clients: readonly string[], samp
 }
 
 function sampledGap(fromMs: number, toMs: number | null): ClientInterruption {
-  return { fromMs, toMs, partitions: [], longestMs: toMs === null ? null : toMs - fromMs };
+  return { fromMs, toMs, partitions: [], parts: toMs === null ? [] : [{ partition: '', ms: toMs - fromMs }] };
 }
 
 function sampleWriteGaps(name: string, samples: readonly DrillSample[]): readonly ClientInterruption[] {
@@ -171,13 +176,13 @@ export function listNamesInSamples(
 }
 
 /**
- * Determines whether writes were blocked or only slow during a producer's longest outage. For example, if that outage
- * lasted 10 s but none of the producer's records in the whole run failed or waited more than 1 s, writes kept
- * completing and were only slow.
+ * Returns whether writes were blocked or only slow during a producer's longest outage. For a run that an earlier
+ * version saved, it is estimated from the longest wait of any record.
  */
 export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;
   const isSlow =
-    failed === 0 && unavailableMs >= slowWriteThresholdMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2;
+    producer.isSlow ??
+    (failed === 0 && unavailableMs >= slowWriteThresholdMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2);
   return isSlow ? 'slow' : 'blocked';
 }

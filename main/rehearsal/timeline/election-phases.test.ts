@@ -38,11 +38,11 @@ it('splits the longest write outage into phases, including those of a controller
   const outage = findLongestElectionOutage({ elections: [quorum, partition], gaps: [{ ...wait, toMs: 1500 }, wait] });
   expect(outage?.title).toBe('The longest wait, for writes to payments-0');
   expect(outage?.phases.map(({ name, ms, setting }) => [name, ms, setting])).toEqual([
-    ['noticed', 505, 'controller.quorum.fetch.timeout.ms'],
-    ['vote', 110, 'controller.quorum.election.timeout.ms'],
-    ['session', 1082, 'broker.session.timeout.ms'],
+    ['controller timeout', 505, 'controller.quorum.fetch.timeout.ms'],
+    ['controller vote', 110, null],
+    ['session timeout', 1082, 'broker.session.timeout.ms'],
     ['metadata', 20, null],
-    ['clients', 930, 'retry.backoff.ms'],
+    ['clients', 930, null],
     ['backlog', 1000, null],
   ]);
   expect(outage?.ms).toBe(wait.toMs - 1141);
@@ -62,9 +62,9 @@ it('does not blame the fetch timeout for a quorum election after a resignation',
   expect(outage?.phases[0]).toMatchObject({ name: 'resigned', ms: 505, setting: null });
 });
 
-it('if an outage starts 200 ms before the fault, its first phase is "earlier" and lasts 200 ms', () => {
+it('if an outage starts 200 ms before the fault, its first phase is "before the fault" and lasts 200 ms', () => {
   const outage = findLongestElectionOutage({ elections: [partition], gaps: [{ ...wait, fromMs: 941 }] });
-  expect(outage?.phases[0]).toMatchObject({ name: 'earlier', ms: 200 });
+  expect(outage?.phases[0]).toMatchObject({ name: 'before the fault', ms: 200 });
   expect(outage?.ms).toBe(wait.toMs - 941);
 });
 

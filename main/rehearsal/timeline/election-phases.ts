@@ -1,6 +1,6 @@
 // Breaks the duration of an election down into phases.
 
-import type { DrillVerdict } from '../../contract/drill-views.ts';
+import type { ClientOutage, DrillVerdict, ProducerWait } from '../../contract/drill-views.ts';
 import type { ElectionRecord, ElectionTrigger, Period, RepairWait } from '../../contract/episode-views.ts';
 import { repairWaitReasons } from '../episodes/episode-words.ts';
 import { clipPeriods, durationOf, endOf, subtractPeriods } from '../episodes/periods.ts';
@@ -19,13 +19,13 @@ type PhaseDescription = Omit<ElectionPhase, 'ms'>;
 
 const preFaultPhase: PhaseDescription = {
   tone: 'degraded',
-  name: 'earlier',
+  name: 'before the fault',
   meaning: 'records were already waiting before the fault that led to the election',
   setting: null,
 };
 const controllerDetectionPhase: PhaseDescription = {
   tone: 'lost',
-  name: 'noticed',
+  name: 'controller timeout',
   meaning: 'until a voter detected the loss of the active controller',
   setting: 'controller.quorum.fetch.timeout.ms',
 };
@@ -37,14 +37,14 @@ const resignationPhase: PhaseDescription = {
 };
 const votePhase: PhaseDescription = {
   tone: 'lost',
-  name: 'vote',
-  meaning: 'until a new active controller was elected',
-  setting: 'controller.quorum.election.timeout.ms',
+  name: 'controller vote',
+  meaning: 'until a new active controller was elected; only a failed round waits for the election timeout',
+  setting: null,
 };
 const partitionDetectionPhases: Record<ElectionTrigger, PhaseDescription> = {
   sessionTimeout: {
     tone: 'lost',
-    name: 'noticed',
+    name: 'session timeout',
     meaning: 'until the broker’s session expired',
     setting: 'broker.session.timeout.ms',
   },
@@ -72,7 +72,7 @@ const leaderDiscoveryPhase: PhaseDescription = {
   tone: 'degraded',
   name: 'clients',
   meaning: 'until a producer had found the new leader',
-  setting: 'retry.backoff.ms',
+  setting: null,
 };
 const rejectedWritesPhase: PhaseDescription = {
   tone: 'lost',
@@ -85,6 +85,47 @@ const backlogPhase: PhaseDescription = {
   tone: 'degraded',
   name: 'backlog',
   meaning: 'until the backlog of waiting records was acknowledged',
+  setting: null,
+};
+
+/** The phases in which a producer was observed to wait, after the new leader had taken over. */
+const producerWaitPhases: Readonly<Record<ProducerWait['reason'] | 'formerLeader', PhaseDescription>> = {
+  formerLeader: {
+    tone: 'degraded',
+    name: 'old leader',
+    meaning: 'the producer waited for a response from a broker that no longer led the partition',
+    setting: 'request.timeout.ms',
+  },
+  response: {
+    tone: 'degraded',
+    name: 'new leader',
+    meaning: 'the producer waited for the leader’s responses',
+    setting: null,
+  },
+  connection: {
+    tone: 'degraded',
+    name: 'connecting',
+    meaning: 'the producer tried to connect to a broker',
+    setting: null,
+  },
+  metadata: {
+    tone: 'degraded',
+    name: 'leader lookup',
+    meaning: 'the producer waited for a Metadata response',
+    setting: null,
+  },
+  backoff: {
+    tone: 'degraded',
+    name: 'backoff',
+    meaning: 'the producer paused before it retried or requested metadata again',
+    setting: 'retry.backoff.ms',
+  },
+  refused: rejectedWritesPhase,
+};
+const shortWaitsPhase: PhaseDescription = {
+  tone: 'degraded',
+  name: 'short waits',
+  meaning: 'round trips and pauses that were too short to record',
   setting: null,
 };
 
@@ -143,8 +184,12 @@ export function findLongestElectionOutage(verdict: ElectionsAndGaps): OutageBrea
     const earlierMs = (ended.faultAtMs ?? 0) - wait.fromMs;
     const phases = [
       ...(earlierMs < preFaultThresholdMs ? [] : [{ ...preFaultPhase, ms: earlierMs }]),
-      ...phasesOf(ended, verdict),
-      ...phasesAfterFirstWrite(verdict, { fromMs: wait.toMs - backlogMs, toMs: wait.toMs }),
+      ...(wait.waits === undefined
+        ? [
+            ...phasesOf(ended, verdict),
+            ...phasesAfterFirstWrite(verdict, { fromMs: wait.toMs - backlogMs, toMs: wait.toMs }),
+          ]
+        : [...phasesOf({ ...ended, discoveryMs: null, refusedMs: null }, verdict), ...observedPhases(wait, ended)]),
     ];
     const outage = outageOf(`The longest wait, for writes to ${ended.of}`, phases);
     // Report at least the wait that the producer measured, to match the value shown elsewhere. The sum of the phases
@@ -160,7 +205,28 @@ export function findLongestElectionOutage(verdict: ElectionsAndGaps): OutageBrea
   return outageOf(`From the fault to ${end}`, phasesOf(longest, verdict));
 }
 
-/** After the new leader's first write, a producer drains its backlog, unless another failure blocks it again. */
+/**
+ * Returns what the producer waited for from the new leader's takeover to the end of its outage. Its attempts alternate
+ * quickly, so the waits of one kind are added up.
+ */
+function observedPhases({ toMs, waits = [] }: ClientOutage, election: ElectionRecord): readonly ElectionPhase[] {
+  const fromMs = election.decidedAtMs + (election.metadataMs ?? 0);
+  const durations = new Map<PhaseDescription, number>();
+  let restMs = toMs - fromMs;
+  for (const wait of clipPeriods(waits, { fromMs, toMs })) {
+    const isFormerLeader = wait.reason === 'response' && wait.brokerId !== election.leader;
+    const phase = producerWaitPhases[isFormerLeader ? 'formerLeader' : wait.reason];
+    durations.set(phase, (durations.get(phase) ?? 0) + durationOf(wait, toMs));
+    restMs -= durationOf(wait, toMs);
+  }
+  durations.set(shortWaitsPhase, restMs);
+  return [...durations].map(([phase, ms]) => ({ ...phase, ms })).filter(({ ms }) => ms >= 0.5);
+}
+
+/**
+ * Estimates the last phases of a run that did not record its producers' waits. After the new leader's first write, a
+ * producer drains its backlog, unless another failure blocks it again.
+ */
 function phasesAfterFirstWrite(
   { episodes = [] }: ElectionsAndGaps,
   { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
@@ -247,15 +313,11 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
     if (before !== undefined)
       phases.push([quorumDetectionPhaseOf(before), beforeMs - beforeVoteMs], [votePhase, beforeVoteMs]);
     const detection = partitionDetectionPhases[trigger];
-    const isNameTaken = before !== undefined && detection.name === controllerDetectionPhase.name;
     // The election normally follows the detection at once. A partition that had no replica to elect has to wait.
     const delayMs = election.decidedAtMs - detectedAtMs;
     const separateMs = delayMs < separatePhaseMsMin ? 0 : delayMs;
     phases.push(
-      [
-        isNameTaken ? { ...detection, name: 'session' } : detection,
-        (detectionMs ?? 0) - beforeMs + delayMs - separateMs,
-      ],
+      [detection, (detectionMs ?? 0) - beforeMs + delayMs - separateMs],
       [partitionDetectionPhases.other, separateMs],
     );
   }

@@ -173,14 +173,10 @@ function programLane(name: string, input: TimelineInput): TimelineLane {
 
 function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineInput): readonly TimelineSpan[] {
   return findClientInterruptions(kind, [name], input).map((gap) => {
-    const { fromMs, toMs, partitions } = gap;
-    const writes = toMs === null ? 'can’t write' : 'could not write';
-    const verbPhrase = { writes, reads: 'read nothing', results: 'produced no results' }[kind];
-    const partitionSuffix =
-      partitions.length === 0 ? '' : ` ${kind === 'reads' ? 'of' : 'to'} ${formatList(partitions)}`;
+    const { fromMs, toMs, partitions, isSlow } = gap;
     const label = formatInterruptionLabel(kind, gap);
-    if (gap.isSlow) return { fromMs, toMs, tone: 'degraded', text: `${name} wrote slowly${partitionSuffix}`, label };
-    return { fromMs, toMs, tone: 'lost', text: `${name} ${verbPhrase}${partitionSuffix}`, label };
+    const text = `${name}: ${label}${partitions.length === 0 ? '' : ` (${formatList(partitions)})`}`;
+    return { fromMs, toMs, tone: isSlow ? 'degraded' : 'lost', text, label };
   });
 }
 

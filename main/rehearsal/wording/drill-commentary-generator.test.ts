@@ -40,6 +40,15 @@ test('describes a leader election together with the fencing and the kill that ca
   );
 });
 
+test('times a fencing from the fenced broker’s own failure, not from a later one of another broker', () => {
+  const sentences = narrate([
+    [1000, { kind: 'process.killed', brokerId: 1, pid: 7 }],
+    [2000, { kind: 'process.paused', brokerId: 3, pid: 9 }],
+    [2800, { kind: 'broker.fenced', brokerId: 1, reason: 'session timeout' }],
+  ]);
+  expect(sentences.at(-1)).toContain('1.8 s after broker 1 was killed');
+});
+
 test("a drill's commentary ignores events about topics and groups that the drill does not use", () => {
   const stable = (groupId: string): JournalEntry => ({
     kind: 'group.stable',

@@ -33,6 +33,8 @@ export class DrillCommentaryGenerator {
   /** Transactional ids that were used in this run. */
   readonly #transactional = new Set<string>();
   #fault: JournalEvent | null = null;
+  /** The latest fault that involved each broker. */
+  readonly #faultsByBroker = new Map<number, JournalEvent>();
 
   /**
    * The commentary ignores events about any topic that is not in `topics`. On a shared cluster, every name in `topics`
@@ -50,7 +52,10 @@ export class DrillCommentaryGenerator {
   narrate(event: JournalEvent): DrillCommentarySentence | null {
     const { entry, id } = event;
     if (entry.kind === 'broker.fenced' || entry.kind === 'broker.controlledShutdown') this.#reasons.set(id, entry);
-    if (faults.includes(entry.kind)) this.#fault = event;
+    if (faults.includes(entry.kind)) {
+      this.#fault = event;
+      for (const brokerId of listAffectedBrokers(entry)) this.#faultsByBroker.set(brokerId, event);
+    }
     if ('topic' in entry && !this.#topics.includes(entry.topic)) return null;
     if ('groupId' in entry && !entry.groupId.startsWith(this.#groupPrefix)) return null;
     const controllerIds = event.controllerIds ?? this.#fault?.controllerIds;
@@ -170,17 +175,26 @@ export class DrillCommentaryGenerator {
   ): DrillCommentarySentence {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const reasonSuffix = reason === undefined ? '' : `: ${reasonText(reason)}`;
-    const sinceMs = this.#fault === null ? Infinity : event.monotonicMs - this.#fault.monotonicMs;
-    if (this.#fault === null || sinceMs < 0 || sinceMs > faultAttributionMsMax)
+    // With overlapping failures, the latest one may have hit another broker than the one that this event concerns.
+    const subject = event.entry.kind === 'broker.fenced' ? event.entry.brokerId : reason?.brokerId;
+    const fault = this.#faultsByBroker.get(subject ?? -1) ?? this.#fault;
+    const sinceMs = fault === null ? Infinity : event.monotonicMs - fault.monotonicMs;
+    if (fault === null || sinceMs < 0 || sinceMs > faultAttributionMsMax)
       return toCommentary(sentence + reasonSuffix, weight);
-    const clause = formatFaultSentenceFragment(this.#fault.entry);
+    const clause = formatFaultSentenceFragment(fault.entry);
     const brokerPrefix = `broker ${reason?.brokerId ?? ''} `;
     // Avoid repeating the broker's name by writing "it". Skip this for `fault.added`, whose text is a label such as
     // "broker 1 ↔ clients cut".
-    const isSameSubject = this.#fault.entry.kind !== 'fault.added' && clause.startsWith(brokerPrefix);
+    const isSameSubject = fault.entry.kind !== 'fault.added' && clause.startsWith(brokerPrefix);
     const after = isSameSubject ? `it ${clause.slice(brokerPrefix.length)}` : clause;
     return toCommentary(`${sentence}${reasonSuffix}, ${formatDuration(sinceMs)} after ${after}`, weight);
   }
+}
+
+function listAffectedBrokers(entry: JournalEntry): readonly number[] {
+  if (entry.kind !== 'fault.added') return 'pid' in entry ? [entry.brokerId] : [];
+  const { fault } = entry;
+  return 'peer' in fault && typeof fault.peer === 'number' ? [fault.brokerId, fault.peer] : [fault.brokerId];
 }
 
 function reasonText(reason: Reason): string {

@@ -54,6 +54,9 @@ export function extractCopierMeasures(measures: Readonly<Record<string, number |
   }));
 }
 
+/** Follows the number of records whose copies could not be counted. */
+export const unverifiedText = 'unverified because retention deleted their part of the log';
+
 export const simulationNote =
   'This run was simulated. Computation took no time, so latency was not measured, and the rates only reflect the drill’s own load and limits.';
 

@@ -93,12 +93,14 @@ function episodeEvents({ events, nowMs, topic }: StageInput, { episode }: Scene)
 
 function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): StageCaption | null {
   if (moment.kind === 'mark') {
-    const { client, kind, partition } = moment.mark;
-    const leader = scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
+    const { client, kind, partition, brokerId } = moment.mark;
+    // The producer may know another leader than the cluster has.
+    const leader =
+      brokerId ?? scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
     if (leader < 0) return null;
     return kind === 'leader'
       ? caption('accent', `Producer ${client} found the new leader, broker ${leader}, and is resending its backlog.`)
-      : caption('ok', `Producer ${client} is writing again: broker ${leader} is acknowledging its records.`);
+      : caption('ok', `Producer ${client} is writing again, to broker ${leader}.`);
   }
   const { events } = moment;
   const event = events.at(-1);
@@ -316,7 +318,7 @@ function countLost(producers: Scene['producers']): number | null {
 function describeOutcome({ producers, topic }: Picture): StageCaption {
   const lost = countLost(producers);
   if (lost === null) return caption('plain', 'The run is over.');
-  if (lost === 0) return caption('ok', `The run is over. Every acknowledged record is in ${topic}: none was lost.`);
+  if (lost === 0) return caption('ok', `The run is over. No acknowledged record of ${topic} was lost.`);
   const losers = producers.filter(({ lost, observed }) => !observed && (lost?.least ?? 0) > 0);
   const producerNames = formatList(losers.map(({ name, detail }) => `${name} (${detail})`));
   return caption('lost', `The run is over. Producer ${producerNames} lost ${plural(lost, 'acknowledged record')}.`);

@@ -55,11 +55,12 @@ export class ReplayStageBuilder {
     const verdictOf = (name: string) => {
       const producerResult = verdict?.producers.find(({ producer }) => producer === name);
       if (producerResult === undefined) return undefined;
+      // Retention may have deleted the evidence of a loss.
+      const isKnown = isCounted && (producerResult.lost > 0 || producerResult.unverified === undefined);
       return {
         acks: producerResult.acks,
         // Show no count before a producer's loss, because "none lost" would contradict the verdict.
-        lost:
-          isCounted && atMs >= (this.#lostAtMs.get(name) ?? 0) ? countLostBy(this.#run, producerResult, atMs) : null,
+        lost: isKnown && atMs >= (this.#lostAtMs.get(name) ?? 0) ? countLostBy(this.#run, producerResult, atMs) : null,
       };
     };
     return buildStageState({

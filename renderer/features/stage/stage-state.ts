@@ -11,7 +11,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 export type StageStatusColor = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
 
 /** An event of a drill's client, with its time on the same clock as `StageInput.nowMs`. */
-export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition'> & {
+export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition' | 'brokerId'> & {
   readonly monotonicMs: number;
 };
 

@@ -121,7 +121,11 @@ export class AssignmentState {
       session.check(errorCode);
       const offset = committedOffset < 0 ? null : committedOffset;
       const isNew = offset === null && plan.offsetReset === 'latest';
-      const start = isNew ? await this.#offsetAt(partitionIndex, latest) : offset;
+      // Only the fetching client follows leader changes, so this client's metadata may be stale.
+      if (isNew) await client.refresh([topic]);
+      const start = isNew
+        ? await this.#offsetAt(partitionIndex, client.leaderOf(topic, partitionIndex), latest)
+        : offset;
       const event = { topic, partition: partitionIndex, startMs, atMs: this.#nowMs, group: groupId, offset };
       history.push({ type: 'committedRead', ...event });
       this.#committed.set(partitionIndex, committedOffset);
@@ -164,18 +168,18 @@ export class AssignmentState {
     }
   }
 
-  /** Applies auto.offset.reset when the position is out of range. */
-  async reset(partition: number): Promise<void> {
+  /** Applies auto.offset.reset when `leader` has reported the position as out of range. */
+  async reset(partition: number, leader: number): Promise<void> {
     const { topic, plan, addMark } = this.#options;
-    const offset = await this.#offsetAt(partition, plan.offsetReset === 'latest' ? latest : earliest);
+    const offset = await this.#offsetAt(partition, leader, plan.offsetReset === 'latest' ? latest : earliest);
     if (!this.#positions.has(partition)) return;
     addMark('note', `offset out of range on ${topic}-${partition}: reset to ${offset}`);
     this.#positions.set(partition, offset);
   }
 
-  #offsetAt(partition: number, timestamp: number): Promise<number> {
+  #offsetAt(partition: number, leader: number, timestamp: number): Promise<number> {
     const { client, topic } = this.#options;
-    return listOffsetForTimestamp({ client, topic, partition }, client.leaderOf(topic, partition), timestamp);
+    return listOffsetForTimestamp({ client, topic, partition }, leader, timestamp);
   }
 
   get #nowMs(): number {

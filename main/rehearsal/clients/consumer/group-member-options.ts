@@ -27,6 +27,8 @@ export type GroupMemberOptions = {
   read(partition: number, offsets: readonly number[], position: number, highWatermark: number): void;
   /** Reports the size of the record batches in a fetch response, as soon as it arrives. */
   fetched(brokerId: number, bytes: number): void;
+  /** Reports that the member is about to spend this long on processing records. */
+  working(durationMs: number): void;
   /** Returns the current processing time per record. */
   workPerRecordMs(): number;
   /** Returns the first of `offsets` whose record the consumer cannot process, or null if it can process them all. */

@@ -132,7 +132,7 @@ export class ConsumerPollLoop {
     let isFresh = response.errorCode === ErrorCode.NONE;
     for (const part of response.responses[0]?.partitions ?? []) {
       if (part.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) {
-        await assignment.reset(part.partitionIndex);
+        await assignment.reset(part.partitionIndex, leader);
         continue;
       }
       if (part.errorCode !== ErrorCode.NONE) {
@@ -215,7 +215,9 @@ export class ConsumerPollLoop {
 
   async #simulateProcessing(recordCount: number): Promise<void> {
     const workMs = recordCount * this.#options.workPerRecordMs();
-    if (workMs > 0) await pause(this.#options.runtime.clock, workMs);
+    if (workMs <= 0) return;
+    this.#options.working(workMs);
+    await pause(this.#options.runtime.clock, workMs);
   }
 
   /**

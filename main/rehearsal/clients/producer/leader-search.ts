@@ -10,7 +10,7 @@ export type LeaderDiscoveryEvent =
       readonly leader: number;
       readonly isNew: boolean;
     }
-  | { readonly type: 'recovered'; readonly topic: string; readonly partition: number };
+  | { readonly type: 'recovered'; readonly topic: string; readonly partition: number; readonly leader: number };
 
 type Search = { readonly topic: string; readonly partition: number; leader: number };
 
@@ -40,7 +40,7 @@ export class LeaderDiscoveryTracker {
     });
   }
 
-  onAcknowledged(topic: string, partition: number): LeaderDiscoveryEvent[] {
-    return this.#searches.delete(`${topic}-${partition}`) ? [{ type: 'recovered', topic, partition }] : [];
+  onAcknowledged(topic: string, partition: number, leader: number): LeaderDiscoveryEvent[] {
+    return this.#searches.delete(`${topic}-${partition}`) ? [{ type: 'recovered', topic, partition, leader }] : [];
   }
 }

@@ -12,6 +12,10 @@ export class PartitionQueue {
   /** Batches that have a sequence but no final outcome, whether in flight or awaiting a retry. Sorted by sequence. */
   readonly unacknowledged: ProducerBatch[] = [];
   inFlightCount = 0;
+  /** The broker that received the first request since `inFlightCount` was last 0. */
+  inFlightNode = -1;
+  /** Whether the last retry was caused by too few in-sync replicas. */
+  isRefused = false;
   producerId = -1;
   producerEpoch = -1;
   nextSequence = 0;

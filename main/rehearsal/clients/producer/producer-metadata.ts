@@ -86,6 +86,10 @@ export class ProducerMetadata {
     return this.#isStale;
   }
 
+  get isRefreshing(): boolean {
+    return this.#isRefreshing;
+  }
+
   /** The earliest time for the next request. */
   get nextMs(): number {
     return this.#nextMs;

@@ -17,6 +17,7 @@ import { ProducerMetadata } from './producer-metadata.ts';
 import { NodeReadinessTracker } from './ready-nodes.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
 import { retryBackoffMs } from './retry-backoff.ts';
+import type { WaitState } from './wait-tracker.ts';
 
 /** An event that a Kafka client would log. Events concern a batch or a partition, never a single record. */
 export type ProducerEvent =
@@ -43,6 +44,8 @@ export type SenderOptions = {
   readonly onEvent: (event: ProducerEvent) => void;
   /** Called when a Produce request times out, or when a batch fails after its delivery timeout. */
   readonly onTimeout: (setting: ProducerTimeoutName) => void;
+  /** Called for each partition after each run of the send loop. */
+  readonly onWait?: ((partition: number, state: WaitState | null) => void) | undefined;
 };
 
 type Entry = { readonly queue: PartitionQueue; readonly batch: ProducerBatch };
@@ -116,7 +119,9 @@ export class Sender {
     const run = () => {
       this.#runAtMs = Infinity;
       this.#timer = null;
-      if (!this.#isClosed) this.#run();
+      if (this.#isClosed) return;
+      this.#run();
+      this.#reportWaits();
     };
     this.#timer = atMs <= this.#nowMs ? clock.soon(run) : clock.at(atMs, run);
   }
@@ -133,6 +138,7 @@ export class Sender {
       }
     }
     this.#accumulator.close();
+    this.#reportWaits();
   }
 
   get #nowMs(): number {
@@ -163,6 +169,30 @@ export class Sender {
       }
     }
     this.wakeAt(this.#nextMs(nowMs));
+  }
+
+  #reportWaits(): void {
+    const { onWait } = this.#options;
+    if (onWait === undefined) return;
+    for (const queue of this.#accumulator.queues()) onWait(queue.partition, this.#findWait(queue));
+  }
+
+  #findWait(queue: PartitionQueue): WaitState | null {
+    const [batch] = queue.waiting;
+    if (queue.inFlightCount > 0) return { reason: 'response', brokerId: queue.inFlightNode };
+    if (batch === undefined) return null;
+    const leader = this.#client.leaderOf(queue.topic, queue.partition);
+    if (leader >= 0 && this.#dueMs(queue, batch) > this.#nowMs) {
+      // A first attempt waits only for linger.ms, which is no interruption.
+      if (batch.attempts === 0) return null;
+      return { reason: queue.isRefused ? 'refused' : 'backoff', brokerId: -1 };
+    }
+    // The requests of other partitions have filled the connection.
+    if (this.#client.isConnected(leader)) return { reason: 'response', brokerId: leader };
+    if (this.#nodes.retryAtMs(leader) === Infinity) return { reason: 'connection', brokerId: leader };
+    if (this.#metadata.isRefreshing) return { reason: 'metadata', brokerId: -1 };
+    const isBackingOff = leader < 0 || (this.#metadata.isStale && this.#metadata.nextMs > this.#nowMs);
+    return isBackingOff ? { reason: 'backoff', brokerId: -1 } : { reason: 'connection', brokerId: leader };
   }
 
   #expire(nowMs: number): void {
@@ -237,6 +267,7 @@ export class Sender {
       // Prepare the batch while it is still waiting, because a new epoch resets only the sequences of waiting batches.
       this.#prepare(queue, batch);
       queue.waiting.splice(queue.waiting.indexOf(batch), 1);
+      if (queue.inFlightCount === 0) queue.inFlightNode = node;
       queue.inFlightCount += 1;
       const partitions = topics.get(queue.topic) ?? [];
       partitions.push({ index: queue.partition, records: batch.bytes() });
@@ -285,7 +316,7 @@ export class Sender {
   #onSentWithoutAcks(node: number, entries: readonly Entry[], isSent: boolean): void {
     if (!isSent) throw new NetworkError('closed', `node ${node} closed the connection`);
     this.#endRequest(node, entries);
-    for (const { queue, batch } of entries) this.#acknowledge(queue, batch, -1);
+    for (const { queue, batch } of entries) this.#acknowledge(node, queue, batch, -1);
     this.#accumulator.wake();
   }
 
@@ -302,7 +333,7 @@ export class Sender {
       const part = topic?.partitionResponses.find((each) => each.index === queue.partition);
       const errorCode = part?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
       if (errorCode === ErrorCode.NONE || errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
-        this.#acknowledge(queue, batch, part?.baseOffset ?? -1);
+        this.#acknowledge(node, queue, batch, part?.baseOffset ?? -1);
         continue;
       }
       if (part !== undefined && part.currentLeader.leaderId >= 0) {
@@ -344,12 +375,12 @@ export class Sender {
     this.wakeAt(this.#nowMs);
   }
 
-  #acknowledge(queue: PartitionQueue, batch: ProducerBatch, baseOffset: number): void {
+  #acknowledge(node: number, queue: PartitionQueue, batch: ProducerBatch, baseOffset: number): void {
     if (batch.isSettled) return;
     queue.onAcknowledged(batch);
     this.#accumulator.remove(queue, batch);
     this.counters.acknowledged += batch.recordCount;
-    this.#emitAll(this.#search.onAcknowledged(batch.topic, batch.partition));
+    this.#emitAll(this.#search.onAcknowledged(batch.topic, batch.partition, node));
     batch.acknowledge(baseOffset);
   }
 
@@ -373,6 +404,7 @@ export class Sender {
     }
     this.counters.retries += 1;
     batch.notBeforeMs = nowMs + retryBackoffMs(settings, batch.attempts, runtime.random);
+    queue.isRefused = errorName(errorCode).startsWith('NOT_ENOUGH_REPLICAS');
     queue.requeue(batch);
     this.wakeAt(batch.notBeforeMs);
     this.#emit('retry', batch, errorCode);

@@ -13,6 +13,7 @@ import {
   formatWaitCaveat,
   describeShortenedTimeouts,
   simulationNote,
+  unverifiedText,
 } from '../../wording/measure-words.ts';
 import { formatIncidentReport } from '../../incidents/incident-text.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
@@ -37,7 +38,7 @@ export function verdictText(verdict: DrillVerdict): string {
   const isRead = verdict.measures['lost'] !== null;
   for (const each of verdict.producers) {
     const deliveryText = isRead
-      ? `${each.lost} lost, ${each.duplicated} duplicated, ${each.reordered} reordered`
+      ? `${each.lost} lost, ${each.duplicated} duplicated, ${each.reordered} reordered${each.unverified ? `, ${each.unverified} ${unverifiedText}` : ''}`
       : 'losses are unknown: the logs were not read';
     lines.push(
       `producer ${each.producer} (${each.preset}, acks=${each.acks}): ${each.sent} sent, ${each.acknowledged} acknowledged, ` +

@@ -33,7 +33,7 @@ export function findCleanedRecords(logs: readonly FinalLog[], history: readonly 
   return cleaned;
 }
 
-function lastAcknowledgementByOffset(
+export function lastAcknowledgementByOffset(
   log: FinalLog,
   history: readonly HistoryEvent[],
 ): Map<number, HistoryEventOfType<'acknowledged'>> {

@@ -1,10 +1,11 @@
 // Computes the results of each producer and consumer group for a run's verdict.
 
-import type { GroupVerdict, LostRecord, ProducerVerdict } from '../../../contract/drill-views.ts';
+import type { ClientOutage, GroupVerdict, LostRecord, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { Episode } from '../../../contract/episode-views.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
 import { findLongestPauseMs } from '../../episodes/episodes.ts';
+import type { UnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { OffsetsByRecord } from './ledger.ts';
 
@@ -14,7 +15,14 @@ const drainedShare = 0.02;
 export function computeProducerVerdict(
   producer: PacedProducer,
   { logs, prefix, originMs, isSimulated = false }: DrillVerdictInput,
-  read: { stored: OffsetsByRecord; isRead: boolean; episodes: readonly Episode[]; lostRecords: LostRecord[] },
+  read: {
+    stored: OffsetsByRecord;
+    unverified: UnverifiedRecords | undefined;
+    isRead: boolean;
+    episodes: readonly Episode[];
+    gaps: readonly ClientOutage[];
+    lostRecords: LostRecord[];
+  },
 ): ProducerVerdict {
   const { name, settings, preset, topic } = producer.plan;
   const latencies: number[] = [];
@@ -26,7 +34,7 @@ export function computeProducerVerdict(
     if (sending.outcome === 'acknowledged') {
       counts.acknowledged += 1;
       if (!isSimulated) latencies.push((sending.endMs ?? 0) - sending.sentMs);
-      if (copies > 0 || !read.isRead) continue;
+      if (copies > 0 || !read.isRead || read.unverified?.lost.has(sending.number) === true) continue;
       counts.lost += 1;
       const { number, partition, offset } = sending;
       const acknowledgedAtMs = Math.round((sending.endMs ?? 0) - originMs);
@@ -41,6 +49,9 @@ export function computeProducerVerdict(
   const at = (share: number) => latencies[Math.min(latencies.length - 1, Math.floor(latencies.length * share))] ?? null;
   const expired = new Set<string>(producer.expiredTimeouts);
   const shortenedTimeouts = (producer.plan.shortenedTimeouts ?? []).filter(({ setting }) => expired.has(setting));
+  const unverified = new Set(Object.values(read.unverified ?? {}).flatMap((numbers) => [...numbers])).size;
+  const unavailableMs = findLongestPauseMs(read.episodes, 'writes', name) ?? 0;
+  const longestGap = read.gaps.find(({ client, fromMs, toMs }) => client === name && toMs - fromMs === unavailableMs);
   return {
     producer: name,
     preset,
@@ -52,7 +63,9 @@ export function computeProducerVerdict(
     latencyP50Ms: roundToTenth(at(0.5)),
     latencyP99Ms: roundToTenth(at(0.99)),
     latencyMaxMs: roundToTenth(latencies.at(-1) ?? null),
-    unavailableMs: findLongestPauseMs(read.episodes, 'writes', name) ?? 0,
+    unavailableMs,
+    isSlow: longestGap?.isSlow === true,
+    ...(unverified === 0 ? {} : { unverified }),
     ...(shortenedTimeouts.length === 0 ? {} : { shortenedTimeouts }),
   };
 }

@@ -1,10 +1,13 @@
 // Checks a run against Kafka's guarantees, for example that records acknowledged with acks=all survive and committed
 // offsets never go backwards.
 
+import { offsetsTopic } from '../../../core/internal-topics.ts';
 import { checkHistory } from '../../delivery-checks/check-history.ts';
 import type { HistoryEvent, IsrSnapshot } from '../../delivery-checks/history.ts';
 import { historyWithoutDeadLetters } from './dead-letters.ts';
 import type { DrillVerdictInput } from './evidence.ts';
+
+const defaultOffsetsRetentionMinutes = 10_080;
 
 /**
  * Returns the total number of violations, and a message for each of the first `violationCountMax` violations. Each
@@ -34,6 +37,7 @@ export function findGuaranteeViolations(evidence: DrillVerdictInput): { count: n
     events: [...sent, ...historyWithoutDeadLetters(evidence).filter((event) => !isAfterReset(event))],
     logs,
     inSync: inSyncFacts(evidence),
+    offsetsRetentionMs: findOffsetsRetentionMs(evidence),
     hasStaleFetchBounds: evidence.snapshot?.engine?.name === 'apache-kafka',
     diskLosses: evidence.events.flatMap(({ entry, monotonicMs: atMs }) =>
       entry.kind === 'process.powerLost' ? [{ atMs, broker: entry.brokerId }] : [],
@@ -45,12 +49,23 @@ export function findGuaranteeViolations(evidence: DrillVerdictInput): { count: n
   return { count: report.violationCount, messages };
 }
 
+/** Returns offsets.retention.minutes as the drill's clock measures it. A coordinator whose clock is ahead expires earlier. */
+function findOffsetsRetentionMs({ plan, events }: DrillVerdictInput): number {
+  const retentionMs = Number(plan.configs['offsets.retention.minutes'] ?? defaultOffsetsRetentionMinutes) * 60_000;
+  const skewedMs = events.flatMap(({ entry }) =>
+    entry.kind === 'fault.added' && entry.fault.kind === 'clock-skew'
+      ? (retentionMs - Math.abs(entry.fault.offsetMs)) / entry.fault.rate
+      : [],
+  );
+  return Math.min(retentionMs, ...skewedMs);
+}
+
 /**
  * Returns each partition's leader and ISR over time, from the recorded cluster state updates and leader election
  * events.
  */
 function inSyncFacts({ events, deltas, originMs, plan, prefix }: DrillVerdictInput): IsrSnapshot[] {
-  const topics = new Set(plan.topics.map((topic) => prefix + topic.name));
+  const topics = new Set([offsetsTopic, ...plan.topics.map((topic) => prefix + topic.name)]);
   const facts: IsrSnapshot[] = [];
   for (const { atMs, delta } of deltas) {
     for (const { topic, partition, leader, inSyncReplicas } of delta.partitions ?? []) {

@@ -14,6 +14,8 @@ export type OffsetsByRecord = ReadonlyMap<string, readonly number[]>;
 
 export type RecordOutcomeEvidence = {
   readonly copies: OffsetsByRecord;
+  /** By producer name. */
+  readonly unverified?: ReadonlyMap<string, { readonly lost: ReadonlySet<number> }>;
   readonly history: readonly HistoryEvent[];
   readonly prefix: string;
   readonly originMs: number;
@@ -68,7 +70,8 @@ function producerLedger(
   for (const sending of sentRecords) {
     const offsets = evidence.copies.get(`${plan.name}#${sending.number}`) ?? [];
     const { number, partition, outcome, isRefused, sentMs, endMs, attempts } = sending;
-    const isKnown = outcome === 'acknowledged' || isRefused;
+    const isVerified = evidence.unverified?.get(plan.name)?.lost.has(number) !== true;
+    const isKnown = (outcome === 'acknowledged' && isVerified) || isRefused;
     entries.add(bucketOf(offsets.length, isKnown), expectsResponse && outcome === 'acknowledged', (bucket) => ({
       bucket,
       number,

@@ -12,6 +12,7 @@ import { findLongestPauseMs } from '../../episodes/episodes.ts';
 import { durationOf, largestOf } from '../../episodes/periods.ts';
 import { hasInput } from '../../program/program-plan.ts';
 import { summarizeLinkLoads } from '../../timeline/link-load.ts';
+import { countSkippedRecords, type UnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { countKeyOrderViolations } from './key-order.ts';
 
@@ -51,7 +52,15 @@ export function computeClientMeasures(
   producers: readonly ProducerVerdict[],
   groups: readonly GroupVerdict[],
   evidence: DrillVerdictInput,
-  { brokenMs, episodes }: { readonly brokenMs: number; readonly episodes: readonly Episode[] },
+  {
+    brokenMs,
+    episodes,
+    unverified,
+  }: {
+    readonly brokenMs: number;
+    readonly episodes: readonly Episode[];
+    readonly unverified?: ReadonlyMap<string, UnverifiedRecords>;
+  },
 ): DrillMeasures {
   const { clients, originMs } = evidence;
   const measures: Record<string, number | null> = {};
@@ -66,7 +75,8 @@ export function computeClientMeasures(
       measures[name] = isLargest ? Math.max(before, value) : before + value;
     }
   };
-  for (const each of producers) add(each.producer, producerMeasures(each, clients.producers.get(each.producer)));
+  for (const each of producers)
+    add(each.producer, producerMeasures(each, clients.producers.get(each.producer), unverified?.get(each.producer)));
   for (const each of groups) add(each.group, groupMeasures(each, clients.groups.get(each.group), evidence));
   for (const [name, program] of clients.programs) {
     const { standstills, verifier } = program;
@@ -113,17 +123,23 @@ export function computeClientMeasures(
   return Object.fromEntries(Object.entries(measures).filter(([name, sum]) => !unknownSums.has(name) || sum !== 0));
 }
 
-function producerMeasures(verdict: ProducerVerdict, producer: PacedProducer | undefined): MeasureValues {
-  const { sent, acknowledged, failed, failedButWritten, lost, duplicated, reordered } = verdict;
+function producerMeasures(
+  verdict: ProducerVerdict,
+  producer: PacedProducer | undefined,
+  unverified: UnverifiedRecords | undefined,
+): MeasureValues {
+  const { sent, acknowledged, failed, reordered } = verdict;
+  const countOrUnknown = (name: keyof UnverifiedRecords): number | null =>
+    verdict[name] === 0 && (unverified?.[name].size ?? 0) > 0 ? null : verdict[name];
   let refusedAttempts = 0;
   for (const count of producer?.sendErrorCounts.values() ?? []) refusedAttempts += count;
   return {
     sent,
     acknowledged,
     failed,
-    failedButWritten,
-    lost,
-    duplicated,
+    failedButWritten: countOrUnknown('failedButWritten'),
+    lost: countOrUnknown('lost'),
+    duplicated: countOrUnknown('duplicated'),
     reordered,
     refusedAttempts,
     writesUnavailableMs: verdict.unavailableMs,
@@ -142,8 +158,9 @@ function hottestShare(sentRecords: readonly SentRecord[]): number | null {
 function groupMeasures(
   verdict: GroupVerdict,
   group: ConsumerGroupWorkload | undefined,
-  { clients, logs, prefix }: DrillVerdictInput,
+  evidence: DrillVerdictInput,
 ): MeasureValues {
+  const { clients, logs, prefix } = evidence;
   const { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs } = verdict;
   const seen = { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs };
   const readsUnavailableMs = verdict.unavailableMs;
@@ -153,7 +170,7 @@ function groupMeasures(
   return {
     ...seen,
     readsUnavailableMs,
-    skipped: logs.length === 0 ? null : topicLogs.reduce((sum, log) => sum + group.skippedIn(log), 0),
+    skipped: logs.length === 0 ? null : sumIfKnown(topicLogs.map((log) => countSkippedRecords(group, log, evidence))),
     overtaken: countKeyOrderViolations(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
     crashes: group.crashes,
     unownedTotalMs: Math.round(group.unownedTotalMs),
@@ -166,8 +183,6 @@ export function computeClusterMeasures(
   { plan, samples, isJournalComplete = true }: DrillVerdictInput,
 ): DrillMeasures {
   const endMs = samples.at(-1)?.atMs ?? 0;
-  const sum = (values: readonly (number | null)[]): number | null =>
-    values.reduce((total, value) => (total === null || value === null ? null : total + value), 0);
   const elections = episodes.flatMap((each) => each.elections);
   const partitions = elections.filter((each) => each.of !== 'quorum');
   const quorum = elections.filter((each) => each.of === 'quorum');
@@ -181,23 +196,27 @@ export function computeClusterMeasures(
   const shrunk = episodes.filter(({ isrShrinks }) => isrShrinks > 0);
   const fromJournal: MeasureValues = {
     elections: partitions.length,
-    uncleanElections: sum(episodes.map((each) => each.uncleanElections)),
+    uncleanElections: sumIfKnown(episodes.map((each) => each.uncleanElections)),
     controllerElections: quorum.length,
     electionMs: largestIfKnown(timed.map((each) => each.totalMs)),
     detectionMs: longest(timed, (each) => each.detectionMs),
     voteMs: longest(quorum, (each) => each.voteMs),
     metadataMs: longest(partitions.length > 0 ? partitions : quorum, (each) => each.metadataMs),
     discoveryMs: longest(partitions, (each) => each.discoveryMs),
-    isrShrinks: sum(episodes.map((each) => each.isrShrinks)),
+    isrShrinks: sumIfKnown(episodes.map((each) => each.isrShrinks)),
     isrRecoveryMs: largestIfKnown(shrunk.map((each) => each.isrRecoveryMs)),
     offlineMs: largestIfKnown([0, ...offlineMs]),
     repairWaitMs: largestOf(waitTotalsMs) ?? 0,
-    truncatedRecords: sum(episodes.map((each) => each.truncatedRecords)),
+    truncatedRecords: sumIfKnown(episodes.map((each) => each.truncatedRecords)),
   };
   return {
     ...(isJournalComplete ? fromJournal : Object.fromEntries(Object.keys(fromJournal).map((name) => [name, null]))),
     ...summarizeLinkLoads(samples),
   };
+}
+
+function sumIfKnown(values: readonly (number | null)[]): number | null {
+  return values.reduce((total, value) => (total === null || value === null ? null : total + value), 0);
 }
 
 /** Returns the largest value, or null if any is unknown. The unknown value might be the one that exceeds a limit. */

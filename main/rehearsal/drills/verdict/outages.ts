@@ -3,6 +3,8 @@
 import type { ClientOutage } from '../../../contract/drill-views.ts';
 import { aftermathMs, pauseMsMin, stallMsMin } from '../../../core/pauses.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
+import type { ProducerWaitTracker } from '../../clients/producer/wait-tracker.ts';
+import { clipPeriods } from '../../episodes/periods.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
@@ -18,8 +20,8 @@ export function findClientOutages(
   offlinePeriods: readonly PartitionPeriod[],
 ): ClientOutage[] {
   const gaps: ClientOutage[] = [];
-  for (const { plan, sentRecords } of clients.producers.values()) {
-    gaps.push(...findWriteOutages(plan.name, prefix + plan.topic, sentRecords, originMs));
+  for (const { plan, sentRecords, waits } of clients.producers.values()) {
+    gaps.push(...findWriteOutages(plan.name, prefix + plan.topic, sentRecords, originMs, waits));
   }
   for (const [client, { plan, gaps: backlogs }] of clients.groups) {
     const topic = prefix + plan.topic;
@@ -115,8 +117,9 @@ export function findWriteOutages(
   topic: string,
   sentRecords: readonly SentRecord[],
   originMs: number,
+  waits?: ProducerWaitTracker,
 ): ClientOutage[] {
-  const byPartition = new Map<number, { fromMs: number; toMs: number; isFailing: boolean }[]>();
+  const byPartition = new Map<number, { fromMs: number; toMs: number; isFailing: boolean; ends: number[] }[]>();
   for (const { sentMs, endMs, outcome, partition } of sentRecords) {
     if (endMs === null) continue;
     const spans = byPartition.get(partition) ?? [];
@@ -131,15 +134,34 @@ export function findWriteOutages(
     if (last !== undefined && (sentMs <= last.toMs || (isFailing && last.isFailing))) {
       last.toMs = Math.max(last.toMs, endMs);
       last.isFailing = isFailing;
-    } else spans.push({ fromMs: sentMs, toMs: endMs, isFailing });
+    } else spans.push({ fromMs: sentMs, toMs: endMs, isFailing, ends: [] });
+    if (!isFailing) spans.at(-1)?.ends.push(endMs);
   }
-  return [...byPartition].flatMap(([partition, spans]) =>
-    spans.map(({ fromMs, toMs }): ClientOutage => ({
-      client,
-      kind: 'writes',
-      partition: `${topic}-${partition}`,
-      fromMs: Math.round(fromMs - originMs),
-      toMs: Math.round(toMs - originMs),
-    })),
-  );
+  const toRunTime = ({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }) => ({
+    fromMs: Math.round(fromMs - originMs),
+    toMs: Math.round(toMs - originMs),
+  });
+  return [...byPartition].flatMap(([partition, spans]) => {
+    const allWaits = waits?.waitsOf(partition).map((wait) => ({ ...wait, ...toRunTime(wait) }));
+    return spans.map((span): ClientOutage => {
+      const period = toRunTime(span);
+      const own =
+        allWaits && clipPeriods(allWaits, period).map((wait) => ({ ...wait, toMs: wait.toMs ?? period.toMs }));
+      const isSlow = findLongestSilenceMs(span.fromMs, [...span.ends, span.toMs]) < (span.toMs - span.fromMs) / 2;
+      return {
+        client,
+        kind: 'writes',
+        partition: `${topic}-${partition}`,
+        ...period,
+        isSlow,
+        ...(own && { waits: own }),
+      };
+    });
+  });
+}
+
+/** Returns the longest time without an acknowledgement. Writes count as blocked if it is most of their outage. */
+function findLongestSilenceMs(fromMs: number, acknowledgedMs: readonly number[]): number {
+  const times = [fromMs, ...acknowledgedMs].sort((one, other) => one - other);
+  return times.reduce((longestMs, atMs, index) => Math.max(longestMs, atMs - (times[index - 1] ?? atMs)), 0);
 }

@@ -8,6 +8,7 @@ import type { AffectedRecord, ClientEvidence, EpisodeInput, WriteEvidence } from
 import { findEpisodes } from '../../episodes/episodes.ts';
 import { toClusterSamples } from '../../episodes/recorded-run.ts';
 import { reportsKafkaError } from '../../timeline/waterfall.ts';
+import type { UnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { OffsetsByRecord } from './ledger.ts';
 import { listClientFailures, type PartitionPeriod } from './outages.ts';
@@ -36,11 +37,13 @@ export function findOfflinePeriods(evidence: DrillVerdictInput): readonly Partit
     .map(({ partition, fromMs, toMs }) => ({ partition, fromMs, toMs: toMs ?? Math.round(input.nowMs) }));
 }
 
-/** `stored` is null if the logs could not be read back. */
+type ReadBack = { readonly stored: OffsetsByRecord; readonly unverified: ReadonlyMap<string, UnverifiedRecords> };
+
+/** `readBack` is null if the logs could not be read back. */
 export function findRunEpisodes(
   evidence: DrillVerdictInput,
   gaps: readonly ClientOutage[],
-  stored: OffsetsByRecord | null,
+  readBack: ReadBack | null,
 ): readonly Episode[] {
   const { plan, prefix, steps, clients } = evidence;
   const pausesOf = (client: string, activity: ClientActivity) => ({
@@ -60,7 +63,7 @@ export function findRunEpisodes(
       }),
       ...[...clients.producers.keys()].map((name) => ({
         ...pausesOf(name, 'writes'),
-        ...producerRecords(name, evidence, stored),
+        ...producerRecords(name, evidence, readBack),
       })),
       ...[...clients.groups.keys()].map((name) => ({
         ...pausesOf(name, 'reads'),
@@ -105,12 +108,14 @@ const unknownRecords: AffectedRecords = { lost: null, repeated: null };
 function producerRecords(
   name: string,
   { clients, originMs }: DrillVerdictInput,
-  stored: OffsetsByRecord | null,
+  readBack: ReadBack | null,
 ): AffectedRecords {
-  if (stored === null) return unknownRecords;
+  if (readBack === null) return unknownRecords;
+  const { stored, unverified } = readBack;
   const [lost, repeated]: [AffectedRecord[], AffectedRecord[]] = [[], []];
   for (const { number, outcome, sentMs } of clients.producers.get(name)?.sentRecords ?? []) {
     const id = `${name}#${number}`;
+    if (unverified.get(name)?.lost.has(number) === true) continue;
     const copies = stored.get(id)?.length ?? 0;
     if (copies === 0 && outcome === 'acknowledged') lost.push({ id, atMs: sentMs - originMs });
     else if (copies > 1) repeated.push({ id, atMs: sentMs - originMs });

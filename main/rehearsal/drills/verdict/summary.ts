@@ -5,7 +5,12 @@ import type { Episode } from '../../../contract/episode-views.ts';
 import { describeIncidentOutcome, type IncidentReport } from '../../../contract/incident-views.ts';
 import { formatCount, plural } from '../../../core/format.ts';
 import { describeLongestResultPause } from '../../episodes/episode-words.ts';
-import { describeConsumerFailures, formatMeasureLabel, formatMeasureValue } from '../../wording/measure-words.ts';
+import {
+  describeConsumerFailures,
+  formatMeasureLabel,
+  formatMeasureValue,
+  unverifiedText,
+} from '../../wording/measure-words.ts';
 import { splitRunFailure } from '../../wording/verdict-headline.ts';
 import type { DrillMeasures } from './measures.ts';
 
@@ -70,6 +75,9 @@ function countedText(producers: readonly ProducerVerdict[], measures: DrillMeasu
     (producers.some(({ failed }) => failed > 0) ? `${sum((each) => each.failed)} failed, ` : '') +
     `${sum((each) => each.lost)} lost, ` +
     `${sum((each) => each.duplicated)} duplicated, ${sum((each) => each.reordered)} reordered` +
+    (producers.some(({ unverified }) => unverified)
+      ? `, ${sum((each) => each.unverified ?? 0)} ${unverifiedText}`
+      : '') +
     (registered === undefined
       ? ''
       : `; ${formatCount(registered)} schemas registered, ${formatCount(schemasLost)} lost`)

@@ -6,6 +6,7 @@ import { describeDisturbance } from '../../wording/verdict-headline.ts';
 import { computeGroupVerdicts, computeProducerVerdict } from './client-verdicts.ts';
 import { findCleanedRecords } from './cleaned-records.ts';
 import { logsWithoutDeadLetters } from './dead-letters.ts';
+import { findUnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { gradePredictions, checkExpectation, checkIncidentExpectations } from './expectations.ts';
 import {
@@ -37,17 +38,27 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   ]);
   // An empty list of logs means that they could not be read back, unless the drill has no topics.
   const isRead = evidence.logs.length > 0 || plan.topics.length === 0;
+  const unverified = new Map(
+    [...clients.producers].map(([name, producer]) => [name, findUnverifiedRecords(producer, evidence, stored)]),
+  );
   const brokenMs = firstFaultAtMs(evidence);
   const gaps = findClientOutages(evidence, brokenMs, findOfflinePeriods(evidence));
-  const episodes = findRunEpisodes(evidence, gaps, isRead ? stored : null);
+  const episodes = findRunEpisodes(evidence, gaps, isRead ? { stored, unverified } : null);
   const lostRecords: LostRecord[] = [];
-  const producers = [...clients.producers.values()].map((producer) =>
-    computeProducerVerdict(producer, evidence, { stored, isRead, episodes, lostRecords }),
+  const producers = [...clients.producers].map(([name, producer]) =>
+    computeProducerVerdict(producer, evidence, {
+      stored,
+      unverified: unverified.get(name),
+      isRead,
+      episodes,
+      gaps,
+      lostRecords,
+    }),
   );
   const groups = computeGroupVerdicts(evidence, episodes, brokenMs);
   const violations = isRead ? findGuaranteeViolations(evidence) : { count: 0, messages: [] };
   const measured: DrillMeasures = {
-    ...computeClientMeasures(producers, groups, evidence, { brokenMs, episodes }),
+    ...computeClientMeasures(producers, groups, evidence, { brokenMs, episodes, unverified }),
     ...computeClusterMeasures(episodes, evidence),
     violations: violations.count,
     ...(incident === null ? {} : computeIncidentMeasures(incident)),
@@ -81,6 +92,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     ledgers: isRead
       ? tallyRecordOutcomes(clients.producers.values(), clients.copiers.values(), {
           copies: stored,
+          unverified,
           history: clients.history,
           prefix,
           originMs,

@@ -1,0 +1,72 @@
+// Accounts for the start of each log that retention deleted before the run could read it back. Only acknowledgements
+// identify the records that were there, so a count that depends on any other deleted offset is unknown.
+
+import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
+import type { PacedProducer } from '../../clients/paced-producer.ts';
+import { recordIdToString, type FinalLog } from '../../delivery-checks/history.ts';
+import { lastAcknowledgementByOffset } from './cleaned-records.ts';
+import type { DrillVerdictInput } from './evidence.ts';
+import type { OffsetsByRecord } from './ledger.ts';
+
+/** The numbers of a producer's records whose copies may have been deleted unseen, by the measure that they affect. */
+export type UnverifiedRecords = Readonly<Record<'lost' | 'duplicated' | 'failedButWritten', ReadonlySet<number>>>;
+
+export function findUnverifiedRecords(
+  { plan, sentRecords }: Pick<PacedProducer, 'plan' | 'sentRecords'>,
+  { logs, clients, prefix }: DrillVerdictInput,
+  stored: OffsetsByRecord,
+): UnverifiedRecords {
+  const found = { lost: new Set<number>(), duplicated: new Set<number>(), failedButWritten: new Set<number>() };
+  for (const log of logs.filter(({ topic, logStartOffset }) => topic === prefix + plan.topic && logStartOffset > 0)) {
+    const acknowledgements = lastAcknowledgementByOffset(log, clients.history);
+    const deletedCount = [...acknowledgements.keys()].filter((offset) => offset < log.logStartOffset).length;
+    if (deletedCount === log.logStartOffset) continue;
+    // A record that was sent after a surviving record had been acknowledged cannot precede it in the log.
+    const survivor = log.records.find(({ offset }) => acknowledgements.has(offset));
+    const untilMs = acknowledgements.get(survivor?.offset ?? -1)?.atMs ?? Infinity;
+    for (const { number, partition, sentMs, outcome, offset, attempts, isRefused } of sentRecords) {
+      if (partition !== log.partition || sentMs > untilMs || isRefused) continue;
+      if (attempts > 1 && !plan.settings.enableIdempotence) found.duplicated.add(number);
+      if (stored.has(`${plan.name}#${number}`)) continue;
+      if (outcome === 'failed') found.failedButWritten.add(number);
+      else if (offset === null) found.lost.add(number);
+    }
+  }
+  return found;
+}
+
+/**
+ * Counts the records of a partition that the group will never process: those that it has moved past, and those that
+ * retention deleted first. Returns null if deleted offsets may have held transaction markers instead of records.
+ */
+export function countSkippedRecords(
+  group: Pick<ConsumerGroupWorkload, 'plan' | 'hasProcessed' | 'partitionPositions'>,
+  log: FinalLog,
+  { plan, clients, prefix }: DrillVerdictInput,
+): number | null {
+  const { partition, logStartOffset } = log;
+  // After a truncation, an offset holds a second record, so a processed offset alone proves nothing.
+  const received = new Set<string>();
+  for (const event of clients.history) {
+    if (event.type !== 'read' || event.group !== prefix + group.plan.name || event.partition !== partition) continue;
+    for (const record of event.records) received.add(`${record.offset} ${recordIdToString(record)}`);
+  }
+  const isSkipped = (offset: number, id: string | null): boolean =>
+    !group.hasProcessed(partition, offset) || (id !== null && !received.has(`${offset} ${id}`));
+  const position = group.partitionPositions().find((each) => each.partition === partition)?.nextOffset ?? 0;
+  const passed = log.records.filter((each) => each.offset < position && isSkipped(each.offset, recordIdToString(each)));
+  const topic = plan.topics.find(({ name }) => name === group.plan.topic);
+  // The deleted offsets of an existing or compacted topic may have been gone before the group could read them.
+  if (topic?.exists === true || log.isCompacted) return passed.length;
+  const mayHaveMarkers =
+    plan.programs.length > 0 || plan.copiers.some(({ to, mode }) => to === topic?.name && mode === 'exactly-once');
+  const acknowledgements = lastAcknowledgementByOffset(log, clients.history);
+  let deleted = 0;
+  for (let offset = 0; offset < logStartOffset; offset++) {
+    const acknowledgement = acknowledgements.get(offset);
+    if (!isSkipped(offset, acknowledgement === undefined ? null : recordIdToString(acknowledgement))) continue;
+    if (acknowledgement === undefined && mayHaveMarkers) return null;
+    deleted += 1;
+  }
+  return passed.length + deleted;
+}

@@ -1,0 +1,40 @@
+// Simulates generated drills, and compares their counts, labels, captions and blamed settings with witnesses of the
+// simulated network and disk. Prints each false statement, and the number of statements of each kind.
+//
+//   --seeds 1..200   the seeds to run
+//   --print          prints the drill files instead. `highwater drill run FILE --engine simulation --seed N` repeats one.
+//   --unchecked      also lists the captions that no witness covers
+
+import { parseArgs } from 'node:util';
+import { requireSeedRange } from '../support/campaign-options.ts';
+import { checkSeed } from './check-seed.ts';
+import { generateSimulatedDrill } from './generate-drill.ts';
+
+const { values } = parseArgs({
+  options: { seeds: { type: 'string', default: '1..200' }, print: { type: 'boolean' }, unchecked: { type: 'boolean' } },
+});
+const { first, last } = requireSeedRange('--seeds', values.seeds);
+const counts = new Map<string, number>();
+let falseCount = 0;
+
+for (let seed = first; seed <= last; seed++) {
+  if (values.print === true) {
+    console.log(generateSimulatedDrill(seed));
+    continue;
+  }
+  await checkSeed(seed, (kind, isTrue, statement) => {
+    const key = values.unchecked === true && kind === 'unchecked caption' ? statement.replaceAll(/\d+/g, 'N') : kind;
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+    if (isTrue) return;
+    falseCount += 1;
+    console.log(`FALSE seed ${seed}, ${kind}: ${statement}`);
+  });
+}
+if (values.print !== true) {
+  for (const kind of [...counts.keys()].sort()) console.log(`${String(counts.get(kind)).padStart(7)}  ${kind}`);
+  const { user, system } = process.cpuUsage();
+  console.log(
+    `${falseCount} false statements in ${last - first + 1} seeds, after ${Math.round((user + system) / 1e6)} CPU s.`,
+  );
+}
+process.exitCode = falseCount === 0 ? 0 : 1;

@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
+import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
+import { formatDrillRunLog } from '../../main/rehearsal/drills/report/verdict-text.ts';
+import { findLongestElectionOutage } from '../../main/rehearsal/timeline/election-phases.ts';
+import { buildDrillCharts } from '../../main/rehearsal/timeline/run-charts.ts';
+import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
+import { checkSeed } from './check-seed.ts';
+import { library } from './library.ts';
+
+async function simulate(body: string) {
+  const run = await simulateDrill({ plan: planDrill(`name: case\ntitle: Case${body}`, 'case.yaml'), seed: 1 });
+  const { verdict, samples } = run;
+  if (verdict?.failure !== null) throw new Error(verdict?.summary);
+  const charts = buildDrillCharts({ samples, gaps: verdict.gaps });
+  const labelsOf = (kind: string) => charts.find((each) => each.kind === kind)?.bands.map(({ label }) => label);
+  return { run, verdict, labelsOf };
+}
+
+// In seed 45, the group must reset its position at a new leader.
+test.each([1, 2, 3, 4, 5, 45])('the witnesses confirm every statement of generated drill %i', async (seed) => {
+  const statements: { isTrue: boolean; text: string }[] = [];
+  await checkSeed(seed, (kind, isTrue, statement) => statements.push({ isTrue, text: `${kind}: ${statement}` }));
+  expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
+  expect(statements.length).toBeGreaterThan(10);
+});
+
+const overtakenGroup = (preset: string): string => `
+cluster: { brokers: 1, configs: { log.retention.check.interval.ms: 500, log.cleaner.backoff.ms: 500 } }
+topics: { events: { configs: { segment.ms: 1000, retention.ms: 1000 } } }
+producers: { shop: { topic: events, rate: 50, preset: ${preset} } }
+groups: { sink: { topic: events } }
+steps: [wait: { consumed: { by: sink, more: 20 } }, stopMember: sink, wait: 5s, addMember: sink, wait: 1s]`;
+
+test('the records that retention deletes ahead of a group count as never processed', async () => {
+  const { sent, consumed, skipped, lost } = (await simulate(overtakenGroup('durable'))).verdict.measures;
+  expect(skipped).toBeGreaterThan(100);
+  expect({ skipped, lost }).toEqual({ skipped: Number(sent) - Number(consumed), lost: 0 });
+});
+
+test('records sent with acks=0 are unverified, not lost, if retention may have deleted them', async () => {
+  const { verdict } = await simulate(overtakenGroup('fire-and-forget'));
+  expect(verdict.measures['lost.shop']).toBeNull();
+  expect(verdict.summary).toMatch(/ 0 lost, .* \d+ unverified because retention/);
+});
+
+test('the expiry of an empty group’s offsets violates no guarantee', async () => {
+  const { verdict } = await simulate(`
+cluster: { brokers: 1, configs: { offsets.retention.minutes: 1, offsets.retention.check.interval.ms: 2000 } }
+topics: { mail: {} }
+producers: { shop: { topic: mail, rate: 50 } }
+groups: { mailer: { topic: mail } }
+steps: [wait: { consumed: { by: mailer, more: 50 } }, stopProducer: shop, wait: 1s, stopMember: mailer, wait: 64s, addMember: mailer, wait: 2s]`);
+  expect(verdict.measures).toMatchObject({ deliveredAgain: verdict.measures['sent'], violations: 0 });
+});
+
+test('a broker that is elected without the latest records is not described as caught up', async () => {
+  const run = await simulateDrill({ plan: library.find('unclean-election-loses'), seed: 1 });
+  const election = run.verdict?.elections.find(({ isUnclean }) => isUnclean);
+  const replay = new ReplayStageBuilder(run);
+  const captions = replay.stops('payments').map((atMs) => replay.at(atMs, 'payments').caption.text);
+  expect(captions).toContainEqual(expect.stringContaining('The election was unclean'));
+  expect([...captions, formatDrillRunLog(run)].join('\n')).not.toContain(`Broker ${election?.leader} caught up`);
+});
+
+test('the wait for a frozen leader is attributed to request.timeout.ms, and only to its own partition', async () => {
+  const { verdict, labelsOf } = await simulate(`
+topics: { payments: { partitions: 3, rotateLeaders: true } }
+producers: { checkout: { topic: payments, rate: 60, settings: { request.timeout.ms: 30000, delivery.timeout.ms: 60000 } } }
+steps: [wait: 1s, { pause: leader of payments-0, as: frozen }, wait: 5s, resume: frozen, wait: 1s]`);
+  const phases = findLongestElectionOutage(verdict)?.phases.toSorted((one, other) => other.ms - one.ms);
+  expect(phases?.[0]).toMatchObject({ name: 'old leader', setting: 'request.timeout.ms' });
+  expect(phases?.find(({ setting }) => setting === 'retry.backoff.ms')?.ms ?? 0).toBeLessThan(200);
+  expect(labelsOf('writes')).toEqual([
+    expect.stringMatching(/^writes blocked [45]\.\d s on 1 partition, up to .* on 2 more$/),
+  ]);
+});
+
+test('writes that are acknowledged late but steadily are slow, even for less than two seconds', async () => {
+  const { labelsOf } = await simulate(`
+topics: { payments: {} }
+producers: { checkout: { topic: payments, rate: 10 } }
+steps: [wait: 1s, delay: { of: leader of payments-0, from: clients, direction: out, by: 300ms }, wait: 1500ms]`);
+  expect(labelsOf('writes')).toEqual([expect.stringMatching(/^writes slow /)]);
+});
+
+test('a group that is busy with a hot partition has lag, but its reads are not stalled', async () => {
+  const { verdict, labelsOf } = await simulate(`
+cluster: { brokers: 1 }
+topics: { payments: { partitions: 3 } }
+producers: { checkout: { topic: payments, rate: 120, keys: { count: 50, hot: [{ key: shop, share: 0.85 }] } } }
+groups: { billing: { topic: payments, workPerRecord: 15ms } }
+steps: [wait: { consumed: { by: billing, more: 1 } }, wait: 6s]`);
+  expect(verdict.measures['maxLag']).toBeGreaterThan(200);
+  expect([verdict.measures['readsUnavailableMs'], labelsOf('reads')]).toEqual([0, []]);
+});

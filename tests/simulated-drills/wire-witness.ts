@@ -1,0 +1,145 @@
+// Records the Produce and Fetch traffic of a drill's clients from the simulated network. It uses the protocol's codecs,
+// but no code of the clients or the verdict.
+
+import type { SimulatedConnection } from '../../main/runtime/simulated/simulated-connection.ts';
+import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
+import { readRequestHeader, readResponseHeader } from '../../main/wire/protocol/headers.ts';
+import { fetchApi } from '../../main/wire/protocol/messages/fetch.ts';
+import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
+import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
+import { parseBatches } from './disk-witness.ts';
+
+/** One partition's share of a Produce request. It ends with the response, or when the client closes the connection. */
+export type Write = {
+  readonly client: string;
+  readonly brokerId: number;
+  readonly partition: number;
+  readonly ids: readonly string[];
+  readonly acks: number;
+  readonly sentMs: number;
+  endMs: number;
+  isAcknowledged: boolean;
+  offset: number;
+};
+
+/** A record that a consumer received. `passedMs` is when that consumer first fetched a later offset. */
+export type Delivery = {
+  readonly client: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly id: string;
+  readonly atMs: number;
+  passedMs: number | null;
+};
+
+type Tap = { readonly onSent: (bytes: Buffer) => void; readonly pending: Map<number, Exchange> };
+type Exchange = { readonly writes: readonly Write[]; onResponse(reader: WireReader): void };
+
+export class WireWitness {
+  readonly writes: Write[] = [];
+  readonly deliveries: Delivery[] = [];
+  readonly #world: SimulatedWorld;
+  readonly #taps = new Map<SimulatedConnection, Tap>();
+  readonly #unpassed = new Map<string, Delivery[]>();
+
+  /** `ports` maps each broker's client port to its id. */
+  constructor(world: SimulatedWorld, ports: ReadonlyMap<number, number>) {
+    this.#world = world;
+    const { network } = world;
+    const [send, forget] = [network.send.bind(network), network.forget.bind(network)];
+    network.send = (from, segment) => {
+      const brokerId = ports.get(from.remotePort);
+      if (brokerId !== undefined && segment.kind === 'data') this.#tap(from, brokerId).onSent(segment.bytes);
+      send(from, segment);
+    };
+    network.forget = (connection) => {
+      for (const { writes } of this.#taps.get(connection)?.pending.values() ?? [])
+        for (const write of writes) write.endMs = world.nowMs;
+      this.#taps.delete(connection);
+      forget(connection);
+    };
+  }
+
+  #tap(connection: SimulatedConnection, brokerId: number): Tap {
+    const known = this.#taps.get(connection);
+    if (known !== undefined) return known;
+    const pending = new Map<number, Exchange>();
+    const onSent = splitFrames((frame) => {
+      const reader = new WireReader(frame);
+      const { api, apiVersion, correlationId, clientId } = readRequestHeader(reader);
+      if (api.key === produceApi.key)
+        pending.set(correlationId, this.#onProduce(reader, apiVersion, clientId, brokerId));
+      else if (api.key === fetchApi.key && clientId.startsWith('billing'))
+        pending.set(correlationId, this.#onFetch(reader, apiVersion, clientId));
+    });
+    const onReceived = splitFrames((frame) => {
+      pending.get(frame.readInt32BE(0))?.onResponse(new WireReader(frame));
+      pending.delete(frame.readInt32BE(0));
+    });
+    const receive = connection.receiveSegment.bind(connection);
+    connection.receiveSegment = (segment) => {
+      if (segment.kind === 'data' && !connection.isClosed) onReceived(segment.bytes);
+      receive(segment);
+    };
+    this.#taps.set(connection, { onSent, pending });
+    return { onSent, pending };
+  }
+
+  #onProduce(request: WireReader, version: number, client: string, brokerId: number): Exchange {
+    const { acks, topicData } = produceApi.request.decode(request, version);
+    const sentMs = this.#world.nowMs;
+    const writes = (topicData[0]?.partitionData ?? []).map(({ index, records }): Write => {
+      const ids = parseBatches(Buffer.from(records ?? [])).map(({ id }) => id);
+      const endMs = acks === 0 ? sentMs : Infinity;
+      return { client, brokerId, partition: index, ids, acks, sentMs, endMs, isAcknowledged: acks === 0, offset: -1 };
+    });
+    this.writes.push(...writes);
+    const onResponse = (reader: WireReader): void => {
+      readResponseHeader(reader, produceApi, version);
+      const parts = produceApi.response.decode(reader, version).responses[0]?.partitionResponses ?? [];
+      for (const write of writes) {
+        const part = parts.find(({ index }) => index === write.partition);
+        Object.assign(write, {
+          endMs: this.#world.nowMs,
+          isAcknowledged: part?.errorCode === 0,
+          offset: part?.baseOffset,
+        });
+      }
+    };
+    return { writes: acks === 0 ? [] : writes, onResponse };
+  }
+
+  #onFetch(request: WireReader, version: number, client: string): Exchange {
+    const requested = fetchApi.request.decode(request, version).topics[0]?.partitions ?? [];
+    for (const { partition, fetchOffset } of requested) {
+      for (const each of this.#unpassed.get(`${client} ${partition}`) ?? [])
+        if (each.offset < fetchOffset) each.passedMs = this.#world.nowMs;
+      this.#unpassed.delete(`${client} ${partition}`);
+    }
+    const onResponse = (reader: WireReader): void => {
+      readResponseHeader(reader, fetchApi, version);
+      const parts = fetchApi.response.decode(reader, version).responses[0]?.partitions ?? [];
+      for (const { partitionIndex: partition, records } of parts) {
+        const fromOffset = requested.find((each) => each.partition === partition)?.fetchOffset ?? 0;
+        const received = parseBatches(Buffer.from(records ?? []))
+          .filter(({ offset }) => offset >= fromOffset)
+          .map(({ offset, id }) => ({ client, partition, offset, id, atMs: this.#world.nowMs, passedMs: null }));
+        this.deliveries.push(...received);
+        this.#unpassed.set(`${client} ${partition}`, received);
+      }
+    };
+    return { writes: [], onResponse };
+  }
+}
+
+function splitFrames(onFrame: (frame: Buffer) => void): (bytes: Buffer) => void {
+  let rest = Buffer.alloc(0);
+  return (bytes) => {
+    rest = Buffer.concat([rest, bytes]);
+    while (rest.length >= 4 && rest.length >= 4 + rest.readInt32BE(0)) {
+      const end = 4 + rest.readInt32BE(0);
+      onFrame(rest.subarray(4, end));
+      rest = rest.subarray(end);
+    }
+  };
+}

@@ -1,0 +1,53 @@
+// Simulates a drill beside the witnesses of its network and its disk.
+
+import type { DrillRunRecord, DrillVerdict } from '../../main/contract/drill-views.ts';
+import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
+import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
+import { DiskWitness, type DiskSample, type LogRecord } from './disk-witness.ts';
+import { partitions, topic } from './generate-drill.ts';
+import { WireWitness, type Delivery, type Write } from './wire-witness.ts';
+
+/** The witnesses' times are on the world's clock, and those of `run` count from `run.originMs`. */
+export type WitnessedDrill = {
+  readonly run: DrillRunRecord;
+  readonly verdict: DrillVerdict;
+  readonly writes: readonly Write[];
+  readonly deliveries: readonly Delivery[];
+  readonly samples: readonly DiskSample[];
+  /** By partition. */
+  readonly logs: readonly { readonly deleted: readonly LogRecord[]; readonly kept: readonly LogRecord[] }[];
+};
+
+/** Reports one statement of a kind, and whether the witnesses confirm it. */
+export type Judge = (kind: string, isTrue: boolean, statement: string) => void;
+
+export async function runWitnessedDrill(source: string, seed: number): Promise<WitnessedDrill> {
+  let observe = (): Omit<WitnessedDrill, 'run' | 'verdict'> => {
+    throw new Error('the drill did not start');
+  };
+  const run = await simulateDrill({
+    plan: planDrill(source, `seed ${seed}`),
+    seed,
+    onStart: (_run, cluster) => {
+      const ports = new Map(cluster.supervisor.topology.brokers.map(({ port, id }) => [port, id]));
+      const { writes, deliveries } = new WireWitness(cluster.world, ports);
+      const disk = new DiskWitness(cluster);
+      observe = () => {
+        const views = cluster.view().partitions.filter((each) => each.topic === topic);
+        const leaderOf = (partition: number): number =>
+          views.find((each) => each.partition === partition)?.leader ?? -1;
+        const logs = partitions.map((partition) => disk.readLog(partition, leaderOf(partition)));
+        return { writes, deliveries, samples: disk.samples, logs };
+      };
+    },
+  });
+  if (run.verdict === null) throw new Error(`seed ${seed} has no verdict`);
+  return { run, verdict: run.verdict, ...observe() };
+}
+
+/** Returns the ids of the acknowledged records that the log never kept, not even until retention deleted them. */
+export function findLostIds({ writes, logs }: WitnessedDrill, client?: string): ReadonlySet<string> {
+  const stored = new Set(logs.flatMap(({ deleted, kept }) => [...deleted, ...kept].map(({ id }) => id)));
+  const acknowledged = writes.filter((each) => each.isAcknowledged && each.client === (client ?? each.client));
+  return new Set(acknowledged.flatMap(({ ids }) => ids).filter((id) => !stored.has(id)));
+}
