@@ -17,8 +17,7 @@ async function simulate(body: string) {
   return { run, verdict, labelsOf };
 }
 
-// In seed 45, the group must reset its position at a new leader.
-test.each([1, 2, 3, 4, 5, 45])('the witnesses confirm every statement of generated drill %i', async (seed) => {
+test.each([1, 2, 3, 4, 5, 6])('the witnesses confirm every statement of generated drill %i', async (seed) => {
   const statements: { isTrue: boolean; text: string }[] = [];
   await checkSeed(seed, (kind, isTrue, statement) => statements.push({ isTrue, text: `${kind}: ${statement}` }));
   expect(statements.filter(({ isTrue }) => !isTrue)).toEqual([]);
@@ -93,4 +92,17 @@ groups: { billing: { topic: payments, workPerRecord: 15ms } }
 steps: [wait: { consumed: { by: billing, more: 1 } }, wait: 6s]`);
   expect(verdict.measures['maxLag']).toBeGreaterThan(200);
   expect([verdict.measures['readsUnavailableMs'], labelsOf('reads')]).toEqual([0, []]);
+});
+
+test('a group resets its position at the new leader when retention has overtaken it during a failover', async () => {
+  const { verdict } = await simulate(`
+cluster: { configs: { offsets.topic.num.partitions: 1, log.retention.check.interval.ms: 500, log.cleaner.backoff.ms: 500 } }
+topics: { events: { configs: { segment.ms: 1000, retention.ms: 500 } } }
+producers: { shop: { topic: events, rate: 25, settings: { request.timeout.ms: 500 } } }
+groups: { sink: { topic: events, sessionTimeout: 15s } }
+steps:
+  - wait: { consumed: { by: sink, more: 20 } }
+  - pause: leader of events-0
+  - wait: { consumed: { by: sink, more: 30 }, within: 20s }`);
+  expect(verdict.measures['skipped']).toBeGreaterThan(0);
 });

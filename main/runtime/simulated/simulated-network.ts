@@ -36,6 +36,8 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
   readonly #held = new Map<string, Set<SimulatedConnection>>();
   #nextPort = ephemeralPortFirst;
   defaultDelay: LinkDelay;
+  /** Whether a write sometimes arrives in two chunks, which tests the receivers' framing. */
+  splitsWrites = true;
   /**
    * Called for each write on a connection, so that a test can inject a fault while a specific message is in flight. A
    * write that a network partition delays is reported a second time when the partition heals.
@@ -148,7 +150,7 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
   }
 
   splitAt(bytes: Buffer): number {
-    if (bytes.length < 2 || this.#random.below(splitOneIn) !== 0) return 0;
+    if (!this.splitsWrites || bytes.length < 2 || this.#random.below(splitOneIn) !== 0) return 0;
     return 1 + this.#random.below(bytes.length - 1);
   }
 

@@ -4,6 +4,9 @@ import type { CompressionType } from '../../../wire/records/compression-type.ts'
 import type { NewRecord } from '../../../wire/records/batch-builder.ts';
 import { noSequence, ProducerBatch, type SendCallback } from './producer-batch.ts';
 
+/** A broker recognizes a retry only among this many latest batches of a producer and partition. */
+const rememberedBatchCount = 5;
+
 export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
@@ -26,6 +29,8 @@ export class PartitionQueue {
   needsNewEpoch = false;
   /** The batches that followed a failed batch that the broker may have appended. Null if there is no such failure. */
   #batchesAfterFailure: readonly ProducerBatch[] | null = null;
+  /** The latest batches that were given a sequence, oldest first. */
+  #latest: ProducerBatch[] = [];
 
   constructor(topic: string, partition: number) {
     this.topic = topic;
@@ -81,6 +86,10 @@ export class PartitionQueue {
     if (this.needsNewEpoch && this.inFlightCount > 0) return null;
     if (batch.baseSequence !== noSequence && this.unacknowledged[0] !== batch) return null;
     if (batch.baseSequence === noSequence && this.hasUnresolvedSequence && this.unacknowledged.length > 0) return null;
+    // After a leader change, new batches can succeed while older ones are still in flight to the former leader. If they
+    // pushed such a batch out of the broker's memory, its retry would be rejected and then written under a new epoch.
+    const isWindowFull = this.#latest.length === rememberedBatchCount && this.#latest[0]?.isSettled === false;
+    if (batch.baseSequence === noSequence && isWindowFull && !this.needsNewEpoch) return null;
     return batch;
   }
 
@@ -90,6 +99,7 @@ export class PartitionQueue {
     // Sequences wrap to 0 after 2^31−1.
     this.nextSequence = (this.nextSequence + batch.recordCount) % 0x80000000;
     this.unacknowledged.push(batch);
+    if (this.#latest.push(batch) > rememberedBatchCount) this.#latest.shift();
   }
 
   /**
@@ -103,6 +113,7 @@ export class PartitionQueue {
     this.needsNewEpoch = false;
     this.#batchesAfterFailure = null;
     this.unacknowledged.length = 0;
+    this.#latest = [];
     for (const batch of this.waiting) batch.baseSequence = noSequence;
   }
 
