@@ -57,7 +57,8 @@ export class OneWayLink {
     const { isCut, delayMs, jitterMs, loss, bytesPerSecond, flapping } = this.#condition;
     const nowMs = this.#clock.monotonicMs();
     const phases = flapping.map(({ everyMs, sinceMonotonicMs }) => {
-      const number = Math.floor((nowMs - sinceMonotonicMs) / everyMs);
+      // Without the margin, rounding can keep the link in a phase that ends now, and a virtual clock would never advance.
+      const number = Math.floor((nowMs - sinceMonotonicMs + 0.001) / everyMs);
       return { isCut: number % 2 === 0, endMs: sinceMonotonicMs + (number + 1) * everyMs };
     });
     this.#isCut = isCut || phases.some((phase) => phase.isCut);

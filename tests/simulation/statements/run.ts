@@ -36,6 +36,7 @@ for (const seed of seeds) {
   totals.results += results.length;
   totals.rows += outcome.rows;
   totals.needlessRows += outcome.needlessRows;
+  if (totals.seeds % 100 === 0) console.log(`${totals.seeds} seeds have run.`);
   if (values.show) {
     for (const each of [...scenario.topics, ...scenario.acts]) console.log(JSON.stringify(each));
     for (const { summary, clients } of results)
