@@ -73,9 +73,16 @@ export class WriteLedger {
 
   addReport(brokerId: number, { clientId, topic, acks, receipts }: ProducerReport, nowMs: number): void {
     this.#aliveMs.set(brokerId, nowMs);
-    for (const receipt of receipts)
-      if (this.#surroundings.assignmentOf(topic, receipt.partition) !== undefined || receipt.from >= 0)
-        this.#ledgerOf(topic, receipt.partition).add(brokerId, clientId, acks, receipt);
+    for (const receipt of receipts) {
+      const { partition, from: startOffset, firstMs: sinceMs } = receipt;
+      const assignment = this.#surroundings.assignmentOf(topic, partition);
+      if (assignment === undefined && startOffset < 0) continue;
+      const ledger = this.#ledgerOf(topic, partition);
+      // The takeover is missing if it was reported before the deletion of an earlier topic with the same name.
+      if (ledger.terms.first === undefined && assignment?.leader === brokerId && receipt.state === 'acknowledged')
+        ledger.addTakeover({ brokerId, epoch: assignment.leaderEpoch, startOffset, sinceMs });
+      ledger.add(brokerId, clientId, acks, receipt);
+    }
   }
 
   /** Takes a broker that has stopped reporting, because it is frozen or its process has ended. */

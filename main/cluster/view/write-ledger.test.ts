@@ -1,0 +1,109 @@
+import { expect, test } from 'vitest';
+import type { WriteReceipt } from '../../broker/contract.ts';
+import { comparedBytesMax } from '../../contract/producer-views.ts';
+import { atLeast, exactly, none, unknown, upTo } from '../../core/interval.ts';
+import type { JournalEntry } from '../../core/journal.ts';
+import type { ObservedReplica } from './cluster-report.ts';
+import { WriteLedger } from './write-ledger.ts';
+
+/** Every batch of the one partition has one record, and every record is different. */
+function setUp({ batchBytes = 100 } = {}) {
+  const state = { nowMs: 0, leader: 1, leaderEpoch: 0, replicas: [1, 2, 3], endOffset: 0 };
+  const ledger = new WriteLedger({
+    assignmentOf: () => state,
+    replicaOf: () => ({ highWatermark: state.endOffset, logEndOffset: state.endOffset }) as ObservedReplica,
+    readBatches: (_, from) =>
+      from < state.endOffset
+        ? [{ from, to: from + 1, leaderEpoch: 0, bytes: batchBytes, isIdempotent: false, ids: [from * 8192] }]
+        : [],
+  });
+  const record = (brokerId: number, entry: JournalEntry) =>
+    ledger.addEvent({
+      id: 'broker-1:1',
+      source: `broker-${brokerId}`,
+      sequence: 1,
+      wallMs: 0,
+      monotonicMs: (state.nowMs += 100),
+      cause: null,
+      entry,
+    });
+  const lead = (leader: number, leaderEpoch: number, logEndOffset: number) => {
+    Object.assign(state, { leader, leaderEpoch, endOffset: logEndOffset });
+    record(leader, { kind: 'replica.leading', topic: 'orders', partition: 0, leaderEpoch, logEndOffset });
+  };
+  const write = (records: number, changes: Partial<WriteReceipt> = {}) => {
+    const [from, atMs] = [state.endOffset, (state.nowMs += 100)];
+    const range = { partition: 0, from, to: (state.endOffset += records), lastFrom: from, firstMs: atMs, lastMs: atMs };
+    const receipts = [{ state: 'acknowledged', ...range, isIdempotent: false, ids: null, ...changes } as const];
+    ledger.addReport(
+      state.leader,
+      { clientId: 'shop', topic: 'orders', acks: 1, failedRequests: 0, outcomes: [], receipts, isConnected: true },
+      atMs,
+    );
+  };
+  const findHarm = (fromMs = 0) =>
+    ledger.findHarm({
+      fromMs,
+      toMs: Infinity,
+      nowMs: state.nowMs,
+      topics: new Set(['orders']),
+      mayLoseCommitted: true,
+      isLast: true,
+    });
+  return { ledger, state, record, lead, write, findHarm };
+}
+
+test('losses are unknown from the death of a leader until the next one has reported its log', () => {
+  const { state, record, lead, write, findHarm } = setUp();
+  lead(1, 0, 0);
+  write(10);
+  state.nowMs += 1000;
+  record(1, { kind: 'process.killed', brokerId: 1, pid: 1 });
+  record(1, { kind: 'process.exited', brokerId: 1, pid: 1, code: null, signal: 'SIGKILL', wanted: true });
+  expect(findHarm().lost).toEqual(unknown);
+  lead(2, 1, 7);
+  expect(findHarm().lost).toEqual(exactly(3));
+});
+
+test('a loss is counted although the report of a recreated topic has erased its first takeover', () => {
+  const { ledger, state, lead, write, findHarm } = setUp();
+  lead(1, 0, 0);
+  ledger.forgetTopic('orders');
+  write(10);
+  const failureMs = (state.nowMs += 1000);
+  lead(2, 1, 4);
+  expect(findHarm(failureMs).lost).toEqual(exactly(6));
+});
+
+test('the loss of records whose receipts were released is an upper bound', () => {
+  const { ledger, state, lead, write, findHarm } = setUp();
+  lead(1, 0, 0);
+  write(10);
+  const failureMs = (state.nowMs += 120_000);
+  ledger.release(failureMs, Infinity);
+  lead(2, 1, 4);
+  expect(findHarm(failureMs)).toMatchObject({ lost: upTo(6), clients: [] });
+});
+
+test('a removed leader discards the acknowledged records that its successor lacks', () => {
+  const { ledger, state, lead, write } = setUp();
+  lead(1, 0, 0);
+  write(17);
+  lead(2, 1, 15);
+  ledger.closeReplica(1, 'orders-0');
+  expect(ledger.takeDiscards()).toEqual([]);
+  state.replicas = [2, 3];
+  expect(ledger.takeDiscards()).toMatchObject([{ brokerId: 1, from: 17, to: 15 }]);
+  expect(ledger.takeDiscards()).toEqual([]);
+});
+
+test.each([
+  [100, none, []],
+  [comparedBytesMax / 4, atLeast(0), ['bytes']],
+])('with batches of %i bytes after a failed write, the duplicates are %o', (batchBytes, duplicated, limits) => {
+  const { lead, write, findHarm } = setUp({ batchBytes });
+  lead(1, 0, 0);
+  write(1, { state: 'failed' });
+  write(10);
+  expect(findHarm()).toMatchObject({ duplicated, limits });
+});
