@@ -188,9 +188,9 @@ export class FaultControl {
     await this.#apply([...this.#expiryTimers.keys()].map((id) => this.#deactivate(id, 'cluster.stop').fault));
   }
 
-  /** Clears the network faults before the cluster shuts down, so that the followers can catch up. */
-  async healNetwork(): Promise<void> {
-    const active = this.#active.all.filter(({ fault }) => isNetworkFault(fault));
+  /** Clears the network faults and the slow disks before the cluster shuts down, so that the followers can catch up. */
+  async healReplication(): Promise<void> {
+    const active = this.#active.all.filter(({ fault }) => isNetworkFault(fault) || fault.kind === 'slow-disk');
     await this.#apply(active.map(({ id }) => this.#deactivate(id, 'cluster.stop').fault));
   }
 

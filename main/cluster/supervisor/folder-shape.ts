@@ -44,6 +44,6 @@ export function requireMatchingFolders(disk: Disk, path: string, topology: Topol
   throw new ClusterError(
     'DIRECTORY_DAMAGED',
     `${path} holds the data of ${ids.length === 1 ? 'node' : 'nodes'} ${formatList(ids)}, but its highwater/cluster.json is missing`,
-    `restore that file, or run "highwater up ${options}" with the cluster's earlier --engine, --config and security options${hint}`,
+    `restore that file, or run "highwater up ${options}" with the cluster's other options, such as --racks, --schema-registry, --engine and --config${hint}`,
   );
 }

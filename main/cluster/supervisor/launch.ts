@@ -23,6 +23,7 @@ import { removeAbandonedClusters } from './abandoned-clusters.ts';
 import type { UnexpectedBrokerExit } from './supervised-broker.ts';
 import { Supervisor } from './supervisor.ts';
 import { ensureCertificates } from '../security/tls-material.ts';
+import { rejectShortenedLogs } from './shortened-logs.ts';
 import { requireMatchingFolders } from './folder-shape.ts';
 import { FreePortAllocator } from './free-ports.ts';
 import {
@@ -159,6 +160,7 @@ export async function prepareCluster(
     for (const choice of options.upgradeEngines ?? []) await engines.load(choice);
     const topology = await decideTopology(runtime, freePorts, directory, stored, { ...options, engine });
     if (stored === null) requireMatchingFolders(runtime.disk, directory.path, topology, options.brokers !== undefined);
+    rejectShortenedLogs(runtime.disk, directory.path);
     directory.writeTopology(topology);
     const { disk, clock } = runtime;
     if (topology.secured?.isOnlyWay === true) disk.makeDirectory(options.socketDirectory);

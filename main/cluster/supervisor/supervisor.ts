@@ -206,7 +206,7 @@ export class Supervisor implements ClusterControlOperations {
     this.#notifyChange();
     await this.#faults.releaseMessages();
     const isDataKept = isRestart || !this.#options.ephemeral;
-    if (isDataKept) this.stopWarning ??= await this.#writes.beforeStop(() => void this.#faults.healNetwork());
+    if (isDataKept) this.stopWarning ??= await this.#writes.beforeStop(() => void this.#faults.healReplication());
     const voterIds = initialVoters(this.#topology).map(({ id }) => id);
     const stops = await stopNodes(this.#options.runtime.clock, [...this.#brokers.values()], { voterIds, isDataKept });
     if (!isRestart) await this.#options.freePorts.close();

@@ -35,9 +35,9 @@ export class WritePause {
 
   /**
    * Holds all writes permanently, and waits until the acknowledged records are replicated. Frozen brokers are resumed
-   * and `healNetwork` is called, because the stop ends those faults anyway. Returns a warning if records are at risk.
+   * and `healReplication` is called, because the stop ends those faults anyway. Returns a warning if records are at risk.
    */
-  async beforeStop(healNetwork: () => void): Promise<string | null> {
+  async beforeStop(healReplication: () => void): Promise<string | null> {
     this.#isStopping = true;
     const nodes = [...this.#nodes()];
     const frozen = nodes.filter(({ process }) => process?.state === 'paused');
@@ -47,7 +47,7 @@ export class WritePause {
     const brokers = this.#runningBrokers();
     const timeoutMs = nodes.every(({ isAlive }) => isAlive) ? stallTimeoutMs : shortStallTimeoutMs;
     const draining = Promise.all(brokers.map((broker) => this.#drain(broker, () => true, timeoutMs)));
-    healNetwork();
+    healReplication();
     const results = await draining;
     const unconfirmed = brokers.filter((_, index) => results[index] === null).map(({ name }) => name);
     return describeRisk(new Map(results.flatMap((each) => [...(each ?? [])])), unconfirmed);

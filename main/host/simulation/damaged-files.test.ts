@@ -88,10 +88,9 @@ async function startAndCompare({ cluster, disk, countRecords }: StoppedCluster, 
   return counts === String(recordCounts) ? 'intact' : `found ${counts}`;
 }
 
-// The first case skips the segments of `orders`, which are the only copy of its records. The others skip the files whose
-// damage the first case covers.
+// The later cases skip the files whose damage the first case covers.
 test.each([
-  ['one broker with two log directories', { brokers: 1, logDirs: 2 }, /^(?!.*orders-\d\/\d+\.log$)/],
+  ['one broker with two log directories', { brokers: 1, logDirs: 2 }, /./],
   ['three brokers', { brokers: 3 }, /node-[12]\/(orders|meta|__cluster.*(log|state))|cluster.json/],
   ['two brokers and a controller', { brokers: 2, controllers: 1 }, /node-101|cluster.json/],
 ])(
@@ -122,3 +121,29 @@ test.each([
   },
   240_000,
 );
+
+test('a launch refuses replicas that have lost records, and finds all records once intact folders are copied', async () => {
+  const { cluster, disk, countRecords } = await createStoppedCluster({
+    brokers: 3,
+    configs: { 'default.replication.factor': '3' },
+  });
+  const folderOf = (node: number, partition: number): string =>
+    `${cluster.directory.logDir(node)}/${topic}-${partition}`;
+  const damaged = [
+    [1, 0],
+    [2, 0],
+    [3, 1],
+  ] as const;
+  for (const [node, partition] of damaged) disk.remove(`${folderOf(node, partition)}/00000000000000000000.log`);
+  await expect(cluster.settle(cluster.start())).rejects.toThrow(
+    /records are missing from .*node-1\/orders-0, .*node-2\/orders-0 and .*node-3\/orders-1/,
+  );
+  for (const [node, partition] of damaged) {
+    const intact = folderOf(partition === 0 ? 3 : 1, partition);
+    for (const name of disk.list(intact))
+      disk.writeFileAtomic(`${folderOf(node, partition)}/${name}`, disk.readFile(`${intact}/${name}`));
+  }
+  await cluster.settle(cluster.start());
+  await cluster.world.runFor(2000);
+  expect(await countRecords()).toEqual(recordCounts);
+});

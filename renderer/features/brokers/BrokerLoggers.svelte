@@ -89,7 +89,7 @@
 <style>
   select {
     min-height: 22px;
-    padding: 0;
+    padding-block: 0;
   }
   .words {
     font-size: var(--size-table);

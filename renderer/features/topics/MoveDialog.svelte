@@ -315,7 +315,7 @@
   }
   select {
     min-height: 22px;
-    padding: 0;
+    padding-block: 0;
   }
   .degraded {
     color: var(--degraded-text);
