@@ -68,3 +68,21 @@ test('a stored row has the public fields of version 0.5.0, and keeps its interva
   ]);
   expect(new ResultStore(directory).earlier[0]?.clients).toEqual([row]);
 });
+
+test('the counts of a result that a stop interrupts are stored as lower bounds', () => {
+  const directory = directoryWith([]);
+  const row = {
+    name: 'shop',
+    role: 'producer',
+    failed: 0,
+    retried: 0,
+    pauseMs: none,
+    rejected: none,
+    lost: exactly(48),
+    duplicated: none,
+  };
+  const store = new ResultStore(directory);
+  store.update([{ ...result, isFinal: false, clients: [row] } as unknown as FailureResultView]);
+  store.save();
+  expect(new ResultStore(directory).earlier).toMatchObject([{ isFinal: true, clients: [{ lost: between(48, null) }] }]);
+});

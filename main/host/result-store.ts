@@ -5,7 +5,7 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { ClientResult, FailureResultView, StoredResult } from '../contract/episode-views.ts';
 import { listResults, resultsMax, toPublicResult } from '../contract/stored-results.ts';
-import { unknown, type Interval } from '../core/interval.ts';
+import { atLeast, unknown, type Interval } from '../core/interval.ts';
 import { DiskError } from '../runtime/runtime.ts';
 
 const figure = v.nullable(v.number());
@@ -56,6 +56,13 @@ const resultsSchema = v.array(
 
 const interruptedCaveat = 'The cluster was stopped before this result was complete.';
 
+/** The last writes before the stop were not compared with the logs, so their counts become lower bounds. */
+function interrupt(result: StoredResult): StoredResult {
+  const widen = (counted: Interval | null): Interval | null => counted && atLeast(counted.least);
+  const clients = result.clients.map((row) => ({ ...row, lost: widen(row.lost), duplicated: widen(row.duplicated) }));
+  return { ...result, clients, isFinal: true, caveat: `${interruptedCaveat} ${result.caveat}`.trim() };
+}
+
 export class ResultStore {
   /** The results of the earlier launches, oldest first. */
   readonly earlier: readonly StoredResult[];
@@ -86,7 +93,7 @@ export class ResultStore {
   save(): void {
     if (this.#results.length === 0) return;
     const results = listResults({ earlierResults: this.earlier, results: this.#results }).map((result) =>
-      result.isFinal ? result : { ...result, isFinal: true, caveat: `${interruptedCaveat} ${result.caveat}`.trim() },
+      result.isFinal ? result : interrupt(result),
     );
     try {
       this.#directory.writeDocument('results.json', results.slice(-resultsMax).map(toPublicResult));

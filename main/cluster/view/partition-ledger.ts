@@ -236,8 +236,12 @@ export class PartitionLedger {
     return { from, to: from, term, batches: [] };
   }
 
-  hasScanned(endOffset: number): boolean {
-    return (this.#scan?.to ?? 0) >= endOffset;
+  /** Whether the scan has reached an offset, or else all the records that were acknowledged before a time. */
+  hasScanned(endOffset: number, toMs: number): boolean {
+    const scan = this.#scan;
+    return (
+      scan !== null && scan.to >= Math.min(endOffset, toMs === Infinity ? Infinity : this.#findEndAt(toMs, scan.term))
+    );
   }
 
   endScan(): void {
@@ -248,11 +252,13 @@ export class PartitionLedger {
   findStored({ fromMs, toMs }: Period): readonly Copies[] {
     const scan = this.#scan;
     if (scan === null) return [];
-    // A later receipt for the same offset replaces an earlier one, whose append failed or was truncated.
+    // A failed batch can have offsets without having been appended, so a later batch can have the same ones.
+    const keyOf = ({ from, to, isIdempotent }: Pick<Receipt, 'from' | 'to' | 'isIdempotent'>): string =>
+      `${from} ${to} ${isIdempotent}`;
     const stored = this.#receipts.filter(
       (each) => each.to > scan.from && each.from < this.#findSharedEnd(each, scan.term),
     );
-    const doubts = new Map(stored.filter(({ state }) => state !== 'acknowledged').map((each) => [each.from, each]));
+    const doubts = new Map(stored.filter(({ state }) => state !== 'acknowledged').map((each) => [keyOf(each), each]));
     const acknowledged = stored
       .filter(({ state }) => state === 'acknowledged')
       .sort((one, other) => one.from - other.from);
@@ -260,9 +266,10 @@ export class PartitionLedger {
     const end = toMs === Infinity ? Infinity : this.#findEndAt(toMs, scan.term);
     const suspects = this.listWriters(mayResend);
     let next = 0;
-    return scan.batches.flatMap(({ from, ids, isIdempotent }): Copies[] => {
+    return scan.batches.flatMap((batch): Copies[] => {
+      const { from, ids, isIdempotent } = batch;
       while ((acknowledged[next]?.to ?? Infinity) <= from) next += 1;
-      const receipt = (acknowledged[next]?.from ?? Infinity) <= from ? acknowledged[next] : doubts.get(from);
+      const receipt = (acknowledged[next]?.from ?? Infinity) <= from ? acknowledged[next] : doubts.get(keyOf(batch));
       if (ids === null || (receipt === undefined ? from >= end : receipt.firstMs > toMs)) return [];
       const owner = { clientId: receipt?.clientId ?? null, state: receipt?.state ?? 'uncertain', suspects } as const;
       return [{ ...owner, ids, records: ids.length, isIdempotent, isInLog: true, isNew: from >= newFrom }];

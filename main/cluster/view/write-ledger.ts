@@ -185,7 +185,7 @@ export class WriteLedger {
       const leader = ledger.terms.latestAt(Infinity)?.brokerId ?? -1;
       const end = this.#surroundings.replicaOf(leader, topic, partition)?.highWatermark ?? 0;
       this.#scannedBytes += ledger.scan(sinceMs, end, bytesMax - this.#scannedBytes);
-      isRead &&= ledger.hasScanned(end);
+      isRead &&= ledger.hasScanned(end, query.toMs);
       copies.push(ledger.findStored(query));
     }
     const isAtLimit = !isRead && this.#scannedBytes >= comparedBytesMax;

@@ -132,7 +132,9 @@ export function buildFailureResult(
       isHidden: own.some(({ topic, partition }) => offline.has(partitionName(topic, partition))),
       rejections: rejections.get(clientId) ?? [],
       harms: harmsOf.get(clientId) ?? [],
-      hasUnacknowledgedWrites: own.some((each) => each.acks === 0 && paths.affectsWrites(each)),
+      hasUnacknowledgedWrites:
+        own.some((each) => each.acks === 0 && paths.affectsWrites(each)) ||
+        (rejections.has(clientId) && producers.some((each) => each.clientId === clientId && each.acks === 0)),
       ...(clientId === demoClientId && observeWorkload(episode, before, next ?? state, isWorkloadAffected)),
     };
   });

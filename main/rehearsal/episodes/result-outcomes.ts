@@ -54,7 +54,12 @@ const formatRecords = (count: Interval, noun: string): string =>
 const verbOf = ({ least, most }: Interval): string => ((most ?? least) === 1 ? 'was' : 'were');
 
 /** Describes a count, and names its clients if it is known that each of them had a part in it. */
-function describeCount({ clients }: ResultFacts, total: Interval, figure: 'lost' | 'duplicated', noun: string): string {
+function describeCount(
+  { clients, episode }: ResultFacts,
+  total: Interval,
+  figure: 'lost' | 'duplicated',
+  noun: string,
+): string {
   const counts = clients.flatMap((client) =>
     mayBePositive(client[figure] ?? none) ? [{ ...client, count: client[figure] ?? none }] : [],
   );
@@ -64,9 +69,11 @@ function describeCount({ clients }: ResultFacts, total: Interval, figure: 'lost'
       ? first?.count.most === total.most
       : counts.length > 1 && counts.every(({ count }) => count.least > 0);
   const records = formatRecords(total, noun);
+  const sequel = episode.endMs === null ? ' so far' : '';
   const [past, participle] = figure === 'lost' ? ['lost', 'lost'] : ['wrote', 'written'];
-  if (isNamed) return `${formatClients(counts)} ${total.least > 0 ? past : `may have ${participle}`} ${records}`;
-  return `${records} ${total.least > 0 ? verbOf(total) : 'may have been'} ${participle}`;
+  if (isNamed)
+    return `${formatClients(counts)} ${total.least > 0 ? past : `may have ${participle}`} ${records}${sequel}`;
+  return `${records} ${total.least > 0 ? verbOf(total) : 'may have been'} ${participle}${sequel}`;
 }
 
 const isCounted = ({ least, most }: Interval): boolean => (most ?? least) > 0;

@@ -12,6 +12,7 @@ export type Truth = {
   /** The writes since the act began, and whether each is in the log. */
   readonly writes: readonly (Write & { readonly isStored: boolean })[];
   readonly hasRetried: boolean;
+  readonly failingMs: number;
 };
 
 /** `width` is null if the stated interval has no upper bound. */
@@ -72,7 +73,8 @@ function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Find
     rows.map((row) => row.rejected),
     [rejected, failed.length + (plan.acks === 0 ? truth.lost : 0)],
   );
-  const pause = measurePause(writes);
+  const [slowestMs, longestMs] = measurePause(writes);
+  const pause = [slowestMs, Math.max(longestMs, truth.failingMs)] as const;
   if (plan.acks !== 0)
     check(
       'pause',

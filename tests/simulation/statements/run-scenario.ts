@@ -136,7 +136,7 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     await prepare(act);
     const start = await takeStock();
     await world.runFor(3500);
-    for (const writer of writers) writer.hasRetried = false;
+    for (const writer of writers) Object.assign(writer, { hasRetried: false, failingMs: 0 });
     const [known, done] = [cluster.view().results?.length ?? 0, [] as Failure[]];
     await cluster.settle(Promise.all(act.failures.map((failure) => cause(cluster, runtime, failure, done))));
     if (!(await recover(cluster))) {
@@ -146,11 +146,12 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     const { copies, stocks } = await takeStock();
     // A change of leaders that no failure preceded gets its result only now.
     await recover(cluster);
-    const truths = writers.map(({ plan, writes, hasRetried }, index): Truth => {
+    const truths = writers.map(({ plan, writes, hasRetried, failingMs }, index): Truth => {
       const [before, after] = [start.stocks[index], stocks[index]];
       return {
         plan,
         hasRetried,
+        failingMs,
         lost: (after?.lost ?? NaN) - (before?.lost ?? NaN),
         duplicated: (after?.duplicated ?? NaN) - (before?.duplicated ?? NaN),
         writes: writes.slice(before?.sent, after?.sent).map((write) => ({ ...write, isStored: copies.has(write.id) })),

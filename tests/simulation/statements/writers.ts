@@ -29,6 +29,9 @@ export class Writer {
   isSending = false;
   /** Whether a request has failed since this was last reset, even if its retry succeeded. */
   hasRetried = false;
+  /** The longest time for which a kafkajs producer's writes to one partition failed, although they may have moved on. */
+  failingMs = 0;
+  readonly #failingSinceMs = new Map<number, number>();
   readonly #runtime: Runtime;
   readonly #client: ClusterClient;
   readonly #producer: BatchingProducer | null;
@@ -59,6 +62,9 @@ export class Writer {
     const { clock, random } = this.#runtime;
     const tick = (): void => {
       if (this.isSending) this.#send();
+      // With acks=0, a real client refreshes its metadata when a broker closes the connection. This one does so regularly.
+      if (this.plan.acks === 0 && (this.plan.intervalMs > 1000 || random.next() < 0.2))
+        void this.#client.refreshAfterFailure([this.plan.topic]).catch(() => undefined);
       clock.at(clock.monotonicMs() + this.plan.intervalMs * (0.8 + 0.4 * random.next()), tick);
     };
     this.isSending = true;
@@ -111,6 +117,10 @@ export class Writer {
       const response =
         leader < 0 ? Promise.resolve(null) : this.#client.send(leader, produceApi, request, { version: 7 });
       const errorCode = (await response.catch(() => null))?.responses[0]?.partitionResponses[0]?.errorCode;
+      const sinceMs = this.#failingSinceMs.get(index);
+      if (sinceMs !== undefined) this.failingMs = Math.max(this.failingMs, clock.monotonicMs() - sinceMs);
+      if (errorCode === 0) this.#failingSinceMs.delete(index);
+      else this.#failingSinceMs.set(index, sinceMs ?? clock.monotonicMs());
       if (errorCode === 0) return 'acknowledged';
       this.hasRetried = true;
       if (errorCode !== undefined && !isRetriable(errorCode)) return 'rejected';
