@@ -188,9 +188,10 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
       ({ atMs }) => {
         const voterIds = run.snapshot.controllers?.map(({ id }) => id) ?? brokerIds;
         const working = voterIds.filter((id) => !isAliveNear(id, atMs, false) && !isFrozen(id, atMs));
-        // A live process may be starting, stopping or cut off, which only the steps show.
-        const isChanging = run.steps.some(
-          ({ text, startMs }) => run.originMs + startMs <= atMs && /^(Cut|Start|Shut)/.test(text),
+        // A live process may be starting, stopping or cut off, which the disk does not show.
+        const isChanging = run.events.some(
+          ({ entry, monotonicMs }) =>
+            monotonicMs <= atMs && /^(fault\.added|process\.(started|stopping))/.test(entry.kind),
         );
         return working.length < 2 || isChanging;
       },
