@@ -405,11 +405,11 @@ export type ProducerReport = {
   readonly isConnected: boolean;
 };
 
-/** The offsets at which a leader appended a client's records, and what the client was told about them. */
+/** The offsets at which a leader appended a client's records, and the response that the client got. */
 export type WriteReceipt = {
   /**
-   * - `acknowledged`: the client was told in time that the records are written, or the request has acks=0
-   * - `late`: the client was told so, but may have sent the records again while it waited
+   * - `acknowledged`: the acknowledgement left in time, or the request has acks=0
+   * - `late`: the acknowledgement left, but the client may have sent the records again while it waited
    * - `uncertain`: the acknowledgement may not have reached the client, or the client may have ignored it
    * - `failed`, `unanswered`: the response had an error, or there was none
    *

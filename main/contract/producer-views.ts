@@ -88,7 +88,7 @@ export type ClientHarm = {
   readonly storedOnlyWithError: number;
 };
 
-/** The differences between what the producers were told and what the logs hold. */
+/** The differences between the responses to the producers and the logs. */
 export type Harm = Pick<ClientHarm, 'lost' | 'duplicated'> & {
   readonly clients: readonly (ClientHarm & { readonly clientId: string; readonly topic: string })[];
   /** The limits that have left a figure without an upper bound. */

@@ -101,10 +101,12 @@ export async function repair(engine: Engine): Promise<void> {
   await handlers['fault.clearAll']({});
   await until('the cluster has recovered', async () => {
     const { brokers, partitions } = engine.view();
-    for (const { id: brokerId, process } of brokers) {
+    // A broker becomes ready only once a majority of the voters is running.
+    const repairs = brokers.map(async ({ id: brokerId, process }) => {
       if (process === 'paused') await handlers['broker.resume']({ brokerId });
       if (['stopped', 'killed', 'crashed'].includes(process)) await handlers['broker.start']({ brokerId });
-    }
+    });
+    await Promise.all(repairs);
     return (
       brokers.every(({ process }) => process === 'running') &&
       partitions.every(({ inSyncReplicas, replicas }) => inSyncReplicas.length === replicas.length)

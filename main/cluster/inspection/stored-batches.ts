@@ -1,4 +1,4 @@
-// Reads a replica's batches by offset, for the comparison of what producers were told with what the logs hold.
+// Reads a replica's batches by offset, so that the responses to producers can be compared with the logs.
 
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { isCompressionReady, loadCompressionCodec } from '../../wire/records/compression/compression.ts';

@@ -8,7 +8,7 @@ import type { WriteReceipt } from '../../broker/contract.ts';
 import type { ClientHarm } from '../../contract/producer-views.ts';
 import { between, sumIntervals, upTo, type Interval } from '../../core/interval.ts';
 
-/** Consecutive records about which their client was told the same. */
+/** Consecutive records for which their client got the same response. */
 export type Copies = {
   /** Null if no receipt names the client. The records then belong to one of `suspects`, or to an unknown client. */
   readonly clientId: string | null;

@@ -1,4 +1,4 @@
-// Remembers what the producers of one partition were told about each offset, and compares that with the partition's log.
+// Keeps the receipts of the writes to one partition, and compares them with the partition's log.
 
 import type { WriteReceipt } from '../../broker/contract.ts';
 import type { HarmQuery } from '../../contract/producer-views.ts';

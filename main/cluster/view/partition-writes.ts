@@ -186,7 +186,7 @@ export class PartitionWrites {
     const silentMs = nowMs - this.seenMs;
     if (leader.isLost && isConnected) {
       const wasSteady = this.#isSteady && silentMs <= steadyMs;
-      // A write that was waiting at the leader's last report may go on waiting.
+      // A write that was waiting at the leader's last report may continue to wait.
       this.#loss ??= { atMs: this.#open?.waits.at(-1)?.toMs ?? nowMs, wasSteady, isSearchHidden: false };
       this.#loss.isSearchHidden ||= !leader.isSearchVisible;
       if (silentMs <= recentMs) this.#open ??= { waits: [], evidenceMs: nowMs, retryMs: wasSteady ? steadyRetryMs : 0 };

@@ -1,4 +1,4 @@
-// Compares what producers were told with what the logs hold, for every `acks` setting and every cause of a loss.
+// Compares the responses to producers with the logs, for every `acks` setting and every cause of a loss.
 //
 // Brokers report a receipt for each write, and the start offset of each term as a leader. A record is lost if the present
 // leader's log has parted from the log in which the record was acknowledged before its offset. A record can be duplicated

@@ -1,5 +1,5 @@
-// Describes the result of an episode of a live cluster, which may still be in progress: what failed, who took over and
-// what it cost.
+// Describes the result of an episode of a live cluster, which may still be in progress: its causes, its takeovers and
+// its cost.
 
 import type { Episode, EpisodeResult } from '../../contract/episode-views.ts';
 import { comparedBytesMax, receiptsMax, type Harm } from '../../contract/producer-views.ts';

@@ -1,4 +1,4 @@
-// Compares the results of an act with the truth: what each simulated producer saw, and what the logs hold.
+// Compares the results of an act with the truth: the outcomes that each simulated producer saw, and the contents of the logs.
 
 import type { ClientResult, FailureResultView } from '../../../main/contract/episode-views.ts';
 import type { Interval } from '../../../main/core/interval.ts';

@@ -16,7 +16,7 @@ export type WriterPlan = {
   readonly requestTimeoutMs: number;
   readonly deliveryTimeoutMs: number;
   readonly compression: 'none' | 'gzip';
-  /** Whether all records have the same key and value. The witness then tells them apart by a header. */
+  /** Whether all records have the same key and value. The witness then distinguishes them by a header. */
   readonly hasEqualRecords: boolean;
   /** An idle writer stops before the first failure. A bystander writes to a broker that never fails. */
   readonly role: 'writer' | 'idle' | 'bystander';
