@@ -26,8 +26,6 @@ export async function simulateDrill(options: SimulatedDrillOptions): Promise<Dri
   requireSupportedDrill({ ...plan, engine: simulationEngine });
   const { brokers, controllers, racks = [], profile, configs } = plan;
   const cluster = new SimulatedCluster({ seed, brokers, controllers, racks, profile, configs });
-  // Fault injection tells brokers from clients by a connection's first chunk, which a real loopback delivers whole.
-  cluster.world.network.splitsWrites = false;
   await cluster.settle(cluster.start());
   const world = createDrillEnvironment(cluster);
   const run = new DrillRun({ plan, world, runId: `${plan.name}-${seed}`, seed, ...(onProgress && { onProgress }) });

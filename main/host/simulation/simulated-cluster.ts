@@ -64,6 +64,8 @@ export class SimulatedCluster {
       if (this.#processes?.reportFailure(nodeId, error) !== true) throw error;
     };
     this.world = new SimulatedWorld({ seed: options.seed, sharesDisk: true, onFailure });
+    // Fault injection distinguishes brokers from clients by a connection's first chunk, which a real loopback delivers whole.
+    this.world.network.splitsWrites = false;
   }
 
   /** The supervisor of the current or last launch. It starts, stops and kills brokers, and injects faults. */
