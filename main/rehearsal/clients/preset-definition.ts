@@ -10,7 +10,15 @@ import {
   type ProducerSettings,
 } from './producer-presets.ts';
 
-const atLeast = (min: number) => v.optional(v.pipe(v.number(), v.minValue(min)));
+/** Kafka takes every value as text, so a quoted number or flag is accepted too. */
+const quoted = <const Value extends number | boolean>(...values: readonly Value[]) =>
+  v.pipe(
+    v.picklist(values.map(String)),
+    v.transform((text) => JSON.parse(text) as Value),
+  );
+const quotedNumber = v.pipe(v.string(), v.regex(/^-?\d+$/, 'must be a number'), v.transform(Number));
+const atLeast = (min: number) =>
+  v.optional(v.pipe(v.union([v.number(), quotedNumber], 'must be a number'), v.minValue(min)));
 
 export const presetNameSchema = v.pipe(
   v.string(),
@@ -21,8 +29,8 @@ export const presetNameSchema = v.pipe(
 
 const definitionSchema = v.pipe(
   v.strictObject({
-    acks: v.optional(v.picklist(['all', -1, 1, 0])),
-    'enable.idempotence': v.optional(v.boolean()),
+    acks: v.optional(v.union([v.picklist(['all', -1, 1, 0]), quoted(-1, 1, 0)], 'must be all, -1, 1 or 0')),
+    'enable.idempotence': v.optional(v.union([v.boolean(), quoted(true, false)], 'must be true or false')),
     retries: atLeast(0),
     'max.in.flight.requests.per.connection': atLeast(1),
     'linger.ms': atLeast(0),

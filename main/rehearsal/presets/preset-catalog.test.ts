@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
+import { presetDefinitionsSchema } from '../clients/preset-definition.ts';
 import { PresetCatalog } from './preset-catalog.ts';
 
 function openCatalog() {
@@ -12,6 +13,20 @@ function openCatalog() {
     catalog.handlers()['producers.savePreset']({ name, config: { text, library: 'java' }, replace });
   return { catalog, file, save };
 }
+
+test('a preset accepts quoted numbers and flags, and still checks their ranges', () => {
+  const parse = (shop: object) => v.safeParse(presetDefinitionsSchema, { shop });
+  expect(parse({ acks: '1', 'linger.ms': '20', 'enable.idempotence': 'false' }).output).toEqual({
+    shop: { acks: 1, 'linger.ms': 20, 'enable.idempotence': false },
+  });
+  for (const shop of [
+    { acks: '2' },
+    { retries: '-1' },
+    { retries: 'many' },
+    { acks: '1', 'enable.idempotence': 'true' },
+  ])
+    expect(parse(shop).success).toBe(false);
+});
 
 test('a saved preset holds the settings in effect, but no address or secret', async () => {
   const { catalog, file, save } = openCatalog();

@@ -1,44 +1,192 @@
-// Finds what a reading of source code cannot decide: conditional settings, merged settings and several producers.
+// Applies the rule of doubt.ts to source code. It follows the settings backwards from the producer's constructor, and
+// accepts only the forms that are listed here: literals, and variables that are written with literal names.
 
 import type { ProducerLibrary } from '../../contract/producer-config-views.ts';
+import { maskStrings, readExpression } from './code-text.ts';
+import { doubtAt, fromElsewhere, lineAt, type Doubt } from './doubt.ts';
 
-const branch = /^\s*(?:\}\s*)?(?:if|else|elif|switch|case|match|when)\b(?!.*__name__)/;
-/** Enclosing blocks are searched for within this many characters. */
-const lookBackMax = 4000;
+export type Span = { readonly start: number; readonly end: number };
 
-/** Whether the code at `index` runs only under a condition, judging by its line and by the indentation above it. */
-export function isConditional(code: string, index: number): boolean {
-  const [line = '', ...above] = code
-    .slice(Math.max(0, index - lookBackMax), index)
-    .split('\n')
-    .reverse();
-  if (branch.test(line) || /&&|\s\?\s/.test(line)) return true;
-  let indent = line.search(/\S|$/);
-  for (const each of above) {
-    const own = each.search(/\S/);
-    if (own < 0 || own >= indent) continue;
-    if (branch.test(each)) return true;
-    indent = own;
+const pattern = (parts: TemplateStringsArray, ...values: readonly string[]): RegExp =>
+  new RegExp(String.raw(parts, ...values), 'g');
+const types = String.raw`\s*(?:<[^()]{0,200}>|\[[^()]{0,200}\])?\s*`;
+
+/** Each match ends where the settings start. */
+const constructors: Readonly<Record<ProducerLibrary, RegExp>> = {
+  java: pattern`\b(?:KafkaProducer|DefaultKafkaProducerFactory|SenderOptions\.${types}create)${types}\(`,
+  librdkafka: pattern`(?<!class |def )\b(?:(?:Serializing|Avro|New)?Producer(?:::create)?|ProducerBuilder${types})\s*\(|RD_KAFKA_PRODUCER,|(?=ClientConfig::new\()`,
+  kafkajs: /\.\s*producer\s*\(/g,
+  'kafka-python': /(?<!class )\b(?=KafkaProducer\s*\()/g,
+  sarama: /sarama\.New(?:(?:Sync|Async)Producer|Client)\((?:[^,(){}]|\([^()]*\)|\{[^{}]*\})*,/g,
+  'franz-go': /(?=kgo\.NewClient\()/g,
+};
+const key = String.raw`\s*(?:["'][~]+["']|(?:\w+\.)*[A-Z\d_]+_CONFIG|\w*(?:(?:Producer|Consumer|Client|Sasl|Ssl|SerDe)Configs?|Serializer\w*)\.[A-Z\d_]+|MAX_IN_FLIGHT\w+)\s*`;
+const write = String.raw`(?:put|set|setProperty|SetKey|Set)\s*\(${key},`;
+/** The start of a map, a dictionary or a list of options, up to its opening bracket. */
+const literal = pattern`(?:new\s+)?(?:java\.)?(?:util\.)?(?:(?:Properties|(?:Linked)?HashMap|(?:Immutable)?Map(?:\.of|\.ofEntries)?|(?:m|mutableM|hashM)apOf|dict|KafkaProducer|append|sarama\.NewConfig|kgo\.NewClient|rd_kafka_conf_new|ClientConfig::new|RdKafka.Conf)${types}\(|(?:(?:\w+\.)?ConfigMap|\[\]kgo\.Opt|ProducerConfig(?:\(\))?)?\s*\{)`;
+const member = pattern`${key}(?::|=>|->|to\b)|\w+\s*(?:=(?!=)|:)|kgo\.\w+\(|(?:Map\.)?entry\(${key},|(?:this\.)?${write}|this\[${key}\]`;
+/** The uses of a variable that write a literal name or a field, and those that change nothing. */
+const writeAfter = pattern`\s*(?:(?:\.|->)\s*${write}|\[${key}\]\s*=(?!=)|(?:\.[A-Z]\w*)+\s*=(?!=))`;
+const readAfter = pattern`\s*(?:\.(?:get\w*|Validate|toString)\(|\[${key}\]|(?:\.[A-Z]\w*)+(?![\w(])|[!=]=)`;
+const readBefore =
+  /(?:\breturn|(?:Consumer|ConsumerGroup|Admin(?:Client)?(?:\.create)?|print(?:ln)?|rd_kafka_conf_set_\w+)(?:<[^()]*>)?\()\s*$/;
+const expressionEnd = /(?:\.\.\.|\.asJava|\.create\(\)[^;]*)?(?:\s*(?:[,;)}]|$)|[ \t]*\n(?!\s*[-.|+?&]))/g;
+/** Limits the work for a generated or hostile text. */
+const expressionsMax = 200;
+
+class SettingsTracer {
+  /** The parts of the code whose settings reach a producer. */
+  readonly spans: Span[] = [];
+  readonly doubts: Doubt[] = [];
+  readonly #code: string;
+  readonly #variables = new Set<string>();
+  /** The positions of the expressions that were followed, and of the variables that they were assigned to. */
+  readonly #visited = new Set<number>();
+
+  constructor(code: string) {
+    this.#code = code;
   }
-  return false;
+
+  follow(given: number): void {
+    const start = given + this.#match(/\s*(?:\*\*|\.\.\.|&|\*)?/, given).length;
+    if (this.#visited.has(start) || this.#match(/\)|(?:nil|null)\b/, start) !== '') return;
+    this.#visited.add(start);
+    // A spread adds to the settings in the text, whereas any other unknown value replaces them.
+    const reject = (): void => this.#doubt(start, fromElsewhere, !/\*\*|\.\.\./.test(this.#code.slice(given, start)));
+    if (this.#visited.size > expressionsMax) return reject();
+    const opening = this.#match(literal, start);
+    const name = this.#match(/[\w$]+(?:\.[\w$]+)*/, start);
+    let end = start + name.length;
+    if (opening !== '') {
+      end = this.followMembers(start + opening.length, ',', /Map\.of\b/.test(opening));
+      for (let link; (link = this.#match(pattern`\s*\.(?:apply\s*\{|(?=${write})\w+\s*\()`, end)) !== '';)
+        end = link.endsWith('{') ? this.followMembers(end + link.length, ';\n') : this.#close(end + link.length);
+      this.spans.push({ start, end });
+    } else if (this.#code[end] === '(') {
+      if (!this.#followResult(name.replace(/^(?:this|self)\./, ''))) return reject();
+      end = this.#close(end + 1);
+    } else if (name === '' || !this.followVariable(name)) return reject();
+    if (end < this.#code.length && this.#match(expressionEnd, end) === '') this.#doubt(end, fromElsewhere);
+  }
+
+  /** Follows the members that have no literal name, and returns the position after the closing bracket. */
+  followMembers(start: number, separators: string, isAlternating = false): number {
+    for (let [position, count] = [start, 0]; ; position += 1, count += 1) {
+      const text = readExpression(this.#code, position, separators);
+      const first = position + text.search(/\S|$/);
+      const isNamed = isAlternating
+        ? count % 2 === 1 || this.#match(pattern`${key},`, first) !== ''
+        : this.#match(member, first) !== '';
+      if (!isNamed && text.trim() !== '') this.follow(first);
+      position += text.length;
+      if (!separators.includes(this.#code[position] ?? ')')) return position + 1;
+    }
+  }
+
+  /** Returns false if the text does not show where the variable's value comes from. */
+  followVariable(path: string): boolean {
+    const name = path.replace(/^(?:this|self)\./, '');
+    if (this.#variables.has(name)) return true;
+    this.#variables.add(name);
+    const assignments = this.#listUses(name).flatMap((use) => {
+      const operator = this.#match(/\s*(?::[^=\n(){}]{1,80})?:?=(?![=>])/, use.end);
+      return operator === '' ? [] : { start: use.start, end: use.end + operator.length };
+    });
+    for (const { start, end } of assignments) {
+      this.#visited.add(start);
+      this.follow(end);
+    }
+    // A few pasted lines may leave out the declaration, but a whole file may not.
+    const isExcerpt = !/\b(?:class|def|func|fun|function|import)\b/.test(this.#code);
+    const isWritten = this.#listUses(name).some(({ end }) => this.#match(writeAfter, end) !== '');
+    return assignments.length > 0 || (isExcerpt && isWritten);
+  }
+
+  /** Checks every other use of the variables, because any call that receives one can change its settings. */
+  checkUses(): void {
+    for (const { start, end } of [...this.#variables].flatMap((name) => this.#listUses(name))) {
+      const before = this.#code.slice(Math.max(0, start - 80), start);
+      const isSetInC = /rd_kafka_conf_set\(\s*$/.test(before) && this.#match(pattern`,${key},`, end) !== '';
+      const isDeclaration = /(?:Properties|>|\*) ?$/.test(before) && this.#code[end] === ';';
+      const written = this.#match(writeAfter, end);
+      if (isSetInC || written !== '') this.spans.push({ start, end: end + (isSetInC ? 40 : written.length) });
+      else if (!this.#visited.has(start) && !isDeclaration && !readBefore.test(before) && !this.#match(readAfter, end))
+        this.#doubt(start, 'uses the producer’s settings in a way that may change them');
+    }
+  }
+
+  /** Follows the values that a function of this text returns. Returns false if there are none. */
+  #followResult(name: string): boolean {
+    const heading = pattern`(?<![^\n])([ \t]*)[^\n=]{0,200}[ \t]${name.replaceAll(/[.$]/g, '\\$&')}\([^()]*\)[^;=()\n]*(?:\s*\{|:\n)`;
+    const results = [...this.#code.matchAll(heading)].flatMap(({ index, 0: text, 1: indent = '' }) => {
+      const start = index + text.length;
+      const body = text.endsWith('{')
+        ? readExpression(this.#code, start, '')
+        : this.#match(pattern`(?:(?:${indent}[ \t].*)?\n)*`, start);
+      return [...body.matchAll(/\breturn\b/g)].map((each) => start + each.index + each[0].length);
+    });
+    for (const start of results) this.follow(start);
+    return results.length > 0;
+  }
+
+  #listUses(name: string): readonly Span[] {
+    const uses = this.#code.matchAll(
+      pattern`(?<![\w$]|[\w)]\.)(?:this\.|self\.)?${name.replaceAll(/[.$]/g, '\\$&')}\b`,
+    );
+    return [...uses].map(({ index, 0: text }) => ({ start: index, end: index + text.length }));
+  }
+
+  #close(start: number): number {
+    return start + readExpression(this.#code, start, '').length + 1;
+  }
+
+  #match({ source }: RegExp, index: number): string {
+    return Object.assign(new RegExp(source, 'y'), { lastIndex: index }).exec(this.#code)?.[0] ?? '';
+  }
+
+  #doubt(index: number, predicate: string, hidesDefaults = false): void {
+    this.doubts.push(doubtAt(lineAt(this.#code, index), predicate, hidesDefaults));
+  }
 }
 
-const constructors =
-  /\.producer\(|(?<![\w.])(?:\w+\.)?(?:Kafka|Serializing)?Producer\(|New(?:Sync|Async)?Producer\(|new ProducerBuilder\b/g;
-const merges =
-  /[{(,]\s*(?:\*\*|\.\.\.)\(?([\w.]+)|([\w.]+)\.\.\.\s*[,)]|\.(?:putAll|update|load)\(\s*([\w.]+)|Object\.assign\(|buildProducerProperties\(/g;
-
-/** Returns the reason why safe settings do not show that the program is safe, or null. */
-export function findCodeDoubt(library: ProducerLibrary, code: string): string | null {
+/** `settings` holds the positions of the settings that were read, and `switches` those that turn idempotence on. */
+export function traceSettings(
+  library: ProducerLibrary,
+  text: string,
+  settings: readonly number[],
+  switches: readonly number[],
+): { readonly doubts: readonly Doubt[]; readonly reaches: (index: number) => boolean } {
+  const code = maskStrings(text);
+  const tracer = new SettingsTracer(code);
+  const starts = [...code.matchAll(constructors[library])].map(({ index, 0: call }) => index + call.length);
+  const doubt = (index: number, predicate: string, hidesDefaults = false): void =>
+    void tracer.doubts.push(doubtAt(lineAt(code, index), predicate, hidesDefaults));
+  for (const start of starts) tracer.follow(start);
+  // An excerpt without a constructor is followed from the variable, the literal or the list that has its first setting.
+  const [first] = settings;
+  const hasDefaults = code.includes('sarama.NewConfig(') && !code.includes('Consumer');
+  if (starts.length === 0 && first === undefined)
+    doubt(0, 'starts a text that creates no producer of this library', !hasDefaults);
+  else if (starts.length === 0) {
+    const before = code.slice(0, first);
+    const receiver = /([\w$]+)(?:\s*(?:\.|->)\s*\w+\s*\(|\[)\s*$/.exec(before.slice(-200))?.[1];
+    const field = /^([\w.]+?)\.(?:Producer|Net)\.|^(\w+)\.[A-Z][a-z]\w+ =/.exec(code.slice(first));
+    const open = [...before.matchAll(pattern`(?:([\w$]+)\s*(?::[^=\n]+)?:?=|\breturn|^)\s*&?${literal.source}`)].at(-1);
+    const variable = receiver ?? field?.[1] ?? field?.[2] ?? open?.[1];
+    if (variable === undefined && open === undefined)
+      tracer.spans.push({ start: 0, end: tracer.followMembers(0, ',') });
+    else if (variable === undefined) tracer.follow((open?.index ?? 0) + (open?.[0].startsWith('return') ? 6 : 0));
+    else if (!tracer.followVariable(variable)) doubt(first ?? 0, fromElsewhere);
+  }
+  tracer.checkUses();
+  const reaches = (index: number): boolean => tracer.spans.some(({ start, end }) => start <= index && index < end);
   // A producer without settings is safe in Java and franz-go, so a second one cannot hide behind the first.
-  const isSafeByDefault = library === 'java' || library === 'franz-go';
-  if (!isSafeByDefault && [...code.matchAll(constructors)].length > 1)
-    return 'The text creates several producers, which may have different settings. Check one at a time.';
-  const literals = new Set(
-    [...code.matchAll(/(\w{1,60}) ?:?= ?(?:\{|dict\(|\[\]kgo\.Opt\{)/g)].map(([, name]) => name),
-  );
-  const isHidden = ([, ...names]: RegExpMatchArray): boolean => !names.some((name) => literals.has(name));
-  return [...code.matchAll(merges)].some(isHidden)
-    ? 'The code merges in settings that the text does not show. Put their values in its place.'
-    : null;
+  if (library !== 'java' && library !== 'franz-go') {
+    const fresh = [...code.matchAll(/sarama\.NewConfig\(|new ProducerConfig\b/g)].map(({ index }) => index);
+    const second = starts[1] ?? fresh.filter(reaches)[1];
+    if (second !== undefined) doubt(second, 'creates another producer, which may have different settings');
+    for (const index of switches)
+      if (!reaches(index)) doubt(index, 'has a setting that does not visibly reach the producer');
+  }
+  return { doubts: tracer.doubts, reaches };
 }

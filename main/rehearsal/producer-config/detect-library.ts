@@ -5,7 +5,7 @@ import { isKcatCommand } from './read-code.ts';
 import { listNames } from './source.ts';
 
 const markers: Readonly<Record<ProducerLibrary, RegExp>> = {
-  java: /^\s*["']?(?:[Ss]pring|SPRING|quarkus|mp)["']?[.:]|\b(?:SPRING_(?:KAFKA|CLOUD)|MP_MESSAGING)_|mp\.messaging\.|ProducerConfig(?:\.[A-Z]| values:)|org\.apache\.kafka\.|new Properties\(/m,
+  java: /^\s*["']?(?:[Ss]pring|SPRING|quarkus|mp|micronaut|%\w+)["']?[.:]|\b(?:SPRING_(?:KAFKA|CLOUD)|MP_MESSAGING)_|mp\.messaging\.|ProducerConfig(?:\.[A-Z]| values:)|org\.apache\.kafka\.|new Properties\(|connector\.class|producer\.override\.|\bCONNECT_(?:KEY|PRODUCER)_/m,
   librdkafka: /confluent[_.]kafka\b|confluentinc\/|rd_?kafka|kafka\.ConfigMap|new ProducerConfig\s*\{/i,
   kafkajs: /["']kafkajs["']|new Kafka\(|\.producer\(|\bproducer\.send(?:Batch)?\(\{/,
   'kafka-python': /from kafka(?:\.\w+)* import|(?<!new )\bKafkaProducer\(\s*(?:\w+\s*=|\*\*|\))/,
@@ -15,7 +15,7 @@ const markers: Readonly<Record<ProducerLibrary, RegExp>> = {
 
 /** These libraries use the same names as a supported one, but have other defaults. */
 export const unsupportedLibrary =
-  /aiokafka|segmentio\/kafka-go|kafka\.Writer\b|platformatic\/kafka|kafka-node|pykafka/i;
+  /aiokafka|segmentio\/kafka-go|kafka\.Writer\b|platformatic\/kafka|kafka-node|pykafka|kafkaJS: *\{/i;
 
 const byFileName: readonly (readonly [RegExp, readonly ProducerLibrary[]])[] = [
   [/\.(?:java|kt|scala|groovy)$/i, ['java']],
@@ -30,10 +30,13 @@ const loginNames: Partial<Record<ProducerLibrary, readonly string[]>> = {
   librdkafka: ['sasl.mechanisms', 'ssl.ca.location'],
 };
 
+export const listMarkedLibraries = (code: string): readonly ProducerLibrary[] =>
+  producerLibraries.filter((name) => markers[name].test(code));
+
 /** Returns the libraries that `code`, which has no comments, can be for. The library is clear if there is one. */
 export function detectLibraries(code: string, fileName = ''): readonly ProducerLibrary[] {
   if (isKcatCommand(code)) return ['librdkafka'];
-  const marked = producerLibraries.filter((name) => markers[name].test(code));
+  const marked = listMarkedLibraries(code);
   if (marked.length > 0) return marked;
   const possible = byFileName.find(([pattern]) => pattern.test(fileName))?.[1] ?? producerLibraries;
   // Only compound names count, because a word such as `timeout` or `brokers` is common in any configuration.
@@ -49,7 +52,7 @@ export function detectLibraries(code: string, fileName = ''): readonly ProducerL
 
 const codePatterns = [
   /^\s*(?:import|package|const|let|var|val|using) [\w{("*]/m,
-  /\.(?:put|set|setProperty|SetKey|producer|send)\(|Producer(?:Config)?\s*[({]|ConfigMap\{|rd_kafka_|Map\.of\(/,
+  /\.\s*(?:put|set|setProperty|SetKey|producer|send)\s*\(|Producer(?:Config)?(?:<[^()]{0,200}>)?\s*[({]|ConfigMap\{|rd_kafka_|Map\.of\(/,
   /^\s*\w+\s*:?=\s*(?:\{\s*(?:$|["'])|dict\()|^\s*\{\s*(?:["']|\w+\s*:)|^\s*\w+\[["']|_CONFIG(?:,|\]| to )/m,
   /^\s*(?:["'][\w.]+["']\s*(?::|=>)|[A-Z][a-z]\w+ =).*,\s*$/m,
 ];

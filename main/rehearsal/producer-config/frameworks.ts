@@ -1,7 +1,8 @@
 // Decides which keys of a configuration file reach the producer, and in which order they override each other. The
-// rules are those of Spring Boot, Spring Cloud Stream 4.3 and SmallRye Reactive Messaging 4.36, which Quarkus uses.
+// rules are those of Spring Boot, Spring Cloud Stream 4.3, SmallRye Reactive Messaging 4.36, which Quarkus uses,
+// Micronaut Kafka 5.9 and Kafka Connect 4.3.
 
-import type { FrameworkDefault } from './library.ts';
+import { int32Max, type FrameworkDefault } from './library.ts';
 
 export type KeyRule = {
   /** Matches the key's lower-case words, joined by dots, up to the setting's name. A group names a binding or channel. */
@@ -18,6 +19,12 @@ export type Framework = {
   readonly root: RegExp;
   /** Matches a key that declares a binding or channel, which has a producer of its own. */
   readonly channel?: RegExp;
+  /** Matches the keys that enclose a channel whose settings follow its name directly. */
+  readonly channelParent?: RegExp;
+  /** Matches the `key=value` of a form that the rules do not cover, which therefore has no verdict. */
+  readonly declined?: RegExp;
+  /** True if the dotted keys below the root are not nested in JSON and YAML. */
+  readonly hasFlatKeys?: true;
   /** A later rule overrides an earlier one. */
   readonly rules: readonly KeyRule[];
   readonly defaults: readonly FrameworkDefault[];
@@ -47,12 +54,31 @@ const springRules: readonly KeyRule[] = [
 const stream = (rest: string): RegExp => new RegExp(String.raw`^spring\.cloud\.stream\.kafka\.${rest}\.`);
 const binding = String.raw`(?:default|bindings\.(.+?))\.producer`;
 
+const connect = (marker: RegExp, scope: string, assumption: string): Framework => ({
+  title: 'Kafka Connect',
+  marker,
+  root: /^(?:config|connect)$/,
+  // A sink connector has no producer for its records, and exactly-once support replaces the defaults.
+  declined: /exactly\.once\.(?:source\.)?support=(?!disabled)|class=.*Sink|^(?:config\.)?topics(?:\.regex)?=/,
+  hasFlatKeys: true,
+  rules: [{ scope: new RegExp(String.raw`^(?:config\.|connect\.)?${scope}\.(?!override)`) }],
+  defaults: [
+    { key: 'enableIdempotence', value: 0, reason: 'Kafka Connect turns it off by default.' },
+    { key: 'maxInFlightRequestsPerConnection', value: 1, reason: 'Kafka Connect sets it to 1 by default.' },
+    { key: 'deliveryTimeoutMs', value: int32Max, reason: 'Kafka Connect retries without a time limit by default.' },
+  ],
+  assumptions: [assumption, 'A source task that restarts sends the records since its last stored offset again.'],
+  scopeFor: () => scope,
+});
+
 export const frameworks: readonly Framework[] = [
   {
     title: 'Spring Cloud Stream',
     marker: /(?:^|\.)spring\.cloud\.stream\./,
     root: /^spring$/,
-    channel: /^spring\.cloud\.stream\.(?:kafka\.)?bindings\.(.+?\.out\.\d+|.+?(?=\.producer\.))/,
+    channel:
+      /^spring\.cloud\.stream\.(?:kafka\.)?bindings\.(.+?\.out\.\d+|.+?(?=\.producer\.)|(?!.*(?:\bin\.\d|input\.)).+(?=\.destination$))/,
+    declined: /stream\.(?:binders\..*\.environment|kafka\.(?:streams|binder\.transaction))\.|binder=(?!.*kafka)/i,
     rules: [
       { scope: stream(String.raw`binder(?=\.required)`), properties: { requiredacks: 'acks' } },
       {
@@ -66,10 +92,12 @@ export const frameworks: readonly Framework[] = [
       { scope: stream(String.raw`bindings\.(.+?)\.producer\.configuration`) },
     ],
     defaults: [
-      { key: 'acks', value: 1, reason: 'Spring Cloud Stream’s required-acks is 1 by default.' },
+      { key: 'acks', value: 1, reason: 'Spring Cloud Stream’s required-acks is 1 by default, and all since 5.0.2.' },
       { key: 'lingerMs', value: 0, reason: 'Spring Cloud Stream’s batch-timeout is 0 by default.' },
     ],
-    assumptions: ['The producer is that of a Spring Cloud Stream 4.3 binding, not a KafkaTemplate.'],
+    assumptions: [
+      'The producer is that of a Spring Cloud Stream 4.3 binding, not a KafkaTemplate. Since 5.0.2, acks is all by default.',
+    ],
     scopeFor: () => 'spring.cloud.stream.kafka.binder.producer-properties',
   },
   {
@@ -86,6 +114,8 @@ export const frameworks: readonly Framework[] = [
     marker: /(?:^|\.)mp\.messaging\.|^quarkus\./,
     root: /^(?:mp|kafka)$/,
     channel: /^mp\.messaging\.outgoing\.(.+?)\.(?:connector|topic|value\.serializer)$/,
+    channelParent: /^mp\.messaging\.outgoing\./,
+    declined: /outgoing\..*\.connector=(?!smallrye-kafka)|wait\.?for\.?write\.?completion=(?!true)|kafka\.streams\./,
     rules: [
       { scope: /^kafka\./ },
       { scope: /^mp\.messaging\.connector\.smallrye\.kafka\./ },
@@ -95,6 +125,27 @@ export const frameworks: readonly Framework[] = [
     assumptions: [
       'The producer is that of a SmallRye 4.36 channel. The connector sends a failed record again, which idempotence does not deduplicate.',
     ],
-    scopeFor: (_, channel) => (channel === '' ? 'kafka' : `mp.messaging.outgoing.${channel}`),
+    scopeFor: (_, channel) => `mp.messaging.${channel === '' ? 'connector.smallrye-kafka' : `outgoing.${channel}`}`,
+  },
+  connect(
+    /(?:^|\.)(?:connector\.class$|producer\.override\.)/,
+    'producer.override',
+    'The worker has no producer settings of its own, and allows the connector to override them.',
+  ),
+  connect(
+    /^(?:connect\.|.*\.connect\.|.*\bconfig\.)?(?:offset\.storage\.(?:topic|file\.filename)|key\.converter)$/,
+    'producer',
+    'No connector overrides the worker’s producer settings.',
+  ),
+  {
+    title: 'Micronaut',
+    marker: /^micronaut\.|^kafka\.producers\./,
+    root: /^kafka$/,
+    channelParent: /^kafka\.producers\./,
+    declined: /^kafka\.streams\./,
+    rules: [{ scope: /^kafka\.(?!consumers?\.|producer\.)/ }, { scope: /^kafka\.producers\.(.+?)\./ }],
+    defaults: [],
+    assumptions: ['No @KafkaClient annotation sets acks or other properties.'],
+    scopeFor: (_, channel) => (channel === '' ? 'kafka' : `kafka.producers.${channel}`),
   },
 ];

@@ -255,7 +255,7 @@ test.each([
   ['java', 'if (fast) p.put("acks", "1"); else p.put("acks", "all");', 'unknown', 'placeholder', 'acks'],
   ['java', 'spring.kafka.client-id=a\napp.kafka.acks=1', 'unknown', 'unreadable', 'its own key for acks'],
   ['java', 'spring:\n  kafka:\n\tproducer: [', 'unknown', 'unreadable', 'not valid YAML'],
-  ['java', 'kafka-console-producer.sh --producer-property retries=0', 'unknown', 'unreadable', 'NAME=VALUE'],
+  ['java', 'kafka-console-producer.sh --producer-property retries=0', 'unknown', 'unreadable', 'Line 1'],
   ['java', 'Dear diary', 'unknown', 'unreadable', 'no Kafka settings'],
   ['librdkafka', 'buffer.memory=1', 'rejected', 'other-library', 'queue.buffering.max.kbytes'],
   ['kafka-python', 'KafkaProducer(buffer_memory=1)', 'rejected', 'misspelled', 'buffer_memory'],
@@ -322,6 +322,148 @@ test.each([
   ['java', 'if (x) {\n  log();\n}\nprops.put("acks", "all");'],
 ] as const)('%s code is safe if it shows all of its settings: %s', (library, text) => {
   expect(check(text, library).verdict).toBe('safe');
+});
+
+const javaClass = (body: string): string =>
+  `import org.apache.kafka.clients.producer.*;\nclass Orders {\n  void start() {\n    Properties props = new Properties();\n    props.put("bootstrap.servers", servers);\n    ${body}\n    producer = new KafkaProducer<>(props);\n  }\n}`;
+const streamBinding = 'spring.cloud.stream.kafka.bindings.orders.producer.configuration.acks=all\n';
+
+describe('Safe needs a recognized owner and an account of the whole text', () => {
+  test.each([
+    ['java', 6, javaClass('overrides.forEach(props::put);')],
+    ['java', 6, javaClass('props.putIfAbsent(name, value);')],
+    ['java', 6, javaClass('props.put(name, value);')],
+    ['java', 6, javaClass('Tuning.apply(props);')],
+    ['java', 6, javaClass('props.put(StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG), "1");')],
+    ['java', 7, `/*\n*/${javaClass('props.put("acks", acks);')}`],
+    ['java', 2, 'class A {\n  Object make(Properties props) { return new KafkaProducer<>(props); }\n}'],
+    ['java', 1, 'Properties props = new Properties(defaults);\nnew KafkaProducer<>(props);'],
+    ['java', 2, 'props.put("acks", "all");\nnew KafkaStreams(topology, props);'],
+    ['kafka-python', 1, "config = {'acks': 'all'} | overrides\nKafkaProducer(**config)"],
+    ['kafka-python', 1, 'from aiokafka import AIOKafkaProducer\nAIOKafkaProducer()'],
+    ['kafka-python', 3, 'sinks:\n  out:\n    type: kafka\n    bootstrap_servers: a:1'],
+    ['librdkafka', 1, "unused = {'enable.idempotence': True}\nProducer({'bootstrap.servers': servers})"],
+    ['librdkafka', 1, "new Kafka.Producer({ 'enable.idempotence': true, retries: 0 });"],
+    ['librdkafka', 2, 'if (isDurable) {\nconf.set("enable.idempotence", "true");\n}'],
+    ['java', 2, 'bootstrap.servers=a:1\ngroup.id=billing\nkey.deserializer=a.B'],
+    ['java', 1, 'clusters=a,b\na.bootstrap.servers=a:1'],
+    ['java', 1, 'kafka.bootstrap.servers=a:1'],
+    ['java', 3, 'spring:\n  config:\n    import: classpath:producer.yml\n  kafka:\n    client-id: a'],
+    ['java', 2, 'spring.kafka.client-id=a\nspring.profiles.active=prod'],
+    ['java', 2, 'spring.kafka.client-id=a\nspring.kafka.streams.properties.acks=1'],
+    ['java', 2, 'SPRING_KAFKA_CLIENT_ID=a\nJAVA_OPTS=-Dspring.kafka.producer.acks=1'],
+    ['java', 3, 'spring.kafka.acks=1\n#---\nspring.config.activate.on-cloud-platform=kubernetes'],
+    ['java', 2, `${streamBinding}spring.cloud.stream.kafka.binder.transaction.transaction-id-prefix=tx-`],
+    ['java', 2, `${streamBinding}spring.cloud.stream.binders.a.environment.spring.kafka.producer.retries=0`],
+    ['java', 1, 'spring.cloud.stream.kafka.streams.binder.application-id=totals'],
+    ['java', 2, 'mp.messaging.outgoing.a.acks=all\nmp.messaging.outgoing.a.waitForWriteCompletion=false'],
+    ['java', 1, 'mp.messaging.outgoing.a.connector=smallrye-rabbitmq'],
+    ['java', 1, 'connector.class=a.JdbcSinkConnector'],
+    ['java', 1, 'ProducerConfig values:\n\tacks = -1'],
+  ] as const)('%s has no verdict because of line %i: %j', (library, line, text) => {
+    const { verdict, summary } = check(text, library);
+    expect(verdict).toBe('unknown');
+    expect(summary).toMatch(new RegExp(`ine ${line} .*attach the client.*ProducerConfig values:`));
+  });
+
+  test.each([
+    ['java', javaClass('props.put(ProducerConfig.ACKS_CONFIG, "all"); // acks=1 would be faster')],
+    ['java', javaClass('log.info("Sending with retries enabled to {}", props.get("bootstrap.servers"));')],
+    ['java', 'val p = Properties().apply {\n  put("acks", "all")\n}\nval producer = KafkaProducer<String, String>(p)'],
+    [
+      'java',
+      'class A {\n  Map<String, Object> configs() {\n    return Map.of("acks", "all");\n  }\n  Object factory() {\n    return new DefaultKafkaProducerFactory<>(configs());\n  }\n}',
+    ],
+    ['java', 'bootstrap.servers=a:1\nACKS=1'],
+    ['java', 'spring:\n  kafka:\n    producer:\n      properties:\n        enable.idempotence: on'],
+    ['java', 'micronaut.application.name=shop\nkafka.bootstrap.servers=a:1'],
+    ['java', 'key.converter=a.B\nproducer.enable.idempotence=true'],
+    ['librdkafka', '{"Kafka": {"BootstrapServers": "a:1", "EnableIdempotence": true}, "Logging": {"Level": "Debug"}}'],
+  ] as const)('%s is safe: %j', (library, text) => {
+    expect(check(text, library).verdict).toBe('safe');
+  });
+
+  test('a chosen library does not override the library that the text names', () => {
+    expect(check("from confluent_kafka import Producer\nProducer({'acks': 'all'})", 'java').verdict).toBe('unknown');
+  });
+});
+
+const unsafeTexts: readonly (readonly [ProducerLibrary, string, readonly string[]])[] = [
+  ['java', javaClass('props.put(ProducerConfig.RETRIES_CONFIG, 0);'), ['failed-sends']],
+  ['java', javaClass('props.setProperty("enable.idempotence", "false");'), ['duplicates', 'reordering']],
+  ['java', 'val props = Map(ProducerConfig.ACKS_CONFIG -> "0")', ['loss']],
+  ['java', 'new KafkaProducer<>(Map.of("linger.ms", 5, "acks", "0"));', ['loss']],
+  ['kafka-python', "config = {'linger_ms': 5, 'retries': 0}\nKafkaProducer(**config)", ['failed-sends']],
+  ['java', 'key.converter=org.apache.kafka.connect.json.JsonConverter\nproducer.acks=all', ['duplicates']],
+  ['java', '{"config": {"connector.class": "a.Source", "producer.override.retries": "0"}}', ['failed-sends']],
+  ['java', 'connector.class=a.Source\nschema.history.internal.producer.enable.idempotence=true', ['duplicates']],
+  ['java', 'kafka:\n  producers:\n    default:\n      retries: 0', ['failed-sends']],
+  ['java', 'kafka.enable.idempotence=false\nkafka.producers.new-orders.acks=all', ['duplicates', 'reordering']],
+  ['java', '%prod.kafka.bootstrap.servers=a:1', ['loss', 'duplicates', 'reordering']],
+  ['java', 'spring.kafka.producer.properties:\n  enable.idempotence: off', ['duplicates', 'reordering']],
+];
+
+test.each(unsafeTexts)('%s is unsafe: %j', (library, text, risks) => {
+  expect(check(text, library)).toMatchObject({ verdict: 'unsafe', risks });
+});
+
+test('no reformatting makes an unsafe text safe', () => {
+  const random = seededRandom('reformatted-producer-config');
+  const texts = [...unsafeTexts, ...samples.map(([, library, text]) => [library, text] as const)];
+  for (const [library, text] of texts) {
+    // In a configuration file, only the spacing around separators and the lines between settings are free.
+    const isCode = /\(|\{ /.test(text);
+    const gaps = isCode
+      ? [' ', '\n', '\n\t\t', '\n\n', library === 'kafka-python' ? ' # c\n' : ' /* c */ ']
+      : [' ', '\t'];
+    const boundary = isCode ? /"[^"]*"|'[^']*'|:?=|->|[(){},]|(?<=\))\./g : /"[^"]*"|(?<!^ *- .*)=|: /gm;
+    for (let round = 0; round < 20; round++) {
+      const gap = (): string => (random.below(3) === 0 ? (gaps[random.below(gaps.length)] ?? '') : '');
+      const reformatted = text
+        .replaceAll(boundary, (token) => gap() + token + gap())
+        .replaceAll('\n', (end) => (!text.includes('\\') && random.below(4) === 0 ? '\r\n\n' : end));
+      expect(check(reformatted, round % 4 === 0 ? undefined : library).verdict, reformatted).not.toBe('safe');
+    }
+  }
+});
+
+test('reads each ProducerConfig block of a log, and nothing around it', () => {
+  const block = (title: string, acks: string, isIdempotent: boolean): string =>
+    `shop-1  | INFO ${title} values: \nshop-1  | \tacks = ${acks}\nshop-1  | \tclient.id = \nshop-1  | \tenable.idempotence = ${isIdempotent}\nshop-1  | \tretries = 2147483647\nshop-1  | \ttransactional.id = null\nshop-1  | \n`;
+  const log = `Starting aiokafka-bridge\n${block('ProducerConfig', '-1', true)}${block('AdminClientConfig', '0', false)}`;
+  expect(check(log)).toMatchObject({ verdict: 'safe', library: { name: 'java' } });
+  const two = log + block('ProducerConfig', '1', false);
+  expect(check(two)).toMatchObject({ verdict: 'unknown', profiles: ['producer-1', 'producer-2'] });
+  expect(check(two, undefined, 'producer-2').risks).toContain('loss');
+});
+
+test('the fix for a connector has flat keys, and turns idempotence on', () => {
+  const { fix } = check('{"name": "a", "config": {"connector.class": "a.Source", "producer.override.acks": "1"}}');
+  expect(JSON.parse(fix?.lines.join('') ?? '')).toEqual({
+    config: { 'producer.override.acks': 'all', 'producer.override.enable.idempotence': true },
+  });
+  expect(check(fix?.text ?? '').verdict).toBe('safe');
+});
+
+test('a later Spring document overrides an earlier profile', () => {
+  const text =
+    'spring.config.activate.on-profile=prod\nspring.kafka.producer.acks=all\n#---\nspring.kafka.producer.acks=1';
+  expect(check(text, undefined, 'prod').verdict).toBe('unsafe');
+});
+
+test('a binding with only a destination has a producer of its own', () => {
+  expect(check(`${streamBinding}spring.cloud.stream.bindings.audit.destination=a`).profiles).toEqual([
+    'orders',
+    'audit',
+  ]);
+});
+
+test('Java keeps the quotes of a property', () => {
+  expect(check('acks="all"', 'java').verdict).toBe('rejected');
+});
+
+test('no fix invents keys for another tool', () => {
+  expect(check('[OUTPUT]\n  rdkafka.request.required.acks 1')).toMatchObject({ verdict: 'unsafe', fix: null });
 });
 
 test('a name with two swapped letters is reported as misspelled', () => {

@@ -13,7 +13,9 @@ import type { ProducerActivityView } from '../../contract/request-views.ts';
 import { ClientConfigError } from '../../serde/client-config/config-entry.ts';
 import { compressionTypeFromId } from '../../wire/records/compression-type.ts';
 import { producerPropertyNames, type ProducerSettings } from '../clients/producer-presets.ts';
-import { detectLibraries, isSourceCode, unsupportedLibrary } from './detect-library.ts';
+import { removeComments } from './code-text.ts';
+import { detectLibraries, isSourceCode, listMarkedLibraries, unsupportedLibrary } from './detect-library.ts';
+import { lineAt, wayForward } from './doubt.ts';
 import {
   decisiveValues,
   describeRisks,
@@ -26,8 +28,8 @@ import {
 } from './judge.ts';
 import { libraries } from './libraries.ts';
 import { describeSetting, int32Max, resolveSettings, type GivenValues, type SettingValues } from './library.ts';
-import { readCode, removeComments } from './read-code.ts';
-import { readFile } from './read-file.ts';
+import { readCode } from './read-code.ts';
+import { readFile, readLog } from './read-file.ts';
 import { listEffective, type ProducerSource, type SourceSetting } from './source.ts';
 import { writeFix } from './write-fix.ts';
 
@@ -78,23 +80,31 @@ function cleanText(text: string): string {
     .replaceAll(/\s{200,}|[\w.]{1000,}/g, (run) => run.slice(0, 1) + run.slice(-100));
 }
 
+const undecidable = (message: string): ProducerConfigCheck => unreadable(`${message} ${wayForward}`);
+
 export function checkProducerConfig(input: ProducerConfigInput): ProducerConfigCheck {
   if (input.text.length > textLengthMax)
     return unreadable('The text is longer than 256 KiB. Keep only the producer’s settings.');
   const text = cleanText(input.text);
   const code = removeComments(text).replaceAll(/^[ \t]*[!;].*/gm, '');
-  if (unsupportedLibrary.test(code) && input.library === undefined)
-    return unreadable('The text is for a client library whose defaults Highwater does not know.');
-  const candidates = input.library === undefined ? detectLibraries(code, input.fileName) : [input.library];
+  const logged = readLog(text);
+  const foreign = logged.length > 0 ? -1 : code.search(unsupportedLibrary);
+  if (foreign >= 0)
+    return undecidable(`Line ${lineAt(code, foreign)} names a client library whose defaults Highwater does not know.`);
+  const chosen = logged.length > 0 ? 'java' : input.library;
+  const candidates = chosen === undefined ? detectLibraries(code, input.fileName) : [chosen];
   const [name] = candidates;
   if (name === undefined || candidates.length > 1)
     return cannotTell('Choose the client library, because the same settings have different defaults in each.', {
       candidates,
     });
   const library = { name, title: libraries[name].title, release: libraries[name].release };
+  const marked = logged.length > 0 ? [] : listMarkedLibraries(code);
+  if (marked.length > 0 && !marked.includes(name))
+    return cannotTell(`The text is not for ${library.title}. Choose its own library.`, { library, candidates: marked });
   let sources: readonly ProducerSource[];
   try {
-    sources = isSourceCode(name, code) ? [readCode(name, text)] : readFile(name, text);
+    sources = logged.length > 0 ? logged : isSourceCode(name, code) ? [readCode(name, text)] : readFile(name, text);
   } catch (error) {
     if (!(error instanceof ClientConfigError)) throw error;
     return { ...unreadable(`The text can’t be read: ${error.message}.`), library };
@@ -103,6 +113,7 @@ export function checkProducerConfig(input: ProducerConfigInput): ProducerConfigC
     JSON.stringify([
       each.frameworkDefaults,
       each.problems,
+      each.doubt === null,
       listEffective(each)
         .map(({ definition, value }) => [definition.key, value])
         .toSorted((one, other) => String(one).localeCompare(String(other))),
@@ -118,30 +129,9 @@ export function checkProducerConfig(input: ProducerConfigInput): ProducerConfigC
       profiles,
     });
   const profile = input.profile ?? null;
-  const doubt = source.problems.find(({ kind }) => kind === 'unreadable')?.message ?? findUnreadSetting(code, sources);
-  if (doubt !== null) return { ...unreadable(doubt), library, profile, profiles };
+  const doubt = source.problems.find(({ kind }) => kind === 'unreadable')?.message;
+  if (doubt !== undefined) return { ...undecidable(doubt), library, profile, profiles };
   return { ...judgeProducer(name, source, input.topic), library, candidates: [], profile, profiles };
-}
-
-/** Guards against a verdict on defaults when the text sets something in a form that the readers do not understand. */
-function findUnreadSetting(code: string, sources: readonly ProducerSource[]): string | null {
-  const read = sources.flatMap(({ settings }) => settings.map(({ definition }) => definition.key));
-  const reported = sources.flatMap(({ problems }) => problems.map(({ message }) => message)).join();
-  for (const [key, pattern] of [
-    ['acks', /(?<![a-z])acks(?![a-z])|[a-z]Acks|\bAcks|ACKS/],
-    ['enableIdempotence', /idempoten/i],
-  ] as const) {
-    const mention = new RegExp(`(?:${pattern.source})\\w*["'\\]]*[ \\t]*[=:,(}<>"]`, pattern.flags);
-    if (mention.test(code) && !read.includes(key) && !pattern.test(reported))
-      return `The text seems to set ${producerPropertyNames[key]}, but not in a form that can be read for this library.`;
-  }
-  if (/\s--(?:producer|command)-prop/.test(code))
-    return 'Write the options of Kafka’s tools as one NAME=VALUE per line.';
-  const isAboutKafka =
-    read.length > 0 ||
-    reported !== '' ||
-    /kafka|bootstrap|broker|producer|sarama|kgo\.|kcat|messaging|stream/i.test(code);
-  return isAboutKafka ? null : 'The text has no Kafka settings.';
 }
 
 function describeValueProblem({ definition, value, placeholder }: SourceSetting): readonly ProducerConfigProblem[] {
@@ -173,6 +163,8 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
   );
   const resolve: Resolver = (values) => resolveSettings(library, values, source.frameworkDefaults);
   const resolution = resolve(given);
+  const hasOwnRisk =
+    (given.get('acks') ?? -1) !== -1 || given.get('retries') === 0 || given.get('enableIdempotence') === 0;
   const outcomes = listOutcomes(resolve, given, unknown);
   const accepted = outcomes.filter(({ rejections }) => rejections.length === 0);
   const problems = [
@@ -187,7 +179,8 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
     problems.find(({ kind }) => kind === 'rejected' || kind === 'invalid') ??
     source.problems.find((each) => each.rejectedName !== undefined);
   const topicChange = findTopicChange(topic);
-  const { doubt = null } = source;
+  const { doubt } = source;
+  if (doubt?.hidesDefaults === true && !hasOwnRisk) return undecidable(doubt.message);
   // A risk is certain only if it exists for every value that the unknown settings can have.
   const riskLists = accepted.map(
     ({ values }) => new Set([...(topicChange === null ? [] : (['loss'] as const)), ...findRisks(values)]),
@@ -204,6 +197,8 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
           : 'safe';
   const undecided = unknown.filter((key) => decisiveValues.has(key));
   const nameOf = (key: string): string => library.settings.find((each) => each.key === key)?.name ?? key;
+  const lines = effective.flatMap(({ definition, line }) => (undecided.includes(definition.key) ? line : []));
+  const unresolved = `The verdict depends on ${undecided.map(nameOf).join(' and ')}, which line ${lines[0]} does not resolve.`;
   const ignored =
     source.problems.length > 0
       ? '; some settings have no effect'
@@ -212,7 +207,7 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
         : '';
   const summary = {
     rejected: `${library.title} refuses this configuration: ${refusal?.message}`,
-    unknown: doubt ?? `The verdict depends on ${undecided.map(nameOf).join(' and ')}, which the text does not resolve.`,
+    unknown: `${doubt?.message ?? unresolved} ${wayForward}`,
     unsafe: `${describeRisks(risks, undecided.includes('acks') ? null : resolution.values, topic)}${ignored}.`,
     safe: `${describeSafety(library, resolution.values, topic)}${ignored}.`,
   }[verdict];
@@ -247,7 +242,10 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
       ...new Set(source.assumptions),
       ...library.assumptions,
     ],
-    fix: changes === null ? null : writeFix(name, source, changes, topicChange),
+    fix:
+      changes === null || (source.isClosed && [...changes.keys()].some((key) => !given.has(key)))
+        ? null
+        : writeFix(name, source, changes, topicChange),
     given: isRunnable ? toProducerSettings(name, resolution.values) : null,
     recommended: changes === null ? null : toProducerSettings(name, resolve(new Map([...given, ...changes])).values),
     notImitated: [

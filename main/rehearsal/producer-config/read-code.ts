@@ -3,7 +3,9 @@
 
 import type { ProducerLibrary } from '../../contract/producer-config-views.ts';
 import { isPlaceholder } from '../../serde/client-config/placeholders.ts';
-import { findCodeDoubt, isConditional } from './code-doubts.ts';
+import { traceSettings } from './code-doubts.ts';
+import { isConditional, maskStrings, readExpression, removeComments, stringLiteral } from './code-text.ts';
+import { doubtAt, findMentions, fromElsewhere, lineAt, unreadMention, type Doubt } from './doubt.ts';
 import { int32Max, type SettingDefinition } from './library.ts';
 import {
   checkRange,
@@ -19,39 +21,25 @@ import {
 } from './source.ts';
 import { codeSyntax, kcatSyntax, type CodeStyle } from './syntaxes.ts';
 
-// The closing quote is optional. Otherwise every escaped quote of an unclosed string would start another search.
-const stringLiteral = String.raw`"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|\x60[^\x60]*\x60`;
-const stringOrComment = new RegExp(String.raw`${stringLiteral}|/\*[^]*?(?:\*/|$)|(?<![:.\w])(?://|#).*`, 'g');
 const stringOrName = new RegExp(String.raw`${stringLiteral}|[A-Za-z_$][\w$.]*`, 'g');
-const stringOrCharacter = new RegExp(`${stringLiteral}|[^]`, 'y');
 const wholeString = /^(["'`])(?:(?!\1).)*\1$/;
 
 const expressionLengthMax = 200;
 
-export const removeComments = (text: string): string =>
-  text.replaceAll(stringOrComment, (found) => (/^["'`]/.test(found) ? found : ''));
-
-/** Returns the text from `start` to the first of `terminators`, or closing bracket, that is not nested or quoted. */
-function readExpression(code: string, start: number, terminators: string): string {
-  let [end, depth] = [start, 0];
-  stringOrCharacter.lastIndex = start;
-  for (let token; (token = stringOrCharacter.exec(code)?.[0]) !== undefined; end += token.length) {
-    if (depth === 0 && terminators.includes(token)) break;
-    if ('([{'.includes(token)) depth += 1;
-    else if (')]}'.includes(token) && --depth < 0) break;
-  }
-  return code.slice(start, end);
-}
-
-/** Removes the arguments of consumers and admin clients, which share names such as `retries` with producers. */
-function removeOtherClients(code: string): string {
+/** Blanks the arguments of consumers and admin clients, which share names such as `retries` with producers. */
+function blankOtherClients(code: string): string {
+  const blank = (text: string): string => text.replaceAll(/[^\n]/g, ' ');
   let [result, position] = ['', 0];
-  for (const { index, 0: call } of code.matchAll(/(?:\.consumer|\.admin|Consumer|AdminClient)\(/g)) {
+  for (const { index, 0: call } of maskStrings(code).matchAll(/(?:\.consumer|\.admin|Consumer|AdminClient)\(/g)) {
     if (index < position) continue;
-    result += code.slice(position, index + call.length);
-    position = index + call.length + readExpression(code, index + call.length, '').length;
+    const argumentList = readExpression(code, index + call.length, '');
+    result += code.slice(position, index + call.length) + blank(argumentList);
+    position = result.length;
   }
-  return (result + code.slice(position)).replaceAll(/^[ \t]*(?:consumer|admin)\w*(?:\.(?:put|set)\w*\(|\[).*/gim, '');
+  return (result + code.slice(position)).replaceAll(
+    /^[ \t]*(?:consumer|admin)\w*(?:\.(?:put|set)\w*\(|\[).*/gim,
+    blank,
+  );
 }
 
 const constants: Readonly<Record<string, number>> = {
@@ -97,16 +85,20 @@ type Assignment = {
   readonly expression: string;
   readonly style?: CodeStyle;
   readonly isRelaxed?: true;
-  readonly index?: number;
 };
+/** An assignment with the positions of its name and of the end of its value. */
+type Located = Assignment & { readonly index: number; readonly end: number };
 
 /** Returns the setting that the string or identifier at `index` names, or null if it is not in the position of a name. */
 function readAssignment(library: ProducerLibrary, code: string, token: string, index: number): Assignment | null {
   const end = index + token.length;
   const [separator = '', operator] =
-    /^\]?\s*(=>|=(?!=)|:(?!=)|,|\(|to\b)\s*/.exec(code.slice(end, end + expressionLengthMax)) ?? [];
+    /^(?:\s*\])?\s*(=>|->|=(?!=)|:(?!=)|,|\(|to\b)\s*/.exec(code.slice(end, end + expressionLengthMax)) ?? [];
   if (operator === undefined) return null;
-  const expression = readExpression(code.slice(end, end + expressionLengthMax), separator.length, ',;\n');
+  const rest = code.slice(end + separator.length, end + expressionLengthMax);
+  const firstLine = readExpression(rest, 0, ',;\n');
+  const isContinued = /^\n\s*(?:[-+?&|]|\* |if\b[^:{]*\belse\b|(?:and|or)\b)/.test(rest.slice(firstLine.length));
+  const expression = isContinued ? readExpression(rest, 0, ',;') : firstLine;
   const quote = /^["'`]/.exec(token)?.[0];
   const name = quote === undefined ? token : token.slice(1, -1);
   if (library === 'franz-go') {
@@ -126,13 +118,13 @@ function readAssignment(library: ProducerLibrary, code: string, token: string, i
       ? { name, expression }
       : null;
   }
-  const before = /(?:\w*\.)?\w+\((?:\w+, *)?$|\w+\[$/.exec(preceding)?.[0] ?? '';
+  const before = /(?:\w*\.)?\w+\((?:\w+, *)?$|\w+\[$/.exec(preceding.replaceAll(/\s*([([])\s*/g, '$1'))?.[0] ?? '';
   // A name in a list or in a getter's arguments is not assigned. Only `Map.of` lists names and values in turn.
   if (operator === '(' || (operator === ',' && !/put|set|entry/i.test(before) && !code.includes('Map.of(')))
     return null;
   const style = {
     before: /put|set|\[/i.test(before) ? before : '',
-    separator: `${separator.trimEnd()} `,
+    separator: `${separator.trimEnd().replaceAll(/\s+/g, ' ')} `,
     quote: quote ?? '',
   };
   if (quote !== undefined) return { name, expression, style };
@@ -145,10 +137,12 @@ function readAssignment(library: ProducerLibrary, code: string, token: string, i
     : null;
 }
 
-function listKcatAssignments(code: string): readonly Assignment[] {
+function listKcatAssignments(code: string): readonly Located[] {
   return [...code.matchAll(/(?:^|\s)-(?:X\s*["']?(?:topic\.(?!metadata))?([\w.]+)=|z\s*)["']?([^\s"']*)/g)].map(
-    ([, name = 'compression.codec', value = '']) => ({
+    ({ index, 0: option, 1: name = 'compression.codec', 2: value = '' }) => ({
       name,
+      index: index + 1,
+      end: index + option.length,
       expression: value.includes('$') ? 'variable' : `"${value}"`,
     }),
   );
@@ -157,19 +151,36 @@ function listKcatAssignments(code: string): readonly Assignment[] {
 export const isKcatCommand = (code: string): boolean =>
   /(?:^|\s)-X\s*["']?[\w.]+=|^\W*(?:kcat|kafkacat) +-/m.test(code);
 
+function traceKcat(code: string): ReturnType<typeof traceSettings> {
+  const [file, second] = [code.search(/(?<=\s)-F|\$[@*]/), [...code.matchAll(/\bk(?:afka)?cat +-/g)][1]?.index];
+  const doubts = [
+    ...(file < 0 ? [] : [doubtAt(lineAt(code, file), fromElsewhere)]),
+    ...(second === undefined ? [] : [doubtAt(lineAt(code, second), 'starts another command')]),
+  ];
+  return { doubts, reaches: () => true };
+}
+
 export function readCode(library: ProducerLibrary, text: string): ProducerSource {
-  // In JavaScript, `#` starts the name of a private member.
-  const code = removeOtherClients(removeComments(library === 'kafkajs' ? text.replaceAll(/#(?=\w)/g, '') : text));
+  // In JavaScript, `#` starts the name of a private member. In Python, `//` divides.
+  const notComment = library === 'kafkajs' ? /#(?=\w)/g : library === 'kafka-python' ? /(?<= )\/(?=\/)/g : null;
+  const whole = removeComments(notComment === null ? text : text.replaceAll(notComment, ''));
+  const code = blankOtherClients(whole);
   const isKcat = isKcatCommand(code);
   const assignments = isKcat
     ? listKcatAssignments(code)
-    : [...code.matchAll(stringOrName)].flatMap(({ 0: token, index }): Assignment | [] => {
+    : [...code.matchAll(stringOrName)].flatMap(({ 0: token, index }): Located | [] => {
         const assignment = readAssignment(library, code, token, index);
-        return assignment === null ? [] : { ...assignment, index };
+        if (assignment === null) return [];
+        const { expression } = assignment;
+        const offset = code.slice(index + token.length, index + token.length + expressionLengthMax).indexOf(expression);
+        return { ...assignment, index, end: index + token.length + (offset < 0 ? 0 : offset + expression.length) };
       });
+  const read: Located[] = [];
+  const switches: number[] = [];
   const settings: SourceSetting[] = [];
   const problems: NameProblem[] = [];
-  for (const { name, expression, isRelaxed = false, index } of assignments) {
+  for (const assignment of assignments) {
+    const { name, expression, isRelaxed = false, index } = assignment;
     const definition = findDefinition(library, name, isRelaxed);
     if (definition !== undefined) {
       const value = evaluate(library, definition, expression);
@@ -177,24 +188,28 @@ export function readCode(library: ProducerLibrary, text: string): ProducerSource
       // options follow and override the client's.
       const isOrdered = isKcat || (library === 'kafkajs' && /^retr/.test(definition.key));
       const isAmbiguous = !isOrdered && settings.some((each) => each.definition === definition && each.value !== value);
-      const isOptional = index !== undefined && isConditional(code, index);
-      settings.push({ scope: [], written: name, definition, value: isAmbiguous || isOptional ? 'unknown' : value });
+      const isUnknown = isAmbiguous || (!isKcat && isConditional(code, index));
+      const line = lineAt(code, index);
+      settings.push({ scope: [], written: name, definition, line, value: isUnknown ? 'unknown' : value });
+      read.push(assignment);
+      if (/^(?:enableIdempotence|transactionalId)$/.test(definition.key)) switches.push(index);
     } else if (!/serializer$/.test(name) && (isKcat || /[._A-Z]|idempot|^ack/.test(name))) {
       // A plain word is probably a key of one of the program's own objects. Confluent's Python client takes serializers.
-      problems.push(...[diagnoseName(library, name, !isRelaxed) ?? []].flat());
+      const problem = diagnoseName(library, name, !isRelaxed);
+      if (problem !== null) problems.push(problem);
+      if (problem !== null && /["']/.test(code.charAt(index))) read.push(assignment);
     }
   }
   const known = new Set(listNames(library).map(compactName));
   const style = assignments.find(({ name }) => known.has(compactName(name)))?.style;
   const syntax = isKcat ? kcatSyntax : codeSyntax(library, style, /^[ \t]*(?:from|def) |Producer\(|'/m.test(code));
-  return {
-    name: 'default',
-    settings,
-    others: [],
-    problems,
-    frameworkDefaults: [],
-    assumptions: [],
-    syntax,
-    doubt: isKcat ? null : findCodeDoubt(library, code),
-  };
+  const positions = read.map(({ index }) => index);
+  const trace = isKcat ? traceKcat(code) : traceSettings(library, whole, positions, switches);
+  const unread = findMentions(whole.replaceAll(/^import .*/gm, (line) => ' '.repeat(line.length)))
+    .filter(({ index }) => code[index] !== ' ' || trace.reaches(index))
+    .filter(({ index }) => !read.some((each) => each.index <= index && index < each.end))
+    .map(({ index, 0: word }) => unreadMention(lineAt(whole, index), word, settings));
+  const doubts: readonly Doubt[] = [...unread, ...trace.doubts];
+  const doubt = doubts.find(({ hidesDefaults }) => hidesDefaults) ?? doubts[0] ?? null;
+  return { name: 'default', settings, others: [], problems, frameworkDefaults: [], assumptions: [], syntax, doubt };
 }

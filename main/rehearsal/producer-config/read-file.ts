@@ -7,6 +7,8 @@ import { parseConfigDocuments } from '../../serde/client-config/parse-documents.
 import { createPlaceholderResolver, isPlaceholder } from '../../serde/client-config/placeholders.ts';
 import { defaultProfile, entriesByProfile } from '../../serde/client-config/profiles.ts';
 import { isBoilerplateConfigSegment, splitIntoWords } from '../../serde/client-config/setting-names.ts';
+import { doubtAt, lineAt } from './doubt.ts';
+import { findForeignKey, findOtherOwner, findSkippedLine, findUnreadEntry, keyOf, lineOf } from './file-doubts.ts';
 import { frameworks, type Framework } from './frameworks.ts';
 import type { SettingDefinition } from './library.ts';
 import { compactName, diagnoseName, dotNetAcks, findDefinition, listNames, parseValue } from './source.ts';
@@ -25,7 +27,9 @@ type ProducerEntry = SettingLocation & {
 };
 
 const pathLengthMax = 500;
-const otherClient = /^(?:consumers?|admin|incoming|streams|listener|healthcheck)$/;
+const otherClient = /^(?:consumers?|admin|incoming|streams|listener|healthcheck|history)$/;
+/** Debezium's schema history has a producer too, but not for the connector's records. */
+const otherClientKey = /^[^=]*\b(?:(?:consumers?|admin|incoming|listener)\b(?!.*producer)|history\.)/;
 const isStructural = (word: string): boolean =>
   isBoilerplateConfigSegment(word) ||
   /^(?:topic|global|services|spec|template|containers|rdkafka|librdkafka)$/.test(word);
@@ -57,10 +61,8 @@ function listPlainEntries(library: ProducerLibrary, entries: readonly ConfigEntr
   };
   const split = entries.map((given) => {
     // Keys appear in the result, so a key that is an address is replaced by a numbered label.
-    const entry = {
-      ...given,
-      path: given.path.replace(/^.*(?::\d+|\.(?:com|net|org|io)|\d+\.\d+\.\d+\.\d+)(?=\.)/, replaceAddress),
-    };
+    const path = given.path.replace(/^.*(?::\d+|\.(?:com|net|org|io)|\d+\.\d+\.\d+\.\d+)(?=\.)/, replaceAddress);
+    const entry = path === given.path ? given : { ...given, path };
     const words = splitIntoWords(entry.path);
     const found = words.findIndex((_, index) => known.has(words.slice(index).join('')));
     const index = found >= 0 ? found : words.findLastIndex((word) => /^(?:kafka|producer|properties)$/.test(word)) + 1;
@@ -68,6 +70,8 @@ function listPlainEntries(library: ProducerLibrary, entries: readonly ConfigEntr
   });
   // A name such as `retries` is common outside Kafka. It counts beside a name that only Kafka has.
   const anchors = split.filter(({ name }) => /acks$|idempoten|^bootstrapservers$/.test(name) && known.has(name));
+  // An environment file has no dotted names, so `ACKS` beside one is a name that the library receives.
+  const hasDottedName = entries.some(({ path }) => /^[a-z]+\.[a-z.]+$/.test(path));
   const kafkaScopes = new Set(anchors.map(({ scope }) => scope.join('.')));
   return split.flatMap(({ entry, index, scope }) => {
     const tail = scope.slice(scope.findLastIndex((word) => !isStructural(word)) + 1);
@@ -75,7 +79,7 @@ function listPlainEntries(library: ProducerLibrary, entries: readonly ConfigEntr
       ownerOf(scope) === '' || kafkaScopes.has(scope.join('.')) || tail.some((word) => /kafka|producer/.test(word));
     if (!isKafka || scope.some((word) => otherClient.test(word))) return [];
     const location = locate(entry.path, 0, index);
-    const isPassedOn = isFlat && index === 0 && !isVariable(entry.path);
+    const isPassedOn = isFlat && index === 0 && (!isVariable(entry.path) || hasDottedName);
     return {
       ...location,
       entry,
@@ -103,14 +107,15 @@ function listFrameworkEntries(framework: Framework, entries: readonly ConfigEntr
     const nameIndex = words.findIndex((_, index) => index >= root && known.includes(words.slice(index).join('')));
     let index = root + splitIntoWords(scope).length;
     let channel = framework.channel?.exec(key)?.[1] ?? matchedChannel ?? '';
-    if (key.startsWith('mp.messaging.outgoing.')) {
+    const parent = splitIntoWords(framework.channelParent?.exec(key)?.[0] ?? '');
+    if (parent.length > 0) {
       // A channel's name can have several words, so the setting's name is found from the end of the key.
       const keys = path.split('.');
-      const ownKey = isVariable(path) ? '' : (keys[keys.indexOf('outgoing') + 1] ?? '');
-      index = ownKey === '' ? Math.max(index, nameIndex) : root + 3 + splitIntoWords(ownKey).length;
+      const ownKey = isVariable(path) ? '' : (keys[keys.indexOf(parent.at(-1) ?? '') + 1] ?? '');
+      index = ownKey === '' ? Math.max(index, nameIndex) : root + parent.length + splitIntoWords(ownKey).length;
       channel =
         ownKey !== '' || nameIndex >= 0
-          ? words.slice(root + 3, index).join('.')
+          ? words.slice(root + parent.length, index).join('.')
           : (framework.channel?.exec(key)?.[1] ?? '');
     }
     const service = isVariable(path) ? ownerOf(words.slice(0, root)) : '';
@@ -147,6 +152,22 @@ function detectFormat(text: string, entries: readonly ProducerEntry[]): FileForm
   return /^[ \t]*[\w.[\]%-]+[ \t]*=/m.test(text) || !/:(?:\s|$)/.test(text) ? 'properties' : 'yaml';
 }
 
+/** Kafka Connect takes flat keys, in a request's `config` or after the `CONNECT_` of a container's variables. */
+function flattenKeys(syntax: Syntax, entries: readonly ConfigEntry[]): Syntax {
+  const has = (pattern: RegExp): boolean => entries.some(({ path }) => pattern.test(path));
+  const root = has(/\bconfig\.(?:connector|producer|key)\./) ? ['config'] : [];
+  const flatten = (line: SettingLine): SettingLine => ({
+    ...line,
+    scope: root,
+    written: [...line.scope, line.written].join('.').replace(/^(?:config\.|connect[._])/i, ''),
+  });
+  const write: Syntax['write'] = (lines, isComplete) =>
+    syntax
+      .write(lines.map(flatten), isComplete)
+      .map((line) => line.replace(/(?<=^ *- name: |^(?:export )?)PRODUCER_/, 'CONNECT_$&'));
+  return { ...syntax, write };
+}
+
 function readValue(library: ProducerLibrary, definition: SettingDefinition, each: ProducerEntry, text: string) {
   const parse = (value: string): SourceSetting['value'] => {
     // Spring's own properties accept sizes such as 32KB, and .NET names the values of acks.
@@ -171,19 +192,23 @@ function readProducer(
   framework: Framework | undefined,
   own: readonly ProducerEntry[],
   all: readonly ConfigEntry[],
+  content: string,
 ) {
   const resolve = createPlaceholderResolver(all);
   const referenced = new Set(own.flatMap(({ entry, name }) => (name === null ? [] : resolve(entry).references)));
   const settings: SourceSetting[] = [];
   const others: SettingLine[] = [];
   const problems: NameProblem[] = [];
+  const accounted = new Set(referenced);
   const assumptions = [...(framework?.assumptions ?? [])];
   for (const each of own) {
     const { entry, name, scope, written, isPassedOn } = each;
     const definition = findDefinition(library, name ?? written, !isPassedOn);
     const { value, defaults } = resolve(entry);
+    if (definition !== undefined) accounted.add(entry);
     if (definition === undefined) {
       const problem = diagnoseName(library, name ?? written, isPassedOn);
+      if (problem !== null && isPassedOn) accounted.add(entry);
       const isKnown = listNames(library).some((known) => compactName(known) === compactName(name ?? ''));
       const harmless = /serializer$|class(?:es)?$/i.test(written)
         ? /^(?:[a-z]\w*\.)+[A-Z]\w+$/
@@ -194,7 +219,8 @@ function readProducer(
       // Spring treats an empty value of its own numeric properties as not set.
       const isNumericProperty = definition.range !== undefined && /^spring\.kafka\.producer$/i.test(scope.join('.'));
       if (isNumericProperty && value === '') continue;
-      settings.push({ scope, written, definition, ...readValue(library, definition, each, value) });
+      const line = lineOf(content, entry);
+      settings.push({ scope, written, definition, line, ...readValue(library, definition, each, value) });
       if (defaults.length > 0)
         assumptions.push(`The environment does not override the default in the placeholder for ${definition.name}.`);
       if (entry.isRepeated === true)
@@ -205,10 +231,10 @@ function readProducer(
     } else if (referenced.has(entry)) {
       continue;
     } else if (
-      !/^(?:spring|mp)$/i.test(scope[0] ?? '') &&
+      !/^(?:spring\.(?:kafka|cloud\.stream)|mp)\b/i.test(scope.join('.')) &&
       /^(?:acks|enableIdempotence|retries)$/.test(definition.key)
     ) {
-      const message = `The application has its own key for ${definition.name}, which applies only if its code passes it on. Check those settings in a text of their own.`;
+      const message = `In line ${lineOf(content, entry)}, the application has its own key for ${definition.name}, which applies only if its code passes it on.`;
       problems.push({ kind: 'unreadable', message });
     } else {
       const advice = `Set ${framework?.scopeFor(definition.name, '')}.${definition.name} instead.`;
@@ -218,23 +244,51 @@ function readProducer(
       });
     }
   }
-  return { settings, others, problems, assumptions, frameworkDefaults: framework?.defaults ?? [] };
+  return { settings, others, problems, assumptions, accounted, frameworkDefaults: framework?.defaults ?? [] };
+}
+
+/** Reads each `ProducerConfig values:` block of a Java log, which lists the settings in effect. */
+export function readLog(text: string): readonly ProducerSource[] {
+  const blocks = [...text.matchAll(/ProducerConfig values:.*((?:\s*?\n(?:.*?\s)?[a-z][\w.]* =(?: .*)?$)*)/gm)];
+  return blocks.flatMap(({ index, 1: block = '' }, position) => {
+    const pairs = [...block.matchAll(/([a-z][\w.]*) = (\S+) *$/gm)];
+    const lines = pairs.flatMap(([, name = '', value]) =>
+      findDefinition('java', name, false) === undefined || value === 'null' ? [] : `${name}=${value}`,
+    );
+    const isComplete = ['acks', 'enable.idempotence', 'retries'].every((name) => block.includes(`${name} = `));
+    const doubt = isComplete
+      ? null
+      : doubtAt(lineAt(text, index), 'starts a block that lacks acks, enable.idempotence or retries', true);
+    const name = blocks.length > 1 ? `producer-${position + 1}` : defaultProfile;
+    return readFile('java', lines.join('\n')).map((source) => ({ ...source, name, doubt }));
+  });
+}
+
+/** Makes the parser read values as Java does, which keeps the quotes of a property and reads YAML 1.1's booleans. */
+function applyJavaSyntax(text: string): string {
+  const flags = text.replaceAll(/(?<=idempotence["'\]]*: +)(?:(on|yes)|off|no)\b/gi, (_, on) => String(Boolean(on)));
+  return /^\[|[{,]$/m.test(text) ? flags : flags.replaceAll(/^[a-z%][\w.[\]-]* *= *(?=["'])/gm, '$&\\"');
 }
 
 /** Throws ClientConfigError if the text is malformed. */
 export function readFile(library: ProducerLibrary, given: string): readonly ProducerSource[] {
-  const text = given
+  const text = (library === 'java' ? applyJavaSyntax(given) : given)
     // A properties file can separate a name from its value by a space, which the parser accepts only after a dotted name.
-    .replaceAll(/^(acks|retries) +(?=[\w$-])/gm, '$1=')
+    .replaceAll(/^[ \t]*(acks|retries)[ \t]+(?=[\w$-])/gm, '$1=')
     // Java logs a setting that has no value as null.
     .replaceAll(/^[ \t]*transactional\.id = null$/gm, '')
     // An INI section is only a label. It is numbered if it could be an address, because labels appear in the result.
     .replaceAll(/^\[(?!kafka\.\w+\])[\w -]*\.[\w. -]*\]/gm, (_, offset: number) => `[section${offset}]`);
   const content = text.replaceAll(/^[ \t]*(?:#|!|\/\/).*$/gm, '');
-  return [...entriesByProfile(parseConfigDocuments(text))].flatMap(([profile, all]) => {
+  const documents = parseConfigDocuments(text);
+  const byProfile = entriesByProfile(documents);
+  const skipped = findSkippedLine(content.replaceAll(/ #.*|^;.*/gm, ''), documents.flat());
+  // Only Quarkus marks profiles with a percent sign.
+  const hints = /^["']?%[\w,-]+["']?[.:]/m.test(content) ? ['quarkus.profile'] : [];
+  return [...byProfile].flatMap(([profile, all]) => {
     // A missing quote can pull a value into a key, and keys appear in the result.
     const entries = all.filter(({ path }) => path.length <= pathLengthMax && !/[,=]|: /.test(path));
-    const keys = entries.map(({ path }) => splitIntoWords(path).join('.'));
+    const keys = [...entries.map(({ path }) => splitIntoWords(path).join('.')), ...hints];
     const framework =
       library === 'java' ? frameworks.find(({ marker }) => keys.some((key) => marker.test(key))) : undefined;
     const isFlat = detectFormat(content, []) === 'properties';
@@ -258,7 +312,21 @@ export function readFile(library: ProducerLibrary, given: string): readonly Prod
       const own = found
         .filter((each) => each.owner === owner || isShared(each))
         .toSorted((one, other) => one.rank - other.rank);
-      const producer = readProducer(library, framework, own, entries);
+      const { accounted, ...producer } = readProducer(library, framework, own, entries, content);
+      for (const { entry } of found.filter((each) => !own.includes(each) && isSetting(each))) accounted.add(entry);
+      for (const entry of all) if (otherClientKey.test(`${keyOf(entry)}=${entry.value}`)) accounted.add(entry);
+      const declined = entries.find((entry) => framework?.declined?.test(`${keyOf(entry)}=${entry.value}`));
+      if (declined !== undefined) {
+        const { message } = doubtAt(lineOf(content, declined), `uses a form of ${framework?.title} that is not judged`);
+        producer.problems.unshift({ kind: 'unreadable', message });
+      }
+      const doubts = [
+        framework === undefined
+          ? findForeignKey(library, content, all, own, producer.settings)
+          : findOtherOwner(framework, content, entries, accounted),
+        findUnreadEntry(content, all, accounted, producer.settings, [...byProfile.keys()]),
+        skipped,
+      ].filter((each) => each !== null);
       const model = producer.settings.at(-1) ?? own.find(isSetting);
       const channel =
         own.find((each) => each.owner === owner && each.scope[2] === 'outgoing')?.scope[3] ?? owner.replace(/.*\//, '');
@@ -276,10 +344,13 @@ export function readFile(library: ProducerLibrary, given: string): readonly Prod
       const written = own.filter(
         (each) => isSetting(each) || (framework !== undefined && producer.settings.length === 0),
       );
+      const syntax = fileSyntax(detectFormat(content, written), place, prefix);
       return {
         ...producer,
         name: name || defaultProfile,
-        syntax: fileSyntax(detectFormat(content, written), place, prefix),
+        doubt: doubts.find(({ hidesDefaults }) => hidesDefaults) ?? doubts[0] ?? null,
+        isClosed: framework === undefined && owner !== '',
+        syntax: framework?.hasFlatKeys ? flattenKeys(syntax, entries) : syntax,
       };
     });
   });

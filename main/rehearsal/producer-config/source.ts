@@ -3,6 +3,7 @@
 
 import type { ProducerConfigProblem, ProducerLibrary } from '../../contract/producer-config-views.ts';
 import { editDistance } from '../../core/closest-name.ts';
+import type { Doubt } from './doubt.ts';
 import { libraries } from './libraries.ts';
 import type { FrameworkDefault, SettingDefinition } from './library.ts';
 
@@ -12,6 +13,7 @@ export type SettingLocation = { readonly scope: readonly string[]; readonly writ
 export type SourceSetting = SettingLocation & {
   readonly definition: SettingDefinition;
   readonly value: number | 'invalid' | 'unknown';
+  readonly line: number;
   /** The placeholder that the value came from, such as `${ACKS:1}`, if it is known to hold no secret. */
   readonly placeholder?: string | undefined;
 };
@@ -39,7 +41,9 @@ export type ProducerSource = {
   readonly assumptions: readonly string[];
   readonly syntax: Syntax;
   /** The reason why safe settings would not show that the program is safe. */
-  readonly doubt?: string | null;
+  readonly doubt: Doubt | null;
+  /** True if it is unknown where a setting that the text does not have would go. */
+  readonly isClosed?: boolean;
 };
 
 /** `rejectedName` is set if the library refuses to start until that name is removed. */

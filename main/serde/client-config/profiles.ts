@@ -1,5 +1,5 @@
-// Applies Spring's and Quarkus's profiles. A profile's entries come after the common ones, which they override. The
-// module does no I/O.
+// Applies Spring's and Quarkus's profiles. In Spring, a later document overrides an earlier one. Quarkus's profiles, and
+// those of Spring's old `spring.profiles` key, override the common entries wherever they are. The module does no I/O.
 
 import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 
@@ -11,7 +11,11 @@ const deploymentVariable = /^quarkus\.(?:kubernetes|openshift|knative)\.env(?:\.
 
 /** A parsed profile expression: an OR of ANDs. For example, `prod & eu | !test` is `[['prod', 'eu'], ['!test']]`. */
 type Condition = readonly (readonly string[])[];
-type ConditionalEntry = { readonly entry: ConfigEntry; readonly condition: Condition | null };
+type ConditionalEntry = {
+  readonly entry: ConfigEntry;
+  readonly condition: Condition | null;
+  readonly isInOrder?: boolean;
+};
 
 /**
  * Maps each Spring or Quarkus profile in a configuration file to the entries that apply when it is active. The default
@@ -19,14 +23,14 @@ type ConditionalEntry = { readonly entry: ConfigEntry; readonly condition: Condi
  */
 export function entriesByProfile(documents: readonly ConfigDocument[]): ReadonlyMap<string, readonly ConfigEntry[]> {
   const all = markRepeated(documents.flatMap(conditionalEntries));
-  const common = all.filter(({ condition }) => condition === null);
   const names = new Set([defaultProfile, ...all.flatMap(({ condition }) => (condition ?? []).map(profileNameOf))]);
   return new Map(
     [...names].map((name) => {
       const active = name.split(',');
       const holds = (term: string): boolean => active.includes(term.replace('!', '')) !== term.startsWith('!');
-      const profileEntries = all.filter(({ condition }) => condition?.some((terms) => terms.every(holds)));
-      const entries = [...common, ...profileEntries].map(({ entry }) => entry);
+      const applying = all.filter(({ condition }) => condition?.some((terms) => terms.every(holds)) ?? true);
+      const rank = ({ condition, isInOrder }: ConditionalEntry): number => Number(condition !== null && !isInOrder);
+      const entries = applying.toSorted((a, b) => rank(a) - rank(b)).map(({ entry }) => entry);
       // An environment variable overrides the settings of the file, so it comes last.
       return [name, entries.toSorted((a, b) => Number('variable' in a) - Number('variable' in b))];
     }),
@@ -45,21 +49,23 @@ function profileNameOf(terms: readonly string[]): string {
 function conditionalEntries(document: ConfigDocument): readonly ConditionalEntry[] {
   const marker = document.find(({ path, value }) => springMarker.test(path) && value !== '');
   const documentCondition = marker === undefined ? null : parseCondition(marker.value);
+  const isInOrder = /activate/i.test(marker?.path ?? '');
   return document
     .filter((entry) => entry !== marker)
     .map((entry) => {
       // Quarkus marks a profile's settings with a prefix: `%prod.name`, or `_PROD_NAME` in a .env file.
       const [, profiles, path] = /^%([^.]+)\.(.+)$/.exec(entry.path) ?? /^_([A-Z]+)_(.+)$/.exec(entry.path) ?? [];
-      if (profiles === undefined || path === undefined) return { entry, condition: documentCondition };
+      if (profiles === undefined || path === undefined) return { entry, condition: documentCondition, isInOrder };
       const condition = parseCondition(entry.path.startsWith('_') ? profiles.toLowerCase() : profiles);
       return { entry: { ...entry, path }, condition };
     })
     .map(markDeploymentVariable);
 }
 
-function markDeploymentVariable({ entry, condition }: ConditionalEntry): ConditionalEntry {
+function markDeploymentVariable(given: ConditionalEntry): ConditionalEntry {
+  const { entry, condition } = given;
   const [, current, variable = current] = deploymentVariable.exec(entry.path) ?? [];
-  if (variable === undefined) return { entry, condition };
+  if (variable === undefined) return given;
   return { entry: { ...entry, variable }, condition: condition ?? [['prod']] };
 }
 
