@@ -514,6 +514,7 @@ class BrokerNode implements RunningBroker {
   }
 
   #onProblem({ name }: NodeListener, problem: ConnectionProblem): void {
+    this.#services.consumerSignals.noteProblem(problem);
     if (problem.kind === 'authentication-failed') {
       const isForNodes = name === this.#listeners.controller.name;
       return this.#authFailures.reportIncomingFailure(name, problem.clientAddress, problem.message, isForNodes);

@@ -134,6 +134,15 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
     'The principal is not authorized to use this transactional.id.',
     returnsToApplication,
   ],
+  INVALID_REPLICATION_FACTOR: [
+    'The replication factor is below 1, or above the number of available brokers.',
+    returnsToApplication,
+  ],
+  INVALID_SESSION_TIMEOUT: [
+    'session.timeout.ms is outside the broker’s group.min.session.timeout.ms and group.max.session.timeout.ms.',
+    returnsToApplication,
+  ],
+  SECURITY_DISABLED: ['The cluster has no authorizer, so it has no ACLs.', returnsToApplication],
   TOPIC_ALREADY_EXISTS: ['A topic with this name already exists.', returnsToApplication],
   INVALID_TOPIC_EXCEPTION: ['The topic name is invalid, or the topic is internal.', returnsToApplication],
   NOT_CONTROLLER: [

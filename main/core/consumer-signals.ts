@@ -31,6 +31,10 @@ export type ConsumerObservation =
       readonly offset: number;
       readonly servedMs?: number | undefined;
     }
+  /** A request other than Produce got an error that no retry can fix. */
+  | { readonly kind: 'rejected'; readonly api: string; readonly error: string }
+  /** The broker closed the connection, because it does not serve the version of a request. */
+  | { readonly kind: 'unsupportedVersion'; readonly message: string }
   /** A read_committed fetch cannot pass `offset`, the last stable offset. */
   | { readonly kind: 'heldBack'; readonly partition: string; readonly offset: number };
 

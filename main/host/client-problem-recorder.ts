@@ -50,7 +50,14 @@ export class ClientProblemRecorder {
     const [brokers, their] = ids.length === 1 ? ['Broker', 'its'] : ['Brokers', 'their'];
     if (ids.length > 0) gaps.push(`${brokers} ${formatList(ids)} may not have reported ${their} last requests.`);
     const hadNoClient = isComplete && this.#supervisor.brokersWithClients.size === 0;
-    return { problems: problems.list(), gaps: [...gaps, ...problems.listGaps()], hadNoClient };
+    const listed = problems.list();
+    const wallOffsetMs = this.#clock.wallMs() - this.#clock.monotonicMs();
+    return {
+      problems: listed.map(({ sentence }) => sentence),
+      timesMs: listed.map(({ atMs }) => wallOffsetMs + atMs),
+      gaps: [...gaps, ...problems.listGaps()],
+      hadNoClient,
+    };
   }
 
   /** Lists the brokers that have not reported since `endMs`, or since the last time to expect a rejected write's retry. */

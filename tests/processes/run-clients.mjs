@@ -1,5 +1,7 @@
-// A failing test for run.test.ts. It makes three common mistakes with kafkajs, beside clients that make none.
+// A failing test for run.test.ts. It makes five common mistakes, beside clients that make none.
 import { execSync } from 'node:child_process';
+import { once } from 'node:events';
+import { createConnection } from 'node:net';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 
 const brokers = process.env.KAFKA_BOOTSTRAP_SERVERS.split(',');
@@ -27,4 +29,12 @@ let second;
 await consume('late', 'orders', { onFetch: () => (second ??= send('orders', 'second')), until: 'second' });
 await consume('misspelled', 'ordres');
 await send('payments', 'no key').catch(() => undefined);
+const admin = connect('setup').admin();
+await admin.connect();
+await admin.createTopics({ topics: [{ topic: 'invoices', replicationFactor: 5 }] }).catch(() => undefined);
+// The header of a Fetch request in version 0, which Kafka 4 has removed.
+const [host, port] = brokers[0].split(':');
+const socket = createConnection({ host, port }).resume();
+socket.write(Buffer.from('0000000a0001000000000001ffff', 'hex'));
+await once(socket, 'close');
 process.exit(3);

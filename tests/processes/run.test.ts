@@ -64,10 +64,12 @@ test('after a failure, it reports the mistakes of clients that have exited, and 
   const { code, stdout, stderr } = await ended;
   expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
   expect(stderr).toContain('highwater: the command exited with 3. The brokers saw:\n');
-  expect(stderr.match(/^ {2}[A-Z].*/gm)?.sort()).toEqual([
-    '  A consumer waited on topic ordres, which never had a record, but orders has records. Is one name misspelled?',
-    '  Group late: The group had no committed offset, so it started at the end (auto.offset.reset=latest) and skipped 1 record of orders.',
-    '  Producer checkout: 1 record for payments was rejected, last with INVALID_RECORD. The broker rejected the records; compacted topics need keys.',
+  expect(stderr.match(/(?<=^ {2}\d\d:\d\d:\d\d ).*/gm)).toEqual([
+    expect.stringMatching(/^A broker closed a client’s connection: Fetch version 0 is not served/),
+    expect.stringMatching(/^Client setup: CreateTopics was rejected with INVALID_REPLICATION_FACTOR\./),
+    'Producer checkout: 1 record for payments was rejected, last with INVALID_RECORD. The broker rejected the records; compacted topics need keys.',
+    'A consumer waited on topic ordres, which never had a record, but orders has records. Is one name misspelled?',
+    'Group late: The group had no committed offset, so it started at the end (auto.offset.reset=latest) and skipped 1 record of orders.',
   ]);
   const [kept = ''] = readdirSync(home);
   expect(stderr).toContain(kept);

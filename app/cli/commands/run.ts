@@ -114,24 +114,26 @@ async function warnIfUnused({ dataDir }: ReadyCluster): Promise<void> {
 async function printProblems({ dataDir, engine }: ReadyCluster, failure: string): Promise<void> {
   const note = (text: string): void => console.error(`highwater: ${failure}${text}`);
   try {
-    const { problems, gaps, hadNoClient } = await sendRequestToRunningCluster(dataDir, 'clients.problems', {
+    const { problems, timesMs, gaps, hadNoClient } = await sendRequestToRunningCluster(dataDir, 'clients.problems', {
       isFinal: true,
     });
     if (hadNoClient) console.error(noClientWarning);
     const isApacheKafka = engine.name === 'apache-kafka';
     const caveats = [
       ...gaps.map(escapeToOneLine),
-      ...(isApacheKafka ? ['Apache Kafka does not report skipped records or missing topics.'] : []),
+      ...(isApacheKafka
+        ? ['Apache Kafka does not report skipped records, missing topics or rejected requests other than writes.']
+        : []),
     ];
     const lead = ['.', ...caveats, `The brokers ${gaps.length > 0 ? 'reported' : 'saw'}`].join(' ');
     const checked = isApacheKafka
       ? 'writes that stayed rejected'
-      : 'skipped records, missing topics or writes that stayed rejected';
+      : 'skipped records, missing topics or requests that stayed rejected';
     if (problems.length === 0) return note(`${lead} no ${checked}.`);
-    note(
-      `${lead}${problems.length > shownProblemsMax ? ` ${plural(problems.length, 'problem')}, most recently` : ''}:`,
-    );
-    for (const problem of problems.slice(-shownProblemsMax)) console.error(`  ${escapeToOneLine(problem)}`);
+    note(`${lead}${problems.length > shownProblemsMax ? ` ${plural(problems.length, 'problem')}, including` : ''}:`);
+    // The local time of day can be compared with the log of a test runner.
+    for (const [index, problem] of problems.slice(0, shownProblemsMax).entries())
+      console.error(`  ${new Date(timesMs[index] ?? NaN).toTimeString().slice(0, 8)} ${escapeToOneLine(problem)}`);
   } catch (error) {
     note(`, and what the brokers saw is unknown: ${errorMessage(error)}`);
   }

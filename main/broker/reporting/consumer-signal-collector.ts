@@ -8,8 +8,10 @@ import { isHighwaterClientId } from '../../core/own-clients.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { observeResponse, type Route } from '../../wire/net/route.ts';
+import { RequestRefused } from '../../wire/net/router.ts';
+import type { ConnectionProblem } from '../../wire/net/server-connection.ts';
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
-import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import type { FindCoordinatorRequest, FindCoordinatorResponse } from '../../wire/protocol/messages/find-coordinator.ts';
 import type { ListOffsetsRequest, ListOffsetsResponse } from '../../wire/protocol/messages/list-offsets.ts';
@@ -18,6 +20,8 @@ import type { OffsetCommitRequest, OffsetCommitResponse } from '../../wire/proto
 import type { OffsetFetchRequest, OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';
 import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
+import { isBrokerClientId } from '../listeners/connection-origin.ts';
+import { collectErrorCodesAndRecordSets } from '../requests/message-scan.ts';
 import { FetchingConnections } from './fetching-connections.ts';
 
 /** Beyond this number, the oldest signals are dropped. It also limits the remembered log ends and each partition list. */
@@ -25,8 +29,17 @@ const signalsMax = 1000;
 const latestTimestamp = -1;
 const groupKeyType = 0;
 const readCommitted = 1;
+/**
+ * The errors that show a mistake in a request or in a client's settings. Other errors without a retry, such as
+ * UNKNOWN_MEMBER_ID, TOPIC_ALREADY_EXISTS and outdated epochs, are routine in a test that passes.
+ */
+const permanentError =
+  /^(?:INVALID_(?!.*EPOCH|RECORD_STATE)|UNSUPPORTED_|CLUSTER_AUTH|TRANSACTIONAL_ID_AUTH)|_DISABLED$|_INSTANCE_ID$|^(?:POLICY_VIOLATION|INCONSISTENT_GROUP_PROTOCOL|GROUP_MAX_SIZE_REACHED|NON_EMPTY_GROUP|OFFSET_METADATA_TOO_LARGE|PRODUCER_FENCED)$/;
+/** Scanning these responses would slow down the data path. Rejected writes are counted by `ProducerTraffic`. */
+const dataApis: ReadonlySet<number> = new Set([ApiKey.Produce, ApiKey.Fetch, ApiKey.ShareFetch]);
 
 type Observer = (context: RequestContext, request: never, response: never) => void;
+type SignalSource = Pick<RequestContext, 'connectionId' | 'clientAddress' | 'principal' | 'clientId'>;
 
 export class ConsumerSignalCollector {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
@@ -64,14 +77,26 @@ export class ConsumerSignalCollector {
     ]);
     return routes.map((route) => {
       const observe = observers.get(route.api.key);
-      if (observe === undefined) return route;
+      const isScanned = !dataApis.has(route.api.key);
+      if (observe === undefined && !isScanned) return route;
       const handler: Route['handler'] = (context, request) => {
         const result = route.handler(context, request);
         if (isFromFollower(route, request) || isHighwaterClientId(context.clientId)) return result;
-        return observeResponse(result, (response) => observe(context, request as never, response as never));
+        return observeResponse(result, (response) => {
+          observe?.(context, request as never, response as never);
+          if (isScanned) this.#noteRejections(context, route.api.name, response);
+        });
       };
       return { ...route, handler };
     });
+  }
+
+  noteProblem({ connectionId, clientAddress, message, error }: ConnectionProblem): void {
+    if (!(error instanceof RequestRefused) || error.kind !== 'unsupported-version') return;
+    // The header of such a request is not decoded, so its client is unknown.
+    const source = { connectionId, clientAddress, clientId: null, principal: '' };
+    this.#update(source, '', { kind: 'unsupportedVersion', message });
+    this.connectionClosed(connectionId);
   }
 
   connectionClosed(connectionId: string): void {
@@ -227,6 +252,12 @@ export class ConsumerSignalCollector {
     }
   };
 
+  #noteRejections(context: RequestContext, api: string, response: unknown): void {
+    if (typeof response !== 'object' || response === null || isBrokerClientId(context.clientId ?? '')) return;
+    for (const error of collectErrorCodesAndRecordSets(response).errors.map(errorName))
+      if (permanentError.test(error)) this.#update(context, `${api} ${error}`, { kind: 'rejected', api, error });
+  }
+
   #noteStartsAtEnd(context: RequestContext, request: FetchRequest): void {
     for (const { topic, topicId, partitions } of request.topics) {
       for (const { partition: index, fetchOffset: offset } of partitions) {
@@ -247,7 +278,7 @@ export class ConsumerSignalCollector {
   }
 
   /** Sets or clears the connection's signal of this kind about `subject`. An unchanged signal keeps its time. */
-  #update(context: RequestContext, subject: string, observation: ConsumerObservation, isPresent = true): void {
+  #update(context: SignalSource, subject: string, observation: ConsumerObservation, isPresent = true): void {
     const { connectionId, clientAddress: address, principal } = context;
     const key = `${connectionId} ${observation.kind} ${subject}`;
     const known = this.#signals.get(key);

@@ -7,7 +7,7 @@ import { ClientProblems, type ObservedCluster } from './client-problems.ts';
 function cluster(ends: Record<string, number>, logStartOffset = 0): ObservedCluster {
   const topics = Object.keys(ends).map((topic) => ({ topic, internal: false }));
   const partitions = topics.map(({ topic }) => ({ topic, partition: 0, highWatermark: ends[topic], logStartOffset }));
-  return { topics, partitions, groups: [] } as unknown as ObservedCluster;
+  return { topics, partitions, groups: [], monotonicMs: 0 } as unknown as ObservedCluster;
 }
 
 function signal(observation: ConsumerObservation, sinceMs = 0, closedMs: number | null = null): ConsumerSignal {
@@ -15,6 +15,7 @@ function signal(observation: ConsumerObservation, sinceMs = 0, closedMs: number 
   return { ...observation, ...client, sinceMs, closedMs };
 }
 
+const sentences = (problems: ClientProblems) => problems.list().map(({ sentence }) => sentence);
 const lookup = (groupId: string, sinceMs: number, closedMs: number | null = null) =>
   signal({ kind: 'uncommitted', groupId, partitions: ['orders-0'] }, sinceMs, closedMs);
 const start = (sinceMs: number) => signal({ kind: 'startedAtEnd', partition: 'orders-0', offset: 5 }, sinceMs);
@@ -25,7 +26,7 @@ test('a missing topic is reported only if it never existed', () => {
   problems.observe(cluster({ orders: 1, deleted: 1 }), [], []);
   problems.observe(cluster({ orders: 1 }), signals, []);
   problems.observe(cluster({ orders: 1, later: 0 }), [], []);
-  expect(problems.list()).toEqual(['A client requested topic ordres, which does not exist; did you mean orders?']);
+  expect(sentences(problems)).toEqual(['A client requested topic ordres, which does not exist; did you mean orders?']);
 });
 
 test('skipped records are counted once, for the group that was starting, and survive the deletion of their topic', () => {
@@ -34,16 +35,16 @@ test('skipped records are counted once, for the group that was starting, and sur
   problems.observe(cluster({ orders: 5 }, 2), signals, []);
   problems.observe(cluster({ orders: 5 }, 2), signals, []);
   problems.observe(cluster({}), signals, []);
-  expect(problems.list()).toEqual([expect.stringMatching(/^Group billing: .* skipped 3 records of orders\.$/)]);
+  expect(sentences(problems)).toEqual([expect.stringMatching(/^Group billing: .* skipped 3 records of orders\.$/)]);
 });
 
 test('groups that start together under one client id are all named, but only as alternatives unless all skipped', () => {
   const problems = new ClientProblems(new LatestDeliveries());
   const signals = [lookup('one', 100), lookup('two', 105), start(110)];
   problems.observe(cluster({ orders: 5 }), signals, []);
-  expect(problems.list()).toEqual([expect.stringMatching(/^Group one or two: /)]);
+  expect(sentences(problems)).toEqual([expect.stringMatching(/^Group one or two: /)]);
   problems.observe(cluster({ orders: 5 }), [...signals, start(120)], []);
-  expect(problems.list()).toEqual([
+  expect(sentences(problems)).toEqual([
     expect.stringMatching(/^Group one: .* 5 records/),
     expect.stringMatching(/^Group two: /),
   ]);
@@ -60,33 +61,33 @@ test('a consumer that has read up to the end and reconnects there has skipped no
     deliver(atMs);
     problems.observe(cluster({ orders: 5 }), [lookup('billing', 100), reconnect, start(300)], []);
   }
-  expect(problems.list()).toEqual([]);
+  expect(sentences(problems)).toEqual([]);
   problems.observe(cluster({ orders: 5 }), [lookup('late', 500), start(510)], []);
-  expect(problems.list()).toEqual([expect.stringMatching(/^Group late: /)]);
+  expect(sentences(problems)).toEqual([expect.stringMatching(/^Group late: /)]);
 });
 
 test('a consumer with committed offsets, or on a topic without retained records, has skipped nothing', () => {
   const problems = new ClientProblems(new LatestDeliveries());
   problems.observe(cluster({ orders: 5 }), [lookup('earlier', 0, 50), start(110)], []);
   problems.observe(cluster({ orders: 5 }, 5), [lookup('billing', 200), start(210)], []);
-  expect(problems.list()).toEqual([]);
+  expect(sentences(problems)).toEqual([]);
 });
 
 test('a topic that was empty when it was read is no misspelling once it has records or is deleted', () => {
   const problems = new ClientProblems(new LatestDeliveries());
   problems.observe(cluster({ orders: 1, ordres: 0 }), [signal({ kind: 'fetching', topics: ['ordres'] })], []);
-  expect(problems.list()).toEqual([expect.stringContaining('but orders has records')]);
+  expect(sentences(problems)).toEqual([expect.stringContaining('but orders has records')]);
   problems.observe(cluster({ orders: 1 }), [], []);
-  expect(problems.list()).toEqual([]);
+  expect(sentences(problems)).toEqual([]);
   problems.observe(cluster({ orders: 1, ordres: 1 }), [], []);
-  expect(problems.list()).toEqual([]);
+  expect(sentences(problems)).toEqual([]);
 });
 
 test('a missing topic is reported if only the subscription of a group names it', () => {
   const problems = new ClientProblems(new LatestDeliveries());
   const groups = [{ groupId: 'billing', unassignedTopics: ['ordres', 'orders'] }];
   problems.observe({ ...cluster({ orders: 1 }), groups } as unknown as ObservedCluster, [], []);
-  expect(problems.list()).toEqual(['A client requested topic ordres, which does not exist; did you mean orders?']);
+  expect(sentences(problems)).toEqual(['A client requested topic ordres, which does not exist; did you mean orders?']);
 });
 
 test('skipped records are unknown if two groups with the same client id start at once', () => {
@@ -103,7 +104,7 @@ test('skipped records are unknown if two groups with the same client id start at
 test('topics whose names differ in a single-letter word are not misspelled', () => {
   const problems = new ClientProblems(new LatestDeliveries());
   problems.observe(cluster({ 'tenant-a': 1, 'tenant-b': 0 }), [signal({ kind: 'fetching', topics: ['tenant-b'] })], []);
-  expect(problems.list()).toEqual([]);
+  expect(sentences(problems)).toEqual([]);
 });
 
 test('a rejected write is no problem once its retry has been accepted', () => {
@@ -119,7 +120,31 @@ test('a rejected write is no problem once its retry has been accepted', () => {
     lastError,
   };
   problems.observe(cluster({}), [], [{ ...totals, rejectedRecords: 2 }]);
-  expect(problems.list()).toEqual([expect.stringMatching(/^Producer shop: 2 records .* min\.insync\.replicas/)]);
+  expect(sentences(problems)).toEqual([expect.stringMatching(/^Producer shop: 2 records .* min\.insync\.replicas/)]);
   problems.observe(cluster({}), [], [{ ...totals, rejectedRecords: 0 }]);
-  expect(problems.list()).toEqual([]);
+  expect(sentences(problems)).toEqual([]);
+});
+
+test('rejected requests come first, each once and with its latest time', () => {
+  const problems = new ClientProblems(new LatestDeliveries());
+  const rejected = (atMs: number) => signal({ kind: 'rejected', api: 'CreateAcls', error: 'SECURITY_DISABLED' }, atMs);
+  const unsupported = signal({ kind: 'unsupportedVersion', message: 'Fetch version 1 is not served' }, 20);
+  const missing = signal({ kind: 'topicMissing', topic: 'audit' }, 90);
+  problems.observe(cluster({}), [missing, rejected(30), unsupported, rejected(10)], []);
+  expect(problems.list()).toEqual([
+    { atMs: 30, sentence: expect.stringMatching(/^Client rdkafka: CreateAcls .* SECURITY_DISABLED\. .*authorizer/) },
+    { atMs: 20, sentence: 'A broker closed a client’s connection: Fetch version 1 is not served.' },
+    { atMs: 90, sentence: 'A client requested topic audit, which does not exist.' },
+  ]);
+});
+
+test.each([
+  ['input', 'join', 0],
+  ['ordres', 'orders', 1],
+])('a long common prefix does not decide whether %s is a misspelling of %s', (empty, written, count) => {
+  const problems = new ClientProblems(new LatestDeliveries());
+  const name = (last: string): string => `shop-systemtest-recovery-1700000000-${last}`;
+  const fetching = signal({ kind: 'fetching', topics: [name(empty)] });
+  problems.observe(cluster({ [name(written)]: 1, [name(empty)]: 0 }), [fetching], []);
+  expect(problems.list()).toHaveLength(count);
 });

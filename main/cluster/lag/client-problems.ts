@@ -14,20 +14,23 @@ import { findLikelyTopic } from './group-diagnoser.ts';
 import { describeStartAtEnd, explainDenial, findMisspelling } from './group-diagnosis.ts';
 import { clientOf, startupMs } from './group-signals.ts';
 
-export type ObservedCluster = Pick<ClusterView, 'topics' | 'partitions' | 'groups'>;
+export type ObservedCluster = Pick<ClusterView, 'topics' | 'partitions' | 'groups' | 'monotonicMs'>;
+/** `atMs` is the monotonic time of the latest occurrence. */
+export type ClientProblem = { readonly atMs: number; readonly sentence: string };
+type PendingProblem = { readonly atMs: number; readonly isRejection: boolean; readonly word: () => string | undefined };
 type StartAtEnd = Extract<ConsumerSignal, { kind: 'startedAtEnd' }>;
 
 /** Beyond this number, the oldest problems are dropped. */
 const problemsMax = 5000;
 /**
  * These diagnoses are taken from the live view. The others are derived from signals, which outlive their clients.
- * Frequent rebalances are left out, because tests that reuse a group id cause them too.
+ * Frequent and slow rebalances are left out, because tests that pass cause them too.
  */
-const liveCauses = new Set<GroupDiagnosis['cause']>(['deadMember', 'silentMember', 'transaction']);
+const liveCauses = new Set<GroupDiagnosis['cause']>(['deadMember', 'transaction']);
 
 export class ClientProblems {
   /** Each problem is worded at the end, because later events can resolve it. A missing topic may be created, for example. */
-  readonly #problems = new Map<string, () => string | undefined>();
+  readonly #problems = new Map<string, PendingProblem>();
   readonly #everExisted = new Set<string>();
   readonly #everWritten = new Set<string>();
   /** The starts at the end of a partition, each with its groups and the number of skipped records. */
@@ -51,26 +54,33 @@ export class ClientProblems {
     for (const own of groupBy(signals, clientOf).values()) {
       for (const signal of own) {
         if (signal.kind === 'startedAtEnd') this.#addStart(signal, own, logs.get(signal.partition));
-        else if (signal.kind === 'topicMissing') this.#addMissingTopic(signal.topic);
-        else if (signal.kind === 'topicDenied' || signal.kind === 'groupDenied') this.#addDenial(signal);
+        else if (signal.kind === 'topicMissing') this.#addMissingTopic(signal.topic, signal.sinceMs);
+        else this.#addRejection(signal);
       }
       this.#sharedClientId ??= findSharedClientId(own, (topic) => this.#everWritten.has(topic));
       const read = [...new Set(own.flatMap(listReadTopics))];
-      for (const topic of read) this.#addReadTopic(topic, read);
+      for (const signal of own)
+        for (const topic of listReadTopics(signal)) this.#addReadTopic(topic, read, signal.sinceMs);
     }
     // With the consumer protocol, librdkafka requests no metadata for a topic that is missing.
     for (const topic of view.groups.flatMap(({ unassignedTopics = [] }) => unassignedTopics))
-      this.#addMissingTopic(topic);
+      this.#addMissingTopic(topic, view.monotonicMs);
     for (const { groupId, diagnosis } of view.groups)
       if (diagnosis !== undefined && liveCauses.has(diagnosis.cause))
-        this.#add(`${diagnosis.cause} ${groupId}`, () => `Group ${groupId}: ${diagnosis.sentence}`);
+        this.#add(`${diagnosis.cause} ${groupId}`, view.monotonicMs, () => `Group ${groupId}: ${diagnosis.sentence}`);
     for (const totals of producers)
-      if (totals.lastError !== null) this.#add(`rejected ${totals.topic} ${totals.clientId}`, () => rejection(totals));
+      if (totals.lastError !== null)
+        this.#add(`rejected ${totals.topic} ${totals.clientId}`, totals.lastError.atMs, () => rejection(totals), true);
   }
 
-  /** Returns one or two sentences for each problem, in the order in which the problems began. */
-  list(): readonly string[] {
-    return [...this.#problems.values()].flatMap((word) => word() ?? []);
+  /** Lists the rejected requests, which are facts, before the diagnoses. Within each, the most recent comes first. */
+  list(): readonly ClientProblem[] {
+    return [...this.#problems.values()]
+      .sort((one, other) => Number(other.isRejection) - Number(one.isRejection) || other.atMs - one.atMs)
+      .flatMap(({ atMs, word }) => {
+        const sentence = word();
+        return sentence === undefined ? [] : { atMs, sentence };
+      });
   }
 
   /** Returns a sentence if groups that share a client id have made their starts impossible to distinguish. */
@@ -79,8 +89,9 @@ export class ClientProblems {
     return id === undefined ? [] : [`Several groups share the client id "${id}", which can hide skipped records.`];
   }
 
-  #add(key: string, word: () => string | undefined): void {
-    setBounded(this.#problems, key, word, problemsMax);
+  #add(key: string, givenMs: number, word: PendingProblem['word'], isRejection = false): void {
+    const atMs = Math.max(givenMs, this.#problems.get(key)?.atMs ?? -Infinity);
+    setBounded(this.#problems, key, { atMs, isRejection, word }, problemsMax);
   }
 
   /** A fetch names no group, so the start belongs to one of the groups that the same client id was starting then. */
@@ -101,7 +112,7 @@ export class ClientProblems {
     const startCount = near.filter((each) => each.kind === 'startedAtEnd' && each.partition === partition).length;
     const labels = groupIds.length <= startCount ? groupIds : [groupIds.join(' or ')];
     setBounded(this.#starts, key, { labels, partition, count, servedMs }, problemsMax);
-    for (const label of labels) this.#add(`latest ${label}`, () => this.#describeStarts(label));
+    for (const label of labels) this.#add(`latest ${label}`, sinceMs, () => this.#describeStarts(label));
   }
 
   #describeStarts(label: string): string | undefined {
@@ -112,27 +123,27 @@ export class ClientProblems {
     return total === 0 ? undefined : `Group ${label}: ${describeStartAtEnd(total, topics)}`;
   }
 
-  #addMissingTopic(topic: string): void {
-    this.#add(`missing ${topic}`, () => {
+  #addMissingTopic(topic: string, atMs: number): void {
+    this.#add(`missing ${topic}`, atMs, () => {
       if (this.#everExisted.has(topic)) return undefined;
       const likely = findLikelyTopic(topic, this.#topics);
       return `A client requested topic ${topic}, which does not exist${likely === null ? '.' : `; did you mean ${likely}?`}`;
     });
   }
 
-  #addDenial(denial: ConsumerSignal): void {
-    const sentence = `${'groupId' in denial ? `Group ${denial.groupId}: ` : ''}${explainDenial([denial])?.sentence}`;
-    this.#add(sentence, () => sentence);
+  #addRejection(signal: ConsumerSignal): void {
+    const sentence = describeRejection(signal);
+    if (sentence !== undefined) this.#add(sentence, signal.sinceMs, () => sentence, true);
   }
 
-  #addReadTopic(topic: string, readByClient: readonly string[]): void {
+  #addReadTopic(topic: string, readByClient: readonly string[], atMs: number): void {
     const evidence = {
       // A topic that has been deleted may have been written just before that.
       wasWritten: (name: string) =>
         this.#everWritten.has(name) || (name === topic && this.#topics.includes(name) ? false : null),
       likelyTopic: (name: string) => findLikelyTopic(name, this.#topics),
     };
-    this.#add(`read ${topic}`, () => {
+    this.#add(`read ${topic}`, atMs, () => {
       const written = findMisspelling(topic, readByClient, evidence);
       return (
         written &&
@@ -166,6 +177,16 @@ function findSharedClientId(
 function listReadTopics(signal: ConsumerSignal): readonly string[] {
   if (signal.kind === 'fetching') return signal.topics;
   return signal.kind === 'uncommitted' ? signal.partitions.map(topicOf) : [];
+}
+
+function describeRejection(signal: ConsumerSignal): string | undefined {
+  if (signal.kind === 'unsupportedVersion') return `A broker closed a client’s connection: ${signal.message}.`;
+  if (signal.kind === 'rejected') {
+    const { clientId, api, error } = signal;
+    return `Client ${clientId || 'without an id'}: ${api} was rejected with ${error}. ${errorMeaning(error)}`.trimEnd();
+  }
+  if (signal.kind !== 'topicDenied' && signal.kind !== 'groupDenied') return undefined;
+  return `${'groupId' in signal ? `Group ${signal.groupId}: ` : ''}${explainDenial([signal])?.sentence}`;
 }
 
 function rejection({ clientId, topic, rejectedRecords, lastError }: ProducerTotals): string | undefined {

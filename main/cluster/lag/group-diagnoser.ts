@@ -122,5 +122,11 @@ export function findLikelyTopic(topic: string, names: readonly string[]): string
   const prefix = names.length > comparedTopicsMax ? topic.slice(0, 2) : '';
   const isCandidate = (name: string): boolean =>
     name !== topic && name.startsWith(prefix) && Math.abs(name.length - topic.length) <= lengthDifferenceMax;
-  return findClosestName(topic, names.filter(isCandidate).slice(0, comparedTopicsMax));
+  // Only the words that differ are compared. Otherwise a long common prefix would make `…-input` resemble `…-join`.
+  const without = (name: string, other: string): string => {
+    const shared = new Set(other.split(/[._-]/));
+    return name.replaceAll(/[^._-]+[._-]?/g, (word) => (shared.has(word.replace(/[._-]/, '')) ? '' : word));
+  };
+  const isSimilar = (name: string): boolean => findClosestName(without(topic, name), [without(name, topic)]) !== null;
+  return findClosestName(topic, names.filter(isCandidate).slice(0, comparedTopicsMax).filter(isSimilar));
 }

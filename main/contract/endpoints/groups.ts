@@ -83,6 +83,8 @@ export type GroupEndpointOutputs = {
   /** Each gap is a sentence that names something whose problems are unknown, such as a frozen broker. */
   'clients.problems': {
     readonly problems: readonly string[];
+    /** The wall-clock time of each problem's latest occurrence. */
+    readonly timesMs: readonly number[];
     readonly gaps: readonly string[];
     /** True if it is certain that the brokers received requests only from each other and from Highwater. */
     readonly hadNoClient: boolean;
