@@ -14,13 +14,13 @@ const types = String.raw`\s*(?:<[^()]{0,200}>|\[[^()]{0,200}\])?\s*`;
 /** Each match ends where the settings start. */
 const constructors: Readonly<Record<ProducerLibrary, RegExp>> = {
   java: pattern`\b(?:KafkaProducer|DefaultKafkaProducerFactory|SenderOptions\.${types}create)${types}\(`,
-  librdkafka: pattern`(?<!class |def )\b(?:(?:Serializing|Avro|New)?Producer(?:::create)?|ProducerBuilder${types})\s*\(|RD_KAFKA_PRODUCER,|(?=ClientConfig::new\()`,
+  librdkafka: pattern`(?<!(?:class|def|func|void|Task) )\b(?:(?:Serializing|Avro|New)?Producer(?:::create)?|ProducerBuilder${types})\s*\(|RD_KAFKA_PRODUCER,|(?=ClientConfig::new\()`,
   kafkajs: /\.\s*producer\s*\(/g,
   'kafka-python': /(?<!class )\b(?=KafkaProducer\s*\()/g,
   sarama: /sarama\.New(?:(?:Sync|Async)Producer|Client)\((?:[^,(){}]|\([^()]*\)|\{[^{}]*\})*,/g,
   'franz-go': /(?=kgo\.NewClient\()/g,
 };
-const key = String.raw`\s*(?:["'][~]+["']|(?:\w+\.)*[A-Z\d_]+_CONFIG|\w*(?:(?:Producer|Consumer|Client|Sasl|Ssl|SerDe)Configs?|Serializer\w*)\.[A-Z\d_]+|MAX_IN_FLIGHT\w+)\s*`;
+const key = String.raw`\s*(?:["'][~]+["']|[A-Z\d_]+_CONFIG|[\w.]*(?:(?:Producer|Consumer|Client|Streams|Sasl|Ssl|SerDe)Configs?|Serializer\w*)\.[A-Z\d_]+|MAX_IN_FLIGHT\w+)\s*`;
 const write = String.raw`(?:put|set|setProperty|SetKey|Set)\s*\(${key},`;
 /** The start of a map, a dictionary or a list of options, up to its opening bracket. */
 const literal = pattern`(?:new\s+)?(?:java\.)?(?:util\.)?(?:(?:Properties|(?:Linked)?HashMap|(?:Immutable)?Map(?:\.of|\.ofEntries)?|(?:m|mutableM|hashM)apOf|dict|KafkaProducer|append|sarama\.NewConfig|kgo\.NewClient|rd_kafka_conf_new|ClientConfig::new|RdKafka.Conf)${types}\(|(?:(?:\w+\.)?ConfigMap|\[\]kgo\.Opt|ProducerConfig(?:\(\))?)?\s*\{)`;
@@ -29,8 +29,10 @@ const member = pattern`${key}(?::|=>|->|to\b)|\w+\s*(?:=(?!=)|:)|kgo\.\w+\(|(?:M
 const writeAfter = pattern`\s*(?:(?:\.|->)\s*${write}|\[${key}\]\s*=(?!=)|(?:\.[A-Z]\w*)+\s*=(?!=))`;
 const readAfter = pattern`\s*(?:\.(?:get\w*|Validate|toString)\(|\[${key}\]|(?:\.[A-Z]\w*)+(?![\w(])|[!=]=)`;
 const readBefore =
-  /(?:\breturn|(?:Consumer|ConsumerGroup|Admin(?:Client)?(?:\.create)?|print(?:ln)?|rd_kafka_conf_set_\w+)(?:<[^()]*>)?\()\s*$/;
-const expressionEnd = /(?:\.\.\.|\.asJava|\.create\(\)[^;]*)?(?:\s*(?:[,;)}]|$)|[ \t]*\n(?!\s*[-.|+?&]))/g;
+  /(?:(?:Consumer(?:Group|Factory)?|Admin(?:Client)?(?:\.create)?|print(?:ln)?|rd_kafka_conf_set_\w+)(?:<[^()]*>)?\()\s*$/;
+const expressionEnd = /(?:\.\.\.|\.asJava|\s*\.create\(\)[^;]*)?(?:\s*(?:[,;)}]|$)|[ \t]*\n(?!\s*[-.|+?&]))/g;
+/** Brokers before 0.11 have no idempotence, and Spring's factory can be changed after it was created. */
+const unmodeledForm = /api_version\W+0, *(?:\d|10)\b|\.updateConfigs\(/;
 /** Limits the work for a generated or hostile text. */
 const expressionsMax = 200;
 
@@ -38,6 +40,8 @@ class SettingsTracer {
   /** The parts of the code whose settings reach a producer. */
   readonly spans: Span[] = [];
   readonly doubts: Doubt[] = [];
+  /** The positions at which a variable gets a second value. */
+  readonly reassignments: number[] = [];
   readonly #code: string;
   readonly #variables = new Set<string>();
   /** The positions of the expressions that were followed, and of the variables that they were assigned to. */
@@ -92,6 +96,8 @@ class SettingsTracer {
       const operator = this.#match(/\s*(?::[^=\n(){}]{1,80})?:?=(?![=>])/, use.end);
       return operator === '' ? [] : { start: use.start, end: use.end + operator.length };
     });
+    const values = assignments.filter(({ end }) => this.#match(/\s*(?:None|null|nil)\b/, end) === '');
+    if (values[1] !== undefined) this.reassignments.push(values[1].start);
     for (const { start, end } of assignments) {
       this.#visited.add(start);
       this.follow(end);
@@ -103,14 +109,19 @@ class SettingsTracer {
   }
 
   /** Checks every other use of the variables, because any call that receives one can change its settings. */
-  checkUses(): void {
+  checkUses(mayReturn: boolean, lastReadIndex: number): void {
     for (const { start, end } of [...this.#variables].flatMap((name) => this.#listUses(name))) {
       const before = this.#code.slice(Math.max(0, start - 80), start);
       const isSetInC = /rd_kafka_conf_set\(\s*$/.test(before) && this.#match(pattern`,${key},`, end) !== '';
       const isDeclaration = /(?:Properties|>|\*) ?$/.test(before) && this.#code[end] === ';';
       const written = this.#match(writeAfter, end);
-      if (isSetInC || written !== '') this.spans.push({ start, end: end + (isSetInC ? 40 : written.length) });
-      else if (!this.#visited.has(start) && !isDeclaration && !readBefore.test(before) && !this.#match(readAfter, end))
+      const isRead =
+        readBefore.test(before) || this.#match(readAfter, end) !== '' || (mayReturn && /\breturn\s+$/.test(before));
+      if (isSetInC || written !== '') {
+        // A write after the constructor has no effect, unless it is in a function that returns the settings.
+        const isInTime = start < lastReadIndex || [...this.#visited].some((index) => index > start);
+        if (isInTime) this.spans.push({ start, end: end + (isSetInC ? 40 : written.length) });
+      } else if (!this.#visited.has(start) && !isDeclaration && !isRead)
         this.#doubt(start, 'uses the producer’s settings in a way that may change them');
     }
   }
@@ -165,8 +176,10 @@ export function traceSettings(
   // An excerpt without a constructor is followed from the variable, the literal or the list that has its first setting.
   const [first] = settings;
   const hasDefaults = code.includes('sarama.NewConfig(') && !code.includes('Consumer');
-  if (starts.length === 0 && first === undefined)
-    doubt(0, 'starts a text that creates no producer of this library', !hasDefaults);
+  // In franz-go, one kind of client both produces and consumes.
+  const neverProduces = library === 'franz-go' && /kgo\.Consume|func main/.test(code) && !code.includes('Produce');
+  if (first === undefined && (starts.length === 0 || neverProduces))
+    tracer.doubts.push({ message: 'The text creates no producer of this library.', hidesDefaults: !hasDefaults });
   else if (starts.length === 0) {
     const before = code.slice(0, first);
     const receiver = /([\w$]+)(?:\s*(?:\.|->)\s*\w+\s*\(|\[)\s*$/.exec(before.slice(-200))?.[1];
@@ -178,13 +191,17 @@ export function traceSettings(
     else if (variable === undefined) tracer.follow((open?.index ?? 0) + (open?.[0].startsWith('return') ? 6 : 0));
     else if (!tracer.followVariable(variable)) doubt(first ?? 0, fromElsewhere);
   }
-  tracer.checkUses();
+  // Returned settings can reach any code. That is accepted for another variable of the same name, and for an excerpt
+  // that does not rely on the defaults.
+  const mayReturn = starts.length > 0 ? tracer.reassignments.length > 0 : /acks|idempoten/i.test(text);
+  tracer.checkUses(mayReturn, starts.at(-1) ?? Infinity);
+  const unmodeled = text.search(unmodeledForm);
+  if (unmodeled >= 0) doubt(unmodeled, 'can change the settings in a way that is not judged');
   const reaches = (index: number): boolean => tracer.spans.some(({ start, end }) => start <= index && index < end);
   // A producer without settings is safe in Java and franz-go, so a second one cannot hide behind the first.
   if (library !== 'java' && library !== 'franz-go') {
-    const fresh = [...code.matchAll(/sarama\.NewConfig\(|new ProducerConfig\b/g)].map(({ index }) => index);
-    const second = starts[1] ?? fresh.filter(reaches)[1];
-    if (second !== undefined) doubt(second, 'creates another producer, which may have different settings');
+    const second = starts[1] ?? (switches.length > 0 ? tracer.reassignments[0] : undefined);
+    if (second !== undefined) doubt(second, 'creates another producer or another set of settings');
     for (const index of switches)
       if (!reaches(index)) doubt(index, 'has a setting that does not visibly reach the producer');
   }

@@ -21,7 +21,8 @@ const loadingKey =
   /(?:^|\.)(?:config\.(?:import|(?:additional\.)?locations?|activate\.on\.cloud)|spring\.profiles\.(?:include|group)|spring\.cloud\.(?:\w+\.)?config|env\.(?:from|file)|kafka\.configuration$)/;
 /** The families of names that clients and their serializers accept, beyond those that libraries.ts lists. */
 const clientName =
-  /^(?:ssl|sasl|security|schema\.?registry|basic\.auth|bearer\.auth|metrics?|socket|log|debug|(?:broker|api)\.version|enable\.ssl|auto\.register|use\.latest|session\.timeout|topics?(?:\.name)?$)/;
+  /^(?:ssl|sasl|security|schema\.?registry|basic\.auth|bearer\.auth|metrics?|socket|log|debug|(?:broker|api)\.version|enable\.ssl|auto\.register|use\.latest|session\.timeout)|\btopics?(?:\.name)?$/;
+const producerName = /acks|idempoten|linger|\bserializer$/i;
 const consumerName = /^(?:group\.id|auto\.offset\.reset|enable\.auto\.commit|(?:key|value)\.deserializer)$/;
 
 /** `accounted` holds the entries that were read, or that are known not to reach a producer. */
@@ -63,7 +64,7 @@ export function findSkippedLine(content: string, entries: readonly ConfigEntry[]
 
 /** Checks that a framework's file is about Kafka, and that the application has no Kafka client of its own. */
 export function findOtherOwner(
-  { title, root }: Framework,
+  { title, root, marker, evidence }: Framework,
   content: string,
   entries: readonly ConfigEntry[],
   accounted: ReadonlySet<ConfigEntry>,
@@ -72,12 +73,17 @@ export function findOtherOwner(
   const isKafka =
     /kafka/i.test(content) || (/outgoing|stream/i.test(content) && !/rabbit|amqp|mqtt|pulsar/i.test(content));
   if (!isKafka) return { message: 'The text has no Kafka settings.', hidesDefaults: true };
-  // Applications often invent the key `kafka.producers` for themselves.
-  const isUnconfirmed = title === 'Micronaut' && !/^micronaut\b/m.test(content);
+  const first = entries.find((entry) => marker.test(keyOf(entry)));
+  if (first !== undefined && !entries.some((entry) => evidence?.test(keyOf(entry)) ?? true))
+    return doubtAt(lineOf(content, first), `has a Kafka key, but no key shows that it is for the producer of ${title}`);
+  const functions = entries.find((entry) => keyOf(entry).endsWith('function.definition'));
+  const isBound = (name: string): boolean => content.includes(`${name.trim()}-`);
+  if (functions !== undefined && content.includes('stream') && !functions.value.split(';').every(isBound))
+    return doubtAt(lineOf(content, functions), 'names a function whose bindings the text does not show');
   const foreign = entries.find((entry) => {
     const key = keyOf(entry);
     const isOwn = key.split('.').some((word) => root.test(word)) || accounted.has(entry);
-    return /bootstrap\.?(?:servers?|address)$|kafka\.(?:.*\.)?producers?\./.test(key) && (isUnconfirmed || !isOwn);
+    return /bootstrap\.?(?:servers?|address)$|kafka\.(?:.*\.)?producers?\./.test(key) && !isOwn;
   });
   const predicate = `has a Kafka key that may belong to the application’s own producer, and not to that of ${title}`;
   return foreign === undefined ? null : doubtAt(lineOf(content, foreign), predicate);
@@ -99,7 +105,7 @@ export function findForeignKey(
   settings: readonly SourceSetting[],
 ): Doubt | null {
   const names = listNames(library);
-  const isForProducer = settings.length > 0 || own.some(({ written }) => /\bserializer$/.test(written));
+  const isForProducer = own.some(({ written }) => producerName.test(written));
   const isKnown = (name: string): boolean => {
     const key = splitIntoWords(name).join('.');
     if (consumerName.test(key)) return isForProducer;

@@ -23,6 +23,8 @@ export type Framework = {
   readonly channelParent?: RegExp;
   /** Matches the `key=value` of a form that the rules do not cover, which therefore has no verdict. */
   readonly declined?: RegExp;
+  /** Matches a key that must be present for Safe, if other programs than this producer share the marker. */
+  readonly evidence?: RegExp;
   /** True if the dotted keys below the root are not nested in JSON and YAML. */
   readonly hasFlatKeys?: true;
   /** A later rule overrides an earlier one. */
@@ -58,8 +60,9 @@ const connect = (marker: RegExp, scope: string, assumption: string): Framework =
   title: 'Kafka Connect',
   marker,
   root: /^(?:config|connect)$/,
-  // A sink connector has no producer for its records, and exactly-once support replaces the defaults.
-  declined: /exactly\.once\.(?:source\.)?support=(?!disabled)|class=.*Sink|^(?:config\.)?topics(?:\.regex)?=/,
+  // A sink connector has no producer for its records. Exactly-once support and Debezium Server replace the defaults.
+  declined:
+    /exactly\.once\.(?:source\.)?support=(?!disabled)|class=.*Sink|^debezium\.|^(?:config\.)?topics(?:\.regex)?=/,
   hasFlatKeys: true,
   rules: [{ scope: new RegExp(String.raw`^(?:config\.|connect\.)?${scope}\.(?!override)`) }],
   defaults: [
@@ -74,7 +77,8 @@ const connect = (marker: RegExp, scope: string, assumption: string): Framework =
 export const frameworks: readonly Framework[] = [
   {
     title: 'Spring Cloud Stream',
-    marker: /(?:^|\.)spring\.cloud\.stream\./,
+    // Spring Cloud Bus sends through a binding.
+    marker: /(?:^|\.)spring\.cloud\.(?:stream|bus)\./,
     root: /^spring$/,
     channel:
       /^spring\.cloud\.stream\.(?:kafka\.)?bindings\.(.+?\.out\.\d+|.+?(?=\.producer\.)|(?!.*(?:\bin\.\d|input\.)).+(?=\.destination$))/,
@@ -104,6 +108,8 @@ export const frameworks: readonly Framework[] = [
     title: 'Spring Boot',
     marker: /(?:^|\.)spring\.kafka\./,
     root: /^spring$/,
+    // Spring Cloud Stream takes its address from the same key, but has other defaults.
+    evidence: /spring\.kafka\.(?:producer|template|properties\.(?:acks|enable\.idempotence))/,
     rules: springRules,
     defaults: [],
     assumptions: [],
@@ -141,6 +147,8 @@ export const frameworks: readonly Framework[] = [
     title: 'Micronaut',
     marker: /^micronaut\.|^kafka\.producers\./,
     root: /^kafka$/,
+    // Applications often invent the key `kafka.producers` for themselves.
+    evidence: /^micronaut\./,
     channelParent: /^kafka\.producers\./,
     declined: /^kafka\.streams\./,
     rules: [{ scope: /^kafka\.(?!consumers?\.|producer\.)/ }, { scope: /^kafka\.producers\.(.+?)\./ }],

@@ -176,6 +176,8 @@ const kafkaPython: Library = {
     send_buffer_bytes reconnect_backoff_ms reconnect_backoff_max_ms security_protocol`),
   rejectsUnknownNames: true,
   idempotentInFlightMax: 5,
+  // Most programs still use version 2, in which the same code can lose records.
+  condition: 'kafka-python is version 3.0 or later',
   assumptions: ['kafka-python before 3.0 defaults to acks=1 without idempotence.'],
   notImitated: [],
   applyRules({ values, isGiven, imply, rejectIf }) {

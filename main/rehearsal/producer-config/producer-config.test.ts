@@ -268,8 +268,8 @@ test.each([
   });
 });
 
-test('reports that only defaults were judged if the text has only a consumer', () => {
-  expect(check('spring.kafka.consumer.group-id=a\nspring.kafka.consumer.properties.retries=0').summary).toMatch(
+test('reports that only defaults were judged if the producer has no delivery settings', () => {
+  expect(check('spring.kafka.producer.client-id=a\nspring.kafka.consumer.properties.retries=0').summary).toMatch(
     /^No acknowledged record is lost.*only the defaults were judged/,
   );
 });
@@ -346,13 +346,21 @@ describe('Safe needs a recognized owner and an account of the whole text', () =>
     ['librdkafka', 1, "new Kafka.Producer({ 'enable.idempotence': true, retries: 0 });"],
     ['librdkafka', 2, 'if (isDurable) {\nconf.set("enable.idempotence", "true");\n}'],
     ['java', 2, 'bootstrap.servers=a:1\ngroup.id=billing\nkey.deserializer=a.B'],
+    ['java', 2, 'request.timeout.ms=60000\ngroup.id=billing'],
+    ['java', 1, 'debezium.source.connector.class=a.Source'],
+    ['java', 1, 'spring.kafka.bootstrap-servers=a:1\nspring.kafka.consumer.group-id=a'],
+    ['java', 6, javaClass('props.put(Keys.DURABILITY_CONFIG, "1");')],
+    ['java', 2, `${streamBinding}spring.cloud.function.definition=audit`],
+    ['librdkafka', 2, "conf = {'enable.idempotence': True}\nconf = {}\nProducer(conf)"],
+    ['librdkafka', 3, "conf = {}\nProducer(conf)\nconf['enable.idempotence'] = True"],
+    ['kafka-python', 1, 'KafkaProducer(api_version=(0, 10))'],
     ['java', 1, 'clusters=a,b\na.bootstrap.servers=a:1'],
     ['java', 1, 'kafka.bootstrap.servers=a:1'],
-    ['java', 3, 'spring:\n  config:\n    import: classpath:producer.yml\n  kafka:\n    client-id: a'],
-    ['java', 2, 'spring.kafka.client-id=a\nspring.profiles.active=prod'],
+    ['java', 3, 'spring:\n  config:\n    import: classpath:producer.yml\n  kafka:\n    producer.client-id: a'],
+    ['java', 2, 'spring.kafka.producer.client-id=a\nspring.profiles.active=prod'],
     ['java', 2, 'spring.kafka.client-id=a\nspring.kafka.streams.properties.acks=1'],
-    ['java', 2, 'SPRING_KAFKA_CLIENT_ID=a\nJAVA_OPTS=-Dspring.kafka.producer.acks=1'],
-    ['java', 3, 'spring.kafka.acks=1\n#---\nspring.config.activate.on-cloud-platform=kubernetes'],
+    ['java', 2, 'SPRING_KAFKA_PRODUCER_CLIENT_ID=a\nJAVA_OPTS=-Dspring.kafka.producer.acks=1'],
+    ['java', 3, 'spring.kafka.producer.acks=all\n#---\nspring.config.activate.on-cloud-platform=kubernetes'],
     ['java', 2, `${streamBinding}spring.cloud.stream.kafka.binder.transaction.transaction-id-prefix=tx-`],
     ['java', 2, `${streamBinding}spring.cloud.stream.binders.a.environment.spring.kafka.producer.retries=0`],
     ['java', 1, 'spring.cloud.stream.kafka.streams.binder.application-id=totals'],
@@ -383,6 +391,11 @@ describe('Safe needs a recognized owner and an account of the whole text', () =>
     expect(check(text, library).verdict).toBe('safe');
   });
 
+  test.each(['kgo.NewClient(kgo.ConsumeTopics("orders"))', 'spring.kafka.embedded.topics=orders'])(
+    'a text without a producer has no verdict: %s',
+    (text) => expect(check(text).verdict).toBe('unknown'),
+  );
+
   test('a chosen library does not override the library that the text names', () => {
     expect(check("from confluent_kafka import Producer\nProducer({'acks': 'all'})", 'java').verdict).toBe('unknown');
   });
@@ -399,6 +412,7 @@ const unsafeTexts: readonly (readonly [ProducerLibrary, string, readonly string[
   ['java', 'connector.class=a.Source\nschema.history.internal.producer.enable.idempotence=true', ['duplicates']],
   ['java', 'kafka:\n  producers:\n    default:\n      retries: 0', ['failed-sends']],
   ['java', 'kafka.enable.idempotence=false\nkafka.producers.new-orders.acks=all', ['duplicates', 'reordering']],
+  ['java', 'spring.kafka.producer.client-id=a\nspring.cloud.bus.enabled=true', ['loss', 'duplicates', 'reordering']],
   ['java', '%prod.kafka.bootstrap.servers=a:1', ['loss', 'duplicates', 'reordering']],
   ['java', 'spring.kafka.producer.properties:\n  enable.idempotence: off', ['duplicates', 'reordering']],
 ];

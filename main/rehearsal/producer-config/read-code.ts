@@ -25,6 +25,7 @@ const stringOrName = new RegExp(String.raw`${stringLiteral}|[A-Za-z_$][\w$.]*`, 
 const wholeString = /^(["'`])(?:(?!\1).)*\1$/;
 
 const expressionLengthMax = 200;
+const mentionsMax = 100;
 
 /** Blanks the arguments of consumers and admin clients, which share names such as `retries` with producers. */
 function blankOtherClients(code: string): string {
@@ -208,6 +209,7 @@ export function readCode(library: ProducerLibrary, text: string): ProducerSource
   const unread = findMentions(whole.replaceAll(/^import .*/gm, (line) => ' '.repeat(line.length)))
     .filter(({ index }) => code[index] !== ' ' || trace.reaches(index))
     .filter(({ index }) => !read.some((each) => each.index <= index && index < each.end))
+    .slice(0, mentionsMax)
     .map(({ index, 0: word }) => unreadMention(lineAt(whole, index), word, settings));
   const doubts: readonly Doubt[] = [...unread, ...trace.doubts];
   const doubt = doubts.find(({ hidesDefaults }) => hidesDefaults) ?? doubts[0] ?? null;

@@ -322,7 +322,13 @@ export function readFile(library: ProducerLibrary, given: string): readonly Prod
       }
       const doubts = [
         framework === undefined
-          ? findForeignKey(library, content, all, own, producer.settings)
+          ? findForeignKey(
+              library,
+              content,
+              all,
+              own.filter(({ entry }) => !otherClientKey.test(keyOf(entry))),
+              producer.settings,
+            )
           : findOtherOwner(framework, content, entries, accounted),
         findUnreadEntry(content, all, accounted, producer.settings, [...byProfile.keys()]),
         skipped,
