@@ -106,3 +106,21 @@ steps:
   - wait: { consumed: { by: sink, more: 30 }, within: 20s }`);
   expect(verdict.measures['skipped']).toBeGreaterThan(0);
 });
+
+test('a power loss is not blamed on an earlier failure, and the records at reused offsets are not read again', async () => {
+  const { verdict } = await simulate(`
+topics: { pay: { partitions: 1 } }
+producers: { shop: { topic: pay, rate: 40 } }
+groups: { bill: { topic: pay } }
+steps:
+  - wait: 1s
+  - failRequests: { of: leader of pay-0, api: Produce, code: NOT_ENOUGH_REPLICAS, count: 2 }
+  - wait: 2s
+  - powerOff: [broker 1, broker 2, broker 3]
+  - start: [broker 1, broker 2, broker 3]
+  - wait: { writesResume: shop }
+  - wait: 2s`);
+  expect(verdict.measures['lost']).toBeGreaterThan(100);
+  expect(verdict.episodes?.[0]?.clients.flatMap(({ lost }) => lost?.count ?? [])).toEqual([]);
+  expect(verdict.measures['deliveredAgain']).toBe(0);
+});

@@ -5,6 +5,7 @@ import { stallMsMin } from '../../core/pauses.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { OffsetSet } from './offset-set.ts';
+import { ReadProgress } from './read-progress.ts';
 import { GroupMember } from './group-member.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 
@@ -76,8 +77,7 @@ export class ConsumerGroupWorkload {
   #unownedMs = 0;
   #sampledMs = 0;
   #sampledCount = 0;
-  /** For each partition, the highest processed offset plus one. A record with a lower offset counts as a redelivery. */
-  readonly #firstUnread = new Map<number, number>();
+  readonly #readProgress = new ReadProgress();
 
   constructor(options: ConsumerGroupWorkloadOptions) {
     this.#options = options;
@@ -157,7 +157,11 @@ export class ConsumerGroupWorkload {
       ...this.#options,
       name,
       owns: (partitions, generation) => this.#onAssignment(member, partitions, generation),
-      read: (partition, offsets, position, highWatermark) => this.#onRead(partition, offsets, position, highWatermark),
+      read: (partition, offsets, position, highWatermark, epochAt) => {
+        for (const offset of offsets)
+          if (this.#readProgress.add(partition, offset, epochAt?.(offset) ?? null)) this.#redeliveredCount += 1;
+        this.#onRead(partition, offsets, position, highWatermark);
+      },
       fetched: (brokerId, bytes) => this.fetchedBytes.set(brokerId, (this.fetchedBytes.get(brokerId) ?? 0) + bytes),
       working: (durationMs) => this.#onWork(name, durationMs),
       workPerRecordMs: () => this.#workPerRecordMs,
@@ -359,14 +363,10 @@ export class ConsumerGroupWorkload {
     const progress = this.#progress(partition);
     progress.highWatermark = Math.max(progress.highWatermark, highWatermark);
     progress.nextOffset = Math.max(progress.nextOffset, position);
-    const firstUnread = this.#firstUnread.get(partition) ?? 0;
-    for (const offset of offsets) if (offset < firstUnread) this.#redeliveredCount += 1;
-    const last = offsets.at(-1);
-    if (last !== undefined) {
+    if (offsets.length > 0) {
       const done = this.#processedOffsets.get(partition) ?? new OffsetSet();
       this.#processedOffsets.set(partition, done);
       for (const offset of offsets) done.add(offset);
-      this.#firstUnread.set(partition, Math.max(firstUnread, last + 1));
       this.#consumed += offsets.length;
       this.#endGap(partition, progress, nowMs);
       progress.lastReadMs = nowMs;

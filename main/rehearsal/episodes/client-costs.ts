@@ -37,11 +37,15 @@ export function findEpisodeOfPause(episodes: readonly Period[], pause: Period): 
   return episodes.findLastIndex((each) => each.fromMs <= pause.fromMs && pause.fromMs <= endOf(each) + aftermathMs);
 }
 
-/** Returns the cost of each episode to one client. */
+/**
+ * Returns the cost of each episode to one client. `rollbacksMs` are the times of the power losses and unclean elections,
+ * which can also remove records from before their own episode.
+ */
 export function attributeCosts(
   episodes: readonly Period[],
   { client, activity, pauses, lost, repeated }: ClientEvidence,
   nowMs: number,
+  rollbacksMs: readonly number[] = [],
 ): readonly ClientCost[] {
   const longest: (ClientPause | null)[] = episodes.map(() => null);
   const continued = new Set<ClientPause>();
@@ -62,7 +66,15 @@ export function attributeCosts(
       }
     }
   }
-  const [lostLists, repeatedLists] = [attributeRecords(episodes, lost), attributeRecords(episodes, repeated)];
+  // A lost record does not show whether its own episode or such a later one removed it.
+  const latestEndMs = endOf(
+    episodes.findLast((each) => rollbacksMs.some((atMs) => atMs > endOf(each))) ?? { fromMs: 0, toMs: -Infinity },
+  );
+  const isAmbiguous = activity === 'writes' && lost?.some(({ atMs }) => (atMs ?? Infinity) <= latestEndMs) === true;
+  const [lostLists, repeatedLists] = [
+    attributeRecords(episodes, isAmbiguous ? null : lost),
+    attributeRecords(episodes, repeated),
+  ];
   return longest.map((pause, index) => ({
     client,
     activity,

@@ -75,7 +75,11 @@ export function findEpisodes(given: EpisodeInput): readonly Episode[] {
     ],
     clients,
   );
-  const costs = clients.map((client) => attributeCosts(periods, client, nowMs));
+  const rollbacksMs = [
+    ...failures.flatMap(({ subject, atMs }) => (subject.kind === 'powerLost' ? atMs : [])),
+    ...elections.flatMap(({ isUnclean, decidedAtMs }) => (isUnclean ? decidedAtMs : [])),
+  ];
+  const costs = clients.map((client) => attributeCosts(periods, client, nowMs, rollbacksMs));
   const controllerIds = findControllerIds(input);
   const episodes = periods.map((period, index): Episode => {
     const isInside = (atMs: number): boolean => atMs >= period.fromMs && atMs <= endOf(period);

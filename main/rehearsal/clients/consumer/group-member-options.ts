@@ -22,9 +22,16 @@ export type GroupMemberOptions = {
   owns(partitions: readonly number[], generation: number): void;
   /**
    * Reports the offsets of processed records. `position` is the next offset to process. It can be more than one past
-   * the last offset, for example if control records or aborted records were skipped.
+   * the last offset, for example if control records or aborted records were skipped. `epochAt` returns a record's
+   * leader epoch, if it is known.
    */
-  read(partition: number, offsets: readonly number[], position: number, highWatermark: number): void;
+  read(
+    partition: number,
+    offsets: readonly number[],
+    position: number,
+    highWatermark: number,
+    epochAt?: (offset: number) => number | null,
+  ): void;
   /** Reports the size of the record batches in a fetch response, as soon as it arrives. */
   fetched(brokerId: number, bytes: number): void;
   /** Reports that the member is about to spend this long on processing records. */

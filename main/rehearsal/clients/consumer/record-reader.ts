@@ -190,7 +190,7 @@ export class ConsumerPollLoop {
       assignment.setPosition(partition, position);
       const named = slice.flatMap((offset) => namesByOffset.get(offset) ?? []);
       history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: named });
-      read(partition, slice, position, highWatermark);
+      read(partition, slice, position, highWatermark, (offset) => namesByOffset.get(offset)?.leaderEpoch ?? null);
     }
   }
 

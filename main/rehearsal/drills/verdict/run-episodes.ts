@@ -1,5 +1,6 @@
 // Collects the observations of a drill's clients, and derives the run's episodes from them and from the journal.
 
+import { ReadProgress } from '../../clients/read-progress.ts';
 import type { ClientOutage } from '../../../contract/drill-views.ts';
 import type { ClientActivity, Episode } from '../../../contract/episode-views.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
@@ -138,22 +139,17 @@ function programRecords(name: string, { clients, startedWallMs = 0 }: DrillVerdi
   return { lost: list(lost), repeated: list(twice) };
 }
 
-/** Returns the records that a group read at or below an offset that it had already read. */
 function redeliveredRecords(groupId: string, { clients, originMs }: DrillVerdictInput): readonly AffectedRecord[] {
-  const highestOffsets = new Map<number, number>();
+  const progress = new ReadProgress();
   const lastReadsMs = new Map<number, number>();
   const repeated: AffectedRecord[] = [];
   for (const event of clients.history) {
     if (event.type !== 'read' || event.group !== groupId) continue;
-    const highest = highestOffsets.get(event.partition) ?? -1;
     // The failure came between the first read and the second, so date the repeat by the last read of new records.
     const atMs = lastReadsMs.get(event.partition) ?? 0;
-    for (const { producer, number, offset } of event.records) {
-      if (offset <= highest) repeated.push({ id: `${producer}#${number}`, atMs });
-      else {
-        highestOffsets.set(event.partition, offset);
-        lastReadsMs.set(event.partition, event.atMs - originMs);
-      }
+    for (const { producer, number, offset, leaderEpoch } of event.records) {
+      if (progress.add(event.partition, offset, leaderEpoch)) repeated.push({ id: `${producer}#${number}`, atMs });
+      else lastReadsMs.set(event.partition, event.atMs - originMs);
     }
   }
   return repeated;
