@@ -455,3 +455,11 @@ test('the costs are incomplete once there are more producers than the account fo
   send(200, 1, { clientId: 'one-more', sent: [refusal([1], 200)] });
   expect(costs().isComplete).toBe(false);
 });
+
+test('a block is only an upper bound once no broker has seen the producer wait for a while', () => {
+  const { at, down, report, writeSteadily } = setUp({ isFrozen: true });
+  writeSteadily();
+  report(1400, 1, { sent: [{ kind: 'waiting', createdWallMs: 1100 }] });
+  down.add(1);
+  expect([at(2000)?.isBlockAssumed, at(30_000)?.isBlockAssumed]).toEqual([undefined, true]);
+});

@@ -43,7 +43,7 @@ export class PartitionLedger {
   readonly #doubts = new Map<string, Receipt>();
   readonly #tails = new Map<string, TailBatch>();
   /** The part of the log that has been read. It belongs to the log of `term`. */
-  #scan: { readonly from: number; to: number; term: Term; batches: StoredBatch[] } | null = null;
+  #scan: { from: number; to: number; term: Term; batches: StoredBatch[] } | null = null;
   readonly #read: ReadLog;
 
   constructor(read: ReadLog) {
@@ -135,6 +135,8 @@ export class PartitionLedger {
         this.#releasedEnd = Math.max(this.#releasedEnd, receipt.to);
     }
     this.#receipts = this.#receipts.filter(({ lastMs }) => lastMs >= beforeMs);
+    // A batch without its receipt would count as a write that was never acknowledged.
+    if (this.#scan !== null) this.#scan.batches = this.#scan.batches.filter(({ to }) => to > this.#releasedEnd);
     for (const [key, { lastMs }] of this.#doubts) if (lastMs < beforeMs) this.#doubts.delete(key);
     for (const [key, { atMs }] of this.#tails) if (atMs < beforeMs) this.#tails.delete(key);
     for (const [key, { atMs }] of this.writers) if (atMs < beforeMs) this.writers.delete(key);
@@ -208,6 +210,7 @@ export class PartitionLedger {
     if (scan.term !== term) {
       const end = findCommonEnd(scan.term, term);
       scan.batches = scan.batches.filter(({ to }) => to <= end);
+      scan.from = Math.min(scan.from, end);
       scan.to = Math.min(scan.to, end);
       scan.term = term;
     }

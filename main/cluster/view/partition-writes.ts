@@ -200,7 +200,8 @@ export class PartitionWrites {
     if (isOpen) {
       const last = waits.at(-1);
       const fromMs = waits.reduce((least, each) => Math.min(least, each.fromMs), nowMs);
-      const isProven = last !== undefined && isSeen(last);
+      // The producer may have given up or exited since a broker last saw it wait.
+      const isProven = last !== undefined && isSeen(last) && nowMs - last.toMs <= errorRetryMs;
       return (isProven ? exactly : upTo)(
         Math.max(0, Math.round(nowMs - (isProven ? fromMs : Math.min(fromMs, loss?.atMs ?? nowMs)))),
       );

@@ -80,10 +80,12 @@ export function describeEpisodeResult(
   const { episode, lost, clients } = facts;
   const causes = listCauses(episode.failures);
   const otherCause = isReassignment ? 'a reassignment removed a leader' : 'a leader changed';
+  const unclean = (episode.uncleanElections ?? 0) > 0 ? ', with an unclean election' : '';
   const retried = clients.reduce((sum, each) => sum + (each.retried ?? 0), 0);
   const sentences = [
     ...(causes.length > 0 ? causes : [otherCause]).map((cause) => `${capitalize(cause)}.`),
     ...describeTakeover(episode),
+    ...(unclean === '' ? [] : ['A replica that was out of sync became a leader.']),
     ...(errors.length > 0 ? [`Producers got ${formatList(errors)}.`] : []),
     ...(retried > 0 ? [`${plural(retried, 'write')} succeeded in a retry after an error.`] : []),
     ...listOutcomes(facts),
@@ -99,7 +101,7 @@ export function describeEpisodeResult(
   ];
   const name = (text: string): string => nameControllers(text, episode.controllerIds);
   return {
-    summary: name(writeHeadline(facts, joinCauses(causes) || otherCause)),
+    summary: name(writeHeadline(facts, (joinCauses(causes) || otherCause) + unclean)),
     sentences: sentences.map(name),
     caveat: caveats.filter((text) => text !== '').join(' '),
     hasLoss: lost.least > 0,

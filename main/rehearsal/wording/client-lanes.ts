@@ -92,7 +92,7 @@ function describeResultLane(client: ClientResult, isFinal: boolean, hasStarts: b
     pauses: pauseMs ? [{ fromMs: hasStarts ? pauseStartMs : 0, durationMs: pauseMs, bound }] : [],
     paused: formatPause(pauseMs, boundMarks[bound]),
     loss: lost === null ? '' : (formatCounted(lost, 'lost')[0] ?? formatLoss(0)),
-    hasLoss: (lost?.least ?? 0) > 0,
+    hasLoss: (lost?.most ?? lost?.least ?? 0) > 0,
     effects: [...formatCounted(duplicated, 'duplicated'), ...(role === 'workload' ? records : requests)],
     unknowns: [
       ...(pauseMs === null ? ['no broker could see whether the client waited'] : []),

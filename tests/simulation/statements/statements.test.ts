@@ -107,3 +107,13 @@ test(
   },
   timeoutMs,
 );
+
+test(
+  'a power loss after failed responses is still counted exactly',
+  async () => {
+    const power: Failure = { kind: 'power', brokerIds: [1, 2, 3], afterMs: 2000, forMs: 1000 };
+    const { rows, truths } = await run([failResponses, power], { acks: 1 });
+    expect(rows[0]?.lost?.least).toBeGreaterThanOrEqual(Math.max(20, (truths[0]?.lost ?? 0) - 1));
+  },
+  timeoutMs,
+);
