@@ -51,7 +51,7 @@ export const conditions = {
 };
 
 export const moments = {
-  kill: 'SIGKILL before the broker gets the request, or before the program gets the response; then a restart',
+  kill: 'SIGKILL before the broker gets the request, or before the program gets the response; then a restart. Before Produce, writes are first held for 12 s or more',
   term: 'SIGTERM while the request is in flight, and SIGKILL after 30 s; then a restart',
   drop: 'the request or the response is dropped and its connection closed',
   refuse: 'every write fails for 12 s',

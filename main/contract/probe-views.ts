@@ -64,6 +64,10 @@ export type ProbeMoment = {
   readonly isCovered?: boolean;
 };
 
+/** Whether the program's writes are held back before this kill, so that its saved progress can overtake them. */
+export const isKillBeforeWrite = ({ disturbance, api, when }: ProbeMoment): boolean =>
+  disturbance === 'kill' && api === 'Produce' && when === 'before';
+
 /** A second fault, which hits the program's next request to `api` while it recovers from the first. */
 export type RecoveryFault = {
   readonly api: string;

@@ -57,6 +57,8 @@ const sqlite = ['--in', 'orders', '--check', `python3 '${join(programsDirectory,
 const byOrderId = [...topics, '--match', 'value.orderId'];
 const postgres = ['--in', 'orders', '--check', `psql -XAtc 'select order_id from invoices'`];
 const outbox = ['--out', 'invoices', '--send', `psql -XAtc "insert into outbox values ('{id}')"`];
+const insertRow = `python3 -c "import sqlite3, sys; sqlite3.connect('outbox.db', isolation_level=None).execute('insert into outbox(id) values(?)', sys.argv[1:])" {id}`;
+const sqliteOutbox = ['--out', 'events', '--send', insertRow];
 const http = [
   '--out',
   'invoices',
@@ -131,6 +133,21 @@ const pythonServices: readonly ProbedService[] = [
   weak('confluent-before', ['confluent-kafka', 'before'], 'commits, then writes', commitsFirst('confluent-after')),
   weak('confluent-unchecked', ['confluent-kafka', 'unchecked'], 'flushes, but ignores delivery errors', {
     fixedBy: 'confluent-after',
+  }),
+  weak(
+    'pool-weak',
+    ['pool', 'weak'],
+    'commits past records that other workers still handle',
+    commitsFirst('pool-sound'),
+  ),
+  sound('pool-sound', ['pool', 'sound'], 'commits up to the oldest unfinished record of its workers'),
+  weak('relay-weak', ['relay', 'weak'], 'marks outbox rows as sent when flush(5) times out', {
+    options: sqliteOutbox,
+    fixedBy: 'relay-sound',
+    cause: 'confirms-first',
+  }),
+  sound('relay-sound', ['relay', 'sound'], 'marks outbox rows as sent once they are flushed', {
+    options: sqliteOutbox,
   }),
   sound('confluent-after', ['confluent-kafka', 'after'], 'checks the delivery, then commits'),
   weak('kafka-python-before', ['kafka-python', 'before'], 'commits, then writes', commitsFirst('kafka-python-after')),

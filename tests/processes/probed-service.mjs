@@ -2,7 +2,7 @@
 // defect.
 //
 // Usage: probed-service.mjs BOOTSTRAP commits-first|writes-first|transactions|swallows-errors|hangs|stalls|
-// gives-up|rewinds
+// gives-up|rewinds|pool|ordered-pool
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
@@ -10,7 +10,7 @@ import { Kafka, logLevel } from 'kafkajs';
 const [, , bootstrap = '', variant = ''] = process.argv;
 const kafka = new Kafka({ clientId: 'billing', brokers: bootstrap.split(','), logLevel: logLevel.ERROR });
 const isExact = variant === 'transactions' || variant === 'hangs';
-const plainSettings = variant === 'gives-up' ? { retry: { retries: 0 } } : { idempotent: true };
+const plainSettings = variant === 'gives-up' ? { retry: { retries: 0 } } : { idempotent: !variant.endsWith('pool') };
 const producer = kafka.producer(
   isExact ? { transactionalId: 'billing', idempotent: true, maxInFlightRequests: 1 } : plainSettings,
 );
@@ -29,7 +29,33 @@ async function write(message) {
   hasWritten = true;
 }
 
+const offsetsInProgress = new Set();
+const nextOffsets = new Map();
+const commitTimers = new Map();
+
+/** Handles records concurrently. `pool` commits a finished record even if an earlier one is still in progress. */
+function startWorker({ topic, partition, message }) {
+  const entry = { partition, offset: Number(message.offset) };
+  offsetsInProgress.add(entry);
+  void pause(entry.offset % 3 === 0 ? 30 : 0)
+    .then(() => write(message))
+    .then(() => {
+      offsetsInProgress.delete(entry);
+      const open = [...offsetsInProgress].filter((each) => each.partition === partition).map(({ offset }) => offset);
+      nextOffsets.set(partition, Math.max(nextOffsets.get(partition) ?? 0, entry.offset + 1));
+      const offset = Math.min(nextOffsets.get(partition), ...(variant === 'pool' ? [] : open));
+      // Only the last record of a burst commits, late enough that no commit is early without a fault.
+      clearTimeout(commitTimers.get(partition));
+      const commit = () =>
+        consumer.commitOffsets([{ topic, partition, offset: String(offset) }]).catch(() => undefined);
+      commitTimers.set(partition, setTimeout(commit, 100));
+    })
+    .catch(() => process.exit(1));
+}
+
 const handlersByVariant = {
+  pool: async (delivery) => startWorker(delivery),
+  'ordered-pool': async (delivery) => startWorker(delivery),
   'commits-first': async ({ topic, partition, message }) => {
     await consumer.commitOffsets([{ topic, partition, offset: String(Number(message.offset) + 1) }]);
     await write(message);
@@ -92,5 +118,5 @@ await consumer.subscribe({ topic: 'orders', fromBeginning: true });
 await consumer.run(
   isExact
     ? { autoCommit: false, eachBatch: inTransaction }
-    : { autoCommit: variant !== 'commits-first', eachMessage: handlersByVariant[variant] },
+    : { autoCommit: !/commits-first|pool/.test(variant), eachMessage: handlersByVariant[variant] },
 );

@@ -39,6 +39,8 @@ export type TestedProgramTraits = {
   readonly onlyProduces: boolean;
   /** True if the program resumes from positions of its own, so that advice about commits does not apply. */
   readonly keepsOwnPositions?: boolean;
+  /** True if the program finishes records out of order, as a pool of workers does. */
+  readonly reorders?: boolean;
 };
 
 type Context = {
@@ -78,7 +80,9 @@ const engines = [
 
 type Library = (typeof libraries | typeof engines)[number][0];
 
-type AdviceByLibrary = Readonly<Partial<Record<Library | 'share' | 'external' | 'producer' | 'own', string>>> & {
+type AdviceByLibrary = Readonly<
+  Partial<Record<Library | 'share' | 'external' | 'producer' | 'own' | 'pool', string>>
+> & {
   readonly other: string;
 };
 
@@ -90,6 +94,7 @@ const flinkSinkAdvice =
 const commitOrderAdvice: AdviceByLibrary = {
   flink: flinkSinkAdvice,
   own: savePositionAdvice,
+  pool: 'With several workers, commit only up to the oldest unfinished record of each partition: an offset also covers all earlier records. A record is finished once its write is acknowledged. Turn automatic commits off, or let them commit only that offset.',
   share:
     'Set share.acknowledgement.mode=explicit, and call acknowledge() for a record only after its result is stored.',
   external:
@@ -104,7 +109,7 @@ const commitOrderAdvice: AdviceByLibrary = {
     'With the automatic commit, await producer.send() inside eachMessage. With autoCommit: false, call consumer.commitOffsets() only after the write.',
   java: 'Set enable.auto.commit=false, wait for the writes (producer.flush()), then call consumer.commitSync().',
   librdkafka:
-    'Set enable.auto.commit to false, call producer.flush(), then commit(asynchronous=False). Or set enable.auto.offset.store to false and store each offset once its result is delivered.',
+    'Set enable.auto.commit to false, call producer.flush(), then commit(asynchronous=False). Or set enable.auto.offset.store to false and store an offset once the results of that record and all earlier ones are delivered.',
   'kafka-python': 'Set enable_auto_commit=False, wait for the writes (producer.flush()), then call consumer.commit().',
   other:
     'Commit the offset only after the write is acknowledged. Turn automatic commits off if they can happen earlier. With several workers, commit only up to the oldest unfinished record.',
@@ -192,7 +197,7 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
     title: 'It commits before it writes',
     why:
       when === null
-        ? 'In the undisturbed run, the brokers received commits for records whose results did not exist yet. A crash in between loses those records.'
+        ? 'The brokers received commits for records whose results did not exist yet. A crash in between loses those records.'
         : `The offset of a record was committed before its result was written. ${toSentenceStart(when)}, so the result was never written, and the group does not read the record again.`,
     advice: selectAdvice(commitOrderAdvice, traits),
   }),
@@ -291,10 +296,8 @@ export function explainProgramFailure(
   return texts[cause](context);
 }
 
-function selectAdvice(
-  advice: AdviceByLibrary,
-  { hints, hasExternalSink, usesShareGroup, onlyProduces, keepsOwnPositions = false }: TestedProgramTraits,
-): string {
+function selectAdvice(advice: AdviceByLibrary, traits: TestedProgramTraits): string {
+  const { hints, hasExternalSink, usesShareGroup, onlyProduces, keepsOwnPositions = false, reorders = false } = traits;
   const text = hints.join(' ').toLowerCase();
   const [engine] = engines.find(([, pattern]) => pattern.test(text)) ?? [];
   const candidates = [
@@ -305,6 +308,7 @@ function selectAdvice(
     onlyProduces ? advice.producer : undefined,
     engine === undefined ? undefined : advice[engine],
     keepsOwnPositions ? advice.own : undefined,
+    reorders ? advice.pool : undefined,
     ...libraries.map(([library, pattern]) =>
       engine === undefined && pattern.test(text) ? advice[library] : undefined,
     ),

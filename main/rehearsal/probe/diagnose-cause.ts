@@ -11,8 +11,8 @@ import { explainProgramFailure, type ProgramFailureCause, type TestedProgramTrai
 
 export type ProgramFailureEvidence = {
   /**
-   * True if the program committed input offsets before it wrote their output. This is observed before any fault is
-   * injected. It is reset to false if the program later recovers a committed record after a crash.
+   * True if the program committed input offsets before it wrote their output. Every commit of the run is
+   * checked. It is reset to false if the program later recovers a committed record after a crash.
    */
   readonly commitsEarly: boolean;
   readonly commits: readonly ObservedCommit[];

@@ -65,9 +65,9 @@ export function needsAnotherAttempt(
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
   if (!isKillAfterCommit) return false;
-  // Keep trying, up to `attemptsMax` times, if the program writes its output outside Kafka and may commit too early. A
-  // kill lands between the commit and the write only by chance.
-  if ((context.isOrderOpen || context.commitsOnTimer) && context.producers.length === 0) return true;
+  // Keep trying, up to `attemptsMax` times, if the program has committed too early. Do so too if it may, and writes its
+  // output outside Kafka: such a write cannot be held, so a kill lands between the commit and the write only by chance.
+  if (context.isOrderOpen || (context.commitsOnTimer && context.producers.length === 0)) return true;
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }
 

@@ -3,6 +3,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import {
+  isKillBeforeWrite,
   waitsForRequest,
   type ApiUsageSummary,
   type DeliveryGuarantee,
@@ -15,11 +16,11 @@ import { explainWhyProgramNotReady, ProgramNotReadyError } from '../program/not-
 import { autoCommitDelayThresholdMs } from '../program/program-timeouts.ts';
 import { countsIds, type ProgramPlan } from '../program/program-plan.ts';
 import { ProgramUnderTest, type ProgramTestEnvironment } from '../program/program-under-test.ts';
-import type { ProducerSettings, RequestLog } from '../program/request-log.ts';
+import type { ProducerSettings } from '../program/request-log.ts';
 import { runFaultTrial } from '../program/fault-trial.ts';
 import type { FaultTrialResult } from '../program/trial-result.ts';
 import { describeInjectedFault, formatTimeLimit, matchesMomentFilter } from '../wording/probe-words.ts';
-import type { TestedProgramTraits } from './advice.ts';
+import { clientsOf, describeTraits } from './program-traits.ts';
 import { listAdvisoryMoments, toAdvisoryResult } from './advisory-moments.ts';
 import { describeTimeNeeded, estimateMomentsMs, suggestLimitMs } from './time-budget.ts';
 import { OpenTransactionAborter } from './open-transactions.ts';
@@ -108,6 +109,8 @@ export class ProbeRun {
    * possible if, for example, the program saves its input in a database before committing.
    */
   #recoversCommitted = false;
+  /** The number of finished trials when early commits were first seen. Only later kills can have tested them. */
+  #trialsBeforeEarlyCommits = 0;
 
   constructor(options: ProbeRunOptions) {
     const { world, plan, onOutput } = options;
@@ -188,7 +191,12 @@ export class ProbeRun {
       advisoryErrorsOf: (api) => errorsOf(api, listAdvisoryErrors),
     });
     const planned = listFaultsToInject({ ...selection, only });
-    this.#possibleMoments = [...listFaultsToInject(selection), ...advisory];
+    // Moments are compared by identity, so a planned moment must be the same object in both lists.
+    const plannedByName = new Map(planned.map((moment) => [describeInjectedFault(moment), moment]));
+    const possible = listFaultsToInject(selection).map(
+      (each) => plannedByName.get(describeInjectedFault(each)) ?? each,
+    );
+    this.#possibleMoments = [...possible, ...advisory];
     // Text that selects other moments, as in older scripts, selects no advisory one.
     this.#advisory = advisory.filter(
       (each) => only === null || (planned.length === 0 && matchesMomentFilter(each, only)),
@@ -260,8 +268,19 @@ export class ProbeRun {
           `the program did not resume after "${describeInjectedFault(moment)}", even when it was restarted`,
         );
       } else if (verifier?.failure) return;
+      if (!this.#isClosing) this.#compareCommits();
       this.#dropUnreachableMoments();
     }
+  }
+
+  /** Checks the commits of the latest trial. Once they show that the program commits early, a kill tests that next. */
+  #compareCommits(): void {
+    const { commitOrder, ledger, requestLog, keepsOwnPositions } = this.#program;
+    if (commitOrder.hasEarlyCommits || keepsOwnPositions) return;
+    commitOrder.compare(ledger.records, requestLog.commits);
+    if (!this.#isOrderOpen) return;
+    this.#trialsBeforeEarlyCommits = this.#trials.length;
+    for (const moment of this.#untriedOrderTest()) this.#search.runNext(moment);
   }
 
   async #runTrial(moment: ProbeMoment): Promise<readonly FaultTrialResult[]> {
@@ -405,12 +424,13 @@ export class ProbeRun {
    */
   get #orderTest(): ProbeMoment | undefined {
     const kills = this.#possibleMoments.filter(({ disturbance }) => disturbance === 'kill');
-    return kills.find(({ api, when }) => api === 'Produce' && when === 'before') ?? kills[0];
+    return kills.find(isKillBeforeWrite) ?? kills[0];
   }
 
   #untriedOrderTest(): readonly ProbeMoment[] {
     const moment = this.#orderTest;
-    return moment === undefined || this.#trials.some(({ result }) => result.moment === moment) ? [] : [moment];
+    const trials = this.#trials.slice(this.#trialsBeforeEarlyCommits);
+    return moment === undefined || trials.some(({ result }) => result.moment === moment) ? [] : [moment];
   }
 
   get #runsAlone(): boolean {
@@ -418,7 +438,7 @@ export class ProbeRun {
   }
 
   get #commitsEarly(): boolean {
-    return (this.#program.baseline?.earlyCommits.length ?? 0) > 0 && !this.#recoversCommitted;
+    return this.#program.commitOrder.hasEarlyCommits && !this.#recoversCommitted;
   }
 
   get #isOrderOpen(): boolean {
@@ -477,13 +497,7 @@ export class ProbeRun {
           },
     );
     const clients = clientsOf(requestLog, plan.command);
-    const traits: TestedProgramTraits = {
-      hints: [...clients, ...requestLog.clientIds, ...plan.command, ...this.#firstLines],
-      hasExternalSink: this.#program.ignoresIds ? requestLog.writes.size === 0 : plan.outputs.length === 0,
-      keepsOwnPositions: this.#program.keepsOwnPositions,
-      usesShareGroup: [...requestLog.groups.values()].includes('share'),
-      onlyProduces: plan.send !== null,
-    };
+    const traits = describeTraits(this.#program, this.#firstLines, this.#reorders);
     // Do not report early commits alone as a bug until the kill test `#orderTest` has run. A program can safely commit
     // offsets before writing its output if it saves its input elsewhere. Killing the program shows whether it does.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
@@ -551,19 +565,6 @@ export class ProbeRun {
   get #elapsedMs(): number {
     return this.#options.world.runtime.clock.monotonicMs() - this.#startedMs;
   }
-}
-
-/**
- * Returns the client libraries that identified themselves to the brokers. If none did, guesses one from a default
- * client id such as `aiokafka-0.12.0`, or else from the program's command line.
- */
-function clientsOf({ clients, clientIds }: RequestLog, command: readonly string[]): readonly string[] {
-  if (clients.length > 0) return clients;
-  const named = [...clientIds].flatMap((id) => /^(\S*kafka\S*)-(\d+\.\d+\.\d+)$/.exec(id)?.slice(1).join(' ') ?? []);
-  if (named.length > 0) return named;
-  const words = command.join(' ');
-  if (/\b(node|npm|npx|tsx|bun)\b/.test(words)) return ['kafkajs'];
-  return /\bpython/.test(words) ? ['kafka-python'] : [];
 }
 
 function messageOf(error: unknown): string {

@@ -49,7 +49,7 @@ function predictMs(
   const onceMs = (faultMs[disturbance] ?? 0) + restarts * startMs + settleMs + handlingMs + commitDelayMs;
   if (disturbance !== 'kill') return onceMs;
   if (api === 'Produce' && when === 'before' && keepsOwnPositions === true) return checkpointHoldsMs + 2 * onceMs;
-  if (api === 'Produce') return onceMs + (when === 'before' ? deriveProgramTimeouts(timings).overtakeMs : 0);
+  if (api === 'Produce') return onceMs + (when === 'before' ? deriveProgramTimeouts(timings).writeHoldMs : 0);
   return when === 'after' ? 2 * onceMs : onceMs;
 }
 

@@ -24,6 +24,8 @@ export type ProgramTimings = {
 /** An input record whose offset the program committed before it had written the record's output. */
 export type EarlyCommit = { readonly id: string; readonly committedMs: number; readonly aheadMs: number };
 
+type WrittenRecord = Pick<InputRecordWithOutput, 'id' | 'topic' | 'partition' | 'offset'> & { absentUntilMs: number };
+
 const controlsPerPattern = 4;
 /**
  * The tolerance for comparing a commit time with a record timestamp. Timestamps are rounded to milliseconds, and commit
@@ -34,7 +36,7 @@ const clockErrorMs = 2;
  * A problem is reported only if at least this many commits come before their output, or at least this many move the
  * offset backwards. A single such commit may be a measurement error on a busy machine.
  */
-const earlyCommitsMin = 2;
+export const earlyCommitsMin = 2;
 
 /**
  * Returns a sample of input records to resend, or none if all inputs produced the same output counts. Resending shows
@@ -105,18 +107,23 @@ export function measureProgramTimings(
  * `earlyCommitsMin` separate commits came early, because fewer may be a measurement error.
  */
 export function findCommitsBeforeOutput(
-  records: readonly (Pick<InputRecordWithOutput, 'id' | 'topic' | 'partition' | 'offset'> & {
-    absentUntilMs: number;
-  })[],
+  records: readonly WrittenRecord[],
   commits: readonly ObservedCommit[],
 ): readonly EarlyCommit[] {
-  const early = records.flatMap((record) => {
+  const early = listCommitsBeforeOutput(records, commits);
+  return new Set(early.map(({ committedMs }) => committedMs)).size >= earlyCommitsMin ? early : [];
+}
+
+export function listCommitsBeforeOutput(
+  records: readonly WrittenRecord[],
+  commits: readonly ObservedCommit[],
+): readonly EarlyCommit[] {
+  return records.flatMap((record) => {
     const commit = findFirstCommit(commits, record);
     if (commit === null || commit.isTransactional) return [];
     const aheadMs = record.absentUntilMs - commit.atMs;
     return aheadMs > clockErrorMs ? [{ id: record.id, committedMs: commit.atMs, aheadMs }] : [];
   });
-  return new Set(early.map(({ committedMs }) => committedMs)).size >= earlyCommitsMin ? early : [];
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault, Fault, MessagePart } from '../../core/faults.ts';
+import type { Condition } from './program-context.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import { followsAppend } from './survivable-errors.ts';
 
@@ -144,6 +145,25 @@ export async function awaitRequest(
   await program.pollUntil(() => isOver() || program.isConnected, startMs);
   await program.pollUntil(isOver, reachMs + program.timings.startMs);
   return hasArrived();
+}
+
+/** Holds the program's writes for `holdMs`, including its retries on new connections, or until it exits or `isOver`. */
+export async function keepHolding(
+  program: ProgramUnderTest,
+  holds: BrokerFaultSet,
+  holdMs: number,
+  isOver: Condition = () => false,
+): Promise<void> {
+  const { ended } = program.instances;
+  const renewed = new Set<string>();
+  await program.pollUntil(async () => {
+    for (const { id, fault, held } of holds.active) {
+      if (held === undefined || renewed.has(id)) continue;
+      renewed.add(id);
+      await holds.add(fault);
+    }
+    return program.instances.ended > ended || isOver();
+  }, holdMs);
 }
 
 export function buildHoldFault(brokerId: number, api: string, message: MessagePart): Fault {

@@ -1,11 +1,12 @@
 // Injects one fault into a user's program. For example, it waits for a chosen request and then kills the program or
 // drops the request. A process that the fault kills or freezes is restarted or resumed afterwards.
 
-import { isLogMomentKind, type ProbeMoment } from '../../contract/probe-views.ts';
+import { isKillBeforeWrite, isLogMomentKind, type ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
 import { addRequestFaults, awaitRequest, BrokerFaultSet, buildErrorFault, holdNextMessage } from './held-requests.ts';
 import { killAfterCheckpoint, restartAfterKill } from './kill-after-checkpoint.ts';
 import { moveRoleAway } from './move-leaders.ts';
+import { letCommitOvertakeWrite, mayCommitAhead } from './overtake-write.ts';
 import { formatProgramExit } from './program-instances.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import { removeLeader } from './remove-leader.ts';
@@ -88,8 +89,11 @@ export async function injectFaultIntoProgram(
     const inconclusiveReason = await (disturbance === 'rolling' ? restartBrokersInTurn : removeLeader)(program);
     return inconclusiveReason === null ? { atMs } : { atMs, inconclusiveReason };
   }
-  if (disturbance === 'kill' && api === 'Produce' && moment.when === 'before' && program.keepsOwnPositions) {
-    return killAfterCheckpoint(program);
+  if (isKillBeforeWrite(moment) && program.keepsOwnPositions) return killAfterCheckpoint(program);
+  const isAfterCommit = moment.when === 'after' && (api === 'OffsetCommit' || api === 'ShareAcknowledge');
+  if (disturbance === 'kill' && isAfterCommit && !isAtStart && mayCommitAhead(program)) {
+    const aimed = await killAfterEarlyCommit(program);
+    if (aimed !== null) return aimed;
   }
   const code = moment.code ?? chooseDefaultError(disturbance === 'fatal' ? 'fatal' : 'error', api);
   if (disturbance === 'fatal' || (disturbance === 'error' && second === null)) {
@@ -108,6 +112,7 @@ export async function injectFaultIntoProgram(
   }
   const atMs = caught.held.sinceWallMs;
   if (disturbance === 'kill') {
+    if (isKillBeforeWrite(moment)) await letCommitOvertakeWrite(program, holds, caught, program.timeouts.writeHoldMs);
     const killed = { atMs, exposed: await kill(program, moment, holds) };
     if (isAtStart || retries <= 0 || !(await wasRejected(program, moment, atMs))) return killed;
     if (!(await program.awaitNewResults())) return killed;
@@ -159,29 +164,30 @@ export async function injectFaultIntoProgram(
   }
 }
 
+/** Kills the program after a commit that is ahead of a held write. Returns null if it made no such commit. */
+async function killAfterEarlyCommit(program: ProgramUnderTest): Promise<InjectedFault | null> {
+  const holds = new BrokerFaultSet(program);
+  const beforeWrite = { disturbance: 'kill', api: 'Produce', when: 'before' } as const;
+  const caught = await holdNextMessage(program, holds, beforeWrite, false);
+  if (caught !== null && (await letCommitOvertakeWrite(program, holds, caught, program.timeouts.overtakeMs))) {
+    return { atMs: program.world.runtime.clock.wallMs(), exposed: await kill(program, beforeWrite, holds) };
+  }
+  await holds.end('deliver');
+  return null;
+}
+
 async function kill(
   program: ProgramUnderTest,
-  { api, when }: ProbeMoment,
+  { when }: ProbeMoment,
   holds: BrokerFaultSet,
 ): Promise<readonly InputRecord[]> {
   const { ledger, committedOffsets } = program;
-  const findExposed = (): readonly InputRecord[] => ledger.findExposed();
-  if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
-    // The brokers are delaying the program's Produce requests. Wait until the program commits past an input record
-    // whose output is still missing. Killing the program then loses that record.
-    //
-    // A record also has no output if the program filters it out. `filtered` counts such records that are already
-    // committed, so that they do not end the wait.
-    await committedOffsets.refresh();
-    const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
-    await program.pollUntil(() => findExposed().length > filtered, program.timeouts.overtakeMs);
-  }
   await program.instances.kill();
   // The broker is holding the program's request or the response to it. If `when` is 'before', drop the request, so that
   // the program appears to have died before sending it.
   await holds.end(when === 'before' ? 'drop' : 'deliver');
   await committedOffsets.refresh();
-  const exposed = findExposed();
+  const exposed = ledger.findExposed();
   await restartAfterKill(program);
   return exposed;
 }

@@ -12,7 +12,7 @@ import {
   type HoldRound,
 } from './checkpoint-evidence.ts';
 import { isBelow, type OffsetsByPartition } from './fetch-positions.ts';
-import { BrokerFaultSet, holdNextMessage } from './held-requests.ts';
+import { BrokerFaultSet, holdNextMessage, keepHolding } from './held-requests.ts';
 import { inputPartitionName, type InputRecord } from './input-record-feed.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
@@ -116,20 +116,6 @@ async function holdAndKill(
     commitApi === 'EndTxn' ? checkpointAgeMs <= 1.3 * (intervalMs ?? 0) + 2000 : wereCommitted(program, resumed, atMs);
   const round = { runMs: atMs - runStartMs, heldMs, checkpointAgeMs, intervalMs: followsCommits ? intervalMs : null };
   return { atMs, exposed, round };
-}
-
-/** Holds the program's writes for `holdMs`, including its retries on new connections, or until it exits. */
-async function keepHolding(program: ProgramUnderTest, holds: BrokerFaultSet, holdMs: number): Promise<void> {
-  const { ended } = program.instances;
-  const renewed = new Set<string>();
-  await program.pollUntil(async () => {
-    for (const { id, fault, held } of holds.active) {
-      if (held === undefined || renewed.has(id)) continue;
-      renewed.add(id);
-      await holds.add(fault);
-    }
-    return program.instances.ended > ended;
-  }, holdMs);
 }
 
 function findLongestGapMs({ requestLog }: ProgramUnderTest, api: string | undefined, sinceMs: number): number | null {

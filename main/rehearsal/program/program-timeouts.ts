@@ -20,6 +20,8 @@ export type ProgramTimeouts = {
    * waiting for those writes, the kill loses records.
    */
   readonly overtakeMs: number;
+  /** Like `overtakeMs`, but also long enough for a program that waits some seconds for a write and then continues. */
+  readonly writeHoldMs: number;
   /** After this long without progress, the program is given more records, in case it is waiting for a full batch. */
   readonly idleMs: number;
 };
@@ -41,17 +43,21 @@ const usualCommitIntervalMs = 5000;
  * complete. This is the upper limit of that time.
  */
 const overtakeMsMax = 45_000;
+/** Exceeds the usual limits of a wait for a write, such as `flush(5)` and `flush(10)`. */
+const writeHoldMsMin = 12_000;
 
 export function deriveProgramTimeouts({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimings): ProgramTimeouts {
   const commitIntervalMs =
     commitDelayMs < autoCommitDelayThresholdMs ? 0 : Math.max(usualCommitIntervalMs, commitDelayMs);
   const workMs = 3 * handlingMs + 2 * commitDelayMs;
+  const overtakeMs = Math.min(overtakeMsMax, 700 + 2 * paceMs + 1.3 * commitIntervalMs);
   return {
     stallMs: 50_000 + 3 * startMs + workMs,
     silenceMs: 15_000 + 3 * startMs + 3 * handlingMs,
     reachMs: 12_000 + workMs,
     startMs: 30_000 + 4 * startMs,
-    overtakeMs: Math.min(overtakeMsMax, 700 + 2 * paceMs + 1.3 * commitIntervalMs),
+    overtakeMs,
+    writeHoldMs: Math.max(writeHoldMsMin, overtakeMs),
     idleMs: Math.max(700, 5 * paceMs),
   };
 }

@@ -6,6 +6,7 @@ import { pause } from '../../runtime/pause.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import type { ProgramTimings } from './baseline.ts';
+import { CommitOrder } from './commit-order.ts';
 import { CommittedOffsetTracker } from './committed-offset-tracker.ts';
 import { isBelow } from './fetch-positions.ts';
 import { countRecordsToWrite, slowProcessingThresholdMs } from './input-pacing.ts';
@@ -86,6 +87,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   readonly instances: ProgramInstances;
   readonly committedOffsets: CommittedOffsetTracker;
   readonly ledger: InputRecordLedger;
+  readonly commitOrder: CommitOrder;
   readonly resultTimer: ResultTimer;
   readonly verifier: ResultVerifier | null;
   /** True if results are not followed by id. Progress is then taken from the program's requests. */
@@ -142,6 +144,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
       requestLog: this.requestLog,
       committedOffsets: this.committedOffsets,
     });
+    this.commitOrder = new CommitOrder(this.ledger);
     const view = () => world.view();
     this.resultTimer = new ResultTimer({ clock: runtime.clock, view, outputs: plan.outputs, ledger: this.ledger });
   }
@@ -232,6 +235,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
       if (verifier !== null) await verifyUndisturbed(this, verifier);
     }
     this.baseline = baseline;
+    this.commitOrder.add(baseline.earlyCommits);
     this.settledRecords = baseline.records;
     this.ledger.rules = { patterns: baseline.patterns, countsDuplicates: this.#options.countsDuplicates ?? true };
     this.ledger.endTrial(baseline.records);
