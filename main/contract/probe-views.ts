@@ -158,6 +158,8 @@ export type ProbeFaultResult = {
   readonly note?: string;
   /** Absent if there are none. A result with warnings can still be `sound`. */
   readonly warnings?: readonly ProbeWarning[];
+  /** Like `warnings`, but for behavior that is harmless unless the program's environment changes. */
+  readonly notes?: readonly ProbeWarning[];
   /** True if the guarantee did not hold at a moment whose findings are only warnings. The outcome is still `sound`. */
   readonly isGuaranteeMissed?: boolean;
   /** The number of times that fault injection was attempted. Absent in older reports. */
@@ -258,6 +260,8 @@ export type ProbeReport = {
   readonly findings: readonly ProbeFinding[];
   /** One entry for each kind of `ProbeWarning`, which is its `cause`. Absent in older reports. */
   readonly warnings?: readonly ProbeFinding[];
+  /** Remarks that change no exit code, even with `--strict`. Absent in older reports. */
+  readonly notes?: readonly ProbeFinding[];
 };
 
 /**

@@ -303,7 +303,18 @@ export async function probe({ engine, ...options }: ProbeOptions & EngineOption)
   });
 }
 
+// prettier-ignore
+const probeOptionNames: Readonly<Record<keyof ProbeOptions, true>> = {
+  command: true, in: true, out: true, expect: true, env: true, directory: true, match: true, check: true, verify: true,
+  record: true, key: true, headers: true, ids: true, schema: true, message: true, file: true, reset: true, send: true,
+  port: true, registryPort: true, ready: true, partitions: true, forMs: true, only: true,
+};
+
 function probeSettings({ in: from, out, ...options }: ProbeOptions) {
+  for (const name of Object.keys(options).filter((each) => !Object.hasOwn(probeOptionNames, each))) {
+    const known = Object.keys(probeOptionNames).join(', ');
+    process.emitWarning(`probe() does not know the option "${name}". Its options are: ${known}.`, 'HighwaterWarning');
+  }
   const { expect: promise = 'at-least-once', only = null, forMs = 300_000 } = options;
   const plan = createProgramPlan('program', { ...options, from, to: out });
   const names: Readonly<Record<string, string>> = { from: 'in', to: 'out' };

@@ -40,8 +40,8 @@ test('the drill for an aborted batch fails on a reader of uncommitted records, a
   const { path, remove } = createTemporaryDirectory();
   onTestFinished(remove);
   const drill = join(path, 'found.yaml');
-  const { code, report } = await probe('reads-uncommitted', '--only', 'an aborted batch', '--save', drill);
-  expect(report.warnings).toMatchObject([{ cause: 'aborted' }]);
+  const { code, report } = await probe('reads-uncommitted', '--only', 'an aborted batch', '--strict', '--save', drill);
+  expect(report).toMatchObject({ warnings: [], notes: [{ cause: 'aborted' }] });
   expect(code).toBe(0);
   expect(await runHighwaterCli('drill', 'run', drill)).toMatchObject({
     code: 1,

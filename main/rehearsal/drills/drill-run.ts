@@ -31,6 +31,7 @@ import { DrillChangeTracker, type DrillEnvironmentWithChangeTracker } from './ru
 import { DrillClock } from './drill-clock.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
+import { VerifyInterruptedError } from '../program/verify-results.ts';
 import { isDisturbance, stepKindOf, StepRunner } from './step-runner.ts';
 import { describeStep, defaultWaitTimeoutMs } from './step-text.ts';
 import { computeVerdict } from './verdict/verdict.ts';
@@ -149,6 +150,7 @@ export class DrillRun {
    */
   abort(): void {
     this.#isAbortRequested = true;
+    for (const { verifier } of this.#clients.programs.values()) if (verifier !== null) verifier.isInterrupted = true;
   }
 
   /**
@@ -184,6 +186,7 @@ export class DrillRun {
       for (const step of steps) await this.#step(step);
       if (plan.incident !== null && steps.length > 0) await this.#awaitIncidentEnd(plan.incident);
     } catch (error) {
+      this.#isInterrupted ||= error instanceof VerifyInterruptedError;
       failure = errorMessage(error);
     }
     try {
@@ -194,6 +197,10 @@ export class DrillRun {
       const clients = this.#clients;
       logs = await finishRunAndReadLogs({ plan, world, client: this.#client, clients, clock: this.#clock });
     } catch (error) {
+      if (error instanceof VerifyInterruptedError) {
+        this.#isInterrupted = true;
+        failure = error.message;
+      }
       failure ??= errorMessage(error);
       this.#isEnding = true;
       let isOver = false;

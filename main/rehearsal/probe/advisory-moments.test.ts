@@ -36,8 +36,20 @@ test.each<[ProbeMoment['disturbance'], Partial<ProbeFaultResult>, Partial<FaultT
   const moment = { disturbance, api: 'Fetch', when: 'after' };
   const broken = { moment, outcome: 'broken', cause: 'stalls', lost: 0, twice: 0, ended: 0, ...counts };
   const attempt = { isHealthy: true, hasStalled: false, note: null, ...observed };
-  const context = { promise: 'at-least-once', isStallKnown: false } as const;
+  const context = { promise: 'at-least-once', isStallKnown: false, usesTransactions: true } as const;
   const result = toAdvisoryResult(broken as ProbeFaultResult, attempt as FaultTrialResult, context);
   expect(result).toMatchObject({ outcome: 'sound', cause: null, warnings: [{ kind, text }] });
   expect(result.isGuaranteeMissed === true).toBe('lost' in counts || 'verifyFailure' in counts);
+});
+
+test.each([
+  [false, 'notes', 'warnings'],
+  [true, 'warnings', 'notes'],
+])('with usesTransactions=%s, reading aborted records is listed under %s', (usesTransactions, present, absent) => {
+  const sound = { moment: { disturbance: 'aborted' }, outcome: 'sound', lost: 0, twice: 0, ended: 0 };
+  const attempt = { isHealthy: true, hasStalled: false, note: null, abortedHandled: 3 };
+  const context = { promise: 'at-least-once', isStallKnown: false, usesTransactions } as const;
+  const result = toAdvisoryResult(sound as ProbeFaultResult, attempt as FaultTrialResult, context);
+  expect(result).toHaveProperty(present, [{ kind: 'aborted', text: 'processed 3 aborted records' }]);
+  expect(result).not.toHaveProperty(absent);
 });

@@ -19,6 +19,12 @@ export type AdvisorySelectionInput = Pick<FaultSelectionInput, 'steps'> & {
   readonly advisoryErrorsOf: (api: string) => readonly string[];
 };
 
+type AdvisoryContext = {
+  readonly promise: DeliveryGuarantee;
+  readonly isStallKnown: boolean;
+  readonly usesTransactions: boolean;
+};
+
 /** Errors that only a member's second JoinGroup can get, so a rebalance must come first. */
 const rejoinErrors = ['UNKNOWN_MEMBER_ID', 'REBALANCE_IN_PROGRESS'];
 
@@ -60,7 +66,7 @@ export function listAdvisoryMoments(input: AdvisorySelectionInput): readonly Pro
 export function toAdvisoryResult(
   result: ProbeFaultResult,
   attempt: FaultTrialResult,
-  { promise, isStallKnown }: { readonly promise: DeliveryGuarantee; readonly isStallKnown: boolean },
+  { promise, isStallKnown, usesTransactions }: AdvisoryContext,
 ): ProbeFaultResult {
   const { moment, lost, twice, verifyFailure, ended } = result;
   const { disturbance } = moment;
@@ -76,9 +82,9 @@ export function toAdvisoryResult(
   const hasCrashed = isLogMoment && ended > 0;
   const stop = hasCrashed ? (isStalled ? 'kept exiting' : 'exited') : 'stalled';
   const symptoms = [...(hasCrashed || isStalled ? [stop] : []), ...violations];
-  const isAbortedRead = disturbance === 'aborted' && verifyFailure !== undefined;
+  const isAbortedRead = disturbance === 'aborted' && verifyFailure !== undefined && !hasCrashed && !isStalled;
   const logKind = disturbance.startsWith('null-') ? 'null-record' : isAbortedRead ? 'aborted' : 'offset-gap';
-  const warnings: ProbeWarning[] = [
+  const found: ProbeWarning[] = [
     ...(result.warnings ?? []).filter(({ kind }) => kind !== 'stall'),
     ...(symptoms.length === 0
       ? []
@@ -87,15 +93,19 @@ export function toAdvisoryResult(
       ? []
       : [{ kind: 'aborted', text: `processed ${plural(abortedHandled, 'aborted record')}` } as const]),
   ];
-  if (warnings.length === 0) return result;
-  const { note: _, ...rest } = result;
+  if (found.length === 0) return result;
+  // Most clients read aborted records by default, which is a mistake only in a program that relies on transactions.
+  const notes = found.filter(({ kind }) => kind === 'aborted' && !usesTransactions);
+  const warnings = found.filter((each) => !notes.includes(each));
+  const { note: _note, warnings: _warnings, ...rest } = result;
   return {
     ...rest,
     ...(attempt.note === null ? {} : { note: attempt.note }),
     ...(attempt.trace === undefined ? {} : { trace: attempt.trace }),
     ...(violations.length > 0 ? { isGuaranteeMissed: true } : {}),
     outcome: 'sound',
-    warnings,
+    ...(warnings.length === 0 ? {} : { warnings }),
+    ...(notes.length === 0 ? {} : { notes }),
     failedAttempts: 0,
     stoodStill: false,
     cause: null,

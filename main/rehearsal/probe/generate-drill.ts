@@ -7,6 +7,7 @@ import {
   waitsForRequest,
   type DeliveryGuarantee,
   type ProbeFaultResult,
+  type ProbeFinding,
   type ProbeReport,
 } from '../../contract/probe-views.ts';
 import { describeInjectedFault } from '../wording/probe-words.ts';
@@ -54,7 +55,7 @@ const measureByWarning = {
 
 /** Returns the YAML of a regression test for the first bug or warning in `report`, or null if it has neither. */
 export function generateDrillForFirstBug(report: ProbeReport, plan: ProgramPlan, partitions: number): string | null {
-  const [finding] = [...report.findings, ...(report.warnings ?? [])];
+  const [finding] = listTestableFindings(report);
   if (finding === undefined) return null;
   const [first] = finding.moments;
   if (first !== undefined) return generateDrillForFault(report, plan, partitions, first);
@@ -81,9 +82,11 @@ export function generateDrillForFault(
 ): string | null {
   const found = report.moments[index];
   if (found === undefined) return null;
-  const finding = [...report.findings, ...(report.warnings ?? [])].find(({ moments }) => moments.includes(index));
+  const finding = listTestableFindings(report).find(({ moments }) => moments.includes(index));
   // Without ids, only the `verify` command can notice aborted records.
-  const warnings = (found.warnings ?? []).filter(({ kind }) => kind !== 'aborted' || countsIds(plan));
+  const warnings = [...(found.warnings ?? []), ...(found.notes ?? [])].filter(
+    ({ kind }) => kind !== 'aborted' || countsIds(plan),
+  );
   const kept = `The program keeps ${report.promise} at this moment.`;
   return formatDrill(report, plan, partitions, {
     title: capitalize(describeInjectedFault(found.moment)),
@@ -95,6 +98,10 @@ export function generateDrillForFault(
       ...Object.fromEntries(warnings.map(({ kind }) => [measureByWarning[kind], 0])),
     },
   });
+}
+
+function listTestableFindings({ findings, warnings = [], notes = [] }: ProbeReport): readonly ProbeFinding[] {
+  return [...findings, ...warnings, ...notes.filter(({ moments }) => moments.length > 0)];
 }
 
 /** The drill prints this even after the bug is fixed, so it must not read like a diagnosis of the current run. */

@@ -9,6 +9,7 @@ import {
   type DeliveryGuarantee,
   type ProbeMoment,
   type ProbeFaultResult,
+  type ProbeFinding,
   type ProbeProgress,
   type ProbeReport,
 } from '../../contract/probe-views.ts';
@@ -26,6 +27,7 @@ import { describeTimeNeeded, estimateMomentsMs, suggestLimitMs } from './time-bu
 import { OpenTransactionAborter } from './open-transactions.ts';
 import { combineFaultAttempts, needsAnotherAttempt, type FaultAttemptContext } from './fault-attempts.ts';
 import { buildFindings, hasProducerWithoutAcksAll } from './diagnose-cause.ts';
+import { findClientChurn } from './client-churn.ts';
 import { FaultSearch } from './fault-search.ts';
 import { findUnrepeatedApis, isMandatoryFault, isUrgentFault, listFaultsToInject } from './select-faults.ts';
 import { explainWarnings } from './warnings.ts';
@@ -102,6 +104,7 @@ export class ProbeRun {
   #isBlocked = false;
   #estimate: { readonly text: string; readonly fits: boolean } | null = null;
   #reorders = false;
+  #churnNotes: readonly ProbeFinding[] = [];
   /** Whether the program exits without a fault, or null until that is known. */
   #exits: boolean | null = null;
   /**
@@ -163,6 +166,8 @@ export class ProbeRun {
     this.#reportProgress(0, 0, 'starting the program');
     const { irregularity } = await program.start(() => this.#reportProgress(0, 0, 'observing the program'));
     this.#apiUsage = program.requestLog.steps(program.workingMs);
+    const requests = [...program.requestLog.requests.values()].filter(({ wallMs }) => wallMs > program.workingMs);
+    this.#churnNotes = findClientChurn(requests, program.ledger.records.length);
     if (irregularity !== null) {
       throw new ProgramNotReadyError(
         `the program is too inconsistent to evaluate: ${irregularity}`,
@@ -325,7 +330,10 @@ export class ProbeRun {
     const [attempt] = attempts;
     const result = combineFaultAttempts(moment, attempts, this.#context, elapsedMs);
     return attempt !== undefined && this.#advisory.includes(moment)
-      ? toAdvisoryResult(result, attempt, this.#context)
+      ? toAdvisoryResult(result, attempt, {
+          ...this.#context,
+          usesTransactions: this.#program.requestLog.hasSent('EndTxn'),
+        })
       : result;
   }
 
@@ -537,6 +545,7 @@ export class ProbeRun {
       ...(this.#left.length === 0 ? {} : { suggestedForMs: this.#suggestLimitMs(this.#left) }),
       findings,
       warnings: explainWarnings(moments),
+      notes: [...explainWarnings(moments, 'notes'), ...this.#churnNotes],
     };
   }
 

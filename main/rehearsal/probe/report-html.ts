@@ -45,8 +45,9 @@ export function renderProbeReportHtml(report: ProbeReport): string {
   const title = formatProbeReportTitle(report);
   const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>${text(describeProgramTopics(report))} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · ${text(formatBrokerEngine(report.engine))} · recorded by Highwater</p>
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
-${findings.map((finding) => findingHtml(finding, report, false)).join('\n')}
-${warnings.map((warning) => findingHtml(warning, report, true)).join('\n')}
+${findings.map((finding) => findingHtml(finding, report, '')).join('\n')}
+${warnings.map((warning) => findingHtml(warning, report, 'Warning: ')).join('\n')}
+${(report.notes ?? []).map((note) => findingHtml(note, report, 'Note: ')).join('\n')}
 ${report.moments.length === 0 ? '' : `<div class="finding ${verdictStyle}">${text(formatProbeVerdict(report))}</div>`}
 ${lostRecordHistoryHtml(report)}
 ${conversation.length === 0 ? '' : sequenceDiagramHtml(report)}
@@ -55,14 +56,15 @@ ${untriedHtml(report)}`;
   return renderReportPage({ title, kind: 'probe report', style, body });
 }
 
-function findingHtml(finding: ProbeFinding, report: ProbeReport, isWarning: boolean): string {
+function findingHtml(finding: ProbeFinding, report: ProbeReport, label: string): string {
+  const isWarning = label !== '';
   const { title, why, advice, moments } = finding;
   const trace = findRequestTrace(finding, report);
   const examples = isWarning ? [] : report.moments[moments[0] ?? -1]?.examples.slice(0, 3);
   const ids = examples?.map(
     (example) => `${describeInputRecord(example, report)}: ${describeOutputRecordCount(example)}`,
   );
-  return `<div class="finding${isWarning ? ' warning' : ''}"><b>${isWarning ? 'Warning: ' : ''}${text(title)}</b><p>${text(why)}</p>${trace === undefined ? '' : renderRequestTrace(trace)}<p><b>Fix:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
+  return `<div class="finding${isWarning ? ' warning' : ''}"><b>${label}${text(title)}</b><p>${text(why)}</p>${trace === undefined ? '' : renderRequestTrace(trace)}<p><b>Fix:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
 }
 
 /** Draws the timeline of one lost record as an example, or returns an empty string if no finding has one. */

@@ -16,7 +16,7 @@ const marks = { sound: '✓', warning: '!', broken: '✗', 'not reached': '·', 
 const examplesShown = 3;
 
 export function probeReportText(report: ProbeReport): string {
-  const { conversation, failure, findings, warnings = [], moments } = report;
+  const { conversation, failure, findings, warnings = [], notes = [], moments } = report;
   const parts: string[] = [];
   if (report.engine !== undefined) parts.push(`Engine: ${formatBrokerEngine(report.engine)}`);
   if (conversation.length > 0) parts.push(apiUsageText(conversation));
@@ -27,6 +27,7 @@ export function probeReportText(report: ProbeReport): string {
     parts.push(findingText(finding, report) + (ids.length === 0 ? '' : `\n  ${ids.join(', ')}`));
   }
   for (const warning of warnings) parts.push(`Warning: ${findingText(warning, report)}`);
+  for (const { title, why, advice } of notes) parts.push(`Note: ${title}\n  ${why}\n  ${advice}`);
   if (moments.length > 0) parts.push(formatProbeVerdict(report));
   return parts.join('\n\n');
 }

@@ -110,11 +110,14 @@ const explanations: Readonly<Record<ProbeWarning['kind'], Pick<ProbeFinding, 'ti
 const quotingKinds = ['exit', 'stall', 'recovery', 'offset-gap', 'null-record'];
 
 /** Returns one explanation for each kind of warning, with the shortest faults first. */
-export function explainWarnings(results: readonly ProbeFaultResult[]): readonly ProbeFinding[] {
+export function explainWarnings(
+  results: readonly ProbeFaultResult[],
+  level: 'warnings' | 'notes' = 'warnings',
+): readonly ProbeFinding[] {
   return Object.entries(explanations).flatMap(([cause, { title, why, advice }]) => {
     const cases = results
       .flatMap((result, index) =>
-        (result.warnings ?? []).flatMap(({ kind, text }) => (kind === cause ? [{ result, index, text }] : [])),
+        (result[level] ?? []).flatMap(({ kind, text }) => (kind === cause ? [{ result, index, text }] : [])),
       )
       .sort((a, b) => compareByLength(a.result, b.result));
     const [first] = cases;

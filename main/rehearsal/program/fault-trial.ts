@@ -52,6 +52,7 @@ export async function runFaultTrial(
     endSecondAndThrow,
   );
   await second?.end();
+  const hasContinued = !hasResumed && mayStop && (await isStillWorking(program, moment.api));
   const missedFailover = injectedFault?.missedFailover === true;
   const hasExited = instances.ended > ended;
   const isUneventful = hasResumed && !hasExited && !missedFailover;
@@ -59,7 +60,8 @@ export async function runFaultTrial(
   const lastOutputLine = findErrorLine(hasResumed ? (hasExited ? instances.lastExitLines : []) : instances.lastLines);
   const resumption = isKill && program.keepsOwnPositions ? findResumption(program, restartedMs, lastMs) : null;
   const nowMs = program.world.runtime.clock.wallMs();
-  const stalledUntilMs = (missedFailover ? injectedFault.brokerStartedMs : undefined) ?? (hasResumed ? null : nowMs);
+  const stalledUntilMs =
+    (missedFailover ? injectedFault.brokerStartedMs : undefined) ?? (hasResumed || hasContinued ? null : nowMs);
   const traced = { moment, trialStartMs: startMs, stalledUntilMs, isKill };
   const trace = injectedMs === null ? null : captureRequestTrace(program, { ...traced, injectedMs });
   const wasStarting = !program.isConnected && instances.running > 0;
@@ -90,6 +92,7 @@ export async function runFaultTrial(
     (record) => !ledger.wasForwarded(record) && ledger.resultsOf(record).some(isFromNewProcess),
   );
   const offsetBlockMs = program.requestLog.takeOffsetBlockMs(injectedMs ?? Infinity);
+  const fatalNote = hasContinued ? 'it continued after the error' : 'it stopped until it was restarted';
   const verifyFailure = program.verifier?.failure ?? null;
   return {
     injectedMs,
@@ -102,7 +105,7 @@ export async function runFaultTrial(
     inconclusiveReason: isHealthy
       ? (injectedFault?.inconclusiveReason ?? null)
       : 'the program did not resume, even after a restart',
-    note: injectedFault?.note ?? (!hasResumed && mayStop ? 'it stopped until it was restarted' : null),
+    note: injectedFault?.note ?? (!hasResumed && mayStop ? fatalNote : null),
     hasRecoveredCommitted,
     longestPauseMs,
     ended: instances.ended - ended,
@@ -115,6 +118,17 @@ export async function runFaultTrial(
     ...(trace === null ? {} : { trace }),
     count,
   };
+}
+
+/**
+ * Whether a broker accepts another `api` request when the input resumes. While a `verify` command fails, the input is
+ * paused, so a program that has dropped records looks like one that has stopped.
+ */
+async function isStillWorking(program: ProgramUnderTest, api: string): Promise<boolean> {
+  if (program.verifier === null || !program.verifier.isFailing) return false;
+  const sinceMs = program.world.runtime.clock.wallMs();
+  program.feed.startProducing();
+  return program.pollUntil(() => program.requestLog.hasAccepted(api, sinceMs), program.timeouts.reachMs);
 }
 
 function findResumption({ requestLog, feed }: ProgramUnderTest, restartedMs: number, killedMs: number): Resumption {

@@ -313,7 +313,7 @@ async function loseUnreplicatedWrite(
   await holds.end('deliver');
   // Use `sleepUntil` instead of `pollUntil`. The latter sends requests to the cluster, and a slow response would delay
   // the kill.
-  await program.sleepUntil(() => program.requestLog.hasAcceptedWrite(brokerId, cutMs), isolatedMs);
+  await program.sleepUntil(() => program.requestLog.hasAccepted('Produce', cutMs, brokerId), isolatedMs);
   await crashBroker(program, brokerId, cut, null);
 }
 

@@ -166,10 +166,11 @@ export class RequestLog {
     return [...this.#inFlight.values()].some(({ api }) => api === 'Produce');
   }
 
-  /** Whether the broker has completed, without an error, a Produce request that it received after `sinceMs`. */
-  hasAcceptedWrite(brokerId: number, sinceMs: number): boolean {
+  /** Whether a broker has completed, without an error, a request that it received after `sinceMs`. */
+  hasAccepted(api: string, sinceMs: number, brokerId?: number): boolean {
     return [...this.requests.values()].some(
-      (each) => each.api === 'Produce' && each.brokerId === brokerId && each.wallMs >= sinceMs && isAccepted(each),
+      (each) =>
+        each.api === api && each.brokerId === (brokerId ?? each.brokerId) && each.wallMs >= sinceMs && isAccepted(each),
     );
   }
 

@@ -20,6 +20,10 @@ export class ResultVerifier {
   /** How the command failed once its time had run out. Results accumulate, so later runs would prove nothing. */
   failure: string | null = null;
   isStopped = false;
+  /** Whether the latest run of the command failed. */
+  isFailing = false;
+  /** Set when the user stops the run. A failing command is then not repeated. */
+  isInterrupted = false;
   readonly #options: ResultVerifierOptions;
   #file: TemporaryFile | null = null;
   #verifiedCount = 0;
@@ -59,6 +63,7 @@ export class ResultVerifier {
     this.#file.write(lines.join(''));
     const { failure, isMissing } = await commands.run(command, commandMsMax, { inputs: this.#file.path });
     if (isMissing) throw new Error(`the verify command could not be started: ${failure}`);
+    this.isFailing = failure !== null;
     return failure;
   }
 

@@ -17,6 +17,9 @@ const limitsMax = 4;
 /** A program may filter its input, so the command gets several unsent inputs, one at a time. */
 const unsentInputsMax = 10;
 
+/** The user stopped the run before the command had passed or its time had run out. */
+export class VerifyInterruptedError extends Error {}
+
 /**
  * Checks that the command passes without a fault, and that it can fail. Returns the time that the results needed to
  * settle. The input must be paused.
@@ -81,6 +84,9 @@ async function awaitPass(
   for (;;) {
     const failure = await run(program, verifier);
     if (failure === null && hasPassed) return null;
+    if (failure !== null && verifier.isInterrupted) {
+      throw new VerifyInterruptedError(`the run was stopped while the verify command was failing with ${failure}`);
+    }
     hasPassed = failure === null;
     const nowMs = clock.monotonicMs();
     const state = `${failure} ${verifier.inputs.filter((record) => program.hasRead(record)).length}`;

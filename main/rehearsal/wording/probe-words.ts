@@ -195,6 +195,7 @@ export function describeFaultImpact({
   attempts = 1,
   failedAttempts = 0,
   warnings = [],
+  notes = [],
   verifyFailure,
 }: ProbeFaultResult): string {
   const hasWarning = (kind: ProbeWarning['kind']): boolean => warnings.some((each) => each.kind === kind);
@@ -203,6 +204,7 @@ export function describeFaultImpact({
   if (outcome === 'undecided') return `undecided: ${note}${warningText && `, ${warningText}`}`;
   const costs = [
     warningText,
+    ...notes.map(({ text }) => `note: it ${text}`),
     verifyFailure === undefined || outcome === 'sound' ? '' : 'the verify command failed',
     lost > 0 ? `${formatCount(lost)} lost` : '',
     twice > 0 ? `${formatCount(twice)} twice` : '',

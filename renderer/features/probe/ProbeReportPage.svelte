@@ -76,12 +76,12 @@
       {describeProgramTopics(report)} · {formatBrokerEngine(report.engine)}
     </p>
     {#if report.failure !== null}<pre class="finding failure">{report.failure}</pre>{/if}
-    {#each [...report.findings, ...warnings] as finding (finding)}
-      {@const isWarning = warnings.includes(finding)}
+    {#each [...report.findings, ...warnings, ...(report.notes ?? [])] as finding (finding)}
+      {@const isWarning = !report.findings.includes(finding)}
       {@const trace = findRequestTrace(finding, report)}
       {@const example = report.moments[finding.moments[0] ?? 0]?.examples[0]}
       <section class="finding" class:warning={isWarning}>
-        <h2>{isWarning ? 'Warning: ' : ''}{finding.title}</h2>
+        <h2>{warnings.includes(finding) ? 'Warning: ' : isWarning ? 'Note: ' : ''}{finding.title}</h2>
         <p>{finding.why}</p>
         {#if trace}<ProbeRequestTrace {trace} />{/if}
         <p><strong>Fix:</strong> {finding.advice}</p>
