@@ -280,7 +280,10 @@ export type ProbeOptions = {
    * (`file`) gives any input or output topic only one partition. A higher count in the project file takes precedence.
    */
   readonly partitions?: number;
-  /** The time limit, at which the probe stops even within a moment. Defaults to five minutes. */
+  /**
+   * The time limit, at which the probe stops even within a moment. Without it, the limit is five minutes, and a broken
+   * guarantee ends the probe after the decisive moments.
+   */
   readonly forMs?: number;
   /**
    * Selects the faults whose description contains this text. To repeat one fault, copy its description from the output
@@ -320,7 +323,14 @@ function probeSettings({ in: from, out, ...options }: ProbeOptions) {
   const names: Readonly<Record<string, string>> = { from: 'in', to: 'out' };
   const [problem] = findPlanProblems(plan, (setting) => `"${names[setting] ?? setting}"`);
   if (problem !== undefined) throw new TypeError(problem.message);
-  return { plan, promise, only, partitions: choosePartitionCount(plan, options.partitions), forMs };
+  return {
+    plan,
+    promise,
+    only,
+    partitions: choosePartitionCount(plan, options.partitions),
+    forMs,
+    endsOnceBroken: options.forMs === undefined,
+  };
 }
 
 function securedAccess({ users, tls, secureInternal }: StartClusterOptions): SecuredAccess {

@@ -20,7 +20,9 @@ test('an exit after a retriable error is a warning, which fails a strict probe a
   const drill = join(path, 'found.yaml');
   const { code, stdout } = await probe('gives-up', 'Produce request gets NOT_LEADER', '--strict', '--save', drill);
   expect(stdout).toMatch(/^! .* warning: it exited/);
-  expect(stdout).toMatch(/Kept at-least-once .* Warning: it exits after a fault that clients should survive\./);
+  expect(stdout).toMatch(
+    /^Warning: it exits after a fault that clients should survive\.$[^]*^Kept at-least-once .*\.$/m,
+  );
   expect(code).toBe(1);
 
   expect(await runHighwaterCli('drill', 'run', drill)).toMatchObject({

@@ -9,7 +9,7 @@ import { choosePartitionCount, runProbeOnFreshCluster } from '../../../main/host
 import { generateDrillForFirstBug } from '../../../main/rehearsal/probe/generate-drill.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { renderProbeReportHtml } from '../../../main/rehearsal/probe/report-html.ts';
-import { probeReportText, formatFaultResultLine } from '../../../main/rehearsal/probe/report-text.ts';
+import { ProbePrinter } from '../../../main/rehearsal/probe/report-text.ts';
 import { probeOutcome } from '../../../main/rehearsal/wording/probe-words.ts';
 import { confirmOutsidePaths } from '../confirm-project.ts';
 import { createStdioConsole } from '../console.ts';
@@ -36,11 +36,13 @@ export async function run(args: string[]): Promise<number> {
   const engine = engineOption(parsed);
   const controllers = integerOption(parsed, 'controllers');
   const end = listenForShutdownSignals();
+  const printer = isJson ? null : new ProbePrinter(console.log, { foldsRows: parsed.values.only === undefined });
   let printedEstimate: string | undefined;
   const report = await runProbeOnFreshCluster({
     plan,
     promise,
     forMs: durationMs(parsed.values.for ?? defaultDuration),
+    endsOnceBroken: parsed.values.for === undefined,
     only: parsed.values.only ?? null,
     partitions,
     dataDir: makeTemporaryDirectory('highwater-probe-'),
@@ -53,13 +55,15 @@ export async function run(args: string[]): Promise<number> {
       printedEstimate = estimate;
     },
     onStart: (probe) => void end.whenRequested.then(() => probe.abort()),
-    ...(isJson ? {} : { onResult: (result) => console.log(formatFaultResultLine(result)) }),
+    onResult: (result) => printer?.printResult(result),
+    onFindings: (findings, results) => printer?.printFindings(findings, results),
     ...(parsed.values.output === true ? { onOutput: (instance, line) => console.error(`${instance}: ${line}`) } : {}),
   });
   end.release();
   const found = generateDrillForFirstBug(report, plan, partitions);
   // Print the report before writing files, so that an unwritable path cannot lose minutes of work.
-  console.log(isJson ? JSON.stringify(report, null, 1) : `\n${probeReportText(report)}`);
+  if (printer === null) console.log(JSON.stringify(report, null, 1));
+  else printer.printReport(report);
   const [save, html] = [parsed.values.save, parsed.values.report];
   if (save !== undefined && found !== null) writeFile(save, found);
   if (html !== undefined) writeFile(html, renderProbeReportHtml(report));

@@ -15,6 +15,7 @@ import { brokerScript } from '../options.ts';
  * testing the program against a single fault can take longer than that.
  */
 const progressIntervalMs = 10_000;
+const defaultSeconds = 120;
 
 const text = (description: string) => z.string().optional().describe(description);
 const words = z.array(z.string()).min(1);
@@ -45,7 +46,13 @@ const inputSchema = z.strictObject({
   registryPort: port.describe("the schema registry's port"),
   ready: text('no records are written until the program has printed this text'),
   only: text('tries only the moments whose name contains this text'),
-  seconds: z.number().int().min(10).max(600).default(120),
+  seconds: z
+    .number()
+    .int()
+    .min(10)
+    .max(600)
+    .optional()
+    .describe('the time limit; by default 120, or less once the guarantee is broken'),
 });
 
 export function addProbeTool(server: McpServer, log: (line: string) => void): void {
@@ -83,7 +90,8 @@ export function addProbeTool(server: McpServer, log: (line: string) => void): vo
         plan,
         promise,
         only: only ?? null,
-        forMs: seconds * 1000,
+        forMs: (seconds ?? defaultSeconds) * 1000,
+        endsOnceBroken: seconds === undefined,
         partitions,
         dataDir: makeTemporaryDirectory('highwater-probe-'),
         brokerScript,

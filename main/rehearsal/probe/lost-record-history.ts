@@ -1,8 +1,11 @@
 // Reconstructs the history of a lost record: when it was sent, when the consumer committed its offset, and when the
 // fault was injected.
 
-import type { LostRecordHistory, RecordOutcome } from '../../contract/probe-views.ts';
+import type { LostRecordHistory, ProbeFaultResult, RecordOutcome } from '../../contract/probe-views.ts';
 import type { InputRecord } from '../program/input-record-feed.ts';
+import { findFirstCommit } from '../program/observed-commits.ts';
+import type { ProgramUnderTest } from '../program/program-under-test.ts';
+import type { FaultTrialResult } from '../program/trial-result.ts';
 
 type LostRecordEvidence = {
   readonly lost: readonly RecordOutcome[];
@@ -46,4 +49,20 @@ export function buildLostRecordHistory({
     ({ committedAfterMs, disturbedAfterMs }) => (committedAfterMs ?? Infinity) <= disturbedAfterMs,
   );
   return clearest ?? histories[0] ?? null;
+}
+
+export function findLostRecordHistory(
+  { feed, requestLog }: ProgramUnderTest,
+  attempts: readonly FaultTrialResult[],
+): Pick<ProbeFaultResult, 'story'> {
+  const [history] = attempts.flatMap(
+    ({ count, lastMs }) =>
+      buildLostRecordHistory({
+        lost: count().lost,
+        records: feed.records,
+        committedMs: (record) => findFirstCommit(requestLog.commits, record)?.atMs ?? null,
+        disturbedMs: lastMs,
+      }) ?? [],
+  );
+  return history === undefined ? {} : { story: history };
 }

@@ -32,8 +32,7 @@ import { FaultSearch } from './fault-search.ts';
 import { findUnrepeatedApis, isMandatoryFault, isUrgentFault, listFaultsToInject } from './select-faults.ts';
 import { explainWarnings } from './warnings.ts';
 import { listAdvisoryErrors, listSurvivableErrors } from '../program/survivable-errors.ts';
-import { findFirstCommit } from '../program/observed-commits.ts';
-import { buildLostRecordHistory } from './lost-record-history.ts';
+import { findLostRecordHistory } from './lost-record-history.ts';
 import { explainWhyNoFaultInjected, explainInconclusiveProbe } from './probe-coverage.ts';
 
 export type ProbeRunOptions = {
@@ -45,10 +44,14 @@ export type ProbeRunOptions = {
    * and skips the remaining ones. A limit above five minutes is used up with pairs of faults.
    */
   readonly forMs: number;
+  /** If true, a probe that has broken the guarantee ends after the decisive moments. It has no effect with `only`. */
+  readonly endsOnceBroken?: boolean;
   /** Selects the faults whose description contains this text. Null selects all faults. */
   readonly only: string | null;
   readonly onProgress?: (progress: ProbeProgress) => void;
   readonly onResult?: (result: ProbeFaultResult) => void;
+  /** Receives the findings so far after each result. Their `moments` are indexes into `results`. */
+  readonly onFindings?: (findings: readonly ProbeFinding[], results: readonly ProbeFaultResult[]) => void;
   readonly onOutput?: (instance: string, text: string, kind: 'output' | 'life') => void;
   readonly observer?: ProbeRunListener;
 };
@@ -216,11 +219,19 @@ export class ProbeRun {
   }
 
   #nextMoment(): ProbeMoment | undefined {
-    if (!this.#hasTime) return undefined;
+    if (!this.#hasTime || this.#isDecided) return undefined;
     const next = this.#isClosing ? undefined : this.#nextJudgedMoment();
     if (next !== undefined) return next;
     this.#isClosing = true;
     return this.#advisoryLeft.find((moment) => this.#fits(moment));
+  }
+
+  /** Whether the run can end early. A failing pair does not end it, because its faults are then tried alone. */
+  get #isDecided(): boolean {
+    if (this.#options.endsOnceBroken !== true || this.#options.only !== null || this.#requiredLeft.length > 0)
+      return false;
+    const { findings, moments } = this.#judge();
+    return findings.some(({ moments: [first = -1] }) => moments[first]?.moment.followedBy === undefined);
   }
 
   /** Returns the next moment that can affect the verdict, or undefined once it is time for the advisory ones. */
@@ -311,7 +322,7 @@ export class ProbeRun {
       const isOutOfTime = error instanceof ProbeAborted && !this.#isAborted;
       if (!isOutOfTime && (error instanceof ProbeAborted || !isAdvisory)) throw error;
       const result = combine();
-      const note = isOutOfTime ? 'time ran out before the program had recovered' : errorMessage(error);
+      const note = isOutOfTime ? 'the probe reached its time limit during this moment' : errorMessage(error);
       // A violation counts even if there was no time to repeat it. An unfinished moment that a pass needs stays untried.
       if (result.outcome === 'broken') this.#record(result, attempts);
       else if (!isOutOfTime || (only === null && !isMandatoryFault(moment, promise))) {
@@ -345,6 +356,8 @@ export class ProbeRun {
     if (!this.#isClosing) this.#search.record(result, requests, (each) => isUrgentFault(each, promise));
     this.#removeMoments((moment) => moment === result.moment);
     onResult?.(result);
+    const { findings, moments } = this.#judge();
+    this.#options.onFindings?.(findings, moments);
   }
 
   #removeMoments(isRemoved: (moment: ProbeMoment) => boolean): void {
@@ -491,9 +504,7 @@ export class ProbeRun {
     return [...requestLog.writes].flatMap(([topic, settings]) => (topics.has(topic) ? [settings] : []));
   }
 
-  #report(startedWallMs: number, error: string | null): ProbeReport {
-    const { plan, promise, only } = this.#options;
-    const { requestLog } = this.#program;
+  #judge(): Pick<ProbeReport, 'moments' | 'findings'> {
     // Recompute each result that reported lost records. The output for those records may have arrived since, which
     // means that they were delayed rather than lost.
     const moments = this.#trials.map(({ attempts, result }) =>
@@ -501,14 +512,19 @@ export class ProbeRun {
         ? result
         : {
             ...this.#combine(result.moment, attempts, result.elapsedMs),
-            ...this.#lostRecordHistoryOf(attempts),
+            ...findLostRecordHistory(this.#program, attempts),
           },
     );
-    const clients = clientsOf(requestLog, plan.command);
     const traits = describeTraits(this.#program, this.#firstLines, this.#reorders);
     // Do not report early commits alone as a bug until the kill test `#orderTest` has run. A program can safely commit
     // offsets before writing its output if it saves its input elsewhere. Killing the program shows whether it does.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
+    return { moments, findings };
+  }
+
+  #report(startedWallMs: number, error: string | null): ProbeReport {
+    const { plan, promise, only } = this.#options;
+    const { moments, findings } = this.#judge();
     const coverage = {
       results: moments,
       left: this.#isBlocked ? this.#search.remaining : this.#left,
@@ -531,7 +547,7 @@ export class ProbeRun {
       outputs: plan.outputs,
       promise,
       judgedBy: plan.verify === null ? 'ids' : countsIds(plan) ? 'both' : 'verify',
-      clients,
+      clients: clientsOf(this.#program.requestLog, plan.command),
       passed: outcome === 'passed',
       outcome,
       ...(outcome === 'undecided' && undecided !== null ? { undecided } : {}),
@@ -547,20 +563,6 @@ export class ProbeRun {
       warnings: explainWarnings(moments),
       notes: [...explainWarnings(moments, 'notes'), ...this.#churnNotes],
     };
-  }
-
-  #lostRecordHistoryOf(attempts: readonly FaultTrialResult[]): Pick<ProbeFaultResult, 'story'> {
-    const { feed, requestLog } = this.#program;
-    const [history] = attempts.flatMap(
-      ({ count, lastMs }) =>
-        buildLostRecordHistory({
-          lost: count().lost,
-          records: feed.records,
-          committedMs: (record) => findFirstCommit(requestLog.commits, record)?.atMs ?? null,
-          disturbedMs: lastMs,
-        }) ?? [],
-    );
-    return history === undefined ? {} : { story: history };
   }
 
   #reportProgress(tried: number, planned: number, text: string): void {

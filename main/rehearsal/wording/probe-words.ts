@@ -227,10 +227,10 @@ function describeLongestPause(pauseMs: number): string {
 function describeRollingRestart(moments: readonly ProbeFaultResult[]): string {
   const { longestPauseMs, stoodStill, outcome } = moments.find(({ moment }) => moment.disturbance === 'rolling') ?? {};
   if (longestPauseMs === undefined || outcome === 'undecided') return '';
-  if (stoodStill === true) return ' After a rolling restart, it stalled until it was restarted.';
+  if (stoodStill === true) return 'After a rolling restart, it stalled until it was restarted.';
   return longestPauseMs === 0
-    ? ' Its results did not pause for over 0.5 s during a rolling restart.'
-    : ` Its longest pause during a rolling restart was ${formatDuration(longestPauseMs)}.`;
+    ? 'Its results did not pause for over 0.5 s during a rolling restart.'
+    : `Its longest pause during a rolling restart was ${formatDuration(longestPauseMs)}.`;
 }
 
 /** A recovery from a failover is reported as slow from this duration on. Brokers fail over within about a second. */
@@ -241,11 +241,11 @@ function describeSlowRecovery(moments: readonly ProbeFaultResult[]): string {
     .filter(({ moment, outcome }) => moment.disturbance !== 'rolling' && outcome === 'sound')
     .toSorted((a, b) => (b.longestPauseMs ?? 0) - (a.longestPauseMs ?? 0));
   if (slowest?.longestPauseMs === undefined || slowest.longestPauseMs < slowRecoveryMs) return '';
-  return ` It took ${formatDuration(slowest.longestPauseMs)} to recover when ${describeInjectedFault(slowest.moment)}.`;
+  return `It took ${formatDuration(slowest.longestPauseMs)} to recover when ${describeInjectedFault(slowest.moment)}.`;
 }
 
-function describeWarnings({ warnings = [] }: ProbeReport): string {
-  return warnings.map(({ title }) => ` Warning: ${title.replace(/^It/, 'it')}.`).join('');
+function describeWarnings({ warnings = [] }: ProbeReport): readonly string[] {
+  return warnings.map(({ title }) => `Warning: ${title.replace(/^It/, 'it')}.`);
 }
 
 /**
@@ -281,44 +281,58 @@ function isBrokenByVerify({ findings }: ProbeReport): boolean {
 }
 
 const judgeNotes = {
-  ids: ' Only ids were counted; use --verify to check totals or the content of results.',
-  both: ' The verify command passed too.',
+  ids: 'Only ids were counted; use --verify to check totals or the content of results.',
+  both: 'The verify command passed too.',
   verify: '',
 } as const;
 
 export function formatProbeVerdict(report: ProbeReport): string {
+  const { verdict, remarks } = splitProbeVerdict(report);
+  return [verdict, ...remarks].join(' ');
+}
+
+/** Returns the verdict as one sentence, and the sentences that qualify it. */
+export function splitProbeVerdict(report: ProbeReport): {
+  readonly verdict: string;
+  readonly remarks: readonly string[];
+} {
   const { moments, notTried, promise, undecided, only, judgedBy } = report;
   const count = (outcome: ProbeFaultResult['outcome']): number =>
     moments.filter((each) => each.outcome === outcome).length;
   const remainderText = (number: number, state: string): string =>
-    number === 0 ? '' : ` ${number} more ${number === 1 ? 'was' : 'were'} ${state}.`;
+    number === 0 ? '' : `${number} more ${number === 1 ? 'was' : 'were'} ${state}.`;
   const broken = count('broken');
   const tried = broken + count('sound');
-  const left =
-    describeWarnings(report) +
-    remainderText(count('undecided'), 'undecided') +
-    remainderText(notTried.length, 'not tried') +
-    describeRollingRestart(moments) +
-    describeSlowRecovery(moments);
+  const left = [
+    ...describeWarnings(report),
+    remainderText(count('undecided'), 'undecided'),
+    remainderText(notTried.length, 'not tried'),
+    describeRollingRestart(moments),
+    describeSlowRecovery(moments),
+  ];
+  const split = (verdict: string, remarks = left) => ({ verdict, remarks: remarks.filter((each) => each !== '') });
   switch (probeOutcome(report)) {
     case 'passed': {
-      const scope = only === undefined ? '' : ` The probe was limited to moments that match "${only}".`;
+      const scope = only === undefined ? '' : `The probe was limited to moments that match "${only}".`;
       const kept = tried - moments.filter(({ isGuaranteeMissed }) => isGuaranteeMissed === true).length;
       const all = tried === 1 ? 'the only moment reached' : `all ${tried} moments`;
       const extent = kept === tried ? all : `${kept} of ${plural(tried, 'moment')}`;
       const claim = judgedBy === 'verify' ? 'The verify command passed' : `Kept ${promise}`;
       const note = judgedBy === undefined ? '' : judgeNotes[judgedBy];
-      return `${claim} at ${extent}.${note}${left}${scope}`;
+      return split(`${claim} at ${extent}.`, [note, ...left, scope]);
     }
     case 'broken':
       if (isBrokenByVerify(report))
-        return `The verify command failed at moment ${moments.length}, which ended the probe.${left}`;
-      if (judgedBy === 'verify') return `It stopped processing at ${broken} of ${plural(tried, 'moment')}.${left}`;
-      if (broken === 0) return `The order of its commits and writes breaks ${promise}.${left}`;
-      return `${broken} of ${tried} moments break ${promise}.${left}`;
+        return split(`The verify command failed at moment ${moments.length}, which ended the probe.`);
+      if (judgedBy === 'verify') return split(`It stopped processing at ${broken} of ${plural(tried, 'moment')}.`);
+      if (broken === 0) return split(`The order of its commits and writes breaks ${promise}.`);
+      return split(`${broken} of ${tried} moments break ${promise}.`);
     case 'undecided': {
-      const noViolationText = tried === 0 ? '' : ` No violation was found at ${plural(tried, 'moment')}.`;
-      return `Undecided: ${undecided ?? 'the probe could not finish'}.${noViolationText}${describeWarnings(report)}`;
+      const noViolationText = tried === 0 ? '' : `No violation was found at ${plural(tried, 'moment')}.`;
+      return split(`Undecided: ${undecided ?? 'the probe could not finish'}.`, [
+        noViolationText,
+        ...describeWarnings(report),
+      ]);
     }
   }
 }

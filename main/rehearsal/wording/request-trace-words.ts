@@ -5,7 +5,10 @@ import type { RequestExchange, RequestTrace } from '../../contract/request-trace
 import { formatCount, formatDuration, plural } from '../../core/format.ts';
 
 /** Returns the trace of the finding's clearest case, or undefined if the report has none. */
-export function findRequestTrace({ moments }: ProbeFinding, report: ProbeReport): RequestTrace | undefined {
+export function findRequestTrace(
+  { moments }: ProbeFinding,
+  report: Pick<ProbeReport, 'moments'>,
+): RequestTrace | undefined {
   return moments.map((index) => report.moments[index]?.trace).find((trace) => trace !== undefined);
 }
 
