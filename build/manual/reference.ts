@@ -13,7 +13,7 @@ import {
   registryOption,
 } from '../../app/cli/shared-options.ts';
 import { checkNames } from '../../main/contract/findings.ts';
-import { probeFaultKinds } from '../../main/contract/probe-views.ts';
+import { probeFaultKinds } from '../../main/contract/moment-kinds.ts';
 import { defaultPeerForFault, faultKindDefinition, faultKindNames } from '../../main/core/fault-kinds.ts';
 import { projectSchema } from '../../main/project/project-file.ts';
 import { actionNames, drillFileSchema } from '../../main/rehearsal/drills/drill-file.ts';

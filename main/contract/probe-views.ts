@@ -2,50 +2,16 @@
 // faults. Each trial (a `ProbeMoment`) injects one kind of fault before or after one kind of request.
 
 import type { BrokerEngineView } from '../core/broker-engine.ts';
+import type { Disturbance } from './moment-kinds.ts';
 import type { RequestTrace } from './request-trace-views.ts';
 
 /** The guarantees that a program can be tested against: no lost records, no duplicates, or both. */
 export const deliveryGuarantees = ['exactly-once', 'at-least-once', 'at-most-once'] as const;
 export type DeliveryGuarantee = (typeof deliveryGuarantees)[number];
 
-/** The faults that start at a held message and leave the program running, so that a second fault can follow. */
-export const firstFaultKinds: readonly ProbeMoment['disturbance'][] = ['error', 'drop', 'move', 'broker'];
-
 /** Whether a partition's leader serves the API, as opposed to a coordinator. */
 export const isLeaderApi = (api: string): boolean =>
   /^(Produce|Fetch|ListOffsets|OffsetForLeaderEpoch|ShareFetch|ShareAcknowledge)$/.test(api);
-
-/** The faults that consist of an unusual stretch of the program's input log. */
-const logMomentKinds = ['marker', 'aborted', 'gap', 'null-key', 'null-value'] as const;
-export type LogMomentKind = (typeof logMomentKinds)[number];
-
-export const isLogMomentKind = (kind: Disturbance): kind is LogMomentKind =>
-  logMomentKinds.some((each) => each === kind);
-
-/** Whether a fault acts at one of the program's requests. */
-export const waitsForRequest = (kind: Disturbance): boolean =>
-  !isLogMomentKind(kind) && !['poison', 'rolling', 'leaderless'].includes(kind);
-
-/** The faults that `highwater probe` can inject while it tests a user's Kafka program. */
-export const probeFaultKinds = [
-  'kill',
-  'drop',
-  'late',
-  'refuse',
-  'broker',
-  'freeze',
-  'join',
-  'term',
-  'poison',
-  'unreplicated',
-  'error',
-  'fatal',
-  'rolling',
-  'move',
-  'leaderless',
-  ...logMomentKinds,
-] as const;
-export type Disturbance = (typeof probeFaultKinds)[number];
 
 /**
  * A fault to inject into the program under test, and when to inject it. For example, `api: 'Produce'` with `when:

@@ -59,10 +59,10 @@ export type {
   RepairKind,
   IncidentSymptom as SignalReport,
 } from '../contract/incident-views.ts';
+export type { Disturbance } from '../contract/moment-kinds.ts';
 export type {
   ApiUsageSummary as ConversationStep,
   DeliveryGuarantee as DeliveryPromise,
-  Disturbance,
   ProbeFinding as Finding,
   ProbeMoment as Moment,
   ProbeFaultResult as MomentResult,

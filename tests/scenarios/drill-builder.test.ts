@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { DrillShape } from '../../main/contract/drill-grammar.ts';
 import { buildScenarioDrill, drillScenarios } from '../../main/contract/drill-scenarios.ts';
-import { probeFaultKinds } from '../../main/contract/probe-views.ts';
+import { probeFaultKinds } from '../../main/contract/moment-kinds.ts';
 import { actionNames, DrillFileError } from '../../main/rehearsal/drills/drill-file.ts';
 import { buildDrillGrammar } from '../../main/rehearsal/drills/drill-grammar.ts';
 import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';

@@ -2,7 +2,7 @@
 // injects a fault when that program sends a given Kafka request.
 
 import * as v from 'valibot';
-import { probeFaultKinds } from '../../contract/probe-views.ts';
+import { probeFaultKinds } from '../../contract/moment-kinds.ts';
 import { portSchema, recordIdKinds } from '../../contract/program-settings.ts';
 import { advanced, commonErrors, commonRequests, field, withWords } from './form-words.ts';
 

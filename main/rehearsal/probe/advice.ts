@@ -179,7 +179,7 @@ const transactionAdvice: AdviceByLibrary = {
 };
 
 const storeFirstAdvice =
-  'Confirm a record only after its write is acknowledged, or store it in an outbox and mark it as sent after the acknowledgement.';
+  'Confirm a record only after its write is acknowledged, or store it in an outbox and mark it as sent after the acknowledgement. A flush that times out has not delivered its records.';
 
 const transactionalIdAdvice: AdviceByLibrary = {
   kafkajs: 'Use the same transactionalId after every restart.',

@@ -1,13 +1,8 @@
 // Lists the advisory moments, whose findings are only warnings. They run after all others, because a record that blocks
 // the program or changes its totals stays in the log, and would otherwise be blamed on a later moment.
 
-import {
-  isLogMomentKind,
-  type DeliveryGuarantee,
-  type ProbeFaultResult,
-  type ProbeMoment,
-  type ProbeWarning,
-} from '../../contract/probe-views.ts';
+import { isLogMomentKind } from '../../contract/moment-kinds.ts';
+import type { DeliveryGuarantee, ProbeFaultResult, ProbeMoment, ProbeWarning } from '../../contract/probe-views.ts';
 import { plural } from '../../core/format.ts';
 import type { FaultTrialResult } from '../program/trial-result.ts';
 import { hasUniqueKeys, type ProgramPlan } from '../program/program-plan.ts';

@@ -1,6 +1,7 @@
 // Determines why a program failed a fault test. The evidence is the kind of fault, the program's commits and its
 // producer settings. If the evidence does not explain a loss, the cause is reported as unknown.
 
+import { hasTrait } from '../../contract/moment-kinds.ts';
 import type { ProbeFinding, ProbeMoment, ProbeFaultResult, RecordOutcome } from '../../contract/probe-views.ts';
 import type { Resumption } from '../program/trial-result.ts';
 import { isBelow } from '../program/fetch-positions.ts';
@@ -52,14 +53,16 @@ export function diagnoseCause(
   const usesTransactions = evidence.commits.some(({ isTransactional }) => isTransactional);
   if (stoodStill && missedFailover === true) return 'no-failover';
   if (stoodStill)
-    return usesTransactions && hasOpenTransaction && hasDied(moment) ? 'open-transaction' : 'stands-still';
+    return usesTransactions && hasOpenTransaction && hasTrait(moment.disturbance, 'endsProcess')
+      ? 'open-transaction'
+      : 'stands-still';
   const mayResend =
     moment.disturbance === 'rolling' ||
     moment.followedBy?.api === 'Produce' ||
-    (moment.api === 'Produce' && ['drop', 'late', 'broker', 'refuse', 'error', 'move'].includes(moment.disturbance));
+    (moment.api === 'Produce' && hasTrait(moment.disturbance, 'causesResend'));
   if (mayResend && evidence.producers.some(({ isIdempotent }) => !isIdempotent)) return 'not-idempotent';
   if (!usesTransactions) return 'two-writes';
-  return moment.disturbance === 'freeze' || moment.disturbance === 'join' ? 'not-fenced' : 'unknown-duplicates';
+  return hasTrait(moment.disturbance, 'addsInstance') ? 'not-fenced' : 'unknown-duplicates';
 }
 
 function causeOfLoss(
@@ -69,14 +72,13 @@ function causeOfLoss(
 ): ProgramFailureCause {
   const { commitsEarly, commits, producers, lastMs, resumption } = evidence;
   const { disturbance, api } = moment;
-  if (['unreplicated', 'broker', 'rolling'].includes(disturbance) && hasProducerWithoutAcksAll(producers))
-    return 'weak-acks';
+  if (hasTrait(disturbance, 'stopsBroker') && hasProducerWithoutAcksAll(producers)) return 'weak-acks';
   // With acks=0 the program cannot notice that a write has failed.
   if (api === 'Produce' && producers.some(({ acks }) => acks === 0)) return 'weak-acks';
   if (disturbance === 'poison') return commitsEarly ? 'commits-first' : 'drops-batch';
   const { topic = '', partition, offset } = record;
   const commit = findFirstCommit(commits, { topic, partition, offset });
-  if (!hasDied(moment)) {
+  if (!hasTrait(disturbance, 'endsProcess')) {
     if (commitsEarly) return 'commits-first';
     return api === 'Produce' ? 'goes-on-after-errors' : 'unknown-loss';
   }
@@ -91,10 +93,6 @@ function causeOfLoss(
     (each) => each.topic === topic && each.partition === partition && each.atMs <= lastMs,
   );
   return commit === null || hadCommitted ? 'unknown-loss' : 'starts-at-end';
-}
-
-function hasDied({ disturbance }: ProbeMoment): boolean {
-  return disturbance === 'kill' || disturbance === 'term';
 }
 
 /**

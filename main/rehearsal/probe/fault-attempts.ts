@@ -1,6 +1,7 @@
 // Decides how many times a fault is injected into the program under test, and combines the results of those attempts
 // into one.
 
+import { hasTrait } from '../../contract/moment-kinds.ts';
 import type { DeliveryGuarantee, ProbeMoment, ProbeFaultResult } from '../../contract/probe-views.ts';
 import { meetsGuarantee } from '../program/record-outcomes.ts';
 import type { FaultTrialResult } from '../program/trial-result.ts';
@@ -99,7 +100,7 @@ export function combineFaultAttempts(
           : 'sound';
   const note = outcome === 'undecided' ? reason : (attempts.find((each) => each.note !== null)?.note ?? null);
   const times = counts.flatMap(({ slowestMs }) => slowestMs ?? []);
-  const hasOwnPause = ['rolling', 'broker', 'move'].includes(moment.disturbance);
+  const hasOwnPause = hasTrait(moment.disturbance, 'measuresPause');
   const warnings = findWarnings(moment, attempts, context.habits);
   const pauses = hasOwnPause ? attempts.flatMap(({ longestPauseMs }) => longestPauseMs ?? []) : [];
   const lastWords =

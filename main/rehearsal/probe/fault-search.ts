@@ -1,12 +1,8 @@
 // Chooses a probe's next fault. It starts with the planned faults, and adds faults for the requests that the program
 // sends while it recovers. When the plan is finished, it can continue with seeded pairs of faults.
 
-import {
-  firstFaultKinds,
-  type ProbeFaultResult,
-  type ProbeMoment,
-  type RecoveryFault,
-} from '../../contract/probe-views.ts';
+import { firstFaultKinds } from '../../contract/moment-kinds.ts';
+import type { ProbeFaultResult, ProbeMoment, RecoveryFault } from '../../contract/probe-views.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { describeInjectedFault } from '../wording/probe-words.ts';
 

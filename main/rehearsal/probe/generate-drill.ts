@@ -2,14 +2,8 @@
 // can keep as a regression test.
 
 import { stringify } from 'yaml';
-import {
-  isLogMomentKind,
-  waitsForRequest,
-  type DeliveryGuarantee,
-  type ProbeFaultResult,
-  type ProbeFinding,
-  type ProbeReport,
-} from '../../contract/probe-views.ts';
+import { isLogMomentKind, waitsForRequest } from '../../contract/moment-kinds.ts';
+import type { DeliveryGuarantee, ProbeFaultResult, ProbeFinding, ProbeReport } from '../../contract/probe-views.ts';
 import { describeInjectedFault } from '../wording/probe-words.ts';
 import { capitalize } from '../../core/format.ts';
 import { estimateFailureRate } from './diagnose-cause.ts';

@@ -2,9 +2,9 @@
 // time and checks for lost or duplicated records.
 
 import { errorMessage } from '../../core/error-message.ts';
+import { hasTrait, waitsForRequest } from '../../contract/moment-kinds.ts';
 import {
   isKillBeforeWrite,
-  waitsForRequest,
   type ApiUsageSummary,
   type DeliveryGuarantee,
   type ProbeMoment,
@@ -426,7 +426,7 @@ export class ProbeRun {
   /** Finds out whether the program reorders or exits regardless of the cluster, so that it gets no warning for that. */
   async #learnHabits(moment: ProbeMoment, attempts: readonly FaultTrialResult[], elapsedMs: number): Promise<void> {
     // A restart leaves a backlog, in which a pool of workers is most likely to reorder.
-    if (['kill', 'term'].includes(moment.disturbance))
+    if (hasTrait(moment.disturbance, 'endsProcess'))
       this.#reorders ||= attempts.some((each) => each.count().outOfOrder > 0);
     const { warnings = [] } = combineFaultAttempts(moment, attempts, this.#context, elapsedMs);
     if (this.#exits !== null || !warnings.some(({ kind }) => kind === 'exit')) return;

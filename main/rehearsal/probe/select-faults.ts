@@ -1,13 +1,8 @@
 // Lists the faults to inject into a user's program. Each entry (a `ProbeMoment`) combines a kind of fault, a Kafka API,
 // and whether the fault occurs before or after the request.
 
-import type {
-  ApiUsageSummary,
-  DeliveryGuarantee,
-  Disturbance,
-  ProbeFaultResult,
-  ProbeMoment,
-} from '../../contract/probe-views.ts';
+import { hasTrait, momentKinds, type Disturbance } from '../../contract/moment-kinds.ts';
+import type { ApiUsageSummary, DeliveryGuarantee, ProbeFaultResult, ProbeMoment } from '../../contract/probe-views.ts';
 import { chooseDefaultError } from '../program/survivable-errors.ts';
 import { matchesMomentFilter } from '../wording/probe-words.ts';
 
@@ -209,11 +204,11 @@ export function isMandatoryFault(
   promise: DeliveryGuarantee,
 ): boolean {
   if (followedBy !== undefined || isCovered === true) return false;
-  if (disturbance === 'rolling') return true;
-  if (!commitAndWriteApis.includes(api)) return false;
-  if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
+  const { decisiveAt } = momentKinds[disturbance];
+  if (decisiveAt === 'any') return true;
+  if (decisiveAt === 'commits and writes') return commitAndWriteApis.includes(api);
   if (api !== 'Produce') return false;
-  if (disturbance === 'refuse' || disturbance === 'fatal') return true;
+  if (decisiveAt === 'writes') return true;
   // A lost Produce response makes the producer resend its batch, which can cause duplicates. Testing that is mandatory
   // only for guarantees that forbid duplicates.
   return promise !== 'at-least-once' && disturbance === 'drop' && when === 'after';
@@ -231,21 +226,17 @@ function applies(
   { disturbance, api }: ProbeMoment,
   { canFreeze, hasWeakAcks, promise, runsAlone = false }: FaultSelectionInput,
 ): boolean {
+  // `canFreeze` is true only on platforms that have POSIX signals.
+  if (hasTrait(disturbance, 'needsSignals') && !canFreeze) return false;
+  if (hasTrait(disturbance, 'addsInstance')) return !runsAlone;
+  if (hasTrait(disturbance, 'returnsError')) return api !== 'ShareAcknowledge';
   switch (disturbance) {
-    case 'freeze':
-      return canFreeze && !runsAlone;
-    case 'join':
-      return !runsAlone;
     case 'term':
-      // A graceful shutdown with SIGTERM needs POSIX signals. `canFreeze` is true only on platforms that have them.
-      return canFreeze && api !== 'TxnOffsetCommit';
+      return api !== 'TxnOffsetCommit';
     case 'refuse':
       return api === 'Produce';
     case 'unreplicated':
       return api === 'Produce' && hasWeakAcks && promise !== 'at-most-once';
-    case 'error':
-    case 'fatal':
-      return api !== 'ShareAcknowledge';
     default:
       return true;
   }

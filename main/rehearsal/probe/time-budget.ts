@@ -1,9 +1,9 @@
 // Estimates how long a probe's moments take, from the program's speed and from the moments that have finished.
 
-import type { ProbeFaultResult, ProbeMoment } from '../../contract/probe-views.ts';
+import { hasTrait, momentKinds } from '../../contract/moment-kinds.ts';
+import { isKillBeforeWrite, type ProbeFaultResult, type ProbeMoment } from '../../contract/probe-views.ts';
 import type { ProgramTimings } from '../program/baseline.ts';
 import { deriveProgramTimeouts } from '../program/program-timeouts.ts';
-import { leaderlessMs } from '../program/remove-leader.ts';
 import { formatTimeLimit } from '../wording/probe-words.ts';
 
 export type TimeEstimateInput = {
@@ -13,17 +13,6 @@ export type TimeEstimateInput = {
   readonly results: readonly Pick<ProbeFaultResult, 'moment' | 'elapsedMs' | 'outcome'>[];
 };
 
-/** The time that a fault takes by itself, apart from the program's restart and recovery. */
-const faultMs: Partial<Record<ProbeMoment['disturbance'], number>> = {
-  refuse: 12_000,
-  rolling: 12_000,
-  late: 3000,
-  broker: 5000,
-  unreplicated: 15_000,
-  gap: 3000,
-  leaderless: leaderlessMs + 4000,
-};
-const restartingFaults: readonly ProbeMoment['disturbance'][] = ['kill', 'term', 'fatal', 'freeze', 'join', 'gap'];
 const settleMs = 1200;
 /** Two or three rounds in which writes are held for longer than a checkpoint interval that is not known yet. */
 const checkpointHoldsMs = 120_000;
@@ -40,17 +29,15 @@ export function estimateMomentsMs(moments: readonly ProbeMoment[], input: TimeEs
   return ratio * moments.reduce((sum, moment) => sum + predictMs(moment, input), 0);
 }
 
-function predictMs(
-  { disturbance, api, when }: ProbeMoment,
-  { timings, startupApis, keepsOwnPositions }: TimeEstimateInput,
-): number {
+function predictMs(moment: ProbeMoment, { timings, startupApis, keepsOwnPositions }: TimeEstimateInput): number {
+  const { disturbance, api, when } = moment;
   const { startMs, handlingMs, commitDelayMs } = timings;
-  const restarts = Number(restartingFaults.includes(disturbance)) + Number(startupApis.includes(api));
-  const onceMs = (faultMs[disturbance] ?? 0) + restarts * startMs + settleMs + handlingMs + commitDelayMs;
+  const restarts = Number(hasTrait(disturbance, 'startsProcess')) + Number(startupApis.includes(api));
+  const onceMs = (momentKinds[disturbance].faultMs ?? 0) + restarts * startMs + settleMs + handlingMs + commitDelayMs;
   if (disturbance !== 'kill') return onceMs;
-  if (api === 'Produce' && when === 'before' && keepsOwnPositions === true) return checkpointHoldsMs + 2 * onceMs;
-  if (api === 'Produce') return onceMs + (when === 'before' ? deriveProgramTimeouts(timings).writeHoldMs : 0);
-  return when === 'after' ? 2 * onceMs : onceMs;
+  if (!isKillBeforeWrite(moment)) return when === 'after' && api !== 'Produce' ? 2 * onceMs : onceMs;
+  if (keepsOwnPositions === true) return checkpointHoldsMs + 2 * onceMs;
+  return onceMs + deriveProgramTimeouts(timings).writeHoldMs;
 }
 
 /** Returns a time limit in whole minutes that leaves room for `neededMs` more. It is always above `forMs`. */

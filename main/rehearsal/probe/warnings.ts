@@ -1,5 +1,6 @@
 // Finds behavior that breaks no delivery guarantee, but that a program should not show after a fault.
 
+import { hasTrait } from '../../contract/moment-kinds.ts';
 import type { ProbeFaultResult, ProbeFinding, ProbeMoment, ProbeWarning } from '../../contract/probe-views.ts';
 import { formatDuration, plural } from '../../core/format.ts';
 import type { FaultTrialResult } from '../program/trial-result.ts';
@@ -14,17 +15,6 @@ export type ProgramHabits = {
   readonly exits: boolean;
 };
 
-/** The faults that a client library handles by itself. After the others, a program may give up or be replaced. */
-const transientFaults: readonly ProbeMoment['disturbance'][] = [
-  'error',
-  'drop',
-  'late',
-  'move',
-  'broker',
-  'rolling',
-  'leaderless',
-];
-
 export function findWarnings(
   { disturbance }: ProbeMoment,
   attempts: readonly FaultTrialResult[],
@@ -32,10 +22,10 @@ export function findWarnings(
 ): readonly ProbeWarning[] {
   const total = (countOf: (attempt: FaultTrialResult) => number): number =>
     attempts.reduce((sum, attempt) => sum + (attempt.injectedMs === null ? 0 : countOf(attempt)), 0);
-  const isTransient = transientFaults.includes(disturbance);
+  const isTransient = hasTrait(disturbance, 'isTransient');
   // A resumed instance finishes its old records after the other instance has committed them, which is no replay.
   const replayed = disturbance === 'freeze' ? 0 : total((attempt) => attempt.replayed);
-  const mustKeepOrder = (isTransient || disturbance === 'refuse') && !habits.reorders;
+  const mustKeepOrder = hasTrait(disturbance, 'keepsOrder') && !habits.reorders;
   const reordered = mustKeepOrder ? total((attempt) => attempt.count().outOfOrder) : 0;
   const warnings: ProbeWarning[] = [];
   if (replayed > 0) warnings.push({ kind: 'replay', text: `handled ${plural(replayed, 'committed record')} again` });

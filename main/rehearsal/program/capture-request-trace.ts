@@ -1,5 +1,6 @@
 // Chooses the process that a fault affected, and traces its requests.
 
+import { hasTrait } from '../../contract/moment-kinds.ts';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { RequestTrace } from '../../contract/request-trace-views.ts';
 import type { RequestView } from '../../contract/request-views.ts';
@@ -54,7 +55,7 @@ export function findFaultMs(
   requests: readonly Pick<RequestView, 'api' | 'wallMs' | 'errors'>[],
   { moment, trialStartMs, injectedMs }: Pick<TracedFault, 'moment' | 'trialStartMs' | 'injectedMs'>,
 ): number {
-  if (moment.disturbance !== 'error' && moment.disturbance !== 'fatal') return injectedMs;
+  if (!hasTrait(moment.disturbance, 'returnsError')) return injectedMs;
   const isInjected = (name: string): boolean => name === (moment.code ?? name);
   const failed = requests.filter(
     ({ api, errors }) => api === moment.api && errors.some(({ name }) => isInjected(name)),

@@ -1,7 +1,8 @@
 // Runs one trial on a user's program: injects a fault, lets the program recover and counts its lost and duplicated
 // records. Probes and the `disturb` step of drills both use it.
 
-import { isLogMomentKind, type ProbeMoment } from '../../contract/probe-views.ts';
+import { hasTrait, isLogMomentKind } from '../../contract/moment-kinds.ts';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
 import { captureRequestTrace, findFaultMs } from './capture-request-trace.ts';
 import { findErrorLine } from './error-line.ts';
 import { isExitConnectedToFault } from './exit-cause.ts';
@@ -43,7 +44,7 @@ export async function runFaultTrial(
     endSecondAndThrow,
   );
   const restartedMs = instances.startedMs;
-  const isKill = ['kill', 'term'].includes(moment.disturbance);
+  const isKill = hasTrait(moment.disturbance, 'endsProcess');
   const lastMs = Math.max(injectedFault?.atMs ?? 0, isKill ? instances.killedMs : 0);
   // A program is allowed to stop after a fatal error. Do not report that as a stall, and do not wait the full timeout
   // for a recovery that may never come.
@@ -151,7 +152,7 @@ function hasUnrelatedExit(
 }
 
 function isRareFault({ disturbance, followedBy }: ProbeMoment, isAtStart: boolean): boolean {
-  return followedBy !== undefined || (isAtStart && ['error', 'move', 'late'].includes(disturbance));
+  return followedBy !== undefined || (isAtStart && hasTrait(disturbance, 'isRareAtStart'));
 }
 
 /** A program can look recovered before the second fault hits, for example if that waits for the next heartbeat. */

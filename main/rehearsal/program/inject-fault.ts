@@ -1,7 +1,8 @@
 // Injects one fault into a user's program. For example, it waits for a chosen request and then kills the program or
 // drops the request. A process that the fault kills or freezes is restarted or resumed afterwards.
 
-import { isKillBeforeWrite, isLogMomentKind, type ProbeMoment } from '../../contract/probe-views.ts';
+import { isLogMomentKind } from '../../contract/moment-kinds.ts';
+import { isKillBeforeWrite, type ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
 import { addRequestFaults, awaitRequest, BrokerFaultSet, buildErrorFault, holdNextMessage } from './held-requests.ts';
 import { killAfterCheckpoint, restartAfterKill } from './kill-after-checkpoint.ts';

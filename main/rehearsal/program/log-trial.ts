@@ -1,7 +1,8 @@
 // Gives the program under test a stretch of log that production topics have and test topics lack: a transaction marker,
 // an aborted batch, a compaction gap, or a record without a key or a value. Probes and drills both use it.
 
-import type { LogMomentKind, ProbeMoment } from '../../contract/probe-views.ts';
+import type { LogMomentKind } from '../../contract/moment-kinds.ts';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
 import { captureRequestTrace } from './capture-request-trace.ts';
 import { compactPartition } from './compact-partition.ts';
 import { findErrorLine } from './error-line.ts';

@@ -1,12 +1,12 @@
 // Leaves an input and an output partition of the program under test without a leader for a few seconds. Stopping all of
 // their replicas would take the controllers down too, so the partitions are first reduced to one replica.
 
+import { leaderlessMs } from '../../contract/moment-kinds.ts';
 import type { PartitionView } from '../../contract/views.ts';
 import { reorderReplicas } from './move-leaders.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import { pollDuring } from './rolling-restart.ts';
 
-export const leaderlessMs = 5000;
 const changeMsMax = 30_000;
 
 /** Returns the reason why no partition lost its leader, or null if the fault worked. The replicas are restored. */

@@ -1,5 +1,6 @@
 // Disturbs a program's recovery: after a first fault, it fails the program's next request to one API.
 
+import { hasTrait } from '../../contract/moment-kinds.ts';
 import type { ProbeMoment, RecoveryFault } from '../../contract/probe-views.ts';
 import { pause } from '../../runtime/pause.ts';
 import { BrokerFaultSet, buildErrorFault, buildHoldFault } from './held-requests.ts';
@@ -32,7 +33,7 @@ export class SecondFault {
       code === undefined ? buildHoldFault(id, api, 'answer') : buildErrorFault(id, api, code);
     if (api !== this.#first.api) await this.#faults.addToAll(build);
     // The retry goes to the same broker, unless that broker loses its role. Other requests must not use up the fault.
-    else if (['broker', 'move'].includes(this.#first.disturbance)) await this.#faults.addToAll(build, brokerId);
+    else if (hasTrait(this.#first.disturbance, 'movesRole')) await this.#faults.addToAll(build, brokerId);
     else await this.#faults.add(build(brokerId));
     this.#watching = this.#watch();
     // `end` reports a failure.

@@ -1,6 +1,7 @@
 // Display text for probes, shared by the app and the reports. A probe injects faults into a user's program, one per
 // trial, and checks that the program keeps its delivery guarantee.
 
+import { momentKinds, type MomentWords } from '../../contract/moment-kinds.ts';
 import {
   isLeaderApi,
   type ProbeMoment,
@@ -47,53 +48,8 @@ export function describeRequestPurpose(api: string): string {
 /** Returns a short label for an injected fault, to be shown beside the affected request. */
 export function formatInjectedFaultLabel(moment: ProbeMoment): string {
   const { followedBy } = moment;
-  const first = formatFirstFaultLabel(moment);
+  const first = momentKinds[moment.disturbance].label(wordsOf(moment));
   return followedBy === undefined ? first : `${first}, then ${followedBy.code ?? 'response lost'} at ${followedBy.api}`;
-}
-
-function formatFirstFaultLabel({ disturbance, when, code, api }: ProbeMoment): string {
-  switch (disturbance) {
-    case 'kill':
-      return `killed ${when} the request`;
-    case 'drop':
-      return when === 'before' ? 'request lost' : 'response lost';
-    case 'late':
-      return 'late';
-    case 'refuse':
-      return 'all writes fail';
-    case 'broker':
-      return `broker dies ${when} the request`;
-    case 'freeze':
-      return `frozen ${when} the request`;
-    case 'join':
-      return 'second instance joins';
-    case 'term':
-      return 'SIGTERM';
-    case 'poison':
-      return 'malformed record';
-    case 'unreplicated':
-      return 'leader dies before replication';
-    case 'error':
-      return code ?? 'retriable error';
-    case 'move':
-      return `${nameRoleOf(api)} moves`;
-    case 'fatal':
-      return 'fatal error';
-    case 'rolling':
-      return 'rolling restart';
-    case 'leaderless':
-      return 'no leader';
-    case 'marker':
-      return 'commit marker';
-    case 'aborted':
-      return 'aborted batch';
-    case 'gap':
-      return 'compaction gap';
-    case 'null-key':
-      return 'null key';
-    case 'null-value':
-      return 'null value';
-  }
 }
 
 /**
@@ -101,7 +57,7 @@ function formatFirstFaultLabel({ disturbance, when, code, api }: ProbeMoment): s
  * option matches this text, so any wording that changes must be added to `formerWordings`.
  */
 export function describeInjectedFault(moment: ProbeMoment): string {
-  const first = describeFirstFault(moment);
+  const first = momentKinds[moment.disturbance].describe(wordsOf(moment));
   if (moment.followedBy === undefined) return first;
   const { api, code } = moment.followedBy;
   const request = api === moment.api ? 'the retry' : `its next ${nameRequest(api)}`;
@@ -109,52 +65,10 @@ export function describeInjectedFault(moment: ProbeMoment): string {
 }
 
 const nameRequest = (api: string): string => (api === 'OffsetCommit' ? 'commit' : api);
-const nameRoleOf = (api: string): string => (isLeaderApi(api) ? 'leader' : 'coordinator');
 
-function describeFirstFault({ disturbance, api, when, code }: ProbeMoment): string {
-  const request = nameRequest(api);
-  switch (disturbance) {
-    case 'kill':
-      return `killed ${requestClause(api, when)}`;
-    case 'drop':
-      return when === 'before' ? `its ${request} request is lost` : `the response to its ${request} request is lost`;
-    case 'late':
-      return `its ${request} request arrives late`;
-    case 'refuse':
-      return 'all its writes fail for 12 s';
-    case 'broker':
-      return `the broker dies ${requestClause(api, when)}`;
-    case 'freeze':
-      return `frozen past its session ${requestClause(api, when)}; a second instance takes over`;
-    case 'join':
-      return `a second instance joins ${requestClause(api, when)}`;
-    case 'term':
-      return `stopped with SIGTERM ${requestClause(api, when)}`;
-    case 'poison':
-      return 'it reads a malformed (poison) record';
-    case 'unreplicated':
-      return 'the leader dies before it has replicated a result';
-    case 'error':
-      return `its ${request} request gets ${code ?? 'a retriable error'}`;
-    case 'move':
-      return `the ${nameRoleOf(api)} moves ${requestClause(api, when)}`;
-    case 'fatal':
-      return `its ${request} request gets a fatal error`;
-    case 'rolling':
-      return 'the cluster goes through a rolling restart';
-    case 'leaderless':
-      return 'it uses a partition without a leader';
-    case 'marker':
-      return 'it reads a commit marker at the log’s end';
-    case 'aborted':
-      return 'it reads an aborted batch';
-    case 'gap':
-      return 'it reads across a compaction gap';
-    case 'null-key':
-      return 'it reads a null key';
-    case 'null-value':
-      return 'it reads a null value (tombstone)';
-  }
+function wordsOf({ api, when, code }: ProbeMoment): MomentWords {
+  const role = isLeaderApi(api) ? 'leader' : 'coordinator';
+  return { when, code, role, clause: requestClause(api, when), request: nameRequest(api) };
 }
 
 /** Pairs of a current phrase and the phrase that earlier versions printed in its place. */

@@ -1,7 +1,8 @@
 // Checks the fault of a `disturb` step, and converts it to the probe's form.
 
 import type * as v from 'valibot';
-import { firstFaultKinds, waitsForRequest, type ProbeMoment } from '../../../contract/probe-views.ts';
+import { firstFaultKinds, waitsForRequest } from '../../../contract/moment-kinds.ts';
+import type { ProbeMoment } from '../../../contract/probe-views.ts';
 import { apisWithInjectableErrors } from '../../../core/error-fault-apis.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { disturbStepSchema } from '../program-schema.ts';
