@@ -29,20 +29,23 @@ function runDrill(directory: string, parts: Readonly<Record<string, unknown>>) {
   return runHighwaterCli('drill', 'run', file);
 }
 
-// The two long tests mostly wait, so they run side by side.
-test.concurrent(
-  'a job that saves its positions without waiting for its writes loses records when it is killed',
-  async () => {
+// The long tests mostly wait, so they run side by side.
+test.concurrent.each([
+  ['without waiting for its writes loses records', 'checkpoints-early', { atLeast: 1 }],
+  ['after its writes loses nothing', 'checkpoints-late', 0],
+])(
+  'a killed job that saves its positions %s',
+  async (_, variant, recordsLost) => {
     const directory = createDirectory();
-    const command = ['node', job, '{bootstrap}', 'checkpoints-early', join(directory, 'state.json')];
+    const command = ['node', job, '{bootstrap}', variant, join(directory, 'state.json')];
     const { code, stdout } = await runDrill(directory, {
       programs: { job: { command, from: 'orders', to: 'invoices' } },
       steps: [{ disturb: { program: 'job', by: 'kill', when: 'before', request: 'Produce' } }],
-      expect: { recordsLost: { atLeast: 1 } },
+      expect: { recordsLost },
     });
     expect(code, stdout).toBe(0);
   },
-  300_000,
+  400_000,
 );
 
 test.concurrent(
@@ -100,7 +103,8 @@ test('the copies that a program makes of a drill’s records violate nothing if 
   const { code, stdout } = await runDrill(directory, {
     producers: { feed: { topic: 'orders', rate: 10 } },
     programs: { job: { command: ['node', join(directory, 'copy.cjs'), '{bootstrap}', kafkaJsPath] } },
-    steps: [{ wait: '5s' }],
+    groups: { reader: { topic: 'invoices' } },
+    steps: [{ wait: { consumed: { by: 'reader', more: 10 }, within: '90s' } }],
   });
   expect(code, stdout).toBe(0);
 }, 180_000);

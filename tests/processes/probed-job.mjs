@@ -1,6 +1,6 @@
 // Small stream jobs for the probe's tests. Each reads orders, and some have a known defect.
 //
-// Usage: probed-job.mjs BOOTSTRAP checkpoints-early|status-topic|balance-once|balance-again [FILE]
+// Usage: probed-job.mjs BOOTSTRAP checkpoints-early|checkpoints-late|status-topic|balance-once|balance-again [FILE]
 //        probed-job.mjs verify FILE INPUTS
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
@@ -41,6 +41,10 @@ const handlersByVariant = {
     write('invoices', message.key, 'invoice').catch(() => process.exit(1));
     state[partition] = Number(message.offset) + 1;
   },
+  'checkpoints-late': async ({ partition, message }) => {
+    await write('invoices', message.key, 'invoice');
+    state[partition] = Number(message.offset) + 1;
+  },
   'status-topic': async ({ message }) => {
     await write('invoices', message.key, 'invoice');
     // The offset decides, so a record and its resent copy can differ.
@@ -50,7 +54,7 @@ const handlersByVariant = {
   'balance-again': (delivery) => addToBalance(delivery, false),
 };
 
-const keepsOwnPositions = variant === 'checkpoints-early';
+const keepsOwnPositions = variant.startsWith('checkpoints-');
 consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || process.exit(1));
 if (keepsOwnPositions) {
   consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
