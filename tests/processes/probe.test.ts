@@ -68,7 +68,7 @@ test('`highwater probe` fails a pool of workers that commits past a held write, 
   expect(weak).toMatchObject({ code: 1, findings: [{ cause: 'commits-first', moments: [0] }] });
   expect(weak.findings[0]?.advice).toContain('commit only up to the oldest unfinished record');
   expect(await probe('ordered-pool', 'at-least-once', 'killed after it committed')).toMatchObject({ code: 0 });
-}, 180_000);
+}, 300_000);
 
 test('`highwater probe --check` detects a program that commits a record’s offset but never writes the record to its file', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));

@@ -25,7 +25,11 @@ export class ProbePrinter {
   #folded: ProbeFaultResult[] = [];
 
   constructor(print: (text: string) => void, { foldsRows }: { readonly foldsRows: boolean }) {
-    this.#print = print;
+    let endsWithBlankLine = false;
+    this.#print = (text) => {
+      print(endsWithBlankLine ? text.trimStart() : text);
+      endsWithBlankLine = text.endsWith('\n');
+    };
     this.#foldsRows = foldsRows;
   }
 

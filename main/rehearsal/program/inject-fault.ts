@@ -168,10 +168,14 @@ export async function injectFaultIntoProgram(
 /** Kills the program after a commit that is ahead of a held write. Returns null if it made no such commit. */
 async function killAfterEarlyCommit(program: ProgramUnderTest): Promise<InjectedFault | null> {
   const holds = new BrokerFaultSet(program);
+  const startMs = program.world.runtime.clock.wallMs();
   const beforeWrite = { disturbance: 'kill', api: 'Produce', when: 'before' } as const;
   const caught = await holdNextMessage(program, holds, beforeWrite, false);
   if (caught !== null && (await letCommitOvertakeWrite(program, holds, caught, program.timeouts.overtakeMs))) {
-    return { atMs: program.world.runtime.clock.wallMs(), exposed: await kill(program, beforeWrite, holds) };
+    const exposed = await kill(program, beforeWrite, holds);
+    // The fault is dated to the last commit, so that the request trace shows it.
+    const last = program.requestLog.commits.findLast(({ atMs }) => atMs <= program.instances.killedMs);
+    return { atMs: Math.max(startMs, last?.atMs ?? 0), exposed };
   }
   await holds.end('deliver');
   return null;

@@ -2,6 +2,7 @@
 
 import type { ActiveFault } from '../../core/faults.ts';
 import { keepHolding, type BrokerFaultSet } from './held-requests.ts';
+import { autoCommitDelayThresholdMs } from './program-timeouts.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
 /**
@@ -28,10 +29,14 @@ export async function letCommitOvertakeWrite(
   return isAhead();
 }
 
-/** Whether the program writes to Kafka, and its commits have passed its results or could do so in a pool of workers. */
+/**
+ * Whether a held write makes the program's next commit likely to be ahead: it has a pool of workers, or a timer has
+ * committed early. A program that commits each record in turn needs no hold, because any commit shows its order.
+ */
 export function mayCommitAhead(program: ProgramUnderTest): boolean {
   if (!showsCommitsAhead(program) || program.keepsOwnPositions || program.requestLog.writes.size === 0) return false;
-  return program.commitOrder.hasEarlyCommits || program.counts().outOfOrder > 0;
+  const commitsOnTimer = program.timings.commitDelayMs >= autoCommitDelayThresholdMs;
+  return (commitsOnTimer && program.commitOrder.hasEarlyCommits) || program.counts().outOfOrder > 0;
 }
 
 /** A committed record without a result proves nothing if the program filters its input, or its results have no ids. */
