@@ -95,16 +95,17 @@ test('the copies that a program makes of a drill’s records violate nothing if 
   const copy = `
     const kafka = new (require(process.argv[3]).Kafka)({ brokers: process.argv[2].split(','), logLevel: 0 });
     const [consumer, producer] = [kafka.consumer({ groupId: 'copy' }), kafka.producer()];
-    const eachMessage = ({ message }) => producer.send({ topic: 'invoices', messages: [message] });
+    const eachMessage = ({ message }) => producer.send({ topic: 'invoices', messages: [message] }).then(() => console.log('copied'));
     Promise.all([producer.connect(), consumer.subscribe({ topic: 'orders', fromBeginning: true })])
       .then(() => consumer.run({ eachMessage }));`;
   const directory = createDirectory();
   writeFileSync(join(directory, 'copy.cjs'), copy);
   const { code, stdout } = await runDrill(directory, {
-    producers: { feed: { topic: 'orders', rate: 10 } },
-    programs: { job: { command: ['node', join(directory, 'copy.cjs'), '{bootstrap}', kafkaJsPath] } },
-    groups: { reader: { topic: 'invoices' } },
-    steps: [{ wait: { consumed: { by: 'reader', more: 10 }, within: '90s' } }],
+    // kafkajs cannot read the default preset's lz4 batches.
+    producers: { feed: { topic: 'orders', rate: 10, settings: { 'compression.type': 'none' } } },
+    // The steps begin only once a broker has acknowledged a copy.
+    programs: { job: { command: ['node', join(directory, 'copy.cjs'), '{bootstrap}', kafkaJsPath], ready: 'copied' } },
+    steps: [{ wait: { acknowledged: { by: 'feed', more: 10 } } }],
   });
   expect(code, stdout).toBe(0);
 }, 180_000);
