@@ -21,7 +21,7 @@ import type { OffsetFetchRequest, OffsetFetchResponse } from '../../wire/protoco
 import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
-import { collectErrorCodesAndRecordSets } from '../requests/message-scan.ts';
+import { collectErrorCodesAndRecordSets } from '../../wire/protocol/message-scan.ts';
 import { FetchingConnections } from './fetching-connections.ts';
 
 /** Beyond this number, the oldest signals are dropped. It also limits the remembered log ends and each partition list. */

@@ -12,7 +12,7 @@ import type { BrokerReport, ConnectionReport, CapturedBytes, RequestReport } fro
 import { captureFetchResponse } from './fetch-response.ts';
 import { captureResponse, captureFrame } from './frame-capture.ts';
 import { apisWithSensitiveResponses, apisWithSensitiveRequests } from './secret-apis.ts';
-import { collectErrorCodesAndRecordSets, type MessageScanResult } from './message-scan.ts';
+import { collectErrorCodesAndRecordSets, type MessageScanResult } from '../../wire/protocol/message-scan.ts';
 
 const intervalMs = 100;
 /**

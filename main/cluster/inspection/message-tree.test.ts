@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CapturedFrame, MessageField } from '../../contract/request-views.ts';
 import { captureResponse, captureFrame } from '../../broker/requests/frame-capture.ts';
-import { collectErrorCodesAndRecordSets } from '../../broker/requests/message-scan.ts';
+import { collectErrorCodesAndRecordSets } from '../../wire/protocol/message-scan.ts';
 import { encodeRequest, encodeResponse } from '../../wire/protocol/headers.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';

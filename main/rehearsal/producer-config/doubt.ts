@@ -2,7 +2,7 @@
 // verdict was read. code-doubts.ts and file-doubts.ts apply the rule, and return the first part that breaks it.
 
 import { producerPropertyNames } from '../clients/producer-presets.ts';
-import type { SourceSetting } from './source.ts';
+import type { SettingDefinition } from './library.ts';
 
 export type Doubt = {
   /** A sentence that names the line. It never quotes the text, which may hold a secret. */
@@ -30,7 +30,7 @@ const mention =
 export const findMentions = (text: string): readonly RegExpExecArray[] => [...text.matchAll(mention)];
 
 /** `read` holds the settings that were read elsewhere in the text. Only acks and idempotence can cure an unsafe default. */
-export function unreadMention(line: number, word: string, read: readonly SourceSetting[]): Doubt {
+export function unreadMention(line: number, word: string, read: readonly { definition: SettingDefinition }[]): Doubt {
   const [isAcks, isIdempotence] = [/acks/i.test(word), /idempoten/i.test(word)];
   const other = /retr/i.test(word) ? 'retries' : 'maxInFlightRequestsPerConnection';
   const key = isAcks ? 'acks' : isIdempotence ? 'enableIdempotence' : other;

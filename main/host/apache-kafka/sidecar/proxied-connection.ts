@@ -5,7 +5,7 @@
 import type { InjectedErrorRegistry } from '../../../broker/error-faults/error-faults.ts';
 import { wrapRoutesWithErrorInjection } from '../../../broker/error-faults/failing-routes.ts';
 import { isBrokerClientId, readClientId } from '../../../broker/listeners/connection-origin.ts';
-import { collectErrorCodesAndRecordSets } from '../../../broker/requests/message-scan.ts';
+import { collectErrorCodesAndRecordSets } from '../../../wire/protocol/message-scan.ts';
 import type { WriteGate } from '../../../broker/write-gate.ts';
 import type { Connection, Runtime } from '../../../runtime/runtime.ts';
 import { anonymousPrincipal, type ClientSoftware, type RequestContext } from '../../../wire/net/handler.ts';
