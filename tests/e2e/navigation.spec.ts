@@ -65,5 +65,5 @@ test('the palette replays a failure from another screen, and lists the actions o
   await page.getByRole('dialog', { name: 'Columns' }).getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await cluster.run('replay');
-  await expect(page.getByRole('dialog', { name: /Broker 3/ })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: /broker 3/ })).toBeVisible();
 });

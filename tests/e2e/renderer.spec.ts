@@ -170,7 +170,7 @@ test('the command palette offers broker actions and the current screen’s actio
 }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.run('Cut off broker 2');
-  await expect(clusterPage.headline()).toContainText('The network was cut');
+  await expect(clusterPage.headline()).toContainText('broker 2 was cut off');
   await page.keyboard.press('g');
   await page.keyboard.press('e');
   await expect(page.getByRole('button', { name: /^Export/ })).toBeVisible();

@@ -30,12 +30,17 @@ export type Check = {
 };
 
 /** `stored` has the number of copies of each value in the logs. */
-export function buildWitness(writer: Writer, writes: readonly Write[], stored: ReadonlyMap<string, number>): Witness {
+export function buildWitness(
+  writer: Writer,
+  writes: readonly Write[],
+  stored: ReadonlyMap<string, number>,
+  failedAtMs: number,
+): Witness {
   const count = (outcome: string): number =>
     writes.filter((each) => each.outcome === outcome && !stored.has(each.value)).length;
   const duplicated = writes.reduce((sum, { value }) => sum + (stored.get(value) ?? 1) - 1, 0);
   const lost = writes.filter(({ outcome, value }) => outcome === 'acknowledged' && !stored.has(value)).length;
-  const slow = writes.filter(({ sentMs, doneMs }) => doneMs - sentMs >= slowMsMin);
+  const slow = writes.filter(({ sentMs, doneMs }) => doneMs >= failedAtMs && doneMs - sentMs >= slowMsMin);
   let period = { fromMs: 0, toMs: 0, hasFailed: false };
   let longestMs = 0;
   for (const { sentMs, doneMs, outcome } of slow.toSorted((one, other) => one.sentMs - other.sentMs)) {

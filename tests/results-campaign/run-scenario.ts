@@ -59,7 +59,7 @@ export async function runScenario(scenario: Scenario, libraries: readonly Librar
           .filter(
             ({ doneMs, outcome, value }) => doneMs >= failedAtMs || (outcome === 'acknowledged' && !stored.has(value)),
           );
-        return buildWitness(writer, writes, stored);
+        return buildWitness(writer, writes, stored, failedAtMs);
       }),
     );
     return { results, witnesses, checks: compareResults(results, witnesses, scenario.affectsAll === true) };

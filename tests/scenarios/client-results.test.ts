@@ -419,3 +419,12 @@ test('the result does not present a broker that has since failed as the new lead
   );
   expect(script.results[0]?.summary).toBe('1 partition is offline after brokers 1 and 3 were killed.');
 });
+
+test('a loss belongs to a reassignment even if the takeover precedes the controller’s event', () => {
+  const script = new Script();
+  script.loss = { atMs: script.nowMs - 5, records: 1 };
+  script.moveOff();
+  script.elect([1, 2, 4]);
+  script.wait(7000);
+  expect(script.results).toMatchObject([{ isFinal: true, hasLoss: true }]);
+});

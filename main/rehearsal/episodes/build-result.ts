@@ -53,7 +53,8 @@ export function buildFailureResult(
   const next = journal.baselines.find(({ failureMs }) => failureMs > toMs);
   const nextMs = Math.min(next?.failureMs ?? Infinity, sources.nextEpisodeMs) - 2;
   const harm = account.ledger.findHarm({
-    fromMs,
+    // An episode without a failure starts at the controller's event, which the takeover can precede.
+    fromMs: episode.failures.length === 0 ? fromMs - leadMs : fromMs,
     toMs: nextMs,
     nowMs,
     topics: new Set([...userTopicsOf(state)].filter((topic) => !isDrillOrLabResource(topic))),
