@@ -36,22 +36,26 @@ function groupOverlapping(waits: readonly Wait[]): readonly { fromMs: number; to
 }
 
 /**
- * Returns the pauses from a time on. A pause lasts at least as long as its longest series of seen waits, and at most as
- * long as all of its waits together.
+ * Returns the pauses from a time on. A pause lasts at least as long as its longest seen wait, and at most as long as all of
+ * its waits together. `unseenMs` is the part of it that no seen wait covers.
  */
-export function findPauses(waits: readonly Wait[], sinceMs = -Infinity): readonly Wait[] {
+export function findPauses(
+  waits: readonly Wait[],
+  sinceMs = -Infinity,
+): readonly (Wait & { readonly unseenMs: number })[] {
   return groupOverlapping(waits).flatMap((group) => {
     const [fromMs, toMs] = [Math.max(sinceMs, group.fromMs), group.toMs];
     if (toMs - fromMs < pauseMsMin) return [];
-    const seenMs = groupOverlapping(group.waits.filter(isSeen)).map(
-      (each) => each.toMs - Math.max(fromMs, each.fromMs),
-    );
-    const longestMs = Math.round(Math.max(0, ...seenMs));
+    const lengthOf = (each: Pick<Wait, 'fromMs' | 'toMs'>): number =>
+      Math.max(0, each.toMs - Math.max(fromMs, each.fromMs));
+    const seen = group.waits.filter(isSeen);
+    const longestMs = Math.round(seen.reduce((longest, each) => Math.max(longest, lengthOf(each)), 0));
     const isBounded = group.waits.every(({ durationMs }) => durationMs.most !== null);
     return {
       fromMs,
       toMs,
       durationMs: between(longestMs < pauseMsMin ? 0 : longestMs, isBounded ? Math.round(toMs - fromMs) : null),
+      unseenMs: groupOverlapping(seen).reduce((rest, each) => rest - lengthOf(each), toMs - fromMs),
     };
   });
 }

@@ -428,3 +428,15 @@ test('a loss belongs to a reassignment even if the takeover precedes the control
   script.wait(7000);
   expect(script.results).toMatchObject([{ isFinal: true, hasLoss: true }]);
 });
+
+test('a result is not final while a rejected record may still be retried', () => {
+  const script = new Script();
+  script.cut('fault.added', 'clients');
+  script.wait(1000);
+  script.rejections = [{ ...noRejection, error: 'NOT_ENOUGH_REPLICAS', unconfirmed: 1 }];
+  script.cut('fault.cleared', 'clients');
+  script.wait(7000);
+  expect(script.results).toMatchObject([{ isFinal: false }]);
+  script.wait(6000);
+  expect(script.results).toMatchObject([{ isFinal: true }]);
+});

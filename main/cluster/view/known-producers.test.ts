@@ -57,7 +57,7 @@ function setUp({ software = 'librdkafka', acks = -1, isFrozen = false } = {}) {
   };
   const costs = () => {
     const { blocks, ...others } = producers.findCosts(0, Infinity);
-    return { ...others, pauses: blocks.flatMap(({ waits }) => findPauses(waits)) };
+    return { ...others, pauses: findPauses(blocks.flatMap(({ waits }) => waits)) };
   };
   return { producers, leaders, down, at, send, report, writeSteadily, failOver, lookUp, costs };
 }
@@ -462,4 +462,18 @@ test('a block is only an upper bound once no broker has seen the producer wait f
   report(1400, 1, { sent: [{ kind: 'waiting', createdWallMs: 1100 }] });
   down.add(1);
   expect([at(2000)?.isBlockAssumed, at(30_000)?.isBlockAssumed]).toEqual([undefined, true]);
+});
+
+test('overlapping slow writes pause a producer for at least the slowest of them', () => {
+  const { report, writeSteadily, costs } = setUp();
+  writeSteadily();
+  for (const nowMs of [2000, 2500, 3000]) report(nowMs, 1, { sent: [{ createdWallMs: nowMs - 800 }] });
+  expect(costs().pauses).toMatchObject([{ durationMs: between(800, 1800), unseenMs: 0 }]);
+});
+
+test('the part of a wait beyond the client’s timeout is only an upper bound', () => {
+  const { report, writeSteadily, costs } = setUp();
+  writeSteadily();
+  report(5000, 1, { sent: [{ createdWallMs: 1100, receivedMs: 1100 }], timeoutMs: 2000 });
+  expect(costs().pauses).toMatchObject([{ durationMs: between(2000, 3900) }]);
 });

@@ -76,9 +76,8 @@ export class PartitionWrites {
   /** The open block, and the time until which the producer is assumed to be retrying. */
   #open: { readonly waits: Wait[]; evidenceMs: number; readonly retryMs: number } | null = null;
   #loss: LeaderLoss | null = null;
-  #last: Block | null = null;
 
-  /** `onBlock` receives each block that has ended, and receives it again if later evidence has extended it. */
+  /** `onBlock` receives each block that has ended. */
   constructor(onBlock: (block: Block) => void) {
     this.#onBlock = onBlock;
   }
@@ -107,7 +106,7 @@ export class PartitionWrites {
     const isBrief = !evidence.copiesTimestamps && loss === null && toMs - fromMs < timeoutMsMin;
     const isTroubled = loss !== null || waits.length > 0;
     if (isTroubled || toMs - fromMs >= pauseMsMin + evidence.usualWaitMs) {
-      waits.push(seenWait(fromMs, toMs, evidence.hasExactTimestamps || isBrief));
+      waits.push(...splitAtTimeout(fromMs, outcome, evidence.hasExactTimestamps || isBrief, evidence.timeoutMs));
       this.#record(waits, loss !== null ? 'lostLeader' : this.#open !== null ? 'blocked' : 'slow');
     }
     if (isTroubled || hasNewLeader) this.#resumedMs = toMs;
@@ -163,7 +162,8 @@ export class PartitionWrites {
   }
 
   /** Takes a retriable error, an overdue request, or a request that the client has abandoned. */
-  wait(brokerId: number, { kind, atMs }: WriteOutcome, createdMs: number, evidence: ProducerEvidence): void {
+  wait(brokerId: number, outcome: WriteOutcome, createdMs: number, evidence: ProducerEvidence): void {
+    const { kind, atMs } = outcome;
     // A broker that returns finds the first attempt of a write whose retry has already succeeded.
     if (kind === 'abandoned' && createdMs < this.#resumedMs)
       return this.#record([possibleWait(createdMs, this.#resumedMs, evidence.hasExactTimestamps)], 'slow');
@@ -173,10 +173,10 @@ export class PartitionWrites {
     // A broker that keeps responding with errors sees the connection close at once.
     const isLate =
       kind === 'abandoned' && (this.#loss !== null || this.rejected.isEmpty) && atMs - createdMs >= timeoutMsMin;
-    addWait(
-      open.waits,
-      isLate ? possibleWait(createdMs, atMs) : seenWait(createdMs, atMs, evidence.hasExactTimestamps),
-    );
+    const waits = isLate
+      ? [possibleWait(createdMs, atMs)]
+      : splitAtTimeout(createdMs, outcome, evidence.hasExactTimestamps, evidence.timeoutMs);
+    for (const wait of waits) addWait(open.waits, wait);
     open.evidenceMs = Math.max(open.evidenceMs, atMs);
   }
 
@@ -187,7 +187,11 @@ export class PartitionWrites {
     if (leader.isLost && isConnected) {
       const wasSteady = this.#isSteady && silentMs <= steadyMs;
       // A write that was waiting at the leader's last report may continue to wait.
-      this.#loss ??= { atMs: this.#open?.waits.at(-1)?.toMs ?? nowMs, wasSteady, isSearchHidden: false };
+      this.#loss ??= {
+        atMs: this.#open?.waits.length ? this.#open.evidenceMs : nowMs,
+        wasSteady,
+        isSearchHidden: false,
+      };
       this.#loss.isSearchHidden ||= !leader.isSearchVisible;
       if (silentMs <= recentMs) this.#open ??= { waits: [], evidenceMs: nowMs, retryMs: wasSteady ? steadyRetryMs : 0 };
       if (this.#open !== null) this.#open.evidenceMs = nowMs;
@@ -198,10 +202,10 @@ export class PartitionWrites {
     const isOpen = isConnected && nowMs - open.evidenceMs <= retryMs;
     const waits = [...open.waits, ...(loss === null ? [] : this.#findSearches(nowMs, evidence, isOpen))];
     if (isOpen) {
-      const last = waits.at(-1);
+      const last = waits.findLast(isSeen);
       const fromMs = waits.reduce((least, each) => Math.min(least, each.fromMs), nowMs);
       // The producer may have given up or exited since a broker last saw it wait.
-      const isProven = last !== undefined && isSeen(last) && nowMs - last.toMs <= errorRetryMs;
+      const isProven = last !== undefined && nowMs - last.toMs <= errorRetryMs;
       return (isProven ? exactly : upTo)(
         Math.max(0, Math.round(nowMs - (isProven ? fromMs : Math.min(fromMs, loss?.atMs ?? nowMs)))),
       );
@@ -227,24 +231,37 @@ export class PartitionWrites {
     return [...(copiesTimestamps ? [] : ended), ...open].map((search) => seenWait(search.fromMs, search.toMs, false));
   }
 
-  /** Adds waits to the last block if they overlap it, and otherwise starts a block. */
   #record(waits: readonly Wait[], cause: Block['cause']): void {
-    const lastEndMs = this.#last?.waits.reduce((end, each) => Math.max(end, each.toMs), -Infinity) ?? -Infinity;
-    const isContinued = cause === 'slow' && waits.some(({ fromMs }) => fromMs < lastEndMs);
-    const block = isContinued && this.#last !== null ? this.#last : { waits: [], cause };
-    for (const wait of waits) addWait(block.waits, wait);
-    this.#last = block;
-    this.#onBlock(block);
+    const joined: Wait[] = [];
+    for (const wait of waits) addWait(joined, wait);
+    this.#onBlock({ waits: joined, cause });
   }
 }
 
-/** Adds a wait, and joins it with the previous one if both are of the same kind and overlap. */
+/**
+ * Returns the wait of a request. Its part beyond the client's timeout is only possible, because a faulty network can delay
+ * the close of the connection.
+ */
+function splitAtTimeout(
+  fromMs: number,
+  { receivedMs, atMs }: WriteOutcome,
+  isWhole: boolean,
+  timeoutMs: number,
+): readonly Wait[] {
+  const seenUntilMs = Math.min(atMs, receivedMs + Math.max(timeoutMsMin, timeoutMs));
+  return [
+    ...(seenUntilMs < atMs ? [possibleWait(seenUntilMs, atMs, isWhole)] : []),
+    seenWait(fromMs, seenUntilMs, isWhole),
+  ];
+}
+
+/** Adds a wait, and joins it with the previous one of its kind if they overlap. */
 function addWait(waits: Wait[], wait: Wait): void {
-  const last = waits.at(-1);
-  const isJoined =
-    last !== undefined && isSeen(last) === isSeen(wait) && last.toMs >= wait.fromMs && wait.toMs >= last.fromMs;
+  const index = waits.findLastIndex((each) => isSeen(each) === isSeen(wait));
+  const last = waits[index];
+  const isJoined = last !== undefined && last.toMs >= wait.fromMs && wait.toMs >= last.fromMs;
   if (!isJoined) return void (waits.push(wait) > waitsMax && waits.shift());
   const [fromMs, toMs] = [Math.min(wait.fromMs, last.fromMs), Math.max(wait.toMs, last.toMs)];
   const isWhole = [last, wait].every(({ durationMs }) => durationMs.most !== null);
-  waits[waits.length - 1] = isSeen(wait) ? seenWait(fromMs, toMs, isWhole) : possibleWait(fromMs, toMs, isWhole);
+  waits[index] = isSeen(wait) ? seenWait(fromMs, toMs, isWhole) : possibleWait(fromMs, toMs, isWhole);
 }

@@ -158,7 +158,7 @@ export function buildFailureResult(
       // A producer that retries until its delivery timeout also drops records that it has never sent.
       mayHaveTimedOut:
         allRejections.some(({ unconfirmed }) => unconfirmed > 0) ||
-        allPauses.some((each) => each.toMs - each.fromMs - each.durationMs.least > unseenMsMax),
+        allPauses.some(({ unseenMs }) => unseenMs > unseenMsMax),
       isBlocked: blocks.size > 0,
     },
     {

@@ -21,6 +21,8 @@ import { findOpenBlocks } from './episode-result.ts';
 import { GroupStalls } from './group-stalls.ts';
 
 const drillStepsMax = 500;
+/** With its default retries, KafkaJS can wait this long before it sends a rejected record again. */
+const backoffMsMax = 12_000;
 /** A large cluster is analyzed less often: each millisecond between two analyses pays for this many observations. */
 const observationsPerMs = 10;
 const failureKinds = /^(fault\.added|process\.(killed|powerLost|exited|paused|stopping)|log\.directoryFailed)/;
@@ -163,7 +165,10 @@ export class FailureResultTracker {
     const { endMs } = episode;
     if (endMs === null || this.#nowMs <= endMs + aftermathMs) return false;
     const hasNextFailure = this.#journal.baselines.some(({ failureMs }) => failureMs > endMs);
-    return hasNextFailure || findOpenBlocks(episode, this.#state.facts).blocks.size === 0;
+    const isBackingOff =
+      this.#nowMs <= endMs + backoffMsMax &&
+      this.#account.findCosts(episode.startMs, this.#nowMs).rejections.some(({ unconfirmed }) => unconfirmed > 0);
+    return hasNextFailure || (!isBackingOff && findOpenBlocks(episode, this.#state.facts).blocks.size === 0);
   }
 
   /** Stores the results of the oldest episodes, and drops the observations that only they needed. */
