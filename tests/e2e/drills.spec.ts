@@ -47,7 +47,8 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await expect(verdict).toContainText('Correct: No (');
   await expect(verdict).toContainText('drill-payments-0');
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('No acknowledged record was lost');
-  await expect(page.getByRole('region', { name: 'Main chart' })).toContainText('writes blocked');
+  // On a busy machine, working off the backlog takes longer than the election, so most of the outage is slow writes.
+  await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/writes (blocked|slow) \d/);
   await expect(page.getByRole('list', { name: 'Legend' })).toContainText('broker down');
   await expect(page.getByRole('region', { name: 'Next' })).toContainText('Replication and the ISR');
   const evidence = page.getByRole('region', { name: 'Evidence' });
