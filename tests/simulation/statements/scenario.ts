@@ -39,7 +39,7 @@ export type Scenario = {
   readonly acts: readonly Act[];
 };
 
-/** These seeds are part of `npm test`. Together they find every bug of mutation-list.ts. */
+/** These seeds are part of `npm test`. */
 export const quickSeeds = [2];
 
 export function generateScenario(seed: number): Scenario {
