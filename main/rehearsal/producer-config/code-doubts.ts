@@ -160,6 +160,8 @@ class SettingsTracer {
   }
 }
 
+const countOpenBraces = (code: string): number => code.split('{').length - code.split('}').length;
+
 /** `settings` holds the positions of the settings that were read, and `switches` those that turn idempotence on. */
 export function traceSettings(
   library: ProducerLibrary,
@@ -202,8 +204,15 @@ export function traceSettings(
   if (library !== 'java' && library !== 'franz-go') {
     const second = starts[1] ?? (switches.length > 0 ? tracer.reassignments[0] : undefined);
     if (second !== undefined) doubt(second, 'creates another producer or another set of settings');
+    // Many objects have a member called `idempotent`, but kafkajs reads only the one directly in the producer's options.
+    const isOption = (index: number): boolean =>
+      starts.length > 0 &&
+      tracer.spans.some(
+        ({ start, end }) => start <= index && index < end && countOpenBraces(code.slice(start, index)) <= 1,
+      );
     for (const index of switches)
-      if (!reaches(index)) doubt(index, 'has a setting that does not visibly reach the producer');
+      if (!(library === 'kafkajs' ? isOption : reaches)(index))
+        doubt(index, 'has a setting that does not visibly reach the producer');
   }
   return { doubts: tracer.doubts, reaches };
 }

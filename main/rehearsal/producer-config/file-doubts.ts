@@ -18,7 +18,7 @@ export function lineOf(content: string, { path }: ConfigEntry): number {
 
 /** Keys that load further settings, or that make a document depend on more than a profile. */
 const loadingKey =
-  /(?:^|\.)(?:config\.(?:import|(?:additional\.)?locations?|activate\.on\.cloud)|spring\.profiles\.(?:include|group)|spring\.cloud\.(?:\w+\.)?config|env\.(?:from|file)|kafka\.configuration$)/;
+  /(?:^|\.)(?:config\.(?:import|(?:additional\.)?locations?|activate\.on\.cloud)|spring\.profiles\.(?:include|group)|spring\.cloud\.(?:\w+\.)?config|env\.(?:from|file)|(?:kafka|producer)\.(?:configuration|properties)$)/;
 /** The families of names that clients and their serializers accept, beyond those that libraries.ts lists. */
 const clientName =
   /^(?:ssl|sasl|security|schema\.?registry|basic\.auth|bearer\.auth|metrics?|socket|log|debug|(?:broker|api)\.version|enable\.ssl|auto\.register|use\.latest|session\.timeout)|\btopics?(?:\.name)?$/;
@@ -42,7 +42,7 @@ export function findUnreadEntry(
     // Each active profile can have a file of its own.
     const isActivation = key.endsWith('spring.profiles.active');
     if (
-      loadingKey.test(key) ||
+      (loadingKey.test(key) && entry.value !== '') ||
       (isActivation && entry.value.split(',').some((each) => !profiles.includes(each.trim())))
     )
       return doubtAt(lineOf(content, entry), fromElsewhere);

@@ -367,6 +367,11 @@ describe('Safe needs a recognized owner and an account of the whole text', () =>
     ['java', 2, 'mp.messaging.outgoing.a.acks=all\nmp.messaging.outgoing.a.waitForWriteCompletion=false'],
     ['java', 1, 'mp.messaging.outgoing.a.connector=smallrye-rabbitmq'],
     ['java', 1, 'connector.class=a.JdbcSinkConnector'],
+    ['java', 2, 'spring.kafka.producer.acks=all\nspring.kafka.producer.properties=${extra}'],
+    ['librdkafka', 2, 'import os\nProducer({"transactional.id": os.getenv("TX")})'],
+    ['librdkafka', 1, 'transactional.id=${TX}'],
+    ['kafkajs', 1, 'const route = { idempotent: true };\nawait producer.send({ topic, messages });'],
+    ['kafkajs', 1, 'kafka.producer({ retry: { idempotent: true } });'],
     ['java', 1, 'ProducerConfig values:\n\tacks = -1'],
   ] as const)('%s has no verdict because of line %i: %j', (library, line, text) => {
     const { verdict, summary } = check(text, library);
@@ -383,6 +388,9 @@ describe('Safe needs a recognized owner and an account of the whole text', () =>
       'class A {\n  Map<String, Object> configs() {\n    return Map.of("acks", "all");\n  }\n  Object factory() {\n    return new DefaultKafkaProducerFactory<>(configs());\n  }\n}',
     ],
     ['java', 'bootstrap.servers=a:1\nACKS=1'],
+    ['librdkafka', 'transactional.id=orders-${HOST}'],
+    ['librdkafka', 'producer = Producer({"transactional.id": name})\nproducer.init_transactions()'],
+    ['kafkajs', 'kafka.producer({ retry: { retries: 9 }, idempotent: true });'],
     ['java', 'spring:\n  kafka:\n    producer:\n      properties:\n        enable.idempotence: on'],
     ['java', 'micronaut.application.name=shop\nkafka.bootstrap.servers=a:1'],
     ['java', 'key.converter=a.B\nproducer.enable.idempotence=true'],

@@ -15,7 +15,7 @@ import { compressionTypeFromId } from '../../wire/records/compression-type.ts';
 import { producerPropertyNames, type ProducerSettings } from '../clients/producer-presets.ts';
 import { removeComments } from './code-text.ts';
 import { detectLibraries, isSourceCode, listMarkedLibraries, unsupportedLibrary } from './detect-library.ts';
-import { lineAt, wayForward } from './doubt.ts';
+import { doubtAt, lineAt, wayForward } from './doubt.ts';
 import {
   decisiveValues,
   describeRisks,
@@ -179,7 +179,12 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
     problems.find(({ kind }) => kind === 'rejected' || kind === 'invalid') ??
     source.problems.find((each) => each.rejectedName !== undefined);
   const topicChange = findTopicChange(topic);
-  const { doubt } = source;
+  const emptyId = effective.find(({ mayBeEmpty }) => mayBeEmpty === true);
+  const doubt =
+    source.doubt ??
+    (emptyId !== undefined && findRisks(resolve(new Map([...given, ['transactionalId', 0]])).values).length > 0
+      ? doubtAt(emptyId.line, 'has a transactional id that may be empty, which would leave idempotence off')
+      : null);
   if (doubt?.hidesDefaults === true && !hasOwnRisk) return undecidable(doubt.message);
   // A risk is certain only if it exists for every value that the unknown settings can have.
   const riskLists = accepted.map(

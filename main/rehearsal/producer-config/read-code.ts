@@ -191,7 +191,12 @@ export function readCode(library: ProducerLibrary, text: string): ProducerSource
       const isAmbiguous = !isOrdered && settings.some((each) => each.definition === definition && each.value !== value);
       const isUnknown = isAmbiguous || (!isKcat && isConditional(code, index));
       const line = lineAt(code, index);
-      settings.push({ scope: [], written: name, definition, line, value: isUnknown ? 'unknown' : value });
+      // A program that starts transactions fails without an id.
+      const mayBeEmpty =
+        definition.key === 'transactionalId' &&
+        !/^\s*[f$]?["'`]\w/.test(expression) &&
+        !/init_?transactions/i.test(code);
+      settings.push({ scope: [], written: name, definition, line, value: isUnknown ? 'unknown' : value, mayBeEmpty });
       read.push(assignment);
       if (/^(?:enableIdempotence|transactionalId)$/.test(definition.key)) switches.push(index);
     } else if (!/serializer$/.test(name) && (isKcat || /[._A-Z]|idempot|^ack/.test(name))) {

@@ -184,7 +184,8 @@ function readValue(library: ProducerLibrary, definition: SettingDefinition, each
   const isHarmless =
     definition.key !== 'transactionalId' &&
     (fallback === undefined || (/^(?:\d+|[a-z]+\d?)$/i.test(fallback) && parse(fallback) !== 'invalid'));
-  return { value, placeholder: isHarmless ? placeholder : undefined };
+  const mayBeEmpty = definition.key === 'transactionalId' && /^\$(?:\{[^}]*\}|\w+)$/.test(text);
+  return { value, placeholder: isHarmless ? placeholder : undefined, mayBeEmpty };
 }
 
 function readProducer(
