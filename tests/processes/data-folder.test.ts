@@ -103,7 +103,13 @@ test.skipIf(process.platform === 'win32')(
     renameSync(before, after);
     const start = await runHighwaterCli('broker', 'start', '1', '--data', after);
     expect(start.stderr).toContain(`was started in ${before}, and that directory was moved`);
-    process.kill(cluster.ready.brokers[0]?.pid ?? NaN, 'SIGKILL');
+    // The broker exits by itself at its next write to the old path.
+    const pid = cluster.ready.brokers[0]?.pid ?? NaN;
+    try {
+      process.kill(pid, 'SIGKILL');
+    } catch (error) {
+      expect(error).toMatchObject({ code: 'ESRCH' });
+    }
     await eventually('the exit is explained', () => cluster.output.includes('was moved or deleted'));
     expect(cluster.output).not.toContain('broker start');
     const restart = sendRequestToRunningCluster(alias, 'broker.start', { brokerId: 1 });

@@ -37,7 +37,7 @@ test('the replay points the producer at the old leader, and counts only the reco
   expect(run.state, run.verdict?.summary).toBe('passed');
   const replay = new ReplayStageBuilder(run);
   const { atMs: openingMs, topic } = findDecisiveMoment(run);
-  const lostAt = (atMs: number) => replay.at(atMs, topic).producers[0]?.lost ?? 0;
+  const lostAt = (atMs: number) => replay.at(atMs, topic).producers[0]?.lost?.least ?? 0;
   const total = run.verdict?.measures['lost'] ?? 0;
   expect(lostAt(openingMs)).toBeGreaterThan(0);
   expect(lostAt(openingMs)).toBeLessThan(total);

@@ -19,7 +19,7 @@ export class ProducerHistory {
     const { clientId, topic, acks, outcomes } = report;
     const count = (kind: WriteOutcome['kind']): number =>
       outcomes.reduce((sum, each) => sum + (each.kind === kind ? each.records : 0), 0);
-    const error = outcomes.findLast((each) => each.error !== null)?.error ?? null;
+    const { error = null, atMs = nowMs } = outcomes.findLast((each) => each.error !== null) ?? {};
     const key = `${topic} ${clientId}`;
     const known = this.#totals.get(key);
     this.#totals.delete(key);
@@ -31,7 +31,7 @@ export class ProducerHistory {
       rejectedRecords: (known?.rejectedRecords ?? 0) + count('rejected'),
       failedRequests: (known?.failedRequests ?? 0) + report.failedRequests,
       lastSentMs: Math.max(nowMs, known?.lastSentMs ?? nowMs),
-      lastError: error === null ? (known?.lastError ?? null) : { name: error, atMs: nowMs },
+      lastError: error === null ? (known?.lastError ?? null) : { name: error, atMs },
     });
     if (this.#totals.size <= maxRememberedProducers) return;
     const [oldest = key] = this.#totals.keys();
