@@ -203,7 +203,9 @@ export class ProducerTraffic implements ResponseObserver {
   }
 
   #beginWrite(traffic: Traffic, partition: number, records: Buffer | null, receivedMs: number): Write {
-    const batch = records === null || records.length < recordBatchOverheadBytes ? null : new RecordBatch(records);
+    const unchecked = records === null || records.length < recordBatchOverheadBytes ? null : new RecordBatch(records);
+    // The broker rejects other formats, and reading their offsets can throw.
+    const batch = unchecked?.magic === 2 ? unchecked : null;
     const createdWallMs = batch?.baseTimestamp ?? -1;
     const state = traffic.partitions.get(partition) ?? {
       requestMs: -Infinity,
