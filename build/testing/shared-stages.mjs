@@ -7,17 +7,21 @@ import { resolveDependencyScript, runCheckCommand } from './stage-runner.mjs';
 
 export const commonCheckStages = {
   build: () => runCheckCommand('build', ['build/building/build.mjs']),
-  format: (paths = ['.']) =>
-    runCheckCommand('formatting (prettier)', [
+  // oxfmt is many times faster than Prettier, but lays out Svelte files differently.
+  format: async (paths) => {
+    await runCheckCommand('formatting (oxfmt)', [resolveDependencyScript('oxfmt'), '--check']);
+    const svelteFiles = paths?.filter((path) => path.endsWith('.svelte')) ?? ['**/*.svelte'];
+    if (svelteFiles.length === 0) return;
+    await runCheckCommand('formatting of Svelte files (prettier)', [
       // A larger V8 young generation makes Prettier a quarter faster.
       '--max-semi-space-size=64',
       'node_modules/prettier/bin/prettier.cjs',
       '--check',
       '--cache',
-      '--ignore-unknown',
       '--log-level=warn',
-      ...paths,
-    ]),
+      ...svelteFiles,
+    ]);
+  },
   // Check types with TypeScript 7, which is ten times faster. TypeScript 6 is installed only for tools that use its
   // API.
   types: () => runCheckCommand('types (tsc)', ['node_modules/@typescript/native/bin/tsc', '-p', '.']),

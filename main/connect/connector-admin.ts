@@ -243,10 +243,8 @@ export class ConnectorAdmin {
       if (!(error instanceof ClusterError) || connectionErrorCodes.has(error.code)) throw error;
       // An "Invalid value" line quotes the setting's resolved value. Rewrite the line if the setting uses a placeholder
       // such as `${env:X}`, because that value may be a secret.
-      const message = error.message.replaceAll(
-        /^Invalid value .* for configuration (\S+):.*$/gm,
-        (line, key: string) =>
-          hasConfigProviderPlaceholder(config[key] ?? '') ? `The value that ${key} resolves to is not valid.` : line,
+      const message = error.message.replaceAll(/^Invalid value .* for configuration (\S+):.*$/gm, (line, key: string) =>
+        hasConfigProviderPlaceholder(config[key] ?? '') ? `The value that ${key} resolves to is not valid.` : line,
       );
       const redact = createSecretRedactor(config, (key) => isSecret(key) || wasMasked(key));
       throw new ClusterError(error.code, redact(message), error.advice);

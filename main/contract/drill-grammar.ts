@@ -5,7 +5,12 @@ export const drillClientSections = ['producers', 'groups', 'copiers', 'programs'
 
 /** The kind of name that a text must be: a key of one of the file's sections, or a name derived from those keys. */
 export type DrillReference =
-  (typeof drillClientSections)[number] | 'clients' | 'topics' | 'presets' | 'partitions' | 'measures';
+  | (typeof drillClientSections)[number]
+  | 'clients'
+  | 'topics'
+  | 'presets'
+  | 'partitions'
+  | 'measures';
 
 export type DrillField = {
   readonly key: string;

@@ -14,7 +14,14 @@ export type FailureSubject =
    */
   | {
       readonly kind:
-        'killed' | 'crashed' | 'powerLost' | 'wiped' | 'stopped' | 'frozen' | 'logDirectoryFailed' | 'unresponsive';
+        | 'killed'
+        | 'crashed'
+        | 'powerLost'
+        | 'wiped'
+        | 'stopped'
+        | 'frozen'
+        | 'logDirectoryFailed'
+        | 'unresponsive';
       readonly brokerId: number;
     }
   | { readonly kind: 'fault'; readonly brokerId: number; readonly fault: Fault }

@@ -58,7 +58,15 @@ export type BrokerView = {
    * when it does not, and `absent` when the cluster's metadata no longer lists it.
    */
   readonly process:
-    'starting' | 'running' | 'paused' | 'stopping' | 'stopped' | 'killed' | 'crashed' | 'absent' | 'unreachable';
+    | 'starting'
+    | 'running'
+    | 'paused'
+    | 'stopping'
+    | 'stopped'
+    | 'killed'
+    | 'crashed'
+    | 'absent'
+    | 'unreachable';
   /** When an unreachable broker last responded. Null or absent if it never responded or is reachable. */
   readonly lastSeenWallMs?: number | null;
   /** The state in the active controller's metadata image, or null until the broker has registered. */
@@ -165,7 +173,13 @@ export type QuorumView = {
 };
 
 export type GroupStatus =
-  'caught-up' | 'catching-up' | 'falling-behind' | 'stalled' | 'stopped' | 'rewound' | 'reading';
+  | 'caught-up'
+  | 'catching-up'
+  | 'falling-behind'
+  | 'stalled'
+  | 'stopped'
+  | 'rewound'
+  | 'reading';
 
 export type GroupPartitionView = {
   readonly topic: string;
@@ -231,7 +245,14 @@ export type GroupView = {
 /** The reason why a consumer gets no records. */
 export type GroupDiagnosis = {
   readonly cause:
-    'denied' | 'topic' | 'deadMember' | 'silentMember' | 'rebalances' | 'transaction' | 'latest' | 'idleMembers';
+    | 'denied'
+    | 'topic'
+    | 'deadMember'
+    | 'silentMember'
+    | 'rebalances'
+    | 'transaction'
+    | 'latest'
+    | 'idleMembers';
   readonly sentence: string;
 };
 

@@ -52,7 +52,8 @@ export type WorkspaceView = {
   readonly secrets: readonly (keyof ConnectionSecrets)[];
   /** The Kafka Connect settings and the names of their saved secrets. Absent if there is no Connect address. */
   readonly connect?:
-    { readonly settings: ConnectSettings; readonly secrets: readonly (keyof ConnectSecrets)[] } | undefined;
+    | { readonly settings: ConnectSettings; readonly secrets: readonly (keyof ConnectSecrets)[] }
+    | undefined;
   readonly state: WorkspaceState;
   /** Why the workspace failed to start, and how to fix it. Null if there is no problem. */
   readonly problem: string | null;

@@ -46,7 +46,10 @@ type ParameterFor<T> = [T] extends [number | null]
       : ChoiceParameter<T>;
 
 export type FaultParameter =
-  NumericFaultParameter | TextParameter<string | null> | ChoiceParameter<string> | ChoiceListParameter<string>;
+  | NumericFaultParameter
+  | TextParameter<string | null>
+  | ChoiceParameter<string>
+  | ChoiceListParameter<string>;
 
 /**
  * The phrases that name the affected broker, its peers and the traffic between them. They are inserted into sentences

@@ -11,7 +11,8 @@ import { withItemToggled } from './toggled.ts';
  * broker.
  */
 export type ReassignmentDialogTarget =
-  { readonly topics: readonly string[]; readonly moves?: readonly ReplicaMove[] } | { readonly offBroker: number };
+  | { readonly topics: readonly string[]; readonly moves?: readonly ReplicaMove[] }
+  | { readonly offBroker: number };
 
 export class ClusterUiState {
   /** Topics whose partitions are collapsed. */

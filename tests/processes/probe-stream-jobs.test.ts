@@ -48,15 +48,11 @@ test.concurrent.each([
   400_000,
 );
 
-test.concurrent(
-  '`--verify` passes a balance that skips redelivered orders, and fails one that adds them again',
-  async () => {
-    const [sound, weak] = [await probeBalance('balance-once'), await probeBalance('balance-again')];
-    expect(sound).toMatchObject({ code: 0, stdout: expect.stringContaining('The verify command passed') });
-    expect(weak).toMatchObject({ code: 1, stdout: expect.stringMatching(/wrong after a fault[^]*the balance is \d+/) });
-  },
-  400_000,
-);
+test.concurrent('`--verify` passes a balance that skips redelivered orders, and fails one that adds them again', async () => {
+  const [sound, weak] = [await probeBalance('balance-once'), await probeBalance('balance-again')];
+  expect(sound).toMatchObject({ code: 0, stdout: expect.stringContaining('The verify command passed') });
+  expect(weak).toMatchObject({ code: 1, stdout: expect.stringMatching(/wrong after a fault[^]*the balance is \d+/) });
+}, 400_000);
 
 test('a status topic is not required as a result, and the pass states that only ids were counted', async () => {
   const command = ['node', job, '{bootstrap}', 'status-topic'];

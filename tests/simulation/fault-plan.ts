@@ -41,7 +41,11 @@ export type FaultKind =
  * - `InterBrokerFaultTrigger`: a broker has sent one of the requests in `interBrokerFaultTriggers`.
  */
 export type FaultTriggerEvent =
-  'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | InterBrokerFaultTrigger;
+  | 'broker.running'
+  | 'transaction.ending'
+  | 'records.deleted'
+  | 'voter.leaving'
+  | InterBrokerFaultTrigger;
 export type InterBrokerFaultTrigger = (typeof interBrokerFaultTriggers)[number];
 
 /**

@@ -69,7 +69,8 @@ export type ScriptedControllerNode = {
 };
 
 type Change =
-  { readonly partition: LocalReplicaAssignment } | { readonly brokerId: BrokerId; readonly registration: Registration };
+  | { readonly partition: LocalReplicaAssignment }
+  | { readonly brokerId: BrokerId; readonly registration: Registration };
 
 export class ScriptedController {
   readonly partitions = new Map<string, LocalReplicaAssignment>();

@@ -118,7 +118,8 @@ function plainUsers(settings: BrokerSettings, listener: ListenerAddress): Readon
 
 /** The settings that select the SASL mechanism for connections to other brokers and to controllers. */
 export type InterNodeSaslMechanismSetting =
-  'sasl.mechanism.inter.broker.protocol' | 'sasl.mechanism.controller.protocol';
+  | 'sasl.mechanism.inter.broker.protocol'
+  | 'sasl.mechanism.controller.protocol';
 
 /**
  * Returns the SASL credentials with which this node logs in to other nodes. As in Kafka, they are the `username` and

@@ -26,7 +26,8 @@ import { directoryIdOrNull, raftErrorFromCode, nodeIdOrNull, type RaftMessageCon
 
 /** A parsed request, or the error that rejects it before it reaches the quorum. */
 export type ParsedVoterChangeRequest<A> =
-  { readonly request: A } | { readonly errorCode: number; readonly errorMessage: string | null };
+  | { readonly request: A }
+  | { readonly errorCode: number; readonly errorMessage: string | null };
 
 /**
  * The state that a voter change request is validated against: the cluster id, the controller listener name and whether

@@ -48,7 +48,9 @@ export type RaftMessageContext = {
 
 /** A parsed request, or the top-level or partition-level error code that rejects it. */
 export type ParsedRaftRequest<A> =
-  { readonly request: A } | { readonly topLevelError: number } | { readonly partitionError: number };
+  | { readonly request: A }
+  | { readonly topLevelError: number }
+  | { readonly partitionError: number };
 
 const codesByError: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
   NONE: ErrorCode.NONE,

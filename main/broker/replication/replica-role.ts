@@ -21,7 +21,9 @@ export type LeaderRole = {
 };
 
 export type ReplicaRole =
-  { readonly kind: 'unassigned' } | LeaderRole | { readonly kind: 'follower'; readonly leader: BrokerId | -1 };
+  | { readonly kind: 'unassigned' }
+  | LeaderRole
+  | { readonly kind: 'follower'; readonly leader: BrokerId | -1 };
 
 type ReplicaState = { readonly name: string; readonly role: ReplicaRole; readonly leaderEpoch: LeaderEpoch };
 

@@ -78,7 +78,12 @@ export type AcquireRequest = {
 };
 
 export type AcknowledgeFailureReason =
-  'not-acquired' | 'in-change' | 'not-owner' | 'unknown-offsets' | 'past-first' | 'past-last';
+  | 'not-acquired'
+  | 'in-change'
+  | 'not-owner'
+  | 'unknown-offsets'
+  | 'past-first'
+  | 'past-last';
 
 const stateCodes: Readonly<Record<DeliveryState, number>> = {
   available: 0,

@@ -16,7 +16,8 @@ import {
 
 /** `names` has the field's name in each version. */
 type Field = { readonly names: readonly string[] } & (
-  { readonly kind: 'secret' | 'text' | 'list' | 'map' } | { readonly kind: 'record'; readonly fields: readonly Field[] }
+  | { readonly kind: 'secret' | 'text' | 'list' | 'map' }
+  | { readonly kind: 'record'; readonly fields: readonly Field[] }
 );
 type Format = 'plain' | TestSchema['kind'];
 type Fill = (kind: Field['kind']) => string;

@@ -13,7 +13,8 @@ export const controlProtocolVersion = 2;
 
 export type ControlHandshakeRequest = { readonly token: string; readonly protocol: number };
 export type ControlHandshakeResponse = { readonly protocol?: number } & (
-  { readonly ok: true } | ({ readonly ok: false } & ErrorResponse)
+  | { readonly ok: true }
+  | ({ readonly ok: false } & ErrorResponse)
 );
 
 export function writeJsonLine(connection: Connection, value: unknown): void {

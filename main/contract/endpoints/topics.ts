@@ -42,7 +42,16 @@ export const topicEndpointInputs = {
 /** Kafka's ConfigSource: where a value comes from. `topic` is a topic-level override. */
 export type ConfigSource = 'topic' | 'broker' | 'cluster' | 'static' | 'default' | 'unknown';
 export type ConfigKind =
-  'boolean' | 'string' | 'int' | 'short' | 'long' | 'double' | 'list' | 'class' | 'password' | 'unknown';
+  | 'boolean'
+  | 'string'
+  | 'int'
+  | 'short'
+  | 'long'
+  | 'double'
+  | 'list'
+  | 'class'
+  | 'password'
+  | 'unknown';
 
 export type ConfigView = {
   readonly name: string;

@@ -10,7 +10,16 @@ import { describeStrayLogs } from '../../core/stray-logs.ts';
 import { formatBytes, formatDuration, isrText, formatList, plural } from '../../core/format.ts';
 
 export type EventFamily =
-  'process' | 'fault' | 'quorum' | 'broker' | 'leader' | 'isr' | 'group' | 'transaction' | 'client' | 'data';
+  | 'process'
+  | 'fault'
+  | 'quorum'
+  | 'broker'
+  | 'leader'
+  | 'isr'
+  | 'group'
+  | 'transaction'
+  | 'client'
+  | 'data';
 export const eventFamilies: readonly EventFamily[] = [
   'process',
   'fault',

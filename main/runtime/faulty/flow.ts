@@ -5,7 +5,8 @@ import type { Clock, Timer } from '../runtime.ts';
 import type { OneWayLink } from './one-way-link.ts';
 
 export type InFlightTcpSegment =
-  { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' | 'reset'; readonly error: Error | null };
+  | { readonly kind: 'data'; readonly bytes: Buffer }
+  | { readonly kind: 'end' | 'reset'; readonly error: Error | null };
 
 type InFlight = { readonly piece: InFlightTcpSegment; arrivalMs: number };
 

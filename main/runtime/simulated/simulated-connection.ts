@@ -11,7 +11,9 @@ const socketBufferBytes = 128 * 1024;
 const writeBufferBytesMax = 64 * 1024;
 
 export type TcpSegment =
-  { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
+  | { readonly kind: 'data'; readonly bytes: Buffer }
+  | { readonly kind: 'end' }
+  | { readonly kind: 'reset' };
 
 /** Carries TCP segments between the two ends of a simulated connection. The simulated network implements it. */
 export type SimulatedTcpNetwork = {

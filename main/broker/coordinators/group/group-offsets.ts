@@ -29,7 +29,8 @@ export type GroupOffsetFetchQuery = {
   readonly memberEpoch: number;
   /** The requested topics and partitions, or null to fetch all of the group's offsets. */
   readonly topics:
-    readonly { readonly name: string; readonly topicId: string; readonly partitionIndexes: readonly number[] }[] | null;
+    | readonly { readonly name: string; readonly topicId: string; readonly partitionIndexes: readonly number[] }[]
+    | null;
 };
 
 export type OffsetFetchPartitionResult = {

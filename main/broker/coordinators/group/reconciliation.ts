@@ -16,7 +16,8 @@ import {
 
 /** The partitions that the member reports as owned, or null if the request omits them. */
 export type MemberReportedPartitions =
-  readonly { readonly topicId: string; readonly partitions: readonly number[] }[] | null;
+  | readonly { readonly topicId: string; readonly partitions: readonly number[] }[]
+  | null;
 
 export type MemberReconciliationInput = {
   readonly member: ConsumerGroupMember;

@@ -35,7 +35,8 @@ export type ImportWriteOptions = {
 
 /** The state of an import's writes. In the `stopped` state, `reason` is the error, or null if the user cancelled. */
 export type ImportStatus =
-  { readonly kind: 'none' | 'running' | 'done' } | { readonly kind: 'stopped'; readonly reason: string | null };
+  | { readonly kind: 'none' | 'running' | 'done' }
+  | { readonly kind: 'stopped'; readonly reason: string | null };
 
 export class FileImport {
   source = $state.raw<ImportSource | null>(null);

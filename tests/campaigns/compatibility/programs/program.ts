@@ -34,7 +34,8 @@ export type InstalledThirdPartyProgram = {
 };
 
 export type ProgramTestCaseResult = { readonly name: string; readonly ms: number } & (
-  { readonly is: 'ok'; readonly answer: string } | { readonly is: 'failed'; readonly why: string }
+  | { readonly is: 'ok'; readonly answer: string }
+  | { readonly is: 'failed'; readonly why: string }
 );
 
 export type ProgramResult = { readonly name: string } & (

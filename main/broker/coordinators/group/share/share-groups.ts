@@ -42,7 +42,8 @@ type DescribedTopic = NonNullable<DescribedOffsets['topics']>[number];
 type DescribedGroup = NonNullable<Encodable<ShareGroupDescribeResponse>['groups']>[number];
 
 export type PartitionEndOffsetResult =
-  { readonly errorCode: typeof ErrorCode.NONE; readonly endOffset: number } | { readonly errorCode: number };
+  | { readonly errorCode: typeof ErrorCode.NONE; readonly endOffset: number }
+  | { readonly errorCode: number };
 
 export type ShareGroupsOptions = {
   readonly runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupStateMachine>;
