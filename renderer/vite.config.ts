@@ -67,6 +67,8 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
+            // The entry point's packages have their own chunk, which keeps `start` within the size limit.
+            { name: 'libraries', tags: ['$initial'], test: /[\\/]node_modules[\\/]/ },
             { name: 'start', tags: ['$initial'] },
             { name: 'shared', minShareCount: 2, test: /[\\/](renderer|contract|@lucide)[\\/]/ },
           ],

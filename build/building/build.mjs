@@ -2,12 +2,14 @@
 // has type declarations but no source maps and no bytecode (bytecode works with only one version of Node).
 import { join } from 'node:path';
 import { build as viteBuild } from 'vite';
+import { identifyInputs, recordBuild } from './build-record.mjs';
 import { bundleNodeEntryPoints } from './bundle.mjs';
 import { writeBytecode } from './bytecode.mjs';
 import { createModuleCollectorPlugin, writeLicenses } from './third-party.mjs';
 import { root } from '../root.mjs';
 
 const isPackage = process.argv.includes('--package');
+const inputsId = identifyInputs();
 /** @type {Set<string>} */
 const rendererModules = new Set();
 const [inBundles] = await Promise.all([
@@ -23,3 +25,4 @@ else await writeBytecode(root);
 writeLicenses(root, [...inBundles, ...rendererModules], join(root, 'dist/THIRD-PARTY-LICENSES.txt'));
 await import('../typescript/register.mjs');
 await (await import('./playable-drills.ts')).writeLeadingDrillsPage(join(root, 'dist'));
+if (!isPackage) recordBuild(inputsId);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { findElectronBinary } from './electron-binary.mjs';
 import { downloadElectron } from './electron-download.mjs';
 import { installDependenciesIfNeeded } from './install.mjs';
+import { isBuildCurrent } from '../building/build-record.mjs';
 import { root } from '../root.mjs';
 
 /**
@@ -81,16 +82,20 @@ async function openDesktop() {
   return openBrowser();
 }
 
+async function buildIfNeeded() {
+  if (isBuildCurrent()) return { code: 0, signal: null };
+  console.error('Building Highwater (later starts skip this until the source changes)…');
+  return run(process.execPath, [join(root, 'build/building/build.mjs')]);
+}
+
 installDependenciesIfNeeded(root);
-const [build, reason] = await Promise.all([
-  run(process.execPath, [join(root, 'build/building/build.mjs')]),
-  isBrowserWanted ? '' : browserFallbackReason(),
-]);
+const [build, reason] = await Promise.all([buildIfNeeded(), isBrowserWanted ? '' : browserFallbackReason()]);
 isOpen = true;
 if (build.code !== 0) {
   console.error(`\nThe build failed (${build.signal ?? `exit code ${build.code}`}); see any messages above.`);
   process.exit(build.code ?? 1);
 }
 if (reason) console.error(`Opening the browser: ${reason}.`);
+if (reason === null) console.error('Opening the desktop app. Press Ctrl-C to quit it.');
 const { code, signal } = await (reason === null ? openDesktop() : openBrowser());
 process.exit(signal === null ? (code ?? 1) : 1);

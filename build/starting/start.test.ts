@@ -15,6 +15,13 @@ import { buildUncompressedZip } from '../../tests/support/stored-zip.ts';
 const checkout = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const binaryName = process.platform === 'darwin' ? 'Electron.app/Contents/MacOS/Electron' : 'electron';
 const script = '#!/bin/sh\nshift\necho "desktop app: $@"\n';
+const building = 'Building Highwater (later starts skip this until the source changes)…\n';
+const stubBuild = (work = '') => `
+  import { writeFileSync } from 'node:fs';
+  import { identifyInputs, recordBuild } from './build-record.mjs';
+  const inputsId = identifyInputs();
+  ${work}
+  recordBuild(inputsId);`;
 
 let root: string;
 let server: Server;
@@ -60,7 +67,7 @@ function prepareCheckout(text: string): void {
   ]);
   const name = `electron-v${version}-${process.platform}-${process.arch}.zip`;
   cpSync(join(checkout, 'build'), join(root, 'build'), { recursive: true });
-  write('build/building/build.mjs', '');
+  write('build/building/build.mjs', stubBuild());
   for (const lock of ['package-lock.json', 'node_modules/.package-lock.json']) write(lock, '{"packages":{}}');
   write('dist/cli/main.js', "console.log('browser:', process.argv.slice(3).join(' '));");
   write('node_modules/electron/checksums.json', JSON.stringify({ [name]: sha256(archive) }));
@@ -102,19 +109,41 @@ test('the first start downloads Electron and shows progress, and the second need
   expect(first).toMatch(/Downloading Electron [\d.]+ \(only once\): 3 of 3 MB/);
   expect(first).toContain('desktop app: --no-sandbox --brokers 1');
   expect(requests).toHaveLength(1);
-  expect(await start()).toBe('desktop app: --no-sandbox\n');
+  expect(await start()).toBe('Opening the desktop app. Press Ctrl-C to quit it.\ndesktop app: --no-sandbox\n');
   expect(requests).toHaveLength(1);
+});
+
+test('builds again only after an input or an output has changed', async () => {
+  const builds = async () => (await start(['--browser'])).includes(building);
+  expect(await builds()).toBe(true);
+  for (const path of ['main/new.ts', 'docs/DRILLS.md', 'dist/embed.d.ts']) {
+    write(path, 'new');
+    expect(await builds(), path).toBe(true);
+  }
+  rmSync(join(root, 'main/new.ts'));
+  expect(await builds()).toBe(true);
+  for (const path of ['main/new.test.ts', 'main/.DS_Store', 'README.md']) write(path, 'new');
+  expect(await builds()).toBe(false);
+});
+
+test.each([
+  ['failed', 'process.exit(1);'],
+  ['missed an edit', "writeFileSync('tsconfig.json', '{}');"],
+])('repeats a build that %s', async (_, work) => {
+  write('build/building/build.mjs', stubBuild(work));
+  await start(['--browser']);
+  expect(await start(['--browser'])).toContain(building);
 });
 
 test('opens the app in a browser if the Electron download is refused, and does not retry next time', async () => {
   respond = (response) => response.writeHead(403).end();
   const output = await start(['--brokers', '1']);
   expect(output).toMatch(
-    /^Opening the browser: Electron could not be downloaded \(127\.0\.0\.1:\d+ returned 403 Forbidden\)/,
+    /^Building.*\nOpening the browser: Electron could not be downloaded \(127\.0\.0\.1:\d+ returned 403 Forbidden\)/,
   );
   expect(output).toContain('For the desktop app run "node node_modules/electron/install.js", then "npm start".');
   expect(output).toContain('browser: --brokers 1');
-  expect(await start(['--brokers', '1'])).toBe(output);
+  expect(await start(['--brokers', '1'])).toBe(output.replace(building, ''));
   expect(requests).toHaveLength(1);
 });
 
@@ -177,7 +206,7 @@ test('an archive with the wrong checksum is not unpacked', async () => {
 });
 
 test('falls back to the browser if requested, if there is no display, or if Electron exits immediately', async () => {
-  expect(await start(['--browser', '--brokers', '1'])).toBe('browser: --brokers 1\n');
+  expect(await start(['--browser', '--brokers', '1'])).toBe(`${building}browser: --brokers 1\n`);
   expect(await start([], { DISPLAY: '', WAYLAND_DISPLAY: '' })).toContain('Opening the browser: no display was found.');
   expect(requests).toHaveLength(0);
   prepareCheckout('#!/bin/sh\necho "no sandbox" >&2\nkill -ABRT $$\n');
