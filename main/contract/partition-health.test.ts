@@ -28,7 +28,7 @@ test.each<[ReplicaView['state'][], number[], number[], string | null]>([
   [['offline', 'leader', 'in-sync'], [], [3], 'the replica on broker 1 is offline'],
   [['lagging', 'leader', 'in-sync'], [], [3], 'the replica on broker 1 is out of sync'],
   [['offline', 'leader', 'in-sync', 'lagging'], [4], [3], null],
-  [['offline', 'leader', 'lagging'], [3], [2], 'the replica on broker 1 is offline'],
+  [['offline', 'leader', 'lagging'], [3], [2], null],
   [['offline', 'lagging'], [2], [1], 'the partition has no leader'],
 ])('a move of %j that adds %j and removes %j is blocked by: %s', (states, adding, removing, obstacle) => {
   expect(findMoveObstacle(partitionWith(states, { move: { adding, removing } }))).toBe(obstacle);

@@ -14,25 +14,18 @@ export function isUnderReplicated({ inSyncReplicas, replicas, move }: PartitionV
 /**
  * Returns why the partition's reassignment cannot finish, or null if there is none or it only has records left to copy.
  * The controller waits until every new replica is in sync. It also waits for the replicas that stay, if the move lowers
- * the replication factor or would shrink the ISR below its minimum.
+ * the replication factor.
  */
-export function findMoveObstacle({
-  leader,
-  replicas,
-  inSyncReplicas,
-  inSyncMin = 1,
-  move,
-}: PartitionView): string | null {
+export function findMoveObstacle({ leader, replicas, inSyncReplicas, move }: PartitionView): string | null {
   if (move === undefined) return null;
   if (leader < 0) return 'the partition has no leader';
   const { adding, removing } = move;
   const target = replicas.filter(({ brokerId }) => !removing.includes(brokerId));
   const isNew = ({ brokerId }: ReplicaView): boolean => adding.includes(brokerId);
   const behind = target.filter((replica) => !isNew(replica) && !inSyncReplicas.includes(replica.brokerId));
-  const leavesTooFew = target.length - behind.length < inSyncMin && removing.some((id) => inSyncReplicas.includes(id));
   const awaited = [
     ...target.filter((replica) => isNew(replica) && replica.state === 'offline'),
-    ...(adding.length < removing.length || leavesTooFew ? behind : []),
+    ...(adding.length < removing.length ? behind : []),
   ];
   const reasons = awaited.map(
     ({ brokerId, state }) => `the replica on broker ${brokerId} is ${state === 'offline' ? 'offline' : 'out of sync'}`,

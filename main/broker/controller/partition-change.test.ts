@@ -160,7 +160,7 @@ describe('reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('waits for all target replicas to be in sync if completing would shrink the ISR below min.insync.replicas', () => {
+  it('completes even below min.insync.replicas, unless it lowers the replication factor', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],
@@ -173,8 +173,8 @@ describe('reassignment', () => {
       addingReplicas: [],
       removingReplicas: [],
     });
-    const unchanged = applyChange(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
-    expect(unchanged).toMatchObject({ replicas: [1, 2, 4, 3], inSyncReplicas: [1, 3, 4] });
+    const belowMinimum = applyChange(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
+    expect(belowMinimum).toMatchObject({ replicas: [1, 2, 4], inSyncReplicas: [1, 4] });
     // The replica being removed is already outside the ISR. Removing it therefore does not shrink the ISR, and the
     // reassignment can complete.
     const behind = applyChange({ ...moving, inSyncReplicas: [1] }, [1, 4], {

@@ -71,7 +71,7 @@ export function buildPartitionChangeRecord(options: PartitionChangeOptions): Met
     eligible: partition.eligibleLeaderReplicas,
   };
   const change = emptyChange(options);
-  completeReassignment(target, options.minInSyncReplicas);
+  completeReassignment(target);
   updateElr(options, target);
   elect(options, target, change);
   // Removing a replica must bump the leader epoch, so that requests from the removed replica are fenced. Setting the
@@ -136,19 +136,16 @@ function isNoOp(change: Change): boolean {
 /**
  * Completes a reassignment once all added replicas are in sync, by dropping the replicas marked for removal.
  *
- * In two cases, it waits until the whole target replica set is in sync:
- * - The reassignment lowers the replication factor.
- * - Dropping the replicas would shrink the ISR below min.insync.replicas. Kafka does not wait in this case.
+ * If the reassignment lowers the replication factor, it waits until the whole target replica set is in sync. As in
+ * Kafka, min.insync.replicas plays no part, so completing can leave the ISR below its minimum.
  */
-function completeReassignment(target: Target, minInSyncReplicas: number): void {
+function completeReassignment(target: Target): void {
   const { removing, adding } = target;
   if (removing.length === 0 && adding.length === 0) return;
   const inSyncReplicas = target.inSyncReplicas.filter((replica) => !removing.includes(replica));
   const replicas = target.replicas.filter((replica) => !removing.includes(replica));
   if (inSyncReplicas.length === 0 || replicas.length === 0 || !containsAll(inSyncReplicas, adding)) return;
-  const losesCopies = inSyncReplicas.length < target.inSyncReplicas.length;
-  const leavesTooFew = losesCopies && inSyncReplicas.length < minInSyncReplicas;
-  if ((adding.length < removing.length || leavesTooFew) && !containsAll(inSyncReplicas, replicas)) return;
+  if (adding.length < removing.length && !containsAll(inSyncReplicas, replicas)) return;
   target.inSyncReplicas = inSyncReplicas;
   target.replicas = replicas;
   target.removing = [];
