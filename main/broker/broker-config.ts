@@ -20,9 +20,12 @@ import { StartupError } from './startup-error.ts';
 const simpleAssignorClass = 'org.apache.kafka.coordinator.group.assignor.SimpleAssignor';
 
 /** Parses and validates the properties. Throws a StartupError if a setting is invalid. */
-export function parseBrokerSettings(properties: Readonly<Record<string, string>>): BrokerSettings {
+export function parseBrokerSettings(
+  properties: Readonly<Record<string, string>>,
+  shortensWaits = true,
+): BrokerSettings {
   try {
-    const settings = new BrokerSettings(properties);
+    const settings = new BrokerSettings(properties, shortensWaits);
     parseVoters(settings);
     parseBootstrapServers(settings);
     const overrides = addressOverrides(settings);
@@ -106,6 +109,7 @@ export function readReplicationConfig(settings: BrokerSettings): ReplicationConf
     replicaFetchMinBytes: number('replica.fetch.min.bytes'),
     replicaFetchWaitMaxMs: number('replica.fetch.wait.max.ms'),
     replicaFetchBackoffMs: number('replica.fetch.backoff.ms'),
+    retriesFetchesEarly: settings.shortensWaits,
     fetchMaxBytes: number('fetch.max.bytes'),
     fetchSessionSlotsMax: number('max.incremental.fetch.session.cache.slots'),
     isRackAwareReads: (settings.text('replica.selector.class') ?? '').endsWith('RackAwareReplicaSelector'),

@@ -26,7 +26,6 @@ import type { AdvertisedVersions, Route } from '../wire/net/route.ts';
 import type { ConnectionProblem } from '../wire/net/server-connection.ts';
 import { randomUuid } from '../wire/protocol/uuid.ts';
 import { loadCompressionCodec } from '../wire/records/compression/compression.ts';
-import { pause } from '../runtime/pause.ts';
 import type { DiskError, Runtime } from '../runtime/runtime.ts';
 import { setUpAccessControl } from './listeners/access-startup.ts';
 import { readRaftConfig, parseBrokerSettings } from './broker-config.ts';
@@ -56,7 +55,7 @@ import { TelemetryReporter } from './reporting/telemetry.ts';
 import { TopicLogConfigs } from './topic-log-configs.ts';
 import type { MissingNativeLibrary } from '../wire/records/native-library.ts';
 
-const directoryWait = { count: 200, intervalMs: 10 };
+const directoryReportTimeoutMs = 2000;
 
 export type RunningBroker = {
   /**
@@ -149,7 +148,7 @@ class BrokerNode implements RunningBroker {
     this.#channel = channel;
     this.#loggers = new BrokerLoggers(log);
     this.#log = this.#loggers.of('node').info;
-    this.#settings = parseBrokerSettings(config.properties);
+    this.#settings = parseBrokerSettings(config.properties, config.shortensWaits);
     this.#listeners = resolveListeners(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
@@ -285,10 +284,11 @@ class BrokerNode implements RunningBroker {
     );
     // The controller elects a last known leader when it is unfenced, but only if it knows that replica's directory. After
     // a disk is replaced, Kafka's slower start gives it the time to learn the new one.
-    for (let count = 0; count < directoryWait.count && this.#services.hasPendingDirectories; count++) {
-      await pause(this.#runtime.clock, directoryWait.intervalMs);
-      if (this.#isStopping) return;
-    }
+    if (!(await this.#services.waitUntilDirectoriesReported(directoryReportTimeoutMs)))
+      this.#loggers
+        .of('node')
+        .log('WARN', 'unfencing before the controller has confirmed the log directory of every replica');
+    if (this.#isStopping) return;
     await this.#lifecycle.unfence();
   }
 

@@ -28,6 +28,8 @@ export type BrokerProcessConfig = {
    * two seconds.
    */
   readonly telemetryIntervalMs: number;
+  /** See `BrokerSettings.shortensWaits`. If absent, it is true. */
+  readonly shortensWaits?: boolean;
   /** Loopback port for `/metrics`, or 0 to pick a free port. If absent, metrics are not served. */
   readonly metricsPort?: number;
   /**

@@ -364,9 +364,9 @@ export class BrokerServices {
     return this.#assignmentQueue.waitUntilDrained();
   }
 
-  /** Whether the controller has yet to learn the log directory of a replica. */
-  get hasPendingDirectories(): boolean {
-    return this.#assignments.hasPending;
+  /** Resolves to false if the controller has not learned the log directory of every replica within `timeoutMs`. */
+  waitUntilDirectoriesReported(timeoutMs: number): Promise<boolean> {
+    return this.#assignments.waitUntilAccepted(timeoutMs);
   }
 
   takeReplicaReports(max: number): { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] } {

@@ -60,7 +60,9 @@ export class TransactionServices {
 
   /** Closes the connections to brokers that are no longer live, so that their pending requests fail immediately. */
   onBrokersChanged(image: MetadataImage): void {
-    const { markerConnections, verificationConnections } = this.#options;
+    const { settings, markerConnections, verificationConnections } = this.#options;
+    // Kafka lets these requests time out, which blocks a transaction for 30 s if the other broker is frozen.
+    if (!settings.shortensWaits) return;
     const reachable = new Set<number>();
     for (const id of image.cluster.brokers.keys()) if (this.#liveBrokerIdOrNull(id) !== null) reachable.add(id);
     for (const id of this.#reachable) {

@@ -46,6 +46,7 @@ export const testReplicationConfig: ReplicationConfig = {
   replicaFetchMinBytes: 1,
   replicaFetchWaitMaxMs: 500,
   replicaFetchBackoffMs: 1000,
+  retriesFetchesEarly: true,
   fetchMaxBytes: 55 * 1024 * 1024,
   fetchSessionSlotsMax: 1000,
   isRackAwareReads: false,

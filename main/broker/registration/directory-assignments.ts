@@ -11,6 +11,7 @@ import {
   type AssignReplicasToDirsResponse,
 } from '../../wire/protocol/messages/assign-replicas-to-dirs.ts';
 import type { DirectoryAssignmentReporter } from '../replication/replica-moves.ts';
+import { waitAtMost } from '../../runtime/pause.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { ControllerChannel } from './controller-channel.ts';
 
@@ -44,6 +45,7 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
   #isSending = false;
   #timer: Timer | null = null;
   #isClosed = false;
+  #onIdle: (() => void) | null = null;
 
   constructor(options: DirectoryAssignmentSenderOptions) {
     this.#options = options;
@@ -55,8 +57,14 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
     this.#arm(0);
   }
 
-  /** Whether an assignment has yet to be accepted by the controller. */
-  get hasPending(): boolean {
+  /** Resolves to true once no assignment is pending, or to false after `timeoutMs`. Only one caller may wait. */
+  async waitUntilAccepted(timeoutMs: number): Promise<boolean> {
+    if (this.#hasPending)
+      await waitAtMost(this.#options.clock, timeoutMs, new Promise<void>((resolve) => (this.#onIdle = resolve)));
+    return !this.#hasPending;
+  }
+
+  get #hasPending(): boolean {
     return this.#isSending || this.#waiting.size > 0;
   }
 
@@ -64,6 +72,7 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
     this.#isClosed = true;
     this.#timer?.cancel();
     this.#waiting.clear();
+    this.#onIdle?.();
   }
 
   #arm(delayMs: number): void {
@@ -79,7 +88,7 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
   /** Sends one batch and requeues the assignments that failed. Never rejects. */
   async #send(): Promise<void> {
     const batch = this.#takeDue();
-    if (batch.length === 0) return;
+    if (batch.length === 0) return this.#onIdle?.();
     this.#isSending = true;
     const { channel } = this.#options;
     const response = await channel
@@ -95,6 +104,7 @@ export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
       else if (!this.#waiting.has(key)) this.#waiting.set(key, each);
     }
     if (this.#waiting.size > 0) this.#arm(accepted.size === batch.length ? 0 : retryMs);
+    else this.#onIdle?.();
   }
 
   /**

@@ -18,6 +18,8 @@ export type ReplicationConfig = {
   readonly replicaFetchMinBytes: number;
   readonly replicaFetchWaitMaxMs: number;
   readonly replicaFetchBackoffMs: number;
+  /** If false, even the first retry of a failed fetch waits for the whole backoff, as in Kafka. */
+  readonly retriesFetchesEarly: boolean;
   /** The size limit of a Fetch response (`fetch.max.bytes`). The first batch may exceed it. */
   readonly fetchMaxBytes: number;
   /** The maximum number of cached fetch sessions (`max.incremental.fetch.session.cache.slots`). */

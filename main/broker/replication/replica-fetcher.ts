@@ -188,8 +188,13 @@ export class ReplicaFetcher {
     this.changed.add(entry);
   }
 
+  private backoffMsAfter(failureCount: number): number {
+    const { retriesFetchesEarly, replicaFetchBackoffMs } = this.options.config;
+    return Math.min(retriesFetchesEarly ? firstBackoffMs * 2 ** failureCount : Infinity, replicaFetchBackoffMs);
+  }
+
   private delayEntry(entry: FollowedPartition): void {
-    const backoffMs = Math.min(firstBackoffMs * 2 ** entry.failureCount, this.options.config.replicaFetchBackoffMs);
+    const backoffMs = this.backoffMsAfter(entry.failureCount);
     entry.failureCount++;
     this.pauseEntry(entry, backoffMs);
   }
@@ -288,8 +293,8 @@ export class ReplicaFetcher {
   private onFailure(sent: SentRequest): void {
     if (sent.generation !== this.generation) return;
     this.restartSession(this.sessionId);
-    const { clock, config, deadlines } = this.options;
-    const backoffMs = Math.min(firstBackoffMs * 2 ** this.failureCount, config.replicaFetchBackoffMs);
+    const { clock, deadlines } = this.options;
+    const backoffMs = this.backoffMsAfter(this.failureCount);
     this.failureCount = Math.min(this.failureCount + 1, 16);
     this.cancelPause();
     this.pause = deadlines.schedule(clock.monotonicMs() + backoffMs, () => {

@@ -53,6 +53,7 @@ export class SimulatedCluster {
    * old directories store the old id.
    */
   clusterId = 'simulated-cluster-id-1';
+  shortensWaits = true;
   /** Lets a test wrap each broker's runtime, for example to inject faults. */
   wrapRuntime: (runtime: Runtime) => Runtime = (runtime) => runtime;
   /** Lets a test give each broker an `InjectedErrorRegistry`, which makes requests fail with chosen error codes. */
@@ -144,6 +145,7 @@ export class SimulatedCluster {
       clusterId: this.clusterId,
       logFile: null,
       telemetryIntervalMs: 100,
+      shortensWaits: this.shortensWaits,
       metricsPort: metricsPort(id),
     };
     const log = (text: string): void => void this.logs.push(text);

@@ -11,8 +11,9 @@ const inputCount = 60;
 const outputPartitions = 3;
 const allInputs = Array.from({ length: inputCount }, (_, index) => index);
 
-async function clusterWithTopics(seed: number): Promise<SimulatedCluster> {
-  const cluster = new SimulatedCluster(seed);
+async function clusterWithTopics(seed: number, properties = {}, shortensWaits = true): Promise<SimulatedCluster> {
+  const cluster = new SimulatedCluster(seed, 3, properties);
+  cluster.shortensWaits = shortensWaits;
   await cluster.startAll();
   const topic = { replicationFactor: 3, assignments: [], configs: [] };
   const topics = [
@@ -142,3 +143,26 @@ it('AddPartitionsToTxn from a client denies internal topics even without an auth
     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
   ]);
 });
+
+it.each([true, false])(
+  'a marker for a frozen leader waits for its timeout unless shortensWaits (%s)',
+  async (shortensWaits) => {
+    // With one replica, the decision does not wait for the frozen broker, so the marker is sent before that is fenced.
+    const properties = { 'transaction.state.log.replication.factor': '1', 'transaction.state.log.min.isr': '1' };
+    const cluster = await clusterWithTopics(1, properties, shortensWaits);
+    const program = copier(cluster, 2);
+    const countEnded = (): number => program.commits + program.aborts;
+    // By the third transaction, the coordinator is connected to every leader.
+    const frozen = new Promise<void>((resolve) => {
+      program.onRequest = (coordinatorId, api) => {
+        if (api !== 'EndTxn' || countEnded() !== 2) return;
+        cluster.world.pause((coordinatorId % 3) + 1);
+        resolve();
+      };
+    });
+    void program.run();
+    await cluster.world.settle(frozen, 30_000);
+    await cluster.world.runFor(28_000);
+    expect(countEnded() > 3).toBe(shortensWaits);
+  },
+);

@@ -502,6 +502,7 @@ export class Supervisor implements ClusterControlOperations {
       logFile: this.#logFile(topologyEntry),
       lockFile: directory.file(`node-${topologyEntry.id}.lock`),
       telemetryIntervalMs,
+      shortensWaits: topology.profile !== 'kafka',
       ...(topologyEntry.metricsPort === undefined ? {} : { metricsPort: topologyEntry.metricsPort }),
       ...(topology.secured?.isOnlyWay === true
         ? { privateSockets: { directory: socketDirectory, ports: plaintextPorts } }

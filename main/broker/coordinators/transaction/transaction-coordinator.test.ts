@@ -344,6 +344,13 @@ describe('a coordinator that has lost contact with the controller', () => {
     expect(await verify()).toEqual({ errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, partitions: null });
   });
 
+  it('reports a commit without a transaction as fatal only if it can prove that it is still the coordinator', async () => {
+    const { harness, producer } = await withoutController('broker');
+    expect(await harness.end(producer, true)).toMatchObject({ errorCode: ErrorCode.INVALID_TXN_STATE });
+    harness.log.commitsAtOnce = false;
+    expect(await harness.end(producer, true)).toMatchObject({ errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE });
+  });
+
   it('rejects the requests on a node that is also a controller', async () => {
     const { harness, producer } = await withoutController('broker,controller');
     expect(await harness.add(producer)).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);

@@ -221,6 +221,11 @@ export class TransactionCoordinator {
     const freshId = needsNewId ? await this.#options.nextProducerId() : null;
     const end = { producerId, producerEpoch, type: committed ? 'COMMIT' : 'ABORT', transactionVersion } as const;
     const { errorCode, value } = await this.#write(partition, (machine) => machine.end(transactionalId, end, freshId));
+    // A coordinator that was replaced while it was frozen does not know the transactions that began on its successor. Its
+    // rejection would be fatal for the producer, so the producer is sent to look for the coordinator instead.
+    const isFatal = errorCode === ErrorCode.INVALID_TXN_STATE || errorCode === ErrorCode.PRODUCER_FENCED;
+    if (isFatal && !this.#isLeadershipCertain() && !(await this.#proveLeadership(request)))
+      return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     return { errorCode, ...(value ?? {}) };
   }
 

@@ -24,13 +24,19 @@ const noSettings: ReadonlyMap<string, string> = new Map();
 const logBrokerSettings = ['producer.id.expiration.ms', 'transaction.partition.verification.enable'] as const;
 
 export class BrokerSettings {
+  /**
+   * Whether the broker recovers sooner than Kafka would with the same settings. It then retries a failed fetch early, and
+   * abandons its transaction requests to a fenced broker. The `kafka` profile turns this off.
+   */
+  readonly shortensWaits: boolean;
   readonly #fixed: ReadonlyMap<string, string>;
 
   /**
    * Throws InvalidSettingsError, naming the invalid setting. As in Kafka, unknown settings are kept and appear in
    * DescribeConfigs.
    */
-  constructor(properties: Readonly<Record<string, string>>) {
+  constructor(properties: Readonly<Record<string, string>>, shortensWaits = true) {
+    this.shortensWaits = shortensWaits;
     const fixed = new Map<string, string>();
     for (const [name, value] of Object.entries(properties)) {
       const definition = brokerConfigs.get(name);
