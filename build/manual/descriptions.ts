@@ -35,6 +35,7 @@ export const steps = {
     '`{ of, to, bytesPerSecond }` starts to move a topic or partition to a list of roles, with an optional throttle that ends with the move',
   resetOffsets:
     '`{ of, to: earliest | latest }` or `{ of, shiftBy }` stops a group, changes the offset of each partition and starts it again',
+  addPartitions: '`{ of, to }` raises a topic’s partition count. Clients notice it when they refresh their metadata',
   recreateTopic:
     'deletes a topic and creates it as the file declares it. If it cannot be read just before, `lost`, `deleted` and `skipped` are unknown. No copier or program may use it, and Kafka’s guarantees about reading it are not checked',
   wait: 'waits for a duration such as `10s`, or for a [condition](#conditions)',

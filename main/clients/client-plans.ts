@@ -3,6 +3,7 @@
 
 import type { ShortenedPresetTimeout } from '../contract/drill-views.ts';
 import type { ProducerSettings } from '../presets/producer-presets.ts';
+import type { ConsumerSettings } from './consumer-settings.ts';
 
 /** The keys that a producer writes: none, a number of evenly used keys, or a distribution with hot keys. */
 export type ProducerKeyPlan =
@@ -22,6 +23,8 @@ export type ProducerPlan = {
   readonly settings: ProducerSettings;
   /** The timeouts in `settings` that the drill's profile shortened. */
   readonly shortenedTimeouts?: readonly ShortenedPresetTimeout[];
+  /** metadata.max.age.ms, which no preset sets. Defaults to Kafka's. */
+  readonly metadataMaxAgeMs?: number | undefined;
   readonly rate: number;
   readonly keys: ProducerKeyPlan;
   readonly valueBytes: number;
@@ -35,15 +38,13 @@ export type ConsumerGroupPlan = {
   /** `consumer` is the KIP-848 protocol, in which the coordinator computes the assignment. */
   readonly protocol: 'classic' | 'consumer';
   readonly assignor: 'range' | 'cooperative-sticky';
-  readonly sessionTimeoutMs: number;
+  readonly settings: ConsumerSettings;
   readonly workPerRecordMs: number;
   readonly isolation: 'read_uncommitted' | 'read_committed';
   /** auto.offset.reset: where to start when there is no committed offset, or the position is out of range. */
   readonly offsetReset: 'earliest' | 'latest';
   /** Simulates a consumer that hands records to a worker thread, and keeps polling and auto-committing meanwhile. */
   readonly worksInBackground: boolean;
-  /** max.poll.interval.ms, or null for no limit. */
-  readonly maxPollIntervalMs: number | null;
   /** The dead letter topic for records that the consumers cannot process, or null if the group has none. */
   readonly deadLetters: string | null;
 };

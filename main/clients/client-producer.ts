@@ -35,6 +35,7 @@ export type ProducerCounters = Readonly<Sender['counters']> & { readonly sent: n
 export type BatchingProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly settings: ProducerSettings;
+  readonly metadataMaxAgeMs?: number | undefined;
   readonly onEvent?: (event: ProducerEvent) => void;
   readonly onTimeout?: SenderOptions['onTimeout'];
   readonly onWait?: SenderOptions['onWait'];
@@ -54,7 +55,14 @@ export class BatchingProducer {
 
   constructor(options: BatchingProducerOptions) {
     this.#options = options;
-    const { runtime, settings, onEvent = () => undefined, onTimeout = () => undefined, onWait } = options;
+    const {
+      runtime,
+      settings,
+      onEvent = () => undefined,
+      onTimeout = () => undefined,
+      onWait,
+      metadataMaxAgeMs,
+    } = options;
     const { requestTimeoutMs } = settings;
     this.#client =
       'client' in options
@@ -63,7 +71,16 @@ export class BatchingProducer {
     this.#partitioner = new StickyPartitioner(runtime.random, settings.batchSize);
     this.#accumulator = new RecordAccumulator(settings);
     const accumulator = this.#accumulator;
-    this.#sender = new Sender({ runtime, client: this.#client, settings, accumulator, onEvent, onTimeout, onWait });
+    this.#sender = new Sender({
+      runtime,
+      client: this.#client,
+      settings,
+      accumulator,
+      onEvent,
+      onTimeout,
+      onWait,
+      metadataMaxAgeMs,
+    });
   }
 
   get counters(): ProducerCounters {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../broker/simulated/simulated-cluster.test-kit.ts';
 import { createTopicsApi } from '../wire/protocol/messages/create-topics.ts';
 import { ConsumerGroupWorkload } from './group-load.ts';
+import { resolveConsumerSettings } from './consumer-settings.ts';
 
 /** Starts a group whose only member owns both partitions of a topic. */
 async function startGroup() {
@@ -30,12 +31,11 @@ async function startGroup() {
       members: 1,
       protocol: 'classic',
       assignor: 'range',
-      sessionTimeoutMs: 10_000,
+      settings: resolveConsumerSettings('laptop', { sessionTimeoutMs: 10_000 }),
       workPerRecordMs: 0,
       isolation: 'read_uncommitted',
       offsetReset: 'earliest',
       worksInBackground: false,
-      maxPollIntervalMs: null,
       deadLetters: null,
     },
   });

@@ -8,6 +8,7 @@ import { OffsetSet } from './offset-set.ts';
 import { ReadProgress } from './read-progress.ts';
 import { GroupMember } from './group-member.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
+import { GroupObservations, type StallReason } from './group-observations.ts';
 
 export type ConsumerGroupWorkloadOptions = Omit<
   GroupMemberOptions,
@@ -17,6 +18,10 @@ export type ConsumerGroupWorkloadOptions = Omit<
   | 'sought'
   | 'fetched'
   | 'working'
+  | 'sawBounds'
+  | 'observed'
+  | 'fetchTimedOut'
+  | 'waitedForCoordinator'
   | 'workPerRecordMs'
   | 'firstUnhandled'
   | 'deadLetterTopic'
@@ -38,6 +43,8 @@ type PartitionProgress = {
   highWatermark: number;
   /** The offset after the last acknowledged record in the log. With acks=1, it can exceed the high watermark. */
   acknowledgedEnd: number;
+  /** The first offset of the oldest open transaction in the latest fetch response, or null if there was none. */
+  openTransactionOffset: number | null;
   /**
    * When the current backlog on this partition was first seen, or null if no backlog has been seen since the last read.
    */
@@ -66,9 +73,12 @@ export class ConsumerGroupWorkload {
   readonly #busyUntilMs = new Map<string, number>();
   readonly #generations = new Set<number>();
   readonly gaps: ClientOutage[] = [];
+  readonly observations = new GroupObservations();
   /** The bytes of record batches that the members have received, by broker id. */
   readonly fetchedBytes = new Map<number, number>();
   #number = 0;
+  /** The end of the start-up, before which no wait is a stall. It is infinite until then. */
+  #startedMs = Infinity;
   #workPerRecordMs: number;
   /**
    * The position of the poison record, which no consumer can process. 'next' means that the next record that any member
@@ -112,6 +122,11 @@ export class ConsumerGroupWorkload {
     return this.#unowned.size;
   }
 
+  /** Whether the group is still waiting for its first complete assignment, and nothing has disturbed it. */
+  get isStarting(): boolean {
+    return this.#startedMs === Infinity;
+  }
+
   get consumed(): number {
     return this.#consumed;
   }
@@ -139,6 +154,7 @@ export class ConsumerGroupWorkload {
    */
   markFormed(): void {
     if (this.#generationsAtFormation !== null) return;
+    this.#startedMs = Math.min(this.#startedMs, this.#nowMs);
     this.#generationsAtFormation = Math.max(1, this.#generations.size);
     this.#partitionsMoved = 0;
     this.#unownedMs = 0;
@@ -173,6 +189,23 @@ export class ConsumerGroupWorkload {
       },
       sought: (partition, offset) => this.seek(partition, offset),
       fetched: (brokerId, bytes) => this.fetchedBytes.set(brokerId, (this.fetchedBytes.get(brokerId) ?? 0) + bytes),
+      sawBounds: (partition, highWatermark, lastStableOffset) => {
+        this.#progress(partition).openTransactionOffset = lastStableOffset < highWatermark ? lastStableOffset : null;
+        this.observations.addHighWatermark(partition, highWatermark, this.#nowMs);
+      },
+      observed: (kind) =>
+        this.observations.incidents.push({
+          kind: kind === 'startedAtEnd' && this.isStarting ? 'joinedAtEnd' : kind,
+          atMs: this.#nowMs,
+        }),
+      fetchTimedOut: (partitions, sinceMs) => {
+        this.observations.incidents.push({ kind: 'fetchTimeout', atMs: this.#nowMs });
+        // The producers may be waiting for the same broker, so that no backlog reveals this stall.
+        for (const partition of partitions) this.#addGap(partition, sinceMs, this.#nowMs);
+      },
+      waitedForCoordinator: (sinceMs) => {
+        if (!this.isStarting) this.observations.addCoordinatorWait(Math.max(sinceMs, this.#startedMs), this.#nowMs);
+      },
       working: (durationMs) => this.#onWork(name, durationMs),
       workPerRecordMs: () => this.#workPerRecordMs,
       firstUnhandled: (partition, offsets) => this.#firstUnhandled(partition, offsets),
@@ -251,6 +284,12 @@ export class ConsumerGroupWorkload {
     return first?.name ?? null;
   }
 
+  /** Whether a step has left the members hung, slower than at first, or crashing on a record. */
+  get isImpaired(): boolean {
+    const isCrashing = this.#poison !== null && !this.#sendsDeadLetters;
+    return this.hasHanging || this.#workPerRecordMs > this.plan.workPerRecordMs || isCrashing;
+  }
+
   get hasHanging(): boolean {
     return this.#members.some((member) => member.isHanging);
   }
@@ -305,8 +344,19 @@ export class ConsumerGroupWorkload {
   noteAcknowledgedEnd(partition: number, offset: number): void {
     const progress = this.#progress(partition);
     progress.acknowledgedEnd = offset;
-    if (isBehind(progress)) this.#beginGap(progress);
-    else this.#endGap(partition, progress, this.#nowMs);
+    this.observations.addAcknowledgedEnd(partition, offset, this.#nowMs);
+    if (!isBehind(progress)) return this.#endGap(partition, progress, this.#nowMs);
+    this.#beginGap(progress);
+    this.observations.addStallReason(partition, this.#findStallReason(progress), this.#nowMs);
+  }
+
+  #findStallReason({ owner, nextOffset, highWatermark, openTransactionOffset }: PartitionProgress): StallReason {
+    if (owner === null) return 'unowned';
+    if (this.#members.some(({ name, isHanging }) => name === owner && isHanging)) return 'hung';
+    if (nextOffset >= highWatermark) return 'replication';
+    const isAtTransaction =
+      this.plan.isolation === 'read_committed' && nextOffset >= (openTransactionOffset ?? Infinity);
+    return isAtTransaction ? 'transaction' : 'fetch';
   }
 
   lag(): number {
@@ -335,6 +385,7 @@ export class ConsumerGroupWorkload {
       nextOffset: 0,
       highWatermark: 0,
       acknowledgedEnd: 0,
+      openTransactionOffset: null,
       behindSinceMs: null,
       lastReadMs: this.#nowMs,
       busyMs: 0,
@@ -362,6 +413,7 @@ export class ConsumerGroupWorkload {
       progress.owner = null;
       if (!this.#isStopped) progress.unownedSinceMs = nowMs;
     }
+    if (this.isStarting && [...this.#partitions.values()].every(({ owner }) => owner !== null)) this.#startedMs = nowMs;
   }
 
   /**
@@ -370,6 +422,8 @@ export class ConsumerGroupWorkload {
    */
   #markStopped(): void {
     this.#isStopped = true;
+    // A group that never started has been stalled all along.
+    if (this.isStarting) this.#startedMs = 0;
     for (const [partition, progress] of this.#partitions) this.#endUnownedPeriod(partition, progress, this.#nowMs);
   }
 
@@ -412,18 +466,14 @@ export class ConsumerGroupWorkload {
   #endGap(partition: number, progress: PartitionProgress, nowMs: number): void {
     const fromMs = progress.behindSinceMs;
     if (fromMs === null) return;
-    const beganMs = Math.max(fromMs, progress.lastReadMs);
+    const beganMs = Math.max(fromMs, progress.lastReadMs, this.#startedMs);
     // A consumer that is busy with other records is slow, which shows as lag. Only the time without work is a stall.
-    if (nowMs - beganMs - progress.busyMs >= stallMsMin) {
-      const { plan, topic } = this.#options;
-      this.gaps.push({
-        client: plan.name,
-        kind: 'reads',
-        partition: `${topic}-${partition}`,
-        fromMs: beganMs,
-        toMs: nowMs,
-      });
-    }
+    if (nowMs - beganMs - progress.busyMs >= stallMsMin) this.#addGap(partition, beganMs, nowMs);
     progress.behindSinceMs = null;
+  }
+
+  #addGap(partition: number, fromMs: number, toMs: number): void {
+    const { plan, topic } = this.#options;
+    this.gaps.push({ client: plan.name, kind: 'reads', partition: `${topic}-${partition}`, fromMs, toMs });
   }
 }

@@ -3,7 +3,7 @@
 // concurrently, like a Java consumer's heartbeat thread and poll loop.
 
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
-import { pause } from '../runtime/pause.ts';
+import { pause, waitAtMost } from '../runtime/pause.ts';
 import { AssignmentState } from './consumer/assignment.ts';
 import { ClassicMembership } from './consumer/classic-membership.ts';
 import { Kip848Membership } from './consumer/consumer-membership.ts';
@@ -14,7 +14,8 @@ import type { GroupMembership } from './consumer/membership.ts';
 import { ConsumerPollLoop } from './consumer/record-reader.ts';
 
 const stepMs = 25;
-const retryMs = 60;
+const closeTimeoutMs = 30_000;
+const retryMs = 100;
 
 export class GroupMember {
   readonly #options: GroupMemberOptions;
@@ -35,13 +36,13 @@ export class GroupMember {
     this.#options = options;
     const { runtime, random, bootstrap, name, plan } = options;
     const client = { runtime: { ...runtime, random }, bootstrap, clientId: name, connectTimeoutMs: 1000 };
-    // Time out requests to a hung broker well before the session expires.
-    const requestTimeoutMs = Math.max(1000, Math.min(5000, plan.sessionTimeoutMs / 3));
-    this.#control = new ClusterClient({ ...client, requestTimeoutMs });
+    const { requestTimeoutMs, sessionTimeoutMs } = plan.settings;
+    // Java's consumer also abandons a coordinator that has been silent for a whole session.
+    this.#control = new ClusterClient({ ...client, requestTimeoutMs: Math.min(requestTimeoutMs, sessionTimeoutMs) });
     this.#fetcher = new ClusterClient({ ...client, requestTimeoutMs });
     const addMark = this.#addMark;
     this.#session = new GroupSession(addMark, () => this.#assignment.drop());
-    const ofGroup = { ...options, client: this.#control, session: this.#session, addMark };
+    const ofGroup = { ...options, client: this.#control, metadata: this.#fetcher, session: this.#session, addMark };
     this.#assignment = new AssignmentState(ofGroup);
     const ofMembership = { ...ofGroup, assignment: this.#assignment };
     this.#membership =
@@ -80,7 +81,8 @@ export class GroupMember {
     if (this.#state === 'ended') return;
     this.#state = 'leaving';
     this.#reader.finish();
-    await this.#done;
+    // A join can wait for minutes, but Java's close() gives up after its own timeout.
+    await waitAtMost(this.#options.runtime.clock, closeTimeoutMs, this.#done);
     await this.#reader.finished;
     await this.#leave().catch(() => undefined);
     this.#state = 'ended';
@@ -88,9 +90,9 @@ export class GroupMember {
     this.#close();
   }
 
-  /** Picks up new partitions and triggers their assignment. */
+  /** Refreshes the metadata as if metadata.max.age.ms had passed. */
   refreshTopic(): void {
-    this.#membership.refreshTopic();
+    this.#reader.expireMetadata();
   }
 
   /** Stops record processing. Heartbeats continue, as they would on their own thread. */
@@ -120,23 +122,30 @@ export class GroupMember {
     this.#options.addMark({ atMs: this.#nowMs, client: this.#options.name, kind, text });
 
   async #runMembershipLoop(): Promise<void> {
-    const { clock } = this.#options.runtime;
+    const { runtime, groupId, waitedForCoordinator } = this.#options;
+    let failingSinceMs: number | null = null;
     while (this.#state === 'running') {
+      // A join waits for the other members, so its duration is no sign of a slow coordinator.
+      const [startMs, isJoining] = [this.#nowMs, this.#session.mustRejoin];
       try {
         if (this.#isPollLate) await this.#leaveAfterPollTimeout();
-        if (this.#awaitsPoll) await pause(clock, retryMs);
-        else await this.#membership.step();
+        if (!this.#awaitsPoll) await this.#membership.step();
         await this.#assignment.commitWhenDue();
-        await pause(clock, stepMs);
       } catch (error) {
-        if (this.#state !== 'running') return;
+        if (this.#state !== 'running') break;
         if (!(error instanceof RejoinRequired)) {
-          this.#control.forgetCoordinator(this.#options.groupId);
+          failingSinceMs ??= startMs;
+          this.#control.forgetCoordinator(groupId);
           this.#addMark('error', errorReason(error));
+          await pause(runtime.clock, retryMs);
+          continue;
         }
-        await pause(clock, retryMs);
       }
+      if (failingSinceMs !== null || !isJoining) waitedForCoordinator(failingSinceMs ?? startMs);
+      failingSinceMs = null;
+      await pause(runtime.clock, stepMs);
     }
+    if (failingSinceMs !== null) waitedForCoordinator(failingSinceMs);
   }
 
   async #leave(): Promise<void> {
@@ -147,13 +156,14 @@ export class GroupMember {
   }
 
   get #isPollLate(): boolean {
-    const { maxPollIntervalMs } = this.#options.plan;
-    return maxPollIntervalMs !== null && this.owned.length > 0 && this.#nowMs - this.#polledMs > maxPollIntervalMs;
+    const { maxPollIntervalMs } = this.#options.plan.settings;
+    return this.owned.length > 0 && this.#nowMs - this.#polledMs > maxPollIntervalMs;
   }
 
   /** Leaves the group when max.poll.interval.ms is exceeded, as the Java consumer's heartbeat thread does. */
   async #leaveAfterPollTimeout(): Promise<void> {
     this.#awaitsPoll = true;
+    this.#options.observed('pollTimeout');
     this.#assignment.drop();
     await this.#membership.leave().catch(() => undefined);
     this.#session.end();

@@ -9,6 +9,7 @@ import { formatRecordIdPrefix, type HistoryEvent } from '../delivery-checks/hist
 import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
 import { createKeyGenerator, type KeyGenerator, stripHotKeySuffix } from './keys.ts';
 import { ProducerWaitTracker } from './producer/wait-tracker.ts';
+import type { FailureReason } from './producer/producer-batch.ts';
 
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
@@ -38,6 +39,8 @@ export type PacedProducerOptions = {
   readonly plan: ProducerPlan;
   readonly topic: string;
   readonly history: HistoryEvent[];
+  /** Spaces the records evenly. By default they leave in bursts, which can all miss a window of a few milliseconds. */
+  readonly isSmooth?: boolean;
   addMark(mark: NewClientTimelineEvent): void;
 };
 
@@ -48,13 +51,6 @@ const restartMs = 1000;
  * `withinMs + responseWindowMs` milliseconds.
  */
 const responseWindowMs = 1000;
-/** The producer stops sending after this many records in one run. */
-const recordsMax = 200_000;
-/**
- * The maximum number of records that await an acknowledgement. Beyond it no new records are sent, as a real application
- * would block in send().
- */
-const pendingMax = 20_000;
 
 export class PacedProducer {
   readonly plan: ProducerPlan;
@@ -74,6 +70,10 @@ export class PacedProducer {
   #lastTickMs = 0;
   #acknowledged = 0;
   #failed = 0;
+  /** The records that were due while buffer.memory was full. A real application would have been blocked in send(). */
+  unsent = 0;
+  /** The failed records by the reason for which the producer gave up. */
+  readonly failureCounts = new Map<FailureReason, number>();
   /**
    * The index in `sentRecords` from which to search for the oldest pending record. All earlier records have an outcome.
    */
@@ -105,6 +105,7 @@ export class PacedProducer {
       bootstrap,
       clientId: plan.name,
       settings: plan.settings,
+      metadataMaxAgeMs: plan.metadataMaxAgeMs,
       onEvent: (event) => this.#onEvent(event),
       onTimeout: (setting) => this.expiredTimeouts.add(setting),
       onWait: (partition, state) => {
@@ -238,15 +239,14 @@ export class PacedProducer {
   #tick(): void {
     const { clock } = this.#options.runtime;
     const nowMs = clock.monotonicMs();
-    this.#timer = clock.at(nowMs + tickMs, () => this.#tick());
+    const intervalMs = this.#options.isSmooth ? Math.max(1, Math.min(tickMs, 1000 / this.#rate)) : tickMs;
+    this.#timer = clock.at(nowMs + intervalMs, () => this.#tick());
     // After a stall, send at most one second's worth of the missed records.
     this.#recordsDue += (this.#rate * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
     this.#lastTickMs = nowMs;
     while (this.#recordsDue >= 1) {
       this.#recordsDue -= 1;
-      const pending = this.sentRecords.length - this.#acknowledged - this.#failed;
-      if (pending >= pendingMax || this.sentRecords.length >= recordsMax) continue;
-      if (!this.#send()) return;
+      if (!this.#send()) this.unsent += 1;
     }
   }
 
@@ -285,6 +285,7 @@ export class PacedProducer {
         history.push({ type: 'acknowledged', ...eventFields, ...keyField, offset: sentRecord.offset, leader: null });
       } else {
         this.#failed += 1;
+        this.failureCounts.set(outcome.reason, (this.failureCounts.get(outcome.reason) ?? 0) + 1);
         sentRecord.error = outcome.error;
         sentRecord.isRefused = !outcome.mayBeWritten;
         history.push({ type: 'failed', ...eventFields, error: outcome.error, isRefused: !outcome.mayBeWritten });

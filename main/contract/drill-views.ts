@@ -52,6 +52,8 @@ export type DrillStepRecord = {
   /** A sentence that describes the step. */
   readonly text: string;
   readonly kind: DrillStepKind;
+  /** Set on the last step if it is not in the file, and repairs what the others left broken. */
+  readonly isCleanUp?: true;
   readonly startMs: number;
   /** Null while the step is running. */
   readonly endMs: number | null;
@@ -407,6 +409,12 @@ export type DrillVerdict = {
   readonly expectations: readonly ExpectationResult[];
   /** All measured values, by name. The pass/fail checks in the drill file refer to these names. */
   readonly measures: Readonly<Record<string, number | null>>;
+  /** A sentence about the cause of each harm, by measure and client, such as `lost.checkout`. Absent where it is unknown. */
+  readonly causes?: Readonly<Record<string, string>>;
+  /** How long each outage had lasted that was still in progress after the last step, by the name of its measure. */
+  readonly unresolvedMs?: Readonly<Record<string, number>>;
+  /** Sentences about the assumptions and limits of the drill that bear on this result. */
+  readonly assumptions?: readonly string[];
   readonly producers: readonly ProducerVerdict[];
   readonly groups: readonly GroupVerdict[];
   /** The first 200 episodes of the run. Absent in runs saved by earlier Highwater versions. */

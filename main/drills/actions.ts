@@ -30,6 +30,8 @@ export type DrillActionContext = {
   readonly world: DrillEnvironmentWithChangeTracker;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
+  /** The racks of the dedicated controllers, in the order of their ids. Kafka itself knows no rack of a controller. */
+  readonly controllerRacks?: readonly string[];
   /** Maps a topic name in the drill file to the topic's name in the cluster. */
   readonly topicName: (name: string) => string;
   /**
@@ -101,10 +103,12 @@ export async function performDrillAction(
   }
 }
 
-/** Returns the broker that has a role, or all brokers of a rack. Throws ClusterError if there is none. */
-function resolveAll(role: BrokerRole, { world, resolve }: DrillActionContext): number[] {
-  const first = resolve(role);
-  return role.kind === 'rack' ? listBrokerIdsInRack(world.view().brokers, role.name) : [first];
+/** Returns the broker that has a role, or all nodes of a rack. Throws ClusterError if there is none. */
+function resolveAll(role: BrokerRole, { world, resolve, controllerRacks = [] }: DrillActionContext): number[] {
+  if (role.kind !== 'rack') return [resolve(role)];
+  const controllerIds = controllerIdsOf(world.view()).filter((_, index) => controllerRacks[index] === role.name);
+  const ids = [...listBrokerIdsInRack(world.view().brokers, role.name), ...controllerIds];
+  return ids.length > 0 ? ids : [resolve(role)];
 }
 
 /**
@@ -119,7 +123,7 @@ function selectInRack(rack: BrokerRole, verb: BrokerActionKind, context: DrillAc
     return pid !== null && (verb !== 'pause' || process !== 'paused');
   };
   const ids = resolveAll(rack, context);
-  const selected = context.world.view().brokers.filter((broker) => ids.includes(broker.id) && applies(broker));
+  const selected = listNodes(context.world.view()).filter((broker) => ids.includes(broker.id) && applies(broker));
   return selected.length === 0 ? ids : selected.map(({ id }) => id);
 }
 

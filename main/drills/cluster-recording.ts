@@ -8,8 +8,8 @@ import type { ClusterDelta, JournalEvent } from '../contract/views.ts';
  * unreachable broker. Its timestamp is ignored when estimating the time of a cluster change.
  */
 const telemetryMsMax = 400;
-const deltasMax = 6000;
-const eventsMax = 20_000;
+export const deltasMax = 6000;
+export const eventsMax = 20_000;
 
 export class ClusterRecording {
   readonly deltas: DrillRunRecord['deltas'][number][] = [];

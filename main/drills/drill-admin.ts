@@ -11,6 +11,7 @@ import { describeClientQuotasApi } from '../wire/protocol/messages/describe-clie
 import { electLeadersApi } from '../wire/protocol/messages/elect-leaders.ts';
 import { incrementalAlterConfigsApi } from '../wire/protocol/messages/incremental-alter-configs.ts';
 import type { TopicPlan } from './drill-plan.ts';
+import { createPartitionsApi } from '../wire/protocol/messages/create-partitions.ts';
 
 const timeoutMs = 10_000;
 const topicResource = 2;
@@ -122,4 +123,16 @@ export async function electLeader(
   const result = response.replicaElectionResults[0]?.partitionResult[0];
   if (result === undefined || result.errorCode === ErrorCode.ELECTION_NOT_NEEDED) return;
   requireOk(result.errorCode, result.errorMessage);
+}
+
+/** With null `assignments`, the controller places the new partitions. */
+export async function increasePartitions(
+  client: ClusterClient,
+  name: string,
+  count: number,
+  assignments: { brokerIds: number[] }[] | null = null,
+): Promise<void> {
+  const topics = [{ name, count, assignments }];
+  const response = await client.sendToAny(createPartitionsApi, { topics, timeoutMs, validateOnly: false });
+  requireOk(response.results[0]?.errorCode, response.results[0]?.errorMessage ?? null);
 }

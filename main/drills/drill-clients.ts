@@ -19,8 +19,9 @@ import type { DrillEnvironment } from './drill-environment.ts';
  * measured from the latest occurrence.
  */
 const markMergeWindowMs = 1000;
-const marksMax = 2000;
+export const marksMax = 2000;
 const producerCloseMs = 35_000;
+const kafkaCloseMsMax = 150_000;
 
 export class DrillClients {
   readonly history: HistoryEvent[] = [];
@@ -78,6 +79,7 @@ export class DrillClients {
       plan,
       topic: prefix + plan.topic,
       random: seededRandom(this.#seed, 'producer', name),
+      isSmooth: (this.#plan.linkDelayMs ?? 0) > 0,
       history: this.history,
       addMark: (mark) => this.addMark(mark),
     });
@@ -218,6 +220,14 @@ export class DrillClients {
     }
   }
 
+  /** Returns a phrase for each client that the end of the run repairs. */
+  listRepairs(): readonly string[] {
+    return [
+      ...[...this.groups].flatMap(([name, group]) => (group.isImpaired ? `restore group ${name}` : [])),
+      ...[...this.copiers].flatMap(([name, copier]) => (copier.activeProcess ? [] : `start copier ${name}`)),
+    ];
+  }
+
   sample(nowMs: number, view: ClusterView): DrillSample {
     for (const group of this.groups.values()) {
       const topic = this.#world.prefix + group.plan.topic;
@@ -273,7 +283,11 @@ export class DrillClients {
 
   /** Resolves when every record is acknowledged or has failed. */
   async closeProducers(): Promise<void> {
-    await Promise.all([...this.producers.values()].map((producer) => producer.close(producerCloseMs)));
+    const closeMs = ({ plan: { settings } }: PacedProducer): number =>
+      this.#plan.profile === 'kafka'
+        ? Math.min(kafkaCloseMsMax, settings.deliveryTimeoutMs + settings.requestTimeoutMs)
+        : producerCloseMs;
+    await Promise.all([...this.producers.values()].map((producer) => producer.close(closeMs(producer))));
   }
 
   async stopCopiers(): Promise<void> {

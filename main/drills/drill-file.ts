@@ -1,9 +1,9 @@
 // The schema and parser of YAML drill files. docs/drill.schema.json is generated from the schema. References to topics,
 // clients and brokers are checked later, in plan-drill.ts.
 
-import { controllersMax } from '../core/nodes.ts';
 import * as v from 'valibot';
-import { brokerEngineSchema } from '../contract/broker-engine-schema.ts';
+import { consumerPropertyNames } from '../clients/consumer-settings.ts';
+import { clusterSchema, engine } from './cluster-schema.ts';
 import { drillChartKinds } from '../contract/drill-views.ts';
 import { drillFileCharactersMax } from '../contract/drill-source.ts';
 import {
@@ -21,8 +21,6 @@ import type { DrillReference } from '../contract/drill-grammar.ts';
 import { advanced, choice, commonErrors, field, withWords } from './form-words.ts';
 import { faultSteps, legacyFaultStepSchemas, presetFaultSteps } from './fault-steps.ts';
 import { operatorSteps, outageSchema } from './operator-step-schemas.ts';
-import { maxRackNameLength } from '../contract/workspace-views.ts';
-import { portSchema } from '../contract/program-settings.ts';
 import { disturbStepSchema, programUnderTestSchema } from './program-schema.ts';
 import { incidentCauseKinds } from '../contract/incident-views.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
@@ -47,7 +45,6 @@ const copierName = clientName('Copier', 'copiers');
 const programName = clientName('Program', 'programs');
 const anyClientName = clientName('Client', 'clients');
 const measureName = withWords(v.string(), { refersTo: ['measures'] });
-const engine = withWords(brokerEngineSchema, { suggestions: ['apache-kafka', 'highwater'] });
 const topicConfigs = withWords(configsSchema, {
   suggestions: ['min.insync.replicas', 'unclean.leader.election.enable', 'retention.ms'],
 });
@@ -56,9 +53,6 @@ const presetWords = {
   suggestions: presets.map(({ name }) => name),
   optionLabels: Object.fromEntries(presets.map(({ name, settings }) => [name, `${name} (acks=${settings.acks})`])),
 } as const;
-
-/** A rack's name. A number is accepted too, because racks are often numbered. */
-const rackName = v.union([v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(maxRackNameLength)), v.number()]);
 
 const keys = scalarOrObjectSchema(
   field('Key count', v.union([v.literal('none'), positiveIntegerSchema]), { initial: 100 }),
@@ -139,7 +133,10 @@ const group = v.strictObject({
    */
   protocol: advanced('Protocol', v.optional(v.picklist(['classic', 'consumer']), 'classic')),
   assignor: advanced('Assignor', v.optional(v.picklist(['range', 'cooperative-sticky']), 'range')),
-  sessionTimeout: advanced('Session timeout', v.optional(durationSchema, '6s')),
+  sessionTimeout: advanced('Session timeout', v.optional(durationSchema), { fallback: 'as in the profile' }),
+  settings: advanced('Consumer settings', v.optional(configsSchema, {}), {
+    suggestions: Object.values(consumerPropertyNames),
+  }),
   /** The processing time per record, which limits a member's throughput. */
   workPerRecord: field('Processing time per record', v.optional(durationSchema, 0)),
   isolation: advanced(
@@ -504,44 +501,7 @@ export const drillFileSchema = v.pipe(
     chart: v.optional(v.picklist(drillChartKinds)),
     level: v.optional(v.picklist(['first', 'basic', 'advanced']), 'basic'),
     tags: v.optional(v.array(v.string()), []),
-    cluster: v.optional(
-      v.strictObject({
-        brokers: field('Brokers', v.optional(v.pipe(positiveIntegerSchema, v.maxValue(9)), 3)),
-        /** The number of dedicated controllers. With 0, the brokers are also the controllers. */
-        controllers: field(
-          'Dedicated controllers',
-          v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(controllersMax))),
-          { fallback: '0' },
-        ),
-        /** The racks, or availability zones, which are assigned to the brokers in turn. */
-        racks: field(
-          'Racks',
-          v.optional(
-            v.pipe(
-              v.array(withWords(rackName, { kind: 'text', suggestions: [...'abcdefghi'] })),
-              v.minLength(1, 'the list needs at least one rack'),
-            ),
-          ),
-          { valueLabel: 'Rack', hint: 'assigned to the brokers in turn' },
-        ),
-        profile: advanced('Timeouts', v.optional(v.picklist(['laptop', 'kafka']), 'laptop'), {
-          optionLabels: { laptop: 'Short', kafka: 'Kafka’s defaults' },
-        }),
-        engine: advanced('Engine', v.optional(engine)),
-        configs: advanced('Broker configs', v.optional(configsSchema, {})),
-        /**
-         * Whether the drill needs a schema registry. It always does if the file defines `registrars`. If the current
-         * cluster has no registry that the drill can use, the drill runs on a temporary cluster.
-         */
-        schemaRegistry: advanced('Schema registry', v.optional(v.boolean(), false)),
-        /**
-         * The port of the first broker. Set it if a program has a hard-coded bootstrap address. A drill that sets it
-         * always runs on a temporary cluster.
-         */
-        port: advanced('Port of the first broker', v.optional(portSchema)),
-      }),
-      {},
-    ),
+    cluster: v.optional(clusterSchema, {}),
     topics: v.record(topicName, topic),
     /** The user's own presets. The file carries their settings, so that it runs in the same way everywhere. */
     presets: v.optional(presetDefinitionsSchema, {}),

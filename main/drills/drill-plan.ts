@@ -121,6 +121,7 @@ export type OperatorAction =
     }
   /** A number shifts the committed offsets. */
   | { readonly kind: 'resetOffsets'; readonly group: string; readonly to: 'earliest' | 'latest' | number }
+  | { readonly kind: 'addPartitions'; readonly topic: string; readonly to: number }
   | { readonly kind: 'recreateTopic'; readonly topic: string };
 
 export type PlannedStep = {
@@ -193,6 +194,12 @@ export type DrillPlan = {
   readonly controllers?: number | undefined;
   /** The rack of each broker, in the order of their ids. By default, the drill runs with or without racks. */
   readonly racks?: readonly string[] | undefined;
+  /** The rack of each dedicated controller. By default, they are in none. */
+  readonly controllerRacks?: readonly string[] | undefined;
+  /** The one-way delay between any two nodes. By default, there is none. */
+  readonly linkDelayMs?: number | undefined;
+  /** Whether the connections of a node that loses power go silent. By default, they close. */
+  readonly deadHosts?: 'silent' | 'closing' | undefined;
   readonly profile: 'laptop' | 'kafka';
   /** An engine choice (core/broker-engine.ts). By default, the drill runs on any engine that supports its steps. */
   readonly engine?: string | undefined;

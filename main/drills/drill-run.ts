@@ -43,6 +43,9 @@ import { VerifyInterruptedError } from './program/verify-results.ts';
 import { isDisturbance, stepKindOf, StepRunner } from './step-runner.ts';
 import { describeStep, defaultWaitTimeoutMs } from './step-text.ts';
 import { computeVerdict } from './verdict/verdict.ts';
+import { formatList } from '../core/format.ts';
+import { DrillNetwork } from './drill-network.ts';
+import { defaultRunLimits, findReachedLimit, type RunLimits } from './run-limits.ts';
 
 export type DrillRunOptions = {
   readonly plan: DrillPlan;
@@ -72,6 +75,7 @@ export type DrillRunOptions = {
    * is deleted after the run.
    */
   readonly skipsSettlingOnAbort?: boolean;
+  readonly limits?: RunLimits | undefined;
   /** Called with the id of each created topic. */
   readonly onTopicCreated?: (topicId: string) => void;
   /** Called when a step with `after` is due. It can return another step to perform in its place. */
@@ -80,12 +84,10 @@ export type DrillRunOptions = {
 
 const sampleMs = 100;
 const topicReadyTimeoutMs = 30_000;
+const groupStartTimeoutMs = 10_000;
 /** When the user must diagnose an incident, its fault is injected after a random delay in this range. */
 const incidentDelayMs = { least: 3000, most: 12_000 };
-/**
- * How long the user has to diagnose and fix the fault. This time must end before the drill's producers reach their
- * limit of 200,000 records. At 150 records per second, that takes about 22 minutes.
- */
+/** How long the user has to diagnose and fix the fault. */
 const onCallMsMax = 1_200_000;
 /**
  * When an on-call exercise runs unattended, the fault is fixed automatically after clients have been affected for this
@@ -98,7 +100,7 @@ const automaticFixDelayMs = 2500;
  */
 const clientStopTimeoutMs = 10_000;
 
-/** Thrown when the user stops the run. */
+/** Thrown when the user stops the run, or when it reaches a limit. */
 class Aborted extends Error {
   override readonly name = 'Aborted';
 }
@@ -111,6 +113,7 @@ export class DrillRun {
   readonly #random: Random;
   readonly #client: ClusterClient;
   readonly #clients: DrillClients;
+  readonly #network: DrillNetwork;
   readonly #steps: StepRunner;
   readonly #operator: OperatorActions;
   readonly #incident: IncidentMonitor | null;
@@ -126,11 +129,14 @@ export class DrillRun {
   /** True once the run is only shutting down and computing its verdict. An abort then has no effect. */
   #isEnding = false;
   #nextSampleMs = 0;
+  #stepsEndMs = 0;
+  #reachedLimit: string | null = null;
 
   constructor(options: DrillRunOptions) {
     const { seed, plan } = options;
     const changeTracker = new DrillChangeTracker(options.world, options.quotas);
-    const world = { ...options.world, control: changeTracker.control, changeTracker };
+    this.#network = new DrillNetwork(plan, options.world, seededRandom(seed, 'network'));
+    const world = { ...options.world, control: this.#network.over(changeTracker.control), changeTracker };
     this.#options = { ...options, world };
     this.#startedWallMs = world.runtime.clock.wallMs();
     this.#clock = new DrillClock(world.runtime.clock, () => this.#poll());
@@ -140,7 +146,7 @@ export class DrillRun {
     const runtime = { ...world.runtime, random: seededRandom(seed, 'client') };
     this.#client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-drill' });
     this.#narrator = new DrillCommentaryGenerator(listDisplayedTopics(plan, world.prefix));
-    this.#clients = new DrillClients(plan, world, seed, originMs);
+    this.#clients = new DrillClients(plan, { ...world, runtime: this.#network.runtime }, seed, originMs);
     this.#incident = plan.incident === null ? null : new IncidentMonitor(plan.incident, originMs);
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
     this.#operator = new OperatorActions({
@@ -164,6 +170,7 @@ export class DrillRun {
       random: this.#random,
       recording: this.#recording,
       operator: this.#operator,
+      controllerRacks: plan.controllerRacks ?? [],
       topicName: (name) => prefixedTopicName(world.prefix, name, plan.topics),
     });
   }
@@ -190,6 +197,7 @@ export class DrillRun {
       this.#enterState('preparing', 'Creating topics and starting clients.');
       await this.#removeLeftovers();
       await this.#createTopics(plan.topics);
+      await this.#network.open();
       await startDrillClients(plan, this.#clients, () => this.#poll());
       this.#enterState('running');
       if (this.onCall !== null)
@@ -204,13 +212,13 @@ export class DrillRun {
       this.#isInterrupted ||= error instanceof VerifyInterruptedError;
       failure = errorMessage(error);
     }
+    this.#stepsEndMs = this.#clock.elapsedMs;
     try {
       if (this.#options.skipsSettlingOnAbort === true) this.#checkAborted();
       const outcome = failure === null ? 'All steps are done. ' : '';
       this.#enterState('settling', `${outcome}Ending faults, waiting for the clients and reading the logs.`);
       world.incidentFilter.lift();
-      const clients = this.#clients;
-      logs = await finishRunAndReadLogs({ plan, world, client: this.#client, clients, clock: this.#clock });
+      logs = await this.#cleanUp();
     } catch (error) {
       if (error instanceof VerifyInterruptedError) {
         this.#isInterrupted = true;
@@ -230,6 +238,35 @@ export class DrillRun {
     const verdict = this.#computeVerdict(failure, logs, snapshot);
     this.#enterState(this.#isInterrupted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
     return this.#buildRunRecord(snapshot, verdict);
+  }
+
+  /** Repairs what the steps left broken, and reads the logs. The repairs are listed as a step, because they end outages. */
+  async #cleanUp(): Promise<FinalLog[]> {
+    const { plan, world } = this.#options;
+    const repairs = [...world.changeTracker.listRepairs(), ...this.#clients.listRepairs()];
+    const step = {
+      text: `Clean up: ${formatList(repairs)}`,
+      kind: 'repair',
+      startMs: this.#stepsEndMs,
+      isCleanUp: true,
+    } as const;
+    const index = repairs.length === 0 ? -1 : this.#progress.beginStep(step);
+    let outcome: 'done' | 'failed' = 'failed';
+    try {
+      this.#clients.stopSending();
+      await this.#network.close();
+      const logs = await finishRunAndReadLogs({
+        plan,
+        world,
+        client: this.#client,
+        clients: this.#clients,
+        clock: this.#clock,
+      });
+      outcome = 'done';
+      return logs;
+    } finally {
+      this.#progress.endStep(index, { outcome, detail: '', brokerId: null, endMs: this.#clock.elapsedMs });
+    }
   }
 
   /** A topic that is created during the run may have replicas on brokers that are down, so it needs only leaders. */
@@ -265,6 +302,12 @@ export class DrillRun {
       for (const [position, step] of steps.entries()) {
         const { afterMs } = step;
         if (afterMs === undefined) {
+          // A failure during a group's start-up would be blamed for the wait that every new group has.
+          if (stepKindOf(step.action) === 'fault')
+            await this.#clock.until(
+              () => [...this.#clients.groups.values()].every((group) => !group.isStarting),
+              groupStartTimeoutMs,
+            );
           await this.#step(step, first + position);
           continue;
         }
@@ -377,12 +420,24 @@ export class DrillRun {
     const { nowMs } = this.#clock;
     if (nowMs < this.#nextSampleMs) return;
     this.#nextSampleMs = nowMs + sampleMs;
-    this.#progress.addSample(this.#clients.sample(nowMs, this.#options.world.view()));
-    if (this.#progress.state === 'running') this.#incident?.observe(this.#steps.facts());
+    const { world, limits = defaultRunLimits } = this.#options;
+    const view = world.view();
+    this.#progress.addSample(this.#clients.sample(nowMs, view));
+    if (this.#progress.state === 'running') {
+      const simulatedPartitions = world.isSimulated ? view.partitions : [];
+      const usage = {
+        producers: this.#clients.producers.values(),
+        simulatedPartitions,
+        elapsedMs: this.#clock.elapsedMs,
+      };
+      this.#reachedLimit ??= findReachedLimit(usage, limits);
+      this.#incident?.observe(this.#steps.facts());
+    }
     this.#publishProgress();
   }
 
   #checkAborted(): void {
+    if (this.#reachedLimit !== null && this.#progress.state === 'running') throw new Aborted(this.#reachedLimit);
     const mustSettle = this.#progress.state === 'settling' && this.#options.skipsSettlingOnAbort !== true;
     if (!this.#isAbortRequested || mustSettle || this.#isEnding) return;
     this.#isInterrupted = true;
@@ -405,6 +460,7 @@ export class DrillRun {
       recreations: this.#operator.recreations,
       clients: this.#clients,
       steps: this.#progress.steps,
+      stepsEndMs: this.#stepsEndMs,
       samples: this.#progress.samples,
       events: this.#recording.events,
       isSimulated: world.isSimulated === true,

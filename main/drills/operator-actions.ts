@@ -8,7 +8,7 @@ import { formatCount, plural } from '../core/format.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 import { readFinalLogs } from '../clients/read-topic.ts';
 import { listCompactedTopics } from './compacted-topics.ts';
-import { removeTopicById } from './drill-admin.ts';
+import { increasePartitions, removeTopicById } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillClock } from './drill-clock.ts';
 import type { DrillPlan, OperatorAction } from './drill-plan.ts';
@@ -49,6 +49,7 @@ export class OperatorActions {
   perform(action: OperatorAction, resolve: (role: BrokerRole, taken: readonly number[]) => number): Promise<string> {
     if (action.kind === 'resetOffsets') return this.#resetOffsets(action);
     if (action.kind === 'recreateTopic') return this.#recreateTopic(action);
+    if (action.kind === 'addPartitions') return this.#addPartitions(action);
     const brokerIds: number[] = [];
     for (const role of action.to) brokerIds.push(resolve(role, brokerIds));
     return this.#reassign(action, brokerIds);
@@ -97,6 +98,17 @@ export class OperatorActions {
     return `${plural(moves.length, 'partition')} to ${brokerIds.length === 1 ? 'broker' : 'brokers'} ${brokerIds.join(', ')}`;
   }
 
+  async #addPartitions({ topic: name, to }: Action<'addPartitions'>): Promise<string> {
+    const { world, client, clock } = this.#options;
+    const topic = world.prefix + name;
+    const isDone = () => world.view().partitions.filter((each) => each.topic === topic).length === to;
+    // A request that timed out may have succeeded, and its repetition would then be rejected.
+    await this.#repeatOnTimeout(async () => isDone() || increasePartitions(client, topic, to));
+    if (!(await clock.until(isDone, settleTimeoutMs)))
+      throw new ClusterError('TIMED_OUT', `${topic} did not get its new partitions`);
+    return plural(to, 'partition');
+  }
+
   async #resetOffsets({ group: name, to }: Action<'resetOffsets'>): Promise<string> {
     const { world, client, clients, clock } = this.#options;
     const group = clients.groups.get(name);
@@ -108,7 +120,7 @@ export class OperatorActions {
     await clock.pollWhile(
       group.restart(async () => {
         // A member that has crashed stays in the group until its session expires.
-        const deadlineMs = clock.nowMs + group.plan.sessionTimeoutMs + settleTimeoutMs;
+        const deadlineMs = clock.nowMs + group.plan.settings.sessionTimeoutMs + settleTimeoutMs;
         while ((await admin.previewReset(input)).blocked !== null && clock.nowMs < deadlineMs)
           await clock.pause(telemetryDelayMs);
         const { rows } = await admin.reset(input);
@@ -140,7 +152,6 @@ export class OperatorActions {
     const groups = [...clients.groups.values()].filter(({ plan }) => plan.topic === name);
     for (const group of groups) for (const { partition } of group.partitionPositions()) group.seek(partition, 0);
     await this.#options.createTopic(name);
-    for (const group of groups) group.refreshTopic();
     return `${topic} has a new topic id`;
   }
 }

@@ -38,6 +38,14 @@ export const operatorSteps = {
       }),
     }),
   ),
+  addPartitions: choice(
+    'Partitions',
+    'Add partitions',
+    v.strictObject({
+      of: field('Topic', v.string(), { refersTo: ['topics'] }),
+      to: field('New partition count', v.pipe(positiveIntegerSchema, v.maxValue(1000)), { initial: 12 }),
+    }),
+  ),
   /** Deletes a topic, and creates it again as the file declares it. */
   recreateTopic: choice('Partitions', 'Delete and recreate a topic', v.string(), {
     valueLabel: 'Topic',

@@ -5,11 +5,15 @@ import { DrillFileError, parseDrillFile, type DrillFileValuePath, type DrillFile
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
 import { DrillReferenceValidator, type DrillProblemReporter } from './planning/drill-names.ts';
 import { planExpectations } from './planning/expectations.ts';
-import { buildCopierPlans, planConsumerGroups, planProducers, buildProgramPlans, planTopics } from './planning/load.ts';
+import { buildCopierPlans, planProducers, buildProgramPlans, planTopics } from './planning/load.ts';
 import { stringifyConfigValues, type DrillPlanningContext } from './planning/planning.ts';
 import { planDrillSteps } from './planning/steps.ts';
 import { planWaitCondition } from './planning/waits.ts';
 import type { BrokerRole } from './roles.ts';
+import { parseDurationMs } from './drill-values.ts';
+import { planConsumerGroups } from './planning/groups.ts';
+
+const linkDelayMsMax = 200;
 
 /** Parses a drill file and converts it to a plan. Throws DrillFileError if the file is invalid. */
 export function planDrill(text: string, sourceName: string): DrillPlan {
@@ -34,6 +38,9 @@ export function planDrill(text: string, sourceName: string): DrillPlan {
     brokers: cluster.brokers ?? 3,
     controllers: cluster.controllers,
     racks: planRacks(planning),
+    controllerRacks: planControllerRacks(planning),
+    linkDelayMs: planLinkDelay(planning),
+    deadHosts: cluster.deadHosts,
     profile: cluster.profile ?? 'laptop',
     engine: cluster.engine,
     schemaRegistry: names.hasRegistry,
@@ -65,6 +72,24 @@ function planRacks({ file, problem }: DrillPlanningContext): string[] | undefine
     problem(['cluster', 'racks'], `${racks.length} racks need at least ${racks.length} brokers: set cluster.brokers`);
   }
   return Array.from({ length: brokers }, (_, index) => String(racks[index % racks.length]));
+}
+
+function planControllerRacks({ file, problem }: DrillPlanningContext): string[] | undefined {
+  const { racks, controllers = 0, controllerRacks } = file.cluster;
+  if (Array.isArray(controllerRacks) && controllerRacks.length > controllers)
+    problem(
+      ['cluster', 'controllerRacks'],
+      `it lists more racks than the ${controllers} dedicated controllers: set cluster.controllers`,
+    );
+  const names = controllerRacks === 'spread' ? racks && [...new Set(racks)] : controllerRacks;
+  return names && Array.from({ length: controllers }, (_, index) => String(names[index % names.length]));
+}
+
+function planLinkDelay({ file, problem }: DrillPlanningContext): number {
+  const delayMs = parseDurationMs(file.cluster.linkDelay);
+  if (delayMs > linkDelayMsMax)
+    problem(['cluster', 'linkDelay'], `must be at most ${linkDelayMsMax}ms; use a delay step for a slower link`);
+  return delayMs;
 }
 
 function planIncident(planning: DrillPlanningContext): IncidentPlan | null {

@@ -2,7 +2,7 @@
 // the end. Brokers that crashed during the run are restarted too. The user's own faults remain, and brokers that the
 // user stopped stay down.
 
-import { controllerIdsOf, listNodes } from '../core/nodes.ts';
+import { controllerIdsOf, listNodes, nameControllers } from '../core/nodes.ts';
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterControlOperations } from '../cluster/supervisor/cluster-control.ts';
@@ -11,6 +11,8 @@ import { QuotaChangeTracker } from './changed-quotas.ts';
 import { setQuota } from './drill-admin.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 import type { OwnChange } from './outside-changes.ts';
+import { plural } from '../core/format.ts';
+import { formatBrokers } from '../results/episodes/episode-words.ts';
 
 type Broker = Pick<BrokerView, 'id' | 'process'>;
 type Cluster = {
@@ -51,6 +53,7 @@ export class DrillChangeTracker {
    * interrupted drill left modified.
    */
   #hasSetQuota = false;
+  readonly #limitedClients = new Set<string>();
   #isOver = false;
 
   constructor(cluster: Cluster, quotas = new QuotaChangeTracker()) {
@@ -91,6 +94,8 @@ export class DrillChangeTracker {
     this.#requireActive();
     if (!this.#hasSetQuota) await this.#quotas.restoreLeftoverQuotas(client);
     this.#hasSetQuota = true;
+    if (bytesPerSecond === null) this.#limitedClients.delete(clientId);
+    else this.#limitedClients.add(clientId);
     await this.#quotas.recordChange(client, clientId, bytesPerSecond);
     this.#requireActive();
     await setQuota(client, clientId, bytesPerSecond);
@@ -113,13 +118,27 @@ export class DrillChangeTracker {
     await this.control.clearFaults();
     for (const id of this.frozen) await this.#cluster.resume(this.#expect('process.resumed', id));
     await Promise.allSettled(this.#pendingChanges);
+    // Start the brokers concurrently, because each start waits until a majority of the voters is up.
+    await Promise.all(this.#down.map((id) => this.#cluster.start(this.#expect('process.started', id))));
+  }
+
+  /** Returns a phrase for each thing that `restore` would do now. */
+  listRepairs(): readonly string[] {
+    const faultCount = this.control.listFaults().length;
+    return [
+      ...(faultCount === 0 ? [] : [`end ${plural(faultCount, 'fault')}`]),
+      ...(this.frozen.length === 0 ? [] : [`resume ${formatBrokers(this.frozen)}`]),
+      ...(this.#down.length === 0 ? [] : [`start ${formatBrokers(this.#down)}`]),
+      ...(this.#limitedClients.size > 0 ? ['restore the quotas'] : []),
+    ].map((text) => nameControllers(text, controllerIdsOf(this.#view())));
+  }
+
+  get #down(): readonly number[] {
     // Also restart crashed brokers, since an injected fault such as a full disk can crash one.
     const shouldRestart = ({ id, process }: Broker) => this.#stoppedByRun.has(id) || process === 'crashed';
-    const down = listNodes(this.#view()).filter(
-      (broker) => shouldRestart(broker) && isDown(broker.process) && !this.#initiallyDown.has(broker.id),
-    );
-    // Start the brokers concurrently, because each start waits until a majority of the voters is up.
-    await Promise.all(down.map(({ id }) => this.#cluster.start(this.#expect('process.started', id))));
+    return listNodes(this.#view())
+      .filter((broker) => shouldRestart(broker) && isDown(broker.process) && !this.#initiallyDown.has(broker.id))
+      .map(({ id }) => id);
   }
 
   #wrapControl(control: ClusterControlOperations): ClusterControlOperations {
@@ -154,6 +173,7 @@ export class DrillChangeTracker {
       },
       dropMessage: (id) => control.dropMessage(this.#expect('fault.cleared', id)),
       listFaults,
+      setAmbientFaults: (faults) => control.setAmbientFaults(faults),
     };
   }
 

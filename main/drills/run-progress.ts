@@ -48,7 +48,7 @@ export class RunProgress {
   }
 
   /** Returns the step's index. */
-  beginStep(step: Pick<DrillStepRecord, 'text' | 'kind' | 'startMs'>, position?: number): number {
+  beginStep(step: Pick<DrillStepRecord, 'text' | 'kind' | 'startMs' | 'isCleanUp'>, position?: number): number {
     const index = this.#steps.length;
     const place = position === undefined || position === index ? { index } : { index, position };
     this.#steps.push({ ...place, ...step, endMs: null, outcome: 'running', detail: '', brokerId: null });

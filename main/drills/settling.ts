@@ -35,16 +35,15 @@ export const telemetryDelayMs = 300;
 export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   const topics = plan.topics.map((topic) => world.prefix + topic.name);
-  clients.stopSending();
   await clock.pollWhile(world.changeTracker.restore(client));
   await clock.pollWhile(clients.recover());
   await clock.pollWhile(clients.closeProducers());
   await clock.pollWhile(clients.stopRegistrars());
   await waitForCurrentMetadata(options, topics);
-  await waitForGroupsToCatchUp(options);
-  await clock.pollWhile(clients.stopGroups());
   await drainCopiers(options);
   await clock.pollWhile(clients.stopCopiers());
+  await waitForGroupsToCatchUp(options);
+  await clock.pollWhile(clients.stopGroups());
   await clock.pollWhile(drainPrograms(clients));
   const compacted = listCompactedTopics(plan).map((name) => world.prefix + name);
   const logs = await clock.pollWhile(
@@ -105,12 +104,17 @@ async function waitForCurrentMetadata(
 async function waitForGroupsToCatchUp({ clients, clock }: FinishRunOptions): Promise<void> {
   const groups = [...clients.groups.values()];
   if (groups.length === 0) return;
+  // A crashed member keeps its partitions until its session has expired.
+  const sessionMs = Math.max(...groups.map(({ plan }) => plan.settings.sessionTimeoutMs));
   let zeroLagSinceMs = clock.nowMs;
-  await clock.until(() => {
-    if (groups.some((group) => group.lag() > 0)) zeroLagSinceMs = clock.nowMs;
-    // The lag must stay at zero for a while, because it is computed from high watermarks that arrive with a delay.
-    return clock.nowMs - zeroLagSinceMs >= telemetryDelayMs;
-  }, drainMs);
+  await clock.until(
+    () => {
+      if (groups.some((group) => group.lag() > 0)) zeroLagSinceMs = clock.nowMs;
+      // The lag must stay at zero for a while, because it is computed from high watermarks that arrive with a delay.
+      return clock.nowMs - zeroLagSinceMs >= telemetryDelayMs;
+    },
+    Math.max(drainMs, sessionMs * 1.5),
+  );
 }
 
 /**

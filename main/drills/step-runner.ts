@@ -31,6 +31,7 @@ export type StepRunnerOptions = {
   readonly random: Random;
   readonly recording: ClusterRecording;
   readonly operator: OperatorActions;
+  readonly controllerRacks: readonly string[];
   /** Maps a topic name in the drill file to the topic's name in the cluster. */
   readonly topicName: (name: string) => string;
 };
@@ -61,7 +62,7 @@ export class StepRunner {
   }
 
   async #execute(action: DrillAction, as: string | null, isInTurn: boolean): Promise<DrillActionResult> {
-    const { world, client, clients, clock, topicName } = this.#options;
+    const { world, client, clients, clock, topicName, controllerRacks } = this.#options;
     switch (action.kind) {
       case 'wait':
         return { detail: await this.#wait(action), brokerId: null };
@@ -73,6 +74,7 @@ export class StepRunner {
       case 'rollingRestart':
         return this.#rollingRestart(action.between, action.to);
       case 'reassign':
+      case 'addPartitions':
       case 'resetOffsets':
       case 'recreateTopic':
         if (isInTurn) this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
@@ -92,7 +94,9 @@ export class StepRunner {
         };
         if (isInTurn && (kind === 'fault' || kind === 'repair'))
           this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
-        return clock.pollWhile(performDrillAction(action, { world, client, clients, topicName, resolve }));
+        return clock.pollWhile(
+          performDrillAction(action, { world, client, clients, topicName, resolve, controllerRacks }),
+        );
       }
     }
   }
@@ -195,6 +199,7 @@ export function stepKindOf(action: DrillAction): DrillStepKind {
     case 'upgrade':
     case 'upgradeFeatures':
     case 'elect':
+    case 'addPartitions':
     case 'reassign':
     case 'resetOffsets':
     case 'recreateTopic':

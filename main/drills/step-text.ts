@@ -131,6 +131,8 @@ function loadText(
       return typeof action.to === 'string'
         ? `Reset the offsets of group ${action.group} to the ${action.to} position`
         : `Move the offsets of group ${action.group} ${action.to < 0 ? 'back' : 'forward'} by ${formatCount(Math.abs(action.to))}`;
+    case 'addPartitions':
+      return `Increase the partitions of ${action.topic} to ${action.to}`;
     case 'recreateTopic':
       return `Delete topic ${action.topic} and create it again`;
     default:

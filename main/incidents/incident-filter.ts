@@ -48,6 +48,7 @@ export class IncidentFilter {
       clearFault: (id) => control.clearFault(id),
       clearFaults: () => control.clearFaults(),
       dropMessage: (id) => control.dropMessage(id),
+      setAmbientFaults: (faults) => control.setAmbientFaults(faults),
       listFaults: () => control.listFaults(),
     };
   }

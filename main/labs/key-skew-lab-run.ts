@@ -22,6 +22,7 @@ import { BrokerBandwidthLimiter, type FaultInjector } from './broker-links.ts';
 import { increasePartitionCount, removeGroup, removeTopic } from './lab-admin.ts';
 import { SlidingWindowRates } from './rates.ts';
 import { KeySkewLabProducer } from './key-skew-lab-producer.ts';
+import { resolveConsumerSettings } from '../clients/consumer-settings.ts';
 
 export type KeySkewLabRunOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
@@ -96,12 +97,11 @@ export class KeySkewLabRun {
         members: setup.layout.members,
         protocol: 'classic',
         assignor: 'range',
-        sessionTimeoutMs,
+        settings: resolveConsumerSettings('laptop', { sessionTimeoutMs }),
         workPerRecordMs: setup.workMs,
         isolation: 'read_uncommitted',
         offsetReset: 'earliest',
         worksInBackground: false,
-        maxPollIntervalMs: null,
         deadLetters: null,
       },
       deadLetters: null,

@@ -3,7 +3,7 @@
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { requireOk } from '../cluster/cluster-error.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
-import { createPartitionsApi } from '../wire/protocol/messages/create-partitions.ts';
+import { increasePartitions } from '../drills/drill-admin.ts';
 import { deleteGroupsApi } from '../wire/protocol/messages/delete-groups.ts';
 import { deleteTopicsApi } from '../wire/protocol/messages/delete-topics.ts';
 import { pause } from '../runtime/pause.ts';
@@ -27,9 +27,7 @@ export async function increasePartitionCount(
   const assignments =
     brokerIds &&
     Array.from({ length: count - before }, (_, index) => ({ brokerIds: rotateReplicas(brokerIds, before + index) }));
-  const topics = [{ name, count, assignments }];
-  const response = await client.sendToAny(createPartitionsApi, { topics, timeoutMs, validateOnly: false });
-  requireOk(response.results[0]?.errorCode, response.results[0]?.errorMessage ?? null);
+  await increasePartitions(client, name, count, assignments);
 }
 
 export async function removeTopic(client: ClusterClient, name: string): Promise<void> {

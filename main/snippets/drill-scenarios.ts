@@ -1,5 +1,7 @@
 // The scenarios from which the page's New drill button starts. Each is written for the user's current cluster.
 
+import { realisticClusterKeys } from './drill-template.ts';
+
 /** `racks` has one entry for each broker. */
 type ScenarioCluster = { readonly racks: readonly (string | null)[]; readonly controllers: number };
 
@@ -73,6 +75,7 @@ export function buildScenarioDrill(name: string, scenario: DrillScenario, cluste
     `brokers: ${brokers}`,
     ...(cluster.controllers > 0 ? [`controllers: ${cluster.controllers}`] : []),
     ...(racks.length > 0 ? [`racks: [${racks.map(quote).join(', ')}]`] : []),
+    ...realisticClusterKeys,
   ];
   const leadBy = scenario.needsRacks ? ` leadBy: ${rack},` : '';
   return [

@@ -1,11 +1,16 @@
 // The commented drill file that `highwater drill new` writes.
 
+/** The keys that make failures as harsh as real ones. They are no defaults, because older files must keep their results. */
+export const realisticClusterKeys = ['linkDelay: 2ms', 'deadHosts: silent', 'controllerRacks: spread'];
+
 /** `header` holds comment lines for the top of the file, such as the address of the JSON Schema. */
 export function buildDrillTemplate(name: string, header: readonly string[] = []): string {
   return `${header.map((line) => `# ${line}\n`).join('')}name: ${JSON.stringify(name)}
 title: A broker dies, and then all brokers restart
 
-# The cluster has three brokers, and each topic has three replicas.
+# The cluster has three brokers, and each topic has three replicas. Its timeouts are short:
+# add "profile: kafka" for the defaults of Kafka's brokers and Java clients.
+cluster: { ${realisticClusterKeys.join(', ')} }
 topics:
   payments: { partitions: 3, configs: { min.insync.replicas: 2 } }
   orders: { partitions: 3 }

@@ -16,25 +16,15 @@ const failureFormatters: Readonly<Record<string, (count: number) => string>> = {
   copiesDuplicated: (count) => plural(count, 'extra copy', 'extra copies'),
   workedAgain: (count) => `${formatCount(count)} processed again`,
 };
-/**
- * Measures that `describeConsumerFailures` mentions only if the drill asserts on them. They count reprocessed
- * records, which are common after a restart.
- */
-const reportedOnlyIfExpected: ReadonlySet<string> = new Set(['workedAgain', 'deliveredAgain']);
 
-/**
- * Describes each nonzero failure measure of a consuming client, for example `mailer: 98 never processed`. A measure in
- * `reportedOnlyIfExpected` is included only if the drill asserts on it, that is, if it is in `expectedMeasures`.
- */
-export function describeConsumerFailures(
-  measures: Readonly<Record<string, number | null>>,
-  expectedMeasures: readonly string[],
-): readonly string[] {
+/** Describes each nonzero failure measure of a consuming client, for example `mailer: 98 never processed`. */
+export function describeConsumerFailures(measures: Readonly<Record<string, number | null>>): readonly string[] {
   return Object.entries(failureFormatters).flatMap(([harm, text]) =>
     Object.entries(measures).flatMap(([name, count]) => {
       const [measure, client] = name.split('.', 2);
-      const isReported = measure === harm && (!reportedOnlyIfExpected.has(harm) || expectedMeasures.includes(name));
-      return isReported && client !== undefined && count !== null && count > 0 ? [`${client}: ${text(count)}`] : [];
+      return measure === harm && client !== undefined && count !== null && count > 0
+        ? [`${client}: ${text(count)}`]
+        : [];
     }),
   );
 }
@@ -112,6 +102,11 @@ export function describeShortenedTimeouts(timeouts: readonly ShortenedTimeout[] 
   }
   const effects = Array.from(settings, ([effect, names]) => `${effect} (${names.join(', ')})`);
   return `The timeouts of this run are short. With Kafka’s defaults, ${formatList(effects)}.`;
+}
+
+/** Returns the sentences that limit what a result says about production. */
+export function listCaveats({ assumptions = [], shortTimeouts }: DrillVerdict): readonly string[] {
+  return [...assumptions, describeShortenedTimeouts(shortTimeouts) ?? []].flat();
 }
 
 /**

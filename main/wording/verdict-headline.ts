@@ -10,7 +10,7 @@ import {
   incidentCauses,
   type IncidentReport,
 } from '../contract/incident-views.ts';
-import type { MeasureName } from '../contract/measures.ts';
+import { classifyPass, listHarms, type Harm } from './harms.ts';
 import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
 import { formatDuration, plural, capitalize } from '../core/format.ts';
 import {
@@ -94,19 +94,8 @@ export function buildDrillResultHeadline(verdict: DrillVerdict): DrillResultHead
   const clauses = [...(harms.some(({ tone }) => tone === 'lost') ? [] : [describeSafety(verdict)]), ...harms];
   const all = [...clauses, ...describeResultPause(verdict), ...describeAvailability(verdict)];
   const failed = expectations.filter((each) => !each.passed);
-  if (failed.length === 0)
-    return { status: passed ? describePass(verdict, all) : 'Failed', parts: toSentence(all), unmet };
+  if (failed.length === 0) return { status: passed ? classifyPass(verdict) : 'Failed', parts: toSentence(all), unmet };
   return { status: 'Failed', ...leadWithExpectations(all, failed) };
-}
-
-/** A pass with a loss counts as expected only if an expectation covers a loss that occurred. */
-function describePass({ expectations }: DrillVerdict, clauses: readonly Clause[]): string {
-  if (!clauses.some(({ tone }) => tone === 'lost')) return 'Passed';
-  const isLoss = (name: string): boolean =>
-    failureMeasures.some(([measure, tone]) => tone === 'lost' && measure === name.split('.')[0]);
-  return expectations.some(({ measure, actual }) => isLoss(measure) && (actual ?? 0) > 0)
-    ? 'As expected'
-    : 'Loss not checked';
 }
 
 /** Returns the most severe tone among the parts of a headline. */
@@ -160,55 +149,23 @@ function toSentence(clauses: readonly Clause[], formatStart = capitalize): reado
   return [...parts, { text: '.', tone: 'muted' }];
 }
 
-/**
- * The measures that count harm to clients, most severe first. Each `text` returns the rest of a clause that starts with
- * the client's name, as in "billing never processed 3 records".
- */
-const failureMeasures: readonly (readonly [
-  measure: MeasureName,
-  tone: StatusColor,
-  text: (count: number) => string,
-])[] = [
-  ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
-  ['schemasLost', 'lost', (count) => `lost ${plural(count, 'registered schema')}`],
-  ['recordsLost', 'lost', (count) => `left ${plural(count, 'record')} without a result`],
-  ['verifyFailures', 'lost', () => 'failed its verify command'],
-  ['copiesLost', 'lost', (count) => `never copied ${plural(count, 'record')}`],
-  ['skipped', 'lost', (count) => `never processed ${plural(count, 'record')}`],
-  ['failed', 'degraded', (count) => `gave up on ${plural(count, 'record')}`],
-  ['duplicated', 'degraded', (count) => `wrote ${plural(count, 'duplicate')}`],
-  ['copiesDuplicated', 'degraded', (count) => `wrote ${plural(count, 'duplicate')}`],
-  ['recordsTwice', 'degraded', (count) => `handled ${plural(count, 'record')} twice`],
-  ['reordered', 'degraded', (count) => `wrote ${plural(count, 'record')} out of order`],
-  ['overtaken', 'degraded', (count) => `read ${plural(count, 'record')} out of key order`],
-  ['crashes', 'degraded', (count) => `crashed ${plural(count, 'time')}`],
-  ['recordsReplayed', 'degraded', (count) => `replayed ${plural(count, 'committed record')}`],
-  ['exits', 'degraded', (count) => `exited ${plural(count, 'time')}`],
-  ['standstills', 'degraded', (count) => `stalled ${plural(count, 'time')}`],
-  ['deliveredAgain', 'degraded', (count) => `read ${plural(count, 'record')} again`],
-  ['deleted', 'degraded', (count) => `had ${plural(count, 'record')} deleted with the topic`],
-  ['workedAgain', 'degraded', (count) => `repeated its work for ${plural(count, 'record')}`],
-];
 /** The maximum number of client failures in the one-sentence summary of a drill's result. */
 const failuresMax = 3;
 
-function describeFailures({ measures, producers, expectations }: DrillVerdict): readonly Clause[] {
-  const clauses = failureMeasures.flatMap(([harm, tone, text]) =>
-    Object.entries(measures).flatMap(([name, count]) => {
-      const [measure, client] = name.split('.', 2);
-      if (measure !== harm || client === undefined || count === null || count <= 0) return [];
-      // Reprocessing is common after a restart, so mention it only if the
-      // drill asserts on this measure.
-      if ((harm === 'workedAgain' || harm === 'deliveredAgain') && !expectations.some((each) => each.measure === name))
-        return [];
-      const acks = producers.find(({ producer }) => producer === client)?.acks;
-      const subject =
-        acks === undefined ? `“${client}”` : `producer “${client}”${harm === 'lost' ? ` (acks=${acks})` : ''}`;
-      const about = { client, predicate: text(count) };
-      return [{ text: `${subject} ${about.predicate}`, tone, about, figure: { measure: name, value: count } }];
-    }),
-  );
-  return clauses.slice(0, failuresMax);
+function toClause({ subject, predicate, tone, client, name, value }: Harm): Clause {
+  return {
+    text: `${subject} ${predicate}`,
+    tone,
+    figure: { measure: name, value },
+    ...(client !== null && { about: { client, predicate } }),
+  };
+}
+
+function describeFailures(verdict: DrillVerdict): readonly Clause[] {
+  return listHarms(verdict)
+    .filter(({ kind }) => kind === 'records')
+    .slice(0, failuresMax)
+    .map(toClause);
 }
 
 function describeSafety({ measures, producers }: DrillVerdict): Clause {
@@ -242,6 +199,8 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
   const degraded = (measure: string, text: string): Clause[] => [
     { text, tone: 'degraded', figure: { measure, value: value(measure) } },
   ];
+  const [worst] = listHarms(verdict).filter(({ kind }) => kind !== 'records');
+  if (worst?.kind === 'unresolved') return [toClause(worst)];
   if (isExpected('unownedMs'))
     return degraded('unownedMs', `partitions had no consumer for up to ${formatDuration(value('unownedMs'))}`);
   if (isExpected('busiestLinkShare')) {
@@ -267,6 +226,12 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
     });
   }
   const blockedMs = value('writesUnavailableMs');
+  if (
+    verdict.groups.some(({ group }) => group === worst?.client) &&
+    worst &&
+    worst.value > 2 * Math.max(blockedMs, value('offlineMs'))
+  )
+    return [toClause(worst)];
   const wait = findLongestRepairWait(episodes);
   const offlineMs = value('offlineMs');
   // A short outage appears as blocked writes. Name it separately only if no producer felt it.

@@ -10,6 +10,7 @@ import type { DrillAction, DrillPlan, PlannedStep, TopicPlan } from '../../drill
 import { describeStep } from '../../drills/step-text.ts';
 import { formatOutageTargets } from '../../wording/rehearsal-words.ts';
 import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
+import { resolveConsumerSettings } from '../../clients/consumer-settings.ts';
 
 /**
  * Callbacks that check the cloned cluster before and during a simulated outage. Each resolves with a description of its
@@ -148,12 +149,11 @@ function planGroup(name: string, topic: string): ConsumerGroupPlan {
     members: 1,
     protocol: 'classic',
     assignor: 'range',
-    sessionTimeoutMs: 10_000,
+    settings: resolveConsumerSettings('laptop', { sessionTimeoutMs: 10_000 }),
     workPerRecordMs: 0,
     isolation: 'read_uncommitted',
     offsetReset: 'earliest',
     worksInBackground: false,
-    maxPollIntervalMs: null,
     deadLetters: null,
   };
 }

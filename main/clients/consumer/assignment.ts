@@ -11,25 +11,32 @@ import type { TimelineEventCallback } from './member-marks.ts';
 
 export type AssignmentStateOptions = Pick<
   GroupMemberOptions,
-  'runtime' | 'topic' | 'groupId' | 'plan' | 'history' | 'owns' | 'sought'
+  'runtime' | 'topic' | 'groupId' | 'plan' | 'history' | 'owns' | 'sought' | 'observed'
 > & {
   readonly client: ClusterClient;
+  /** The client that follows the partition leaders. It holds the member's only view of the topic. */
+  readonly metadata: ClusterClient;
   readonly session: GroupSession;
   readonly addMark: TimelineEventCallback;
 };
 
-const commitIntervalMs = 400;
+/** The next offset to read, and the leader epoch of the record before it, which is −1 if unknown. */
+export type FetchPosition = { readonly offset: number; readonly leaderEpoch: number };
+
 const earliest = -2;
 const latest = -1;
 
 export class AssignmentState {
   readonly #options: AssignmentStateOptions;
-  readonly #positions = new Map<number, number>();
+  readonly #positions = new Map<number, FetchPosition>();
   readonly #committed = new Map<number, number>();
   #partitions: readonly number[] = [];
-  /** The fetch position of each partition at the time of the application's last poll. */
-  #polled: ReadonlyMap<number, number> = new Map();
+  /** The positions that auto-commit took at a poll, until the coordinator has accepted them. */
+  #dueCommit: ReadonlyMap<number, FetchPosition> | null = null;
   #nextCommitMs = 0;
+  /** Whether the application is working on the records of a poll. */
+  isProcessing = false;
+  #isHeld = false;
   /**
    * The assignment that `assign` is applying or has failed to apply, or null if there is none. `retryPending` retries a
    * failed assignment.
@@ -44,19 +51,34 @@ export class AssignmentState {
     return this.#partitions;
   }
 
-  get positions(): ReadonlyMap<number, number> {
+  get positions(): ReadonlyMap<number, FetchPosition> {
     return this.#positions;
   }
 
   /**
-   * Saves the current fetch positions when the application polls. As in Kafka's auto-commit, the records returned so
-   * far then count as processed.
+   * Called when the application polls. As in Kafka's auto-commit, the records returned so far then count as processed.
+   * Returns false if the poll must return no records, because a rebalance is waiting for it.
    */
-  poll(): void {
-    this.#polled = new Map(this.#positions);
+  poll(): boolean {
+    if (this.#nowMs >= this.#nextCommitMs || this.#dueCommit !== null) {
+      this.#nextCommitMs = this.#nowMs + this.#options.plan.settings.autoCommitIntervalMs;
+      this.#dueCommit = new Map(this.#positions);
+    }
+    return !this.#isHeld;
   }
 
-  setPosition(partition: number, position: number): void {
+  /**
+   * Runs a part of a rebalance, which Java's consumer does only inside poll(). While the application is processing, this
+   * returns false instead, and keeps the next poll from returning records until the caller has tried again.
+   */
+  async runInPoll(work: () => Promise<void>): Promise<boolean> {
+    this.#isHeld = true;
+    if (this.isProcessing) return false;
+    await work().finally(() => (this.#isHeld = false));
+    return true;
+  }
+
+  setPosition(partition: number, position: FetchPosition): void {
     this.#positions.set(partition, position);
   }
 
@@ -73,6 +95,7 @@ export class AssignmentState {
    */
   async assign(partitions: readonly number[]): Promise<void> {
     this.#pending = partitions;
+    this.#nextCommitMs = this.#nowMs + this.#options.plan.settings.autoCommitIntervalMs;
     const added = partitions.filter((partition) => !this.#partitions.includes(partition));
     if (added.length > 0) await this.#startAtCommitted(added);
     this.#set(partitions);
@@ -97,6 +120,7 @@ export class AssignmentState {
 
   #set(partitions: readonly number[]): void {
     this.#pending = null;
+    this.#dueCommit = null;
     for (const partition of this.#positions.keys()) {
       if (!partitions.includes(partition)) this.#positions.delete(partition);
     }
@@ -106,8 +130,8 @@ export class AssignmentState {
   }
 
   async #startAtCommitted(partitions: readonly number[]): Promise<void> {
-    const { topic, groupId, history, client, session, plan } = this.#options;
-    const topicId = client.topic(topic)?.topicId ?? '';
+    const { topic, groupId, history, client, metadata, session, plan, observed } = this.#options;
+    const topicId = metadata.topic(topic)?.topicId ?? '';
     const startMs = this.#nowMs;
     const topics = [{ name: topic, topicId, partitionIndexes: [...partitions] }];
     const response = await client.send(await client.coordinatorOf(groupId), offsetFetchApi, {
@@ -116,71 +140,73 @@ export class AssignmentState {
     });
     const group = response.groups[0];
     if (group !== undefined) session.check(group.errorCode);
-    for (const { partitionIndex, committedOffset, errorCode } of (group?.topics ?? response.topics)[0]?.partitions ??
-      []) {
+    for (const { partitionIndex, committedOffset, committedLeaderEpoch, errorCode } of (
+      group?.topics ?? response.topics
+    )[0]?.partitions ?? []) {
       session.check(errorCode);
       const offset = committedOffset < 0 ? null : committedOffset;
       const isNew = offset === null && plan.offsetReset === 'latest';
-      // Only the fetching client follows leader changes, so this client's metadata may be stale.
-      if (isNew) await client.refresh([topic]);
-      const start = isNew
-        ? await this.#offsetAt(partitionIndex, client.leaderOf(topic, partitionIndex), latest)
-        : offset;
+      if (isNew) await metadata.refresh([topic]);
+      const start = isNew ? await this.#offsetAt(partitionIndex, latest) : (offset ?? 0);
+      if (isNew && start > 0) observed('startedAtEnd');
       const event = { topic, partition: partitionIndex, startMs, atMs: this.#nowMs, group: groupId, offset };
       history.push({ type: 'committedRead', ...event });
       this.#committed.set(partitionIndex, committedOffset);
-      this.#positions.set(partitionIndex, start ?? 0);
+      this.#positions.set(partitionIndex, { offset: start, leaderEpoch: committedLeaderEpoch });
     }
   }
 
   async commitWhenDue(): Promise<void> {
-    if (this.#options.session.mustRejoin || this.#nowMs < this.#nextCommitMs) return;
-    this.#nextCommitMs = this.#nowMs + commitIntervalMs;
-    await this.commit();
+    if (this.#options.session.mustRejoin || this.#dueCommit === null) return;
+    await this.commit(this.#dueCommit);
+    this.#dueCommit = null;
   }
 
-  async commit(): Promise<void> {
-    const { topic, groupId, history, plan, client, session } = this.#options;
-    // When `maxPollIntervalMs` is set, imitate Kafka's auto-commit: commit the positions saved at the start of the last
-    // poll. Records fetched since then stay uncommitted.
-    const reached = plan.maxPollIntervalMs === null ? this.#positions : this.#polled;
+  async commit(reached = this.positions): Promise<void> {
+    const { topic, groupId, history, client, metadata, session } = this.#options;
     const moved = [...reached].filter(
-      ([partition, position]) => this.#positions.has(partition) && this.#committed.get(partition) !== position,
+      ([partition, position]) => this.#positions.has(partition) && this.#committed.get(partition) !== position.offset,
     );
     if (moved.length === 0 || session.generation < 0) return;
     const startMs = this.#nowMs;
     const coordinator = await client.coordinatorOf(groupId);
-    const partitions = moved.map(([partitionIndex, committedOffset]) => {
-      return { partitionIndex, committedOffset, committedMetadata: '' };
+    const partitions = moved.map(([partitionIndex, { offset, leaderEpoch }]) => {
+      return { partitionIndex, committedOffset: offset, committedLeaderEpoch: leaderEpoch, committedMetadata: '' };
     });
     const response = await client.send(coordinator, offsetCommitApi, {
       groupId,
       generationIdOrMemberEpoch: session.generation,
       memberId: session.memberId,
-      topics: [{ name: topic, topicId: client.topic(topic)?.topicId ?? '', partitions }],
+      topics: [{ name: topic, topicId: metadata.topic(topic)?.topicId ?? '', partitions }],
     });
     for (const { partitionIndex, errorCode } of response.topics[0]?.partitions ?? []) {
       session.check(errorCode);
-      const offset = moved.find(([partition]) => partition === partitionIndex)?.[1] ?? 0;
+      const offset = moved.find(([partition]) => partition === partitionIndex)?.[1].offset ?? 0;
       this.#committed.set(partitionIndex, offset);
       const event = { topic, partition: partitionIndex, startMs, atMs: this.#nowMs, group: groupId, offset };
       history.push({ type: 'committed', ...event });
     }
   }
 
-  /** Applies auto.offset.reset when `leader` has reported the position as out of range. */
-  async reset(partition: number, leader: number): Promise<void> {
-    const { topic, plan, addMark } = this.#options;
-    const offset = await this.#offsetAt(partition, leader, plan.offsetReset === 'latest' ? latest : earliest);
-    if (!this.#positions.has(partition)) return;
+  /** Applies auto.offset.reset when the leader has reported the position as out of range. */
+  async reset(partition: number): Promise<void> {
+    const { topic, plan, addMark, observed } = this.#options;
+    const before = this.#positions.get(partition);
+    const offset = await this.#offsetAt(partition, plan.offsetReset === 'latest' ? latest : earliest);
+    if (before === undefined || this.#positions.get(partition) !== before) return;
     addMark('note', `offset out of range on ${topic}-${partition}: reset to ${offset}`);
-    this.#options.sought(partition, offset);
-    this.#positions.set(partition, offset);
+    observed('outOfRange');
+    this.seek(partition, { offset, leaderEpoch: -1 });
   }
 
-  #offsetAt(partition: number, leader: number, timestamp: number): Promise<number> {
-    const { client, topic } = this.#options;
-    return listOffsetForTimestamp({ client, topic, partition }, leader, timestamp);
+  seek(partition: number, position: FetchPosition): void {
+    this.#options.sought(partition, position.offset);
+    this.#positions.set(partition, position);
+  }
+
+  #offsetAt(partition: number, timestamp: number): Promise<number> {
+    const { metadata: client, topic } = this.#options;
+    return listOffsetForTimestamp({ client, topic, partition }, client.leaderOf(topic, partition), timestamp);
   }
 
   get #nowMs(): number {

@@ -12,12 +12,15 @@ import { formatAssignedPartitions } from './member-marks.ts';
 import { refreshTopicMetadata, type GroupMembership, type GroupMembershipOptions } from './membership.ts';
 
 const protocolType = 'consumer';
-const heartbeatsPerSession = 6;
-const heartbeatMsMax = 500;
+/** Java's consumer waits this much longer for a JoinGroup response than the rebalance may take. */
+const joinTimeoutLapseMs = 5000;
 
 export class ClassicMembership implements GroupMembership {
   readonly #options: GroupMembershipOptions;
-  #isTopicStale = false;
+  /** The number of partitions that this member distributed as the group's leader, or null if it is not the leader. */
+  #distributedCount: number | null = null;
+  /** The assignment from SyncGroup, until the next poll applies it. */
+  #received: readonly number[] | null = null;
   #nextHeartbeatMs = 0;
 
   constructor(options: GroupMembershipOptions) {
@@ -25,15 +28,22 @@ export class ClassicMembership implements GroupMembership {
   }
 
   async step(): Promise<void> {
-    // A join that was in progress when the topic changed has cleared `mustRejoin`.
-    if (this.#options.session.mustRejoin || this.#isTopicStale) await this.#join();
+    const { session, assignment } = this.#options;
+    if (session.generation < 0) this.#received = null;
+    // The coordinator of a classic group knows nothing about topics, so only the leader's metadata reveals a change.
+    if (this.#distributedCount !== null && this.#distributedCount !== this.#partitionCount && !session.mustRejoin) {
+      session.mustRejoin = true;
+      return;
+    }
+    if (session.mustRejoin && this.#received === null) await this.#join();
+    const received = this.#received;
+    if (received !== null) await assignment.runInPoll(() => this.#apply(received));
     await this.#sendHeartbeat();
-    if (!this.#options.session.mustRejoin) await this.#options.assignment.retryPending();
+    if (!session.mustRejoin) await assignment.retryPending();
   }
 
-  refreshTopic(): void {
-    this.#isTopicStale = true;
-    this.#options.session.mustRejoin = true;
+  get #partitionCount(): number {
+    return this.#options.metadata.topic(this.#options.topic)?.partitions.length ?? 0;
   }
 
   async leave(): Promise<void> {
@@ -49,18 +59,18 @@ export class ClassicMembership implements GroupMembership {
   async #join(): Promise<void> {
     const { client, topic, groupId, plan, session, assignment, addMark } = this.#options;
     // In the eager protocol, every member revokes all its partitions before it rejoins.
-    if (!this.#isCooperative && assignment.partitions.length > 0) await assignment.revokeExcept([]);
-    if (client.topic(topic) === null || this.#isTopicStale) await refreshTopicMetadata(this.#options);
-    this.#isTopicStale = false;
+    const kept = this.#isCooperative ? assignment.partitions : [];
+    if (!(await assignment.runInPoll(() => assignment.revokeExcept(kept)))) return;
+    if (this.#partitionCount === 0) await refreshTopicMetadata(this.#options);
     const coordinator = await client.coordinatorOf(groupId);
-    const timeoutMs = plan.sessionTimeoutMs + 10_000;
+    const timeoutMs = plan.settings.rebalanceTimeoutMs + joinTimeoutLapseMs;
     const response = await client.send(
       coordinator,
       joinGroupApi,
       {
         groupId,
-        sessionTimeoutMs: plan.sessionTimeoutMs,
-        rebalanceTimeoutMs: Math.max(plan.sessionTimeoutMs, 3000),
+        sessionTimeoutMs: plan.settings.sessionTimeoutMs,
+        rebalanceTimeoutMs: plan.settings.rebalanceTimeoutMs,
         memberId: session.memberId,
         protocolType,
         protocols: [{ name: plan.assignor, metadata: encodeSubscription(topic, assignment.partitions) }],
@@ -76,14 +86,15 @@ export class ClassicMembership implements GroupMembership {
     session.memberId = response.memberId;
     session.generation = response.generationId;
     if (isNew) addMark('joined', `joined in generation ${response.generationId}`);
-    await this.#sync(coordinator, response, timeoutMs);
+    await this.#sync(coordinator, response, Math.max(plan.settings.requestTimeoutMs, plan.settings.sessionTimeoutMs));
   }
 
   async #sync(coordinator: number, joined: JoinGroupResponse, timeoutMs: number): Promise<void> {
-    const { client, topic, groupId, plan, session, assignment, addMark } = this.#options;
+    const { client, topic, groupId, plan, session } = this.#options;
     const { memberId, generation: generationId } = session;
-    const partitionCount = client.topic(topic)?.partitions.length ?? 0;
+    const partitionCount = this.#partitionCount;
     const isLeader = joined.leader === memberId;
+    this.#distributedCount = isLeader ? partitionCount : null;
     const assignments = isLeader ? computeAssignments(joined, topic, partitionCount, this.#isCooperative) : [];
     const response = await client.send(
       coordinator,
@@ -93,8 +104,13 @@ export class ClassicMembership implements GroupMembership {
     );
     session.check(response.errorCode);
     session.mustRejoin = false;
-    this.#nextHeartbeatMs = this.#nowMs + this.#heartbeatMs;
-    const assigned = decodeAssignedPartitions(response.assignment, topic);
+    this.#nextHeartbeatMs = this.#nowMs + plan.settings.heartbeatIntervalMs;
+    this.#received = decodeAssignedPartitions(response.assignment, topic);
+  }
+
+  async #apply(assigned: readonly number[]): Promise<void> {
+    const { session, assignment, addMark } = this.#options;
+    this.#received = null;
     const revoked = assignment.partitions.filter((partition) => !assigned.includes(partition));
     if (this.#isCooperative && revoked.length > 0) {
       await assignment.revokeExcept(assigned);
@@ -107,18 +123,16 @@ export class ClassicMembership implements GroupMembership {
     addMark('assigned', `generation ${session.generation}: ${formatAssignedPartitions(assigned)}`);
   }
 
-  get #heartbeatMs(): number {
-    return Math.min(heartbeatMsMax, this.#options.plan.sessionTimeoutMs / heartbeatsPerSession);
-  }
-
+  /** A heartbeat that fails stays due. Heartbeats continue while a rebalance waits for the application's next poll. */
   async #sendHeartbeat(): Promise<void> {
-    const { client, groupId, session } = this.#options;
-    if (session.mustRejoin || this.#nowMs < this.#nextHeartbeatMs) return;
-    this.#nextHeartbeatMs = this.#nowMs + this.#heartbeatMs;
+    const { client, groupId, session, plan } = this.#options;
+    const sentMs = this.#nowMs;
+    if (session.generation < 0 || sentMs < this.#nextHeartbeatMs) return;
     const coordinator = await client.coordinatorOf(groupId);
     const { memberId, generation: generationId } = session;
-    const response = await client.send(coordinator, heartbeatApi, { groupId, generationId, memberId });
-    session.check(response.errorCode);
+    const { errorCode } = await client.send(coordinator, heartbeatApi, { groupId, generationId, memberId });
+    if (errorCode !== ErrorCode.REBALANCE_IN_PROGRESS || !session.mustRejoin) session.check(errorCode);
+    this.#nextHeartbeatMs = sentMs + plan.settings.heartbeatIntervalMs;
   }
 
   get #nowMs(): number {

@@ -5,7 +5,6 @@ import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer
 import { formatAssignedPartitions } from './member-marks.ts';
 import { refreshTopicMetadata, type GroupMembership, type GroupMembershipOptions } from './membership.ts';
 
-const rebalanceTimeoutMs = 5000;
 const joinEpoch = 0;
 const leaveEpoch = -1;
 
@@ -20,16 +19,26 @@ type HeartbeatResult = {
 export class Kip848Membership implements GroupMembership {
   readonly #options: GroupMembershipOptions;
   #nextHeartbeatMs = 0;
+  /** The latest assignment from the coordinator, until the next poll applies it. */
+  #received: readonly number[] | null = null;
+  #assignedTopicId: string | null = null;
 
   constructor(options: GroupMembershipOptions) {
     this.#options = options;
   }
 
   async step(): Promise<void> {
+    const { runtime, session, assignment } = this.#options;
+    if (session.mustRejoin || runtime.clock.monotonicMs() >= this.#nextHeartbeatMs) await this.#exchangeHeartbeat();
+    const received = this.#received;
+    await (received === null ? assignment.retryPending() : assignment.runInPoll(() => this.#apply(received)));
+  }
+
+  async #exchangeHeartbeat(): Promise<void> {
     const { runtime, random, session, assignment, addMark } = this.#options;
-    if (!session.mustRejoin && runtime.clock.monotonicMs() < this.#nextHeartbeatMs) return assignment.retryPending();
     const isJoining = session.generation < 0;
     if (isJoining) {
+      this.#received = [];
       session.memberId ||= Buffer.from(random.bytes(16)).toString('base64url');
       await refreshTopicMetadata(this.#options);
     }
@@ -42,8 +51,12 @@ export class Kip848Membership implements GroupMembership {
     session.mustRejoin = false;
     session.generation = response.memberEpoch;
     this.#nextHeartbeatMs = runtime.clock.monotonicMs() + response.intervalMs;
-    const { assigned } = response;
-    if (assigned === null) return assignment.retryPending();
+    this.#received = response.assigned ?? this.#received;
+  }
+
+  async #apply(assigned: readonly number[]): Promise<void> {
+    const { session, assignment, addMark } = this.#options;
+    this.#received = null;
     if (assigned.join() === assignment.partitions.join()) return assignment.discardPending();
     if (assignment.partitions.some((partition) => !assigned.includes(partition)))
       await assignment.revokeExcept(assigned);
@@ -54,21 +67,14 @@ export class Kip848Membership implements GroupMembership {
     addMark('assigned', `epoch ${session.generation}: ${formatAssignedPartitions(assigned)}`);
   }
 
-  /**
-   * Sends the next heartbeat early, to receive any newly added partitions of the topic sooner. Nothing else is needed,
-   * because a KIP-848 coordinator updates the assignment automatically.
-   */
-  refreshTopic(): void {
-    this.#options.session.mustRejoin = true;
-  }
-
   async leave(): Promise<void> {
     await this.#heartbeat(leaveEpoch, null);
   }
 
   async #heartbeat(memberEpoch: number, owned: readonly number[] | null): Promise<HeartbeatResult> {
-    const { client, groupId, topic, session } = this.#options;
-    const topicId = client.topic(topic)?.topicId ?? '';
+    const { client, groupId, topic, session, plan } = this.#options;
+    const { rebalanceTimeoutMs } = plan.settings;
+    const topicId = this.#assignedTopicId ?? '';
     const response = await client.send(await client.coordinatorOf(groupId), consumerGroupHeartbeatApi, {
       groupId,
       memberId: session.memberId,
@@ -80,7 +86,7 @@ export class Kip848Membership implements GroupMembership {
     // Another id means that the topic was deleted and created again, so the partitions owned so far are gone.
     if (assigned !== undefined && assigned.topicId !== topicId) {
       this.#options.assignment.drop();
-      await refreshTopicMetadata(this.#options);
+      this.#assignedTopicId = assigned.topicId;
     }
     const partitions = assigned?.partitions ?? [];
     return {

@@ -7,6 +7,15 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { HistoryEvent, SentRecordId } from '../../delivery-checks/history.ts';
 import type { ConsumerGroupPlan } from '../client-plans.ts';
 
+/** The events in a consumer that explain why records were skipped, repeated or late. */
+export type ConsumerIncident =
+  | 'joinedAtEnd'
+  | 'startedAtEnd'
+  | 'outOfRange'
+  | 'truncated'
+  | 'fetchTimeout'
+  | 'pollTimeout';
+
 export type GroupMemberOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly random: Random;
@@ -32,10 +41,17 @@ export type GroupMemberOptions = {
     highWatermark: number,
     idAt: (offset: number) => SentRecordId | undefined,
   ): void;
-  /** Reports the position to which auto.offset.reset has moved the member. */
+  /** Reports the position to which auto.offset.reset or a truncation has moved the member. */
   sought(partition: number, offset: number): void;
   /** Reports the size of the record batches in a fetch response, as soon as it arrives. */
   fetched(brokerId: number, bytes: number): void;
+  /** Reports the bounds of a partition in a fetch response, as soon as it arrives. */
+  sawBounds(partition: number, highWatermark: number, lastStableOffset: number): void;
+  observed(incident: ConsumerIncident): void;
+  /** Reports that a request for these partitions has reached request.timeout.ms. */
+  fetchTimedOut(partitions: readonly number[], sinceMs: number): void;
+  /** Reports that a wait for the group coordinator has ended. */
+  waitedForCoordinator(sinceMs: number): void;
   /** Reports that the member is about to spend this long on processing records. */
   working(durationMs: number): void;
   /** Returns the current processing time per record. */

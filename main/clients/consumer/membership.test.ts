@@ -5,13 +5,14 @@ import { ClassicMembership } from './classic-membership.ts';
 import { Kip848Membership } from './consumer-membership.ts';
 import { GroupSession } from './group-session.ts';
 import type { GroupMembershipOptions } from './membership.ts';
+import { javaConsumerDefaults } from '../consumer-settings.ts';
 
 type Request = { protocols: { metadata: Buffer }[]; assignments: { assignment: Buffer }[]; memberEpoch: number };
 
 /** Creates the only member of a group. Its mock coordinator sends the assignment only once. */
 function memberOf(Protocol: typeof ClassicMembership | typeof Kip848Membership) {
   const broker = { knowsTopic: true, offsetFetchError: ErrorCode.NONE as number };
-  const partitions = [{ partitionIndex: 0, committedOffset: 7, errorCode: ErrorCode.NONE }];
+  const partitions = [{ partitionIndex: 0, committedOffset: 7, committedLeaderEpoch: 2, errorCode: ErrorCode.NONE }];
   const responses: Record<string, (request: Request) => object> = {
     JoinGroup: ({ protocols }) => ({
       memberId: 'a',
@@ -43,7 +44,10 @@ function memberOf(Protocol: typeof ClassicMembership | typeof Kip848Membership) 
     },
     topic: 'payments',
     groupId: 'billing',
-    plan: { assignor: 'range', sessionTimeoutMs: 3000 },
+    plan: { assignor: 'range', settings: javaConsumerDefaults },
+    get metadata() {
+      return this.client;
+    },
     history: [],
     session,
     owns: ignore,
@@ -62,7 +66,7 @@ describe.each([ClassicMembership, Kip848Membership])('$name', (Protocol) => {
     expect(assignment.partitions).toEqual([]);
     broker.offsetFetchError = ErrorCode.NONE;
     await step();
-    expect([...assignment.positions]).toEqual([[0, 7]]);
+    expect([...assignment.positions]).toEqual([[0, { offset: 7, leaderEpoch: 2 }]]);
   });
 
   test('a member gets its partitions even if the broker did not know the topic at first', async () => {
@@ -71,6 +75,6 @@ describe.each([ClassicMembership, Kip848Membership])('$name', (Protocol) => {
     await step();
     broker.knowsTopic = true;
     await step();
-    expect([...assignment.positions]).toEqual([[0, 7]]);
+    expect([...assignment.positions]).toEqual([[0, { offset: 7, leaderEpoch: 2 }]]);
   });
 });

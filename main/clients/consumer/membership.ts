@@ -4,7 +4,7 @@
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { AssignmentState } from './assignment.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
-import type { GroupSession } from './group-session.ts';
+import { RejoinRequired, type GroupSession } from './group-session.ts';
 import type { TimelineEventCallback } from './member-marks.ts';
 
 export type GroupMembership = {
@@ -13,13 +13,12 @@ export type GroupMembership = {
    * request.
    */
   step(): Promise<void>;
-  /** Triggers the assignment of partitions that were added to the topic. */
-  refreshTopic(): void;
   leave(): Promise<void>;
 };
 
 export type GroupMembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'random' | 'topic' | 'groupId' | 'plan'> & {
   readonly client: ClusterClient;
+  readonly metadata: ClusterClient;
   readonly session: GroupSession;
   readonly assignment: AssignmentState;
   readonly addMark: TimelineEventCallback;
@@ -29,7 +28,7 @@ export type GroupMembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'rando
  * Refreshes the topic's metadata. Throws if the broker does not know the topic yet, because a member that joined
  * without that metadata could end up with no partitions.
  */
-export async function refreshTopicMetadata({ client, topic }: GroupMembershipOptions): Promise<void> {
-  await client.refresh([topic]);
-  if (client.topic(topic) === null) throw new Error(`the broker has no metadata for topic ${topic}`);
+export async function refreshTopicMetadata({ metadata, topic }: GroupMembershipOptions): Promise<void> {
+  await metadata.refresh([topic]);
+  if (metadata.topic(topic) === null) throw new RejoinRequired();
 }

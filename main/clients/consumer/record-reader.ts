@@ -1,46 +1,34 @@
 // A consumer's poll loop: fetches the assigned partitions and simulates the processing of their records.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { trackTransactions } from '../../cluster/messages/transactions.ts';
-import { pause } from '../../runtime/pause.ts';
-import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
-import { fetchApi, type FetchResponse } from '../../wire/protocol/messages/fetch.ts';
-import type { SentRecordId } from '../../delivery-checks/history.ts';
-import { readRecordIds } from '../read-topic.ts';
-import type { AssignmentState } from './assignment.ts';
+import { pause, waitAtMost } from '../../runtime/pause.ts';
+import type { FetchPosition } from './assignment.ts';
 import { sendDeadLetter } from './dead-letter.ts';
-import type { GroupMemberOptions } from './group-member-options.ts';
-import { errorReason, type TimelineEventCallback } from './member-marks.ts';
+import { Fetcher, type FetchedRecords, type FetcherOptions } from './fetcher.ts';
+import { errorReason } from './member-marks.ts';
 
-export type ConsumerPollLoopOptions = Omit<GroupMemberOptions, 'addMark'> & {
-  /** The client for fetches, which block in long polls. */
-  readonly client: ClusterClient;
+export type ConsumerPollLoopOptions = FetcherOptions & {
   /** The client for requests that must not queue behind a fetch. */
   readonly control: ClusterClient;
-  readonly assignment: AssignmentState;
-  readonly addMark: TimelineEventCallback;
   readonly onPoll: () => void;
 };
 
-type FetchResult = {
-  readonly leader: number;
-  readonly requested: readonly { readonly partition: number; readonly fetchOffset: number }[];
-  readonly response: FetchResponse;
+/** Consecutive records that a poll returned, and the positions before and after them. */
+type Slice = {
+  readonly fetched: FetchedRecords;
+  readonly offsets: readonly number[];
+  readonly from: FetchPosition;
+  readonly to: FetchPosition;
 };
-type FetchedPartition = Pick<
-  FetchResponse['responses'][number]['partitions'][number],
-  'partitionIndex' | 'records' | 'highWatermark' | 'abortedTransactions' | 'lastStableOffset'
->;
 
-const fetchWaitMs = 200;
-const partitionMaxBytes = 65_536;
-const idleMs = 20;
-const retryMs = 60;
+const pollTimeoutMs = 50;
 /** Fetched records are processed in chunks of this size, and progress is reported after each chunk. */
 const sliceRecords = 25;
 
 export class ConsumerPollLoop {
   readonly #options: ConsumerPollLoopOptions;
+  readonly #fetcher: Fetcher;
+  #wake = (): void => undefined;
   #state: 'reading' | 'finishing' | 'gone' = 'reading';
   #isHanging = false;
   /** The tail of the promise chain that processes fetched records in the background, simulating a worker thread. */
@@ -48,6 +36,11 @@ export class ConsumerPollLoop {
 
   constructor(options: ConsumerPollLoopOptions) {
     this.#options = options;
+    this.#fetcher = new Fetcher(options, () => this.#wake());
+  }
+
+  expireMetadata(): void {
+    this.#fetcher.expireMetadata();
   }
 
   get isHanging(): boolean {
@@ -74,146 +67,69 @@ export class ConsumerPollLoop {
   }
 
   async run(): Promise<void> {
-    const { topic, client, assignment, runtime, onPoll } = this.#options;
-    let isStale = true;
+    const { assignment, runtime, onPoll, addMark } = this.#options;
     while (this.#state === 'reading') {
       onPoll();
-      assignment.poll();
-      if (assignment.positions.size === 0 || this.#isHanging) {
-        await pause(runtime.clock, idleMs);
+      const isActive = assignment.poll() && !this.#isHanging;
+      const slices = isActive ? this.#takeRecords() : [];
+      if (isActive) this.#fetcher.sendRequests();
+      if (slices.length === 0) {
+        await waitAtMost(runtime.clock, pollTimeoutMs, new Promise<void>((resolve) => (this.#wake = resolve)));
         continue;
       }
+      assignment.isProcessing = true;
       try {
-        if (isStale) await client.refreshAfterFailure([topic]);
-        isStale = false;
-        const byLeader = new Map<number, number[]>();
-        for (const partition of assignment.positions.keys()) {
-          const leader = client.leaderOf(topic, partition);
-          if (leader < 0) isStale = true;
-          else byLeader.set(leader, [...(byLeader.get(leader) ?? []), partition]);
-        }
-        const fetched = await Promise.all([...byLeader].map(([leader, parts]) => this.#fetch(leader, parts)));
-        // Process the responses one after another, as a single-threaded poll loop does.
-        for (const each of fetched) if (!(await this.#process(each))) isStale = true;
-      } catch {
-        // Refresh the metadata and try again.
-        isStale = true;
+        for (const slice of slices) if (this.#state === 'reading' && !this.#isHanging) await this.#process(slice);
+      } catch (error) {
+        // The position has not passed the failed records, so they are fetched again.
+        addMark('error', errorReason(error));
+        await pause(runtime.clock, pollTimeoutMs);
       }
-      if (isStale) await pause(runtime.clock, retryMs);
+      assignment.isProcessing = false;
     }
   }
 
-  /** Sends one fetch request to a leader. Returns null if there was no response. */
-  async #fetch(leader: number, partitions: readonly number[]): Promise<FetchResult | null> {
-    const { topic, client, assignment, plan, addMark } = this.#options;
-    const topicId = client.topic(topic)?.topicId ?? '';
-    const requested = partitions.map((partition) => {
-      return { partition, fetchOffset: assignment.positions.get(partition) ?? 0, partitionMaxBytes };
-    });
-    try {
-      const topics = [{ topic, topicId, partitions: requested }];
-      const isolationLevel = plan.isolation === 'read_committed' ? 1 : 0;
-      const maxBytes = partitionMaxBytes * partitions.length;
-      const body = { maxWaitMs: fetchWaitMs, minBytes: 1, maxBytes, isolationLevel, topics };
-      const response = await client.send(leader, fetchApi, body);
-      for (const { records } of response.responses[0]?.partitions ?? [])
-        this.#options.fetched(leader, records?.length ?? 0);
-      return { leader, requested, response };
-    } catch (error) {
-      if (this.#state === 'reading') addMark('error', errorReason(error));
-      return null;
+  /** Takes up to max.poll.records from the buffer. A response stays there until its records have been processed. */
+  #takeRecords(): readonly Slice[] {
+    const { assignment, plan } = this.#options;
+    const { buffer } = this.#fetcher;
+    const slices: Slice[] = [];
+    let room = plan.settings.maxPollRecords;
+    for (const fetched of buffer.splice(0)) {
+      const isDuplicate = buffer.some(({ partition }) => partition === fetched.partition);
+      if (fetched.from !== assignment.positions.get(fetched.partition) || isDuplicate) continue;
+      buffer.push(fetched);
+      while (room > 0 && fetched.from !== null) {
+        const { from, batchEnds } = fetched;
+        const offsets = fetched.offsets.splice(0, Math.min(room, sliceRecords));
+        const offset = (offsets.at(-1) ?? -1) + 1;
+        const leaderEpoch = batchEnds.find((end) => end.offset >= offset)?.leaderEpoch ?? -1;
+        fetched.from = fetched.offsets.length === 0 ? null : { offset, leaderEpoch };
+        slices.push({ fetched, offsets, from, to: fetched.from ?? batchEnds.at(-1) ?? from });
+        room -= offsets.length;
+      }
     }
+    return slices;
   }
 
-  /** Processes a fetch response. Returns false if an error means that the metadata must be refreshed. */
-  async #process(fetched: FetchResult | null): Promise<boolean> {
-    if (fetched === null) return false;
-    const { topic, assignment, addMark } = this.#options;
-    const { leader, requested, response } = fetched;
-    let isFresh = response.errorCode === ErrorCode.NONE;
-    for (const part of response.responses[0]?.partitions ?? []) {
-      if (part.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) {
-        await assignment.reset(part.partitionIndex, leader);
-        continue;
-      }
-      if (part.errorCode !== ErrorCode.NONE) {
-        addMark('error', `${errorName(part.errorCode)} from ${topic}-${part.partitionIndex}`);
-        isFresh = false;
-        continue;
-      }
-      const fetchOffset = requested.find((each) => each.partition === part.partitionIndex)?.fetchOffset ?? 0;
-      await this.#consumePartition(leader, fetchOffset, part);
-    }
-    return isFresh;
-  }
-
-  async #consumePartition(leader: number, fetchOffset: number, fetched: FetchedPartition): Promise<void> {
-    const { topic, groupId, plan, history, name: reader, read, assignment, runtime } = this.#options;
-    const { partitionIndex: partition, records, highWatermark } = fetched;
-    const isStillAssigned = () =>
-      this.#state === 'reading' && !this.#isHanging && assignment.positions.get(partition) === position;
-    let position = fetchOffset;
-    if (!isStillAssigned()) return;
-    if (records === null || records.length === 0) {
-      read(partition, [], position, highWatermark, () => undefined);
-      return;
-    }
-    const transactions = trackTransactions(fetched);
-    const { offsets, names, nextOffset } = await readRecordIds(records, fetchOffset, { transactions });
-    const namesByOffset = new Map(names.map((each) => [each.offset, each]));
-    const idAt = (offset: number) => namesByOffset.get(offset);
-    const readEvent = {
-      topic,
-      partition,
-      reader,
-      group: groupId,
-      isolation: plan.isolation,
-      leader,
-      leaderEpoch: null,
+  /** An application finishes the records of a poll even if its consumer has lost their partition in the meantime. */
+  async #process({ fetched, offsets, from, to }: Slice): Promise<void> {
+    const { topic, groupId: group, plan, history, name: reader, read, assignment, runtime } = this.#options;
+    const { partition, leader, highWatermark, ids } = fetched;
+    // This simulates a deserialization error, which a real consumer throws from poll() before its position advances.
+    if (!(await this.#handlePoisonRecord(partition, offsets, fetched.bytes))) return;
+    const work = async (): Promise<void> => {
+      await this.#simulateProcessing(offsets.length);
+      if (this.#state !== 'gone') read(partition, offsets, to.offset, highWatermark, (offset) => ids.get(offset));
     };
-    if (plan.worksInBackground) {
-      // Check for a poison record before advancing the position. This simulates a deserialization error, which a real
-      // consumer throws from poll().
-      if (!(await this.#handlePoisonRecord(partition, offsets, records)) || !isStillAssigned()) return;
-      assignment.setPosition(partition, nextOffset);
-      history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: names });
-      this.#background = this.#background.then(() =>
-        this.#processInBackground(partition, offsets, nextOffset, highWatermark, idAt),
-      );
-      return;
-    }
-    for (let start = 0; start < offsets.length || start === 0; start += sliceRecords) {
-      const slice = offsets.slice(start, start + sliceRecords);
-      const isLast = start + sliceRecords >= offsets.length;
-      if (!(await this.#handlePoisonRecord(partition, slice, records))) return;
-      await this.#simulateProcessing(slice.length);
-      if (!isStillAssigned()) return;
-      position = isLast ? nextOffset : (slice.at(-1) ?? position) + 1;
-      assignment.setPosition(partition, position);
-      const named = slice.flatMap((offset) => namesByOffset.get(offset) ?? []);
-      history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: named });
-      read(partition, slice, position, highWatermark, idAt);
-    }
-  }
-
-  /**
-   * Simulates processing on a worker thread. The fetch position is already past these records and may be committed, so
-   * a crash loses those that are not yet processed.
-   */
-  async #processInBackground(
-    partition: number,
-    offsets: readonly number[],
-    nextOffset: number,
-    highWatermark: number,
-    idAt: (offset: number) => SentRecordId | undefined,
-  ): Promise<void> {
-    for (let start = 0; start < offsets.length || start === 0; start += sliceRecords) {
-      const slice = offsets.slice(start, start + sliceRecords);
-      await this.#simulateProcessing(slice.length);
-      if (this.#state === 'gone') return;
-      const isLast = start + sliceRecords >= offsets.length;
-      this.#options.read(partition, slice, isLast ? nextOffset : (slice.at(-1) ?? 0) + 1, highWatermark, idAt);
-    }
+    // The position passes the records of a worker thread at once and may be committed, so a crash loses them.
+    if (plan.worksInBackground) this.#background = this.#background.then(work);
+    else await work();
+    if (this.#state === 'gone' || to === from) return;
+    if (assignment.positions.get(partition) === from) assignment.setPosition(partition, to);
+    const records = offsets.flatMap((offset) => ids.get(offset) ?? []);
+    const source = { topic, partition, leader, leaderEpoch: null, highWatermark, isolation: plan.isolation };
+    history.push({ type: 'read', ...source, reader, group, atMs: runtime.clock.monotonicMs(), records });
   }
 
   async #simulateProcessing(recordCount: number): Promise<void> {

@@ -6,6 +6,9 @@ import { BatchBuilder, type NewRecord } from '../../wire/records/batch-builder.t
 import type { CompressionType } from '../../wire/records/compression-type.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 
+/** Why a producer gave up: delivery.timeout.ms, its last retry, an error that cannot be retried, or its own close. */
+export type FailureReason = 'expired' | 'retries' | 'rejected' | 'closed';
+
 export type SendOutcome =
   | {
       readonly type: 'acknowledged';
@@ -22,6 +25,7 @@ export type SendOutcome =
       /** Kafka's name for the error code, such as `MESSAGE_TOO_LARGE`. */
       readonly error: string;
       readonly message: string;
+      readonly reason: FailureReason;
       /**
        * Whether the record may be in the log despite the error, because the outcome of at least one attempt is unknown.
        */
@@ -101,11 +105,11 @@ export class ProducerBatch {
     });
   }
 
-  fail(error: string, message: string): void {
+  fail(error: string, message: string, reason: FailureReason): void {
     if (this.isSettled) return;
     this.isSettled = true;
     const { topic, partition, mayBeWritten, attempts } = this;
-    const outcome: SendOutcome = { type: 'failed', topic, partition, error, message, mayBeWritten, attempts };
+    const outcome: SendOutcome = { type: 'failed', topic, partition, error, message, reason, mayBeWritten, attempts };
     for (const settled of this.#settled) settled?.(outcome);
   }
 }

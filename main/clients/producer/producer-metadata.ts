@@ -14,6 +14,7 @@ export type ProducerMetadataOptions = {
   readonly random: Random;
   readonly client: ClusterClient;
   readonly settings: ProducerSettings;
+  readonly maxAgeMs?: number | undefined;
   readonly topics: () => readonly string[];
   readonly onRefreshed: () => void;
   /**
@@ -99,7 +100,8 @@ export class ProducerMetadata {
   run(nowMs: number): void {
     if (nowMs < this.#nextMs) return;
     if (!this.isReady && !this.#isInitializing) void this.#initProducerId();
-    if ((this.#isStale || nowMs - this.#refreshedMs > metadataMaxAgeMs) && !this.#isRefreshing) void this.#refresh();
+    const { maxAgeMs = metadataMaxAgeMs } = this.#options;
+    if ((this.#isStale || nowMs - this.#refreshedMs > maxAgeMs) && !this.#isRefreshing) void this.#refresh();
   }
 
   async #initProducerId(): Promise<void> {

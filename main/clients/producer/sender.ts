@@ -40,6 +40,7 @@ export type SenderOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random'>;
   readonly client: ClusterClient;
   readonly settings: ProducerSettings;
+  readonly metadataMaxAgeMs?: number | undefined;
   readonly accumulator: RecordAccumulator;
   readonly onEvent: (event: ProducerEvent) => void;
   /** Called when a Produce request times out, or when a batch fails after its delivery timeout. */
@@ -83,6 +84,7 @@ export class Sender {
       ...runtime,
       client,
       settings,
+      maxAgeMs: options.metadataMaxAgeMs,
       topics: () => accumulator.topics,
       onRefreshed: () =>
         this.#emitAll(this.#search.onMetadataRefreshed((topic, partition) => client.leaderOf(topic, partition))),
@@ -420,9 +422,11 @@ export class Sender {
     this.#accumulator.remove(queue, batch);
     this.counters.failed += batch.recordCount;
     const { settings, onTimeout } = this.#options;
-    if (this.#nowMs >= batch.createdMs + settings.deliveryTimeoutMs) onTimeout('delivery.timeout.ms');
+    const hasExpired = this.#nowMs >= batch.createdMs + settings.deliveryTimeoutMs;
+    if (hasExpired) onTimeout('delivery.timeout.ms');
     this.#emit('failed', batch, errorCode);
-    batch.fail(errorName(errorCode), message);
+    const otherReason = this.#isClosed ? 'closed' : isRetriable(errorCode) ? 'retries' : 'rejected';
+    batch.fail(errorName(errorCode), message, hasExpired ? 'expired' : otherReason);
   }
 
   #emit(type: 'retry' | 'failed', batch: ProducerBatch, errorCode: number): void {

@@ -15,6 +15,8 @@ export class ActiveFaults {
   readonly #brokerIds: () => readonly number[];
   #faults: readonly ActiveFault[] = [];
   #count = 0;
+  /** Conditions that the brokers apply in addition, and that are no part of `all`. */
+  ambient: readonly Fault[] = [];
 
   constructor(clock: Clock, brokerIds: () => readonly number[]) {
     this.#clock = clock;
@@ -86,7 +88,8 @@ export class ActiveFaults {
   }
 
   faultsFor(brokerId: number): BrokerFaults {
-    return faultsToApplyOnBroker(brokerId, this.#faults, this.#brokerIds());
+    const ambient = this.ambient.map((fault) => ({ id: 'ambient', fault, sinceWallMs: 0, sinceMonotonicMs: 0 }));
+    return faultsToApplyOnBroker(brokerId, [...ambient, ...this.#faults], this.#brokerIds());
   }
 
   affectedBrokers(fault: Fault): number[] {

@@ -82,6 +82,12 @@ export class FaultControl {
     await this.#apply(this.#active.all.map(({ fault }) => fault));
   }
 
+  async setAmbient(faults: readonly Fault[]): Promise<void> {
+    const before = this.#active.ambient;
+    this.#active.ambient = faults;
+    await this.#apply([...before, ...faults]);
+  }
+
   async clear(faultId: string): Promise<void> {
     // An `error` fault removes itself after `count` failed requests, which can happen at any moment. Clearing it
     // afterwards is therefore not an error.

@@ -31,6 +31,11 @@ export type ClusterControlOperations = {
    * deliver it instead.
    */
   dropMessage(faultId: string): Promise<void>;
+  /**
+   * Replaces the network conditions that belong to the scenery of a drill, such as the normal delay of its links. The
+   * brokers apply them like faults, but they are not listed, recorded or cleared.
+   */
+  setAmbientFaults(faults: readonly Fault[]): Promise<void>;
   /** Returns the active faults, oldest first. */
   listFaults(): readonly ActiveFault[];
   /**

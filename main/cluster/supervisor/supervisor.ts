@@ -383,6 +383,10 @@ export class Supervisor implements ClusterControlOperations {
     return this.#faults.clearAll();
   }
 
+  setAmbientFaults(faults: readonly Fault[]): Promise<void> {
+    return this.#faults.setAmbient(faults);
+  }
+
   listFaults(): readonly ActiveFault[] {
     return this.#faults.all;
   }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: outage-recreated-topic
 title: A topic is recreated, and its consumer skips records
-teaches: A recreated topic keeps its name and loses its records and its committed offsets. Its consumers then follow auto.offset.reset, and the default skips records.
+teaches: A recreated topic keeps its name and loses its records and its committed offsets. A restarted consumer then follows auto.offset.reset, and the default skips records. One that keeps running can skip records with any setting.
 situation: A user of librdkafka recreated a topic in 2021. Here, the producer resumes before the consumer, which has the default auto.offset.reset.
 story: >
   In 2021, a user of librdkafka reported that a consumer missed messages after its topic had been deleted and created

@@ -21,6 +21,7 @@ export class DrillReferenceValidator {
    * single broker.
    */
   readonly #aliases = new Map<string, boolean>();
+  readonly #partitionCounts = new Map<string, number>();
 
   constructor(file: DrillFile, problem: DrillProblemReporter) {
     this.#file = file;
@@ -37,6 +38,11 @@ export class DrillReferenceValidator {
    */
   addAlias(name: string, hasBroker: boolean): void {
     this.#aliases.set(name, hasBroker || this.#aliases.get(name) === true);
+  }
+
+  /** Lets later steps refer to the partitions that a step adds. */
+  addPartitions(topic: string, count: number): void {
+    this.#partitionCounts.set(topic, count);
   }
 
   hasAlias(name: string): boolean {
@@ -108,8 +114,10 @@ export class DrillReferenceValidator {
       return null;
     }
     if ('topic' in role) this.#requirePartition(role, path);
-    const { brokers, controllers = 0 } = this.#file.cluster;
-    const racks = [...new Set(this.#file.cluster.racks?.map(String))];
+    const { brokers, controllers = 0, racks: brokerRacks = [], controllerRacks } = this.#file.cluster;
+    const racks = [
+      ...new Set([...brokerRacks, ...(Array.isArray(controllerRacks) ? controllerRacks : [])].map(String)),
+    ];
     if (role.kind === 'rack' && !racks.includes(role.name)) {
       const hint = racks.length === 0 ? 'set cluster.racks, like [a, b, c]' : `this drill has ${racks.join(', ')}`;
       this.#problem(path, `there is no rack "${role.name}": ${hint}`);
@@ -140,7 +148,10 @@ export class DrillReferenceValidator {
 
   #requirePartition({ topic, partition }: DrillTopicPartition, path: DrillFileValuePath): void {
     this.checkTopic(topic, path);
-    const count = this.#file.topics[topic]?.partitions ?? (this.#isSchemas(topic) ? 1 : undefined);
+    const count =
+      this.#partitionCounts.get(topic) ??
+      this.#file.topics[topic]?.partitions ??
+      (this.#isSchemas(topic) ? 1 : undefined);
     if (count !== undefined && partition >= count) {
       this.#problem(path, `${topic} has ${count} partition${count === 1 ? '' : 's'}, numbered from 0`);
     }

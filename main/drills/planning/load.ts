@@ -12,9 +12,10 @@ import {
 import { resolvePresetDefinition } from '../../presets/preset-definition.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../program/program-plan.ts';
 import type { TopicPlan } from '../drill-plan.ts';
-import type { CopierPlan, ConsumerGroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
+import type { CopierPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { parseDurationMs } from '../drill-values.ts';
 import { stringifyConfigValues, type DrillPlanningContext } from './planning.ts';
+import { readPositiveSetting, shortenMetadataAge } from './groups.ts';
 
 /**
  * Default producer timeouts, unless the drill file sets `cluster.profile: kafka` or `timeouts: preset`.
@@ -66,7 +67,13 @@ export function planProducers({ file, names, problem }: DrillPlanningContext): P
     const shortenedTimeouts = (['requestTimeoutMs', 'deliveryTimeoutMs'] as const)
       .filter((key) => isShortened && !(key in producer.settings || producerPropertyNames[key] in producer.settings))
       .map((key) => ({ setting: producerPropertyNames[key], presetMs: base[key], valueMs: laptopTimeouts[key] }));
-    for (const [key, value] of Object.entries(producer.settings)) {
+    const { 'metadata.max.age.ms': maxAge = shortenMetadataAge(file, producer.topic)?.producerMs, ...overrides } =
+      producer.settings;
+    const metadataMaxAgeMs =
+      maxAge === undefined
+        ? undefined
+        : readPositiveSetting(maxAge, ['producers', name, 'settings', 'metadata.max.age.ms'], problem);
+    for (const [key, value] of Object.entries(overrides)) {
       const known = Object.entries(producerPropertyNames).find(([camel, kafka]) => key === camel || key === kafka)?.[0];
       if (known === undefined) {
         problem(
@@ -80,27 +87,12 @@ export function planProducers({ file, names, problem }: DrillPlanningContext): P
     if (settings['enableIdempotence'] === true && settings['acks'] !== 'all') {
       problem(['producers', name], 'an idempotent producer needs acks: all; set enable.idempotence: false');
     }
-    return { ...producer, name, shortenedTimeouts, settings: settings as unknown as ProducerSettings };
-  });
-}
-
-export function planConsumerGroups({ file, names }: DrillPlanningContext): ConsumerGroupPlan[] {
-  return Object.entries(file.groups).map(([name, group]) => {
-    names.checkTopic(group.topic, ['groups', name, 'topic']);
-    if (group.deadLetters !== undefined) names.checkTopic(group.deadLetters, ['groups', name, 'deadLetters']);
     return {
+      ...producer,
       name,
-      topic: group.topic,
-      members: group.members,
-      protocol: group.protocol,
-      assignor: group.assignor,
-      sessionTimeoutMs: parseDurationMs(group.sessionTimeout),
-      workPerRecordMs: parseDurationMs(group.workPerRecord),
-      isolation: group.isolation,
-      offsetReset: group.offsetReset,
-      worksInBackground: group.background,
-      maxPollIntervalMs: group.maxPollInterval === undefined ? null : parseDurationMs(group.maxPollInterval),
-      deadLetters: group.deadLetters ?? null,
+      shortenedTimeouts,
+      metadataMaxAgeMs,
+      settings: settings as unknown as ProducerSettings,
     };
   });
 }

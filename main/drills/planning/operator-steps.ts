@@ -5,7 +5,7 @@ import type { OperatorAction } from '../drill-plan.ts';
 import type { DrillPlanningContext } from './planning.ts';
 
 export function planOperatorAction(
-  { reassign, resetOffsets, recreateTopic }: DrillFileStep,
+  { reassign, resetOffsets, recreateTopic, addPartitions }: DrillFileStep,
   path: DrillFileValuePath,
   { file, names, problem }: DrillPlanningContext,
 ): OperatorAction | null {
@@ -33,12 +33,19 @@ export function planOperatorAction(
       problem(path, 'a reset needs either `to` or `shiftBy`, and not both');
     return { kind: 'resetOffsets', group: names.checkClient('group', of, path), to: to ?? shiftBy ?? 0 };
   }
-  if (recreateTopic === undefined) return null;
-  // Their results are matched with their input by offset, which a new topic uses again.
+  const topic = addPartitions?.of ?? recreateTopic;
+  if (topic === undefined) return null;
+  // Their results are matched with their input by partition and offset, which both steps change.
   const [user] = [...Object.entries(file.copiers), ...Object.entries(file.programs)].flatMap(([name, { from, to }]) =>
-    [from, to].flat().includes(recreateTopic) ? name : [],
+    [from, to].flat().includes(topic) ? name : [],
   );
+  const change = addPartitions === undefined ? 'its deletion' : 'a change of its partition count';
   if (user !== undefined)
-    problem(path, `${user} uses ${recreateTopic}, and only producers and groups can be checked across its deletion`);
-  return { kind: 'recreateTopic', topic: checkOwnTopic(recreateTopic) };
+    problem(path, `${user} uses ${topic}, and only producers and groups can be checked across ${change}`);
+  if (addPartitions === undefined) return { kind: 'recreateTopic', topic: checkOwnTopic(topic) };
+  const { partitions = 0 } = file.topics[checkOwnTopic(topic)] ?? {};
+  if (addPartitions.to <= partitions)
+    problem([...path, 'to'], `must be above the ${partitions} that ${topic} has at the start`);
+  names.addPartitions(topic, addPartitions.to);
+  return { kind: 'addPartitions', topic, to: addPartitions.to };
 }

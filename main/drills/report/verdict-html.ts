@@ -6,11 +6,12 @@ import { findLongestElectionOutage, layOutElectionPhases } from '../../results/t
 import { describeEpisodes } from '../../results/episodes/episode-words.ts';
 import { formatDuration } from '../../core/format.ts';
 import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../results/timeline/ledger-bars.ts';
-import { describeShortenedTimeouts, simulationNote } from '../../wording/measure-words.ts';
+import { listCaveats, simulationNote } from '../../wording/measure-words.ts';
 import { suggestNextDrill } from '../../course/next-step.ts';
 import { buildDrillSummaryStatistics, type SummaryStatistic } from '../../wording/verdict-figures.ts';
 import { buildDrillResultHeadline, findHeadlineTone } from '../../wording/verdict-headline.ts';
 import { isProbeTrialId } from '../run-file.ts';
+import { describeHarms } from '../../wording/harms.ts';
 
 export const verdictCss = `
 .is-ok{color:var(--ok)}.is-degraded{color:var(--warn)}.is-lost{color:var(--bad)}i.is-muted{color:var(--soft)}
@@ -58,8 +59,9 @@ export function renderSummaryStatisticsHtml(figures: readonly SummaryStatistic[]
 }
 
 export function verdictDetailsHtml(verdict: DrillVerdict): string {
-  const timeouts = describeShortenedTimeouts(verdict.shortTimeouts);
-  return `<h2>Results</h2>${renderSummaryStatisticsHtml(buildDrillSummaryStatistics(verdict))}${episodesHtml(verdict)}${phasesHtml(verdict)}${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}`;
+  const harms = describeHarms(verdict).map((harm) => `<p>${text(harm)}</p>`);
+  const caveats = listCaveats(verdict).map((caveat) => `<p class="soft">${text(caveat)}</p>`);
+  return `<h2>Results</h2>${harms.join('')}${renderSummaryStatisticsHtml(buildDrillSummaryStatistics(verdict))}${episodesHtml(verdict)}${phasesHtml(verdict)}${caveats.join('')}`;
 }
 
 function episodesHtml({ episodes }: DrillVerdict): string {

@@ -12,7 +12,7 @@ import {
   formatMeasureValue,
   formatWaitCaveat,
   describeRecordCounts,
-  describeShortenedTimeouts,
+  listCaveats,
   simulationNote,
   sumRecordCounts,
   unverifiedText,
@@ -20,14 +20,20 @@ import {
 import { formatIncidentReport } from '../../incidents/incident-text.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
 import { renderWatchText } from './watch-report.ts';
+import { describeHarms } from '../../wording/harms.ts';
 
 const ms = (value: number | null) => (value === null ? '–' : `${value} ms`);
 
 export function verdictText(verdict: DrillVerdict): string {
   if (verdict.watch) return renderWatchText(verdict, verdict.watch);
-  const lines = [`${verdict.passed ? 'PASSED' : 'FAILED'}  ${verdict.summary}`, ''];
+  const lines = [
+    `${verdict.passed ? 'PASSED' : verdict.disturbance === undefined ? 'FAILED' : 'DISTURBED'}  ${verdict.summary}`,
+    '',
+  ];
   const output = verdict.failure === null ? null : splitRunFailure(verdict.failure).output;
   if (output !== null) lines.push(output, '');
+  const harms = describeHarms(verdict);
+  if (harms.length > 0) lines.push(...harms.map((harm) => `• ${harm}`), '');
   for (const { period, cluster, clients } of describeEpisodes(verdict.episodes))
     lines.push(`${period}: ${cluster.join(' ')}`, ...clients.map(({ text }) => `  ${text}`), '');
   if (verdict.original) {
@@ -65,8 +71,7 @@ export function verdictText(verdict: DrillVerdict): string {
     ...(truncatedRecords === null ? [] : [`${plural(truncatedRecords, 'record')} truncated`]),
   ];
   if (replication.length > 0) lines.push(replication.join('; '));
-  const timeouts = describeShortenedTimeouts(verdict.shortTimeouts);
-  if (timeouts !== null) lines.push(timeouts);
+  lines.push(...listCaveats(verdict));
   if (verdict.isSimulated) lines.push(simulationNote);
   lines.push('');
   for (const { measure, expected, actual, passed } of verdict.expectations) {

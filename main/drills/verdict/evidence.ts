@@ -34,6 +34,8 @@ export type DrillVerdictInput = {
     'producers' | 'groups' | 'copiers' | 'programs' | 'registrars' | 'history' | 'marks'
   >;
   readonly steps: readonly DrillStepRecord[];
+  /** The time at which the file's steps ended and the clean-up began. */
+  readonly stepsEndMs?: number;
   readonly samples: readonly DrillSample[];
   readonly events: readonly JournalEvent[];
   /** False if the run had more events than it could record. */

@@ -41,6 +41,7 @@ export function findGuaranteeViolations(evidence: DrillVerdictInput): { count: n
     events: [...sent, ...historyWithoutDeadLetters(evidence).filter((event) => !isAfterReset(event))],
     logs,
     inSync: inSyncFacts(evidence),
+    uncleanTopics: listUncleanTopics(evidence),
     offsetsRetentionMs: findOffsetsRetentionMs(evidence),
     hasStaleFetchBounds: evidence.snapshot?.engine?.name === 'apache-kafka',
     diskLosses: evidence.events.flatMap(({ entry, monotonicMs: atMs }) =>
@@ -51,6 +52,19 @@ export function findGuaranteeViolations(evidence: DrillVerdictInput): { count: n
     ({ rule, topic, partition, message }) => `${rule}: ${topic}-${partition}: ${message}`,
   );
   return { count: report.violationCount, messages };
+}
+
+/** Returns the topics whose configs allowed unclean elections at some time. A forced election still violates the others'. */
+function listUncleanTopics({ plan, prefix }: DrillVerdictInput): string[] {
+  const allows = (configs: Readonly<Record<string, string>>) =>
+    configs['unclean.leader.election.enable']?.toLowerCase() === 'true';
+  return [
+    ...(allows(plan.configs) ? [offsetsTopic] : []),
+    ...plan.topics.flatMap(({ name, configs }) => (allows({ ...plan.configs, ...configs }) ? prefix + name : [])),
+    ...plan.steps.flatMap(({ action }) =>
+      action.kind === 'config' && allows(action.set) ? prefix + action.topic : [],
+    ),
+  ];
 }
 
 /** Returns offsets.retention.minutes as the drill's clock measures it. A coordinator whose clock is ahead expires earlier. */
@@ -79,7 +93,7 @@ function inSyncFacts({ events, deltas, originMs, plan, prefix }: DrillVerdictInp
   for (const { entry, monotonicMs: atMs } of events) {
     if (entry.kind !== 'partition.leaderElected' || !topics.has(entry.topic)) continue;
     const { topic, partition, leader, inSyncReplicas } = entry;
-    facts.push({ topic, partition, atMs, leader, inSyncReplicas });
+    facts.push({ topic, partition, atMs, leader, inSyncReplicas, isUnclean: entry.unclean });
   }
   return facts.sort((a, b) => a.atMs - b.atMs);
 }

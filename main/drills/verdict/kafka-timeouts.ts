@@ -63,7 +63,7 @@ export function findTimeoutsBelowKafkaDefaults({
     const group = plan.groups.find(({ name }) => name === action.group);
     if (group?.protocol === 'consumer') {
       addIfShortened('group.consumer.session.timeout.ms');
-    } else if (group !== undefined && group.sessionTimeoutMs < defaultsMs['session.timeout.ms'])
+    } else if (group !== undefined && group.settings.sessionTimeoutMs < defaultsMs['session.timeout.ms'])
       found.add('session.timeout.ms');
   }
   return [...found].map((setting) => ({ setting, defaultMs: defaultsMs[setting] }));

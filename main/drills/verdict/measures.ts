@@ -7,7 +7,7 @@ import type { IncidentReport } from '../../contract/incident-views.ts';
 import { measureTable, type MeasureName } from '../../contract/measures.ts';
 import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
-import type { HistoryEvent } from '../../delivery-checks/history.ts';
+import type { HistoryEventOfType } from '../../delivery-checks/history.ts';
 import { findLongestPauseMs } from '../../results/episodes/episodes.ts';
 import { durationOf, largestOf } from '../../results/episodes/periods.ts';
 import { hasInput } from '../program/program-plan.ts';
@@ -82,7 +82,7 @@ export function computeClientMeasures(
     const count = evidence.deletedWrites?.filter(({ producer }) => producer === name).length ?? 0;
     add(name, { deleted: hasUnreadDeletion(evidence, evidence.prefix + plan.topic) ? null : count });
   }
-  for (const each of groups) add(each.group, groupMeasures(each, clients.groups.get(each.group), evidence));
+  for (const each of groups) add(each.group, groupMeasures(each, clients.groups.get(each.group), evidence, brokenMs));
   for (const [name, program] of clients.programs) {
     const { standstills, verifier } = program;
     if (verifier) add(name, { verifyFailures: verifier.failures });
@@ -142,6 +142,7 @@ function producerMeasures(
     sent,
     acknowledged,
     failed,
+    unsent: producer?.unsent ?? null,
     failedButWritten: countOrUnknown('failedButWritten'),
     lost: countOrUnknown('lost'),
     duplicated: countOrUnknown('duplicated'),
@@ -164,6 +165,7 @@ function groupMeasures(
   verdict: GroupVerdict,
   group: ConsumerGroupWorkload | undefined,
   evidence: DrillVerdictInput,
+  brokenMs: number,
 ): MeasureValues {
   const { clients, logs, prefix } = evidence;
   const { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs } = verdict;
@@ -171,17 +173,42 @@ function groupMeasures(
   const readsUnavailableMs = verdict.unavailableMs;
   if (group === undefined) return { ...seen, readsUnavailableMs };
   const topicLogs = logs.filter(({ topic }) => topic === prefix + group.plan.topic);
-  const reads = clients.history.filter((event) => event.type === 'read' && event.group === verdict.groupId);
+  const reads = clients.history
+    .filter((event) => event.type === 'read')
+    .filter((event) => event.group === verdict.groupId);
   const isRead = logs.length > 0 && !hasUnreadDeletion(evidence, prefix + group.plan.topic);
   return {
     ...seen,
     readsUnavailableMs,
     skipped: isRead ? sumIfKnown(topicLogs.map((log) => countSkippedRecords(group, log, evidence))) : null,
-    overtaken: countKeyOrderViolations(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
+    overtaken: countKeyOrderViolations(reads, clients.producers),
+    commitsUnavailableMs: Math.round(
+      largestOf(group.observations.coordinatorWaits.map(({ fromMs, toMs }) => toMs - fromMs)) ?? 0,
+    ),
+    readDelayMs: findLongestReadDelayMs(reads, clients.producers, evidence.originMs + brokenMs),
     crashes: group.crashes,
     unownedTotalMs: Math.round(group.unownedTotalMs),
     partitionsUnowned: group.partitionsUnowned,
   };
+}
+
+/** Returns null if the group read no record that was acknowledged after `sinceMs`. */
+function findLongestReadDelayMs(
+  reads: readonly HistoryEventOfType<'read'>[],
+  producers: ReadonlyMap<string, PacedProducer>,
+  sinceMs: number,
+): number | null {
+  const seen = new Set<SentRecord>();
+  let longestMs: number | null = null;
+  for (const { records, atMs } of reads) {
+    for (const { producer, number } of records) {
+      const sent = producers.get(producer)?.sentRecords[number];
+      if (sent?.outcome !== 'acknowledged' || sent.endMs === null || sent.endMs < sinceMs || seen.has(sent)) continue;
+      seen.add(sent);
+      longestMs = Math.max(longestMs ?? 0, Math.round(atMs - sent.endMs));
+    }
+  }
+  return longestMs;
 }
 
 export function computeClusterMeasures(

@@ -56,13 +56,17 @@ const clientFailureActions: ReadonlySet<string> = new Set([
   'killProgram',
   'resetOffsets',
   'recreateTopic',
+  'addPartitions',
 ]);
 
 type PlannedAndRecordedSteps = Pick<DrillVerdictInput, 'steps'> & { readonly plan: Pick<DrillPlan, 'steps'> };
 
 /** Returns the steps that make a client fail, such as a consumer crash. */
 export function listClientFailures({ steps, plan }: PlannedAndRecordedSteps): DrillVerdictInput['steps'] {
-  return steps.filter(({ index }) => clientFailureActions.has(plan.steps[index]?.action.kind ?? ''));
+  return steps.filter(
+    ({ index, position = index, isCleanUp }) =>
+      !isCleanUp && clientFailureActions.has(plan.steps[position]?.action.kind ?? ''),
+  );
 }
 
 /** Returns the start time of the first step that injects a fault or makes a client fail, or 0 if there is none. */
@@ -133,7 +137,7 @@ export function findWriteOutages(
       continue;
     }
     // The records are in send order, so only the most recent outage can be extended.
-    if (last !== undefined && (sentMs <= last.toMs || (isFailing && last.isFailing))) {
+    if (last !== undefined && (sentMs <= last.toMs || last.isFailing)) {
       last.toMs = Math.max(last.toMs, endMs);
       last.isFailing = isFailing;
     } else spans.push({ fromMs: sentMs, toMs: endMs, isFailing, ends: [] });

@@ -89,7 +89,7 @@ export function findRunEpisodes(
       ...listProgramExits(evidence),
     ],
     electionRequestsMs: steps
-      .filter(({ index }) => plan.steps[index]?.action.kind === 'elect')
+      .filter(({ index, position = index, isCleanUp }) => !isCleanUp && plan.steps[position]?.action.kind === 'elect')
       .map(({ startMs }) => startMs),
     writes: collectWriteEvidence(evidence),
   });

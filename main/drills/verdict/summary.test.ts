@@ -30,19 +30,19 @@ const summary = (measures: Readonly<Record<string, number | null>>, ...expected:
 
 test('mentions records that consumers skipped or duplicated, even if the logs are complete', () => {
   expect(summary({ skipped: 98, 'skipped.mailer': 98, 'skipped.audit': 0 })).toBe(
-    'As expected: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; mailer: 98 never processed.',
+    'Loss not checked: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; mailer: 98 never processed.',
   );
   expect(
     summary({ 'copiesDuplicated.least': 1, 'copiesLost.most': 7, 'crashes.billing': 1, 'overtaken.x': null }),
   ).toBe(
-    'As expected: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; billing: 1 crash; most: 7 not copied; least: 1 extra copy.',
+    'Loss not checked: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; billing: 1 crash; most: 7 not copied; least: 1 extra copy.',
   );
 });
 
-test('the summary mentions reprocessed records only if the drill has an expectation for their count', () => {
+test('the summary says "As expected" only if the drill has an expectation', () => {
   const measures = { 'workedAgain.billing': 35 };
-  expect(summary(measures)).not.toContain('again');
-  expect(summary(measures, ['workedAgain.billing', 35])).toContain('; billing: 35 processed again.');
+  expect(summary(measures)).toMatch(/^No expectations: .*; billing: 35 processed again\.$/);
+  expect(summary(measures, ['workedAgain.billing', 35])).toMatch(/^As expected: /);
 });
 
 test('the summary starts with the actual and the expected value of each failed expectation', () => {

@@ -15,6 +15,7 @@ import {
 } from '../../wording/measure-words.ts';
 import { splitRunFailure } from '../../wording/verdict-headline.ts';
 import type { DrillMeasures } from './measures.ts';
+import { classifyPass, listHarms } from '../../wording/harms.ts';
 
 /** The summary names this many failed expectations and counts the rest. Every report lists them all below it. */
 const namedExpectationsMax = 2;
@@ -30,6 +31,7 @@ export function summarizeVerdict(
   incident: IncidentReport | null,
   measures: DrillMeasures,
   episodes: readonly Episode[] = [],
+  unresolvedMs: Readonly<Record<string, number>> = {},
 ): string {
   if (failure !== null) return `The run failed: ${splitRunFailure(failure).reason}.`;
   const pauseMs = measures['resultsUnavailableMs'] ?? 0;
@@ -38,16 +40,18 @@ export function summarizeVerdict(
   const isPauseNamed = named.some(
     ({ measure, actual }) => measure.startsWith('resultsUnavailableMs') && actual === pauseMs,
   );
-  const expectedMeasures = expectations.map(({ measure }) => measure);
+  const unresolved = listHarms({ measures, producers, unresolvedMs }).find(({ kind }) => kind === 'unresolved');
   // Report consumer failures in addition to the producers' record counts. Those counts do not reveal a record that was
   // stored but never processed.
   const counted = [
     countedText(producers, measures),
-    ...describeConsumerFailures(measures, expectedMeasures),
+    ...describeConsumerFailures(measures),
+    ...(unresolved === undefined ? [] : [`${unresolved.subject} ${unresolved.predicate}`]),
     ...(pauseMs === 0 || isPauseNamed ? [] : [describeLongestResultPause(pauseMs, episodes)]),
   ].join('; ');
   const outcome = incident === null ? null : describeIncidentOutcome(incident);
-  if (broken.length === 0) return `${outcome ?? 'As expected'}: ${counted}.`;
+  const pass = classifyPass({ measures, producers, expectations });
+  if (broken.length === 0) return `${outcome ?? (pass === 'Passed' ? 'As expected' : pass)}: ${counted}.`;
   const reasons = named.map(
     ({ measure, expected, actual }) =>
       `${formatMeasureLabel(measure)}: ${formatMeasureValue(measure, actual)}, expected ${expected}`,

@@ -5,6 +5,8 @@ import { planDrill } from '../plan-drill.ts';
 import { verdictText } from '../report/verdict-text.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { computeVerdict } from './verdict.ts';
+import { javaConsumerDefaults } from '../../clients/consumer-settings.ts';
+import { GroupObservations } from '../../clients/group-observations.ts';
 
 /** Returns the verdict of a run that has no real clients. `logs` are the partition logs at the end of the run. */
 function verdictWithoutClients(
@@ -73,7 +75,9 @@ test('readsUnavailableMs counts the time in which a partition was offline, altho
     at(1000, { kind: 'process.paused', brokerId: 1, pid: 1 }),
     at(11_200, { kind: 'process.resumed', brokerId: 1, pid: 1 }),
   ];
-  const groups = new Map([['billing', { plan: { topic: 'orders' }, gaps: [] }]]);
+  const plan = { name: 'billing', topic: 'orders', settings: javaConsumerDefaults };
+  const group = { plan, gaps: [], observations: new GroupObservations(), lag: () => 0 };
+  const groups = new Map([['billing', group]]);
   const { measures } = verdictWithoutClients('{ orders: {} }', [], { groups }, { events });
   expect(measures).toMatchObject({ offlineMs: 10_200, readsUnavailableMs: 10_200 });
 });

@@ -23,6 +23,9 @@ import { buildOffsetsByRecord, tallyRecordOutcomes } from './ledger.ts';
 import { findGuaranteeViolations } from './guarantees.ts';
 import { findOfflinePeriods, findRunEpisodes } from './run-episodes.ts';
 import { summarizeVerdict } from './summary.ts';
+import { listAssumptions } from './assumptions.ts';
+import { explainHarms } from './causes.ts';
+import { findUnresolvedOutages } from './unresolved.ts';
 
 const lostRecordsMax = 100;
 const gapsMax = 500;
@@ -46,7 +49,8 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     [...clients.producers].map(([name, producer]) => [name, findUnverifiedRecords(producer, evidence, stored)]),
   );
   const brokenMs = firstFaultAtMs(evidence);
-  const gaps = findClientOutages(evidence, brokenMs, findOfflinePeriods(evidence));
+  const offline = findOfflinePeriods(evidence);
+  const gaps = findClientOutages(evidence, brokenMs, offline);
   const episodes = findRunEpisodes(evidence, gaps, isRead ? { stored, unverified } : null);
   const lostRecords: LostRecord[] = [];
   const producers = [...clients.producers].map(([name, producer]) =>
@@ -72,7 +76,8 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   if (!plan.expectations.some(({ measure }) => measure === 'violations')) {
     expectations.push(checkExpectation('violations', 0, measures));
   }
-  const outcome = summarizeVerdict(failure, producers, expectations, incident, measures, episodes);
+  const unresolvedMs = findUnresolvedOutages(evidence, gaps, offline);
+  const outcome = summarizeVerdict(failure, producers, expectations, incident, measures, episodes, unresolvedMs);
   const summary = evidence.isSimulated === true ? `Simulated. ${outcome}` : outcome;
   if (incident !== null) expectations.push(...checkIncidentExpectations(incident, measures));
   const longestGaps = new Set(gaps.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs)).slice(0, gapsMax));
@@ -87,6 +92,9 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     failure,
     expectations,
     measures,
+    causes: explainHarms({ ...evidence, measures, gaps, episodes, lostRecords }),
+    unresolvedMs,
+    assumptions: listAssumptions(evidence, measures),
     producers,
     groups,
     episodes: episodes.slice(0, episodesMax),

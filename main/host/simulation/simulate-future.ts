@@ -10,7 +10,14 @@ import { simulateDrill } from './simulate-drill.ts';
 
 /** Throws if the file is invalid or cannot be simulated. Failures during the run are reported in the returned record. */
 export async function simulateFuture({ source, seed, branch: wanted }: SimulationRequest): Promise<Future> {
-  const branch = wanted === undefined ? null : branchDrill(source, wanted.steps, wanted.change);
+  const branch =
+    wanted === undefined
+      ? null
+      : branchDrill(
+          source,
+          wanted.steps.filter(({ isCleanUp }) => !isCleanUp),
+          wanted.change,
+        );
   let plan = planDrill(branch?.source ?? source, 'the drill');
   if (plan.incident !== null)
     throw new ClusterError('BAD_DRILL', `${plan.name} is an incident, which cannot be branched`);

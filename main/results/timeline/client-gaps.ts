@@ -160,7 +160,9 @@ function sampleReadGaps(name: string, samples: readonly DrillSample[]): readonly
   };
   for (const { atMs, groups } of samples) {
     const group = groups[name];
-    if (group !== undefined && group.consumedPerSecond === 0 && (group.lag ?? 0) > 0) sinceMs ??= atMs;
+    // A group that has not read anything yet is still starting.
+    if (group !== undefined && group.consumed > 0 && group.consumedPerSecond === 0 && (group.lag ?? 0) > 0)
+      sinceMs ??= atMs;
     else close(atMs, atMs);
   }
   close(null, samples.at(-1)?.atMs ?? 0);

@@ -24,9 +24,9 @@ export type FaultyNetworkOptions = {
   readonly isFromBroker: BrokerConnectionDetector;
   /**
    * Intercepts individual requests and responses on accepted connections, so that the user can hold one back and later
-   * release or drop it.
+   * release or drop it. A network that only opens connections needs none.
    */
-  readonly gate: MessageInterceptor;
+  readonly gate?: MessageInterceptor;
   /** The port of the controller listener, which never closes, because the node itself connects to it. */
   readonly controllerPort?: number | undefined;
 };
@@ -80,8 +80,10 @@ export class FaultyNetwork implements Network {
       if (peer === null) return null;
       return peer === 'clients' ? this.#clients : (this.#peers.get(peer) ?? null);
     };
-    const accept = (connection: Connection): void =>
-      onConnection(new InterceptingConnection(new FaultyConnection(clock, connection, selectLink), gate));
+    const accept = (connection: Connection): void => {
+      const faulty = new FaultyConnection(clock, connection, selectLink);
+      onConnection(gate === undefined ? faulty : new InterceptingConnection(faulty, gate));
+    };
     return options.port === controllerPort ? base.listen(options, accept) : this.#listenUnlessRefused(options, accept);
   }
 

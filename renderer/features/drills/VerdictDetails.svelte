@@ -6,21 +6,28 @@
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { findLongestElectionOutage, layOutElectionPhases } from '../../../main/results/timeline/election-phases.ts';
   import { describeEpisodes } from '../../../main/results/episodes/episode-words.ts';
-  import { describeShortenedTimeouts } from '../../../main/wording/measure-words.ts';
+  import { listCaveats } from '../../../main/wording/measure-words.ts';
   import { buildDrillSummaryStatistics } from '../../../main/wording/verdict-figures.ts';
   import { formatDuration } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tiles from '../../ui/Tiles.svelte';
+  import { describeHarms } from '../../../main/wording/harms.ts';
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 
   const episodes = $derived(describeEpisodes(verdict.episodes));
   const outage = $derived(findLongestElectionOutage(verdict));
-  const timeouts = $derived(describeShortenedTimeouts(verdict.shortTimeouts));
+  const harms = $derived(describeHarms(verdict));
+  const caveats = $derived(listCaveats(verdict).join(' '));
 </script>
 
 <section aria-label="Results">
   <Tiles label="Client results compared with the logs" tiles={buildDrillSummaryStatistics(verdict)} />
+  {#if harms.length > 0}
+    <ol aria-label="Harms and causes">
+      {#each harms as harm (harm)}<li class="episode">{harm}</li>{/each}
+    </ol>
+  {/if}
   {#if episodes.length > 0}
     <ol aria-label="Episodes">
       {#each episodes as { startMs, period, cluster, clients } (startMs)}
@@ -69,7 +76,7 @@
         </figure>
       {/if}
     </div>{/if}
-  {#if timeouts !== null}<p class="timeouts because">{timeouts}</p>{/if}
+  {#if caveats !== ''}<p class="timeouts because">{caveats}</p>{/if}
 </section>
 
 <style>

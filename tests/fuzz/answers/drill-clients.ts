@@ -17,6 +17,7 @@ import { isProgrammingError, pickRandom, type FuzzTarget } from '../fuzz-target.
 import { singleBrokerSettings } from './single-broker.ts';
 import { ResponseCorrupter, createResponseCorruptingNetwork } from './response-corrupter.ts';
 import { CrashAndStallMonitor } from './health-monitor.ts';
+import { resolveConsumerSettings } from '../../../main/clients/consumer-settings.ts';
 
 const clientNode = 50;
 const rounds = 3;
@@ -62,12 +63,11 @@ async function run(random: Random): Promise<number> {
     members: 2,
     protocol: 'classic',
     assignor: 'range',
-    sessionTimeoutMs: 3000,
+    settings: resolveConsumerSettings('laptop', { sessionTimeoutMs: 3000 }),
     workPerRecordMs: 0,
     isolation: 'read_committed',
     offsetReset: 'earliest',
     worksInBackground: false,
-    maxPollIntervalMs: null,
     deadLetters: null,
   };
   const copierPlan: CopierPlan = {

@@ -1,0 +1,62 @@
+// The schema of a drill file's `cluster` section.
+
+import * as v from 'valibot';
+import { brokerEngineSchema } from '../contract/broker-engine-schema.ts';
+import { portSchema } from '../contract/program-settings.ts';
+import { maxRackNameLength } from '../contract/workspace-views.ts';
+import { controllersMax } from '../core/nodes.ts';
+import { configsSchema, durationSchema, positiveIntegerSchema, scalarOrObjectSchema } from './drill-values.ts';
+import { advanced, field, withWords } from './form-words.ts';
+
+export const engine = withWords(brokerEngineSchema, { suggestions: ['apache-kafka', 'highwater'] });
+
+/** A rack's name. A number is accepted too, because racks are often numbered. */
+const rackName = v.union([v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(maxRackNameLength)), v.number()]);
+
+const rackList = v.pipe(
+  v.array(withWords(rackName, { kind: 'text', suggestions: [...'abcdefghi'] })),
+  v.minLength(1, 'the list needs at least one rack'),
+);
+
+export const clusterSchema = v.strictObject({
+  brokers: field('Brokers', v.optional(v.pipe(positiveIntegerSchema, v.maxValue(9)), 3)),
+  /** The number of dedicated controllers. With 0, the brokers are also the controllers. */
+  controllers: field(
+    'Dedicated controllers',
+    v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(controllersMax))),
+    { fallback: '0' },
+  ),
+  /** The racks, or availability zones, which are assigned to the brokers in turn. */
+  racks: field('Racks', v.optional(rackList), { valueLabel: 'Rack', hint: 'assigned to the brokers in turn' }),
+  /** The racks of the dedicated controllers, which fail with them. `spread` takes the brokers' racks in turn. */
+  controllerRacks: advanced(
+    'Racks of the controllers',
+    v.optional(
+      scalarOrObjectSchema(
+        field('Like the brokers', v.picklist(['spread'])),
+        field('Listed', rackList, { valueLabel: 'Rack' }),
+      ),
+    ),
+    { fallback: 'none' },
+  ),
+  linkDelay: advanced('Delay between nodes', v.optional(durationSchema, 0)),
+  /** `closing` is the default only because files without this key have always run that way. */
+  deadHosts: advanced('Connections after a power loss', v.optional(v.picklist(['closing', 'silent']), 'closing'), {
+    optionLabels: { closing: 'Close at once', silent: 'Go silent' },
+  }),
+  profile: advanced('Timeouts', v.optional(v.picklist(['laptop', 'kafka']), 'laptop'), {
+    optionLabels: { laptop: 'Short', kafka: 'Kafka’s defaults' },
+  }),
+  engine: advanced('Engine', v.optional(engine)),
+  configs: advanced('Broker configs', v.optional(configsSchema, {})),
+  /**
+   * Whether the drill needs a schema registry. It always does if the file defines `registrars`. If the current
+   * cluster has no registry that the drill can use, the drill runs on a temporary cluster.
+   */
+  schemaRegistry: advanced('Schema registry', v.optional(v.boolean(), false)),
+  /**
+   * The port of the first broker. Set it if a program has a hard-coded bootstrap address. A drill that sets it
+   * always runs on a temporary cluster.
+   */
+  port: advanced('Port of the first broker', v.optional(portSchema)),
+});

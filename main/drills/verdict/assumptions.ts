@@ -1,0 +1,103 @@
+// States what a result takes for granted, wherever production could give another answer: the kind of client, a gentle
+// default of the drill file, or a limit of the recording.
+
+import { consumerPropertyNames, javaConsumerDefaults } from '../../clients/consumer-settings.ts';
+import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../../core/format.ts';
+import { deltasMax, eventsMax } from '../cluster-recording.ts';
+import { marksMax } from '../drill-clients.ts';
+import type { DrillAction } from '../drill-plan.ts';
+import type { DrillVerdictInput } from './evidence.ts';
+import type { DrillMeasures } from './measures.ts';
+
+export function listAssumptions(evidence: DrillVerdictInput, measures: DrillMeasures): string[] {
+  const sentences = [
+    ...describeClients(evidence, measures),
+    ...describeScenery(evidence, measures),
+    ...describeLimits(evidence),
+  ];
+  return [...new Set(sentences.filter((sentence) => sentence !== false))];
+}
+
+function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMeasures): (string | false)[] {
+  const addsPartitions = plan.steps.some(({ action }) => action.kind === 'addPartitions');
+  const shortened = [...clients.groups].flatMap(
+    ([
+      name,
+      {
+        plan: { settings },
+        observations,
+      },
+    ]) => {
+      const hasTimedOut = observations.incidents.some(({ kind }) => kind === 'fetchTimeout');
+      const hasCrashed = plan.steps.some(({ action }) => action.kind === 'crashMember' && action.group === name);
+      const relevant = [
+        (hasCrashed || (measures[`deliveredAgain.${name}`] ?? 0) > 0) && 'autoCommitIntervalMs',
+        hasTimedOut && 'requestTimeoutMs',
+        addsPartitions && 'metadataMaxAgeMs',
+      ] as const;
+      return relevant.flatMap((key) =>
+        key !== false && settings[key] < javaConsumerDefaults[key]
+          ? `${consumerPropertyNames[key]} is ${formatPeriod(settings[key])} instead of ${formatPeriod(javaConsumerDefaults[key])}`
+          : [],
+      );
+    },
+  );
+  return [
+    plan.producers.length + plan.groups.length > 0 &&
+      'The drill’s producers and consumers behave like Kafka’s Java client.',
+    shortened.length > 0 && `For its consumers, ${formatList([...new Set(shortened)])}.`,
+    plan.steps.some(
+      ({ action }) => action.kind === 'recreateTopic' && plan.groups.some(({ topic }) => topic === action.topic),
+    ) &&
+      'A Java consumer that keeps running while its topic is recreated may take it for a truncated log and skip records, depending on timing.',
+    addsPartitions &&
+      'A client notices new partitions at its next metadata refresh, by default within 5 minutes. A group with auto.offset.reset=latest skips their first records if a producer notices them earlier.',
+  ];
+}
+
+function describeScenery({ plan }: DrillVerdictInput, measures: DrillMeasures): (string | false)[] {
+  const hasStep = (matches: (action: DrillAction) => boolean) => plan.steps.some(({ action }) => matches(action));
+  const losesPower = hasStep((action) => action.kind === 'broker' && action.verb === 'powerLoss');
+  const losesRack = hasStep((action) =>
+    (action.kind === 'broker' ? action.targets : action.kind === 'fault' ? [action.of] : []).some(
+      ({ kind }) => kind === 'rack',
+    ),
+  );
+  const wasSpared =
+    (measures['elections'] ?? 0) > 0 &&
+    plan.producers.some(({ name, settings }) => settings.acks !== 'all' && measures[`lost.${name}`] === 0);
+  return [
+    losesPower &&
+      plan.deadHosts !== 'silent' &&
+      'The power loss closed all connections. A dead host closes none, so clients wait for request.timeout.ms; set cluster.deadHosts to silent for that.',
+    losesPower &&
+      plan.deadHosts === 'silent' &&
+      plan.programs.length > 0 &&
+      'The power loss closed the connections of your program, which a dead host would not. Use freeze to leave them open.',
+    losesRack &&
+      (plan.controllers ?? 0) > 0 &&
+      plan.controllerRacks === undefined &&
+      'The controllers are in no rack, so they survive the loss of any. Set cluster.controllerRacks to place them.',
+    wasSpared &&
+      (plan.linkDelayMs
+        ? 'Without acks=all, any change of leader can lose records, although a run may lose none by chance.'
+        : 'The links have no delay, which hides losses without acks=all when a leader changes. Set cluster.linkDelay, for example to 2ms.'),
+  ];
+}
+
+function describeLimits({ deltas, isJournalComplete, clients, failure }: DrillVerdictInput): (string | false)[] {
+  return [
+    ...[...clients.groups].map(
+      ([name, group]) =>
+        failure === null &&
+        group.lag() > 0 &&
+        `Group “${name}” was still ${plural(group.lag(), 'record')} behind when the run stopped waiting for it, and its counts leave them out.`,
+    ),
+    deltas.length >= deltasMax &&
+      `The replay ends after ${formatDuration(deltas.at(-1)?.atMs ?? 0)}, at the limit of ${formatCount(deltasMax)} updates of the cluster.`,
+    isJournalComplete === false &&
+      `The run reached the limit of ${formatCount(eventsMax)} events, so its elections and offline times are unknown.`,
+    clients.marks.length >= marksMax &&
+      `The timeline has only the first ${formatCount(marksMax)} events of the clients.`,
+  ];
+}

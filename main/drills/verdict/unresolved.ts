@@ -1,0 +1,36 @@
+// Finds the outages that were still in progress after a drill's last step. Their end shows only when the drill cleaned
+// up or stopped its clients, so it must not read as Kafka's recovery.
+
+import type { ClientOutage } from '../../contract/drill-views.ts';
+import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
+import type { DrillVerdictInput } from './evidence.ts';
+import type { PartitionPeriod } from './outages.ts';
+
+/** Returns how long each had lasted by then, by the name of its measure. */
+export function findUnresolvedOutages(
+  { steps, stepsEndMs, clients, originMs }: DrillVerdictInput,
+  gaps: readonly ClientOutage[],
+  offline: readonly PartitionPeriod[],
+): Record<string, number> {
+  const found: Record<string, number> = {};
+  if (stepsEndMs === undefined) return found;
+  // Without a clean-up, a client that recovers a moment later has done so by itself.
+  const recoveredByMs = steps.at(-1)?.isCleanUp ? Math.floor(stepsEndMs) : stepsEndMs + aftermathMs;
+  const add = (measure: string, fromMs: number, toMs: number): void => {
+    if (toMs >= recoveredByMs && stepsEndMs - fromMs >= pauseMsMin)
+      found[measure] = Math.max(found[measure] ?? 0, Math.round(stepsEndMs - fromMs));
+  };
+  for (const { fromMs, toMs } of offline) add('offlineMs', fromMs, toMs);
+  for (const { client, kind, fromMs, toMs } of gaps) add(`${kind}UnavailableMs.${client}`, fromMs, toMs);
+  for (const [name, { sentRecords }] of clients.producers) {
+    // Rejections end when the producer stops sending.
+    const last = sentRecords.at(-1);
+    if (last?.outcome !== 'failed' || last.sentMs - originMs < stepsEndMs - aftermathMs) continue;
+    const gap = gaps.findLast(({ client, partition }) => client === name && partition.endsWith(`-${last.partition}`));
+    if (gap !== undefined) add(`writesUnavailableMs.${name}`, gap.fromMs, Infinity);
+  }
+  for (const [name, { observations }] of clients.groups)
+    for (const { fromMs, toMs } of observations.coordinatorWaits)
+      add(`commitsUnavailableMs.${name}`, fromMs - originMs, toMs - originMs);
+  return found;
+}
