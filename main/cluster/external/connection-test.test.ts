@@ -239,3 +239,11 @@ test('the search for a local Kafka lists a cluster once, and skips the ports tha
     { bootstrap: `127.0.0.1:${first}`, clusterId: 'foreign', brokerCount: 1 },
   ]);
 });
+
+test('the search for a local Kafka prefers the listener that advertises its own loopback address', async () => {
+  const internal = await startFakeBroker(({ port }) => [{ host: 'kafka', port }]);
+  const remapped = await startFakeBroker(() => [{ host: 'localhost', port: internal }]);
+  const published = await startFakeBroker(({ port }) => [{ host: 'localhost', port }]);
+  for (const ports of [[internal], [internal, remapped], [internal, remapped, published]])
+    expect(await findLocalKafka(runtime, ports)).toMatchObject([{ bootstrap: `127.0.0.1:${ports.at(-1)}` }]);
+});

@@ -4,6 +4,7 @@ import type { FoundCluster } from '../../contract/connection-views.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { NodeConnections } from '../../wire/net/node-connections.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
+import { isLoopback } from './advertised.ts';
 
 const host = '127.0.0.1';
 const timeoutMs = 2000;
@@ -25,9 +26,27 @@ export async function findLocalKafka(runtime: Runtime, ports: readonly number[])
   const found = responses.flatMap((response, index) => {
     if (response.status === 'rejected') return [];
     const { clusterId, brokers } = response.value;
-    return [{ bootstrap: `${host}:${ports[index]}`, clusterId, brokerCount: brokers.length }];
+    return [{ port: ports[index], clusterId, brokers }];
   });
-  return found.filter(
-    ({ clusterId }, index) => !clusterId || found.findIndex((each) => each.clusterId === clusterId) === index,
-  );
+  return found
+    .toSorted((left, right) => rateListener(right) - rateListener(left))
+    .filter(
+      ({ clusterId }, index, all) => !clusterId || all.findIndex((each) => each.clusterId === clusterId) === index,
+    )
+    .map(({ port, clusterId, brokers }) => ({ bootstrap: `${host}:${port}`, clusterId, brokerCount: brokers.length }));
+}
+
+type Listener = {
+  readonly port: number | undefined;
+  readonly brokers: readonly { readonly host: string; readonly port: number }[];
+};
+
+/**
+ * Rates how likely a listener's advertised addresses are to work from this machine. A container often publishes its
+ * internal listener too, which advertises a name such as `kafka`, or a port that Docker maps to another number.
+ */
+function rateListener({ port, brokers }: Listener): number {
+  const local = brokers.filter((broker) => isLoopback(broker.host));
+  if (local.length === 0) return 0;
+  return local.some((broker) => broker.port === port) ? 2 : 1;
 }
