@@ -22,6 +22,14 @@ import { WorkspacesState } from './state/workspaces.svelte.ts';
  */
 const preferencesWaitMs = 300;
 
+// Without a system locale, WebKit reports the language "C". uPlot passes it to Intl while it loads, which would throw
+// and break every screen that shares its chunk.
+try {
+  Intl.getCanonicalLocales(navigator.language);
+} catch {
+  Object.defineProperty(navigator, 'language', { value: 'en-US' });
+}
+
 const target = document.getElementById('app');
 if (!target) throw new Error('index.html has no #app');
 

@@ -30,6 +30,7 @@ export const campaigns = {
     file: 'tests/simulated-drills/run-branches.ts',
     summary: 'simulated branches of drills against real brokers',
   },
+  browsers: { file: 'tests/campaigns/browsers/run.ts', summary: 'the app in WebKit and Firefox' },
   check: { file: 'tests/campaigns/check/run.ts', summary: 'outage predictions and rehearsals against Apache Kafka' },
   'client-bugs': {
     file: 'tests/campaigns/probe/run-client-bugs.ts',

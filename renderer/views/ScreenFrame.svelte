@@ -50,6 +50,11 @@
         for (const endpoint of constants) void cluster.responses.request(endpoint, {}).catch(() => undefined);
       }
     };
+    // Safari has no idle callbacks.
+    if (typeof requestIdleCallback !== 'function') {
+      const timer = setTimeout(fetchAll, 200);
+      return () => clearTimeout(timer);
+    }
     // Set a timeout, because a busy machine may never become idle.
     const idleCallbackId = requestIdleCallback(fetchAll, { timeout: 2_000 });
     return () => cancelIdleCallback(idleCallbackId);
