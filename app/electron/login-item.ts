@@ -1,12 +1,17 @@
 // Starts the installed app when the user logs in. The system keeps this setting, so that its own controls agree with
 // the app's menu. Electron does not support it on Linux, where desktops read a file in the autostart directory.
 
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { app } from 'electron';
+import { isAutostartEnabled, loginArgument, moveAutostartProgram, writeAutostartEntry } from './autostart-entry.ts';
 
-const loginArgument = '--at-login';
+/** Electron parses this path as a command line, so it needs quotes if it has a space. macOS ignores it. */
+const windowsPath = `"${process.execPath}"`;
+
+/** An AppImage runs from a temporary mount, so the entry names the image. */
+const findProgram = (): string => process.env['APPIMAGE'] ?? process.execPath;
 
 const findAutostartFile = (): string =>
   join(process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'autostart', 'highwater.desktop');
@@ -18,20 +23,28 @@ export function wasStartedAtLogin(args: readonly string[]): boolean {
 }
 
 export function startsAtLogin(): boolean {
-  if (process.platform === 'linux') return existsSync(findAutostartFile());
-  return app.getLoginItemSettings({ args: [loginArgument] }).openAtLogin;
+  if (process.platform === 'linux') return isAutostartEnabled(findAutostartFile(), findProgram());
+  if (process.platform !== 'win32') return app.getLoginItemSettings().openAtLogin;
+  // `openAtLogin` stays true after Task Manager disables the item.
+  return app.getLoginItemSettings({ path: windowsPath }).executableWillLaunchAtLogin;
 }
 
+/** Throws if the system does not accept the setting. */
 export function setStartsAtLogin(openAtLogin: boolean): void {
-  if (process.platform !== 'linux') return app.setLoginItemSettings({ openAtLogin, args: [loginArgument] });
-  const file = findAutostartFile();
-  if (!openAtLogin) return rmSync(file, { force: true });
-  // An AppImage runs from a temporary mount, so the entry names the image. The Desktop Entry Specification escapes a
-  // quoted argument first, and then the backslashes of the whole value.
-  const program = (process.env['APPIMAGE'] ?? process.execPath)
-    .replaceAll(/["`$\\]/g, String.raw`\$&`)
-    .replaceAll('\\', String.raw`\\`)
-    .replaceAll('%', '%%');
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `[Desktop Entry]\nType=Application\nName=Highwater\nExec="${program}" ${loginArgument}\n`);
+  if (process.platform !== 'linux') app.setLoginItemSettings({ openAtLogin, path: windowsPath, args: [loginArgument] });
+  else if (openAtLogin) writeAutostartEntry(findAutostartFile(), findProgram());
+  else rmSync(findAutostartFile(), { force: true });
+  if (process.platform !== 'darwin' || !openAtLogin) return;
+  const { status } = app.getLoginItemSettings();
+  const settings = 'System Settings, under General > Login Items';
+  if (status === 'requires-approval') throw new Error(`macOS needs your approval. Allow Highwater in ${settings}.`);
+  if (status !== 'enabled')
+    throw new Error(
+      `macOS did not register Highwater, possibly because this build is not notarized. Add it in ${settings}.`,
+    );
+}
+
+/** An update deletes an AppImage whose name contains the version, and writes the new one to `path`. */
+export function followRenamedAppImage(path: string): void {
+  moveAutostartProgram(findAutostartFile(), findProgram(), path);
 }

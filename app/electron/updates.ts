@@ -10,6 +10,7 @@ import { app, dialog } from 'electron';
 import type { AppUpdater } from 'electron-updater';
 import { errorMessage } from '../../main/core/error-message.ts';
 import { canInstallUpdates, findDownloadPageUrl } from './installation.ts';
+import { followRenamedAppImage } from './login-item.ts';
 
 /** The content of a notification. `url` is the web page to open when it is clicked. */
 export type UpdateNotice = { readonly title: string; readonly body: string; readonly url: string | null };
@@ -85,5 +86,7 @@ async function loadUpdater(): Promise<AppUpdater> {
   autoUpdater.autoDownload = canInstall;
   autoUpdater.autoInstallOnAppQuit = canInstall;
   autoUpdater.logger = null;
+  // Every check gets the same updater, so replace the listener of the previous check.
+  autoUpdater.removeAllListeners('appimage-filename-updated').on('appimage-filename-updated', followRenamedAppImage);
   return autoUpdater;
 }

@@ -9,6 +9,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
+import { writeAutostartEntry } from '../../app/electron/autostart-entry.ts';
 import { isAlive, createTemporaryDirectory } from '../support/cluster.ts';
 import { launchOnElectronDouble, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { readFirstBrokerPid } from '../support/desktop-app.ts';
@@ -112,7 +113,9 @@ async function startInstalled(
 }
 
 test('an installed app downloads an update, notifies the user, and installs the update on exit', async () => {
-  const appImage = join(temporary.path, 'Highwater.AppImage');
+  const appImage = join(temporary.path, 'Highwater-0.1.0.AppImage');
+  const autostart = join(temporary.path, 'autostart', 'highwater.desktop');
+  writeAutostartEntry(autostart, appImage);
   const ran = join(temporary.path, 'ran');
   writeFileSync(appImage, 'the old version');
   const newer = `#!/bin/sh\necho installed > '${ran}'\n`;
@@ -125,7 +128,7 @@ test('an installed app downloads an update, notifies the user, and installs the 
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   try {
-    const shell = await startInstalled('updated', server, { APPIMAGE: appImage });
+    const shell = await startInstalled('updated', server, { APPIMAGE: appImage, XDG_CONFIG_HOME: temporary.path });
     await expect
       .poll(() => shell.evaluate(({ double }) => double.notifications.map(({ title, body }) => `${title}. ${body}`)))
       .toEqual(['Highwater 9.0.0 is ready. It will be installed when you quit.']);
@@ -133,6 +136,7 @@ test('an installed app downloads an update, notifies the user, and installs the 
     shell.process.kill('SIGTERM');
     expect(await shell.exited).toBe(0);
     expect(readFileSync(ran, 'utf8')).toBe('installed\n');
+    expect(readFileSync(autostart, 'utf8')).toContain('Highwater-9.0.0.AppImage" --at-login');
   } finally {
     server.close();
   }
