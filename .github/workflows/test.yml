@@ -15,25 +15,32 @@ concurrency:
 
 jobs:
   all:
-    name: Tests on ${{ matrix.system }} with Node.js ${{ matrix.node }}
+    name: ${{ matrix.stages }} on ${{ matrix.host.system }} with Node.js ${{ matrix.host.node }}
     strategy:
       fail-fast: false
       matrix:
-        include:
+        host:
           - { system: ubuntu-24.04, node: '24' }
           - { system: ubuntu-24.04, node: '20' }
           - { system: ubuntu-24.04, node: '26' }
           - { system: macos-15, node: '24' }
           - { system: windows-2025, node: '24' }
-    runs-on: ${{ matrix.system }}
+        # Together with the build, these are all the stages of `npm run test:all`.
+        stages:
+          - format types renderer-types lint imports unused unit renderer
+          - simulation
+          - package processes
+          - pages
+    runs-on: ${{ matrix.host.system }}
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
-        with: { node-version: '${{ matrix.node }}', cache: npm }
+        with: { node-version: '${{ matrix.host.node }}', cache: npm }
       - run: npm ci
       - run: npx playwright install --with-deps chromium
-      - run: npm run test:all
+      - run: npm test -- build ${{ matrix.stages }}
+        shell: bash
 
   systems:
     name: Platform checks on ${{ matrix.system }}
