@@ -10,6 +10,7 @@ directories:
 # are devDependencies, so they are not copied again.
 files:
   - dist/electron/**/*
+  # The command that version 0.6 installed runs these files.
   - dist/cli/**/*
   - dist/broker/**/*
   - dist/drills/**/*
@@ -71,6 +72,10 @@ toolsets:
   appimage: 1.0.3
 linux:
   target: [AppImage, deb]
+  # On each platform, Install Command Line Tool copies this single executable.
+  extraResources:
+    - from: ${env.HIGHWATER_EXECUTABLES}/highwater-linux-${arch}
+      to: command/highwater
   syncDesktopName: true
   category: Development
   synopsis: A Kafka-compatible cluster that you can watch fail and recover
@@ -78,6 +83,9 @@ linux:
 mac:
   # The updater needs the zip archive.
   target: [dmg, zip]
+  extraResources:
+    - from: ${env.HIGHWATER_EXECUTABLES}/highwater-darwin-${arch}
+      to: command/highwater
   category: public.app-category.developer-tools
   # Since macOS 15, an app without this text may be denied the local network without a prompt.
   extendInfo:
@@ -87,6 +95,9 @@ mac:
     - { ext: [yaml, yml], name: Drill, role: Editor, rank: Alternate }
 win:
   target: [nsis]
+  extraResources:
+    - from: ${env.HIGHWATER_EXECUTABLES}/highwater-win32-${arch}.exe
+      to: command/highwater.exe
 nsis:
   # Uninstalling keeps clusters and settings. Users delete those in the app.
   deleteAppDataOnUninstall: false

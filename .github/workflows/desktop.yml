@@ -72,6 +72,7 @@ jobs:
         run: |
           sudo apt-get install -y ./release/*.deb
           echo "HIGHWATER_INSTALLED_APP=/opt/Highwater/highwater" >> "$GITHUB_ENV"
+          echo "HIGHWATER_TESTED_COMMAND=/opt/Highwater/resources/command/highwater" >> "$GITHUB_ENV"
       - name: Install from the disk image
         if: ${{ !cancelled() && steps.installer.outcome == 'success' && runner.os == 'macOS' }}
         run: |
@@ -79,17 +80,22 @@ jobs:
           ditto "$RUNNER_TEMP/image/Highwater.app" /Applications/Highwater.app
           hdiutil detach "$RUNNER_TEMP/image"
           echo "HIGHWATER_INSTALLED_APP=/Applications/Highwater.app/Contents/MacOS/Highwater" >> "$GITHUB_ENV"
+          echo "HIGHWATER_TESTED_COMMAND=/Applications/Highwater.app/Contents/Resources/command/highwater" >> "$GITHUB_ENV"
       - name: Run the Windows installer
         if: ${{ !cancelled() && steps.installer.outcome == 'success' && runner.os == 'Windows' }}
         shell: pwsh
         run: |
           $folder = Join-Path $env:RUNNER_TEMP 'Highwater'
-          $setup = Start-Process (Get-Item release/Highwater-*.exe).FullName -ArgumentList '/S', "/D=$folder" -Wait -PassThru
+          $setup = Start-Process (Get-Item release/Highwater-*-win-*.exe).FullName -ArgumentList '/S', "/D=$folder" -Wait -PassThru
           if ($setup.ExitCode -ne 0) { throw "The installer exited with code $($setup.ExitCode)" }
           "HIGHWATER_INSTALLED_APP=$folder\Highwater.exe" >> $env:GITHUB_ENV
+          "HIGHWATER_TESTED_COMMAND=$folder\resources\command\highwater.exe" >> $env:GITHUB_ENV
       - name: Start the installed app
         if: ${{ !cancelled() && env.HIGHWATER_INSTALLED_APP != '' }}
         run: npx playwright test --project=electron electron-installed.spec.ts --output=test-results/installed
+      - name: Run the tests of highwater run on the installed app's command
+        if: ${{ !cancelled() && env.HIGHWATER_TESTED_COMMAND != '' }}
+        run: npx vitest run --project processes tests/processes/run.test.ts
       - name: Start the AppImage without libfuse2
         if: ${{ !cancelled() && steps.installer.outcome == 'success' && runner.os == 'Linux' }}
         run: |

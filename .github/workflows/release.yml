@@ -56,7 +56,7 @@ jobs:
 
   build:
     name: Packages for ${{ matrix.name }}
-    needs: notes
+    needs: binary
     strategy:
       fail-fast: false
       matrix:
@@ -71,10 +71,17 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: 24, cache: npm }
       - run: npm ci
+      # The app carries the single executable of its system and processor as its command line tool.
+      - uses: actions/download-artifact@v7
+        with: { pattern: packages-binary-*, path: release/executables, merge-multiple: true }
+      - name: Restore the permissions that artifacts lose
+        shell: bash
+        run: chmod +x release/executables/*
       - name: npm run package
         shell: bash
         run: npm run package -- ${{ matrix.options }}
         env:
+          HIGHWATER_EXECUTABLES: release/executables
           # macOS: a "Developer ID Application" certificate, and credentials for notarization.
           CSC_LINK: ${{ matrix.name == 'mac' && secrets.MAC_CERTIFICATE || '' }}
           CSC_KEY_PASSWORD: ${{ matrix.name == 'mac' && secrets.MAC_CERTIFICATE_PASSWORD || '' }}

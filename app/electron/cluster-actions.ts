@@ -50,7 +50,8 @@ export function createClusterMenuActions(
       if (workspace === null) return showClusterNotFound();
       const { name, settings, figures } = workspace;
       const address = figures?.bootstrap ?? (settings.kind === 'external' ? settings.bootstrap : lastBootstrap);
-      if (address === null) dialog.showErrorBox(`${name} is not running`, 'Start it to copy its address.');
+      if (address === null)
+        void showMessage({ type: 'error', message: `${name} is not running`, detail: 'Start it to copy its address.' });
       else void clipboard.writeText(address);
     },
     openDataDirectory: () => open('.'),
@@ -72,5 +73,9 @@ async function confirmStop(workspace: WorkspaceView): Promise<boolean> {
 }
 
 function showClusterNotFound(): void {
-  dialog.showErrorBox('This cluster can’t be found', 'Select another one on the Clusters screen.');
+  void showMessage({
+    type: 'error',
+    message: 'This cluster can’t be found',
+    detail: 'Select another one on the Clusters screen.',
+  });
 }

@@ -32,6 +32,12 @@ describe.skipIf(process.platform === 'win32')('readLoginShellEnvironment', () =>
     expect(Object.keys(variables).filter((name) => /^(ELECTRON|HIGHWATER|PWD)/.test(name))).toEqual([]);
   });
 
+  test('returns the variables of Node.js without applying them to the app’s executable', async () => {
+    const variables = await readWithProfile('export NODE_OPTIONS="--require ./only-in-my-project.js"');
+    expect(variables['NODE_OPTIONS']).toBe('--require ./only-in-my-project.js');
+    expect(variables).not.toHaveProperty('NODE_EXTRA_CA_CERTS');
+  });
+
   test('succeeds although a background process keeps the output open, and leaves that process running', async () => {
     const variables = await readWithProfile('sleep 600 & echo $! > "$HOME/pid"; export AGENT=started');
     expect(process.kill(savedPid(), 'SIGKILL')).toBe(true);

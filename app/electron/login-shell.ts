@@ -13,6 +13,10 @@ import { spawnCommand } from '../../main/runtime/node/spawn-command.ts';
 const defaultTimeoutMs = 10_000;
 const outputCharactersMax = 4_000_000;
 
+/** The packaged app removes these variables from its own environment, so the shell passes them under other names. */
+const removedVariables = ['NODE_OPTIONS', 'NODE_EXTRA_CA_CERTS'];
+const savedVariables = removedVariables.map((name) => `HIGHWATER_ENV_${name}="$${name}" ${name}=`).join(' ');
+
 /**
  * The command that prints the environment by running this executable as plain Node. It uses /bin/sh and takes its
  * arguments from variables, so that the quoting is valid in any login shell.
@@ -20,7 +24,7 @@ const outputCharactersMax = 4_000_000;
  * ELECTRON_RUN_AS_NODE is set only for this command. Setting it for the whole shell would affect any program launched
  * from .zshrc.
  */
-const printCommand = `/bin/sh -c 'ELECTRON_RUN_AS_NODE=1 exec "$HIGHWATER_ENV_EXECUTABLE" -p "$HIGHWATER_ENV_SCRIPT"'`;
+const printCommand = `/bin/sh -c '${savedVariables} ELECTRON_RUN_AS_NODE=1 exec "$HIGHWATER_ENV_EXECUTABLE" -p "$HIGHWATER_ENV_SCRIPT"'`;
 
 /** Variables that describe the temporary shell or the desktop session, not the user's configuration. */
 const ignoredVariables = /^(HIGHWATER_ENV_\w+|ELECTRON_RUN_AS_NODE|XDG_RUNTIME_DIR|PWD|OLDPWD|SHLVL|_)$/;
@@ -46,7 +50,11 @@ export async function readLoginShellEnvironment(
   const shell = env['SHELL'] || userInfo().shell || '/bin/sh';
   const json = await printEnvironment(shell, env, timeoutMs);
   const variables = v.parse(environmentSchema, JSON.parse(json));
-  return Object.fromEntries(Object.entries(variables).filter(([name]) => !ignoredVariables.test(name)));
+  const kept = Object.entries(variables).filter(
+    ([name]) => !ignoredVariables.test(name) && !removedVariables.includes(name),
+  );
+  const restored = removedVariables.map((name) => [name, variables[`HIGHWATER_ENV_${name}`] ?? ''] as const);
+  return Object.fromEntries([...kept, ...restored.filter(([, value]) => value !== '')]);
 }
 
 function shellFlags(shell: string): string[] {

@@ -18,7 +18,7 @@ import { wasStartedAtLogin } from './login-item.ts';
 import { prepareAppWithPortPrompt } from './port-prompt.ts';
 import { confirmProjectStart, ProjectStartDeclined } from './project-prompt.ts';
 import { DesktopIntegration } from './shell.ts';
-import { parseStartOptions } from './start-options.ts';
+import { commandRefusal, isMeantForCommand, parseStartOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
 
 const distDir = join(__dirname, '..');
@@ -30,6 +30,11 @@ const appId = 'io.highwater.app';
 type StartFailure = { readonly message: string; readonly detail: string };
 
 async function start(): Promise<void> {
+  const args = process.argv.slice(app.isPackaged ? 1 : 2);
+  if (isMeantForCommand(args)) {
+    console.error(commandRefusal);
+    return app.exit(2);
+  }
   silenceLibraryWarnings();
   app.setName('Highwater');
   // Respect an explicit --no-sandbox, which is required to run as root, for example in a container.
@@ -56,7 +61,6 @@ async function start(): Promise<void> {
   if (process.platform === 'win32') app.setAppUserModelId(appId);
   const localData = prepareLocalDataDir();
   if (app.isPackaged) app.setAsDefaultProtocolClient(deepLinkScheme);
-  const args = process.argv.slice(app.isPackaged ? 1 : 2);
   const options = await parseStartOptions(args, join(localData, 'clusters', 'default'), confirmProjectStart);
   const isRootEphemeral = options.engine.ephemeral === true;
   const root = isRootEphemeral
@@ -80,7 +84,7 @@ async function start(): Promise<void> {
   const waitForEnvironment = loadUserEnvironment();
   const api = withUserEnvironment(workspaces, waitForEnvironment);
   serveApiOverIpc(api, isAppUrl);
-  shell = new DesktopIntegration({ engine, workspaces, api, waitForEnvironment, distDir });
+  shell = new DesktopIntegration({ engine, workspaces, api, waitForEnvironment, distDir, localDataDir: localData });
   for (const open of pendingOpens) open(shell);
   const staysInTray = wasStartedAtLogin(args);
   const lacksWindow = (): boolean => !staysInTray && BrowserWindow.getAllWindows().length === 0;

@@ -7,6 +7,7 @@
 
 import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
 import type { DesktopSettings } from './shell-settings.ts';
+import { showMessage } from './show-message.ts';
 
 export type QuitGuardOptions = {
   readonly settings: DesktopSettings;
@@ -17,8 +18,6 @@ export type QuitGuardOptions = {
   /** Called when the user chooses to keep the app running in the tray. */
   onKeepRunning(): void;
   onCancelled(): void;
-  /** Brings a window to the front, and opens one if there is none. */
-  showWindow(): void;
 };
 
 const choices = ['Stop brokers and quit', 'Keep running in the tray', 'Cancel'] as const;
@@ -55,11 +54,7 @@ export class QuitGuard {
     if (settings.quit === 'stop' || brokersUp() === 0) return this.#stop();
     this.#phase = 'asking';
     const box = buildQuitDialog(brokersUp());
-    // On macOS, a dialog without a parent blocks the main process, and with it any watch or drill.
-    const parent = BrowserWindow.getFocusedWindow() ?? (process.platform === 'darwin' ? this.#showParent() : null);
-    const { response, checkboxChecked } = await (parent === null
-      ? dialog.showMessageBox(box)
-      : dialog.showMessageBox(parent, box));
+    const { response, checkboxChecked } = await showMessage(box);
     // A signal may have started the shutdown while the dialog was open.
     if (this.#phase !== 'asking') return;
     this.#phase = 'running';
@@ -75,14 +70,6 @@ export class QuitGuard {
       return this.#options.onKeepRunning();
     }
     this.#options.onCancelled();
-  }
-
-  #showParent(): BrowserWindow | null {
-    this.#options.showWindow();
-    const window = BrowserWindow.getFocusedWindow() ?? BrowserWindow.getAllWindows()[0] ?? null;
-    // A new window stays hidden until its page has rendered, and a hidden window cannot show a dialog.
-    window?.show();
-    return window;
   }
 
   async #stop({ isAttended } = { isAttended: true }): Promise<void> {

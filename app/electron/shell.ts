@@ -16,6 +16,7 @@ import { drillFileCharactersMax, isDrillFile } from '../../main/contract/drill-s
 import { isProjectFile } from '../../main/contract/project-source.ts';
 import type { WorkspaceManager } from '../../main/host/workspaces/workspace-manager.ts';
 import { lastRoutePreferenceName, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
+import { quotePath } from '../cli/output/quote-path.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
 import { clusterStatusOf, countRunningBrokers, formatClusterStatus } from './cluster-watch.ts';
@@ -26,7 +27,7 @@ import {
   buildRouteForProjectFile,
   type DeepLink,
 } from './deep-links.ts';
-import { installCommand } from './install-command.ts';
+import { installCommand, updateCommand, type CommandInstallation } from './install-command.ts';
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
@@ -47,6 +48,7 @@ type DesktopOptions = {
   readonly api: AppApi;
   readonly waitForEnvironment: () => Promise<void>;
   readonly distDir: string;
+  readonly localDataDir: string;
 };
 
 export class DesktopIntegration {
@@ -98,12 +100,18 @@ export class DesktopIntegration {
       stop: () => workspaces.close(),
       onKeepRunning: () => this.#windows.closeAll(),
       onCancelled: () => this.#windows.showCurrent(),
-      showWindow: () => this.#windows.showCurrent(),
     });
     restrictWebContents({ onFileDropped: (url) => this.openFile(fileURLToPath(url)) });
     this.#setMenus(actions, workspaces.list().workspaces);
     this.#listen(actions);
     if (settings.updates) void this.#updates.check(false);
+    if (app.isPackaged) {
+      updateCommand(describeCommandInstallation(options.localDataDir)).catch((error: unknown) =>
+        this.#notify({ title: 'The highwater command was not updated', body: errorMessage(error) }, () =>
+          actions.showWindow(),
+        ),
+      );
+    }
   }
 
   /**
@@ -203,7 +211,7 @@ export class DesktopIntegration {
     });
   }
 
-  #actions({ api, waitForEnvironment, distDir }: DesktopOptions): MenuActions {
+  #actions({ engine, api, waitForEnvironment, distDir, localDataDir }: DesktopOptions): MenuActions {
     const actions: MenuActions = {
       navigate: (hash) => this.#windows.showCurrent(hash),
       showWindow: () => this.#windows.showCurrent(),
@@ -215,7 +223,8 @@ export class DesktopIntegration {
       setUpdateChecksEnabled: (updates) => this.#settings.rememberUpdates(updates),
       openKafkaDocumentation: () => void shell.openExternal(kafkaDocumentation),
       openManual: () => void openManual(distDir),
-      installCommand: () => void waitForEnvironment().then(() => installCommandForUser(distDir)),
+      installCommand: () =>
+        void waitForEnvironment().then(() => installCommandForUser(localDataDir, engine.view().dataDir)),
       setStartsAtLogin: (isOn) => {
         try {
           setStartsAtLogin(isOn);
@@ -297,11 +306,18 @@ async function openManual(distDir: string): Promise<void> {
   if ((await shell.openPath(path)) !== '') shell.showItemInFolder(path);
 }
 
-async function installCommandForUser(distDir: string): Promise<void> {
-  const { platform, env, execPath: executable } = process;
+function describeCommandInstallation(localDataDir: string): CommandInstallation {
+  const { platform, env, resourcesPath: resourcesDir } = process;
+  return { platform, env, home: homedir(), resourcesDir, localDataDir, version: app.getVersion() };
+}
+
+async function installCommandForUser(localDataDir: string, dataDir: string | null): Promise<void> {
   try {
-    const script = join(distDir, 'cli', 'main.js');
-    const detail = installCommand({ platform, env, home: homedir(), executable, script });
+    const location = await installCommand(describeCommandInstallation(localDataDir));
+    // If the shell sets HIGHWATER_HOME, the command finds only the clusters in that directory by name.
+    const isFoundByName = dataDir === join(process.env['HIGHWATER_HOME'] || join(localDataDir, 'clusters'), 'default');
+    const target = isFoundByName || dataDir === null ? '--cluster default' : `--data ${quotePath(dataDir)}`;
+    const detail = `${location}\n\nTry it in a new terminal: highwater status ${target}`;
     await showMessage({ type: 'info', message: 'The highwater command was installed', detail });
   } catch (error) {
     dialog.showErrorBox('The highwater command was not installed', errorMessage(error));

@@ -12,17 +12,29 @@ export type DesktopStartOptions = {
   readonly values: ArgumentsOf<'app'>['values'];
 };
 
+export const commandRefusal =
+  'highwater: this is the desktop app, which does not run commands, so nothing was run.\n' +
+  '  Choose "Install Command Line Tool" in its menu, and put that command first on your PATH.';
+
+function parseLoosely(args: readonly string[]) {
+  return parseArgs({ args: [...args], options: commands.app.options, allowPositionals: true, strict: false });
+}
+
+/**
+ * Whether the arguments are for the `highwater` command, whose name the Debian package gives to the desktop app. Any
+ * plain word counts, so that a misspelled subcommand cannot appear to succeed either. Files and links are not plain words.
+ */
+export function isMeantForCommand(args: readonly string[]): boolean {
+  const hasWord = parseLoosely(args).positionals.some((each) => each !== 'app' && /^[\w-]+$/.test(each));
+  return hasWord || args.some((each) => ['--help', '-h', '--version'].includes(each));
+}
+
 export async function parseStartOptions(
   args: readonly string[],
   defaultDataDir: string,
   confirm: ConfirmProjectStart,
 ): Promise<DesktopStartOptions> {
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    options: commands.app.options,
-    allowPositionals: true,
-    strict: false,
-  });
+  const { values, positionals } = parseLoosely(args);
   const parsed = { values: { ...values, port: values['cluster-port'] } as ArgumentsOf<'up'>['values'], positionals };
   return {
     engine: {

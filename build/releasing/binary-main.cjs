@@ -1,5 +1,5 @@
 // The entry point of the single executable. It unpacks Highwater's files on the first run of each build, and runs the
-// command line. If its arguments name the broker script, it runs a broker instead.
+// command line. If its arguments name one of the unpacked scripts, such as the broker's, it runs that script instead.
 const { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } = require('node:fs');
 const { createRequire } = require('node:module');
 const { homedir } = require('node:os');
@@ -8,10 +8,17 @@ const { getAsset } = require('node:sea');
 const v8 = require('node:v8');
 const { gunzipSync } = require('node:zlib');
 
-const home = resolve(process.env.HIGHWATER_HOME || join(homedir(), '.highwater'));
-const root = join(home, 'program', getAsset('id', 'utf8'));
+/**
+ * Matches a script of any build in any home. A running cluster keeps starting its own scripts after an update has
+ * replaced the executable, and a program under `highwater run` may change its home.
+ */
+const unpackedScript = /[\\/]program[\\/][^\\/]+[\\/]dist[\\/](cli|broker)[\\/][\w-]+\.c?js$/;
 
-if (!existsSync(root)) {
+/** Returns the directory of this build's files. */
+function unpackIfNeeded() {
+  const home = resolve(process.env.HIGHWATER_HOME || join(homedir(), '.highwater'));
+  const root = join(home, 'program', getAsset('id', 'utf8'));
+  if (existsSync(root)) return root;
   // Unpack into a directory named after this process and rename it when complete, because two processes may unpack at
   // the same time.
   const unfinished = `${root}.${process.pid}`;
@@ -26,18 +33,19 @@ if (!existsSync(root)) {
     rmSync(unfinished, { recursive: true, force: true });
     if (!existsSync(root)) throw error;
   }
+  return root;
 }
 
 const [executable, , ...args] = process.argv;
-const broker = join(root, 'dist/broker/process.js');
-const brokerIndex = args.indexOf(broker);
-if (brokerIndex >= 0) {
+const scriptIndex = args.findIndex((each) => !each.startsWith('--'));
+// `highwater run` names the command's script too, as it would for Node.
+const namesScript = unpackedScript.test(args[scriptIndex] ?? '');
+if (namesScript && scriptIndex > 0) {
   // A single executable does not parse Node's own options, so explicitly apply the V8 flags that precede the script
   // path.
-  for (const flag of args.slice(0, brokerIndex)) v8.setFlagsFromString(flag);
+  for (const flag of args.slice(0, scriptIndex)) v8.setFlagsFromString(flag);
   globalThis.gc ??= require('node:vm').runInNewContext('gc');
 }
-const script = brokerIndex >= 0 ? broker : join(root, 'dist/cli/main.js');
-// `highwater run` names the command's script too, as it would for Node.
-process.argv = [executable, script, ...args.slice(args.indexOf(script) + 1)];
+const [script, ...rest] = namesScript ? args.slice(scriptIndex) : [join(unpackIfNeeded(), 'dist/cli/main.js'), ...args];
+process.argv = [executable, script, ...rest];
 createRequire(script)(script.replace(/\.js$/, '.cjs'));

@@ -43,6 +43,11 @@ function listFiles(/** @type {string} */ folder) {
   });
 }
 
+if (!readFileSync(process.execPath).includes(fuse)) {
+  console.error(`${process.execPath} cannot be made into a single executable. Use Node.js from https://nodejs.org.`);
+  process.exit(1);
+}
+
 // `--built` skips the build and uses the existing dist/.
 if (!process.argv.includes('--built')) {
   const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs'), '--package'], {

@@ -2,10 +2,13 @@
 // without publishing them. It signs them if signing keys are in the environment (CSC_LINK, WIN_CSC_LINK, APPLE_…). An
 // app built by GitHub Actions gets its updates from that repository's releases; any other build does not check for
 // updates.
+//
+// The app carries the single executable as its command line tool. This script builds it for this machine's processor,
+// unless HIGHWATER_EXECUTABLES names a directory that already has the executables of `npm run binary`.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { root } from '../root.mjs';
 
@@ -74,6 +77,9 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const given = process.argv.slice(2);
   // `--built` skips the build and uses the existing dist/.
   if (!given.includes('--built')) run('build/building/build.mjs');
+  if (!env.HIGHWATER_EXECUTABLES) run('build/releasing/binary.mjs', '--built');
+  // electron-builder prepends the project's directory before it expands the variable.
+  env.HIGHWATER_EXECUTABLES = relative(root, resolve(root, env.HIGHWATER_EXECUTABLES || 'release'));
   for (const cpu of ['arm64', 'x64']) {
     if (process.platform === 'darwin' && given.includes(`--${cpu}`)) addNativePackages(root, 'darwin', cpu);
   }

@@ -21,7 +21,8 @@ const rawArgs = process.argv.slice(2);
 const args = rawArgs.filter((each) => each !== '--browser');
 const isBrowserWanted =
   // When the user types `npm start --browser` without `--`, npm consumes the flag and sets npm_config_browser instead.
-  rawArgs.includes('--browser') || process.env.npm_config_browser === 'true' || rawArgs.includes('--no-open');
+  process.env.npm_config_browser === 'true' ||
+  ['--browser', '--no-open', '--help', '-h'].some((each) => rawArgs.includes(each));
 
 /** @type {Set<import('node:child_process').ChildProcess>} */
 const children = new Set();

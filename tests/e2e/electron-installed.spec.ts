@@ -2,10 +2,10 @@
 // switches). To test an installed app, set HIGHWATER_INSTALLED_APP to its executable. Otherwise this spec packages the
 // app for Linux first.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { chromium, expect, test } from '@playwright/test';
-import { installCommand } from '../../app/electron/install-command.ts';
+import { installCommand, planCommand } from '../../app/electron/install-command.ts';
 import { findElectronBinary } from '../../build/starting/electron-binary.mjs';
 import { isAlive, createTemporaryDirectory } from '../support/cluster.ts';
 import { electronArguments } from '../support/electron-double/launch.ts';
@@ -13,18 +13,30 @@ import { packageAppWithElectron } from '../support/packaged-app.ts';
 import { readBrokerPids } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
+/** The installed command works without Node.js on the PATH, also inside `highwater run`. */
+async function expectCommandToWork(executable: string, home: string): Promise<void> {
+  const { platform } = process;
+  const env = { HOME: home, USERPROFILE: home, LOCALAPPDATA: home, PATH: home };
+  const resourcesDir = join(dirname(executable), platform === 'darwin' ? '../Resources' : 'resources');
+  const installation = { platform, env, home, resourcesDir, localDataDir: home, version: '' };
+  await installCommand(installation);
+  const line = `"${planCommand(installation).path}" run --topic sales -- highwater status`;
+  const result = spawnSync(line, { env, shell: true, encoding: 'utf8' });
+  expect(result).toMatchObject({ status: 0, stdout: expect.stringContaining('sales-0') });
+}
+
 test('the packaged app shows its cluster, kills and restarts a broker, and shuts down cleanly', async () => {
   const temporary = createTemporaryDirectory();
   const executable =
     process.env['HIGHWATER_INSTALLED_APP'] ??
     (await packageAppWithElectron(dirname(findElectronBinary() ?? ''), temporary.path));
   const args = [...electronArguments, '--remote-debugging-port=0', '--cluster-port=0'];
+  const userData = `--user-data-dir=${join(temporary.path, 'user')}`;
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
-  const child = spawn(
-    executable,
-    [...args, `--user-data-dir=${join(temporary.path, 'user')}`, `--data=${join(temporary.path, 'data')}`],
-    { env, stdio: ['ignore', 'ignore', 'pipe'] },
-  );
+  const child = spawn(executable, [...args, userData, `--data=${join(temporary.path, 'data')}`], {
+    env,
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
   const exited = new Promise<number | null>((resolve, reject) => child.once('exit', resolve).once('error', reject));
   try {
     let output = '';
@@ -49,15 +61,10 @@ test('the packaged app shows its cluster, kills and restarts a broker, and shuts
     await expect(cluster.brokerOnStage(2)).not.toContainText('Killed');
     await browser.close();
 
-    // The installed command works without Node.js, also inside `highwater run`, whose program is not affected by it.
-    if (process.platform === 'linux') {
-      const script = join(dirname(executable), 'resources', 'app.asar', 'dist', 'cli', 'main.js');
-      installCommand({ platform: 'linux', env: {}, home: temporary.path, executable, script });
-      const program = 'test -z "$ELECTRON_RUN_AS_NODE" && highwater topic create sales && highwater status';
-      const options = { env: { HOME: temporary.path }, encoding: 'utf8' } as const;
-      const command = join(temporary.path, '.local', 'bin', 'highwater');
-      expect(execFileSync(command, ['run', '--', '/bin/sh', '-c', program], options)).toContain('sales-0');
-    }
+    const refused = spawnSync(executable, [...args, userData, 'run', '--', 'false'], { env, encoding: 'utf8' });
+    expect(refused).toMatchObject({ status: 2, stderr: expect.stringContaining('nothing was run') });
+    // An AppImage's resources are inside the image.
+    if (!executable.endsWith('.AppImage')) await expectCommandToWork(executable, temporary.path);
     const pids = readBrokerPids(join(temporary.path, 'data'));
     child.kill('SIGTERM');
     // On Windows, SIGTERM terminates the app at once, so there is no exit code. On every platform the brokers must exit

@@ -62,6 +62,7 @@ test('the packaged app contains only the required files, and starts a cluster', 
       args: [
         `--user-data-dir=${join(temporary.path, 'user-data')}`,
         `--data=${join(temporary.path, 'data')}`,
+        `--resources=${packaged.resourcesDir}`,
         '--cluster-port=0',
         '--brokers=1',
         '--no-demo',

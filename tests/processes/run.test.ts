@@ -10,14 +10,24 @@ import { expect, onTestFinished, test } from 'vitest';
 import { cliPath, eventually, isAlive } from '../support/cluster.ts';
 
 const isWindows = process.platform === 'win32';
+/** HIGHWATER_TESTED_COMMAND runs these tests on another executable, such as the packaged app's command. */
+const testedCommand = process.env['HIGHWATER_TESTED_COMMAND'];
+const [executable, ...scriptArguments] = testedCommand ? [testedCommand] : [process.execPath, cliPath];
 
 /** Starts `highwater run` in its own process group, with an empty temporary directory and an empty home. */
-function start(options: readonly string[], command: readonly string[]) {
+function start(options: readonly string[], command: readonly string[], env: NodeJS.ProcessEnv = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'run-test-'));
   const [temporary, home] = [join(folder, 'tmp'), join(folder, 'home')];
   mkdirSync(temporary);
-  const child = spawn(process.execPath, [cliPath, 'run', ...options, '--', ...command], {
-    env: { ...process.env, TMPDIR: temporary, TEMP: temporary, HIGHWATER_HOME: home, HIGHWATER_CLUSTER: 'production' },
+  const child = spawn(executable, [...scriptArguments, 'run', ...options, '--', ...command], {
+    env: {
+      ...process.env,
+      ...env,
+      TMPDIR: temporary,
+      TEMP: temporary,
+      HIGHWATER_HOME: home,
+      HIGHWATER_CLUSTER: 'production',
+    },
     detached: !isWindows,
   });
   const seen = { stdout: '', stderr: '' };
@@ -57,6 +67,19 @@ test('the command gets the streams, the addresses and a highwater command for it
   expect(isClean()).toBe(true);
 });
 
+test('the command keeps the variables and options of Node.js, and can use highwater with another home', async () => {
+  const env = { NODE_OPTIONS: '--max-old-space-size=777', NODE_EXTRA_CA_CERTS: fileURLToPath(import.meta.url) };
+  const script = `
+    process.env.HIGHWATER_HOME += '-other';
+    require('node:child_process').execSync('highwater status');
+    console.log(JSON.stringify(process.env));`;
+  const { code, stdout } = await start(['--brokers', '1'], [process.execPath, '--use-openssl-ca', '-e', script], env)
+    .ended;
+  expect(code).toBe(0);
+  expect(JSON.parse(stdout)).toMatchObject(env);
+  expect(JSON.parse(stdout)).not.toHaveProperty('ELECTRON_RUN_AS_NODE');
+});
+
 test('after a failure, it reports the mistakes of clients that have exited, and keeps the data on request', async () => {
   const program = fileURLToPath(new URL('run-clients.mjs', import.meta.url));
   const options = ['--brokers', '1', '--topic', 'orders', '--topic', 'ordres', '--keep'];
@@ -71,7 +94,7 @@ test('after a failure, it reports the mistakes of clients that have exited, and 
     'A consumer waited on topic ordres, which never had a record, but orders has records. Is one name misspelled?',
     'Group late: The group had no committed offset, so it started at the end (auto.offset.reset=latest) and skipped 1 record of orders.',
   ]);
-  const [kept = ''] = readdirSync(home);
+  const [kept = ''] = readdirSync(home).filter((name) => name.startsWith('run-'));
   expect(stderr).toContain(kept);
   expect(stderr).not.toContain('no Kafka client');
   expect(readdirSync(join(home, kept, 'node-1'))).toContain('orders-0');

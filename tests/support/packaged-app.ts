@@ -37,6 +37,7 @@ export type PackagedApp = {
   readonly packed: readonly string[];
   /** Paths that the archive lists but stores in app.asar.unpacked. */
   readonly unpacked: readonly string[];
+  readonly resourcesDir: string;
   /** The entries of the resources directory. */
   readonly resources: readonly string[];
   readonly fuses: Readonly<Record<string, boolean>>;
@@ -52,7 +53,15 @@ export type PackagedApp = {
 export async function packageAppWithStubElectron(directory: string): Promise<PackagedApp> {
   const stub = writeStub(join(directory, 'electron'));
   const { argumentsFile, env } = writeDebianStub(directory);
-  const { built, log } = await runElectronBuilder(stub, directory, ['deb'], env);
+  // A script represents the single executable, which not every build of Node.js can make.
+  const command = `#!/bin/sh\nexec '${process.execPath}' '${join(directory, 'app/app.asar/dist/cli/main.js')}' "$@"\n`;
+  writeFileSync(join(directory, 'highwater-linux-x64'), command);
+  const { built, log } = await runElectronBuilder(stub, directory, ['deb'], {
+    ...env,
+    HIGHWATER_EXECUTABLES: directory,
+    // In a workflow, the app would otherwise check the repository for updates.
+    GITHUB_REPOSITORY: '',
+  });
   const resources = join(built, 'resources');
   const extractedApp = join(directory, 'app', 'app.asar');
   const { packed, unpacked } = extract(join(resources, 'app.asar'), extractedApp);
@@ -61,6 +70,7 @@ export async function packageAppWithStubElectron(directory: string): Promise<Pac
     log,
     packed,
     unpacked,
+    resourcesDir: resources,
     resources: readdirSync(resources),
     fuses: readFuses(join(built, 'highwater')),
     debian: readFileSync(argumentsFile, 'utf8').split('\n'),
