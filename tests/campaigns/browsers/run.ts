@@ -20,7 +20,10 @@ import { withBrowser, type BrowserSession } from './web-driver.ts';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const errorCollector = `
   window.pageErrors = [];
-  addEventListener('error', (event) => pageErrors.push(event.message ?? 'could not load ' + event.target.outerHTML), true);
+  addEventListener('error', ({ message, target }) => {
+    // Firefox reports errors for the preload hints of modules that do load. A missing module fails its screen instead.
+    if (target.rel !== 'modulepreload') pageErrors.push(message ?? 'could not load ' + target.outerHTML);
+  }, true);
   addEventListener('unhandledrejection', (event) => pageErrors.push(String(event.reason)));
   addEventListener('securitypolicyviolation', (event) => pageErrors.push('blocked by ' + event.violatedDirective));
   console.error = (...parts) => pageErrors.push(parts.join(' '));`;

@@ -25,6 +25,7 @@ export type BrowserSession = {
 async function send(method: string, url: string, body?: object): Promise<unknown> {
   const response = await fetch(url, {
     method,
+    headers: { 'content-type': 'application/json' },
     body: body ? JSON.stringify(body) : null,
     signal: AbortSignal.timeout(timeoutMs),
   });
