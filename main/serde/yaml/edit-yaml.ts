@@ -2,6 +2,7 @@
 // parsed again and compared with the intended value before it is returned. The module does no I/O.
 
 import { isCollection, isMap, isNode, isPair, isScalar, parseDocument, type YAMLMap, type YAMLSeq } from 'yaml';
+import { setBounded } from '../../core/set-bounded.ts';
 import { parseYamlDocuments, type YamlPath } from './yaml-documents.ts';
 
 export type YamlMap = Readonly<Record<string, unknown>>;
@@ -16,8 +17,18 @@ export const asYamlList = (value: unknown): readonly unknown[] => (Array.isArray
 const refuseEdit = (): Error =>
   new Error('This change cannot be made without affecting other values, such as an alias. Make it in the YAML.');
 
+/** One edit reads the same few texts many times, and parsing takes most of its time. */
+const recentMaps = new Map<string, YamlMap | null>();
+const recentMapsMax = 8;
+
 /** Returns the map that a file contains, or null if the text is not one valid YAML map. */
 export function readYamlMap(source: string): YamlMap | null {
+  const map = recentMaps.get(source) ?? parseYamlMap(source);
+  setBounded(recentMaps, source, map, recentMapsMax);
+  return map;
+}
+
+function parseYamlMap(source: string): YamlMap | null {
   try {
     const [first, second] = parseYamlDocuments(source, refuseEdit);
     return second === undefined && isYamlMap(first?.value) ? first.value : null;
