@@ -1,11 +1,11 @@
 // `npm run campaign -- fuzz [--seeds A..B] [--target NAME] [--minutes N]` runs the fuzz targets on a range of seeds.
-// Without `--seeds` it runs seeds 1..200, or as many as fit in `--minutes` if that is given. `--target` selects the
+// Without `--seeds` it runs 200 new seeds, or as many as fit in `--minutes` if that is given. `--target` selects the
 // targets whose name starts with NAME. Each failure is printed with the target and seed that reproduce it, and makes
 // the exit code 1.
 
 import { parseArgs } from 'node:util';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { requirePositiveNumber, requireSeedRange } from '../support/campaign-options.ts';
+import { chooseNewSeeds, requirePositiveNumber, requireSeedRange } from '../support/campaign-options.ts';
 import { fuzzTargets } from './targets.ts';
 
 const progressIntervalMs = 10_000;
@@ -14,7 +14,7 @@ const findingsShownMax = 20;
 const { values } = parseArgs({
   options: { seeds: { type: 'string' }, target: { type: 'string' }, minutes: { type: 'string' } },
 });
-const range = requireSeedRange('--seeds', values.seeds ?? '1..200');
+const range = requireSeedRange('--seeds', values.seeds ?? chooseNewSeeds(200));
 const chosen = fuzzTargets.filter(({ name }) => name.startsWith(values.target ?? ''));
 if (chosen.length === 0) {
   console.error('usage: npm run campaign -- fuzz [--seeds A..B] [--target NAME] [--minutes N]');

@@ -18,12 +18,12 @@ import {
 } from '../../main/wording/branches.ts';
 import { listDrillSettings } from '../../main/wording/drill-variants.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { requireSeedRange } from '../support/campaign-options.ts';
+import { chooseNewSeeds, requireSeedRange } from '../support/campaign-options.ts';
 import { brokerScript } from '../support/cluster.ts';
 import { library } from './library.ts';
 
-const { values } = parseArgs({ options: { seeds: { type: 'string', default: '1..50' } } });
-const { first, last } = requireSeedRange('--seeds', values.seeds);
+const { values } = parseArgs({ options: { seeds: { type: 'string' } } });
+const { first, last } = requireSeedRange('--seeds', values.seeds ?? chooseNewSeeds(50));
 // prettier-ignore
 const drills = [
   'leader-crash', 'acks-one-loses', 'controller-crash', 'frozen-leader', 'unclean-election-loses', 'clean-election-waits',

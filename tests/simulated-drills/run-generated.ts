@@ -1,26 +1,26 @@
 // Simulates generated drills, and compares their counts, labels, captions and blamed settings with witnesses of the
 // simulated network and disk. Prints each false statement, and the number of statements of each kind.
 //
-//   --seeds 1..200   the seeds to run
+//   --seeds 1..200   the seeds to run (by default, 200 new ones)
 //   --operators      generates an operator's actions instead of failures
 //   --print          prints the drill files instead. `highwater drill run FILE --engine simulation --seed N` repeats one.
 //   --unchecked      also lists the captions that no witness covers
 
 import { parseArgs } from 'node:util';
-import { requireSeedRange } from '../support/campaign-options.ts';
+import { chooseNewSeeds, requireSeedRange } from '../support/campaign-options.ts';
 import { checkSeed } from './check-seed.ts';
 import { generateSimulatedDrill } from './generate-drill.ts';
 import { checkOperatorSeed, generateOperatorDrill } from './operator-drills.ts';
 
 const { values } = parseArgs({
   options: {
-    seeds: { type: 'string', default: '1..200' },
+    seeds: { type: 'string' },
     operators: { type: 'boolean' },
     print: { type: 'boolean' },
     unchecked: { type: 'boolean' },
   },
 });
-const { first, last } = requireSeedRange('--seeds', values.seeds);
+const { first, last } = requireSeedRange('--seeds', values.seeds ?? chooseNewSeeds(200));
 const [generate, check] = values.operators
   ? [generateOperatorDrill, checkOperatorSeed]
   : [generateSimulatedDrill, checkSeed];

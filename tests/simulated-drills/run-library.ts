@@ -1,19 +1,19 @@
 // Runs every bundled drill and incident that can be simulated, and reports those that do not pass and the speed.
 // It runs the built simulator, as users do, so it needs `npm run build`.
 //
-//   --seeds 1..20   the seeds to run
+//   --seeds 1..20   the seeds to run (by default, 20 new ones)
 //   NAME…           only these drills; `--only` takes them separated by commas
 
 import { parseArgs } from 'node:util';
 import { simulateWithScript } from '../../main/host/simulator-script.ts';
-import { requireSeedRange } from '../support/campaign-options.ts';
+import { chooseNewSeeds, requireSeedRange } from '../support/campaign-options.ts';
 import { listSimulatedPlans, planRemedy } from './library.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { seeds: { type: 'string', default: '1..20' }, only: { type: 'string' } },
+  options: { seeds: { type: 'string' }, only: { type: 'string' } },
 });
-const { first, last } = requireSeedRange('--seeds', values.seeds);
+const { first, last } = requireSeedRange('--seeds', values.seeds ?? chooseNewSeeds(20));
 const names = [...positionals, ...(values.only?.split(',') ?? [])];
 const plans = listSimulatedPlans()
   .filter(({ name }) => names.length === 0 || names.includes(name))

@@ -9,7 +9,7 @@
 import { planFaultsWithControllers } from './dedicated-controllers.ts';
 import { parseArgs } from 'node:util';
 import { NodeStoppedError } from '../../main/runtime/simulated/node-life.ts';
-import { requireInteger, requireSeedRange } from '../support/campaign-options.ts';
+import { chooseNewSeeds, requireInteger, requireSeedRange } from '../support/campaign-options.ts';
 import { describeFault, planFaults, type FaultPlan } from './fault-plan.ts';
 import { regressionSeeds } from './found-seeds.ts';
 import { runSimulation, type SimulationOutcome } from './run-seed.ts';
@@ -17,7 +17,7 @@ import { shrinkFaultPlan } from './shrink.ts';
 
 const { values } = parseArgs({
   options: {
-    seeds: { type: 'string', default: '1..100' },
+    seeds: { type: 'string' },
     seed: { type: 'string' },
     trace: { type: 'boolean', default: false },
     controllers: { type: 'boolean', default: false },
@@ -153,6 +153,6 @@ function progress(
 
 const failures =
   values.seed === undefined
-    ? await runMany(seedsIn(values.seeds))
+    ? await runMany(seedsIn(values.seeds ?? chooseNewSeeds(100)))
     : await runOne(requireInteger('--seed', values.seed));
 process.exit(failures === 0 ? 0 : 1);

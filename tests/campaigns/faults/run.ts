@@ -2,20 +2,20 @@
 // cluster under load, and prints the verdict. Run `npm run build` first.
 
 import { parseArgs } from 'node:util';
-import { requireInteger, requirePositiveNumber } from '../../support/campaign-options.ts';
+import { chooseNewSeeds, requireInteger, requirePositiveNumber } from '../../support/campaign-options.ts';
 import { runFaultCampaign } from './campaign.ts';
 
 const { values } = parseArgs({
   options: {
     minutes: { type: 'string', default: '2' },
-    seed: { type: 'string', default: '1' },
+    seed: { type: 'string' },
     brokers: { type: 'string', default: '3' },
     quiet: { type: 'boolean', default: false },
   },
 });
 
 const { counts, faultCounts, refusedSequences, violations, directory } = await runFaultCampaign({
-  seed: requireInteger('--seed', values.seed),
+  seed: requireInteger('--seed', values.seed ?? chooseNewSeeds(1)),
   durationMs: requirePositiveNumber('--minutes', values.minutes) * 60_000,
   brokers: requireInteger('--brokers', values.brokers),
   note: (text) => (values.quiet ? undefined : console.log(text)),

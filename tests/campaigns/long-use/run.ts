@@ -4,14 +4,14 @@
 // equal the clients' counts, and memory must level off, which is judged from 15 minutes. Run `npm run build` first.
 //
 //   --minutes N    the least duration (30). The campaign continues until it has caused two failures per minute.
-//   --seed N       chooses the actions (1)
+//   --seed N       chooses the actions (a new seed)
 //   --events N     shrinks the capped event lists from 2,000 events
 //
 // The suspension and the memory check need Linux. Several campaigns can run side by side.
 
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
-import { requireInteger, requirePositiveNumber } from '../../support/campaign-options.ts';
+import { chooseNewSeeds, requireInteger, requirePositiveNumber } from '../../support/campaign-options.ts';
 import { chromiumLaunchOptions } from '../../support/chromium.ts';
 import { createTemporaryDirectory } from '../../support/cluster.ts';
 import { runLongUseCampaign } from './campaign.ts';
@@ -19,12 +19,12 @@ import { runLongUseCampaign } from './campaign.ts';
 const { values } = parseArgs({
   options: {
     minutes: { type: 'string', default: '30' },
-    seed: { type: 'string', default: '1' },
+    seed: { type: 'string' },
     events: { type: 'string' },
   },
 });
 const minutes = requirePositiveNumber('--minutes', values.minutes);
-const seed = requireInteger('--seed', values.seed);
+const seed = requireInteger('--seed', values.seed ?? chooseNewSeeds(1));
 const eventsMax = values.events === undefined ? undefined : requirePositiveNumber('--events', values.events);
 
 const directory = createTemporaryDirectory();

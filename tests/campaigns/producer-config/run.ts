@@ -5,7 +5,7 @@
 //
 //   --only PART        settings or faults (default: both)
 //   --clients NAMES    the libraries of the part `settings`, separated by commas (default: all)
-//   --seed N           the seed of the configurations (default 1)
+//   --seed N           the seed of the configurations (by default, a new one)
 //   --count N          configurations for Java and librdkafka; the others get a tenth (default 2000)
 //   --python PATH      the Python that has both libraries (default: python3)
 //   --kafka-libs DIR   Kafka's jars (default: those of the apache-kafka engine)
@@ -20,6 +20,7 @@ import { listDifferences } from '../../../main/presets/producer-config/compare-s
 import { checkProducerConfig } from '../../../main/presets/producer-config/producer-config.ts';
 import { createTemporaryDirectory } from '../../support/cluster.ts';
 import { checkFaults, withCluster } from './faults.ts';
+import { chooseNewSeeds, requireInteger } from '../../support/campaign-options.ts';
 import { generateConfigurations } from './generate.ts';
 import { readReportedSettings, sourcePath, type Tools } from './witnesses.ts';
 
@@ -27,13 +28,14 @@ const { values } = parseArgs({
   options: {
     only: { type: 'string' },
     clients: { type: 'string', default: producerLibraries.join() },
-    seed: { type: 'string', default: '1' },
+    seed: { type: 'string' },
     count: { type: 'string', default: '2000' },
     python: { type: 'string', default: 'python3' },
     'kafka-libs': { type: 'string' },
     record: { type: 'boolean', default: false },
   },
 });
+const seed = requireInteger('--seed', values.seed ?? chooseNewSeeds(1));
 const selected = producerLibraries.filter((name) => values.clients.split(',').includes(name));
 if (selected.length === 0) throw new Error(`--clients must name some of ${producerLibraries.join(', ')}`);
 if (!['settings', 'faults', undefined].includes(values.only)) throw new Error('--only must be settings or faults');
@@ -51,7 +53,7 @@ const tools: Tools = {
 async function compareSettings(library: ProducerLibrary, bootstrap: string): Promise<readonly string[]> {
   const isMajor = library === 'java' || library === 'librdkafka';
   const count = Math.ceil(Number(values.count) / (isMajor ? 1 : 10));
-  const generated = [...new Set(generateConfigurations(library, Number(values.seed), count))];
+  const generated = [...new Set(generateConfigurations(library, seed, count))];
   const results = generated.map((text) => checkProducerConfig({ text, library }));
   // The fixed text for kafkajs is not a whole program, because it omits a call that has no settings.
   const fixed = library === 'kafkajs' ? [] : [...new Set(results.flatMap(({ fix }) => fix?.text ?? []))];

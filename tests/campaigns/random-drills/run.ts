@@ -1,7 +1,7 @@
 // Runs random drills beside an independent witness, and compares each verdict with the witness and with the steps.
 // The headline and the caption are compared with the journal throughout each run.
 //
-//   --seeds 1..100   the seeds to run
+//   --seeds 1..100   the seeds to run (by default, 100 new ones)
 //   --jobs 4         the number of drills that run at once
 //   --out DIR        keeps each run in DIR. A seed that DIR already has is compared again instead of being run, so an
 //                    interrupted campaign continues where it stopped.
@@ -15,7 +15,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { requirePositiveNumber, requireSeedRange } from '../../support/campaign-options.ts';
+import { chooseNewSeeds, requirePositiveNumber, requireSeedRange } from '../../support/campaign-options.ts';
 import { checkHeadlines } from './check-headlines.ts';
 import { compareWithWitness, tolerancesMs, type Comparison, type ComparisonName } from './compare.ts';
 import { generateRandomDrill, serviceCommand, type RandomDrill } from './generate-drill.ts';
@@ -24,13 +24,13 @@ import type { WorkerResult } from './worker.ts';
 
 const { values } = parseArgs({
   options: {
-    seeds: { type: 'string', default: '1..100' },
+    seeds: { type: 'string' },
     jobs: { type: 'string', default: '4' },
     out: { type: 'string' },
     print: { type: 'boolean', default: false },
   },
 });
-const { first, last } = requireSeedRange('--seeds', values.seeds);
+const { first, last } = requireSeedRange('--seeds', values.seeds ?? chooseNewSeeds(100));
 const jobs = Math.ceil(requirePositiveNumber('--jobs', values.jobs));
 const waiting = Array.from({ length: last - first + 1 }, (_, index) =>
   generateRandomDrill(first + index, { service: serviceCommand }),

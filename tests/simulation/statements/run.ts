@@ -4,14 +4,14 @@
 
 import { parseArgs } from 'node:util';
 import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
-import { requireSeedRange } from '../../support/campaign-options.ts';
+import { chooseNewSeeds, requireSeedRange } from '../../support/campaign-options.ts';
 import type { Count } from './check-statements.ts';
 import { runScenario } from './run-scenario.ts';
 import { generateScenario, withWipes } from './scenario.ts';
 
 const { values } = parseArgs({
   options: {
-    seeds: { type: 'string', default: '1..200' },
+    seeds: { type: 'string' },
     wipes: { type: 'boolean', default: false },
     show: { type: 'boolean', default: false },
     'stop-at-first': { type: 'boolean', default: false },
@@ -24,7 +24,7 @@ process.on('unhandledRejection', (error) => {
 
 const counts: Count[] = [];
 const totals = { seeds: 0, failed: 0, results: 0, rows: 0, needlessRows: 0 };
-const seeds = values.seeds.split(',').flatMap((range) => {
+const seeds = (values.seeds ?? chooseNewSeeds(200)).split(',').flatMap((range) => {
   const { first, last } = requireSeedRange('--seeds', range);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
