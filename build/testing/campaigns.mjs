@@ -61,6 +61,10 @@ export const campaigns = {
   },
   lag: { file: 'tests/campaigns/lag/run.ts', summary: 'lag figures compared with kafka-consumer-groups' },
   layout: { file: 'tests/campaigns/screenshots/layout.ts', summary: 'clipped text on every screen' },
+  'hard-seeds': {
+    file: 'tests/simulation/statements/find-hard-seeds.ts',
+    summary: 'new seeds for rare situations that no longer occur',
+  },
   'long-use': {
     file: 'tests/campaigns/long-use/run.ts',
     summary: 'one app through half an hour of failures, beside kafkajs',

@@ -7,12 +7,12 @@ import { WriteLedger } from './write-ledger.ts';
 
 /** Every batch of the one partition has one record, and every record is different. */
 function setUp({ batchBytes = 100 } = {}) {
-  const state = { nowMs: 0, leader: 1, leaderEpoch: 0, replicas: [1, 2, 3], endOffset: 0 };
+  const state = { nowMs: 0, leader: 1, leaderEpoch: 0, replicas: [1, 2, 3], endOffset: 0, unreported: 0 };
   const ledger = new WriteLedger({
     assignmentOf: () => state,
     replicaOf: () => ({ role: 'follower', highWatermark: state.endOffset, logEndOffset: state.endOffset }),
     readBatches: (_, from) =>
-      from < state.endOffset
+      from < state.endOffset + state.unreported
         ? [{ from, to: from + 1, leaderEpoch: 0, bytes: batchBytes, isIdempotent: false, ids: [from * 8192] }]
         : [],
   });
@@ -82,6 +82,32 @@ test('the loss of records whose receipts were released is an upper bound', () =>
   ledger.release(failureMs, Infinity);
   lead(2, 1, 4);
   expect(findHarm(failureMs)).toMatchObject({ lost: upTo(6), clients: [] });
+});
+
+test('nothing is lost if two takeovers are reported in reverse order', () => {
+  const { state, lead, write, findHarm } = setUp();
+  lead(2, 1, 10);
+  lead(1, 0, 4);
+  write(6);
+  Object.assign(state, { leader: 2, leaderEpoch: 1 });
+  expect(findHarm().lost).toEqual(none);
+});
+
+test.each([
+  [1000, ['shop']],
+  [50_000, []],
+])('if the only producer was idle for %i ms, the suspects for an unreported write are %j', (idleMs, suspects) => {
+  const { state, record, lead, write, findHarm } = setUp();
+  lead(1, 0, 0);
+  write(10);
+  const failureMs = (state.nowMs += idleMs);
+  state.unreported = 1;
+  record(1, { kind: 'process.killed', brokerId: 1, pid: 1 });
+  record(1, { kind: 'process.exited', brokerId: 1, pid: 1, code: null, signal: 'SIGKILL', wanted: true });
+  state.unreported = 0;
+  lead(2, 1, 10);
+  const harmed = findHarm(failureMs).clients.filter(({ lost }) => lost.most !== 0);
+  expect(harmed.map(({ clientId }) => clientId)).toEqual(suspects);
 });
 
 test('a removed leader discards the acknowledged records that its successor lacks', () => {

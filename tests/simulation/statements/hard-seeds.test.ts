@@ -1,24 +1,19 @@
-// Seeds whose scenarios are rare, and each need one particular rule of the account.
-
 import { expect, test } from 'vitest';
+import { hardSeeds } from './hard-seeds.ts';
 import { runScenario } from './run-scenario.ts';
 import { generateScenario } from './scenario.ts';
+import { findFalseStatements } from './switchable-rules.ts';
 
-test.each([
-  [286, 'an occasional kafkajs producer waits unseen while all brokers are down'],
-  [287, 'equal records share the low bits of their timestamps'],
-  [322, 'a write that was waiting expires after its leader has died'],
-  [374, 'a retry is reported before the error that caused it'],
-  [519, 'writes expire while their client reconnects'],
-  [544, 'held requests arrive long after their retries'],
-  [571, 'a failure follows the duplicates of another within a second'],
-  [657, 'an idle producer is no suspect for an unreported write'],
-  [703, 'the searches for a leader do not form one backoff'],
-  [897, 'a resumed leader appends in its old term just before it leads again'],
-  [1131, 'a client with outdated metadata meets a fault of the former leader'],
-  [1142, 'two takeovers are reported in reverse order'],
-  [1359, 'an equal record is no retry of a rejected one'],
-  [1926, 'a leader shuts down while the request of its only client is stuck'],
-])('the results of seed %i are true, in which %s', async (seed) => {
+test.each(hardSeeds.map((seed) => [seed.scenarioSeed, seed.situation, seed] as const))(
+  'the results of scenario %i are true, in which %s',
+  async (scenarioSeed, _situation, seed) => {
+    expect(await findFalseStatements(seed, 'enabled')).toEqual([]);
+    const advice = `The situation no longer occurs. Run \`npm run campaign -- hard-seeds ${scenarioSeed}\``;
+    expect(await findFalseStatements(seed, 'disabled'), advice).not.toEqual([]);
+  },
+);
+
+// These seeds no longer reach their situations, so write-ledger.test.ts creates those directly.
+test.each([657, 1142])('the results of seed %i are true', async (seed) => {
   expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
 });

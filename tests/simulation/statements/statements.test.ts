@@ -93,7 +93,9 @@ test('a record that was sent again to the new leader is not lost with the log of
 test('a power loss after failed responses is still counted exactly', async () => {
   const power: Failure = { kind: 'power', brokerIds: [1, 2, 3], afterMs: 2000, forMs: 1000 };
   const { rows, truths } = await run([failResponses, power], { acks: 1 });
-  expect(rows[0]?.lost?.least).toBeGreaterThanOrEqual(Math.max(20, (truths[0]?.lost ?? 0) - 1));
+  const lost = truths[0]?.lost ?? 0;
+  expect(lost).toBeGreaterThanOrEqual(20);
+  expect(rows[0]?.lost).toEqual({ least: lost, most: lost });
 });
 
 test('the last acknowledgement before a kill is counted exactly', async () => {
