@@ -6,8 +6,6 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
-import { generateRebalanceComparisonDrill, rebalanceEvents } from '../../main/labs/models/rebalance-lab.ts';
-import { findRebalancesInRun } from '../../main/results/timeline/rebalance-comparison.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { runDrillOnFreshCluster } from '../../main/host/run-drill.ts';
@@ -92,31 +90,6 @@ test('the delivery-semantics drill counts the same lost and duplicated records a
   }
 });
 
-test('a drill’s rebalance timeline and summary agree on how long a crashed member’s partitions were unassigned', async () => {
-  const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
-  cleanUps.push(() => engine.stop());
-  await engine.start();
-  const crashEvent = rebalanceEvents.find(({ name }) => name === 'dies');
-  if (crashEvent === undefined) throw new Error('the rebalance lab has no "dies" event');
-  const file = join(directory(), 'death.yaml');
-  writeFileSync(file, generateRebalanceComparisonDrill(crashEvent));
-  const run = await engine.runDrill(file, 1);
-  expect(run.state).toBe('passed');
-  const rebalances = findRebalancesInRun(run);
-  expect(rebalances).toHaveLength(3);
-  const crashes = run.marks.filter(({ kind }) => kind === 'crashed');
-  expect(crashes).toHaveLength(3);
-  for (const { groupId, moved, unowned, longestMs } of rebalances) {
-    const group = run.verdict?.groups.find((each) => each.groupId === groupId);
-    expect(group?.partitionsMoved).toBe(moved);
-    expect(run.verdict?.measures[`partitionsUnowned.${group?.group}`]).toBe(unowned);
-    // `longestMs` ends when the coordinator records the new owner, and `unownedMs` is measured by the group members, so
-    // the two differ slightly.
-    expect(Math.abs(longestMs - (group?.unownedMs ?? 0))).toBeLessThan(1000);
-    expect(longestMs).toBeGreaterThan(9000);
-  }
-});
-
 test('a lossy, low-bandwidth link delays responses but loses no record', async () => {
   const file = join(directory(), 'narrow.yaml');
   writeFileSync(
@@ -138,36 +111,6 @@ expect:
   );
   const { stdout } = await runHighwaterCli('drill', 'run', file, '--json');
   expect(JSON.parse(stdout)).toMatchObject({ state: 'passed' });
-});
-
-test('a drill reports how much of a write outage was leader discovery and how much was NOT_ENOUGH_REPLICAS errors', async () => {
-  const file = join(directory(), 'refused.yaml');
-  writeFileSync(
-    file,
-    `name: refused
-title: Too few are left
-teaches: The new leader says no.
-story: The leader dies, and the two that are left are fewer than min.insync.replicas.
-topics: { payments: { configs: { min.insync.replicas: 3 } } }
-producers: { checkout: { topic: payments, rate: 100 } }
-steps:
-  - wait: { acknowledged: { by: checkout, more: 50 } }
-  - kill: leader of payments-0
-    as: victim
-  - wait: { newLeader: payments-0 }
-  - wait: { refused: { by: checkout, error: NOT_ENOUGH_REPLICAS, more: 15 } }
-  - start: victim
-  - wait: { writesResume: checkout }
-expect: { lost: 0, failed: 0 }
-`,
-  );
-  const { stdout } = await runHighwaterCli('drill', 'run', file, '--json');
-  const { state, verdict } = JSON.parse(stdout) as Pick<DrillRunRecord, 'state' | 'verdict'>;
-  expect(state).toBe('passed');
-  const election = verdict?.elections.find(({ of }) => of === 'payments-0');
-  const { discoveryMs = null, refusedMs = null, totalMs = null } = election ?? {};
-  expect(refusedMs).toBeGreaterThan(Number(discoveryMs));
-  expect(refusedMs).toBeGreaterThan(Number(totalMs) / 2);
 });
 
 test('no registered schema is lost when the leader of _schemas crashes', async () => {

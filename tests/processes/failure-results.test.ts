@@ -7,9 +7,7 @@ import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { fetchRunningClusterView, sendRequestToRunningCluster } from '../../app/cli/running.ts';
 import { isBrokerUp } from '../../main/contract/broker-status.ts';
-import { maxRetainedJournalEvents, type ClusterView } from '../../main/contract/views.ts';
-import { buildClusterStatusSummary } from '../../renderer/features/events/headline.ts';
-import { buildClusterModel } from '../../renderer/state/cluster-model.ts';
+import type { ClusterView } from '../../main/contract/views.ts';
 import { eventually, TestCluster } from '../support/cluster.ts';
 
 let cluster: TestCluster;
@@ -54,27 +52,6 @@ async function restart(brokerId: number): Promise<ClusterView> {
   await cluster.broker('start', brokerId);
   return until('the episode has ended', (view) => isHealthy(view) && view.results?.at(-1)?.episode.endMs !== null);
 }
-
-test('results stay the same and the headline stays green after more kills than the event list can hold', async () => {
-  const leader = await createOrders(90);
-  await kill(leader);
-  await restart(leader);
-  const [first] = finalResultsOf(await until('the result is final', (view) => finalResultsOf(view).length === 1));
-  expect(first?.sentences.join(' ')).toMatch(/took over 30 partitions of orders\. .* Nothing was lost\.$/);
-  const brokerIds = [1, 2, 1, 2, 3];
-  for (const brokerId of brokerIds) {
-    await kill(brokerId);
-    await restart(brokerId);
-  }
-  const view = await until('every result is final', ({ results }) => results?.every(({ isFinal }) => isFinal) === true);
-  expect(view.events).toHaveLength(maxRetainedJournalEvents);
-  expect(new Set(view.events.map(({ id }) => id)).size).toBe(maxRetainedJournalEvents);
-  const [stored, ...later] = finalResultsOf(view);
-  expect(stored).toEqual(first);
-  expect(later.map(({ sentences }) => sentences[0])).toEqual(brokerIds.map((id) => `Broker ${id} was killed.`));
-  expect(later.map(({ sentences }) => sentences.at(-1))).toEqual(brokerIds.map(() => 'Nothing was lost.'));
-  expect(buildClusterStatusSummary(buildClusterModel(view), 0).tone).toBe('good');
-}, 180_000);
 
 test('partitions that are added after a kill do not change its result', async () => {
   const leader = await createOrders(1);

@@ -10,14 +10,6 @@ import { library, listSimulatedPlans } from './library.ts';
 
 const simulate = (name: string, seed = 1) => simulateDrill({ plan: library.find(name), seed });
 
-test.each(['acks-one-loses', 'power-loss', 'full-disk', 'slow-disk', 'clock-skew', 'one-way-cut', 'late-request'])(
-  'the bundled drill %s passes in the simulation',
-  async (name) => {
-    const { verdict } = await simulate(name);
-    expect(verdict?.passed, verdict?.summary).toBe(true);
-  },
-);
-
 test('a seed repeats a run byte for byte, even beside another simulation', async () => {
   const first = serializeRun(await simulate('leader-crash', 7));
   const [again, other] = await Promise.all([simulate('leader-crash', 7), simulate('leader-crash', 8)]);

@@ -34,7 +34,11 @@ async function sendTwice<Response>(
   await world.settle(send()).catch((error: unknown) => {
     if (!(error instanceof NetworkError)) throw error;
   });
-  while (!isZstdReady()) await setTimeout(1);
+  const deadlineMs = performance.now() + 20_000;
+  while (!isZstdReady()) {
+    if (performance.now() > deadlineMs) throw new Error('the broker did not load zstd within 20 s');
+    await setTimeout(1);
+  }
   await world.runFor(1000);
   return world.settle(send());
 }

@@ -1,12 +1,10 @@
 // Tests the replay of a drill in which a producer keeps writing to a leader that has been replaced.
 
-import { expect, onTestFinished, test } from 'vitest';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { Engine } from '../../main/host/engine.ts';
+import { expect, test } from 'vitest';
+import { planDrill } from '../../main/drills/plan-drill.ts';
+import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
-import { brokerScript, createTemporaryDirectory } from '../support/cluster.ts';
 
 const recordsAfterTakeover = 200;
 const source = `
@@ -28,12 +26,7 @@ expect:
 `;
 
 test('the replay points the producer at the old leader, and counts only the records that it has lost so far', async () => {
-  const { path, remove } = createTemporaryDirectory();
-  const engine = await Engine.prepare({ dataDir: join(path, 'data'), ephemeral: true, port: 0, brokerScript });
-  onTestFinished(() => engine.stop().finally(remove));
-  await engine.start();
-  writeFileSync(join(path, 'drill.yaml'), source);
-  const run = await engine.runDrill(join(path, 'drill.yaml'), 1);
+  const run = await simulateDrill({ plan: planDrill(source, 'the drill'), seed: 1 });
   expect(run.state, run.verdict?.summary).toBe('passed');
   const replay = new ReplayStageBuilder(run);
   const { atMs: openingMs, topic } = findDecisiveMoment(run);

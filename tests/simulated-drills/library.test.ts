@@ -1,0 +1,51 @@
+// Simulates every bundled drill and remedy, and compares its headline and captions with its file in transcripts/. After
+// an intended change, run `npm run transcripts` and check that every changed sentence is true.
+
+import { readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { DrillRunRecord, DrillVerdict } from '../../main/contract/drill-views.ts';
+import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
+import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
+import { buildDrillResultHeadline } from '../../main/wording/verdict-headline.ts';
+import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
+import { listSimulatedPlans, planRemedy } from './library.ts';
+
+const plans = listSimulatedPlans().flatMap((plan) => [plan, ...planRemedy(plan)]);
+
+/** Lists the steps (marked with `>`) and the expectations too, so that a reader can judge the statements by them. */
+function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
+  const { status, parts } = buildDrillResultHeadline(verdict);
+  const { topic } = findDecisiveMoment(run);
+  const replay = new ReplayStageBuilder(run);
+  const captions = [...replay.stops(topic), run.elapsedMs]
+    .map((atMs) => ({ atMs, text: replay.at(atMs, topic).caption.text }))
+    .filter(({ text }, index, all) => text !== all[index - 1]?.text);
+  const steps = run.steps.map(({ startMs, text, brokerId }) => ({
+    atMs: startMs,
+    text: `> ${text}${typeof brokerId === 'number' ? ` [${brokerId}]` : ''}`,
+  }));
+  return [
+    `${status}: ${parts.map(({ text }) => text).join('')}`,
+    ...verdict.expectations.map(({ measure, actual, expected }) => `  ${measure}: ${actual}, expected ${expected}`),
+    '',
+    ...[...steps, ...captions]
+      .sort((one, other) => one.atMs - other.atMs)
+      .map(({ atMs, text }) => `${(atMs / 1000).toFixed(1).padStart(5)} ${text}`),
+    '',
+  ].join('\n');
+}
+
+test.each(plans.map((plan) => [plan.name, plan] as const))(
+  '%s passes and matches its transcript',
+  async (name, plan) => {
+    const run = await simulateDrill({ plan, seed: 1 });
+    const verdict = run.verdict ?? expect.fail('the run has no verdict');
+    expect(verdict.passed, verdict.summary).toBe(true);
+    await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
+  },
+);
+
+test('every transcript belongs to a bundled drill', () => {
+  const files = readdirSync(new URL('transcripts', import.meta.url));
+  expect(files.filter((file) => !plans.some(({ name }) => file === `${name}.txt`))).toEqual([]);
+});
