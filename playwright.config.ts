@@ -35,7 +35,6 @@ export default defineConfig({
   retries: 0,
   reporter: [['line']],
   projects: [
-    { name: 'page', testMatch: fixtureSpecs, fullyParallel: true },
     { name: 'browser', testIgnore: ['electron*.spec.ts', ...fixtureSpecs] },
     // Runs the desktop app's bundles on a test double of Electron; see tests/support/electron-double/host.ts.
     { name: 'electron-double', testMatch: 'electron*.spec.ts', testIgnore: 'electron-installed.spec.ts' },
@@ -53,6 +52,8 @@ export default defineConfig({
             ],
           },
         ]),
+    // Projects start in this order. These short tests come last, so that the workers finish together.
+    { name: 'page', testMatch: fixtureSpecs, fullyParallel: true },
   ],
   use: {
     browserName: 'chromium',

@@ -34,10 +34,13 @@ const stages = {
   pages: () => runPlaywright('the app in a browser', 'pages', specs),
 };
 const ifAny = (files, ...names) => (files.length > 0 ? names : []);
-await runStages(stages, [
-  [
-    ['types', ...ifAny(changed, 'format', 'lint')],
-    ['renderer-types', ...ifAny([...processTests, ...specs], 'build')],
-  ],
-  [[...ifAny(unitTests, 'unit'), ...ifAny(processTests, 'processes'), ...ifAny(specs, 'pages')]],
-]);
+const names = [
+  'types',
+  'renderer-types',
+  ...ifAny(changed, 'format', 'lint'),
+  ...ifAny([...processTests, ...specs], 'build'),
+  ...ifAny(unitTests, 'unit'),
+  ...ifAny(processTests, 'processes'),
+  ...ifAny(specs, 'pages'),
+];
+await runStages(stages, names, { tier: 'changed' });

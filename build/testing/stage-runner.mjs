@@ -3,18 +3,28 @@
 // failed`.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
-import { constants, freemem, setPriority, tmpdir } from 'node:os';
+import { availableParallelism, freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../root.mjs';
-import { summarizePlaywrightReport, summarizeVitestReport } from './test-outcomes.mjs';
+import { recordedDurations, sortLongestFirst } from './durations.mjs';
+import { runInPool } from './stage-pool.mjs';
+import {
+  readPlaywrightDurations,
+  readVitestDurations,
+  summarizePlaywrightReport,
+  summarizeVitestReport,
+} from './test-outcomes.mjs';
 
 /**
  * The maximum number of failures listed in the summary. CI keeps only the end of the output, so the summary must be
  * short.
  */
 const listedFailuresMax = 12;
+const listedFilesMax = 20;
 const resultsDir = join(root, 'test-results');
 const totalsFile = join(resultsDir, 'totals.json');
+const durationsFile = join(resultsDir, 'durations.json');
+const durations = { stages: {}, files: {} };
 let passed = 0;
 const failures = [];
 
@@ -49,12 +59,6 @@ export function resolveDependencyScript(packageName, command = packageName) {
 }
 
 /**
- * Whether background commands run at low priority. They do so only beside the browser tests, because a command with low
- * priority gets almost no CPU time while other programs keep the machine busy.
- */
-let isBackgroundYielding = false;
-
-/**
  * Runs Node.js with `args` and resolves with its exit code. The output of a background command is printed when it
  * ends, so that stages which run in parallel do not interleave.
  */
@@ -66,9 +70,6 @@ export async function run(title, args, { env = {}, isBackground = false } = {}) 
     stdio: ['ignore', stdio, stdio],
     env: { ...process.env, ...tempVariables, PWTEST_CACHE_DIR: join(root, 'node_modules/.cache/playwright'), ...env },
   });
-  // Set the priority before the command starts child processes, which inherit it.
-  if (isBackground && isBackgroundYielding && child.pid !== undefined)
-    setPriority(child.pid, constants.priority.PRIORITY_LOW);
   const output = [];
   for (const stream of [child.stdout, child.stderr]) stream?.on('data', (part) => output.push(part));
   const code = await new Promise((resolve) => {
@@ -90,12 +91,14 @@ export async function runCheckCommand(title, args) {
 }
 
 /** Runs a test runner and counts the tests in its JSON report. A crash or an empty report also fails the run. */
-async function runSuite(title, args, reportFile, parseReport, options) {
+async function runSuite(title, args, reportFile, { summarize, readDurations }, options) {
   // A continuation must not read the report that the previous run left.
   rmSync(reportFile, { force: true });
   const code = await run(title, args, options);
   if (!existsSync(reportFile)) return fail(`${title}: no report`);
-  const outcome = parseReport(JSON.parse(readFileSync(reportFile, 'utf8')), root);
+  const report = JSON.parse(readFileSync(reportFile, 'utf8'));
+  Object.assign(durations.files, readDurations(report, root));
+  const outcome = summarize(report, root);
   passed += outcome.passed;
   failures.push(...outcome.failures);
   if (outcome.failures.length > 0) return;
@@ -113,7 +116,13 @@ export function runVitest(title, reportName, args, options = {}) {
     '--reporter=json',
     `--outputFile.json=${report}`,
   ];
-  return runSuite(title, all, report, summarizeVitestReport, options);
+  return runSuite(
+    title,
+    all,
+    report,
+    { summarize: summarizeVitestReport, readDurations: readVitestDurations },
+    options,
+  );
 }
 
 export function runPlaywright(title, reportName, args) {
@@ -126,7 +135,13 @@ export function runPlaywright(title, reportName, args) {
     '--reporter=line,json',
   ];
   const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report };
-  return runSuite(title, all, report, summarizePlaywrightReport, { env });
+  return runSuite(
+    title,
+    all,
+    report,
+    { summarize: summarizePlaywrightReport, readDurations: readPlaywrightDurations },
+    { env },
+  );
 }
 
 /** Adds the results of the previous run to this one. If that run did not finish, this one fails. */
@@ -135,34 +150,54 @@ function loadPreviousTotals() {
   const previous = JSON.parse(readFileSync(totalsFile, 'utf8'));
   passed += previous.passed;
   failures.push(...previous.failures);
+  Object.assign(durations, JSON.parse(readFileSync(durationsFile, 'utf8')));
+}
+
+function printDurations() {
+  const slowest = sortLongestFirst(durations.files).slice(0, listedFilesMax);
+  if (slowest.length > 0) console.log('\nslowest files:');
+  for (const [file, seconds] of slowest) console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);
+  const stages = Object.entries(durations.stages).map(([name, seconds]) => `${name} ${seconds.toFixed(0)} s`);
+  console.log(`\ntook: ${stages.join(', ')}`);
+}
+
+const labelStage = (name, tier) => (tier === 'quick' ? name : `${name} (${tier})`);
+
+/**
+ * Describes a stage to the pool, whose capacity is the number of cores. Unit tests and simulations keep every core busy,
+ * so they run alone and cannot disturb the timing of real clusters.
+ */
+function planStage(name, tier) {
+  const secondsIn = (each) => recordedDurations.stages[labelStage(name, each)];
+  return {
+    name,
+    seconds: secondsIn(tier) ?? secondsIn('remainder') ?? secondsIn('quick') ?? 0,
+    load: ['unit', 'simulation'].includes(name) ? availableParallelism() : 1,
+    after: ['unit', 'simulation', 'package', 'processes', 'pages', 'unused'].includes(name) ? ['build'] : [],
+  };
 }
 
 /**
  * Runs the test stages, prints the summary and exits.
  * @param {Record<string, () => Promise<unknown>>} stages The function that runs each stage, by name.
- * @param {string[][][]} steps The order of the stages. `[[['a', 'b'], ['c']], [['d']]]` means: run a followed by b, run
- * c at the same time, and run d when all three have finished.
- * @param {{ notes?: string[], isContinuation?: boolean }} options `notes` are lines for the summary that list what did
- * not run. A continuation adds its results to those of the previous run.
+ * @param {string[]} names The stages to run.
+ * @param {{ tier: 'quick' | 'remainder' | 'all' | 'changed', notes?: string[] }} options `notes` are lines for the summary
+ * that list what did not run. The remainder adds its results to those of the previous run.
  */
-export async function runStages(stages, steps, { notes = [], isContinuation = false } = {}) {
+export async function runStages(stages, names, { tier, notes = [] }) {
+  const isContinuation = tier === 'remainder';
   if (isContinuation) loadPreviousTotals();
   else rmSync(resultsDir, { recursive: true, force: true });
   mkdirSync(resultsDir, { recursive: true });
-  const durations = [];
-  const runLane = async (names) => {
-    for (const name of names) {
-      const startMs = performance.now();
-      await stages[name]();
-      durations.push(`${name} ${((performance.now() - startMs) / 1000).toFixed(0)} s`);
-    }
-  };
-  for (const lanes of steps) {
-    isBackgroundYielding = lanes.flat().includes('pages');
-    await Promise.all(lanes.map(runLane));
-  }
+  const pooled = names.map((name) => planStage(name, tier));
+  await runInPool(pooled, availableParallelism(), async (name) => {
+    const startMs = performance.now();
+    await stages[name]();
+    durations.stages[labelStage(name, tier)] = (performance.now() - startMs) / 1000;
+  });
   if (!isContinuation) writeFileSync(totalsFile, JSON.stringify({ passed, failures }));
-  console.log(`\ntook: ${durations.join(', ')}`);
+  writeFileSync(durationsFile, JSON.stringify(durations));
+  printDurations();
   if (notes.length > 0) console.log(`\n${notes.join('\n')}`);
   if (failures.length > 0) console.log('\nfailed:');
   for (const { name, cause } of failures.slice(0, listedFailuresMax))

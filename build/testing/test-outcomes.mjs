@@ -1,10 +1,13 @@
 // Extracts the failures and their causes from the JSON reports of Vitest and Playwright. `npm test` lists the first
 // failures in its final summary, because CI keeps only the end of the output.
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
 const causeLinesMax = 6;
 const lineLengthMax = 240;
+
+const toProjectPath = (root, path) => relative(root, path).replaceAll('\\', '/');
+const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsOf)];
 
 /** Returns the first lines of an error message and its stack trace, without library frames. */
 function causeOf(message) {
@@ -21,7 +24,7 @@ function causeOf(message) {
  */
 export function summarizeVitestReport(report, root, platform = process.platform) {
   const failures = report.testResults.flatMap(({ name, status, message, assertionResults }) => {
-    const file = relative(root, name).replaceAll('\\', '/');
+    const file = toProjectPath(root, name);
     const maySkip = platform !== 'linux' && status !== 'failed';
     const failed = assertionResults
       .filter((test) => test.status !== 'passed' && !(test.status === 'skipped' && maySkip))
@@ -36,7 +39,6 @@ export function summarizeVitestReport(report, root, platform = process.platform)
 
 /** Summarizes a Playwright JSON report. A test that was skipped, or that passed only on a retry, counts as failed. */
 export function summarizePlaywrightReport(report) {
-  const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsOf)];
   const failures = specsOf(report).flatMap(({ file, line, title, tests }) =>
     tests
       .filter(({ status }) => status !== 'expected')
@@ -46,4 +48,23 @@ export function summarizePlaywrightReport(report) {
       })),
   );
   return { passed: report.stats.expected, failures };
+}
+
+/** Returns the seconds from the first test of each file to its last. */
+export function readVitestDurations(report, root) {
+  return Object.fromEntries(
+    report.testResults.map(({ name, startTime, endTime }) => [toProjectPath(root, name), (endTime - startTime) / 1000]),
+  );
+}
+
+/** Returns the total seconds of each file's tests. */
+export function readPlaywrightDurations(report, root) {
+  return Object.fromEntries(
+    report.suites.map((suite) => [
+      toProjectPath(root, join(report.config.rootDir, suite.file)),
+      specsOf(suite)
+        .flatMap(({ tests }) => tests.flatMap(({ results }) => results))
+        .reduce((sum, { duration }) => sum + duration / 1000, 0),
+    ]),
+  );
 }

@@ -26,11 +26,8 @@ const isRequested = (name) =>
   (name === 'pages' && requested.some((each) => each in pageProjects));
 /** Use every core. By default Vitest leaves one core idle. */
 const allCores = '--maxWorkers=100%';
-/**
- * Simulations run at low priority, which can leave them a fiftieth of a core for minutes. This limit only catches a hang,
- * so their tests must not set a shorter one in real time.
- */
-const simulationTimeout = '--testTimeout=1800000';
+/** A simulation takes seconds, but the longest ones take much longer than a unit test on a busy machine. */
+const simulationTimeout = '--testTimeout=120000';
 
 function runTierOfStage(title, stage, extraArgs, options = {}) {
   const { args, env } = selectFiles(tier, stage);
@@ -50,12 +47,14 @@ const stages = {
     ]),
   unused: () => runCheckCommand('dead code (knip)', [resolveDependencyScript('knip')]),
   unit: () => runTierOfStage('unit and data-driven tests', 'unit', [allCores]),
-  renderer: () => runVitest('renderer tests', 'renderer', ['--project=renderer', allCores]),
-  package: () => runVitest('the installed npm package', 'package', ['--project=package']),
+  renderer: () => runVitest('renderer tests', 'renderer', ['--project=renderer', allCores], { isBackground: true }),
+  package: () => runVitest('the installed npm package', 'package', ['--project=package'], { isBackground: true }),
   // Run three test files at once, each with its own cluster, because tests with real broker processes mostly wait.
-  processes: () => runTierOfStage('real processes', 'processes', ['--fileParallelism', '--maxWorkers=3']),
-  simulation: () =>
-    runTierOfStage('simulated clusters', 'simulation', [allCores, simulationTimeout], { isBackground: true }),
+  processes: () =>
+    runTierOfStage('real processes', 'processes', ['--fileParallelism', '--maxWorkers=3'], {
+      isBackground: selectedStages.includes('pages'),
+    }),
+  simulation: () => runTierOfStage('simulated clusters', 'simulation', [allCores, simulationTimeout]),
   // Run all Playwright projects with one command, because loading the specs' imports takes as long as several tests.
   pages: () => {
     const isWhole = requested.includes('pages');
@@ -66,28 +65,13 @@ const stages = {
   },
 };
 
-/**
- * The simulation and most static checks, which do not depend on real time, run alongside the tests of real clusters,
- * which often leave the CPU idle.
- */
-const allSteps = [
-  [['build'], ['types', 'renderer-types']],
-  [['unit', 'renderer']],
-  [
-    ['package', 'processes', 'pages'],
-    ['lint', 'format', 'imports', 'unused', 'simulation'],
-  ],
-];
 /** The stages that have no tests in a tier. The remainder uses the build of the quick tier. */
 const omittedStages = {
   quick: ['package', 'pages'],
   remainder: [...Object.keys(commonCheckStages), 'renderer', 'imports', 'unused'],
   all: [],
 };
-const steps = allSteps.map((lanes) =>
-  lanes.map((lane) => lane.filter((name) => isRequested(name) && !omittedStages[tier].includes(name))),
-);
-const selectedStages = steps.flat(2);
+const selectedStages = Object.keys(stages).filter((name) => isRequested(name) && !omittedStages[tier].includes(name));
 
 /** Returns the lines of the summary that list what this run left out. */
 function describeOmissions() {
@@ -118,4 +102,4 @@ if (selectedStages.includes('pages')) {
     process.exit(1);
   }
 }
-await runStages(stages, steps, { notes: describeOmissions(), isContinuation: tier === 'remainder' });
+await runStages(stages, selectedStages, { tier, notes: describeOmissions() });

@@ -1,16 +1,20 @@
 // Divides the test files between the two tiers. `npm test` runs the quick tier, and `npm run test:all` runs both. The
 // remainder is defined as everything that the quick tier leaves out, so that no test can be missing from both.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../root.mjs';
+import { recordedDurations, sortLongestFirst } from './durations.mjs';
 
-/** The unit test files that the quick tier leaves out. Each runs a fuzzer, random faults or other programs for seconds. */
-export const slowUnitFiles = [
-  'tests/fuzz/fuzz.test.ts',
-  'build/starting/start.test.ts',
-  'build/testing/tiers.test.ts',
-  'main/broker/simulated/transactions.test.ts',
-  'main/broker/raft/raft-chaos.test.ts',
-  'main/broker/replication/replication-faults.test.ts',
-  'main/check/watch/watch-bounds.test.ts',
-];
+/** A count, unlike a limit in seconds, does not depend on the speed of the machine that recorded the durations. */
+const slowUnitFileCount = 45;
+
+/** The slowest unit test files, which the quick tier leaves out. They take most of the time of all unit tests. */
+export const slowUnitFiles = sortLongestFirst(recordedDurations.files)
+  .map(([file]) => file)
+  .filter(
+    (file) => !/^(renderer|tests\/(e2e|package|processes|simulation))\//.test(file) && existsSync(join(root, file)),
+  )
+  .slice(0, slowUnitFileCount);
 
 /** The short simulations of the quick tier: one checks the results of failures, and one that a seed repeats exactly. */
 export const quickSimulationFiles = [
