@@ -21,6 +21,8 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const errorCollector = `
   window.pageErrors = [];
   addEventListener('error', ({ message, target }) => {
+    // This notice is not an exception: the browser delivers the remaining sizes in the next frame.
+    if (message?.startsWith('ResizeObserver loop')) return;
     // Firefox reports errors for the preload hints of modules that do load. A missing module fails its screen instead.
     if (target.rel !== 'modulepreload') pageErrors.push(message ?? 'could not load ' + target.outerHTML);
   }, true);
