@@ -45,6 +45,9 @@ export type BatchingProducerOptions = {
   | { readonly client: ClusterClient }
 );
 
+/** Kafka's default for max.block.ms. */
+export const maxBlockMs = 60_000;
+
 export class BatchingProducer {
   readonly #options: BatchingProducerOptions;
   readonly #client: ClusterClient;
@@ -52,6 +55,8 @@ export class BatchingProducer {
   readonly #accumulator: RecordAccumulator;
   readonly #sender: Sender;
   #sentCount = 0;
+  /** When `send` first found the buffer full, or null if it took the last record. */
+  #blockedSinceMs: number | null = null;
 
   constructor(options: BatchingProducerOptions) {
     this.#options = options;
@@ -115,10 +120,12 @@ export class BatchingProducer {
   /**
    * Queues a record, and later calls `settled` exactly once with its offset or error. Returns false without queuing the
    * record if the producer is closed or buffer.memory is full. In the latter case, await `waitForBufferSpace()` and try
-   * again.
+   * again. A record fails once the caller has been blocked in this way for max.block.ms.
    */
   send(record: ProducerRecord, settled: SendCallback | null = null): boolean {
-    if (this.#sender.isClosed || !this.#accumulator.hasRoom) return false;
+    if (this.#sender.isClosed) return false;
+    if (!this.#accumulator.hasRoom) return this.#failIfBlockedTooLong(record, settled);
+    this.#blockedSinceMs = null;
     const { clock } = this.#options.runtime;
     const { topic, key, value, headers, timestamp = clock.wallMs() } = record;
     const entry: NewRecord = { key, value, timestamp, ...(headers === undefined ? {} : { headers }) };
@@ -128,6 +135,26 @@ export class BatchingProducer {
     const dueMs = this.#accumulator.append(topicPartition, entry, recordBytes, settled, clock.monotonicMs());
     this.#sentCount += 1;
     if (dueMs !== null) this.#sender.wakeAt(dueMs);
+    return true;
+  }
+
+  #failIfBlockedTooLong(record: ProducerRecord, settled: SendCallback | null): boolean {
+    const nowMs = this.#options.runtime.clock.monotonicMs();
+    this.#blockedSinceMs ??= nowMs;
+    if (nowMs - this.#blockedSinceMs < maxBlockMs) return false;
+    this.#blockedSinceMs = null;
+    this.#sentCount += 1;
+    this.#sender.counters.failed += 1;
+    settled?.({
+      type: 'failed',
+      topic: record.topic,
+      partition: record.partition ?? this.#partitionFor(record, 0),
+      error: 'REQUEST_TIMED_OUT',
+      message: `the buffer had no room within max.block.ms (${maxBlockMs} ms)`,
+      reason: 'blocked',
+      mayBeWritten: false,
+      attempts: 0,
+    });
     return true;
   }
 

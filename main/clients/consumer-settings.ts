@@ -15,6 +15,8 @@ export const consumerPropertyNames = {
 export type ConsumerSettings = Readonly<Record<keyof typeof consumerPropertyNames, number>> & {
   /** The time that members get to rejoin. In Java's consumer, it equals max.poll.interval.ms. */
   readonly rebalanceTimeoutMs: number;
+  /** The longest pause between two metadata refreshes while a leader is unknown or unreachable. */
+  readonly retryBackoffMaxMs: number;
 };
 
 /** The defaults of Kafka 4.3.1's Java consumer. */
@@ -29,6 +31,7 @@ export const javaConsumerDefaults: ConsumerSettings = {
   metadataMaxAgeMs: 300_000,
   fetchMaxWaitMs: 500,
   maxPartitionFetchBytes: 1_048_576,
+  retryBackoffMaxMs: 1000,
 };
 
 /** Completes the stated settings. The defaults that must fit within a session follow its timeout. */
@@ -57,6 +60,7 @@ export function resolveConsumerSettings(
     maxPollRecords: stated.maxPollIntervalMs === undefined ? 25 : javaConsumerDefaults.maxPollRecords,
     fetchMaxWaitMs: 200,
     maxPartitionFetchBytes: 65_536,
+    retryBackoffMaxMs: 100,
     ...stated,
   };
 }

@@ -8,6 +8,7 @@ import { readDelegationTokenSecret } from '../metadata/delegation-tokens.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const noOpLeadMs = 1;
+const checksPerSession = 8;
 /**
  * Pause between two runs of a task that has more work, so that requests are served in between. Same value as in Kafka.
  */
@@ -33,6 +34,8 @@ export class PeriodicTasks {
   readonly #tokenIntervalMs: number | null;
   /** The interval between no-op records, or null if no-op records are disabled. */
   readonly #idleIntervalMs: number | null;
+  /** Kafka looks for expired sessions only at this interval. If it is null, a session is checked when it expires. */
+  readonly #sessionCheckIntervalMs: number | null;
   readonly #timers = new Set<Timer>();
   #sessionCheck: { readonly timer: Timer; readonly atMs: number } | null = null;
   #isStopped = false;
@@ -40,6 +43,9 @@ export class PeriodicTasks {
   constructor(clock: Clock, settings: BrokerSettings, actions: PeriodicTaskCallbacks) {
     this.#clock = clock;
     this.#actions = actions;
+    this.#sessionCheckIntervalMs = settings.shortensWaits
+      ? null
+      : settings.number('broker.session.timeout.ms') / checksPerSession;
     const balances = settings.boolean('auto.leader.rebalance.enable');
     this.#balanceIntervalMs = balances ? settings.number('leader.imbalance.check.interval.seconds') * 1000 : null;
     this.#uncleanIntervalMs = settings.number('unclean.leader.election.interval.ms');
@@ -66,8 +72,10 @@ export class PeriodicTasks {
   }
 
   /** Schedules a session check for the earliest known session expiry. */
-  scheduleSessionCheck(deadlineMs: number | null): void {
-    if (deadlineMs === null || this.#isStopped) return;
+  scheduleSessionCheck(expiryMs: number | null): void {
+    if (expiryMs === null || this.#isStopped) return;
+    const intervalMs = this.#sessionCheckIntervalMs;
+    const deadlineMs = intervalMs === null ? expiryMs : Math.ceil(expiryMs / intervalMs) * intervalMs;
     // Keep the existing timer unless the new deadline is earlier. An early check is harmless, and resetting the timer
     // on every heartbeat would be wasteful.
     if (this.#sessionCheck !== null && this.#sessionCheck.atMs <= deadlineMs) return;

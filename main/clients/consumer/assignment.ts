@@ -109,6 +109,11 @@ export class AssignmentState {
     if (this.#pending !== null) await this.assign(this.#pending);
   }
 
+  /** Makes the next commit include the positions that have not moved since the last one. */
+  forgetCommits(): void {
+    this.#committed.clear();
+  }
+
   discardPending(): void {
     this.#pending = null;
   }

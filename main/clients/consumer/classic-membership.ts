@@ -22,6 +22,7 @@ export class ClassicMembership implements GroupMembership {
   /** The assignment from SyncGroup, until the next poll applies it. */
   #received: readonly number[] | null = null;
   #nextHeartbeatMs = 0;
+  #topicMissingSinceMs: number | null = null;
 
   constructor(options: GroupMembershipOptions) {
     this.#options = options;
@@ -35,7 +36,7 @@ export class ClassicMembership implements GroupMembership {
       session.mustRejoin = true;
       return;
     }
-    if (session.mustRejoin && this.#received === null) await this.#join();
+    if (session.mustRejoin && this.#received === null && !this.#waitForMissingTopic()) await this.#join();
     const received = this.#received;
     if (received !== null) await assignment.runInPoll(() => this.#apply(received));
     await this.#sendHeartbeat();
@@ -54,6 +55,19 @@ export class ClassicMembership implements GroupMembership {
 
   get #isCooperative(): boolean {
     return this.#options.plan.assignor === 'cooperative-sticky';
+  }
+
+  /**
+   * Returns true while the join must wait. Java's consumer commits before it rejoins, and repeats that commit for up to
+   * the rebalance timeout while its topic is unknown. A recreated topic thereby inherits the deleted one's offsets.
+   */
+  #waitForMissingTopic(): boolean {
+    const { assignment, plan } = this.#options;
+    const isMissing = this.#partitionCount === 0 && assignment.partitions.length > 0;
+    this.#topicMissingSinceMs = isMissing ? (this.#topicMissingSinceMs ?? this.#nowMs) : null;
+    if (this.#topicMissingSinceMs === null) return false;
+    assignment.forgetCommits();
+    return this.#nowMs - this.#topicMissingSinceMs < plan.settings.rebalanceTimeoutMs;
   }
 
   async #join(): Promise<void> {

@@ -12,6 +12,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import { offsetForLeaderEpochApi } from '../../wire/protocol/messages/offset-for-leader-epoch.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { retryBackoffMs } from '../producer/retry-backoff.ts';
 import { readRecordIds } from '../read-topic.ts';
 import type { AssignmentState, FetchPosition } from './assignment.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
@@ -62,6 +63,8 @@ export class Fetcher {
   readonly #retryAtMs = new Map<number, number>();
   #metadataExpiryMs = 0;
   #isRefreshing = false;
+  /** The number of consecutive refreshes that brought no news. Each doubles the backoff (KIP-580). */
+  #unchangedRefreshes = 0;
 
   constructor(options: FetcherOptions, onProgress: () => void) {
     this.#options = options;
@@ -94,12 +97,15 @@ export class Fetcher {
   }
 
   async #refreshMetadata(): Promise<void> {
-    const { client, topic, plan, runtime } = this.#options;
+    const { client, topic, plan, runtime, random } = this.#options;
+    const isPeriodic = this.#metadataExpiryMs > 0;
     this.#isRefreshing = true;
     this.#metadataExpiryMs = this.#nowMs + plan.settings.metadataMaxAgeMs;
-    await client.refreshAfterFailure([topic]).catch(() => this.expireMetadata());
+    const hasChanged = await client.refreshAfterFailure([topic]).catch(() => this.expireMetadata());
+    this.#unchangedRefreshes = hasChanged === true || isPeriodic ? 0 : this.#unchangedRefreshes + 1;
     this.#onProgress();
-    await pause(runtime.clock, kafkaDefaults.retryBackoffMs);
+    const backoff = { ...kafkaDefaults, retryBackoffMaxMs: plan.settings.retryBackoffMaxMs };
+    await pause(runtime.clock, retryBackoffMs(backoff, Math.max(1, this.#unchangedRefreshes), random));
     this.#isRefreshing = false;
   }
 

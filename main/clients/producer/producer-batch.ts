@@ -6,8 +6,8 @@ import { BatchBuilder, type NewRecord } from '../../wire/records/batch-builder.t
 import type { CompressionType } from '../../wire/records/compression-type.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 
-/** Why a producer gave up: delivery.timeout.ms, its last retry, an error that cannot be retried, or its own close. */
-export type FailureReason = 'expired' | 'retries' | 'rejected' | 'closed';
+/** Why a producer gave up: delivery.timeout.ms, max.block.ms, its last retry, a fatal error, or its own close. */
+export type FailureReason = 'expired' | 'blocked' | 'retries' | 'rejected' | 'closed';
 
 export type SendOutcome =
   | {

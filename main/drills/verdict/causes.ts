@@ -1,5 +1,6 @@
 // Explains each harm of a run from what its clients and the journal observed. A harm without evidence gets no cause.
 
+import { maxBlockMs } from '../../clients/client-producer.ts';
 import type { ConsumerIncident } from '../../clients/consumer/group-member-options.ts';
 import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
@@ -65,6 +66,8 @@ function explainProducer(producer: PacedProducer, findings: Findings): Explanati
     lost: explainLoss(producer, findings),
     failed: [
       failureCounts.has('expired') && `Its delivery.timeout.ms of ${formatPeriod(settings.deliveryTimeoutMs)} expired.`,
+      failureCounts.has('blocked') &&
+        `Its buffer stayed full until max.block.ms of ${formatPeriod(maxBlockMs)} expired.`,
       failureCounts.has('retries') && `It got ${errors}, and had no retry left (retries=${settings.retries}).`,
       failureCounts.has('rejected') && `The broker rejected them with ${errors}.`,
       failureCounts.has('closed') && 'The drill closed the producer while it was still retrying.',

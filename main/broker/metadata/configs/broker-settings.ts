@@ -25,8 +25,9 @@ const logBrokerSettings = ['producer.id.expiration.ms', 'transaction.partition.v
 
 export class BrokerSettings {
   /**
-   * Whether the broker recovers sooner than Kafka would with the same settings. It then retries a failed fetch early, and
-   * abandons its transaction requests to a fenced broker. The `kafka` profile turns this off.
+   * Whether the broker recovers sooner than Kafka would with the same settings. It then fences a broker as soon as its
+   * session expires, abandons its transaction requests to a fenced broker, and retries a failed fetch early. The `kafka`
+   * profile turns this off.
    */
   readonly shortensWaits: boolean;
   readonly #fixed: ReadonlyMap<string, string>;
