@@ -14,7 +14,8 @@ export type DesktopStartOptions = {
 
 export const commandRefusal =
   'highwater: this is the desktop app, which does not run commands, so nothing was run.\n' +
-  '  Choose "Install Command Line Tool" in its menu, and put that command first on your PATH.';
+  '  Choose "Install Command Line Tool" in its menu, and put that command first on your PATH.\n' +
+  '  The app also holds it as resources/command/highwater.';
 
 function parseLoosely(args: readonly string[]) {
   return parseArgs({ args: [...args], options: commands.app.options, allowPositionals: true, strict: false });

@@ -85,7 +85,7 @@ async function openDesktop() {
 
 async function buildIfNeeded() {
   if (isBuildCurrent()) return { code: 0, signal: null };
-  console.error('Building Highwater (later starts skip this until the source changes)…');
+  console.error('Building Highwater (this can take a minute; later starts skip it until the source changes)…');
   return run(process.execPath, [join(root, 'build/building/build.mjs')]);
 }
 
