@@ -30,7 +30,7 @@ export const signedDurationSchema = withWords(
 );
 
 export const brokerRoleSchema = v.pipe(
-  withWords(v.string(), { kind: 'role' }),
+  withWords(v.string('must name a broker, like "broker 1" or "leader of orders-0"'), { kind: 'role' }),
   v.minLength(1),
   v.description(
     'A broker or controller: "leader of TOPIC-N", "follower of TOPIC-N", "other follower of TOPIC-N", "follower in ISR of TOPIC-N", ' +

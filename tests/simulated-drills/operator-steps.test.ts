@@ -179,3 +179,28 @@ test('the remedy of an outage removes its harm, and the comparison names both', 
     /^With a reset to the latest position, records read again fell from 2\d\d to 0/,
   );
 });
+
+test('a throttled move does not hold back the follower of a partition that stays', async () => {
+  const { passed } = await simulate(`name: throttle-all-replicas
+title: A throttled move of one partition keeps another out of sync
+cluster: { brokers: 4, controllers: 1, configs: { replication.quota.window.num: 2, replica.fetch.max.bytes: 20000 } }
+topics:
+  clicks: { partitions: 2, leadBy: broker 1, without: broker 4, configs: { min.insync.replicas: 2 } }
+producers:
+  site: { topic: clicks, rate: 20, valueBytes: 9000, settings: { compression.type: none } }
+steps:
+  - wait: 3s
+  - reassign: { of: clicks-0, to: [broker 1, broker 2, broker 4], bytesPerSecond: 120000 }
+  - stop: broker 3
+  - wait: 3s
+  - start: broker 3
+  # clicks-1 is not moving, so it should catch up at once.
+  - wait: { inSync: { of: clicks-1, size: 3 }, within: 2s }
+expect: { lost: 0 }
+`);
+  expect(passed).toBe(true);
+});
+
+test('a reassignment to bare numbers suggests how to name a broker', () => {
+  expect(() => planDrill(writeDrill('reassign: { of: t, to: [1, 2] }'), 'case.yaml')).toThrow('like "broker 1"');
+});

@@ -3,6 +3,12 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ReassignmentThrottle, type SavedReassignmentThrottles } from './move-throttle.ts';
+import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
+
+const planFor = (topic: string, follower = '0:3') => ({
+  topics: new Map([[topic, ['0:1,0:2', follower] as const]]),
+  brokerIds: [1, 2, 3],
+});
 
 async function setUp() {
   const cluster = new SimulatedCluster(1);
@@ -26,11 +32,11 @@ async function setUp() {
 
 test('setting a throttle replaces an old rate that could not be removed while its broker was unreachable', async () => {
   const { client, throttle, settle, readSaved } = await setUp();
-  await settle(throttle.set(['orders'], 1000));
+  await settle(throttle.set(planFor('orders'), 1000));
   client.setUnresponsive(3, true);
   await settle(throttle.release('orders', new Set()));
   client.setUnresponsive(3, false);
-  expect(await settle(throttle.set(['orders'], 2000))).toEqual(new Map());
+  expect(await settle(throttle.set(planFor('orders'), 2000))).toEqual(new Map());
   await settle(throttle.release('orders', new Set()));
   expect(readSaved()).toEqual({ topics: {}, rates: {} });
 });
@@ -41,29 +47,54 @@ test('rates that were left in place for another tool’s reassignment are remove
     read: () => ({ topics: {}, rates: {} }),
     write: () => undefined,
   });
-  await settle(throttle.set(['orders'], 1000));
-  await settle(otherTool.set(['payments'], 5000));
+  await settle(throttle.set(planFor('orders'), 1000));
+  await settle(otherTool.set(planFor('payments'), 5000));
   await settle(throttle.release('orders', new Set(['payments'])));
   expect(readSaved()).toEqual({ topics: {}, rates: { 1: '1000', 2: '1000', 3: '1000' } });
   await settle(otherTool.release('payments', new Set()));
-  expect(await settle(throttle.set(['orders'], 2000))).toEqual(new Map());
+  expect(await settle(throttle.set(planFor('orders'), 2000))).toEqual(new Map());
   await settle(throttle.release('orders', new Set()));
   // `set` returns any existing rates from another tool. An empty result therefore shows that the old rates were
   // removed.
-  expect(await settle(otherTool.set(['payments'], 5000))).toEqual(new Map());
+  expect(await settle(otherTool.set(planFor('payments'), 5000))).toEqual(new Map());
 });
 
 test('releasing a topic that was never throttled keeps the throttle that another tool set', async () => {
   const { client, throttle, settle } = await setUp();
   const otherTool = new ReassignmentThrottle(client, { read: () => ({ topics: {} }), write: () => undefined });
-  await settle(throttle.set(['orders'], 1000));
+  await settle(throttle.set(planFor('orders'), 1000));
   await settle(otherTool.release('orders', new Set()));
-  expect([...(await settle(otherTool.set(['payments'], 5000))).values()]).toEqual([1000, 1000, 1000]);
+  expect([...(await settle(otherTool.set(planFor('payments'), 5000))).values()]).toEqual([1000, 1000, 1000]);
 });
 
 test('a throttle that is set while another is being released keeps its rates and is saved', async () => {
   const { throttle, settle, readSaved } = await setUp();
-  await settle(throttle.set(['orders'], 1000));
-  await settle(Promise.all([throttle.release('orders', new Set()), throttle.set(['payments'], 1000)]));
-  expect(readSaved()).toEqual({ topics: { payments: [null, null] }, rates: { 1: '1000', 2: '1000', 3: '1000' } });
+  await settle(throttle.set(planFor('orders'), 1000));
+  await settle(Promise.all([throttle.release('orders', new Set()), throttle.set(planFor('payments'), 1000)]));
+  expect(readSaved()).toEqual({
+    topics: { payments: [null, null] },
+    lists: { payments: ['0:1,0:2', '0:3'] },
+    rates: { 1: '1000', 2: '1000', 3: '1000' },
+  });
+});
+
+const names = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
+async function fetchLists(client: ClusterClient) {
+  const resources = [{ resourceType: 2, resourceName: 'orders', configurationKeys: names }];
+  const { results } = await client.sendToAny(describeConfigsApi, { resources, includeSynonyms: false });
+  return names.map((name) => results[0]?.configs.find((config) => config.name === name)?.value);
+}
+
+test('the user’s lists return after overlapping moves, and a wildcard from 0.6.0 is removed', async () => {
+  const { client, throttle, settle } = await setUp();
+  const openWith = (topics: SavedReassignmentThrottles['topics']) =>
+    new ReassignmentThrottle(client, { read: () => ({ topics, rates: {} }), write: () => undefined });
+  await settle(openWith({}).set({ topics: new Map([['orders', ['*', '*']]]), brokerIds: [] }, 1));
+  await settle(throttle.set(planFor('orders'), 1000));
+  await settle(throttle.set(planFor('orders', ''), 1000));
+  expect(await settle(fetchLists(client))).toEqual(['0:1,0:2', '']);
+  await settle(throttle.release('orders', new Set()));
+  expect(await settle(fetchLists(client))).toEqual(['*', '*']);
+  await settle(openWith({ orders: ['0:1', null] }).release('orders', new Set()));
+  expect(await settle(fetchLists(client))).toEqual(['0:1', '']);
 });

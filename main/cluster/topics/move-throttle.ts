@@ -11,11 +11,14 @@ import { NetworkError } from '../../runtime/runtime.ts';
 import { configResourceType, buildConfigChange } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
+import type { ThrottlePlan } from './throttle-plan.ts';
 
 /** The throttles that Highwater has set, persisted so that they can be removed after a restart. */
 export type SavedReassignmentThrottles = {
   /** Each topic's previous values of the two throttled-replicas configs. Null means that a config was not set. */
   readonly topics: Readonly<Record<string, readonly (string | null)[]>>;
+  /** The latest replica lists that Highwater set on each topic. Up to 0.6.0 it set `*`, and did not record that. */
+  readonly lists?: Readonly<Record<string, readonly string[]>> | undefined;
   /**
    * The throttle rates that Highwater set, by broker id. Files from Highwater 0.1.0 lack this field. In that case, the
    * rates are removed from all brokers when the last topic's throttle is removed.
@@ -42,7 +45,8 @@ const throttledReplicasConfigs = [
   'follower.replication.throttled.replicas',
 ] as const;
 const throttleRateConfigs = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'] as const;
-const allReplicas = '*';
+/** A broker may still report the lists of an earlier move, and they must not be taken for the user's. */
+const rememberedListsMax = 8;
 
 export class ReassignmentThrottle {
   readonly #client: ClusterClient;
@@ -61,11 +65,11 @@ export class ReassignmentThrottle {
   }
 
   /**
-   * Throttles the replication of these topics. A broker that already has a rate from another tool keeps that rate.
+   * Throttles the replicas of the plan. A broker that already has a rate from another tool keeps that rate.
    * Returns those existing rates by broker id. Throws ClusterError.
    */
-  set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
-    return this.#serialize(() => this.#set(topics, bytesPerSecond));
+  set(plan: ThrottlePlan, bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
+    return this.#serialize(() => this.#set(plan, bytesPerSecond));
   }
 
   /**
@@ -87,13 +91,13 @@ export class ReassignmentThrottle {
     return result;
   }
 
-  async #set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
-    await this.#client.refresh([...topics]);
+  async #set({ topics, brokerIds }: ThrottlePlan, bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
+    await this.#client.refresh([...topics.keys()]);
     const rate = String(bytesPerSecond);
     const others = new Map<number, number>();
     const rates: Record<string, string> = { ...this.#record.rates };
     const limited: number[] = [];
-    for (const id of this.#client.nodeIds) {
+    for (const id of brokerIds) {
       const now = await this.#fetchConfigValues(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
       const given = throttleRateConfigs.map((name) => now[name]).find((value) => value !== null && value !== rates[id]);
@@ -105,19 +109,39 @@ export class ReassignmentThrottle {
       limited.push(id);
     }
     const before = new Map(Object.entries(this.#record.topics));
-    for (const topic of topics) {
-      if (before.has(topic)) continue;
+    const lists = new Map(Object.entries(this.#record.lists ?? {}));
+    for (const [topic, wanted] of topics) {
       const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
-      const values = throttledReplicasConfigs.map((name) => now[name] ?? null);
-      before.set(topic, values);
+      const usersValues = { ...now, ...this.#findValuesToRestore(topic, now) };
+      before.set(
+        topic,
+        throttledReplicasConfigs.map((name) => usersValues[name] ?? null),
+      );
+      lists.set(topic, [...this.#ownListsOf(topic), ...wanted].slice(-rememberedListsMax));
     }
     // Save the previous config values before changing any, so that a partly applied throttle can still be removed.
-    this.#save({ topics: Object.fromEntries(before), rates });
+    this.#save({ topics: Object.fromEntries(before), lists: Object.fromEntries(lists), rates });
     for (const id of limited)
       await this.#alter(brokerOf(id), withSameValue(throttleRateConfigs, rate)).catch(ignoreNetworkError);
     // Configure the topics last, so that no replica is throttled before its rate is set.
-    for (const topic of topics) await this.#alter(topicOf(topic), withSameValue(throttledReplicasConfigs, allReplicas));
+    const [leaderConfig, followerConfig] = throttledReplicasConfigs;
+    for (const [topic, [leader, follower]] of topics)
+      await this.#alter(topicOf(topic), { [leaderConfig]: leader, [followerConfig]: follower });
     return others;
+  }
+
+  #ownListsOf(topic: string): readonly string[] {
+    const { topics, lists = {} } = this.#record;
+    return Object.hasOwn(topics, topic) ? (new Map(Object.entries(lists)).get(topic) ?? ['*']) : [];
+  }
+
+  /** Returns the user's previous value of each config that still holds one of Highwater's lists. */
+  #findValuesToRestore(topic: string, now: Values): Values {
+    return Object.fromEntries(
+      throttledReplicasConfigs.flatMap((name, index) =>
+        this.#ownListsOf(topic).includes(now[name] ?? '') ? [[name, this.#record.topics[topic]?.[index] ?? null]] : [],
+      ),
+    );
   }
 
   async #release(topic: string, moving: ReadonlySet<string>): Promise<void> {
@@ -125,12 +149,8 @@ export class ReassignmentThrottle {
     // belongs to the user.
     if (!Object.hasOwn(this.#record.topics, topic)) return;
     await this.#client.refresh([topic]);
-    const before = this.#record.topics[topic] ?? [];
     const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
-    const valuesToRestore = throttledReplicasConfigs.flatMap((name, index) =>
-      now[name] === allReplicas ? [[name, before[index] ?? null] as const] : [],
-    );
-    await this.#alter(topicOf(topic), Object.fromEntries(valuesToRestore));
+    await this.#alter(topicOf(topic), this.#findValuesToRestore(topic, now));
     const { [topic]: _, ...others } = this.#record.topics;
     if (Object.keys(others).length === 0) {
       this.#save({ topics: {}, rates: await this.#releaseRates(moving) });

@@ -9,11 +9,16 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { ReassignmentThrottle, type ThrottleStore } from './move-throttle.ts';
 import { alterReassignments, listReassignments, type ReassignmentTarget } from './reassignments.ts';
 import { ThrottleRemover } from './throttle-release.ts';
+import { planThrottle, type CurrentPlacement } from './throttle-plan.ts';
+import { requireOk } from '../cluster-error.ts';
+import { partitionName } from '../../core/ids.ts';
+import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 
 export class ReassignmentHandlers {
   readonly #client: ClusterClient;
   readonly #throttle: ReassignmentThrottle;
   readonly #throttleRemover: ThrottleRemover;
+  #lastRequest: Promise<unknown> = Promise.resolve();
 
   constructor(client: ClusterClient, clock: Clock, store: ThrottleStore) {
     this.#client = client;
@@ -31,18 +36,50 @@ export class ReassignmentHandlers {
   }
 
   handlers(): Pick<EndpointHandlers, keyof ReassignmentEndpointOutputs> {
-    return { 'partitions.move': ({ moves, bytesPerSecond }) => this.#reassign(moves, bytesPerSecond) };
+    return {
+      'partitions.move': ({ moves, bytesPerSecond }) => {
+        // Requests take turns, because the throttle of each must also list the replicas of the one before it.
+        const result = this.#lastRequest.then(() => this.#reassign(moves, bytesPerSecond));
+        this.#lastRequest = Promise.allSettled([result]);
+        return result;
+      },
+    };
+  }
+
+  /** Returns the partitions of these topics, and every partition that is being reassigned. Throws ClusterError. */
+  async #fetchPlacements(topics: ReadonlySet<string>): Promise<readonly CurrentPlacement[]> {
+    const moving = await listReassignments(this.#client, null);
+    const metadata = await this.#client.sendToAny(metadataApi, {
+      topics: [...topics].map((name) => ({ name })),
+      allowAutoTopicCreation: false,
+    });
+    const placements = new Map<string, CurrentPlacement>();
+    const add = (topic: string, partition: number, replicas: readonly number[], adding: readonly number[] | null) =>
+      placements.set(partitionName(topic, partition), { topic, partition, replicas, adding });
+    for (const { name, errorCode, partitions } of metadata.topics) {
+      // Without its replicas, a topic would move without the throttle.
+      requireOk(errorCode, `the replicas of ${name} could not be read`);
+      for (const each of partitions) add(name ?? '', each.partitionIndex, each.replicaNodes, null);
+    }
+    for (const { name, partitions } of moving)
+      for (const each of partitions) add(name, each.partitionIndex, each.replicas, each.addingReplicas);
+    return [...placements.values()];
   }
 
   async #reassign(
     moves: readonly ReassignmentTarget[],
     bytesPerSecond: number | null,
   ): Promise<ReassignmentEndpointOutputs['partitions.move']> {
-    const topics = [...new Set(moves.map(({ topic }) => topic))];
+    const topics = new Set(moves.map(({ topic }) => topic));
     let limits: ReadonlyMap<number, number> = new Map();
     if (bytesPerSecond !== null) {
-      for (const topic of topics) this.#throttleRemover.onThrottleSet(topic);
-      limits = await this.#throttle.set(topics, bytesPerSecond);
+      const started = moves.flatMap(({ replicas, ...move }) => (replicas === null ? [] : { ...move, replicas }));
+      const plan = planThrottle(await this.#fetchPlacements(topics), started);
+      for (const topic of plan.topics.keys()) {
+        topics.add(topic);
+        this.#throttleRemover.onThrottleSet(topic);
+      }
+      limits = await this.#throttle.set(plan, bytesPerSecond);
     }
     const responses = await alterReassignments(this.#client, moves);
     for (const topic of topics) this.#throttleRemover.onReassignmentRequested(topic);
