@@ -66,3 +66,10 @@ test.each([
   const partition = { topic: 'orders', partition: 0, ...placement };
   expect(planReplicationFactorChange([partition], 2, racked)).toMatchObject([{ replicas }]);
 });
+
+test('a stopped broker gets no replica, and its rack still counts as used', () => {
+  const racked = [...'aabc'].map((rack, index) => ({ id: index + 1, rack, isDown: index === 1 }));
+  expect(planReplicationFactorChange(toPlacements([2, 3]), 3, racked)).toMatchObject([{ replicas: [2, 3, 4] }]);
+  const balanced = planBalancedReplicas(toPlacements([2, 3], [2, 3], [2, 3]), racked);
+  expect(new Set(balanced.flatMap(({ replicas }) => replicas))).toEqual(new Set([2, 3, 4]));
+});

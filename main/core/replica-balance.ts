@@ -41,7 +41,9 @@ function moveOneReplica(
   brokers: readonly BrokerWithRack[],
   loads: BrokerReplicaCounts,
 ): boolean {
-  const byLoad = brokers.toSorted((a, b) => loads.replicas(a.id) - loads.replicas(b.id) || a.id - b.id);
+  const byLoad = brokers
+    .filter(({ isDown }) => !isDown)
+    .sort((a, b) => loads.replicas(a.id) - loads.replicas(b.id) || a.id - b.id);
   for (const to of byLoad) {
     for (const from of byLoad.toReversed()) {
       if (loads.replicas(from.id) - loads.replicas(to.id) < 2) break;

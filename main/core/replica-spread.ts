@@ -9,7 +9,8 @@ export type PartitionPlacement = {
   readonly partition: number;
   readonly replicas: readonly number[];
 };
-export type BrokerWithRack = { readonly id: number; readonly rack: string | null };
+/** A broker that is down gets no new replica, but the replicas that it has still occupy its rack. */
+export type BrokerWithRack = { readonly id: number; readonly rack: string | null; readonly isDown?: boolean };
 
 /** Counts each broker's replicas, and the partitions for which it is the preferred leader. */
 export class BrokerReplicaCounts {
@@ -196,7 +197,7 @@ export function chooseBrokerForReplica(
   brokers: readonly BrokerWithRack[],
   loads: BrokerReplicaCounts,
 ): BrokerWithRack | undefined {
-  const free = brokers.filter(({ id }) => !replicas.includes(id));
+  const free = brokers.filter(({ id, isDown }) => !isDown && !replicas.includes(id));
   const elsewhere = free.filter((broker) => isRackUnusedByReplicas(broker, replicas, brokers));
   return (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) => loads.compare(a.id, b.id, replicaIndex))[0];
 }

@@ -7,6 +7,8 @@ import { partitionName } from '../../main/core/ids.ts';
 import { isInternalOrSchemasTopic } from '../../main/core/internal-topics.ts';
 import { formatList, plural } from '../text/format.ts';
 import type { ClusterModel } from './cluster-model.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
+import { minInSyncConfig, toMinInSyncChange, warnAboutChange } from '../../main/predictions/predict-change.ts';
 
 export type DataLossPrompt = {
   readonly title: string;
@@ -33,6 +35,17 @@ export function promptForSettingChange(
     ],
     submit: 'Change anyway',
   };
+}
+
+/** A null `topic` means the brokers' default. */
+export async function promptForMinInSyncChange(
+  { name, after }: SettingChange,
+  topic: string | null,
+  engine: Pick<EngineTransport, 'request'>,
+): Promise<DataLossPrompt | null> {
+  if (name !== minInSyncConfig) return null;
+  const consequences = await warnAboutChange(engine.request('check.shape', {}), toMinInSyncChange(topic, after));
+  return consequences.length === 0 ? null : { title: `Change ${name}?`, consequences, submit: 'Change anyway' };
 }
 
 export type DiskLoss = 'power' | 'replacement';

@@ -78,6 +78,15 @@ test('a topic or broker setting that can delete records is saved only after a co
   await expect(page.getByRole('row', { name: /^log.retention.bytes 5000000000/ })).toBeVisible();
 });
 
+test('Delete records names the cleanup policy that prevents it', async ({ page }) => {
+  await highwater('topic create balances --config cleanup.policy=compact');
+  await open(page, '#/topics/balances');
+  await page.getByRole('button', { name: 'Actions for topic balances' }).click();
+  await page.getByRole('menuitem', { name: 'Delete records…' }).click();
+  await expect(page.getByRole('dialog')).toContainText('because its cleanup.policy is compact');
+  await highwater('topic delete balances --yes');
+});
+
 test('Power off asks only if it affects the last copy of a record', async ({ page }) => {
   await open(page, '#/cluster');
   await runCommand(page, 'Power off rack a');
@@ -104,7 +113,8 @@ test('a lower replication factor drops the dead broker and keeps racks apart, an
   await expect(replica(1, 4)).not.toBeChecked();
   await replica(0, 1).check();
   await replica(0, 4).uncheck();
-  await expect(dialog).toContainText('This puts all replicas of orders-0 in one rack.');
+  await expect(dialog).toContainText('Losing rack a would then take orders-0 offline.');
+  await expect(dialog).toContainText('1(a)');
   await dialog.getByRole('button', { name: 'Move', exact: true }).click();
   const reason = 'cannot finish while the replica on broker 1 is offline.';
   await expect(dialog).toContainText(`The move of orders-0 ${reason}`);

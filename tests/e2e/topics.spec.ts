@@ -85,8 +85,12 @@ test('the config editor validates a value while typing, saves a topic override, 
   await expect(page.getByRole('button', { name: 'Save' })).toBeDisabled();
   await value.fill('1');
   await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Change anyway' }).click();
   await expect(grid.getByRole('row', { name: /min\.insync\.replicas 1 this topic/ })).toBeVisible();
   await page.getByRole('button', { name: /Reset to 2/ }).click();
+  // The fixture has no check, and a change that cannot be checked needs a confirmation too.
+  await expect(page.getByRole('dialog')).toContainText('could not be checked');
+  await page.getByRole('button', { name: 'Change anyway' }).click();
   await expect(grid.getByRole('row', { name: /min\.insync\.replicas 2 server file/ })).toBeVisible();
   await expect(value).toHaveValue('2');
   await expect(page.getByRole('button', { name: 'Save' })).toBeDisabled();

@@ -111,7 +111,7 @@ test('a reassignment in progress does not change the displayed replication facto
   expect((await run('topic list')).stdout).toMatch(/^orders .* \d+ +1 moving$/m);
   expect((await run('topic describe orders')).stdout).toContain('Partition 0 is moving from 1,2 to 1,3.');
   expect((await run('topic alter orders --partitions 2 --dry-run')).stdout).toContain('new partition gets 3 replicas');
-  expect(await throttleOfTopic('orders')).toEqual(['*', '*']);
+  expect(await throttleOfTopic('orders')).toEqual(['0:1,0:2', '0:3']);
   expect(await ratesOf(3)).toEqual(['1000', '1000']);
   await callEndpoint('partitions.move', { moves: [{ ...move, replicas: null }], bytesPerSecond: null });
   await eventually('it is as it was', async () => {
@@ -144,6 +144,13 @@ test('a finished reassignment removes its own throttle and keeps a throttle set 
   await eventually('broker 3 has no limit', async () => (await ratesOf(3)).every((each) => each === null));
   expect(await throttleOfTopic('payments')).toEqual(['0:1,0:2', '0:1,0:2']);
   expect(await ratesOf(2)).toEqual(['7000000', '7000000']);
+});
+
+test('`topic alter` says what a higher minimum ISR makes worse, without asking a script to confirm', async () => {
+  const run = createCommandRunner('--data', externalCluster.ready.dataDir);
+  const { stdout, stderr } = await run('topic alter payments --config min.insync.replicas=2');
+  expect(stderr).toContain('Losing broker 1 or broker 2 would then stop writes to payments-0.');
+  expect(stdout).toContain('Changed payments');
 });
 
 test('logger levels can be read, changed and reset', async () => {

@@ -9,6 +9,7 @@ import type { ArgumentsOf } from '../command-table.ts';
 import { UsageError } from '../usage.ts';
 import { requireTopic } from './describe-topic.ts';
 import { formatCell } from './view-gaps.ts';
+import { minInSyncConfig, toMinInSyncChange, warnAboutChange } from '../../../main/predictions/predict-change.ts';
 
 export async function alterTopic(
   { client, target }: CliClusterConnection,
@@ -53,7 +54,12 @@ export async function alterTopic(
             : []),
         ]),
   ];
-  const json = { cluster: target.name, topic, configs: changes, partitions };
+  const minimum = changes.find(({ name }) => name === minInSyncConfig);
+  const warnings =
+    minimum && (await warnAboutChange(client.request('check.shape', {}), toMinInSyncChange(topic, minimum.after)));
+  // A warning asks for no confirmation, because existing scripts make this change without `--yes`.
+  for (const warning of warnings ?? []) io.note(`Warning: ${warning}`);
+  const json = { cluster: target.name, topic, configs: changes, partitions, warnings };
   if (partitions !== null || changes.some(findRecordLoss) || parsed.values['dry-run'] !== undefined) {
     const text = [`This changes ${topic} on ${target.name}:`, ...lines].join('\n');
     if (!(await confirmChange(io, parsed, target, { text, json, question: `Change ${topic}?` }))) return 0;

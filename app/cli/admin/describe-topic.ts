@@ -30,6 +30,7 @@ export async function describeTopic(
   withDefaults: boolean,
 ) {
   const { topic, topicId, internal, replicationFactor } = requireTopic(view, name);
+  const racks = new Map(view.brokers.flatMap(({ id, rack }) => (rack === null ? [] : [[id, rack]])));
   const partitions = view.partitions
     .filter((each) => each.topic === topic)
     .map((each) => ({ ...each, move: each.move ? { ...each.move, obstacle: findMoveObstacle(each) } : null }))
@@ -38,6 +39,7 @@ export async function describeTopic(
       leader: leader < 0 ? null : leader,
       leaderEpoch,
       replicas: replicas.map(({ brokerId }) => brokerId),
+      ...(racks.size > 0 && { racks: replicas.map(({ brokerId }) => racks.get(brokerId) ?? null) }),
       isr: inSyncReplicas,
       logStartOffset,
       highWatermark,

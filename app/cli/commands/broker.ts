@@ -12,6 +12,7 @@ import { commands, type ArgumentsOf } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
 import { startBrokers } from '../start-brokers.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
+import { warnAboutChange } from '../../../main/predictions/predict-change.ts';
 
 const resultTextByVerb = {
   start: 'started',
@@ -88,6 +89,10 @@ export async function actOnBrokers(
       verb === 'heal' ? { clear: own, add: [] } : { clear: [], add: spreadFault(menuFaults[verb](0), ids, nodeIds) };
     await sendRequestToRunningCluster(dataDir, 'fault.replace', change);
     return ids.forEach(print);
+  }
+  if (verb === 'remove') {
+    const shape = sendRequestToRunningCluster(dataDir, 'check.shape', {});
+    for (const warning of await warnAboutChange(shape, { removedBroker: ids[0] })) console.error(`Warning: ${warning}`);
   }
   const send = (brokerId: number): Promise<null> => {
     if (verb === 'remove')

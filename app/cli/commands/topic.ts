@@ -97,6 +97,7 @@ async function describe(
     ...[each.logStartOffset, each.highWatermark, each.sizeBytes === null ? null : formatBytes(each.sizeBytes)].map(
       formatCell,
     ),
+    ...(each.racks === undefined ? [] : [formatCell(each.racks.map((rack) => rack ?? '–').join(','))]),
   ]);
   const moves = topic.partitions.flatMap(({ partition, replicas, move }) => {
     if (move === null) return [];
@@ -107,7 +108,19 @@ async function describe(
   const configs = topic.configs?.map((config) => [config.name, formatCell(config.value), config.source]);
   const sections = [
     `${name}: ${plural(partitions.length, 'partition')}, replication factor ${topic.replicationFactor}, id ${topic.topicId}`,
-    formatTable(['partition', 'leader', 'replicas', 'isr', 'log start', 'high watermark', 'size'], partitions),
+    formatTable(
+      [
+        'partition',
+        'leader',
+        'replicas',
+        'isr',
+        'log start',
+        'high watermark',
+        'size',
+        ...(topic.partitions[0]?.racks ? ['racks'] : []),
+      ],
+      partitions,
+    ),
     ...(moves.length === 0 ? [] : [moves.join('\n')]),
     ...(configs === undefined || configs.length === 0 ? [] : [formatTable(['setting', 'value', 'source'], configs)]),
   ];

@@ -26,6 +26,7 @@ import { listLagWarnings } from '../../../main/contract/lag-views.ts';
 import { explainLag } from './explain-lag.ts';
 import { addProbeTool } from './probe-tool.ts';
 import { readMessages } from './find-records.ts';
+import { predictChange } from '../../../main/predictions/predict-change.ts';
 
 export type McpClusterConnection = {
   readonly bootstrap: string;
@@ -303,7 +304,7 @@ function addCheckTool(server: McpServer, options: McpServerOptions): void {
     'check_cluster',
     {
       description:
-        'The risks of the cluster with their fixes, what could not be checked, and which brokers and racks are safe to restart. With `without`, the partitions and groups that would stop instead. Takes up to 10 s.',
+        'The risks of the cluster with their fixes, what could not be checked, and which brokers and racks are safe to restart. With `without`, the partitions and groups that would stop instead. With `change`, what that change would make worse; nothing is changed. Takes up to 10 s.',
       inputSchema: z.strictObject({
         ...clusterParameter,
         without: z
@@ -314,11 +315,22 @@ function addCheckTool(server: McpServer, options: McpServerOptions): void {
           .record(z.string(), z.string())
           .default({})
           .describe('racks of dedicated controllers by id, which Kafka does not report'),
+        change: z
+          .strictObject({
+            moves: z
+              .array(z.strictObject({ topic: z.string(), partition: z.int(), replicas: z.array(z.int()).min(1) }))
+              .optional(),
+            minInSync: z.strictObject({ topic: z.string(), value: z.int().min(1) }).optional(),
+          })
+          .optional(),
       }),
       annotations: readOnlyAnnotations,
     },
-    async ({ cluster: clusterName, without, controllerRacks }) => {
+    async ({ cluster: clusterName, without, controllerRacks, change }) => {
       const { request } = await clusterFor(options, clusterName, 'check_cluster', without.join(' '));
+      if (change !== undefined && without.length > 0) throw new Error('pass either without or change, and not both');
+      if (change !== undefined)
+        return toolResult({ warnings: predictChange(await request('check.shape', {}), change) });
       return toolResult(await checkCluster(request, without, controllerRacks));
     },
   );

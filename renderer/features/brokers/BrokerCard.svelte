@@ -24,6 +24,7 @@
   import { flashOnChange } from '../../ui/flash.ts';
   import { isExternalBroker } from '../../state/actions.ts';
   import { buildBrokerMenu, formatBrokerLossImpact } from './broker-menu.ts';
+  import RackName from '../topics/RackName.svelte';
 
   /** The shortest event-loop pause that the card shows. Users would not notice shorter ones. */
   const pauseShownFromMs = 50;
@@ -55,6 +56,7 @@
   <div class="title">
     <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} />
     <span class="name">Broker {broker.id}</span>
+    <RackName brokerId={broker.id} />
     {#if status !== 'active'}<span class="standing" data-tip={statusStyle.meaning}>{statusStyle.word}</span>{/if}
     <span class="space"></span>
     {#if controller !== null}

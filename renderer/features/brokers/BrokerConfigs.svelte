@@ -7,7 +7,7 @@
   import type { ConfigSource, ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { promptForSettingChange } from '../../state/data-loss-prompts.ts';
+  import { promptForMinInSyncChange, promptForSettingChange } from '../../state/data-loss-prompts.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { configSourceLabels, findInheritedConfig } from '../../text/config-source.ts';
   import { formatCount, plural } from '../../text/format.ts';
@@ -78,7 +78,10 @@
     // If this broker has its own value, the value on the other brokers is unknown.
     const before =
       forAll && edited.source === 'broker' ? null : (edited.value ?? findInheritedConfig(edited)?.value ?? null);
-    if (!(await screen.confirmDataLoss(promptForSettingChange({ name, before, after: to }, scopeText)))) return;
+    const edit = { name, before, after: to };
+    const prompt =
+      promptForSettingChange(edit, scopeText) ?? (await promptForMinInSyncChange(edit, null, cluster.bridge));
+    if (!(await screen.confirmDataLoss(prompt))) return;
     for (const change of planBrokerConfigChanges(edited, { brokerId, value: to, forAllBrokers: forAll })) {
       await cluster.bridge.request('broker.alterConfig', { ...change, name, validateOnly: true });
       await cluster.bridge.request('broker.alterConfig', { ...change, name, validateOnly: false });

@@ -5,6 +5,7 @@
   import { plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
+  import ChangeWarnings from '../topics/ChangeWarnings.svelte';
 
   const { screen, actions } = getPage();
   const model = getModel();
@@ -48,5 +49,6 @@
       </li>
       <li>Then the broker is stopped and its files are deleted.</li>
     </ul>
+    {#if brokerId !== null}<ChangeWarnings change={{ removedBroker: brokerId }} />{/if}
   </DialogForm>
 </Dialog>

@@ -13,6 +13,7 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';
   import { buildLeaderEpochRows, leaderEpochSpans } from './lineage.ts';
+  import RackName from '../topics/RackName.svelte';
 
   type Props = {
     view: PartitionView;
@@ -57,9 +58,8 @@
       {@const statusStyle = replicaStatusStyles[replica.state]}
       {@const behind = replicaLag(view, replica)}
       <div class="who">
-        <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><strong>Broker {replica.brokerId}</strong><span
-          >{statusStyle.word}</span
-        >
+        <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><strong>Broker {replica.brokerId}</strong
+        ><RackName brokerId={replica.brokerId} /><span>{statusStyle.word}</span>
       </div>
       <div class="bar">
         {#if log}

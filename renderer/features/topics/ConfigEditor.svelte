@@ -9,7 +9,7 @@
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { promptForSettingChange } from '../../state/data-loss-prompts.ts';
+  import { promptForMinInSyncChange, promptForSettingChange } from '../../state/data-loss-prompts.ts';
   import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { readableConfigValue, topicConfigHints } from './topic-configs.ts';
   import Button from '../../ui/Button.svelte';
@@ -74,7 +74,11 @@
     const configLabel = `${config.name} of ${topic}`;
     const change = { name: config.name, before: config.value, after: set[config.name] ?? inherited?.value ?? null };
     const format = (value: string): string => readableConfigValue(change.name, value) ?? (value || 'empty');
-    if (!(await screen.confirmDataLoss(promptForSettingChange(change, topic, format)))) return false;
+    checking = true;
+    const prompt =
+      promptForSettingChange(change, topic, format) ?? (await promptForMinInSyncChange(change, topic, cluster.bridge));
+    checking = false;
+    if (!(await screen.confirmDataLoss(prompt))) return false;
     saving = true;
     saveError = null;
     try {

@@ -40,6 +40,18 @@
     time = formatForDateTimeInput(Date.now() - 3_600_000).slice(0, 'YYYY-MM-DDThh:mm'.length);
     offsetLookup.refusal = null;
   });
+  const cleanupPolicy = new RequestState<string | null>();
+  $effect(() => {
+    if (!open) return;
+    const request = cluster.bridge.request('topic.configs', { topic });
+    void cleanupPolicy.load(
+      request.then(({ configs }) => configs.find(({ name }) => name === 'cleanup.policy')?.value ?? null),
+      { forget: true },
+    );
+  });
+  const isOnlyCompacted = $derived(
+    cleanupPolicy.value?.includes('compact') === true && !cleanupPolicy.value.includes('delete'),
+  );
   const chosenPartitions = $derived(partitions.filter((one) => partition === null || one.partition === partition));
   const wallMs = $derived(mode === 'time' ? parseDateTimeInput(time) : NaN);
   $effect(() => {
@@ -92,7 +104,7 @@
     submit="Delete records"
     close="Keep them"
     danger
-    disabled={deletionOffsets === null || recordCount === 0}
+    disabled={isOnlyCompacted || deletionOffsets === null || recordCount === 0}
     bind:refusal={offsetLookup.refusal}
   >
     <Field label="Partition">
@@ -124,13 +136,15 @@
     {/if}
     <ul class="consequences">
       <li>
-        {deletionOffsets === null
-          ? Number.isNaN(wallMs)
-            ? 'Choose a time.'
-            : offsetLookup.loading
-              ? 'Looking up the offsets for that time…'
-              : 'The number of older records is unknown.'
-          : `${formatEstimatedCount(recordCount, 'record')} will be deleted from ${plural(chosenPartitions.length, 'partition')}.`}
+        {isOnlyCompacted
+          ? 'Kafka deletes no records of this topic, because its cleanup.policy is compact. Change that to compact,delete first.'
+          : deletionOffsets === null
+            ? Number.isNaN(wallMs)
+              ? 'Choose a time.'
+              : offsetLookup.loading
+                ? 'Looking up the offsets for that time…'
+                : 'The number of older records is unknown.'
+            : `${formatEstimatedCount(recordCount, 'record')} will be deleted from ${plural(chosenPartitions.length, 'partition')}.`}
       </li>
       <li>
         Groups with offsets before the new log start continue according to their auto.offset.reset. This can't be

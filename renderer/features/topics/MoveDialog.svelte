@@ -19,7 +19,6 @@
   import {
     topicPartitionNameOf,
     type ReassignmentPlan,
-    listConfinedToOneRack,
     planReassignments,
     setPreferredLeader,
     replicaBrokerIds,
@@ -28,6 +27,8 @@
     estimateReassignmentCost,
     type ReassignmentGoal,
   } from './move-plan.ts';
+  import ChangeWarnings from './ChangeWarnings.svelte';
+  import RackName from './RackName.svelte';
 
   const { cluster, screen } = getPage();
   const model = getModel();
@@ -70,8 +71,15 @@
         return wanted === undefined || (each.move === undefined && replicaBrokerIds(each).join() === wanted.join());
       }),
   );
-  const hasSingleReplica = $derived([...plan.values()].some((wanted) => wanted.length < 2) && brokers.length > 1);
-  const confined = $derived(hasSingleReplica ? [] : listConfinedToOneRack(plan, rows, model.current.brokers));
+  const moves = $derived(
+    rows.flatMap((each) => {
+      const replicas = plan.get(topicPartitionNameOf(each));
+      return replicas === undefined ? [] : [{ topic: each.topic, partition: each.partition, replicas: [...replicas] }];
+    }),
+  );
+  const choicesWidth = $derived(
+    60 + brokers.length * (model.current.brokers.some(({ rack }) => rack !== null) ? 80 : 46),
+  );
   const progress = $derived(computeReassignmentProgress(moving));
 
   $effect(() => {
@@ -125,10 +133,6 @@
 
   async function apply(): Promise<void> {
     const wanted = plan;
-    const moves = rows.flatMap((each) => {
-      const replicas = wanted.get(topicPartitionNameOf(each));
-      return replicas === undefined ? [] : [{ topic: each.topic, partition: each.partition, replicas: [...replicas] }];
-    });
     if (!(await send(moves))) return;
     submittedPlan = wanted;
     plan = new Map();
@@ -151,7 +155,7 @@
       keepsEnd: true,
     },
     { id: 'now', label: 'Current', width: 90, quiet: true, text: (row) => replicaBrokerIds(row).join(', ') },
-    { id: 'wanted', label: 'Replicas on broker', width: 60 + brokers.length * 46, grow: true, cell: wantedCell },
+    { id: 'wanted', label: 'Replicas on broker', width: choicesWidth, grow: true, cell: wantedCell },
     { id: 'leader', label: 'Preferred leader', width: 150, cell: leaderCell },
   ]);
 </script>
@@ -167,7 +171,7 @@
           checked={wanted.includes(id)}
           disabled={row.move !== undefined || (wanted.length === 1 && wanted.includes(id))}
           onchange={() => (plan = toggleReplica(plan, row, id))}
-        />{id}</label
+        />{id}<RackName brokerId={id} /></label
       >
     {/each}
   </span>
@@ -198,7 +202,7 @@
     }
   }
   {title}
-  width={isOneTopic ? 620 : 720}
+  width={Math.min(960, Math.max(620, choicesWidth + 380)) + (isOneTopic ? 0 : 100)}
 >
   <DialogForm
     onsubmit={apply}
@@ -254,13 +258,10 @@
       {:else}{plural(plan.size, 'partition')}
         {plan.size === 1 ? 'changes' : 'change'}: {cost.isPartial ? 'at least ' : ''}{formatBytes(cost.bytes)} are copied,
         {[...cost.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.{/if}
-      {#if hasSingleReplica}<span class="degraded">With one replica, losing its broker loses the data.</span>{/if}
-      {#if confined.length > 0}<span class="degraded"
-          >This puts all replicas of {confined.length === 1 ? confined[0] : `${confined.length} partitions`} in one rack.</span
-        >{/if}
       {#if progress.obstacle}<span class="degraded">{progress.obstacle}</span>{/if}
       {#if planWarning !== ''}<span class="degraded">{planWarning}</span>{/if}
     </p>
+    {#if moves.length > 0}<ChangeWarnings change={{ moves }} />{/if}
     {#snippet before()}
       {#if moving.length > 0}
         <ProgressBar

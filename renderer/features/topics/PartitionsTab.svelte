@@ -20,6 +20,7 @@
   import PartitionStrip from './PartitionStrip.svelte';
   import { sizeLabelAndTooltip } from './size-label.ts';
   import { leaderLogSizeBytes } from './topic-rows.ts';
+  import RackName from './RackName.svelte';
 
   type Props = { topic: string; partitions: readonly PartitionView[]; groups: readonly GroupView[] };
   const { topic, partitions, groups }: Props = $props();
@@ -57,7 +58,7 @@
     {
       id: 'replicas',
       label: 'Replicas',
-      width: 140,
+      width: model.current.brokers.some(({ rack }) => rack !== null) ? 230 : 140,
       cell: replicasCell,
       tip: 'In the order of the assignment: the first is the preferred leader',
     },
@@ -138,7 +139,9 @@
     {@const isCopied = replica.state === 'lagging' && row.move?.adding.includes(replica.brokerId)}
     {@const statusStyle = isCopied ? incomingReplicaStyle : replicaStatusStyles[replica.state]}
     <span class="replica" data-tip="Broker {replica.brokerId}: {statusStyle.word}. {statusStyle.meaning}"
-      ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{replica.brokerId}</span
+      ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{replica.brokerId}<RackName
+        brokerId={replica.brokerId}
+      /></span
     >
   {/each}
   {#if row.move !== undefined}

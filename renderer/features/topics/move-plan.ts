@@ -4,12 +4,7 @@ import type { BrokerView, PartitionView } from '../../../main/contract/views.ts'
 import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import { partitionName } from '../../../main/core/ids.ts';
 import { planBalancedReplicas, planReplicationFactorChange } from '../../../main/core/replica-balance.ts';
-import {
-  brokerOf,
-  type PartitionPlacement,
-  planBrokerRemoval,
-  type BrokerWithRack,
-} from '../../../main/core/replica-spread.ts';
+import { type PartitionPlacement, planBrokerRemoval, type BrokerWithRack } from '../../../main/core/replica-spread.ts';
 import { leaderLogSizeBytes } from './topic-rows.ts';
 
 /** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
@@ -79,35 +74,23 @@ export function planReassignments(
     lagging: each.replicas.filter(({ state }) => state === 'lagging').map(({ brokerId }) => brokerId),
     offline: each.replicas.filter(({ state }) => state === 'offline').map(({ brokerId }) => brokerId),
   }));
-  const liveBrokers = brokers.filter(isBrokerUp).map(({ id, rack }): BrokerWithRack => ({ id, rack }));
+  const candidates = brokers.map((broker): BrokerWithRack => ({ ...broker, isDown: !isBrokerUp(broker) }));
   const asPlan = (moves: readonly PartitionPlacement[]): ReassignmentPlan =>
     new Map(moves.map(({ topic, partition, replicas }) => [partitionName(topic, partition), replicas]));
   switch (goal.kind) {
     case 'even':
-      return { plan: asPlan(planBalancedReplicas(placed, liveBrokers)), stuck: [] };
+      return { plan: asPlan(planBalancedReplicas(placed, candidates)), stuck: [] };
     case 'factor': {
-      const plan = asPlan(planReplicationFactorChange(placed, goal.factor, liveBrokers));
+      const plan = asPlan(planReplicationFactorChange(placed, goal.factor, candidates));
       const belowFactor = partitions.filter((each) => targetReplicas(plan, each).length < goal.factor);
       return { plan, stuck: belowFactor.map(topicPartitionNameOf) };
     }
     case 'empty': {
-      const others = liveBrokers.filter(({ id }) => id !== goal.brokerId);
+      const others = candidates.filter(({ id }) => id !== goal.brokerId);
       const { moves, stuck } = planBrokerRemoval(placed, goal.brokerId, others);
       return { plan: asPlan(moves), stuck: stuck.map(({ topic, partition }) => partitionName(topic, partition)) };
     }
   }
-}
-
-/** Lists the partitions that span several racks now, and that the plan would confine to one. */
-export function listConfinedToOneRack(
-  plan: ReassignmentPlan,
-  partitions: readonly PartitionView[],
-  brokers: readonly BrokerView[],
-): readonly string[] {
-  const countRacks = (ids: readonly number[]): number => new Set(ids.map((id) => brokerOf(brokers, id).rack)).size;
-  return partitions
-    .filter((each) => countRacks(targetReplicas(plan, each)) === 1 && countRacks(replicaBrokerIds(each)) > 1)
-    .map(topicPartitionNameOf);
 }
 
 export type ReassignmentCost = {
