@@ -127,4 +127,8 @@ export const campaigns = {
     args: ['--wine'],
     summary: "systems, with Windows' Node.js under Wine",
   },
+  witness: {
+    file: 'tests/campaigns/witness/run.ts',
+    summary: 'simulated drills against Java and librdkafka clients on Apache Kafka',
+  },
 };

@@ -20,6 +20,7 @@ public class JavaWriters {
       String[] spec = args[index].split(",");
       Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", args[0], "client.id", spec[0], "acks", spec[2]));
       if (spec[3].equals("short")) config.putAll(Map.of("request.timeout.ms", 2000, "delivery.timeout.ms", 5000));
+      for (int field = 4; field < spec.length; field++) config.put(spec[field].split("=")[0], spec[field].split("=")[1]);
       var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
       // A send can block while it waits for metadata, so each producer has its own thread.
       var thread = Executors.newSingleThreadExecutor();
@@ -27,7 +28,7 @@ public class JavaWriters {
         long sentMs = System.currentTimeMillis();
         thread.execute(() -> {
           try {
-            producer.send(new ProducerRecord<>(spec[1], value), (metadata, error) -> report(value, sentMs, error));
+            producer.send(new ProducerRecord<>(spec[1], value, value), (metadata, error) -> report(value, sentMs, error));
           } catch (RuntimeException error) {
             report(value, sentMs, new TimeoutException(error));
           }
