@@ -184,7 +184,7 @@ test('a short pause is described as a recovery only if a failure preceded it', (
   const pause = buildTestJournalEvent(1, 900, { kind: 'client.recovered', client: 'producer', unavailableMs: 400 });
   const describe = (...events: (typeof pause)[]) => groupEventsIntoBursts(events, allFamilies).map(describeEventBurst);
   expect(describe(pause)).toEqual(['A write took 400 ms.']);
-  expect(describe(buildTestJournalEvent(0, 0, killed), pause)).toContain('Writes resumed after 400 ms.');
+  expect(describe(buildTestJournalEvent(0, 0, killed), pause)).toContain('The demo’s writes resumed after 400 ms.');
 });
 
 test('measures the delay of an election from a power loss, not from an earlier fault', () => {

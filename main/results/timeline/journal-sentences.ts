@@ -125,7 +125,7 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
   'proxy.undecodedRequest': { family: 'client', label: 'Request not decoded', tone: 'warn', weight: 2 },
   'assistant.called': { family: 'client', label: 'Assistant', tone: 'plain', weight: 1 },
   'drill.step': { family: 'fault', label: 'Drill', tone: 'plain', weight: 2 },
-  'client.recovered': { family: 'client', label: 'Client recovered', tone: 'good', weight: 2 },
+  'client.recovered': { family: 'client', label: 'Demo recovered', tone: 'good', weight: 2 },
 };
 
 const unknownEventStyle: EventStyle = { family: 'data', label: 'Event', tone: 'plain', weight: 0 };
@@ -321,7 +321,7 @@ function processSentence(entry: JournalEntry): string {
     case 'drill.step':
       return `Drill ${entry.drill}, step ${entry.step}: ${entry.text}.`;
     case 'client.recovered':
-      return `Writes resumed after ${formatDuration(entry.unavailableMs)}.`;
+      return `The demo’s writes resumed after ${formatDuration(entry.unavailableMs)}.`;
     default:
       return eventStyleOf(entry).label;
   }

@@ -100,7 +100,7 @@
   />
 {/snippet}
 
-<LagExplanation {group} />
+<LagExplanation {group} rates={samples.list.at(-1)} />
 <GroupLagSummary {group} times={lagTimes} failure={feed.refusal?.message ?? null} />
 <div class="charts">
   <TimeChart
@@ -130,7 +130,7 @@
       },
     ]}
   />
-  <GroupLagHistory {groupId} />
+  <GroupLagHistory {groupId} samples={samples.list} />
 </div>
 <DataTable
   label="Partitions of the group"

@@ -6,8 +6,9 @@
   import { formatCompactNumber } from '../../text/format.ts';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import TimeChart, { type ChartSeries } from '../../ui/TimeChart.svelte';
+  import { withRecentPeak } from './lag-explanation.ts';
 
-  const { groupId }: { groupId: string } = $props();
+  const { groupId, samples }: { groupId: string; samples: Parameters<typeof withRecentPeak>[1] } = $props();
   const { cluster } = getPage();
   const history = new RequestState<LagHistoryView>();
   const load = (): Promise<void> => history.load(cluster.bridge.request('groups.lagHistory', { groupId }));
@@ -18,7 +19,7 @@
     return () => clearInterval(timer);
   });
 
-  const points = $derived(history.value?.points ?? []);
+  const points = $derived(withRecentPeak(history.value?.points ?? [], samples));
   const valuesOf = (isLowerBound: boolean) =>
     points.map((each) => (each.isLowerBound === isLowerBound ? each.lag : null));
   const series = $derived.by(() => {

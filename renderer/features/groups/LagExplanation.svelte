@@ -5,9 +5,16 @@
   import type { GroupView } from '../../../main/contract/views.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { explainLag, findHotKey, findLaggingPartition, type HotKey, planKeySample } from './lag-explanation.ts';
+  import {
+    explainLag,
+    findHotKey,
+    findLaggingPartition,
+    type GroupRates,
+    type HotKey,
+    planKeySample,
+  } from './lag-explanation.ts';
 
-  const { group }: { group: GroupView } = $props();
+  const { group, rates }: { group: GroupView; rates: GroupRates | undefined } = $props();
   const { cluster } = getPage();
   const sampleIntervalMs = 15_000;
   const lagging = $derived(findLaggingPartition(group));
@@ -16,7 +23,7 @@
   const current = $derived(sample?.key === laggingKey ? sample : null);
   // “The group has no lag” would contradict a diagnosis above it.
   const sentence = $derived(
-    group.diagnosis && group.totalLag === 0 ? null : explainLag(group, current?.hotKey ?? null),
+    group.diagnosis && group.totalLag === 0 ? null : explainLag(group, current?.hotKey ?? null, rates),
   );
 
   async function sampleKeys(): Promise<void> {

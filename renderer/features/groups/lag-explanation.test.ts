@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GroupView } from '../../../main/contract/views.ts';
-import { explainLag, findHotKey, planKeySample, queryForFirstUnread } from './lag-explanation.ts';
+import { explainLag, findHotKey, planKeySample, queryForFirstUnread, withRecentPeak } from './lag-explanation.ts';
 
 const partitionOf = (lag: number | null, partition = 0, memberId: string | null = null) => {
   return { topic: 'parcels', partition, committedOffset: 5, logEndOffset: null, lag, memberId };
@@ -66,4 +66,25 @@ test('finds no hot key among missing keys, truncated keys or very few records', 
 test('the first unread message is after any records that retention deleted', () => {
   expect(queryForFirstUnread(partitionOf(9, 2), undefined)).toMatchObject({ offset: '5', message: '2-5' });
   expect(queryForFirstUnread({ ...partitionOf(9), logStartOffset: 8 }, undefined)).toMatchObject({ message: '0-8' });
+});
+
+test.each([
+  [[40, 30, 30], 10, 'routing reads 10 records/s, but 39 arrive.'],
+  [[6, 6, 88], 10, 'routing reads 10 records/s, but 39 arrive. parcels-2 holds 88 % of the lag.'],
+  [[6, 6, 88], 38, 'parcels-2 holds 88 % of the lag.'],
+  [[6, 6, 88], null, 'parcels-2 holds 88 % of the lag.'],
+])('explains the lags %j of a group that reads %s of 39 records per second', (lags, consumedPerSecond, sentence) => {
+  expect(explainLag(groupOf(lags, 'aaa'), null, { consumedPerSecond, producedPerSecond: 39 })).toBe(sentence);
+});
+
+test('the peak lag includes the samples that are newer than the history', () => {
+  const samples = [
+    { wallMs: 59_000, lag: 9000 },
+    { wallMs: 70_000, lag: 2660 },
+    { wallMs: 121_000, lag: 5 },
+  ];
+  expect(withRecentPeak([{ wallMs: 60_000, lag: 1631, isLowerBound: false }], samples)).toMatchObject([
+    { wallMs: 60_000, lag: 2660 },
+    { wallMs: 120_000, lag: 5 },
+  ]);
 });

@@ -1,11 +1,18 @@
 // Explains in one sentence where a consumer group's lag is, and finds the first unread message of a partition.
 
 import type { RawMessageView } from '../../../main/contract/endpoints/messages.ts';
-import { getGroupPosition, sumKnownLag, type PartitionLagTimes } from '../../../main/contract/lag-views.ts';
+import {
+  getGroupPosition,
+  lagHistoryIntervalMs,
+  sumKnownLag,
+  type LagHistoryView,
+  type PartitionLagTimes,
+} from '../../../main/contract/lag-views.ts';
+import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
 import type { GroupPartitionView, GroupView } from '../../../main/contract/views.ts';
 import { decodeBase64 } from '../../../main/core/bytes.ts';
 import type { RouteQuery } from '../../state/route.ts';
-import { formatCount, formatPercent, plural } from '../../text/format.ts';
+import { formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
 import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
 
 /** The most frequent key among `sampled` unread records of a partition. */
@@ -16,6 +23,10 @@ export type HotKey = {
   readonly isComplete: boolean;
 };
 
+export type GroupRates = Pick<GroupMetricsSample, 'consumedPerSecond' | 'producedPerSecond'>;
+
+/** Rates are estimated from commits, so a group counts as too slow only below this share of the write rate. */
+const slowShareMax = 0.85;
 /** A key is mentioned only if it has this share of a sample of at least `sampledMin` records. */
 const hotKeyShareMin = 0.3;
 const sampledMin = 10;
@@ -70,11 +81,32 @@ export function findHotKey(
 }
 
 /** Returns the sentence, or null if the lag is unknown. `hotKey` belongs to the result of `findLaggingPartition`. */
-export function explainLag(group: GroupView, hotKey: HotKey | null): string | null {
+export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: GroupRates): string | null {
   const total = sumKnownLag(group);
   const isComplete = group.totalLag !== null;
   if (total === null || total === 0) return isComplete && total === 0 ? 'The group has no lag.' : null;
   if (group.status === 'caught-up') return 'The group keeps up with the writes, so its lag does not build up.';
+  const sentences = [describeSlowReads(group, rates), describeSkew(group, total, hotKey)].filter(
+    (each) => each !== null,
+  );
+  if (sentences.length > 0) return sentences.join(' ');
+  const count = group.partitions.filter(({ lag }) => lag !== null && lag !== 0).length;
+  const spread = `The ${isComplete ? '' : 'known '}lag is spread over ${plural(count, 'partition')}`;
+  return group.members.length === 0
+    ? `${spread}, and the group has no members.`
+    : `${spread}, and none of them stands out.`;
+}
+
+function describeSlowReads({ groupId }: GroupView, rates: GroupRates | undefined): string | null {
+  const { consumedPerSecond: read = null, producedPerSecond: written = null } = rates ?? {};
+  // A rate of 0 can also mean that the group commits rarely.
+  if (read === null || written === null || read === 0 || read > written * slowShareMax) return null;
+  return `${groupId} reads ${formatRate(read)} records/s, but ${formatRate(written)} arrive.`;
+}
+
+/** Names the partition or the member that holds most of the lag, or returns null if none does. */
+function describeSkew(group: GroupView, total: number, hotKey: HotKey | null): string | null {
+  const isComplete = group.totalLag !== null;
   const shareOf = (lag: number): string =>
     `${lag === total ? 'all' : formatPercent(lag / total)} of the ${isComplete ? '' : 'known '}lag`;
   const lagging = findLaggingPartition(group);
@@ -93,10 +125,23 @@ export function explainLag(group: GroupView, hotKey: HotKey | null): string | nu
     if (owner !== null && isSkewed(lag / total, owned.length / rows.length))
       return `The ${plural(owned.length, 'partition')} of member ${owner} hold ${shareOf(lag)}.`;
   }
-  const spread = `The ${isComplete ? '' : 'known '}lag is spread over ${plural(rows.filter(({ lag }) => lag !== 0).length, 'partition')}`;
-  return group.members.length === 0
-    ? `${spread}, and the group has no members.`
-    : `${spread}, and none of them stands out.`;
+  return null;
+}
+
+/** Raises the peak of the current minute to the newer samples, because the history is loaded less often than they arrive. */
+export function withRecentPeak(
+  points: LagHistoryView['points'],
+  samples: readonly { readonly wallMs: number; readonly lag: number | null }[],
+): LagHistoryView['points'] {
+  const merged = [...points];
+  for (const { wallMs, lag } of samples) {
+    const last = merged.at(-1);
+    if (last === undefined || lag === null || wallMs < last.wallMs) continue;
+    const minuteMs = wallMs - ((wallMs - last.wallMs) % lagHistoryIntervalMs);
+    if (minuteMs > last.wallMs) merged.push({ wallMs: minuteMs, lag, isLowerBound: false });
+    else if (lag > last.lag) merged[merged.length - 1] = { ...last, lag };
+  }
+  return merged;
 }
 
 /** Returns the offset from which a group reads next. Retention may have deleted the record at its position. */

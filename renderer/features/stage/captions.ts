@@ -159,8 +159,8 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
       findLongestPauseMs(scene.episode === undefined ? [] : [scene.episode], 'writes', entry.client) ?? 0;
     const resumed =
       longestMs > entry.unavailableMs
-        ? `Writes resumed. Their longest pause was ${formatDuration(longestMs)}.`
-        : `Writes resumed after ${formatDuration(entry.unavailableMs)}.`;
+        ? `The demo’s writes resumed. Their longest pause was ${formatDuration(longestMs)}.`
+        : `The demo’s writes resumed after ${formatDuration(entry.unavailableMs)}.`;
     return caption('ok', resumed);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
