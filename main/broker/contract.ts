@@ -421,6 +421,10 @@ export type WriteReceipt = {
   readonly partition: number;
   readonly from: number;
   readonly to: number;
+  /** The start and the end of each range in between that holds the records of other clients. Absent if there is none. */
+  readonly gaps?: readonly number[] | undefined;
+  /** Set if the records belong to a transaction. A receipt never spans two transactions. */
+  readonly transactionalId?: string | undefined;
   /** Consecutive acknowledged batches share a receipt. These are the arrival of the first and of the last one. */
   readonly firstMs: number;
   readonly lastMs: number;
@@ -433,7 +437,14 @@ export type WriteReceipt = {
 
 /** A request that is missing from the reports, because the broker already follows `maxObservedProducers` others. */
 export type UnobservedWrite = { readonly unobservedMs: number };
-export type ProducerObservation = ProducerReport | TopicLookup | UnobservedWrite;
+
+/** A request that ended a transaction. The outcome is unknown if the producer initialized its id again instead. */
+export type TransactionEnd = {
+  readonly transactionalId: string;
+  readonly outcome: 'committed' | 'aborted' | 'unknown';
+  readonly endedMs: number;
+};
+export type ProducerObservation = ProducerReport | TopicLookup | UnobservedWrite | TransactionEnd;
 
 /** The response to one batch, or to several consecutive batches that were accepted. */
 export type WriteOutcome = {

@@ -325,6 +325,8 @@ export type ProducerView = {
   readonly isLastBlockMaximum?: true;
   /** The partitions that the client has written to recently, in ascending order. */
   readonly partitions: readonly number[];
+  /** The partitions of `__transaction_state` that hold the client's transactions. Absent if it uses none. */
+  readonly transactionPartitions?: readonly number[];
   /** The replaced leaders that still acknowledge the client's writes. Absent if there are none. */
   readonly staleLeaders?: readonly { readonly partition: number; readonly brokerId: number }[];
 };

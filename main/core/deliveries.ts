@@ -1,5 +1,6 @@
 // The latest Fetch response with records, for each client id and partition. Stalls of consumers are measured with it.
 
+import { stallMsMin } from './pauses.ts';
 import { setBounded } from './set-bounded.ts';
 
 export type Delivery = {
@@ -10,6 +11,8 @@ export type Delivery = {
   readonly highWatermark: number;
   /** The monotonic time of the response. */
   readonly atMs: number;
+  /** The time since which responses have followed each other without a stall. Defaults to `atMs`. */
+  readonly sinceMs?: number;
 };
 
 /** Beyond this number, the least recent deliveries are dropped. */
@@ -20,10 +23,14 @@ export class LatestDeliveries {
 
   add(delivery: Delivery): void {
     const key = `${delivery.partition} ${delivery.clientId}`;
+    const known = this.#latest.get(key);
     // A former leader can report after its successor.
-    if (delivery.atMs < (this.#latest.get(key)?.atMs ?? -Infinity)) return;
+    if (delivery.atMs < (known?.atMs ?? -Infinity)) return;
+    const { clientId, partition, highWatermark, atMs, sinceMs: firstMs = atMs } = delivery;
+    const isContinued = known !== undefined && firstMs - known.atMs < stallMsMin;
+    const sinceMs = isContinued ? Math.min(firstMs, known.sinceMs ?? known.atMs) : firstMs;
     this.#latest.delete(key);
-    setBounded(this.#latest, key, delivery, deliveriesMax);
+    setBounded(this.#latest, key, { clientId, partition, highWatermark, atMs, sinceMs }, deliveriesMax);
   }
 
   find(clientId: string, partition: string): Delivery | undefined {

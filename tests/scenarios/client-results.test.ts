@@ -228,7 +228,7 @@ test('the rows include a stalled group, omit an exited producer, and are ordered
   expect(script.results[0]?.clients).toMatchObject([
     { name: 'web-shop', lost: exactly(796) },
     { name: 'safe', pauseMs: exactly(22_000), pauseStartMs: 0 },
-    { name: 'audit', pauseMs: exactly(21_800), pauseStartMs: 0 },
+    { name: 'audit', pauseMs: atLeast(21_800), pauseStartMs: 0 },
   ]);
 });
 
@@ -439,4 +439,47 @@ test('a result is not final while a rejected record may still be retried', () =>
   expect(script.results).toMatchObject([{ isFinal: false }]);
   script.wait(6000);
   expect(script.results).toMatchObject([{ isFinal: true }]);
+});
+
+test('the stall of a group ends with the first response in a late report', () => {
+  const script = new Script();
+  script.respond();
+  script.cut('fault.added', 'clients');
+  script.wait(1000);
+  script.cut('fault.cleared', 'clients');
+  for (; script.nowMs < 4000; script.nowMs += 100) script.respond();
+  script.wait(7000);
+  expect(script.results[0]?.clients).toMatchObject([{ name: 'audit', pauseMs: atLeast(1000) }]);
+});
+
+test('late records do not prove that a producer with acks=0 has waited', () => {
+  const script = new Script();
+  script.producers = [producer('web-shop', { acks: 0 })];
+  script.cut('fault.added', 'clients');
+  script.pauses = [{ clientId: 'web-shop', wait: seenWait(1000, 3000) }];
+  script.wait(3000);
+  expect(script.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', pauseMs: upTo(2000) });
+});
+
+test.each([0, 28_800_000])('a suspension in which the clock advances by %i ms ends the measurement of pauses', (ms) => {
+  const script = new Script();
+  script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
+  script.wait(1000);
+  script.fence();
+  script.pauses = [{ clientId: 'web-shop', wait: seenWait(1000, 2400) }];
+  script.wait(7000);
+  script.record();
+  script.nowMs += ms;
+  script.record({ kind: 'cluster.suspended', durationMs: 28_800_000 });
+  script.pauses.push(
+    { clientId: 'web-shop', wait: possibleWait(8990, script.nowMs + 2500) },
+    { clientId: 'stuck', wait: seenWait(6000, script.nowMs + 2500) },
+  );
+  script.wait(3000);
+  expect(script.results[0]?.clients.slice(0, 2)).toMatchObject([
+    { name: 'stuck', pauseMs: atLeast(3000) },
+    { name: 'web-shop', pauseMs: exactly(1400) },
+  ]);
+  expect(script.results[0]?.summary).not.toContain('timed out');
+  expect(script.results[0]?.caveat).toContain('The computer slept');
 });

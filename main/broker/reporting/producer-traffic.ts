@@ -12,22 +12,32 @@ import type { RequestContext } from '../../wire/net/handler.ts';
 import type { ResponseCallback, ResponseObserver, ResponsePath } from '../../wire/net/response-observer.ts';
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import { ErrorCode, errorName, isRetriable } from '../../wire/protocol/errors.ts';
+import type { EndTxnRequest, EndTxnResponse } from '../../wire/protocol/messages/end-txn.ts';
+import type { InitProducerIdRequest } from '../../wire/protocol/messages/init-producer-id.ts';
 import type { MetadataRequest } from '../../wire/protocol/messages/metadata.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { identifyRecords } from '../../wire/records/record-ids.ts';
-import type { ProducerObservation, TopicLookup, UnobservedWrite, WriteOutcome, WriteReceipt } from '../contract.ts';
+import type {
+  ProducerObservation,
+  TopicLookup,
+  TransactionEnd,
+  UnobservedWrite,
+  WriteOutcome,
+  WriteReceipt,
+} from '../contract.ts';
 
 type Context = Pick<RequestContext, 'apiKey' | 'clientId' | 'clientSoftware' | 'receivedMs'>;
 type Mutable<Type> = { -readonly [Name in keyof Type]: Type[Name] };
 type Outcome = Mutable<WriteOutcome>;
+type Receipt = Mutable<Omit<WriteReceipt, 'gaps' | 'ids'>> & { gaps: number[] | undefined; ids: number[] | null };
 type PartitionTraffic = {
   requestMs: number;
   /** The time until which a write may be a retry. */
   retryUntilMs: number;
   latest: Outcome | null;
-  receipt: Mutable<WriteReceipt> | null;
+  receipt: Receipt | null;
 };
 
 /** The writes of one client id to one topic since the previous report. */
@@ -63,6 +73,7 @@ type Write = {
 type Exchange = {
   readonly path: ResponsePath;
   readonly acks: number;
+  readonly transactionalId: string | undefined;
   readonly receivedMs: number;
   readonly writes: readonly Write[];
   /** The position of the response's end in the connection's output, or Infinity until it has been written. */
@@ -97,6 +108,8 @@ const lateMs = 500;
 const lateChecks = 4;
 /** No client is expected to send records again, or to fail them, while their request is younger than this. */
 const resendMsMin = 1000;
+/** Batches with gaps or ids share a receipt for this long, which is too short to lose a partition and lead it again. */
+const packedMsMax = 200;
 /** An idempotent producer recovers from these errors, although Kafka does not list them as retriable. */
 const sequenceErrors: ReadonlySet<number> = new Set([
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
@@ -112,6 +125,7 @@ export class ProducerTraffic implements ResponseObserver {
   /** The connections with a response that has not been counted yet. Later responses wait, to keep their order. */
   readonly #heldPaths = new Set<ResponsePath>();
   readonly #lookups = new Map<string, TopicLookup>();
+  readonly #transactionEnds: TransactionEnd[] = [];
   #identified = { records: 0, bytes: 0 };
   #unobserved: UnobservedWrite | null = null;
 
@@ -131,6 +145,8 @@ export class ProducerTraffic implements ResponseObserver {
     path: ResponsePath,
   ): ResponseCallback | null {
     if (context.apiKey === ApiKey.Metadata) this.#noteLookup(context, body as MetadataRequest);
+    if (context.apiKey === ApiKey.InitProducerId) this.#noteEnd(context, body as InitProducerIdRequest, 'unknown');
+    if (context.apiKey === ApiKey.EndTxn) return this.#observeEndTxn(context, body as EndTxnRequest);
     if (context.apiKey !== ApiKey.Produce) return null;
     const request = body as ProduceRequest;
     const writes: Write[] = [];
@@ -144,6 +160,7 @@ export class ProducerTraffic implements ResponseObserver {
     const exchange = {
       path,
       acks: request.acks,
+      transactionalId: request.transactionalId ?? undefined,
       receivedMs: context.receivedMs,
       writes,
       endBytes: Infinity,
@@ -166,7 +183,11 @@ export class ProducerTraffic implements ResponseObserver {
     for (const exchange of this.#exchanges) this.#check(exchange, nowMs, isLast);
     // A report, even an empty one, keeps the reporter at its short interval until the response has left.
     const pending = new Set([...this.#exchanges].flatMap(({ writes }) => writes.map(({ traffic }) => traffic)));
-    const reports: ProducerObservation[] = [...this.#lookups.values(), ...(this.#unobserved ? [this.#unobserved] : [])];
+    const reports: ProducerObservation[] = [
+      ...this.#lookups.values(),
+      ...this.#transactionEnds.splice(0),
+      ...(this.#unobserved ? [this.#unobserved] : []),
+    ];
     this.#unobserved = null;
     this.#lookups.clear();
     this.#identified = { records: 0, bytes: 0 };
@@ -190,6 +211,24 @@ export class ProducerTraffic implements ResponseObserver {
       traffic.failedRequests = 0;
     }
     return reports;
+  }
+
+  #observeEndTxn(context: Context, request: EndTxnRequest): ResponseCallback {
+    return (response) => {
+      if (response === null) return;
+      const { errorCode = ErrorCode.NONE } = response as Encodable<EndTxnResponse>;
+      if (errorCode === ErrorCode.NONE) this.#noteEnd(context, request, request.committed ? 'committed' : 'aborted');
+    };
+  }
+
+  #noteEnd(
+    { receivedMs }: Context,
+    { transactionalId }: Pick<InitProducerIdRequest, 'transactionalId'>,
+    outcome: TransactionEnd['outcome'],
+  ): void {
+    if (transactionalId === null || this.#transactionEnds.length >= outcomesMax) return;
+    this.#transactionEnds.push({ transactionalId, outcome, endedMs: receivedMs });
+    this.#onChange();
   }
 
   #noteLookup({ clientId, clientSoftware, receivedMs }: Context, { topics }: MetadataRequest): void {
@@ -327,7 +366,11 @@ export class ProducerTraffic implements ResponseObserver {
     return delayMs + lateMs >= traffic.timeoutMs && !disconnectsOnTimeout(traffic.software) ? 'uncertain' : 'late';
   }
 
-  #addReceipt(write: Write, { acks, receivedMs, isAnnounced }: Exchange, state: WriteReceipt['state']): void {
+  #addReceipt(
+    write: Write,
+    { acks, receivedMs, isAnnounced, transactionalId }: Exchange,
+    state: WriteReceipt['state'],
+  ): void {
     const { traffic, partition, batch } = write;
     // A record that is lost cannot be read from the log, so its id must be kept to recognize another copy of it.
     const isAtRisk = acks === 1 && write.errorCode === ErrorCode.NONE;
@@ -335,16 +378,8 @@ export class ProducerTraffic implements ResponseObserver {
     const from = findBaseOffset(write);
     const to = from < 0 ? from : from + countRecords(write);
     const ids = isAtRisk ? write.ids : null;
-    const latest = write.state.receipt;
-    const isPlain = state === 'acknowledged' && ids === null && !isAnnounced;
-    if (isPlain && latest !== null && latest.to === from) {
-      latest.to = to;
-      latest.lastMs = receivedMs;
-      latest.lastFrom = from;
-      return;
-    }
-    const isIdempotent = batch?.hasProducerId === true;
-    const receipt = {
+    const isPlain = state === 'acknowledged' && !isAnnounced;
+    const receipt: Receipt = {
       state,
       partition,
       from,
@@ -352,9 +387,12 @@ export class ProducerTraffic implements ResponseObserver {
       firstMs: receivedMs,
       lastMs: receivedMs,
       lastFrom: from,
-      isIdempotent,
-      ids,
+      isIdempotent: batch?.hasProducerId === true,
+      ids: ids && [...ids],
+      gaps: undefined,
+      transactionalId,
     };
+    if (isPlain && write.state.receipt !== null && extendReceipt(write.state.receipt, receipt)) return;
     write.state.receipt = isPlain ? receipt : null;
     traffic.receipts.push(receipt);
   }
@@ -420,6 +458,24 @@ export class ProducerTraffic implements ResponseObserver {
     traffic.lastRequestMs = context.receivedMs;
     return traffic;
   }
+}
+
+/** Adds an acknowledged batch to the receipt of its client's previous ones. Returns false if it needs its own receipt. */
+function extendReceipt(latest: Receipt, { from, to, lastMs, ids, isIdempotent, transactionalId }: Receipt): boolean {
+  const isSameKind =
+    latest.isIdempotent === isIdempotent &&
+    latest.transactionalId === transactionalId &&
+    (latest.ids === null) === (ids === null);
+  const hasGap = from !== latest.to;
+  if (!isSameKind || ((hasGap || ids !== null) && lastMs - latest.firstMs > packedMsMax)) return false;
+  // A gap between transactional batches may hold the marker that ends a transaction.
+  if (hasGap && (from < latest.to || latest.from < 0 || transactionalId !== undefined)) return false;
+  if (hasGap) (latest.gaps ??= []).push(latest.to, from);
+  for (const id of ids ?? []) latest.ids?.push(id);
+  latest.to = to;
+  latest.lastMs = lastMs;
+  latest.lastFrom = from;
+  return true;
 }
 
 /** The count comes from a header that may not have been validated, so it can be negative. */

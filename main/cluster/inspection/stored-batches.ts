@@ -18,6 +18,8 @@ export type StoredBatch = {
   readonly leaderEpoch: number;
   readonly bytes: number;
   readonly isIdempotent: boolean;
+  readonly producerId: number;
+  readonly producerEpoch: number;
   /** A hash of each record's key and value. It is empty for a transaction marker, and null if it cannot be read. */
   readonly ids: readonly number[] | null;
 };
@@ -80,6 +82,8 @@ function toStoredBatch(batch: RecordBatch): StoredBatch {
     leaderEpoch: batch.partitionLeaderEpoch,
     bytes: batch.sizeInBytes,
     isIdempotent: batch.hasProducerId,
+    producerId: batch.producerId,
+    producerEpoch: batch.producerEpoch,
     ids: batch.isControl ? [] : identifyRecords(batch, false),
   };
 }

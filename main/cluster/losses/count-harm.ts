@@ -18,6 +18,8 @@ export type Copies = {
   /** A hash of each record's key and value, or null if the records were removed before they were read. */
   readonly ids: readonly number[] | null;
   readonly isIdempotent: boolean;
+  /** Absent if the records are no longer in the log. */
+  readonly producer?: { readonly id: number; readonly epoch: number };
   readonly isInLog: boolean;
   /** False if the records were written before the failure, so that an earlier result has counted their duplicates. */
   readonly isNew: boolean;
@@ -37,6 +39,8 @@ type Tally = {
 };
 
 const sampleMax = 5000;
+const filterSlots = 2 ** 17;
+const slotOf = (id: number): number => (id / 2 ** 32) & (filterSlots - 1);
 
 export type TopicHarm = {
   readonly clients: ReadonlyMap<string, ClientHarm>;
@@ -60,18 +64,7 @@ export function countHarm(all: readonly Copies[]): TopicHarm {
     tallies.set(clientId, tally);
     return tally;
   };
-  const records = new Map<number, Copies[]>();
-  for (const { state, isInLog, ids } of all)
-    if (state !== 'acknowledged' || !isInLog) for (const id of ids ?? []) records.set(id, []);
-  for (const copies of all) {
-    const tally = tallyOf(copies.clientId);
-    for (const id of copies.ids ?? []) {
-      records.get(id)?.push(copies);
-      if (copies.state !== 'acknowledged' || tally.sample === null) continue;
-      if (tally.sample.has(id)) tally.sample = null;
-      else if (tally.sample.size < sampleMax || records.has(id)) tally.sample.add(id);
-    }
-  }
+  const records = matchCopies(all, tallyOf);
   const addUnowned = ({ suspects }: Copies, figure: 'lost' | 'duplicated', count: number): void => {
     tallyOf(null)[figure].most += count;
     for (const clientId of suspects) tallyOf(clientId).suspected[figure] += count;
@@ -86,10 +79,12 @@ export function countHarm(all: readonly Copies[]): TopicHarm {
       if (isDistinct(clientId)) addRecord(tallyOf(clientId), own);
       else addEqualRecords(tallyOf(clientId), own);
     }
-    const stored = copies.filter(({ isInLog }) => isInLog).length;
+    const stored = copies.filter(({ isInLog }) => isInLog);
+    const isDeduplicated = haveSameProducerEpoch(stored);
     for (const each of isMatched ? [] : unowned) {
       if (!each.isInLog) addUnowned(each, 'lost', 1);
-      else if (stored > 1 && each.isNew && !each.isIdempotent) addUnowned(each, 'duplicated', 1);
+      else if (stored.length > 1 && each.isNew && !(each.isIdempotent && isDeduplicated))
+        addUnowned(each, 'duplicated', 1);
       if (each.isInLog) for (const clientId of each.suspects) tallyOf(clientId).spare += 1;
     }
   }
@@ -110,6 +105,39 @@ export function countHarm(all: readonly Copies[]): TopicHarm {
     if (clientId !== null) clients.set(clientId, { lost, duplicated, storedWithError, storedOnlyWithError });
   }
   return { clients, lost: sumOf('lost'), duplicated: sumOf('duplicated') };
+}
+
+/** Returns all copies of each record that was removed or left in doubt, and fills in each client's sample. */
+function matchCopies(
+  all: readonly Copies[],
+  tallyOf: (clientId: string | null) => Tally,
+): ReadonlyMap<number, Copies[]> {
+  const records = new Map<number, Copies[]>();
+  for (const { state, isInLog, ids } of all)
+    if (state !== 'acknowledged' || !isInLog) for (const id of ids ?? []) records.set(id, []);
+  // Most ids are neither in `records` nor in a sample. A Bloom filter spares them both lookups.
+  const filter = new Uint8Array(all.length === 0 ? 0 : filterSlots);
+  for (const id of records.keys()) filter[slotOf(id)] = 1;
+  for (const copies of all) {
+    const tally = tallyOf(copies.clientId);
+    const isSampling = (tally.sample?.size ?? sampleMax) < sampleMax;
+    for (const id of copies.ids ?? []) {
+      if (isSampling) filter[slotOf(id)] = 1;
+      else if (filter[slotOf(id)] === 0) continue;
+      const known = records.get(id);
+      known?.push(copies);
+      if (copies.state !== 'acknowledged' || tally.sample === null) continue;
+      if (tally.sample.has(id)) tally.sample = null;
+      else if (tally.sample.size < sampleMax || known !== undefined) tally.sample.add(id);
+    }
+  }
+  return records;
+}
+
+/** A broker recognizes a retry only within one producer epoch, and librdkafka starts a new epoch after a timeout. */
+function haveSameProducerEpoch(stored: readonly Copies[]): boolean {
+  const first = stored[0]?.producer;
+  return stored.every(({ producer }) => producer?.id === first?.id && producer?.epoch === first?.epoch);
 }
 
 /** Counts the copies of one record. */
@@ -135,7 +163,8 @@ function addEqualRecords(tally: Tally, copies: readonly Copies[]): void {
   const stored = copies.filter(({ isInLog }) => isInLog);
   const doubts = stored.filter(({ state }) => state !== 'acknowledged');
   // A broker recognizes the retry of an idempotent batch, and does not append it.
-  const resendable = doubts.filter(({ isIdempotent }) => !isIdempotent).length;
+  const isDeduplicated = haveSameProducerEpoch(stored);
+  const resendable = doubts.filter(({ isIdempotent }) => !(isIdempotent && isDeduplicated)).length;
   tally.duplicated.most += Math.max(
     0,
     Math.min(resendable, stored.length - 1, stored.filter(({ isNew }) => isNew).length),

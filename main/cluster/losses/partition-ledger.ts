@@ -6,6 +6,8 @@ import { withoutTimestamp } from '../../wire/records/record-ids.ts';
 import type { StoredBatch } from '../inspection/stored-batches.ts';
 import type { Copies } from './count-harm.ts';
 import { findCommonEnd, LeaderTerms, type Term } from './leader-terms.ts';
+import { countBelow, forEachRun, hasOffset, indexByOffset, type ReceiptOffsets } from './receipt-offsets.ts';
+import type { TransactionEnds } from './transaction-ends.ts';
 
 type Receipt = { -readonly [Name in keyof WriteReceipt]: WriteReceipt[Name] } & {
   readonly brokerId: number;
@@ -29,6 +31,8 @@ const mergedMsMax = 1000;
 const stepBytesMax = 1024 * 1024;
 /** A small record costs as much time and memory to compare as this many bytes. */
 const recordBytesMin = 128;
+/** This many boundaries of gaps take about as much memory as one receipt. */
+const boundariesPerReceipt = 16;
 
 /** Whether a retry by this writer is appended as a new record. */
 export const mayResend = ({ acks, isIdempotent }: Writer): boolean => acks !== 0 && !isIdempotent;
@@ -42,6 +46,7 @@ export class PartitionLedger {
   /** The end of the records that are older than the receipts. */
   #releasedEnd = 0;
   #receipts: Receipt[] = [];
+  #gapBoundaries = 0;
   /** The receipts that a later report or a retry can replace, by client id and offset. */
   readonly #doubts = new Map<string, Receipt>();
   readonly #tails = new Map<string, TailBatch>();
@@ -54,7 +59,7 @@ export class PartitionLedger {
   }
 
   get size(): number {
-    return this.#receipts.length;
+    return this.#receipts.length + this.#gapBoundaries / boundariesPerReceipt;
   }
 
   addTakeover(takeover: Omit<Term, 'parent'>): void {
@@ -69,7 +74,28 @@ export class PartitionLedger {
 
   /** No receipt is extended across `failureMs`, because each belongs to the result of one failure. */
   add(brokerId: number, clientId: string, acks: number, reported: WriteReceipt, failureMs: number): void {
-    const { state, partition, from, to, firstMs, lastMs, lastFrom, isIdempotent, ids } = reported;
+    const { state, partition, from, to, firstMs, lastMs, lastFrom, isIdempotent, ids, gaps, transactionalId } =
+      reported;
+    // Each retry of an idempotent batch must replace the receipt of its first attempt.
+    if (
+      gaps &&
+      isIdempotent &&
+      this.#doubts.size > 0 &&
+      [from, ...gaps].some((offset) => this.#doubts.has(`${offset} ${clientId}`))
+    ) {
+      return forEachRun(reported, (start, end) => {
+        const run = {
+          ...reported,
+          from: start,
+          to: end,
+          lastFrom: end === to ? lastFrom : start,
+          gaps: undefined,
+          ids: null,
+        };
+        this.add(brokerId, clientId, acks, run, failureMs);
+      });
+    }
+    this.#gapBoundaries += gaps?.length ?? 0;
     this.writers.set(clientId, { acks, isIdempotent, atMs: lastMs });
     const key = `${from} ${clientId}`;
     const doubt = this.#doubts.size === 0 ? undefined : this.#doubts.get(key);
@@ -82,6 +108,8 @@ export class PartitionLedger {
       if (state === 'acknowledged') this.#doubts.delete(key);
     } else if (
       last?.to === from &&
+      gaps === undefined &&
+      last.transactionalId === transactionalId &&
       last.clientId === clientId &&
       last.brokerId === brokerId &&
       [last, reported].every((each) => each.state === 'acknowledged' && each.ids === null) &&
@@ -90,8 +118,22 @@ export class PartitionLedger {
     )
       Object.assign(last, { to, lastMs, lastFrom });
     else {
-      // Clients that take turns cause one receipt per request, and a spread with further keys is slow in V8.
-      const receipt = { state, partition, from, to, firstMs, lastMs, lastFrom, isIdempotent, ids, brokerId, clientId };
+      // A spread with further keys is slow in V8.
+      const receipt = {
+        state,
+        partition,
+        from,
+        to,
+        firstMs,
+        lastMs,
+        lastFrom,
+        isIdempotent,
+        ids,
+        gaps,
+        transactionalId,
+        brokerId,
+        clientId,
+      };
       this.#receipts.push(receipt);
       if (state !== 'acknowledged') this.#doubts.set(key, receipt);
     }
@@ -134,8 +176,16 @@ export class PartitionLedger {
     for (const receipt of new Map(recent.map((each) => [each.clientId, each])).values()) {
       if (receipt.state !== 'acknowledged') continue;
       const { lastFrom: from, lastMs: firstMs } = receipt;
-      const doubt: Receipt = { ...receipt, state: 'uncertain', from, firstMs };
-      Object.assign(receipt, { to: from, ids: null });
+      const kept = countBelow(receipt, from);
+      const doubt: Receipt = {
+        ...receipt,
+        state: 'uncertain',
+        from,
+        firstMs,
+        gaps: undefined,
+        ids: receipt.ids?.slice(kept) ?? null,
+      };
+      Object.assign(receipt, { to: from, ids: receipt.ids?.slice(0, kept) ?? null });
       this.#receipts.push(doubt);
       this.#doubts.set(`${from} ${doubt.clientId}`, doubt);
     }
@@ -154,6 +204,7 @@ export class PartitionLedger {
         this.#releasedEnd = Math.max(this.#releasedEnd, receipt.to);
     }
     this.#receipts = this.#receipts.filter(({ lastMs }) => lastMs >= beforeMs);
+    this.#gapBoundaries = this.#receipts.reduce((sum, { gaps }) => sum + (gaps?.length ?? 0), 0);
     // A batch without its receipt would count as a write that was never acknowledged.
     if (this.#scan !== null) this.#scan.batches = this.#scan.batches.filter(({ to }) => to > this.#releasedEnd);
     for (const [key, { lastMs }] of this.#doubts) if (lastMs < beforeMs) this.#doubts.delete(key);
@@ -171,27 +222,42 @@ export class PartitionLedger {
   }
 
   /** Returns the records that left the log in a period, or null if it is unknown in which term some were written. */
-  findRemoved({ fromMs, toMs, mayLoseCommitted }: HarmQuery): readonly Copies[] | null {
+  findRemoved({ fromMs, toMs, mayLoseCommitted }: HarmQuery, transactions: TransactionEnds): readonly Copies[] | null {
     const [before, after] = [this.terms.latestAt(fromMs) ?? this.terms.first, this.terms.latestAt(toMs)];
     if (before === undefined || after === undefined) return this.#receipts.length === 0 ? [] : null;
     const removed: Copies[] = [];
-    const addRemoved = (term: Term, atMs: number, from: number, to: number, copies: Omit<Copies, 'records'>): void => {
+    const addRemoved = (term: Term, atMs: number, offsets: ReceiptOffsets, copies: Omit<Copies, 'records'>): void => {
+      const { from, to } = offsets;
       const start = Math.max(from, findCommonEnd(term, after));
       const end = atMs >= fromMs ? to : Math.min(to, findCommonEnd(term, before));
-      const ids = copies.ids?.slice(start - from, end - from).map(withoutTimestamp) ?? null;
-      if (start < end && atMs <= toMs) removed.push({ ...copies, ids, records: end - start });
+      if (start >= end || atMs > toMs) return;
+      const [first, last] = [countBelow(offsets, start), countBelow(offsets, end)];
+      removed.push({
+        ...copies,
+        ids: copies.ids?.slice(first, last).map(withoutTimestamp) ?? null,
+        records: last - first,
+      });
     };
     const place = { isInLog: false, isNew: true, suspects: [] } as const;
-    for (const { brokerId, clientId, state, from, to, lastMs, ids, isIdempotent } of this.#receipts) {
+    for (const receipt of this.#receipts) {
+      const { brokerId, clientId, state, from, to, lastMs, ids, isIdempotent, transactionalId } = receipt;
       if (state === 'failed' || state === 'unanswered') continue;
       const term = this.terms.ofWrite(brokerId, lastMs, isIdempotent ? -1 : from);
       if (term === undefined && lastMs >= fromMs) return null;
-      if (term !== undefined && term !== after)
-        addRemoved(term, lastMs, from, to, { ...place, clientId, state, ids, isIdempotent });
+      if (term === undefined || to <= findCommonEnd(term, after)) continue;
+      const outcome = transactionalId === undefined ? 'committed' : transactions.findOutcome(transactionalId, lastMs);
+      if (outcome === 'aborted') continue;
+      addRemoved(term, lastMs, receipt, {
+        ...place,
+        clientId,
+        state: outcome === 'committed' ? state : 'uncertain',
+        ids,
+        isIdempotent,
+      });
     }
     const unowned = { ...place, clientId: null, state: 'uncertain' } as const;
     for (const tail of this.#tails.values()) {
-      const { brokerId, leaderEpoch, from, to, ids, isIdempotent, needsAllReplicas, atMs } = tail;
+      const { brokerId, leaderEpoch, from, ids, isIdempotent, needsAllReplicas, atMs } = tail;
       // A term that no log continues was never reported, so only its place among the epochs is known.
       const term = this.terms.ofEpoch(leaderEpoch) ?? {
         brokerId,
@@ -201,22 +267,17 @@ export class PartitionLedger {
         parent: before,
       };
       if (term.epoch >= after.epoch || (term.brokerId !== brokerId && term.brokerId >= 0)) continue;
-      const isCovered = this.#receipts.findLast(
-        (each) =>
-          each.from <= from &&
-          from < each.to &&
-          each.brokerId === brokerId &&
-          this.terms.ofWrite(brokerId, each.lastMs) === term,
-      );
+      const covers = (each: Receipt): boolean =>
+        each.brokerId === brokerId && hasOffset(each, from) && this.terms.ofWrite(brokerId, each.lastMs) === term;
       // With acks=all, a batch is acknowledged only once it is committed.
       const isAtRisk = (acks: number): boolean =>
         acks === -1 ? mayLoseCommitted && tail.mayBeCommitted : !needsAllReplicas;
       const suspects = this.listWriters((each) => each.isIdempotent === isIdempotent && isAtRisk(each.acks));
-      if (isCovered === undefined && suspects.length > 0)
-        addRemoved(term, atMs, from, to, { ...unowned, ids, isIdempotent, suspects });
+      if (suspects.length > 0 && this.#receipts.findLast(covers) === undefined)
+        addRemoved(term, atMs, tail, { ...unowned, ids, isIdempotent, suspects });
     }
     const old = { ...unowned, ids: null, isIdempotent: false, suspects: [...this.writers.keys()] };
-    addRemoved(this.terms.first ?? before, -Infinity, 0, this.#releasedEnd, old);
+    addRemoved(this.terms.first ?? before, -Infinity, { from: 0, to: this.#releasedEnd }, old);
     return removed;
   }
 
@@ -268,6 +329,10 @@ export class PartitionLedger {
     );
   }
 
+  get isScanning(): boolean {
+    return this.#scan !== null;
+  }
+
   endScan(): void {
     this.#scan = null;
   }
@@ -288,17 +353,44 @@ export class PartitionLedger {
       .sort((one, other) => one.from - other.from);
     const newFrom = this.#findEndAt(fromMs, scan.term);
     const end = toMs === Infinity ? Infinity : this.#findEndAt(toMs, scan.term);
-    const suspects = this.listWriters(mayResend);
-    let next = 0;
-    return scan.batches.flatMap((batch): Copies[] => {
-      const { from, ids, isIdempotent } = batch;
-      while ((acknowledged[next]?.to ?? Infinity) <= from) next += 1;
-      const receipt = (acknowledged[next]?.from ?? Infinity) <= from ? acknowledged[next] : doubts.get(keyOf(batch));
-      if (ids === null || (receipt === undefined ? from >= end : receipt.firstMs > toMs)) return [];
-      const owner = { clientId: receipt?.clientId ?? null, state: receipt?.state ?? 'uncertain', suspects } as const;
-      const isNew = receipt === undefined ? from >= newFrom : receipt.firstMs >= fromMs;
-      return [{ ...owner, ids, records: ids.length, isIdempotent, isInLog: true, isNew }];
-    });
+    const findAcknowledged = indexByOffset(
+      acknowledged,
+      scan.batches[0]?.from ?? 0,
+      scan.batches.at(-1)?.to ?? 0,
+      (each) => this.#findSharedEnd(each, scan.term),
+    );
+    const resenders = this.listWriters(mayResend);
+    const idempotentWriters = this.listWriters(({ isIdempotent }) => isIdempotent);
+    const clientsByProducerId = new Map<number, string>();
+    // The batches of a receipt share one entry, because there can be thousands of batches per second.
+    const groups = new Map<
+      Receipt | StoredBatch,
+      { receipt: Receipt | undefined; first: StoredBatch; ids: number[] }
+    >();
+    for (const batch of scan.batches) {
+      const receipt = findAcknowledged(batch.from) ?? doubts.get(keyOf(batch));
+      if (batch.ids === null || (receipt === undefined ? batch.from >= end : receipt.firstMs > toMs)) continue;
+      const group = groups.get(receipt ?? batch);
+      if (group === undefined) groups.set(receipt ?? batch, { receipt, first: batch, ids: [...batch.ids] });
+      else for (const id of batch.ids) group.ids.push(id);
+      if (batch.isIdempotent && receipt?.state === 'acknowledged')
+        clientsByProducerId.set(batch.producerId, receipt.clientId);
+    }
+    return Array.from(
+      groups.values(),
+      ({ receipt, first: { from, isIdempotent, producerId, producerEpoch }, ids }) => ({
+        // Apache Kafka reports no offset for a write that failed, so only its producer id shows its client.
+        clientId: receipt?.clientId ?? clientsByProducerId.get(producerId) ?? null,
+        state: receipt?.state ?? 'uncertain',
+        suspects: isIdempotent ? idempotentWriters : resenders,
+        ids,
+        records: ids.length,
+        isIdempotent,
+        producer: { id: producerId, epoch: producerEpoch },
+        isInLog: true,
+        isNew: receipt === undefined ? from >= newFrom : receipt.firstMs >= fromMs,
+      }),
+    );
   }
 
   /** Returns the offsets that a broker acknowledged and the present log lacks, or null if there are none. */

@@ -13,7 +13,18 @@ function setUp({ batchBytes = 100 } = {}) {
     replicaOf: () => ({ role: 'follower', highWatermark: state.endOffset, logEndOffset: state.endOffset }),
     readBatches: (_, from) =>
       from < state.endOffset + state.unreported
-        ? [{ from, to: from + 1, leaderEpoch: 0, bytes: batchBytes, isIdempotent: false, ids: [from * 8192] }]
+        ? [
+            {
+              from,
+              to: from + 1,
+              leaderEpoch: 0,
+              bytes: batchBytes,
+              isIdempotent: false,
+              producerId: -1,
+              producerEpoch: -1,
+              ids: [from * 8192],
+            },
+          ]
         : [],
   });
   const record = (brokerId: number, entry: JournalEntry) =>

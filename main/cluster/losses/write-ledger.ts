@@ -15,6 +15,7 @@ import { setBounded } from '../../core/set-bounded.ts';
 import type { ReadStoredBatches } from '../inspection/stored-batches.ts';
 import { countHarm, type Copies } from './count-harm.ts';
 import { mayResend, PartitionLedger } from './partition-ledger.ts';
+import { TransactionEnds } from './transaction-ends.ts';
 
 type ReplicaState = Pick<ReplicaReport, 'role'> & Readonly<Record<'highWatermark' | 'logEndOffset', number | null>>;
 
@@ -40,10 +41,11 @@ const comparisonsPerMs = 100;
 const comparisonMsMin = 400;
 /** The logs are read from this long before the failure and its first write in doubt, to see whether a client's records differ. */
 const scanLeadMs = 1000;
-/** One comparison reads at most this much, so that it does not block the engine. The last one reads all that is left. */
-const stepBytesMax = 4 * 1024 * 1024;
+/** One query reads at most this much, so that it does not block the engine. The last one reads all that is left. */
+const stepBytesMax = 512 * 1024;
 
 export class WriteLedger {
+  readonly transactions = new TransactionEnds();
   readonly #surroundings: LedgerSurroundings;
   readonly #entries = new Map<string, Entry>();
   /** When each broker was last known to run: the time of its last report of writes, or of its kill or power loss. */
@@ -66,6 +68,11 @@ export class WriteLedger {
 
   constructor(surroundings: LedgerSurroundings) {
     this.#surroundings = surroundings;
+  }
+
+  /** The time of the latest failure or repair. */
+  get failureMs(): number {
+    return this.#failureMs;
   }
 
   addEvent({ entry, monotonicMs: sinceMs, source }: JournalEvent): void {
@@ -103,7 +110,10 @@ export class WriteLedger {
   /** Takes a broker that has stopped reporting, because it is frozen or its process has ended. */
   #addSilence(brokerId: number, atMs: number, hasExited: boolean): void {
     this.#latest.clear();
-    if (hasExited) this.#exitedMs.set(brokerId, atMs);
+    if (hasExited) {
+      this.#exitedMs.set(brokerId, atMs);
+      this.transactions.addInterruption(atMs);
+    }
     for (const { topic, partition, ledger } of this.#entries.values()) {
       const replica = ledger.writers.size > 0 ? this.#surroundings.replicaOf(brokerId, topic, partition) : undefined;
       const isLeader =
@@ -151,11 +161,12 @@ export class WriteLedger {
       for (const { ledger } of entries) ledger.endScan();
       this.#scannedBytes = 0;
     }
-    const countReceipts = (): number => entries.reduce((sum, { ledger }) => sum + ledger.size, 0);
+    const countReceipts = (): number => entries.reduce((sum, { ledger }) => sum + ledger.size, this.transactions.size);
     let beforeMs = Math.min(nowMs, neededFromMs) - receiptsKeptMs;
     if (beforeMs < this.#releasedMs + receiptsKeptMs / 10 && countReceipts() <= receiptsMax) return;
     for (;;) {
       for (const { ledger } of entries) ledger.release(beforeMs);
+      this.transactions.release(beforeMs);
       this.#releasedMs = beforeMs;
       if (countReceipts() <= receiptsMax * 0.9) return;
       this.#overflowMs = beforeMs += (nowMs - beforeMs) / 4;
@@ -164,9 +175,19 @@ export class WriteLedger {
 
   findHarm(query: HarmQuery): Harm {
     const known = this.#latest.get(query.fromMs);
-    if (known !== undefined && !query.isLast && query.nowMs < known.validUntilMs) return known.harm;
     const entries = [...this.#entries.values()].filter(({ topic }) => query.topics.has(topic));
     const bytesMax = Math.min(comparedBytesMax, this.#scannedBytes + (query.isLast ? Infinity : stepBytesMax));
+    if (known !== undefined && !query.isLast && query.nowMs < known.validUntilMs) {
+      // The logs are also read between comparisons, so that small steps keep up with the writes.
+      for (const entry of entries)
+        if (entry.ledger.isScanning)
+          this.#scannedBytes += entry.ledger.scan(
+            query.fromMs,
+            this.#highWatermarkOf(entry),
+            bytesMax - this.#scannedBytes,
+          );
+      return known.harm;
+    }
     const topics = [...groupBy(entries, ({ topic }) => topic)].map(([topic, each]) =>
       this.#compare(topic, each, query, bytesMax),
     );
@@ -197,16 +218,15 @@ export class WriteLedger {
     const unchecked: PartitionLedger[] = [];
     let isRead = true;
     for (const entry of entries) {
-      const { ledger, partition } = entry;
-      const removed = ledger.findRemoved(query);
+      const { ledger } = entry;
+      const removed = ledger.findRemoved(query, this.transactions);
       const hasMoved = ledger.terms.latestAt(query.fromMs) !== ledger.terms.latestAt(query.toMs);
       if (removed === null || (isOverflowed && hasMoved) || (query.toMs === Infinity && !this.#isLed(entry)))
         unchecked.push(ledger);
       copies.push(removed ?? []);
       if (sinceMs === Infinity || ledger.writers.size === 0) continue;
       // A client can choose another partition for a retry, so all partitions are read.
-      const leader = ledger.terms.latestAt(Infinity)?.brokerId ?? -1;
-      const end = this.#surroundings.replicaOf(leader, topic, partition)?.highWatermark ?? 0;
+      const end = this.#highWatermarkOf(entry);
       this.#scannedBytes += ledger.scan(sinceMs, end, bytesMax - this.#scannedBytes);
       isRead &&= ledger.hasScanned(end, query.toMs);
       copies.push(ledger.findStored(query));
@@ -245,6 +265,11 @@ export class WriteLedger {
         ...(isAtLimit && resenders.length > 0 ? (['bytes'] as const) : []),
       ],
     };
+  }
+
+  #highWatermarkOf({ topic, partition, ledger }: Entry): number {
+    const leader = ledger.terms.latestAt(Infinity)?.brokerId ?? -1;
+    return this.#surroundings.replicaOf(leader, topic, partition)?.highWatermark ?? 0;
   }
 
   /** Whether the partition's present leader has reported the log with which it took over. */

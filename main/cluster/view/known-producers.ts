@@ -6,10 +6,12 @@ import type { ProducerAccount, ProducerCosts, Wait, WritePath } from '../../cont
 import type { ProducerView } from '../../contract/views.ts';
 import { findPauses, toPublicPause } from '../../contract/waits.ts';
 import { copiesInputTimestamps, keepsTimestamps } from '../../core/client-libraries.ts';
+import { transactionsTopic } from '../../core/internal-topics.ts';
 import { isExact, type Interval } from '../../core/interval.ts';
 import { demoClientId, isBuiltInProducerClientId, maxObservedProducers } from '../../core/own-clients.ts';
 import { aftermathMs, pauseMsMin, recentMs } from '../../core/pauses.ts';
 import { setBounded } from '../../core/set-bounded.ts';
+import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import { WriteLedger, type LedgerSurroundings } from '../losses/write-ledger.ts';
 import type { ObservedBrokerTelemetry } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
@@ -32,6 +34,8 @@ type KnownProducer = {
   readonly brokerIds: Set<number>;
   readonly rates: CounterRates;
   readonly lookupsMs: number[];
+  /** The partitions of `__transaction_state` whose leaders coordinate the producer's transactions. */
+  readonly transactionPartitions: Set<number>;
   latest: Pick<ProducerReport, 'clientId' | 'topic' | 'acks' | 'timeoutMs' | 'software'>;
   seenMs: number;
   /** The smallest age that a batch had when it was acknowledged, or null before the first acknowledgement. */
@@ -83,6 +87,7 @@ export class KnownProducers implements ProducerAccount {
     for (const report of producers) {
       if ('lookupMs' in report) this.#addLookup(report);
       else if ('unobservedMs' in report) this.#unobservedMs = monotonicMs;
+      else if ('endedMs' in report) this.ledger.transactions.add(report);
       else this.#addReport(brokerId, report, monotonicMs);
     }
     for (const name of removedReplicas) this.ledger.closeReplica(brokerId, name);
@@ -113,7 +118,7 @@ export class KnownProducers implements ProducerAccount {
     const views: ProducerView[] = [];
     for (const [key, producer] of this.#producers) {
       const block = this.#updatePartitions(producer, nowMs);
-      const { latest, rates, partitions, failedRequests, rejectedRecords, lastError } = producer;
+      const { latest, rates, partitions, transactionPartitions, failedRequests, rejectedRecords, lastError } = producer;
       const isDeleted = this.#surroundings.assignmentOf(latest.topic, 0) === undefined;
       if (isDeleted ? nowMs - producer.seenMs > steadyMs && block === null : partitions.size === 0) {
         this.#producers.delete(key);
@@ -141,6 +146,7 @@ export class KnownProducers implements ProducerAccount {
         lastBlockedMs: lastBlocked?.pauseMs ?? null,
         ...(lastBlocked?.isPauseMaximum ? { isLastBlockMaximum: true } : {}),
         partitions: [...partitions.keys()].sort((one, other) => one - other),
+        ...(transactionPartitions.size === 0 ? {} : { transactionPartitions: [...transactionPartitions] }),
         ...(staleLeaders.length === 0 ? {} : { staleLeaders }),
       });
     }
@@ -153,10 +159,13 @@ export class KnownProducers implements ProducerAccount {
     const evidence = evidenceOf(producer);
     // A broker that shuts down closes the connection. A search for the leader shows that the producer has not exited.
     const isConnected = producer.brokerIds.size > 0 || nowMs - (producer.lookupsMs.at(-1) ?? -Infinity) <= steadyMs;
+    const coordinators = [...producer.transactionPartitions].flatMap(
+      (partition) => assignmentOf(transactionsTopic, partition)?.leader ?? [],
+    );
     const blocks = [...producer.partitions].flatMap(([partition, writes]) => {
       const leader = assignmentOf(producer.latest.topic, partition)?.leader;
-      const isLost = leader !== undefined && !isReachable(leader);
-      const state = { isLost, isSearchVisible: isLost && isRefusing(leader) };
+      const lost = leader === undefined ? [] : [leader, ...coordinators].filter((brokerId) => !isReachable(brokerId));
+      const state = { isLost: lost.length > 0, isSearchVisible: lost.length > 0 && lost.every(isRefusing) };
       const block = writes.update(nowMs, state, isConnected, evidence);
       const change = writes.rejected.takeUnconfirmedChange(nowMs, writes.isBlocked);
       producer.rejectedRecords += change;
@@ -204,6 +213,7 @@ export class KnownProducers implements ProducerAccount {
       this.#addOutcome(brokerId, producer, writes, outcome, createdMs);
     }
     if (producer === null) return;
+    this.#addTransactions(producer, report);
     producer.failedRequests += report.failedRequests;
     const { isReachable } = this.#surroundings;
     if (report.isConnected) producer.brokerIds.add(brokerId);
@@ -211,6 +221,15 @@ export class KnownProducers implements ProducerAccount {
     else if (isReachable(brokerId)) {
       producer.brokerIds.delete(brokerId);
       if (![...producer.brokerIds].some(isReachable)) producer.brokerIds.clear();
+    }
+  }
+
+  #addTransactions({ transactionPartitions }: KnownProducer, { receipts }: ProducerReport): void {
+    let count = 0;
+    for (const { transactionalId } of receipts) {
+      if (transactionalId === undefined) continue;
+      while (this.#surroundings.assignmentOf(transactionsTopic, count) !== undefined) count += 1;
+      if (count > 0) transactionPartitions.add(coordinatorPartition(transactionalId, count));
     }
   }
 
@@ -234,7 +253,7 @@ export class KnownProducers implements ProducerAccount {
     const { clientId, topic } = producer.latest;
     if (kind === 'accepted') {
       writes.staleLeader = this.#surroundings.assignmentOf(topic, partition)?.leader === brokerId ? null : brokerId;
-      writes.accept(brokerId, outcome, createdMs, evidenceOf(producer));
+      writes.accept(brokerId, outcome, createdMs, evidenceOf(producer), this.ledger.failureMs);
     } else if (kind === 'waiting' || kind === 'abandoned')
       writes.wait(brokerId, outcome, createdMs, evidenceOf(producer));
     if (error === null) return;
@@ -297,6 +316,7 @@ export class KnownProducers implements ProducerAccount {
       brokerIds: new Set(),
       rates: new CounterRates(),
       lookupsMs: [],
+      transactionPartitions: new Set(),
       latest: report,
       seenMs: 0,
       usualAgeMs: null,
@@ -322,11 +342,13 @@ function evidenceOf({
   copiesTimestamps,
   lookupsMs,
   seenMs,
+  transactionPartitions,
 }: KnownProducer): ProducerEvidence {
   const isCurrent = !copiesTimestamps && areTimestampsCurrent(ageMs ?? 0);
   return {
     hasExactTimestamps: isCurrent && keepsTimestamps(latest.software, latest.clientId),
     copiesTimestamps: !isCurrent,
+    hidesWaits: transactionPartitions.size > 0 || (!isCurrent && keepsTimestamps(latest.software, latest.clientId)),
     usualWaitMs: isCurrent ? Math.max(0, ageMs ?? 0) : 0,
     timeoutMs: latest.timeoutMs ?? Infinity,
     lookupsMs,

@@ -25,6 +25,11 @@ export type ProducerEvidence = {
   readonly hasExactTimestamps: boolean;
   /** Whether the application sets the timestamps, so that a wait is seen only from the arrival of its request. */
   readonly copiesTimestamps: boolean;
+  /**
+   * Whether a wait can show only as a silence between two writes. That holds for a producer that can wait for its
+   * transaction coordinator, and for one that has neither usable timestamps nor reported searches for a leader.
+   */
+  readonly hidesWaits: boolean;
   /** How long a write takes when nothing disturbs it, which includes the producer's `linger.ms`. */
   readonly usualWaitMs: number;
   /** The timeout in the producer's requests. */
@@ -75,9 +80,13 @@ export class PartitionWrites {
   readonly #onBlock: (block: Block) => void;
   #isSteady = false;
   #stampedWallMs = -Infinity;
+  /** The timestamp of the latest batch that cannot have been a retry. */
+  #settledWallMs = -Infinity;
   /** The time of the latest acknowledgement that followed an error, a block or a change of leaders. */
   #resumedMs = -Infinity;
   #acknowledged = { atMs: -Infinity, brokerId: -1 };
+  /** The latest time between two acknowledgements that no failure explains. */
+  #usualSilenceMs = 0;
   /** The open block, and the time until which the producer is assumed to be retrying. */
   #open: { readonly waits: Wait[]; evidenceMs: number; readonly retryMs: number } | null = null;
   #loss: LeaderLoss | null = null;
@@ -98,8 +107,14 @@ export class PartitionWrites {
     this.seenMs = nowMs;
   }
 
-  /** `createdMs` is the earliest time at which the batch is known to have waited. */
-  accept(brokerId: number, outcome: WriteOutcome, createdMs: number, evidence: ProducerEvidence): void {
+  /** `createdMs` is the earliest time at which the batch is known to have waited, and `failureMs` is the latest failure or repair. */
+  accept(
+    brokerId: number,
+    outcome: WriteOutcome,
+    createdMs: number,
+    evidence: ProducerEvidence,
+    failureMs: number,
+  ): void {
     const { atMs: toMs } = outcome;
     const loss = this.#loss;
     const rejectedMs = this.rejected.resolve(outcome);
@@ -110,8 +125,10 @@ export class PartitionWrites {
     const waits = [...(this.#open?.waits ?? []), ...searches];
     const firstMs = searches.reduce((least, each) => Math.min(least, each.fromMs), fromMs);
     if (!evidence.hasExactTimestamps && rejectedMs < fromMs) waits.push(possibleWait(rejectedMs, toMs, false));
-    const unseenMs = this.#findUnseenWait(firstMs, toMs, evidence);
-    if (unseenMs !== null) waits.push(possibleWait(unseenMs, toMs, evidence.hasExactTimestamps));
+    const unseenMs = evidence.hidesWaits
+      ? this.#takeSilence(toMs, failureMs)
+      : this.#findUnseenWait(firstMs, toMs, evidence);
+    if (unseenMs !== null) waits.push(possibleWait(unseenMs, toMs, evidence.hasExactTimestamps || evidence.hidesWaits));
     // The other writes of a client that stamps each attempt may still be backing off, and their retries will look new.
     const isBrief = !evidence.copiesTimestamps && loss === null && toMs - fromMs < timeoutMsMin;
     const isTroubled = loss !== null || waits.length > 0;
@@ -119,11 +136,23 @@ export class PartitionWrites {
       waits.push(...splitAtTimeout(fromMs, outcome, evidence.hasExactTimestamps || isBrief, evidence.timeoutMs));
       this.#record(waits, loss !== null ? 'lostLeader' : this.#open !== null ? 'blocked' : 'slow');
     }
-    if (isTroubled || hasNewLeader) this.#resumedMs = toMs;
+    // A silence alone causes no retries, so it does not explain timestamps that are out of order.
+    const isOnlySilent = evidence.hidesWaits && loss === null && this.#open === null;
+    if ((isTroubled && !isOnlySilent) || hasNewLeader) this.#resumedMs = toMs;
     this.#acknowledged = { atMs: toMs, brokerId };
     this.#open = null;
     this.#loss = null;
     this.#abandonedMs = Infinity;
+  }
+
+  /** Returns the start of the silence that an acknowledgement ends, or null if no failure can have prolonged it. */
+  #takeSilence(toMs: number, failureMs: number): number | null {
+    const { atMs: fromMs } = this.#acknowledged;
+    if (fromMs === -Infinity) return this.#loss?.atMs ?? null;
+    const isUnusual = fromMs <= failureMs + recentMs && toMs - fromMs >= this.#usualSilenceMs + pauseMsMin;
+    if (isUnusual || this.#loss !== null || this.#open !== null) return fromMs;
+    this.#usualSilenceMs = Math.max(0, toMs - fromMs);
+    return null;
   }
 
   /** Returns since when writes can have waited unseen before `firstMs`, the first evidence after a problem, or null. */
@@ -161,7 +190,10 @@ export class PartitionWrites {
     const isOutOfOrder = createdWallMs < this.#stampedWallMs - reorderMsMax;
     this.#stampedWallMs = createdWallMs;
     const isCalm = brokerId === this.#acknowledged.brokerId && this.#open === null && this.#loss === null;
-    return isOutOfOrder && isCalm && this.rejected.isEmpty && atMs - this.#resumedMs > reorderWindowMs;
+    const isSettled = isCalm && this.rejected.isEmpty && atMs - this.#resumedMs > reorderWindowMs;
+    if (isSettled || this.#acknowledged.brokerId < 0) this.#settledWallMs = createdWallMs;
+    // Even a retry is not much older than the last write before the failure.
+    return isSettled ? isOutOfOrder : createdWallMs < this.#settledWallMs - recentMs;
   }
 
   /**
@@ -245,7 +277,8 @@ export class PartitionWrites {
         Math.max(0, Math.round(nowMs - (isProven ? fromMs : Math.min(fromMs, loss?.atMs ?? nowMs)))),
       );
     }
-    if (waits.length === 0 && !isConnected && loss !== null) waits.push(possibleWait(loss.atMs, open.evidenceMs));
+    if (loss !== null && (evidence.hidesWaits || (waits.length === 0 && !isConnected)))
+      waits.push(possibleWait(loss.atMs, open.evidenceMs));
     if (waits.length === 0 && loss?.isSearchHidden && !evidence.hasExactTimestamps && evidence.seenMs > open.evidenceMs)
       waits.push(possibleWait(loss.atMs, open.evidenceMs, false));
     if (waits.length > 0) this.#record(waits, loss === null ? 'blocked' : 'lostLeader');

@@ -1,6 +1,6 @@
 // Gathers the evidence about one episode, and builds its result.
 
-import type { Episode, FailureResultView } from '../../contract/episode-views.ts';
+import type { Episode, FailureResultView, Period } from '../../contract/episode-views.ts';
 import type { ProducerAccount, Wait, WritePath } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 import { findPauses, seenWait } from '../../contract/waits.ts';
@@ -10,16 +10,18 @@ import { none, sumIntervals, unknown } from '../../core/interval.ts';
 import { demoClientId, isBuiltInProducerClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import { aftermathMs } from '../../core/pauses.ts';
 import { ClientPaths } from './client-paths.ts';
-import { buildWriterRow, compareHarm, listGroupRows, type WriterEvidence } from './client-results.ts';
+import { buildWriterRow, compareHarm, listGroupRows, toOpenPause, type WriterEvidence } from './client-results.ts';
 import { isRepeatable } from './episode-drill.ts';
 import { nodesOf, userTopicsOf, type ClusterState, type EpisodeJournal } from './episode-journal.ts';
 import { describeEpisodeResult, findOpenBlocks } from './episode-result.ts';
 import type { GroupStalls } from './group-stalls.ts';
+import { keepMeasured, overlapsAny, type Suspensions } from './suspensions.ts';
 
 type ResultSources = {
   readonly journal: EpisodeJournal;
   readonly account: ProducerAccount;
   readonly stalls: GroupStalls;
+  readonly suspensions: Suspensions;
   readonly drillSteps: readonly JournalEvent[];
   readonly state: ClusterState;
   readonly nowMs: number;
@@ -80,6 +82,10 @@ export function buildFailureResult(
   const isAtRisk = isDrill ? harms.some(({ lost }) => lost.least > 0) : (harm.lost.most ?? harm.lost.least) > 0;
   if (!isManual && !isReassignment && !isAtRisk) return null;
 
+  const unmeasured = sources.suspensions.findUnmeasured(episode, nextMs);
+  const measured = episode.outages.some((each) => overlapsAny(each, unmeasured))
+    ? { ...episode, offlineMs: null }
+    : episode;
   const paths = new ClientPaths(episode, before, state);
   // A client learns of a change only with its next request, so errors can follow the recovery.
   const costs = account.findCosts(fromMs, Math.min(toMs + aftermathMs, nextMs));
@@ -98,7 +104,7 @@ export function buildFailureResult(
   );
   const allPauses = [...blocksByPath.values()].flatMap((blocks) =>
     findPauses(
-      blocks.flatMap(({ waits }) => waits),
+      blocks.flatMap(({ waits }) => keepMeasured(waits, unmeasured)),
       fromMs - leadMs,
     ).flatMap((pause) => {
       const [path] = blocks;
@@ -130,27 +136,30 @@ export function buildFailureResult(
     return {
       clientId,
       pauses: pauses.get(clientId) ?? [],
-      open: durationMs && { durationMs, atMs: monotonicMs },
+      open: keepMeasured(durationMs ? [toOpenPause(durationMs, monotonicMs)] : [], unmeasured),
+      awaitsResponses: own.length === 0 || own.some(({ acks }) => acks !== 0),
       isHidden: own.some(({ topic, partition }) => offline.has(partitionName(topic, partition))),
       rejections: rejections.get(clientId) ?? [],
       harms: harmsOf.get(clientId) ?? [],
       hasUnacknowledgedWrites:
         own.some((each) => each.acks === 0 && paths.affectsWrites(each)) ||
         (rejections.has(clientId) && producers.some((each) => each.clientId === clientId && each.acks === 0)),
-      ...(clientId === demoClientId && observeWorkload(episode, before, next ?? state, isWorkloadAffected)),
+      ...(clientId === demoClientId &&
+        observeWorkload(listWorkloadPauses(episode, journal, unmeasured), before, next ?? state, isWorkloadAffected)),
     };
   });
   const writerRows = evidence.flatMap((each) => buildWriterRow(episode, each) ?? []);
   if (!isManual && !isAtRisk && writerRows.length === 0) return null;
   const groups = before.groups.filter((group) => paths.affectsGroup(group));
-  const clients = [...writerRows, ...listGroupRows(episode, groups, stalls.findLongest(fromMs, toMs), nowMs)].sort(
-    compareHarm,
-  );
+  const clients = [
+    ...writerRows,
+    ...listGroupRows(measured, groups, stalls.findLongest(fromMs, toMs, unmeasured), nowMs),
+  ].sort(compareHarm);
   const hasUnacknowledgedWrites = evidence.some((each) => each.hasUnacknowledgedWrites);
   const allRejections = [...rejections.values()].flat();
   const result = describeEpisodeResult(
     {
-      episode,
+      episode: measured,
       clients,
       lost: sumIntervals([harm.lost, hasUnacknowledgedWrites || !costs.isComplete ? unknown : none]),
       duplicated: sumIntervals([harm.duplicated, costs.isComplete ? none : unknown]),
@@ -164,6 +173,7 @@ export function buildFailureResult(
     },
     {
       isReassignment,
+      wasSuspended: unmeasured.length > 0,
       errors: [...new Set(allRejections.map(({ error }) => error))],
       limits: [...harm.limits, ...(costs.isComplete ? [] : (['producers'] as const))],
     },
@@ -172,19 +182,34 @@ export function buildFailureResult(
   return { ...result, episode, startWallMs, clients, isFinal };
 }
 
+function listWorkloadPauses(
+  { clients, startMs, endMs }: Episode,
+  { events }: EpisodeJournal,
+  unmeasured: readonly Period[],
+): readonly Wait[] {
+  const longest = clients.flatMap(({ activity, longestPause, pauseMs }) =>
+    activity === 'writes' && longestPause && pauseMs
+      ? seenWait(longestPause.fromMs, longestPause.fromMs + pauseMs)
+      : [],
+  );
+  if (!longest.some((each) => overlapsAny(each, unmeasured))) return longest;
+  // An episode has only the longest pause, so a suspension displaces the one that the failure caused.
+  const all = events.flatMap(({ entry, monotonicMs }) =>
+    entry.kind === 'client.recovered'
+      ? seenWait(Math.round(monotonicMs) - entry.unavailableMs, Math.round(monotonicMs))
+      : [],
+  );
+  return keepMeasured(all, unmeasured).filter(({ fromMs, toMs }) => toMs > startMs && fromMs <= (endMs ?? Infinity));
+}
+
 /** The workload measures its own pauses and failures. Its records also count if it was started or stopped meanwhile. */
 function observeWorkload(
-  { clients }: Episode,
+  pauses: readonly Wait[],
   { facts: { workload: before } }: ClusterState,
   { facts: { workload: after } }: ClusterState,
   isAffected: boolean,
 ): Pick<WriterEvidence, 'pauses' | 'failedRecords'> {
   if (!isAffected) return { pauses: [], failedRecords: 0 };
-  const pauses = clients.flatMap(({ activity, longestPause, pauseMs }) =>
-    activity === 'writes' && longestPause && pauseMs
-      ? seenWait(longestPause.fromMs, longestPause.fromMs + pauseMs)
-      : [],
-  );
   return { pauses, failedRecords: after.sent < before.sent ? null : Math.max(0, after.failed - before.failed) };
 }
 

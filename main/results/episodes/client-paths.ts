@@ -5,6 +5,7 @@ import type { Episode, EpisodeFailure } from '../../contract/episode-views.ts';
 import type { WritePath } from '../../contract/producer-views.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
+import { transactionsTopic } from '../../core/internal-topics.ts';
 import { demoClientId } from '../../core/own-clients.ts';
 import type { ClusterState } from './episode-journal.ts';
 
@@ -21,6 +22,7 @@ const producerApis = {
   ofLeader: /^Produce$/,
   ofAnyBroker: /^(ApiVersions|Metadata|InitProducerId|FindCoordinator|Sasl)|Txn/,
 };
+const coordinatorApis = { ofLeader: /Txn/, ofAnyBroker: /^FindCoordinator$/ };
 const consumerApis = {
   ofLeader: /^(Fetch|ListOffsets|OffsetForLeaderEpoch|Share(Fetch|Acknowledge))$/,
   ofAnyBroker: /^(ApiVersions|Metadata|FindCoordinator|Sasl|Offset(Commit|Fetch))|Group|Heartbeat/,
@@ -41,11 +43,15 @@ export class ClientPaths {
 
   affectsWrites({ clientId, topic, partition }: WritePath): boolean {
     const producers = this.#states.flatMap(({ facts }) => facts.producers ?? []);
-    const acks = producers
-      .filter((each) => each.clientId === clientId && each.topic === topic)
-      .map((each) => each.acks);
-    const needsReplication = acks.length === 0 || acks.includes(-1);
-    return this.#affects({ clientIds: [clientId], topic, apis: producerApis, needsReplication }, partition);
+    const own = producers.filter((each) => each.clientId === clientId && each.topic === topic);
+    const needsReplication = own.length === 0 || own.some(({ acks }) => acks === -1);
+    const route = { clientIds: [clientId], topic, apis: producerApis, needsReplication };
+    return (
+      this.#affects(route, partition) ||
+      own
+        .flatMap(({ transactionPartitions = [] }) => transactionPartitions)
+        .some((each) => this.#affects({ ...route, topic: transactionsTopic, apis: coordinatorApis }, each))
+    );
   }
 
   affectsWorkload(topic: string): boolean {

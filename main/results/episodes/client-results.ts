@@ -23,20 +23,22 @@ import { durationOf } from './periods.ts';
 export type WriterEvidence = {
   readonly clientId: string;
   readonly pauses: readonly Wait[];
-  /** The duration of a block that has not ended, and the time up to which it is measured. */
-  readonly open: { readonly durationMs: Interval; readonly atMs: number } | undefined;
+  /** The measured parts of a block that has not ended. */
+  readonly open: readonly Wait[];
   /** Whether the client writes to a partition that is offline, so that no broker sees whether it has a write waiting. */
   readonly isHidden: boolean;
   readonly rejections: readonly WriteRejection[];
   readonly harms: Harm['clients'];
   /** Whether the episode touched the path of writes with acks=0, of which no broker knows unless they arrive. */
   readonly hasUnacknowledgedWrites: boolean;
+  /** False if the client uses only acks=0. Its records can then be late although none of its sends has waited. */
+  readonly awaitsResponses: boolean;
   /** The workload's own count of its failed records. Null if it was restarted, which resets its counters. */
   readonly failedRecords?: number | null;
 };
 
 /** The figures of a pause that has not ended are rounded, so that the result is not published again for every sample. */
-function toOpenPause({ durationMs: { least, most }, atMs }: NonNullable<WriterEvidence['open']>): Wait {
+export function toOpenPause({ least, most }: Interval, atMs: number): Wait {
   const fromMs = Math.round((atMs - (most ?? least)) / 100) * 100;
   const durationMs =
     least > 0
@@ -53,7 +55,7 @@ export function buildWriterRow(episode: Episode, evidence: WriterEvidence): Clie
   const { clientId, open, rejections, harms, failedRecords } = evidence;
   const sum = (name: 'requests' | 'final' | 'unconfirmed' | 'retried'): number =>
     rejections.reduce((total, each) => total + each[name], 0);
-  const pauses = [...evidence.pauses, ...(open === undefined ? [] : [toOpenPause(open)])];
+  const pauses = [...evidence.pauses, ...open];
   const [longest] = pauses.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
   const measuredMs = largestInterval(pauses.map(({ durationMs }) => durationMs));
   // A record that has not been sent again may still be backing off.
@@ -70,7 +72,7 @@ export function buildWriterRow(episode: Episode, evidence: WriterEvidence): Clie
   const row = {
     name: isWorkload ? 'Workload' : clientId,
     role: isWorkload ? 'workload' : 'producer',
-    pauseMs: mayBeLonger ? atLeast(measuredMs.least) : measuredMs,
+    pauseMs: between(evidence.awaitsResponses ? measuredMs.least : 0, mayBeLonger ? null : measuredMs.most),
     ...startOf(longest, episode),
     failed: failedRecords === undefined ? sum('requests') : failedRecords,
     rejected: between(Math.max(0, Math.min(rejectedMax, sum('final') - storedRecords)), rejectedMax),
@@ -106,15 +108,9 @@ export function listGroupRows(
     const stall = stalls.get(groupId);
     if (stall !== undefined) {
       const ms = Math.round(stall.untilMs - stall.fromMs);
-      // A Fetch request does not name its group, so the reads of another group can hide a part of the stall.
-      const isShared = groups.some(
-        (other) =>
-          other.groupId !== groupId &&
-          other.members.some(({ clientId }) => members.some((member) => member.clientId === clientId)),
-      );
-      const pauseMs = !stall.hasResumed
-        ? toOpenPause({ durationMs: exactly(ms), atMs: nowMs }).durationMs
-        : (isShared ? atLeast : exactly)(ms);
+      // A response does not prove that the stall is over. The consumer may have given up on its request, or discard the
+      // records of a former leader, and a Fetch request does not name its group.
+      const pauseMs = stall.hasResumed ? atLeast(ms) : toOpenPause(exactly(ms), nowMs).durationMs;
       return [{ ...row, pauseMs, ...startOf(stall, episode) }];
     }
     const read = new Set(partitions.map(({ topic, partition }) => partitionName(topic, partition)));

@@ -24,6 +24,7 @@ export type ResultLimit = Harm['limits'][number] | 'producers';
 export type ResultDetails = {
   /** Whether nothing failed, but a reassignment removed a leader. */
   readonly isReassignment: boolean;
+  readonly wasSuspended: boolean;
   /** Kafka's names for the errors that producers got. */
   readonly errors: readonly string[];
   readonly limits: readonly ResultLimit[];
@@ -55,7 +56,10 @@ export function findOpenBlocks(
   const isOpen = (ms: number): boolean => ms > 0 && monotonicMs - ms <= (endMs ?? Infinity);
   const blocked = producers.filter(({ blockedMs }) => isOpen(blockedMs)).sort((a, b) => a.blockedMs - b.blockedMs);
   const blocks = new Map(
-    blocked.map((each) => [each.clientId, (each.isBlockAssumed ? upTo : exactly)(each.blockedMs + ageMs)]),
+    blocked.map((each) => [
+      each.clientId,
+      (each.isBlockAssumed || each.acks === 0 ? upTo : exactly)(each.blockedMs + ageMs),
+    ]),
   );
   const workloadMs = workload.unavailableForMs ?? 0;
   if (isOpen(workloadMs)) blocks.set(demoClientId, exactly(workloadMs + ageMs));
@@ -75,22 +79,31 @@ export function describeOpenBlocks({ blocks, isPartial }: OpenBlocks): string {
 
 export function describeEpisodeResult(
   facts: ResultFacts,
-  { isReassignment, errors, limits }: ResultDetails,
+  { isReassignment, wasSuspended, errors, limits }: ResultDetails,
 ): EpisodeResult {
   const { episode, lost, clients } = facts;
   const causes = listCauses(episode.failures);
   const otherCause = isReassignment ? 'a reassignment removed a leader' : 'a leader changed';
-  const unclean = (episode.uncleanElections ?? 0) > 0 ? ', with an unclean election' : '';
+  // Kafka also calls it unclean when it elects the last leader again after a crash, although that one never fell behind.
+  const uncleanElections = episode.elections.filter(({ isUnclean }) => isUnclean);
+  const returns = uncleanElections.filter(
+    ({ of, leader, decidedAtMs }) =>
+      episode.outages.findLast(({ partition, fromMs }) => partition === of && fromMs <= decidedAtMs)?.previousLeader ===
+      leader,
+  );
+  const unclean = uncleanElections.length > returns.length ? ', with an unclean election' : '';
   const retried = clients.reduce((sum, each) => sum + (each.retried ?? 0), 0);
   const sentences = [
     ...(causes.length > 0 ? causes : [otherCause]).map((cause) => `${capitalize(cause)}.`),
     ...describeTakeover(episode),
     ...(unclean === '' ? [] : ['A replica that was out of sync became a leader.']),
+    ...(returns.length > 0 ? ['The last leader was elected again after an unclean shutdown.'] : []),
     ...(errors.length > 0 ? [`Producers got ${formatList(errors)}.`] : []),
     ...(retried > 0 ? [`${plural(retried, 'write')} succeeded in a retry after an error.`] : []),
     ...listOutcomes(facts),
   ];
   const caveats = [
+    wasSuspended ? 'The computer slept or Highwater was suspended, which ended the measurement of pauses.' : '',
     lost.most === null && isOffline(episode) ? 'Losses can be counted once every partition is online.' : '',
     facts.hasUnacknowledgedWrites ? 'With acks=0, no broker knows about a record that did not reach it.' : '',
     lost.most !== null && lost.most > lost.least ? 'Some acknowledgements may not have reached their clients.' : '',

@@ -3,11 +3,13 @@
 // A group is stalled on a partition from the first sample that shows work for it until it next receives records. If the
 // work disappears first, the group may or may not be able to read again, so the stall is only a lower bound.
 
+import type { Period } from '../../contract/episode-views.ts';
 import type { GroupView, PartitionView, ProducerView } from '../../contract/views.ts';
 import type { Delivery, LatestDeliveries } from '../../core/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
 import { isDrillOrLabResource } from '../../core/own-clients.ts';
 import { stallDurationMs, stallMsMin, type GroupStall } from '../../core/pauses.ts';
+import { subtractPeriods } from './periods.ts';
 
 type ReadingSample = {
   readonly nowMs: number;
@@ -59,7 +61,8 @@ export class GroupStalls {
         const hasRead = latest.atMs > wait.fromMs;
         if (!hasRead && nowMs - wait.workMs <= stallMsMin) continue;
         reader.waits.set(name, hasWork ? { fromMs: nowMs, workMs: nowMs } : null);
-        const toMs = hasRead ? latest.atMs : wait.workMs;
+        // A report can arrive late and cover many responses, of which the first one ended the stall.
+        const toMs = hasRead ? (latest.sinceMs ?? latest.atMs) : wait.workMs;
         if (toMs - wait.fromMs < stallMsMin) continue;
         const stall = { groupId, fromMs: wait.fromMs, untilMs: toMs, hasResumed: hasRead };
         this.#stalls = [...this.#stalls, stall].slice(-stallsMax);
@@ -68,13 +71,20 @@ export class GroupStalls {
   }
 
   /** Returns each group's longest stall among those that overlap a period. */
-  findLongest(fromMs: number, toMs: number): ReadonlyMap<string, GroupStall> {
+  findLongest(fromMs: number, toMs: number, unmeasured: readonly Period[]): ReadonlyMap<string, GroupStall> {
     const open = [...this.#readers].flatMap(([groupId, { waits }]) =>
       [...waits.values()].flatMap((wait) =>
         wait === null ? [] : { groupId, fromMs: wait.fromMs, untilMs: wait.workMs, hasResumed: false },
       ),
     );
     const stalls = [...this.#stalls, ...open]
+      .flatMap((stall) =>
+        subtractPeriods({ fromMs: stall.fromMs, toMs: stall.untilMs }, unmeasured).map((part) => ({
+          ...stall,
+          fromMs: part.fromMs,
+          untilMs: part.toMs,
+        })),
+      )
       .filter((stall) => stall.untilMs > fromMs && stall.fromMs <= toMs && stallDurationMs(stall) >= stallMsMin)
       .sort((one, other) => stallDurationMs(one) - stallDurationMs(other));
     return new Map(stalls.map((stall) => [stall.groupId, stall]));

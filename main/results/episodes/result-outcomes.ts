@@ -141,7 +141,7 @@ const outcomes: readonly Outcome[] = [
     isImplied: ({ duplicated }) => duplicated.least > 0,
     describe: ({ storedWithError: count, episode }) =>
       count > 0 && findTakeovers(episode).length === 0
-        ? `${plural(count, 'write')} ${count === 1 ? 'was' : 'were'} stored despite an error`
+        ? `at least ${plural(count, 'write')} ${count === 1 ? 'was' : 'were'} stored despite an error`
         : '',
   },
   { weight: 'harm', describe: describeRejections },

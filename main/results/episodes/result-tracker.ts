@@ -19,6 +19,7 @@ import { isRelevantToEpisodes } from './episode-input.ts';
 import { advanceState, EpisodeJournal, nodesOf, type ClusterState } from './episode-journal.ts';
 import { findOpenBlocks } from './episode-result.ts';
 import { GroupStalls } from './group-stalls.ts';
+import { Suspensions } from './suspensions.ts';
 
 const drillStepsMax = 500;
 /** With its default retries, KafkaJS can wait this long before it sends a rejected record again. */
@@ -39,6 +40,7 @@ export class FailureResultTracker {
   #state: ClusterState;
   readonly #journal = new EpisodeJournal();
   readonly #stalls: GroupStalls;
+  readonly #suspensions = new Suspensions();
   readonly #account: ProducerAccount;
   /** The brokers that were shut down by their removal, after their replicas had moved away. */
   readonly #retiredIds = new Set<number>();
@@ -91,6 +93,7 @@ export class FailureResultTracker {
     this.#state = after;
     if (this.isTracking) {
       if (this.#journal.add(delta, events, before)) this.#isOutdated = true;
+      this.#suspensions.observe(this.#nowMs, events);
       if (events.length > 0) this.#unsettledMs = this.#nowMs;
       this.#update(events.some(({ source }) => source === 'supervisor'));
     }
@@ -198,6 +201,7 @@ export class FailureResultTracker {
       journal: this.#journal,
       account: this.#account,
       stalls: this.#stalls,
+      suspensions: this.#suspensions,
       drillSteps: this.#drillSteps,
       state: this.#state,
       nowMs: this.#nowMs,

@@ -92,8 +92,7 @@ function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Find
   const claimsHarm = rows.some((row) =>
     [row.pauseMs, row.lost, row.duplicated, row.rejected].some((each) => (each?.least ?? 0) > 0),
   );
-  if (plan.role !== 'writer' || (claimsHarm && plan.acks !== 0))
-    findings.problems.push(`row of ${plan.clientId}: it was not harmed`);
+  if (plan.role !== 'writer' || claimsHarm) findings.problems.push(`row of ${plan.clientId}: it was not harmed`);
   else findings.needlessRows += 1;
 }
 

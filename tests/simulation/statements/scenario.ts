@@ -18,6 +18,10 @@ export type WriterPlan = {
   readonly compression: 'none' | 'gzip';
   /** Whether all records have the same key and value. The witness then distinguishes them by a header. */
   readonly hasEqualRecords: boolean;
+  /** Set if the application stamps each record with an event time that is up to this old. */
+  readonly eventAgeMs?: number;
+  /** Set if each record is committed in a transaction. With `abortAndCommit`, an aborted transaction precedes each. */
+  readonly transactions?: 'commit' | 'abortAndCommit';
   /** An idle writer stops before the first failure. A bystander writes to a broker that never fails. */
   readonly role: 'writer' | 'idle' | 'bystander';
 };
@@ -41,6 +45,9 @@ export type Scenario = {
 
 /** These seeds are part of `npm test`. */
 export const quickSeeds = [1, 36];
+
+/** Lower seeds have no event times or transactions, because the hard seeds and the mutations rely on their scenarios. */
+const hiddenWaitsSeedMin = 2000;
 
 export function generateScenario(seed: number): Scenario {
   const random = seededRandom('statements', seed);
@@ -156,6 +163,15 @@ export function generateScenario(seed: number): Scenario {
       failures: isUnclean && chance(0.4) ? planUncleanElection() : failures,
     };
   });
+  if (seed >= hiddenWaitsSeedMin) {
+    const plan = { ...planWriter(0, 'writer'), library: 'java', acks: -1, isIdempotent: true } as const;
+    // Retention would delete records with old event times before the witness has read them.
+    writers.push(
+      hasRetention || chance(0.5)
+        ? { ...plan, clientId: 'transactions', transactions: 'commit' }
+        : { ...plan, clientId: 'event-times', eventAgeMs: 60_000 },
+    );
+  }
   return { brokers, topics, hasRetention, writers, acts };
 }
 

@@ -17,7 +17,14 @@ test('the quorum survives when the disks of all brokers are replaced at the same
 });
 
 /** Runs failures against producers that write to one partition, which broker 1 leads. */
-async function run(failures: readonly Failure[], ...writers: readonly Partial<WriterPlan>[]) {
+const run = (failures: readonly Failure[], ...writers: readonly Partial<WriterPlan>[]) =>
+  runOn([1, 2, 3], failures, writers);
+
+async function runOn(
+  replicas: readonly number[],
+  failures: readonly Failure[],
+  writers: readonly Partial<WriterPlan>[],
+) {
   const plain = {
     library: 'java',
     topic: 'orders',
@@ -37,13 +44,13 @@ async function run(failures: readonly Failure[], ...writers: readonly Partial<Wr
   };
   const { problems, results, truths } = await runScenario(1, {
     brokers: 3,
-    topics: [{ name: 'orders', replicaAssignment: [[1, 2, 3]] }],
+    topics: [{ name: 'orders', replicaAssignment: [[...replicas]] }],
     hasRetention: false,
     writers: writers.map((each) => ({ ...defaults, ...each })),
     acts: [{ before: 'nothing', failures }],
   });
   expect([problems, results.length]).toEqual([[], 1]);
-  return { summary: results[0]?.summary, rows: results[0]?.clients ?? [], truths };
+  return { summary: results[0]?.summary, sentences: results[0]?.sentences, rows: results[0]?.clients ?? [], truths };
 }
 
 const failResponses: Failure = {
@@ -110,4 +117,40 @@ test('the last acknowledgement before a kill is counted exactly', async () => {
   const lost = truths[0]?.lost ?? 0;
   expect(lost).toBeGreaterThan(20);
   expect(rows[0]?.lost).toEqual({ least: lost, most: lost });
+});
+
+test('producers that set their own timestamps get a bounded pause and a warning about timeouts', async () => {
+  const { summary, rows } = await runOn(
+    [1],
+    [{ kind: 'kill', brokerIds: [1], afterMs: 0, forMs: 6000 }],
+    [
+      { eventAgeMs: 60_000, isIdempotent: true, requestTimeoutMs: 2000, deliveryTimeoutMs: 3000 },
+      { eventAgeMs: 1000, isIdempotent: true, clientId: 'web', library: 'librdkafka' },
+    ],
+  );
+  expect(summary).toMatch(/some writes may have timed out/i);
+  expect(rows.map(({ pauseMs }) => (pauseMs.most ?? Infinity) < 10_000)).toEqual([true, true]);
+});
+
+test('the return of the only replica is not described as the takeover of an out-of-sync replica', async () => {
+  const { sentences } = await runOn([1], [{ kind: 'kill', brokerIds: [1], afterMs: 0, forMs: 3000 }], [{}]);
+  expect(sentences).toContain('The last leader was elected again after an unclean shutdown.');
+  expect(sentences?.join(' ')).not.toContain('out of sync');
+});
+
+test('a producer whose transaction coordinator froze gets a row, although its own partition was unaffected', async () => {
+  const writers = ['d', 'e', 'f'].map((clientId) => ({ clientId, transactions: 'commit' }) as const);
+  const { rows } = await runOn([1], [{ kind: 'freeze', brokerIds: [2], afterMs: 0, forMs: 6000 }], [...writers, {}]);
+  expect(rows.map(({ name }) => name).sort()).toEqual(['d', 'e', 'f']);
+  expect(Math.max(...rows.map(({ pauseMs }) => pauseMs.most ?? 0))).toBeGreaterThan(5500);
+});
+
+test('the records of aborted transactions do not count as lost', async () => {
+  const power: Failure = { kind: 'power', brokerIds: [1, 2, 3], afterMs: 0, forMs: 1000 };
+  const { rows, truths } = await run([power], { transactions: 'abortAndCommit' });
+  const lost = truths[0]?.lost ?? 0;
+  expect(lost).toBeGreaterThan(20);
+  // The outcome of the transaction that was open is unknown.
+  expect(rows[0]?.lost?.least).toBeGreaterThanOrEqual(lost - 1);
+  expect(rows[0]?.lost?.most).toBeLessThanOrEqual(lost + 1);
 });

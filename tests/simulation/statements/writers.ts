@@ -11,6 +11,7 @@ import { isRetriable } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type NewRecord } from '../../../main/wire/records/batch-builder.ts';
 import type { WriterPlan } from './scenario.ts';
+import { TransactionSender } from './transaction-sender.ts';
 
 export type Write = {
   readonly id: string;
@@ -35,6 +36,7 @@ export class Writer {
   readonly #runtime: Runtime;
   readonly #client: ClusterClient;
   readonly #producer: BatchingProducer | null;
+  readonly #transactions: TransactionSender | null;
   #nextPartition = 0;
 
   constructor(plan: WriterPlan, runtime: Runtime, bootstrap: readonly NodeEndpoint[]) {
@@ -53,15 +55,19 @@ export class Writer {
       deliveryTimeoutMs,
     } as const;
     const onEvent = (): void => void (this.hasRetried = true);
+    this.#transactions = plan.transactions ? new TransactionSender(plan, runtime.clock, this.#client, onEvent) : null;
     this.#producer =
-      library === 'kafkajs' ? null : new BatchingProducer({ runtime, client: this.#client, settings, onEvent });
+      library === 'kafkajs' || plan.transactions
+        ? null
+        : new BatchingProducer({ runtime, client: this.#client, settings, onEvent });
   }
 
   async start(): Promise<void> {
     await (this.#producer?.start([this.plan.topic]) ?? this.#client.refresh([this.plan.topic]));
+    if (this.#transactions !== null) await this.#transactions.start();
     const { clock, random } = this.#runtime;
     const tick = (): void => {
-      if (this.isSending) this.#send();
+      if (this.isSending && !this.#transactions?.isBusy) this.#send();
       // With acks=0, a real client refreshes its metadata when a broker closes the connection. This one does so regularly.
       if (this.plan.acks === 0 && (this.plan.intervalMs > 1000 || random.next() < 0.2))
         void this.#client.refreshAfterFailure([this.plan.topic]).catch(() => undefined);
@@ -77,14 +83,15 @@ export class Writer {
   }
 
   #send(): void {
-    const { clock } = this.#runtime;
-    const { clientId, topic, hasEqualRecords, library, deliveryTimeoutMs } = this.plan;
+    const { clock, random } = this.#runtime;
+    const { clientId, topic, hasEqualRecords, library, deliveryTimeoutMs, eventAgeMs } = this.plan;
     const id = `${clientId}:${this.writes.length}`;
     const write: Write = { id, sentMs: clock.monotonicMs(), doneMs: Infinity, outcome: 'pending' };
     this.writes.push(write);
     const finish = (outcome: Write['outcome']): void => {
       // Java fails a batch at its delivery timeout, even while its request is in flight.
-      const deadlineMs = library === 'java' ? write.sentMs + deliveryTimeoutMs : Infinity;
+      const deadlineMs =
+        library === 'java' && this.#transactions === null ? write.sentMs + deliveryTimeoutMs : Infinity;
       write.outcome = clock.monotonicMs() > deadlineMs ? 'abandoned' : outcome;
       write.doneMs = Math.min(clock.monotonicMs(), deadlineMs);
     };
@@ -93,8 +100,13 @@ export class Writer {
       value: Buffer.from(hasEqualRecords ? 'ping' : id),
       headers: [{ key: 'id', value: Buffer.from(id) }],
     };
+    if (this.#transactions !== null)
+      return void this.#transactions
+        .send(this.#choosePartition(), record)
+        .then((isCommitted) => finish(isCommitted ? 'acknowledged' : 'abandoned'));
     if (this.#producer === null) return void this.#sendLikeKafkajs(record).then(finish);
-    this.#producer.send({ topic, partition: this.#choosePartition(), ...record }, (outcome) =>
+    const timestamp = clock.wallMs() - (eventAgeMs === undefined ? 0 : Math.round(eventAgeMs * random.next()));
+    this.#producer.send({ topic, timestamp, partition: this.#choosePartition(), ...record }, (outcome) =>
       finish(
         outcome.type === 'acknowledged'
           ? 'acknowledged'
