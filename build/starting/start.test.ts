@@ -15,7 +15,7 @@ import { buildUncompressedZip } from '../../tests/support/stored-zip.ts';
 const checkout = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const binaryName = process.platform === 'darwin' ? 'Electron.app/Contents/MacOS/Electron' : 'electron';
 const script = '#!/bin/sh\nshift\necho "desktop app: $@"\n';
-const building = 'Building Highwater (later starts skip this until the source changes)…\n';
+const building = 'Building Highwater (this can take a minute; later starts skip it until the source changes)…\n';
 const stubBuild = (work = '') => `
   import { writeFileSync } from 'node:fs';
   import { identifyInputs, recordBuild } from './build-record.mjs';

@@ -31,13 +31,8 @@ export const clusterSchema = v.strictObject({
   /** The racks of the dedicated controllers, which fail with them. `spread` takes the brokers' racks in turn. */
   controllerRacks: advanced(
     'Racks of the controllers',
-    v.optional(
-      scalarOrObjectSchema(
-        field('Like the brokers', v.picklist(['spread'])),
-        field('Listed', rackList, { valueLabel: 'Rack' }),
-      ),
-    ),
-    { fallback: 'none' },
+    v.optional(scalarOrObjectSchema(v.picklist(['spread']), rackList)),
+    { valueLabel: 'Controller rack', hint: '“spread” takes the brokers’ racks in turn' },
   ),
   linkDelay: advanced('Delay between nodes', v.optional(durationSchema, 0)),
   /** `closing` is the default only because files without this key have always run that way. */

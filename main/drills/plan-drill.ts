@@ -75,7 +75,9 @@ function planRacks({ file, problem }: DrillPlanningContext): string[] | undefine
 }
 
 function planControllerRacks({ file, problem }: DrillPlanningContext): string[] | undefined {
-  const { racks, controllers = 0, controllerRacks } = file.cluster;
+  const { racks, controllers = 0, controllerRacks: given } = file.cluster;
+  // The builder's form writes a list.
+  const controllerRacks = String(given) === 'spread' ? 'spread' : given;
   if (Array.isArray(controllerRacks) && controllerRacks.length > controllers)
     problem(
       ['cluster', 'controllerRacks'],

@@ -97,7 +97,8 @@ export function listHarms({ measures, producers, causes = {}, unresolvedMs = {} 
   const outages = outageMeasures.flatMap(([measure, usual]) =>
     find(measure).map((each): Harm => {
       const producer = producers.find(({ producer }) => measure === 'writesUnavailableMs' && producer === each.client);
-      const state = producer !== undefined && classifyWriteOutage(producer) === 'slow' ? 'slowed down' : usual;
+      const pace = producer !== undefined && classifyWriteOutage(producer) === 'slow' ? 'slowed down' : usual;
+      const state = (producer?.failed ?? 0) > 0 ? 'unable to write' : pace;
       const lastedMs = unresolvedMs[each.name];
       const predicate =
         lastedMs === undefined

@@ -200,7 +200,8 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
     { text, tone: 'degraded', figure: { measure, value: value(measure) } },
   ];
   const [worst] = listHarms(verdict).filter(({ kind }) => kind !== 'records');
-  if (worst?.kind === 'unresolved') return [toClause(worst)];
+  const lag = isExpected('maxLag') ? degraded('maxLag', `the lag peaked at ${plural(value('maxLag'), 'record')}`) : [];
+  if (worst?.kind === 'unresolved') return [...lag, toClause(worst)];
   if (isExpected('unownedMs'))
     return degraded('unownedMs', `partitions had no consumer for up to ${formatDuration(value('unownedMs'))}`);
   if (isExpected('busiestLinkShare')) {
@@ -210,7 +211,7 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
       `the hot broker used ${used('busiestLinkShare')} of its bandwidth while another used ${used('idlestLinkShare')}`,
     );
   }
-  if (isExpected('maxLag')) return degraded('maxLag', `the lag peaked at ${plural(value('maxLag'), 'record')}`);
+  if (lag.length > 0) return lag;
   if (chart === 'latency' && value('latencyP99Ms') > 0) {
     return degraded('latencyP99Ms', `the p99 latency was ${formatDuration(value('latencyP99Ms'))}`);
   }
