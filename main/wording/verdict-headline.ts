@@ -254,7 +254,11 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
     const count = new Set(overlapping.map(({ partition }) => partition)).size;
     // Several partitions may have moved to different brokers, so name the new leader only for a single partition.
     const destination = count > 1 ? '' : ` to ${leaders.at(-1) ?? ''}`;
-    const takeover = leaders.length === 0 ? '' : ` during the failover${destination}`;
+    const outage = episodes
+      .flatMap(({ outages }) => outages)
+      .findLast(({ partition, fromMs }) => partition === gap?.partition && fromMs <= gap.toMs);
+    const hasReturned = outage !== undefined && outage.leader === outage.previousLeader;
+    const takeover = leaders.length === 0 || hasReturned ? '' : ` during the failover${destination}`;
     const failover = (gap && describeRepairWait(episodes, gap)) ?? takeover;
     const writes = count === 0 ? 'writes' : `writes to ${plural(count, 'partition')}`;
     const producer = producers.find((each) => each.producer === gap?.client);

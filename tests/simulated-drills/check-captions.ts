@@ -74,18 +74,20 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
   return [
     [
       'down',
-      new RegExp(`^${nodes}(?:, the active controller,)? (?:was killed|lost power|crashed|is down|are down)`),
+      new RegExp(
+        `^${nodes}(?:, the active controller,)? (?:was killed|were killed|lost power|crashed|is down|are down)`,
+      ),
       each((id, atMs) => isAliveNear(id, atMs, false)),
     ],
     [
       'starting',
-      new RegExp(`^${nodes} is (?:starting again|sending heartbeats again|shutting down|no longer frozen)`),
+      new RegExp(`^${nodes} (?:is|are) (?:starting again|sending heartbeats again|shutting down|no longer frozen)`),
       each((id, atMs) => isAliveNear(id, atMs, true)),
     ],
     ['frozen', new RegExp(`^${nodes} (?:is|are) frozen`), each(isFrozen)],
     [
       'caught up',
-      new RegExp(`^${nodes} caught up and rejoined the ISR of (.*)\\.`),
+      new RegExp(`^${nodes} caught up and joined the ISR of (.*)\\.`),
       ({ ids, atMs, match }) =>
         holdsFor(match[2], (partition) => ids.some((id) => hasCaughtUp(id, partition, atMs))) &&
         ids.every((id) => partitions.some((partition) => hasCaughtUp(id, partition, atMs))),
@@ -153,14 +155,6 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
           const leader = electionsOf(partition, atMs).at(-1);
           return leader === undefined || (leader >= 0 && isAliveNear(leader, atMs, true) && !isFrozen(leader, atMs));
         }),
-    ],
-    [
-      'same leaders',
-      /^The leaders of \w+ stay the same/,
-      ({ atMs }) =>
-        partitions.every(
-          (partition) => electionsOf(partition, atMs + 50).length === electionsOf(partition, atMs - 50).length,
-        ),
     ],
     [
       'left the ISR',

@@ -9,6 +9,7 @@ import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.
 import { buildDrillResultHeadline } from '../../main/wording/verdict-headline.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { listSimulatedPlans, planRemedy } from './library.ts';
+import { describeHarms } from '../../main/wording/harms.ts';
 
 const plans = listSimulatedPlans().flatMap((plan) => [plan, ...planRemedy(plan)]);
 
@@ -26,6 +27,7 @@ function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
   }));
   return [
     `${status}: ${parts.map(({ text }) => text).join('')}`,
+    ...describeHarms(verdict).map((harm) => `- ${harm}`),
     ...verdict.expectations.map(({ measure, actual, expected }) => `  ${measure}: ${actual}, expected ${expected}`),
     '',
     ...[...steps, ...captions]

@@ -28,6 +28,7 @@ import {
   type StageState,
   type StageStatusColor,
 } from './stage-state.ts';
+import { groupBy } from '../../../main/core/group-by.ts';
 
 /**
  * How long the cluster diagram's caption describes an event, such as a failover. After that, the caption describes the
@@ -62,6 +63,9 @@ function chooseCaption(input: StageInput, picture: Picture): StageCaption {
   const latest = input.isOver ? describeOutcome(picture) : ((moment && describeMoment(moment, input, scene)) ?? state);
   // Good news never hides a problem that remains. Blocked writes are the most urgent one.
   if (latest.tone !== 'ok' || state.tone === 'ok' || state.tone === 'plain') return latest;
+  // A producer that writes to one partition again can still be blocked on another, and only that is worth stating.
+  if (moment?.kind === 'mark' && !input.isOver && listBlocked(scene).includes(moment.mark.client))
+    return caption(state.tone, blocked);
   return caption(state.tone, latest.text, blocked || state.text);
 }
 
@@ -106,7 +110,8 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
   const event = events.at(-1);
   if (event === undefined) return null;
   const { entry } = event;
-  if (moment.kind === 'process') return describeProcess(entry, controllerBefore(events[0] ?? event, input), scene);
+  if (entry.kind === 'process.started') return describeStart(events, input);
+  if (moment.kind === 'process') return describeProcess(events, controllerBefore(events[0] ?? event, input), scene);
   if (moment.kind === 'failover') return describeFailover(events, episodeEvents(input, scene), scene);
   if (moment.kind === 'truncation') return describeTruncation(events, scene);
   if (moment.kind === 'rejoin') {
@@ -117,7 +122,7 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
     );
     if (entry.kind === 'broker.unfenced' && brokerIds.length === 0)
       return caption('ok', `Broker ${entry.brokerId} is sending heartbeats again, so the controller unfenced it.`);
-    return caption('ok', `${brokerNames} caught up and rejoined the ISR of ${partitionsText(scene.topic, expanded)}.`);
+    return caption('ok', `${brokerNames} caught up and joined the ISR of ${partitionsText(scene.topic, expanded)}.`);
   }
   const split = describeSplit(
     events.flatMap((each) => (each.entry.kind === entry.kind && 'fault' in each.entry ? each.entry.fault : [])),
@@ -152,7 +157,9 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
     return caption(
       'accent',
       `Broker ${entry.leader} won a majority of the votes and is the active controller.`,
-      describeWait(scene) || describeBlocked(scene),
+      // The view can still show the winner as starting.
+      (listNodes(scene).some((node) => node.id === scene.controllerId && isServing(node)) && describeWait(scene)) ||
+        describeBlocked(scene),
     );
   if (entry.kind === 'client.recovered') {
     const longestMs =
@@ -170,9 +177,14 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }
 
-function describeBlocked({ producers }: Scene): string {
-  const blocked = producers.filter(({ stalledMs, perSecond }) => stalledMs >= announcedPauseMsMin && perSecond === 0);
-  return blocked.length === 0 ? '' : `Writes from ${formatList(blocked.map(({ name }) => name))} are blocked.`;
+const listBlocked = ({ producers }: Scene): readonly string[] =>
+  producers.flatMap(({ name, stalledMs, perSecond }) =>
+    stalledMs >= announcedPauseMsMin && perSecond === 0 ? name : [],
+  );
+
+function describeBlocked(scene: Scene): string {
+  const blocked = listBlocked(scene);
+  return blocked.length === 0 ? '' : `Writes from ${formatList(blocked)} are blocked.`;
 }
 
 function describeDown(scene: Scene): string {
@@ -193,12 +205,37 @@ function controllerBefore({ monotonicMs }: JournalEvent, input: StageInput): num
   return activeController(deriveClusterStateFromEvents({ ...input, cluster, nowMs }));
 }
 
-function describeProcess(entry: JournalEntry, formerControllerId: number | null, scene: Scene): StageCaption | null {
-  if (!('brokerId' in entry)) return null;
+function describeStart(events: readonly JournalEvent[], input: StageInput): StageCaption {
+  const ids = [...new Set(entriesOf(events, 'process.started').map(({ brokerId }) => brokerId))];
+  const earlier = input.events.filter(
+    (each) => each.monotonicMs <= input.nowMs && !(events.includes(each) && each.entry.kind === 'process.started'),
+  );
+  const findLastEnd = (id: number) =>
+    earlier.findLast(
+      ({ entry }) =>
+        /^process\.(started|wiped|powerLost)$/.test(entry.kind) && 'brokerId' in entry && entry.brokerId === id,
+    )?.entry.kind;
+  const sentences = [...groupBy(ids, (id) => startDetails[findLastEnd(id) ?? ''] ?? '')].map(
+    ([detail, each]) =>
+      `${capitalize(formatBrokers(each))} ${each.length === 1 ? 'is' : 'are'} starting again${detail}.`,
+  );
+  return caption('plain', ...sentences);
+}
+
+const startDetails: Readonly<Record<string, string>> = {
+  'process.wiped': ' with an empty disk',
+  'process.powerLost': ' after a power loss',
+};
+
+function describeProcess(
+  events: readonly JournalEvent[],
+  formerControllerId: number | null,
+  scene: Scene,
+): StageCaption | null {
+  const entry = events.at(-1)?.entry;
+  if (entry === undefined || !('brokerId' in entry)) return null;
   const brokerName = `Broker ${entry.brokerId}`;
   const isDedicated = controllerIdsOf(scene).includes(entry.brokerId);
-  if (entry.kind === 'process.started')
-    return caption('plain', `${brokerName} is starting again with the log on its disk.`);
   if (entry.kind === 'process.stopping')
     return caption(
       'degraded',
@@ -221,6 +258,15 @@ function describeProcess(entry: JournalEntry, formerControllerId: number | null,
   }
   const verbPhrase =
     entry.kind === 'process.killed' ? 'was killed' : entry.kind === 'process.exited' ? 'crashed' : 'lost power';
+  const ids = events.flatMap((each) =>
+    each.entry.kind === entry.kind && 'brokerId' in each.entry ? each.entry.brokerId : [],
+  );
+  if (new Set(ids).size > 1)
+    return caption(
+      'lost',
+      `${capitalize(formatBrokers(ids))} ${verbPhrase.replace('was', 'were')}.`,
+      describeWait(scene),
+    );
   const fallback = isDedicated
     ? 'The other controllers keep the quorum.'
     : 'The controller notices when its session ends.';
@@ -265,7 +311,12 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
   const shrunk = entriesOf(events, 'partition.isrShrunk');
   const [first] = fenced;
   const sessions = fenced.some(({ brokerId }) => brokerId !== first?.brokerId) ? 'their sessions' : 'its session';
-  const reason = first?.trigger === 'sessionTimeout' ? `${sessions} ended` : first?.reason;
+  const reason =
+    first?.trigger === 'sessionTimeout'
+      ? `${sessions} ended`
+      : first?.trigger === 'controlledShutdown'
+        ? 'it is shutting down'
+        : first?.reason;
   const cause = first
     ? `The controller fenced ${formatBrokers(fenced.map(({ brokerId }) => brokerId))}: ${reason}.`
     : '';
@@ -286,7 +337,7 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
     if (lost > 0) return caption('lost', cause, change, `It lacks ${plural(lost, 'acknowledged record')}.`);
     return caption('accent', cause, change);
   }
-  if (shrunk.length === 0) return caption('degraded', cause, `The leaders of ${topic} stay the same.`);
+  if (shrunk.length === 0) return caption('degraded', cause);
   const ids = shrunk.flatMap(({ changed }) => changed);
   const left = entriesOf(all, 'partition.isrShrunk').filter(({ changed }) => changed.some((id) => ids.includes(id)));
   return caption(

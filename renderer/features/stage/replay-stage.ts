@@ -21,11 +21,16 @@ export class ReplayStageBuilder {
 
   constructor(run: DrillReplayData) {
     this.#run = run;
+    // The drill stops its own consumers at the end, which is no event of the story.
+    const hasMembers = ({ groups }: DrillReplayData['samples'][number]) =>
+      Object.values(groups).some(({ members }) => members > 0);
+    const groupsEndMs = run.samples.findLast(hasMembers)?.atMs ?? Infinity;
     // Use `atMs`, which is in whole milliseconds, as each event's time. Seeking rounds to whole milliseconds, so a seek
     // to an event at 10.4 ms would stop at 10 ms, before the event.
     // The first events can include some of the votes at the cluster's start, which would look like an open election.
     this.#events = run.events
       .filter(({ atMs, entry }) => atMs >= 0 || !entry.kind.startsWith('quorum.'))
+      .filter(({ atMs, entry }) => atMs < groupsEndMs || !entry.kind.startsWith('group.'))
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
     this.#marks = addMonotonicTimesToClientEvents(run.marks, 0);
@@ -41,9 +46,12 @@ export class ReplayStageBuilder {
       return { atMs: latestMs, cluster };
     });
     const topicIds = new Map(cluster.topics.map(({ topic, topicId }) => [topic, topicId]));
-    this.#first = toRunTime(initial, 0, run.originMs, topicIds);
+    const leftoverIds = new Set(
+      initial.topics.flatMap(({ topic, topicId }) => ((topicIds.get(topic) ?? topicId) === topicId ? [] : topicId)),
+    );
+    this.#first = toRunTime(initial, 0, run.originMs, leftoverIds);
     for (const { atMs, cluster: each } of samples)
-      this.#samples.push({ atMs, cluster: toRunTime(each, atMs, run.originMs, topicIds) });
+      this.#samples.push({ atMs, cluster: toRunTime(each, atMs, run.originMs, leftoverIds) });
     for (const { producer, lost } of run.verdict?.producers ?? [])
       if (lost > 0) this.#lostAtMs.set(producer, findLossMs(run, producer));
   }
@@ -108,15 +116,15 @@ function countLostBy({ verdict, elapsedMs }: DrillReplayData, result: ProducerVe
 
 /**
  * Makes the times in a cluster snapshot relative to the start of the drill. Also removes the partitions of topics left
- * over from an earlier drill. A topic is a leftover if `topicIds` has a different id for its name.
+ * over from an earlier drill. A leftover existed at the start of the run, and was replaced during it.
  */
 function toRunTime(
   cluster: ClusterModel,
   atMs: number,
   originMs: number,
-  topicIds: ReadonlyMap<string, string>,
+  leftoverIds: ReadonlySet<string>,
 ): ClusterModel {
-  const leftovers = cluster.topics.filter(({ topic, topicId }) => (topicIds.get(topic) ?? topicId) !== topicId);
+  const leftovers = cluster.topics.filter(({ topicId }) => leftoverIds.has(topicId));
   const isLeftover = (name: string): boolean => leftovers.some(({ topic }) => topic === name);
   const faults = cluster.facts.faults.map((fault) => ({
     ...fault,

@@ -388,7 +388,7 @@ test('the caption describes the loss of a standby controller, and then of the qu
     return stageOf({ controllers, events, quorum, monotonicMs: 1100 }).caption.text;
   };
   expect(captionAfterKilling(102)).toBe('Controller 102 was killed. The other controllers keep the quorum.');
-  expect(captionAfterKilling(102, 103)).toMatch(/^Controller 103 was killed. The quorum is lost/);
+  expect(captionAfterKilling(102, 103)).toMatch(/^Controllers 102 and 103 were killed. The quorum is lost/);
 });
 
 test.each([

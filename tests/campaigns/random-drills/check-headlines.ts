@@ -111,7 +111,7 @@ export function checkHeadlines(run: DrillRunRecord): HeadlineCheck {
     compare(headline.sentence, /(\d+) partitions? [^.]*fewer in-sync/, witness.short().length - internal);
     compare(headline.sentence, /(\d+) internal [^.]*fewer in-sync/, internal);
     compare(result, /took over (\d+) partition/, [...witness.takenOver].filter(isUsers).length);
-    compare(caption.text, /rejoined the ISR of (\d+) partitions/, ofTopic(witness.rejoined));
+    compare(caption.text, /joined the ISR of (\d+) partitions/, ofTopic(witness.rejoined));
     compare(caption.text, /left the ISR of (\d+) partitions/, ofTopic(witness.short()));
   }
   return check;
