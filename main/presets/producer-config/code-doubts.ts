@@ -21,9 +21,9 @@ const constructors: Readonly<Record<ProducerLibrary, RegExp>> = {
   'franz-go': /(?=kgo\.NewClient\()/g,
 };
 const key = String.raw`\s*(?:["'][~]+["']|[A-Z\d_]+_CONFIG|[\w.]*(?:(?:Producer|Consumer|Client|Streams|Sasl|Ssl|SerDe)Configs?|Serializer\w*)\.[A-Z\d_]+|MAX_IN_FLIGHT\w+)\s*`;
-const write = String.raw`(?:put|set|setProperty|SetKey|Set)\s*\(${key},`;
+const write = String.raw`(?:(?:put|set|setProperty|SetKey|Set)\s*\(${key}|putIfAbsent\s*\(\s*[\w.]*SERIALIZER_CLASS_CONFIG),`;
 /** The start of a map, a dictionary or a list of options, up to its opening bracket. */
-const literal = pattern`(?:new\s+)?(?:java\.)?(?:util\.)?(?:(?:Properties|(?:Linked)?HashMap|(?:Immutable)?Map(?:\.of|\.ofEntries)?|(?:m|mutableM|hashM)apOf|dict|KafkaProducer|append|sarama\.NewConfig|kgo\.NewClient|rd_kafka_conf_new|ClientConfig::new|RdKafka.Conf)${types}\(|(?:(?:\w+\.)?ConfigMap|\[\]kgo\.Opt|ProducerConfig(?:\(\))?)?\s*\{)`;
+const literal = pattern`(?:new\s+)?(?:java\.)?(?:util\.)?(?:(?:Properties|(?:Linked)?HashMap|(?:Immutable)?Map(?:\.of|\.ofEntries)?|(?:m|mutableM|hashM)apOf|dict|KafkaProducer|append|sarama\.NewConfig|kgo\.NewClient|rd_kafka_conf_new|ClientConfig::new|RdKafka.Conf)${types}\(|(?:(?:\w+\.)?ConfigMap|\[\]kgo\.Opt|(?:Producer|Client)Config(?:\(\))?)?\s*\{)`;
 const member = pattern`${key}(?::|=>|->|to\b)|\w+\s*(?:=(?!=)|:)|kgo\.\w+\(|(?:Map\.)?entry\(${key},|(?:this\.)?${write}|this\[${key}\]`;
 /** The uses of a variable that write a literal name or a field, and those that change nothing. */
 const writeAfter = pattern`\s*(?:(?:\.|->)\s*${write}|\[${key}\]\s*=(?!=)|(?:\.[A-Z]\w*)+\s*=(?!=))`;
@@ -37,7 +37,7 @@ const unmodeledForm = /api_version\W+0, *(?:\d|10)\b|\.updateConfigs\(/;
 const expressionsMax = 200;
 
 /** A few pasted lines may leave out the declaration of the settings and the producer, but a whole file may not. */
-const isExcerpt = (code: string): boolean => !/\b(?:class|def|func|fun|function|import)\b/.test(code);
+export const isExcerpt = (code: string): boolean => !/\b(?:class|def|func|fun|function|import)\b/.test(code);
 
 class SettingsTracer {
   /** The parts of the code whose settings reach a producer. */
@@ -165,7 +165,30 @@ class SettingsTracer {
   }
 }
 
+const anotherProducer = 'creates another producer or another set of settings';
+
 const countOpenBraces = (code: string): number => code.split('{').length - code.split('}').length;
+
+export type SettingsTrace = {
+  readonly doubts: readonly Doubt[];
+  readonly mixedDoubt?: Doubt | undefined;
+  /** Whether the name at `index` is passed to a producer. */
+  readonly reaches: (index: number) => boolean;
+};
+
+/** kafkajs also takes settings from its client, and two directly from the options of each send. */
+function traceKafkaJsOptions(code: string, text: string): SettingsTrace['reaches'] {
+  const [client = [], sends = []] = [/\bKafka\s*\(/g, /\.\s*send(?:Batch)?\s*\(/g].map((call) => {
+    const tracer = new SettingsTracer(code);
+    for (const { index, 0: found } of code.matchAll(call)) tracer.follow(index + found.length);
+    return tracer.spans;
+  });
+  return (index) => {
+    const contains = ({ start, end }: Span): boolean => start <= index && index < end;
+    if (!/^["']?(?:acks|compression)\b/.test(text.slice(index, index + 20))) return client.some(contains);
+    return sends.some((span) => contains(span) && countOpenBraces(code.slice(span.start, index)) === 1);
+  };
+}
 
 /** `settings` holds the positions of the settings that were read, and `switches` those that turn idempotence on. */
 export function traceSettings(
@@ -173,13 +196,18 @@ export function traceSettings(
   text: string,
   settings: readonly number[],
   switches: readonly number[],
-): { readonly doubts: readonly Doubt[]; readonly reaches: (index: number) => boolean } {
+): SettingsTrace {
   const code = maskStrings(text);
   const tracer = new SettingsTracer(code);
   const starts = [...code.matchAll(constructors[library])].map(({ index, 0: call }) => index + call.length);
   const doubt = (index: number, predicate: string, hidesDefaults = false): void =>
     void tracer.doubts.push(doubtAt(lineAt(code, index), predicate, hidesDefaults));
-  for (const start of starts) tracer.follow(start);
+  for (const start of starts) {
+    tracer.follow(start);
+    // node-rdkafka takes the topic's settings as a second argument.
+    const end = start + readExpression(code, start, ',').length;
+    if (text.includes('node-rdkafka') && code[end] === ',') tracer.follow(end + 1);
+  }
   // An excerpt without a constructor is followed from the variable, the literal or the list that has its first setting.
   const [first] = settings;
   const hasDefaults = code.includes('sarama.NewConfig(') && !code.includes('Consumer');
@@ -206,11 +234,13 @@ export function traceSettings(
     doubt(first ?? 0, 'has a setting that does not visibly reach a producer');
   const unmodeled = text.search(unmodeledForm);
   if (unmodeled >= 0) doubt(unmodeled, 'can change the settings in a way that is not judged');
-  const reaches = (index: number): boolean => tracer.spans.some(({ start, end }) => start <= index && index < end);
+  const reachesOtherwise = library === 'kafkajs' ? traceKafkaJsOptions(code, text) : () => false;
+  const reaches = (index: number): boolean =>
+    reachesOtherwise(index) || tracer.spans.some(({ start, end }) => start <= index && index < end);
   // A producer without settings is safe in Java and franz-go, so a second one cannot hide behind the first.
   if (library !== 'java' && library !== 'franz-go') {
     const second = starts[1] ?? (switches.length > 0 ? tracer.reassignments[0] : undefined);
-    if (second !== undefined) doubt(second, 'creates another producer or another set of settings');
+    if (second !== undefined) doubt(second, anotherProducer);
     // Many objects have a member called `idempotent`, but kafkajs reads only the one directly in the producer's options.
     const isOption = (index: number): boolean =>
       starts.length > 0 &&
@@ -219,7 +249,9 @@ export function traceSettings(
       );
     for (const index of switches)
       if (!(library === 'kafkajs' ? isOption : reaches)(index))
-        doubt(index, 'has a setting that does not visibly reach the producer');
+        doubt(index, 'has a setting that does not visibly reach the producer', true);
   }
-  return { doubts: tracer.doubts, reaches };
+  const other = starts[1] ?? tracer.reassignments[0];
+  const mixedDoubt = other === undefined ? undefined : doubtAt(lineAt(code, other), anotherProducer);
+  return { doubts: tracer.doubts, mixedDoubt, reaches };
 }

@@ -1,6 +1,7 @@
 // Compares the check's settings with those that a client library reported. The campaign and the recorded sample use it.
 
 import type { ProducerLibrary } from '../../contract/producer-config-views.ts';
+import { libraries } from './libraries.ts';
 import { checkProducerConfig } from './producer-config.ts';
 
 /** The values in effect by name, or null if the library rejected the configuration. */
@@ -24,7 +25,10 @@ function normalize(given: string): string {
 }
 
 export function listDifferences(library: ProducerLibrary, text: string, reported: ReportedSettings): readonly string[] {
-  const { verdict, summary, settings } = checkProducerConfig({ text, library });
+  const { verdict, summary, settings } = checkProducerConfig({
+    text: library === 'kafka-python' ? `${text}\n# ${libraries[library].release}` : text,
+    library,
+  });
   if (verdict === 'unknown' || (verdict === 'rejected') !== (reported === null)) {
     return [`the library ${reported === null ? 'rejects' : 'accepts'} it, but the verdict is: ${summary}`];
   }

@@ -18,13 +18,28 @@ type Topic = ProducerConfigInput['topic'];
 
 const inFlight = 'maxInFlightRequestsPerConnection';
 
+/** In a transaction, a timeout aborts the first copies. */
+export const duplicatesAfterTimeout = (values: SettingValues): boolean =>
+  values.renumbersAfterTimeout === 1 && values.enableIdempotence === 1 && values.transactionalId === 0;
+
+const hasShortTimeout = ({ deliveryTimeoutMs }: SettingValues): boolean =>
+  deliveryTimeoutMs > 0 && deliveryTimeoutMs < ampleTimeoutMs;
+
+/** Whether a stored send can fail during a failover, after which the broker takes the next send for its duplicate. */
+function losesAfterFailedSend(values: SettingValues): boolean {
+  const { retries, requestTimeoutMs, retryBackoffMs, retryBackoffMaxMs } = values;
+  const backoffMs = Math.min(retryBackoffMs * (2 ** retries - 1), retryBackoffMaxMs * retries);
+  const givesUpEarly = (retries + 1) * requestTimeoutMs + backoffMs < ampleTimeoutMs;
+  return values.reusesFailedSequence === 1 && values.enableIdempotence === 1 && givesUpEarly;
+}
+
 export function findRisks(values: SettingValues): readonly ProducerRisk[] {
   // With acks=0 the producer never learns of a failure, so it does not send a written batch again.
   if (values.acks === 0) return ['loss'];
   const canRepeat = values.enableIdempotence === 0 && values.retries > 0;
   return [
-    ...(values.acks === 1 ? (['loss'] as const) : []),
-    ...(canRepeat ? (['duplicates'] as const) : []),
+    ...(values.acks === 1 || losesAfterFailedSend(values) ? (['loss'] as const) : []),
+    ...(canRepeat || (duplicatesAfterTimeout(values) && hasShortTimeout(values)) ? (['duplicates'] as const) : []),
     ...(canRepeat && values[inFlight] > 1 ? (['reordering'] as const) : []),
     ...(values.retries === 0 ? (['failed-sends'] as const) : []),
   ];
@@ -79,6 +94,7 @@ export function findSmallestChange(
     [inFlight, library.idempotentInFlightMax],
     ['deliveryTimeoutMs', followsTransaction ? values.transactionTimeoutMs : longEnoughMs],
     ['lingerMs', fallbackOf('lingerMs')],
+    ...(values.reusesFailedSequence === 1 ? [['requestTimeoutMs', fallbackOf('requestTimeoutMs')] as const] : []),
   ]);
   const forced = required.map((key) => [key, safeValues.get(key) ?? fallbackOf(key)] as const);
   const subsets = [...safeValues].reduce((all, change) => [...all, ...all.map((each) => [...each, change])], [forced]);
@@ -101,17 +117,25 @@ export function findTopicChange(topic: Topic): string | null {
 
 /** `values` is null if some of the settings are unknown. */
 export function describeRisks(risks: readonly ProducerRisk[], values: SettingValues | null, topic: Topic): string {
-  const topicCause =
-    topic?.replicas === 1 ? 'the topic has one replica' : 'min.insync.replicas=1 lets the leader acknowledge alone';
-  const lossCause = values === null ? '' : ` (${values.acks === -1 ? topicCause : `acks=${values.acks}`})`;
+  const isEarlyFailure = values !== null && losesAfterFailedSend(values);
+  const acksAllCause = isEarlyFailure
+    ? 'the retries can run out during the failover, and the next send is then dropped as a duplicate'
+    : topic?.replicas === 1
+      ? 'the topic has one replica'
+      : 'min.insync.replicas=1 lets the leader acknowledge alone';
+  const lossCause = values === null ? '' : ` (${values.acks === -1 ? acksAllCause : `acks=${values.acks}`})`;
+  const isTimeout = values !== null && duplicatesAfterTimeout(values) && hasShortTimeout(values);
+  const repeatCause = isTimeout
+    ? `the timeout of ${values.deliveryTimeoutMs} ms can expire during the failover, which resets idempotence`
+    : 'idempotence is off';
   const clauses = [
     risks.includes('loss') &&
       `${values?.acks === 0 ? 'records can be lost without an error' : 'acknowledged records can be lost'}${lossCause}`,
     risks.includes('duplicates') &&
-      `retries can duplicate ${risks.includes('reordering') ? 'and reorder ' : ''}records (idempotence is off)`,
+      `retries can duplicate ${risks.includes('reordering') ? 'and reorder ' : ''}records (${repeatCause})`,
     risks.includes('failed-sends') && 'sends fail and are not retried (retries=0)',
   ];
-  return `When a leader fails, ${clauses.filter((each) => each !== false).join(', and ')}`;
+  return `When a ${isTimeout || isEarlyFailure ? 'broker' : 'leader'} fails, ${clauses.filter((each) => each !== false).join(', and ')}`;
 }
 
 /** A leader change on a cluster with Kafka's default timeouts can outlast fewer retries or a shorter timeout. */
@@ -122,14 +146,15 @@ export function describeSafety(library: Library, values: SettingValues, topic: T
   const conditions = [
     topic === undefined && 'the topic’s min.insync.replicas is at least 2',
     library.condition ?? false,
+    duplicatesAfterTimeout(values) &&
+      values.deliveryTimeoutMs > 0 &&
+      `no record waits for its timeout of ${values.deliveryTimeoutMs} ms`,
   ].filter((each) => each !== false);
   const { retries, deliveryTimeoutMs } = values;
   const limit = [
     topic !== undefined && topic.minInSyncReplicas >= topic.replicas && 'writes stop until that broker is back in sync',
     retries < ampleRetries && `a send fails with an error after ${retries} ${retries === 1 ? 'retry' : 'retries'}`,
-    deliveryTimeoutMs > 0 &&
-      deliveryTimeoutMs < ampleTimeoutMs &&
-      `a send fails with an error after ${deliveryTimeoutMs} ms`,
+    hasShortTimeout(values) && `a send fails with an error after ${deliveryTimeoutMs} ms`,
   ].find((each) => each !== false);
   const condition = conditions.length === 0 ? '' : `, provided that ${conditions.join(' and ')}`;
   return `No acknowledged record is lost, duplicated or reordered when one broker fails${condition}${limit === undefined ? '' : `, but ${limit}`}`;

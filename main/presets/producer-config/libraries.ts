@@ -49,7 +49,7 @@ const java: Library = {
     receive.buffer.bytes send.buffer.bytes socket.connection.setup.timeout.max.ms transaction.timeout.ms`),
   rejectsUnknownNames: false,
   idempotentInFlightMax: 5,
-  assumptions: ['Java clients before 3.0 default to acks=1 without idempotence.'],
+  assumptions: [],
   notImitated: [],
   applyRules({ values, isGiven, imply, rejectIf }) {
     if (values.enableIdempotence === 1) {
@@ -90,7 +90,9 @@ const librdkafka: Library = {
     define('transactionTimeoutMs', 'transaction.timeout.ms', 60_000, between(1000)),
     define('gaplessGuarantee', 'enable.gapless.guarantee', 0, librdkafkaFlag),
   ],
-  builtIn: {},
+  // When a record times out, librdkafka raises its epoch and resends the other unacknowledged records with new sequence
+  // numbers. The broker stores them again.
+  builtIn: { renumbersAfterTimeout: 1 },
   otherNames: list(`${sharedNames} metadata.broker.list batch.num.messages queue.buffering.max.messages partitioner
     message.max.bytes compression.level socket.timeout.ms socket.keepalive.enable socket.nagle.disable
     statistics.interval.ms sticky.partitioning.linger.ms delivery.report.only.error topic.metadata.refresh.interval.ms`),
@@ -137,12 +139,12 @@ const kafkajs: Library = {
     define('retryBackoffMaxMs', 'maxRetryTime', 30_000, between(0)),
     define('transactionalId', 'transactionalId', 0, {}),
   ],
-  builtIn: {},
+  builtIn: { reusesFailedSequence: 1 },
   otherNames: list('brokers clientId retry timeout transactionTimeout allowAutoTopicCreation metadataMaxAge'),
   rejectsUnknownNames: false,
   idempotentInFlightMax: 1,
   // After a failed request, kafkajs gives its sequence numbers to the next send, which the broker can then drop.
-  condition: 'the program awaits each send before the next',
+  condition: 'the program awaits each send before the next, and replaces the producer after a failed one',
   assumptions: [],
   notImitated: ['kafkajs sends one request per call of send. Highwater’s producer forms its own batches.'],
   applyRules({ values, imply, rejectIf }) {
@@ -177,8 +179,8 @@ const kafkaPython: Library = {
   rejectsUnknownNames: true,
   idempotentInFlightMax: 5,
   // Most programs still use version 2, in which the same code can lose records.
-  condition: 'kafka-python is version 3.0 or later',
-  assumptions: ['kafka-python before 3.0 defaults to acks=1 without idempotence.'],
+  versionExample: '# kafka-python==2.0.2',
+  assumptions: [],
   notImitated: [],
   applyRules({ values, isGiven, imply, rejectIf }) {
     const isTransactional = values.transactionalId === 1;

@@ -4,7 +4,13 @@
 import type { EffectiveProducerSetting } from '../../contract/producer-config-views.ts';
 import type { ProducerSettingName } from '../producer-presets.ts';
 
-export type SettingKey = ProducerSettingName | 'transactionalId' | 'transactionTimeoutMs' | 'gaplessGuarantee';
+export type SettingKey =
+  | ProducerSettingName
+  | 'transactionalId'
+  | 'transactionTimeoutMs'
+  | 'gaplessGuarantee'
+  | 'renumbersAfterTimeout'
+  | 'reusesFailedSequence';
 
 /**
  * Every value is a number, so that no text of the user's can reach a result through it. `acks=all` is −1, a flag is 0
@@ -48,6 +54,12 @@ export type Library = {
   readonly condition?: string;
   readonly assumptions: readonly string[];
   readonly notImitated: readonly string[];
+  /** Names that this release accepts, but the current one rejects. */
+  readonly removedNames?: readonly string[];
+  /** Set if older, unsafe releases are too common to assume the current one. It shows how to state a version. */
+  readonly versionExample?: string;
+  /** Returns the defaults in which this release differs from the current one. */
+  readonly findDefaults?: (given: GivenValues) => Partial<SettingValues>;
   applyRules(rules: Rules): void;
 };
 
@@ -78,6 +90,8 @@ const neutralValues: SettingValues = {
   transactionalId: 0,
   transactionTimeoutMs: 60_000,
   gaplessGuarantee: 0,
+  reusesFailedSequence: 0,
+  renumbersAfterTimeout: 0,
 };
 
 export function resolveSettings(
@@ -92,7 +106,8 @@ export function resolveSettings(
     if (values[key] !== value) reasons.set(key, reason);
     values[key] = value;
   };
-  for (const { key, fallback } of library.settings) values[key] = given.get(key) ?? fallback;
+  const defaults = library.findDefaults?.(given);
+  for (const { key, fallback } of library.settings) values[key] = given.get(key) ?? defaults?.[key] ?? fallback;
   for (const { key, value, reason } of framework) if (!given.has(key)) imply(key, value, reason);
   library.applyRules({
     values,

@@ -118,7 +118,7 @@ const samples: readonly (readonly [title: string, library: ProducerLibrary, text
     'kafka-python',
     'kafka-python',
     "KafkaProducer(bootstrap_servers='HOST', sasl_plain_password='SECRET',\n  acks=1)  # acks=0",
-    "acks='all',",
+    "acks='all',\nenable_idempotence=True,",
   ],
   [
     'sarama',
@@ -258,7 +258,7 @@ test.each([
   ['java', 'kafka-console-producer.sh --producer-property retries=0', 'unknown', 'unreadable', 'Line 1'],
   ['java', 'Dear diary', 'unknown', 'unreadable', 'no Kafka settings'],
   ['librdkafka', 'buffer.memory=1', 'rejected', 'other-library', 'queue.buffering.max.kbytes'],
-  ['kafka-python', 'KafkaProducer(buffer_memory=1)', 'rejected', 'misspelled', 'buffer_memory'],
+  ['kafka-python', 'KafkaProducer(buffer_memory=1) # kafka-python==3.0.13', 'rejected', 'misspelled', 'buffer_memory'],
   ['kafkajs', 'kafka.producer({ idempotent: true }).send({ topic, acks })', 'unknown', 'unreadable', 'acks'],
   ['franz-go', 'acks=1', 'unknown', 'unreadable', 'acks'],
 ] as const)('%s with %j is %s, with a problem of the kind %s', (library, text, verdict, kind, message) => {
@@ -280,7 +280,7 @@ test('an empty retries property of Spring keeps the default', () => {
 
 test('takes the topic’s replicas and min.insync.replicas into account', () => {
   const on = (replicas: number, minInSyncReplicas: number) =>
-    checkProducerConfig({ text: 'acks=all', library: 'java', topic: { replicas, minInSyncReplicas } });
+    checkProducerConfig({ text: 'enable.idempotence=true', library: 'java', topic: { replicas, minInSyncReplicas } });
   expect(on(3, 2).summary).toBe('No acknowledged record is lost, duplicated or reordered when one broker fails.');
   expect(on(3, 3).summary).toContain('writes stop');
   expect(on(3, 1)).toMatchObject({ risks: ['loss'], fix: { lines: [], topicChange: expect.stringContaining('to 2') } });

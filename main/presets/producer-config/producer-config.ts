@@ -20,6 +20,7 @@ import {
   decisiveValues,
   describeRisks,
   describeSafety,
+  duplicatesAfterTimeout,
   findRisks,
   findSmallestChange,
   findTopicChange,
@@ -27,9 +28,18 @@ import {
   type Resolver,
 } from './judge.ts';
 import { libraries } from './libraries.ts';
-import { describeSetting, int32Max, resolveSettings, type GivenValues, type SettingValues } from './library.ts';
+import {
+  describeSetting,
+  int32Max,
+  resolveSettings,
+  type GivenValues,
+  type Library,
+  type SettingValues,
+} from './library.ts';
 import { readCode } from './read-code.ts';
-import { readFile, readLog } from './read-file.ts';
+import { readFile } from './read-file.ts';
+import { readLog } from './read-log.ts';
+import { findVersion, olderReleases } from './releases.ts';
 import { listEffective, type ProducerSource, type SourceSetting } from './source.ts';
 import { writeFix } from './write-fix.ts';
 
@@ -96,10 +106,7 @@ export function checkProducerConfig(input: ProducerConfigInput): ProducerConfigC
   const chosen = logged.length > 0 ? 'java' : input.library;
   const candidates = chosen === undefined ? detectLibraries(code, input.fileName) : [chosen];
   const [name] = candidates;
-  if (name === undefined || candidates.length > 1)
-    return cannotTell('Choose the client library, because the same settings have different defaults in each.', {
-      candidates,
-    });
+  if (name === undefined || candidates.length > 1) return judgeCandidates(input, candidates);
   const library = { name, title: libraries[name].title, release: libraries[name].release };
   const marked = logged.length > 0 ? [] : listMarkedLibraries(code);
   if (marked.length > 0 && !marked.includes(name))
@@ -133,7 +140,57 @@ export function checkProducerConfig(input: ProducerConfigInput): ProducerConfigC
   const profile = input.profile ?? null;
   const doubt = source.problems.find(({ kind }) => kind === 'unreadable')?.message;
   if (doubt !== undefined) return { ...undecidable(doubt), library, profile, profiles };
-  return { ...judgeProducer(name, source, input.topic), library, candidates: [], profile, profiles };
+  return { ...judgeReleases(name, findVersion(name, text), source, input.topic), candidates: [], profile, profiles };
+}
+
+/** A text that can be for several libraries has a verdict only if it can lose records with each of them. */
+function judgeCandidates(input: ProducerConfigInput, candidates: readonly ProducerLibrary[]): ProducerConfigCheck {
+  const canLose = (library: ProducerLibrary): boolean =>
+    checkProducerConfig({ ...input, library }).risks.includes('loss');
+  if (candidates.length === 0 || !candidates.every(canLose))
+    return cannotTell('Choose the client library, because the same settings have different defaults in each.', {
+      candidates,
+    });
+  const summary = 'When a leader fails, records can be lost with any of these libraries. Choose yours to see the fix.';
+  return { ...cannotTell(summary, { candidates }), verdict: 'unsafe', risks: ['loss'] };
+}
+
+/** Judges the release that the text names. Without one, the summary names a release that gets another verdict. */
+function judgeReleases(
+  name: ProducerLibrary,
+  version: string | null,
+  source: ProducerSource,
+  topic: ProducerConfigInput['topic'],
+) {
+  const [current, older = []] = [libraries[name], olderReleases[name]];
+  const judge = (library: Library) => {
+    const problems = source.problems.filter(({ rejectedName = '' }) => !library.removedNames?.includes(rejectedName));
+    const { title, release } = library;
+    return { ...judgeProducer(name, library, { ...source, problems }, topic), library: { name, title, release } };
+  };
+  if (version !== null) return judge(older.find(({ versions }) => versions.test(version)) ?? current);
+  // A name that only older releases accept shows that the program uses one of them.
+  const implied = older.find(({ removedNames }) =>
+    source.problems.some(({ rejectedName = '' }) => removedNames?.includes(rejectedName)),
+  );
+  const result = judge(implied ?? current);
+  if (result.verdict === 'unknown') return result;
+  const other = [current, ...older]
+    .map(judge)
+    .find(({ verdict }) => verdict !== result.verdict && verdict !== 'unknown');
+  if (other === undefined) return result;
+  const dependence = `The verdict depends on the version: ${result.verdict} with ${result.library.release}, but ${other.verdict} with ${other.library.release}.`;
+  if (current.versionExample === undefined || other.verdict !== 'unsafe')
+    return { ...result, summary: `${result.summary} ${dependence}` };
+  const summary = `${dependence} State yours in a comment, such as “${current.versionExample}”.`;
+  return {
+    ...result,
+    verdict: 'unknown' as const,
+    summary,
+    given: null,
+    fix: other.fix,
+    recommended: other.recommended,
+  };
 }
 
 function describeValueProblem({ definition, value, placeholder }: SourceSetting): readonly ProducerConfigProblem[] {
@@ -154,8 +211,12 @@ function describeValueProblem({ definition, value, placeholder }: SourceSetting)
   return [{ kind: 'invalid', message: `${name} has an invalid value. It accepts ${allowed}.` }];
 }
 
-function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: ProducerConfigInput['topic']) {
-  const library = libraries[name];
+function judgeProducer(
+  name: ProducerLibrary,
+  library: Library,
+  source: ProducerSource,
+  topic: ProducerConfigInput['topic'],
+) {
   const effective = listEffective(source);
   const keysWith = (state: SourceSetting['value']) =>
     effective.flatMap(({ definition, value }) => (value === state ? definition.key : []));
@@ -169,6 +230,7 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
     (given.get('acks') ?? -1) !== -1 || given.get('retries') === 0 || given.get('enableIdempotence') === 0;
   const outcomes = listOutcomes(resolve, given, unknown);
   const accepted = outcomes.filter(({ rejections }) => rejections.length === 0);
+  if (accepted.length === 0 && source.mixedDoubt !== undefined) return undecidable(source.mixedDoubt.message);
   const problems = [
     ...(accepted.length > 0 ? [] : (outcomes[0]?.rejections ?? [])).map((message) => ({
       kind: 'rejected' as const,
@@ -182,8 +244,12 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
     source.problems.find((each) => each.rejectedName !== undefined);
   const topicChange = findTopicChange(topic);
   const emptyId = effective.find(({ mayBeEmpty }) => mayBeEmpty === true);
+  const timeout = effective.find(({ definition }) => definition.key === 'deliveryTimeoutMs');
   const doubt =
     source.doubt ??
+    (timeout?.value === 'unknown' && duplicatesAfterTimeout(resolution.values)
+      ? doubtAt(timeout.line, 'has an unknown timeout, and a short one can duplicate records')
+      : null) ??
     (emptyId !== undefined && findRisks(resolve(new Map([...given, ['transactionalId', 0]])).values).length > 0
       ? doubtAt(emptyId.line, 'has a transactional id that may be empty, which would leave idempotence off')
       : null);
@@ -218,10 +284,13 @@ function judgeProducer(name: ProducerLibrary, source: ProducerSource, topic: Pro
     unsafe: `${describeRisks(risks, undecided.includes('acks') ? null : resolution.values, topic)}${ignored}.`,
     safe: `${describeSafety(library, resolution.values, topic)}${ignored}.`,
   }[verdict];
+  // Where the default differs between common releases, a fix must turn idempotence on by name.
+  const explicit =
+    library.versionExample !== undefined && !given.has('enableIdempotence') ? (['enableIdempotence'] as const) : [];
   const changes =
     verdict === 'safe' || (verdict === 'unknown' && doubt !== null)
       ? null
-      : findSmallestChange(library, resolve, given, [...invalid, ...undecided]);
+      : findSmallestChange(library, resolve, given, [...invalid, ...undecided, ...explicit]);
   const settings = library.settings.map((definition) => {
     const { key } = definition;
     const isVariable = outcomes.some(({ values }) => values[key] !== outcomes[0]?.values[key]);

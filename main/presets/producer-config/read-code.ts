@@ -3,7 +3,7 @@
 
 import type { ProducerLibrary } from '../../contract/producer-config-views.ts';
 import { isPlaceholder } from '../../serde/client-config/placeholders.ts';
-import { traceSettings } from './code-doubts.ts';
+import { isExcerpt, traceSettings, type SettingsTrace } from './code-doubts.ts';
 import { isConditional, maskStrings, readExpression, removeComments, stringLiteral } from './code-text.ts';
 import { doubtAt, findMentions, fromElsewhere, lineAt, unreadMention, type Doubt } from './doubt.ts';
 import { int32Max, type SettingDefinition } from './library.ts';
@@ -152,7 +152,7 @@ function listKcatAssignments(code: string): readonly Located[] {
 export const isKcatCommand = (code: string): boolean =>
   /(?:^|\s)-X\s*["']?[\w.]+=|^\W*(?:kcat|kafkacat) +-/m.test(code);
 
-function traceKcat(code: string): ReturnType<typeof traceSettings> {
+function traceKcat(code: string): SettingsTrace {
   const [file, second] = [code.search(/(?<=\s)-F|\$[@*]/), [...code.matchAll(/\bk(?:afka)?cat +-/g)][1]?.index];
   const doubts = [
     ...(file < 0 ? [] : [doubtAt(lineAt(code, file), fromElsewhere)]),
@@ -176,14 +176,45 @@ export function readCode(library: ProducerLibrary, text: string): ProducerSource
         const offset = code.slice(index + token.length, index + token.length + expressionLengthMax).indexOf(expression);
         return { ...assignment, index, end: index + token.length + (offset < 0 ? 0 : offset + expression.length) };
       });
+  const candidates = assignments.flatMap((assignment) => {
+    const { name, isRelaxed = false } = assignment;
+    const definition = findDefinition(library, name, isRelaxed);
+    // A plain word is probably a key of one of the program's own objects. Confluent's Python client takes serializers.
+    const isName = !/serializer$/.test(name) && (isKcat || /[._A-Z]|idempot|^ack/.test(name));
+    const problem = definition === undefined && isName ? diagnoseName(library, name, !isRelaxed) : null;
+    // A payload can have a field such as `retries` or `transaction_id`, but hardly `acks` or `linger.ms`.
+    const mayBeField =
+      definition === undefined
+        ? !name.includes('.')
+        : /^["']?(?:retries|compression|batch_size)["']?\s*[:\]=]/.test(code.slice(assignment.index, assignment.end));
+    return definition === undefined && problem === null ? [] : { ...assignment, definition, problem, mayBeField };
+  });
+  const certain = candidates.filter(({ mayBeField }) => !mayBeField);
+  const anchors =
+    certain.length === 0 && isExcerpt(code) ? candidates.filter(({ problem }) => problem === null) : certain;
+  const switches = candidates.filter(({ definition }) =>
+    /^(?:enableIdempotence|transactionalId)$/.test(definition?.key ?? ''),
+  );
+  const trace = isKcat
+    ? traceKcat(code)
+    : traceSettings(
+        library,
+        whole,
+        anchors.map(({ index }) => index),
+        switches.map(({ index }) => index),
+      );
   const read: Located[] = [];
-  const switches: number[] = [];
+  const strays: Doubt[] = [];
   const settings: SourceSetting[] = [];
   const problems: NameProblem[] = [];
-  for (const assignment of assignments) {
-    const { name, expression, isRelaxed = false, index } = assignment;
-    const definition = findDefinition(library, name, isRelaxed);
-    if (definition !== undefined) {
+  for (const assignment of candidates) {
+    const { name, expression, index, definition, problem, mayBeField } = assignment;
+    if (!trace.reaches(index)) {
+      // The trace does not follow a variable that holds kafkajs's `retry` options.
+      if (mayBeField && !(library === 'kafkajs' && /\bretry\b(?!\s*:\s*\{[^.}]*\})/.test(code))) read.push(assignment);
+      else if (definition?.key === 'deliveryTimeoutMs')
+        strays.push(doubtAt(lineAt(code, index), 'has a timeout that does not visibly reach the producer'));
+    } else if (definition !== undefined) {
       const value = evaluate(library, definition, expression);
       // Only running the code would show which of two assignments applies. In kafkajs, however, the producer's retry
       // options follow and override the client's.
@@ -198,25 +229,30 @@ export function readCode(library: ProducerLibrary, text: string): ProducerSource
         !/init_?transactions/i.test(code);
       settings.push({ scope: [], written: name, definition, line, value: isUnknown ? 'unknown' : value, mayBeEmpty });
       read.push(assignment);
-      if (/^(?:enableIdempotence|transactionalId)$/.test(definition.key)) switches.push(index);
-    } else if (!/serializer$/.test(name) && (isKcat || /[._A-Z]|idempot|^ack/.test(name))) {
-      // A plain word is probably a key of one of the program's own objects. Confluent's Python client takes serializers.
-      const problem = diagnoseName(library, name, !isRelaxed);
-      if (problem !== null) problems.push(problem);
-      if (problem !== null && /["']/.test(code.charAt(index))) read.push(assignment);
+    } else if (problem !== null) {
+      problems.push(problem);
+      if (/["']/.test(code.charAt(index))) read.push(assignment);
     }
   }
   const known = new Set(listNames(library).map(compactName));
-  const style = assignments.find(({ name }) => known.has(compactName(name)))?.style;
+  const style = assignments.find(({ name, index }) => known.has(compactName(name)) && trace.reaches(index))?.style;
   const syntax = isKcat ? kcatSyntax : codeSyntax(library, style, /^[ \t]*(?:from|def) |Producer\(|'/m.test(code));
-  const positions = read.map(({ index }) => index);
-  const trace = isKcat ? traceKcat(code) : traceSettings(library, whole, positions, switches);
   const unread = findMentions(whole.replaceAll(/^import .*/gm, (line) => ' '.repeat(line.length)))
     .filter(({ index }) => code[index] !== ' ' || trace.reaches(index))
     .filter(({ index }) => !read.some((each) => each.index <= index && index < each.end))
     .slice(0, mentionsMax)
     .map(({ index, 0: word }) => unreadMention(lineAt(whole, index), word, settings));
-  const doubts: readonly Doubt[] = [...unread, ...trace.doubts];
+  const doubts: readonly Doubt[] = [...unread, ...trace.doubts, ...strays];
   const doubt = doubts.find(({ hidesDefaults }) => hidesDefaults) ?? doubts[0] ?? null;
-  return { name: 'default', settings, others: [], problems, frameworkDefaults: [], assumptions: [], syntax, doubt };
+  return {
+    name: 'default',
+    settings,
+    others: [],
+    problems,
+    frameworkDefaults: [],
+    assumptions: [],
+    syntax,
+    doubt,
+    mixedDoubt: trace.mixedDoubt,
+  };
 }

@@ -7,7 +7,7 @@ import { parseConfigDocuments } from '../../serde/client-config/parse-documents.
 import { createPlaceholderResolver, isPlaceholder } from '../../serde/client-config/placeholders.ts';
 import { defaultProfile, entriesByProfile } from '../../serde/client-config/profiles.ts';
 import { isBoilerplateConfigSegment, splitIntoWords } from '../../serde/client-config/setting-names.ts';
-import { doubtAt, lineAt, type Doubt } from './doubt.ts';
+import { doubtAt, type Doubt } from './doubt.ts';
 import { findForeignKey, findOtherOwner, findSkippedLine, findUnreadEntry, keyOf, lineOf } from './file-doubts.ts';
 import { frameworks, type Framework } from './frameworks.ts';
 import { isSafeInJava } from './judge.ts';
@@ -74,11 +74,14 @@ function listPlainEntries(library: ProducerLibrary, entries: readonly ConfigEntr
   // An environment file has no dotted names, so `ACKS` beside one is a name that the library receives.
   const hasDottedName = entries.some(({ path }) => /^[a-z]+\.[a-z.]+$/.test(path));
   const kafkaScopes = new Set(anchors.map(({ scope }) => scope.join('.')));
-  return split.flatMap(({ entry, index, scope }) => {
+  return split.flatMap(({ entry, index, scope, name }) => {
     const tail = scope.slice(scope.findLastIndex((word) => !isStructural(word)) + 1);
     const isKafka =
       ownerOf(scope) === '' || kafkaScopes.has(scope.join('.')) || tail.some((word) => /kafka|producer/.test(word));
-    if (!isKafka || scope.some((word) => otherClient.test(word))) return [];
+    // A key such as ASP.NET's `AllowedHosts` lies outside the section that holds the producer's settings.
+    const isOutside = !isFlat && index === 0 && !known.has(name) && anchors.length > 0 && !kafkaScopes.has('');
+    if (!isKafka || (isOutside && /^[A-Z][a-z]/.test(entry.path)) || scope.some((word) => otherClient.test(word)))
+      return [];
     const location = locate(entry.path, 0, index);
     const isPassedOn = isFlat && index === 0 && (!isVariable(entry.path) || hasDottedName);
     return {
@@ -259,23 +262,6 @@ function readProducer(
     }
   }
   return { settings, others, problems, assumptions, accounted, doubts, frameworkDefaults: framework?.defaults ?? [] };
-}
-
-/** Reads each `ProducerConfig values:` block of a Java log, which lists the settings in effect. */
-export function readLog(text: string): readonly ProducerSource[] {
-  const blocks = [...text.matchAll(/ProducerConfig values:.*((?:\s*?\n(?:.*?\s)?[a-z][\w.]* =(?: .*)?$)*)/gm)];
-  return blocks.flatMap(({ index, 1: block = '' }, position) => {
-    const pairs = [...block.matchAll(/([a-z][\w.]*) = (\S+) *$/gm)];
-    const lines = pairs.flatMap(([, name = '', value]) =>
-      findDefinition('java', name, false) === undefined || value === 'null' ? [] : `${name}=${value}`,
-    );
-    const isComplete = ['acks', 'enable.idempotence', 'retries'].every((name) => block.includes(`${name} = `));
-    const doubt = isComplete
-      ? null
-      : doubtAt(lineAt(text, index), 'starts a block that lacks acks, enable.idempotence or retries', true);
-    const name = blocks.length > 1 ? `producer-${position + 1}` : defaultProfile;
-    return readFile('java', lines.join('\n')).map((source) => ({ ...source, name, doubt }));
-  });
 }
 
 /** Makes the parser read values as Java does, which keeps the quotes of a property and reads YAML 1.1's booleans. */

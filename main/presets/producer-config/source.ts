@@ -46,6 +46,8 @@ export type ProducerSource = {
   readonly doubt: Doubt | null;
   /** True if it is unknown where a setting that the text does not have would go. */
   readonly isClosed?: boolean;
+  /** Set if the settings may belong to different producers, so that a conflict between them proves nothing. */
+  readonly mixedDoubt?: Doubt | undefined;
 };
 
 export type NameProblem = ProducerConfigProblem & {

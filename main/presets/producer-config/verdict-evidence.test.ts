@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import { checkProducerConfig, formatObservedSettings } from './producer-config.ts';
+
+const check = (text: string) => checkProducerConfig({ text });
+const confluent = (settings: string, rest = ''): string =>
+  `from confluent_kafka import Producer\nsender = Producer({"enable.idempotence": True, ${settings}})\n${rest}`;
+const log = (acks: number, rest: string): string =>
+  `ProducerConfig values: \n\tacks = ${acks}\n\tenable.idempotence = true\n\tretries = 2147483647\n${rest}`;
+
+test.each(['"transaction_id": "a"', '"client_id": 7', '"retries": 0'])(
+  'the payload field %s is not a setting',
+  (field) => {
+    for (const text of [
+      confluent('', `sender.produce("refunds", dumps({${field}}))`),
+      `sender = KafkaProducer(enable_idempotence=True)\nrefund = {${field}}`,
+      `kafka.producer({ idempotent: true }).send({ topic, messages: [{ value: encode({${field}}) }] });`,
+    ])
+      expect(check(text), text).toMatchObject({ verdict: 'safe', problems: [], fix: null });
+    expect(check(confluent(field)).verdict).toBe('rejected');
+    expect(check(`import confluent_kafka\nrefund = {${field}}`)).toMatchObject({ verdict: 'unknown', fix: null });
+  },
+);
+
+test.each([
+  ['unknown', confluent('', 'unused = {"acks": 1}')],
+  [
+    'unknown',
+    'a = new Properties();\na.put("acks", "1");\nb = new Properties();\nb.put("enable.idempotence", "true");\nnew KafkaProducer<>(a);\nnew KafkaProducer<>(b);',
+  ],
+  ['unknown', 'const policy = { retries: 0 };\nkafka.producer({ idempotent: true, retry: policy });'],
+  ['unsafe', "const Kafka = require('node-rdkafka');\nnew Kafka.Producer({ 'linger.ms': 1 }, { 'acks': 1 });"],
+  ['safe', confluent('"message.timeout.ms": 0')],
+  ['safe', confluent('"message.timeout.ms": 5000, "transactional.id": "a"')],
+  ['unknown', confluent('"message.timeout.ms": limit')],
+  ['unsafe', log(-1, 'Kafka version: 3.0.0')],
+  ['unsafe', log(1, 'Kafka version: 3.1.0')],
+  ['safe', log(-1, 'Instantiated an idempotent producer.\nKafka version: 3.0.0')],
+  ['safe', log(-1, 'Kafka version: 3.1.1')],
+  ['safe', log(1, 'Kafka version: 2.3.1')],
+  ['unknown', log(1, '')],
+  ['unsafe', JSON.stringify({ message: log(1, '').replace('true', 'false') })],
+  ['unsafe', '# kafka-clients:2.8.2\nspring.kafka.producer.acks=all'],
+  ['unsafe', 'KafkaProducer() # kafka-python==2.0.2'],
+  ['safe', 'KafkaProducer() # kafka-python==3.0.13'],
+  ['rejected', 'KafkaProducer(enable_idempotence=True) # kafka-python==2.0.2'],
+  ['unsafe', formatObservedSettings({ acks: [1], delivery: 'plain' })],
+  [
+    'safe',
+    'p = new Properties();\np.putIfAbsent(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, type);\nnew KafkaProducer<>(p);',
+  ],
+  [
+    'unsafe',
+    'using Confluent.Kafka;\nvar c = new ClientConfig { BootstrapServers = a };\nnew ProducerBuilder<A, B>(c);',
+  ],
+])('the verdict is %s for %j', (verdict, text) => {
+  expect(check(text).verdict).toBe(verdict);
+});
+
+test('idempotent librdkafka with a short timeout risks duplicates, and the fix raises the timeout', () => {
+  expect(check(confluent('"message.timeout.ms": 5000'))).toMatchObject({
+    risks: ['duplicates'],
+    summary: expect.stringContaining('5000 ms can expire'),
+    fix: { lines: ['"message.timeout.ms": "300000",'] },
+  });
+});
+
+test.each([
+  ['unknown', 'KafkaProducer()'],
+  ['unsafe', 'KafkaProducer(acks="all", buffer_memory=8000000)'],
+  ['safe', 'spring.kafka.producer.acks=all'],
+])('the verdict %s says that it depends on the version: %s', (verdict, text) => {
+  expect(check(text)).toMatchObject({ verdict, summary: expect.stringContaining('depends on the version') });
+});
+
+test('idempotent kafkajs whose retries end during a failover risks a loss', () => {
+  const result = check('new Kafka({ requestTimeout: 2000 }).producer({ idempotent: true, retry: { retries: 1 } });');
+  expect(result).toMatchObject({ risks: ['loss'], recommended: { requestTimeoutMs: 30_000 } });
+});
+
+test('ASP.NET’s own keys do not hide the producer’s section', () => {
+  const text = '{"AllowedHosts": "*", "KafkaProducer": {"BootstrapServers": "a:1", "EnableIdempotence": true}}';
+  expect(checkProducerConfig({ text, fileName: 'appsettings.json' }).verdict).toBe('safe');
+});
