@@ -75,7 +75,7 @@ export const moments = {
   rolling:
     "each broker is shut down and restarted in turn, the group's coordinator first; the report gives the longest pause",
   late: 'the request arrives after 3 s',
-  poison: 'the program reads a record that it cannot parse, followed by valid ones',
+  poison: 'the program reads a record that it cannot parse, amid valid ones',
   leaderless:
     'one input and one output partition are reduced to one replica, whose broker stops for 5 s; the replicas are then restored',
   marker: 'a transaction is committed, and no record follows its marker until the program has handled it',

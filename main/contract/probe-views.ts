@@ -135,6 +135,8 @@ export type ProbeFaultResult = {
   /** The number of input records sent to the program under test, summed over all attempts to inject this fault. */
   readonly records: number;
   readonly lost: number;
+  /** How long after the fault the results of the `lost` records were still missing. Absent in older reports. */
+  readonly missingAfterMs?: number;
   readonly twice: number;
   readonly outOfOrder: number;
   readonly slowestMs: number | null;

@@ -198,12 +198,12 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
     why:
       when === null
         ? 'The brokers received commits for records whose results did not exist yet. A crash in between loses those records.'
-        : `The offset of a record was committed before its result was written. ${toSentenceStart(when)}, so the result was never written, and the group does not read the record again.`,
+        : `The offset of a record was committed before its result was written. ${toSentenceStart(when)}, and the group does not read the record again.`,
     advice: selectAdvice(commitOrderAdvice, traits),
   }),
   'goes-on-after-errors': ({ when, traits }) => ({
     title: 'It continues after a failed write',
-    why: `A write failed (${when}), the program ${traits.onlyProduces ? 'confirmed the record' : traits.keepsOwnPositions === true ? 'moved past the record' : 'committed the record'} anyway, and never wrote its result.`,
+    why: `A write failed (${when}), the program ${traits.onlyProduces ? 'confirmed the record' : traits.keepsOwnPositions === true ? 'moved past the record' : 'committed the record'} anyway, and its result did not appear.`,
     advice: selectAdvice(writeErrorAdvice, traits),
   }),
   'starts-at-end': ({ when, traits }) => ({

@@ -27,7 +27,7 @@ test('repeated keys are not compacted if the program may read them again', () =>
 });
 
 test.each<[ProbeMoment['disturbance'], Partial<ProbeFaultResult>, Partial<FaultTrialResult>, string, string]>([
-  ['leaderless', { lost: 2 }, {}, 'recovery', 'lost 2 records'],
+  ['leaderless', { lost: 2 }, {}, 'recovery', 'left 2 records without a result'],
   ['error', {}, { hasStalled: true }, 'recovery', 'stalled'],
   ['null-value', { ended: 2 }, { isHealthy: false }, 'null-record', 'kept exiting'],
   ['marker', {}, { hasStalled: true }, 'offset-gap', 'stalled'],

@@ -68,7 +68,7 @@ export function toAdvisoryResult(
   const isLogMoment = isLogMomentKind(disturbance);
   const { abortedHandled = 0, hasStalled, isHealthy } = attempt;
   const violations = [
-    ...(lost > 0 && promise !== 'at-most-once' ? [`lost ${plural(lost, 'record')}`] : []),
+    ...(lost > 0 && promise !== 'at-most-once' ? [`left ${plural(lost, 'record')} without a result`] : []),
     ...(twice > 0 && promise !== 'at-least-once' ? [`handled ${plural(twice, 'record')} twice`] : []),
     ...(verifyFailure === undefined ? [] : ['failed its verify command']),
   ];

@@ -2,12 +2,19 @@
 // producer settings. If the evidence does not explain a loss, the cause is reported as unknown.
 
 import { hasTrait } from '../contract/moment-kinds.ts';
-import type { ProbeFinding, ProbeMoment, ProbeFaultResult, RecordOutcome } from '../contract/probe-views.ts';
+import {
+  defaultProbeMs,
+  type ProbeFinding,
+  type ProbeMoment,
+  type ProbeFaultResult,
+  type RecordOutcome,
+} from '../contract/probe-views.ts';
 import type { Resumption } from '../drills/program/trial-result.ts';
 import { isBelow } from '../drills/program/fetch-positions.ts';
 import { findFirstCommit, type ObservedCommit } from '../drills/program/observed-commits.ts';
 import type { ProducerSettings } from '../drills/program/request-log.ts';
-import { describeInjectedFault } from '../wording/probe-words.ts';
+import { plural } from '../core/format.ts';
+import { describeInjectedFault, describeMissing, formatTimeLimit } from '../wording/probe-words.ts';
 import { explainProgramFailure, type ProgramFailureCause, type TestedProgramTraits } from './advice.ts';
 
 export type ProgramFailureEvidence = {
@@ -117,17 +124,21 @@ export function buildFindings(
     const indexes = all.toSorted((a, b) => compareByLength(moments[a], moments[b]) || rate(b) - rate(a));
     const first = moments[indexes[0] ?? -1];
     const faultText = first === undefined ? null : describeInjectedFault(first.moment);
-    return {
-      cause,
-      moments: indexes,
-      ...explainProgramFailure(cause, {
-        when: faultText,
-        traits,
-        lastWords: (cause === 'verify-failed' ? first?.verifyFailure : first?.lastWords) ?? null,
-      }),
-    };
+    const { title, why, advice } = explainProgramFailure(cause, {
+      when: faultText,
+      traits,
+      lastWords: (cause === 'verify-failed' ? first?.verifyFailure : first?.lastWords) ?? null,
+    });
+    return { cause, moments: indexes, title, why: why + explainWait(first), advice };
   });
   return found.sort((a, b) => b.moments.length - a.moments.length);
+}
+
+function explainWait(result: ProbeFaultResult | undefined): string {
+  if (result?.missingAfterMs === undefined) return '';
+  const { lost, missingAfterMs, moment } = result;
+  const limit = formatTimeLimit(defaultProbeMs * (2 + Math.floor((2 * missingAfterMs) / defaultProbeMs)));
+  return ` The results of ${plural(lost, 'record')} were ${describeMissing(missingAfterMs)}. To wait longer, use --only "${describeInjectedFault(moment)}" --for ${limit}.`;
 }
 
 /** Orders single faults before pairs, so that a finding is explained and saved as its shortest drill. */

@@ -47,7 +47,7 @@ function listSteps(history: LostRecordHistory, moment: ProbeMoment): readonly Hi
   );
   const end =
     copies === 0
-      ? step('Never written', 'no result exists after the recovery', null, 'missing')
+      ? step('No result', 'none had appeared when the probe ended', null, 'missing')
       : step(
           'Partly written',
           `only ${copies} of its results ${copies === 1 ? 'exists' : 'exist'} after the recovery`,

@@ -22,7 +22,7 @@ function stepsOf(committedMs: number | null, copies = 0): readonly string[] {
 }
 
 test("a lost record's timeline shows only the steps that were observed, in chronological order", () => {
-  expect(stepsOf(1020)).toEqual(['Sent', 'Read', 'Committed', 'Killed', 'Never written']);
-  expect(stepsOf(2000)).toEqual(['Sent', 'Killed', 'Committed', 'Never written']);
+  expect(stepsOf(1020)).toEqual(['Sent', 'Read', 'Committed', 'Killed', 'No result']);
+  expect(stepsOf(2000)).toEqual(['Sent', 'Killed', 'Committed', 'No result']);
   expect(stepsOf(null, 1)).toEqual(['Sent', 'Killed', 'Partly written']);
 });

@@ -14,7 +14,7 @@ import {
   type ProbeProgress,
   type ProbeReport,
 } from '../contract/probe-views.ts';
-import { explainWhyProgramNotReady, ProgramNotReadyError } from '../drills/program/not-ready.ts';
+import { explainWhyProgramNotReady, messageWithAdvice, ProgramNotReadyError } from '../drills/program/not-ready.ts';
 import { autoCommitDelayThresholdMs } from '../drills/program/program-timeouts.ts';
 import { countsIds, type ProgramPlan } from '../drills/program/program-plan.ts';
 import { ProgramUnderTest, type ProgramTestEnvironment } from '../drills/program/program-under-test.ts';
@@ -33,7 +33,7 @@ import { FaultSearch } from './fault-search.ts';
 import { findUnrepeatedApis, isMandatoryFault, isUrgentFault, listFaultsToInject } from './select-faults.ts';
 import { explainWarnings } from './warnings.ts';
 import { listAdvisoryErrors, listSurvivableErrors } from '../drills/program/survivable-errors.ts';
-import { findLostRecordHistory } from './lost-record-history.ts';
+import { findLostRecordHistory, measureMissingTime } from './lost-record-history.ts';
 import { explainWhyNoFaultInjected, explainInconclusiveProbe, unconfirmedStallNote } from './probe-coverage.ts';
 
 export type ProbeRunOptions = {
@@ -92,6 +92,8 @@ export class ProbeRun {
   readonly #firstLines: string[] = [];
   readonly #aborter = new OpenTransactionAborter();
   #isAborted = false;
+  /** The wall-clock time at which the program's results were last checked. */
+  #polledMs = 0;
   /** A summary of the requests that the program sent before any fault was injected. */
   #apiUsage: readonly ApiUsageSummary[] = [];
   /** All fault tests that apply to the program under test, before the `only` filter selects among them. */
@@ -133,6 +135,7 @@ export class ProbeRun {
       },
       onPoll: (program) => {
         if (this.#isAborted || !this.#hasTime) throw new ProbeAborted();
+        this.#polledMs = world.runtime.clock.wallMs();
         this.#aborter.poll(program);
         options.observer?.poll(program);
       },
@@ -155,8 +158,9 @@ export class ProbeRun {
     try {
       await this.#observe();
       await this.#runAllTrials();
+      await this.#awaitMissingResults();
     } catch (error) {
-      if (!(error instanceof ProbeAborted)) failure = messageOf(error);
+      if (!(error instanceof ProbeAborted)) failure = messageWithAdvice(error);
       else if (!this.#isAborted && this.#program.baseline === null) failure = this.#explainEarlyTimeout();
     }
     await this.#program.stop();
@@ -289,6 +293,16 @@ export class ProbeRun {
     }
   }
 
+  /** Spends the rest of a limit above five minutes on results that may only be late, as those behind a lease are. */
+  async #awaitMissingResults(): Promise<void> {
+    const { forMs, promise } = this.#options;
+    const attempts = this.#trials.flatMap((each) => (each.result.outcome === 'broken' ? each.attempts : []));
+    const isComplete = (): boolean => attempts.every(({ count }) => count().lost.length === 0);
+    if (forMs <= defaultProbeMs || promise === 'at-most-once' || isComplete()) return;
+    this.#reportProgress(this.#trials.length, this.#trials.length, 'waiting for the missing results');
+    await this.#program.pollUntil(isComplete, forMs - this.#elapsedMs);
+  }
+
   /** Checks the commits of the latest trial. Once they show that the program commits early, a kill tests that next. */
   #compareCommits(): void {
     const { commitOrder, ledger, requestLog, keepsOwnPositions } = this.#program;
@@ -341,7 +355,8 @@ export class ProbeRun {
 
   #combine(moment: ProbeMoment, attempts: readonly FaultTrialResult[], elapsedMs: number): ProbeFaultResult {
     const [attempt] = attempts;
-    const result = combineFaultAttempts(moment, attempts, this.#context, elapsedMs);
+    const combined = combineFaultAttempts(moment, attempts, this.#context, elapsedMs);
+    const result = { ...combined, ...measureMissingTime(attempts, this.#polledMs) };
     return attempt !== undefined && this.#advisory.includes(moment)
       ? toAdvisoryResult(result, attempt, {
           ...this.#context,
@@ -422,7 +437,7 @@ export class ProbeRun {
     const program = this.#program;
     return program.isWorking
       ? text
-      : `${text}\n${messageOf(explainWhyProgramNotReady(program, this.#elapsedMs, null))}`;
+      : `${text}\n${messageWithAdvice(explainWhyProgramNotReady(program, this.#elapsedMs, null))}`;
   }
 
   /** Finds out whether the program reorders or exits regardless of the cluster, so that it gets no warning for that. */
@@ -578,10 +593,4 @@ export class ProbeRun {
   get #elapsedMs(): number {
     return this.#options.world.runtime.clock.monotonicMs() - this.#startedMs;
   }
-}
-
-function messageOf(error: unknown): string {
-  const { advice = null } = error as { advice?: string | null };
-  const message = errorMessage(error);
-  return advice === null ? message : `${message}\n${advice}`;
 }

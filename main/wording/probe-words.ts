@@ -97,10 +97,15 @@ export function faultStatus({ outcome, warnings }: ProbeFaultResult): ProbeFault
   return outcome === 'sound' && warnings !== undefined ? 'warning' : outcome;
 }
 
+/** The probe cannot know that a result will never appear, so it reports how long it waited. */
+export const describeMissing = (afterMs: number | undefined): string =>
+  afterMs === undefined ? 'missing' : `missing after ${formatDuration(afterMs)}`;
+
 /** Summarizes the effects of one injected fault on the program under test, such as lost or duplicated records. */
 export function describeFaultImpact({
   outcome,
   lost,
+  missingAfterMs,
   twice,
   stoodStill,
   slowestMs,
@@ -122,7 +127,7 @@ export function describeFaultImpact({
     warningText,
     ...notes.map(({ text }) => `note: it ${text}`),
     verifyFailure === undefined || outcome === 'sound' ? '' : 'the verify command failed',
-    lost > 0 ? `${formatCount(lost)} lost` : '',
+    lost > 0 ? `${formatCount(lost)} ${describeMissing(missingAfterMs)}` : '',
     twice > 0 ? `${formatCount(twice)} twice` : '',
     outOfOrder > 0 && !hasWarning('reordered') ? `${formatCount(outOfOrder)} out of order` : '',
     stoodStill ? 'stalled' : '',

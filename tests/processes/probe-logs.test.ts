@@ -36,6 +36,14 @@ test('a crash on a null value is a warning, and the probe skips that record befo
   expect(code).toBe(0);
 });
 
+test('a service that abandons a poll at a malformed record is broken, and the finding says how long the probe waited', async () => {
+  const { code, report } = await probe('drops-poll', '--only', 'poison');
+  const why = expect.stringMatching(/missing after [\d.]+ s\. To wait longer, use --only ".+" --for 10m/);
+  expect(report.findings).toMatchObject([{ cause: 'drops-batch', why }]);
+  expect(report.moments[0]?.lost).toBeGreaterThanOrEqual(4);
+  expect(code).toBe(1);
+});
+
 test('the drill for an aborted batch fails on a reader of uncommitted records, and a sound reader passes every stretch of log', async () => {
   const { path, remove } = createTemporaryDirectory();
   onTestFinished(remove);

@@ -1,7 +1,7 @@
 // A kafkajs service that reads orders and writes an invoice for each. Every variant works on a plain log, but each of the
 // weak ones makes one mistake that shows on the logs of production.
 //
-// Usage: probed-log-reader.mjs BOOTSTRAP sound|waits-for-end|reads-uncommitted|counts-offsets|decodes-nulls|gives-up
+// Usage: probed-log-reader.mjs BOOTSTRAP sound|waits-for-end|reads-uncommitted|counts-offsets|decodes-nulls|gives-up|drops-poll
 
 import { Kafka, logLevel } from 'kafkajs';
 
@@ -27,6 +27,9 @@ async function writeInvoices({ batch: { topic, partition, messages: fetched, hig
   const isWaiting = variant === 'waits-for-end' && last + 1 < Number(highWatermark);
   pendingByPartition.set(partition, isWaiting ? messages : []);
   if (isWaiting) return;
+  // This is the effect of a `catch` around the whole batch: the next commit covers the records that it abandoned.
+  if (variant === 'drops-poll' && messages.some(({ key, value }) => key === null || !text(value)?.startsWith('{')))
+    return;
   const invoices = messages.map(({ key, value }) => ({ key: text(key), value: `invoice for ${text(value)}` }));
   // When kafkajs retries a send, it skips the brokers that have already responded. It therefore drops the records of a
   // partition that has moved to one of them, unless each record is sent alone.

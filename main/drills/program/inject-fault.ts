@@ -7,6 +7,7 @@ import type { ActiveFault } from '../../core/faults.ts';
 import { addRequestFaults, awaitRequest, BrokerFaultSet, buildErrorFault, holdNextMessage } from './held-requests.ts';
 import { killAfterCheckpoint, restartAfterKill } from './kill-after-checkpoint.ts';
 import { moveRoleAway } from './move-leaders.ts';
+import { malformedRecord, restartAfterPosition, writeAmongValidRecords } from './odd-record.ts';
 import { letCommitOvertakeWrite, mayCommitAhead } from './overtake-write.ts';
 import { formatProgramExit } from './program-instances.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
@@ -354,7 +355,7 @@ async function crashBroker(
 }
 
 /**
- * Writes a malformed record, followed by ordinary records. If the program gets stuck, the malformed record is skipped
+ * Writes a malformed record among ordinary records. If the program gets stuck, the malformed record is skipped
  * by committing the next offset for the program's group. Being stuck loses no data, so it is not reported as a failure.
  */
 async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> {
@@ -362,13 +363,12 @@ async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> 
   const [inputPartition] = feed.partitions;
   // Wait until all earlier records are processed. The malformed record written below may have to be skipped with an
   // offset commit, which would also skip any unprocessed records before it.
-  if (inputPartition === undefined || !(await program.drain())) return null;
+  if (inputPartition === undefined || program.plan.send !== null || !(await program.drain())) return null;
   const settled = new Set(program.settledRecords);
   ledger.exclude(ledger.records.filter((record) => !settled.has(record)));
   const { ended } = instances;
   const atMs = program.world.runtime.clock.wallMs();
-  const offset = await feed.writeMalformed(inputPartition);
-  if (offset === null) return null;
+  const offset = await writeAmongValidRecords(program, inputPartition, malformedRecord);
   const position = { ...inputPartition, offset };
   feed.startProducing();
   const isBlocked = (): boolean => instances.ended - ended >= poisonExitsMax;
@@ -377,8 +377,6 @@ async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> 
     timeouts.reachMs + 2 * timings.startMs,
   );
   if (committedOffsets.isPast(position)) return { atMs };
-  await program.kill();
-  await committedOffsets.skip(position);
-  program.instances.start();
+  await restartAfterPosition(program, position);
   return { atMs, note: 'the record blocked its partition until the probe skipped it' };
 }

@@ -49,8 +49,6 @@ export type InputRecordFeedOptions = {
 export const probeClientId = 'highwater-ui-probe';
 
 const intervalMs = 120;
-/** A record value that is not valid UTF-8 or JSON, and has no schema registry framing. */
-const malformedValue = Buffer.from([0xff, 0xfe, 0x7b, 0x00, 0x22]);
 /** Compression is off because not every client supports every codec. */
 const producerOverrides = {
   requestTimeoutMs: 1500,
@@ -200,15 +198,6 @@ export class InputRecordFeed {
   add(record: InputRecord, offset: number): void {
     record.offset = offset;
     this.records.set(record.id, record);
-  }
-
-  /** Writes a record with a malformed value. Resolves with its offset, or null if it was not acknowledged. */
-  writeMalformed(inputPartition: InputPartition): Promise<number | null> {
-    return new Promise((resolve) => {
-      this.#producer.send({ ...inputPartition, key: Buffer.from('malformed'), value: malformedValue }, (outcome) =>
-        resolve(outcome.type === 'acknowledged' ? outcome.offset : null),
-      );
-    });
   }
 
   /** Stops writing and resolves when every record is acknowledged or has failed. */

@@ -9,6 +9,7 @@ import { findErrorLine } from './error-line.ts';
 import type { FaultTrialResult } from './trial-result.ts';
 import { inputPartitionName, type InputPartition, type InputRecord } from './input-record-feed.ts';
 import { LogWriter } from './log-writer.ts';
+import { restartAfterPosition, writeAmongValidRecords } from './odd-record.ts';
 import { hasUniqueKeys } from './program-plan.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import { verifySettled } from './verify-results.ts';
@@ -96,9 +97,9 @@ async function writeStretch(
   const prepare = () => program.feed.prepare(target, findUnfilteredNumber(program, target));
   switch (kind) {
     case 'null-key':
-      return { lastOffset: await writer.writeBatch([{ ...prepare().content, key: null }]) };
+      return { lastOffset: await writeAmongValidRecords(program, target, { ...prepare().content, key: null }) };
     case 'null-value':
-      return { lastOffset: await writer.writeBatch([{ ...prepare().content, value: null }]) };
+      return { lastOffset: await writeAmongValidRecords(program, target, { ...prepare().content, value: null }) };
     case 'aborted': {
       const prepared = Array.from({ length: abortedRecords }, prepare);
       const contents = prepared.map(({ content }) => content);
@@ -198,14 +199,9 @@ async function skip(
   program: ProgramUnderTest,
   position: InputPartition & { readonly offset: number },
 ): Promise<boolean> {
-  const { ledger, requestLog } = program;
+  const { requestLog } = program;
   if (program.keepsOwnPositions || [...requestLog.groups.values()].includes('share')) return false;
-  await program.kill();
-  await program.committedOffsets.skip(position);
-  const isSkipped = (record: InputRecord): boolean =>
-    inputPartitionName(record) === inputPartitionName(position) && (record.offset ?? Infinity) <= position.offset;
-  ledger.exclude(ledger.newRecords.filter(isSkipped));
-  program.instances.start();
+  await restartAfterPosition(program, position);
   return true;
 }
 

@@ -1,5 +1,6 @@
 // Diagnoses why a user's program did not start processing records.
 
+import { errorMessage } from '../../core/error-message.ts';
 import { findErrorLine } from './error-line.ts';
 import { formatProgramExit } from './program-instances.ts';
 import { countsIds } from './program-plan.ts';
@@ -89,4 +90,10 @@ export function explainWhyProgramNotReady(
 function quoteLines(lines: readonly string[]): readonly string[] {
   const [last, error] = [lines.slice(-linesQuoted), findErrorLine(lines)];
   return error === null || last.some((line) => line.includes(error)) ? last : [error, '…', ...last];
+}
+
+export function messageWithAdvice(error: unknown): string {
+  const { advice = null } = error as { advice?: string | null };
+  const message = errorMessage(error);
+  return advice === null ? message : `${message}\n${advice}`;
 }
