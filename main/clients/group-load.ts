@@ -193,11 +193,10 @@ export class ConsumerGroupWorkload {
         this.#progress(partition).openTransactionOffset = lastStableOffset < highWatermark ? lastStableOffset : null;
         this.observations.addHighWatermark(partition, highWatermark, this.#nowMs);
       },
-      observed: (kind) =>
-        this.observations.incidents.push({
-          kind: kind === 'startedAtEnd' && this.isStarting ? 'joinedAtEnd' : kind,
-          atMs: this.#nowMs,
-        }),
+      observed: (kind, skipped = 0) => {
+        if (kind === 'startedAtEnd' && this.isStarting) this.observations.skippedAtStart += skipped;
+        else this.observations.incidents.push({ kind, atMs: this.#nowMs });
+      },
       fetchTimedOut: (partitions, sinceMs) => {
         this.observations.incidents.push({ kind: 'fetchTimeout', atMs: this.#nowMs });
         // The producers may be waiting for the same broker, so that no backlog reveals this stall.
@@ -411,6 +410,7 @@ export class ConsumerGroupWorkload {
     for (const [partition, progress] of this.#partitions) {
       if (progress.owner !== member.name || partitions.includes(partition)) continue;
       progress.owner = null;
+      if (progress.behindSinceMs !== null) progress.busyMs = Math.min(progress.busyMs, nowMs - progress.behindSinceMs);
       if (!this.#isStopped) progress.unownedSinceMs = nowMs;
     }
     if (this.isStarting && [...this.#partitions.values()].every(({ owner }) => owner !== null)) this.#startedMs = nowMs;

@@ -19,6 +19,8 @@ export class GroupObservations {
   readonly coordinatorWaits: Period[] = [];
   /** The longest time after its acknowledgement at which a fetch response still had a record above the high watermark. */
   unreplicatedMs = 0;
+  /** The records that were written before a group with auto.offset.reset=latest first joined. */
+  skippedAtStart = 0;
   readonly #reasons = new Map<number, (Period & { readonly reason: StallReason })[]>();
   readonly #unreplicated = new Map<number, readonly Acknowledgement[]>();
 

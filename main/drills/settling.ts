@@ -131,7 +131,14 @@ async function drainCopiers({ clients, clock }: FinishRunOptions): Promise<void>
     if (round > 0) await clock.pause(chainedDrainDelayMs);
     for (const copier of copiers) copier.beginDrain();
     const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), drainMs);
-    if (!isDone) throw new Error('the copiers did not copy all of their input');
+    if (isDone) continue;
+    const stuck = copiers.filter(({ isDrained }) => !isDrained).map(({ plan }) => plan.name);
+    const error = clients.marks.findLast(
+      ({ kind, client }) => kind === 'error' && stuck.some((name) => client.startsWith(name)),
+    );
+    throw new Error(
+      `the copiers did not copy all of their input${error ? `; the last error of ${error.client} was “${error.text}”` : ''}`,
+    );
   }
 }
 

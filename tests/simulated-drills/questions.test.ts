@@ -28,7 +28,34 @@ async function ask(steps: string, sections: Sections = {}, options: Partial<Simu
   return { ...verdict, steps: run.steps, text: verdictText(verdict) };
 }
 
+test.each(['kafka-defaults', 'no-retries'])('a %s producer splits a batch that is too large', async (preset) => {
+  const { measures } = await ask('wait: 3s', {
+    topic: 'configs: { max.message.bytes: 2000 }',
+    producer: `preset: ${preset}, rate: 30, valueBytes: 600, settings: { linger.ms: 500, compression.type: none }`,
+  });
+  expect(measures).toMatchObject({ failed: 0, lost: 0, duplicated: 0, violations: 0 });
+  expect(measures['acknowledged']).toBeGreaterThan(80);
+});
+
 describe('the consumer', () => {
+  test.each(['hangMember: g', 'work: { of: g, perRecord: 6s }'])(
+    'leaves at its poll interval after %s',
+    async (step) => {
+      const { measures, text } = await ask(`wait: 3s, ${step}, wait: 15s`, {
+        producer: 'rate: 5',
+        group: 'members: 2, maxPollInterval: 3s',
+      });
+      expect(text).toContain('exceeded its max.poll.interval.ms of 3 s');
+      expect(measures['readsUnavailableMs']).toBeGreaterThan(2000);
+      expect(measures['readsUnavailableMs']).toBeLessThan(8000);
+    },
+  );
+
+  test('counts the records that it skipped before it first joined', async () => {
+    const { measures, text } = await ask('wait: 4s', { cluster: 'profile: kafka', group: 'offsetReset: latest' });
+    expect(text).toContain(`It first joined after ${measures['skipped']} records had been written`);
+  });
+
   test.each(['classic', 'consumer'])(
     'detects the truncation of a permitted unclean election (%s)',
     async (protocol) => {

@@ -8,13 +8,7 @@ import type { HistoryEvent, SentRecordId } from '../../delivery-checks/history.t
 import type { ConsumerGroupPlan } from '../client-plans.ts';
 
 /** The events in a consumer that explain why records were skipped, repeated or late. */
-export type ConsumerIncident =
-  | 'joinedAtEnd'
-  | 'startedAtEnd'
-  | 'outOfRange'
-  | 'truncated'
-  | 'fetchTimeout'
-  | 'pollTimeout';
+export type ConsumerIncident = 'startedAtEnd' | 'outOfRange' | 'truncated' | 'fetchTimeout' | 'pollTimeout';
 
 export type GroupMemberOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -47,7 +41,7 @@ export type GroupMemberOptions = {
   fetched(brokerId: number, bytes: number): void;
   /** Reports the bounds of a partition in a fetch response, as soon as it arrives. */
   sawBounds(partition: number, highWatermark: number, lastStableOffset: number): void;
-  observed(incident: ConsumerIncident): void;
+  observed(incident: ConsumerIncident, skipped?: number): void;
   /** Reports that a request for these partitions has reached request.timeout.ms. */
   fetchTimedOut(partitions: readonly number[], sinceMs: number): void;
   /** Reports that a wait for the group coordinator has ended. */

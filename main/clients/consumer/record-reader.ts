@@ -24,6 +24,8 @@ type Slice = {
 const pollTimeoutMs = 50;
 /** Fetched records are processed in chunks of this size, and progress is reported after each chunk. */
 const sliceRecords = 25;
+/** Slow work uses smaller chunks, so that its progress shows and a change of its speed takes effect. */
+const sliceMsMax = 1000;
 
 export class ConsumerPollLoop {
   readonly #options: ConsumerPollLoopOptions;
@@ -69,7 +71,7 @@ export class ConsumerPollLoop {
   async run(): Promise<void> {
     const { assignment, runtime, onPoll, addMark } = this.#options;
     while (this.#state === 'reading') {
-      onPoll();
+      if (!this.#isHanging) onPoll();
       const isActive = assignment.poll() && !this.#isHanging;
       const slices = isActive ? this.#takeRecords() : [];
       if (isActive) this.#fetcher.sendRequests();
@@ -94,6 +96,7 @@ export class ConsumerPollLoop {
     const { assignment, plan } = this.#options;
     const { buffer } = this.#fetcher;
     const slices: Slice[] = [];
+    const sliceSize = Math.min(sliceRecords, Math.ceil(sliceMsMax / this.#options.workPerRecordMs()));
     let room = plan.settings.maxPollRecords;
     for (const fetched of buffer.splice(0)) {
       const isDuplicate = buffer.some(({ partition }) => partition === fetched.partition);
@@ -101,7 +104,7 @@ export class ConsumerPollLoop {
       buffer.push(fetched);
       while (room > 0 && fetched.from !== null) {
         const { from, batchEnds } = fetched;
-        const offsets = fetched.offsets.splice(0, Math.min(room, sliceRecords));
+        const offsets = fetched.offsets.splice(0, Math.min(room, sliceSize));
         const offset = (offsets.at(-1) ?? -1) + 1;
         const leaderEpoch = batchEnds.find((end) => end.offset >= offset)?.leaderEpoch ?? -1;
         fetched.from = fetched.offsets.length === 0 ? null : { offset, leaderEpoch };

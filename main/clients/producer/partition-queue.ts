@@ -44,7 +44,7 @@ export class PartitionQueue {
   append(record: NewRecord, settled: SendCallback | null, nowMs: number, limits: BatchLimits): number {
     const last = this.waiting.at(-1);
     const before = last?.sizeInBytes ?? 0;
-    if (last !== undefined && last.attempts === 0 && before * limits.ratio + limits.recordBytes <= limits.batchSize) {
+    if (last?.isOpen && before * limits.ratio + limits.recordBytes <= limits.batchSize) {
       last.append(record, settled);
       return last.sizeInBytes - before;
     }
@@ -129,6 +129,14 @@ export class PartitionQueue {
       return other < 0 || other > position;
     });
     this.waiting.splice(at < 0 ? this.waiting.length : at, 0, batch);
+  }
+
+  /** Requeues the parts of a batch in its place. */
+  replace(batch: ProducerBatch, parts: readonly ProducerBatch[]): void {
+    this.requeue(batch);
+    for (const list of [this.waiting, this.unacknowledged, this.#latest])
+      if (list.includes(batch)) list.splice(list.indexOf(batch), 1, ...parts);
+    this.#latest = this.#latest.slice(-rememberedBatchCount);
   }
 
   /** Removes a batch that was acknowledged or has failed. */

@@ -4,7 +4,8 @@
 import { putInt64 } from '../../core/big-endian.ts';
 import { BatchBuilder, type NewRecord } from '../../wire/records/batch-builder.ts';
 import type { CompressionType } from '../../wire/records/compression-type.ts';
-import { RecordBatch } from '../../wire/records/record-batch.ts';
+import { incrementSequence, RecordBatch } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 
 /** Why a producer gave up: delivery.timeout.ms, max.block.ms, its last retry, a fatal error, or its own close. */
 export type FailureReason = 'expired' | 'blocked' | 'retries' | 'rejected' | 'closed';
@@ -44,6 +45,7 @@ export class ProducerBatch {
   readonly topic: string;
   readonly partition: number;
   readonly createdMs: number;
+  readonly #compression: CompressionType;
   readonly #builder: BatchBuilder;
   readonly #settled: (SendCallback | null)[] = [];
   #bytes: Buffer | null = null;
@@ -61,6 +63,7 @@ export class ProducerBatch {
     this.topic = topic;
     this.partition = partition;
     this.createdMs = createdMs;
+    this.#compression = compression;
     this.#builder = new BatchBuilder({ compression });
   }
 
@@ -71,6 +74,11 @@ export class ProducerBatch {
   /** The size before compression. */
   get sizeInBytes(): number {
     return this.#builder.sizeInBytes;
+  }
+
+  /** Whether records may still be appended. */
+  get isOpen(): boolean {
+    return this.#bytes === null;
   }
 
   append(record: NewRecord, settled: SendCallback | null): void {
@@ -93,6 +101,25 @@ export class ProducerBatch {
     new RecordBatch(bytes).updateChecksum();
     this.producerEpoch = producerEpoch;
     this.baseSequence = baseSequence;
+  }
+
+  /** Hands the records, with their callbacks and sequence numbers, to two closed batches that replace this one. */
+  split(): readonly ProducerBatch[] {
+    const stored = new RecordBatch(this.bytes());
+    const records = [...readBatchRecords(stored)];
+    const size = Math.ceil(records.length / 2);
+    this.isSettled = true;
+    return [0, size].map((start) => {
+      const half = new ProducerBatch(this.topic, this.partition, this.#compression, this.createdMs);
+      records.slice(start, start + size).forEach(({ key, value, headers, exactTimestamp: timestamp }, index) => {
+        half.append({ key, value, headers, timestamp }, this.#settled[start + index] ?? null);
+      });
+      half.#bytes = half.#builder.build();
+      half.mayBeWritten = this.mayBeWritten;
+      if (this.baseSequence !== noSequence)
+        half.setSequence(stored.producerId, this.producerEpoch, incrementSequence(this.baseSequence, start));
+      return half;
+    });
   }
 
   acknowledge(baseOffset: number): void {

@@ -104,6 +104,14 @@ export class RecordAccumulator {
     else this.#ratio = Math.min(1, Math.max(this.#ratio + compressionRatioWorsenStep, observed));
   }
 
+  /** Requeues a batch that was too large as two halves, as Kafka's producer does. This uses up no retry. */
+  split(queue: PartitionQueue, batch: ProducerBatch): void {
+    const halves = batch.split();
+    queue.replace(batch, halves);
+    this.#bufferedBytes += halves.reduce((sum, half) => sum + half.sizeInBytes, 0) - batch.sizeInBytes;
+    this.#ratio = 1;
+  }
+
   /** Releases a completed batch. Call `wake` afterwards to notify callers that wait for space. */
   remove(queue: PartitionQueue, batch: ProducerBatch): void {
     queue.remove(batch);

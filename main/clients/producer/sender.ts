@@ -392,6 +392,8 @@ export class Sender {
 
   #onError(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string | null): void {
     if (batch.isSettled) return;
+    if (errorCode === ErrorCode.MESSAGE_TOO_LARGE && batch.recordCount > 1 && !this.#isClosed)
+      return this.#accumulator.split(queue, batch);
     if (invalidatesMetadata(errorCode)) this.#metadata.markStale();
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;

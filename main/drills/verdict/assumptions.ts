@@ -12,6 +12,7 @@ import type { DrillMeasures } from './measures.ts';
 
 /** The lowest measured rate, in records per second, at which Java's producer noticed a request timeout promptly. */
 const busyRate = 50;
+const largeValueBytes = 1000;
 
 export function listAssumptions(evidence: DrillVerdictInput, measures: DrillMeasures): string[] {
   const sentences = [
@@ -59,6 +60,15 @@ function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMe
       'The drill’s producers and consumers behave like Kafka’s Java client.',
     hasLeftIsolatedLeader &&
       'With so little traffic, Java can wait for an isolated leader well beyond its request.timeout.ms.',
+    (measures['elections'] ?? 0) > 0 &&
+      plan.producers.some(
+        ({ name, settings: { enableIdempotence, acks, retries } }) =>
+          !enableIdempotence && acks !== 0 && measures[`${retries === 0 ? 'failed' : 'duplicated'}.${name}`] === 0,
+      ) &&
+      'Without idempotence, a request that is in flight when its leader fails can be duplicated by a retry, or fail without one. A run may escape that by chance.',
+    plan.producers.some(
+      ({ valueBytes, settings }) => valueBytes >= largeValueBytes && settings.compressionType !== 'none',
+    ) && 'The padding of valueBytes compresses to almost nothing. Set compression.type to none where sizes matter.',
     shortened.length > 0 && `For its consumers, ${formatList([...new Set(shortened)])}.`,
     plan.steps.some(
       ({ action }) => action.kind === 'recreateTopic' && plan.groups.some(({ topic }) => topic === action.topic),

@@ -6,7 +6,7 @@ import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import type { ClientOutage, LostRecord, ProducerWait } from '../../contract/drill-views.ts';
 import type { Episode, RepairWait } from '../../contract/episode-views.ts';
-import { capitalize, formatList, formatPeriod } from '../../core/format.ts';
+import { capitalize, formatList, formatPeriod, plural } from '../../core/format.ts';
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import { findLongestRepairWait, formatBrokers, repairWaitReasons } from '../../results/episodes/episode-words.ts';
@@ -72,7 +72,7 @@ function explainProducer(producer: PacedProducer, findings: Findings): Explanati
       failureCounts.has('rejected') && `The broker rejected them with ${errors}.`,
       failureCounts.has('closed') && 'The drill closed the producer while it was still retrying.',
     ],
-    failedButWritten: ['The leader had stored them, but no acknowledgement reached the producer in time.'],
+    failedButWritten: ['The leader had stored the batch, but no acknowledgement reached the producer in time.'],
     unsent: ['Its buffer.memory was full, which blocks an application in send().'],
     duplicated: [!settings.enableIdempotence && 'It retried writes that were already stored, and idempotence is off.'],
     reordered: [
@@ -205,7 +205,7 @@ function explainWritePause(
         isMainPart(waitsFor('response'), gap) &&
         'With acks=all, the leader waited for a follower until that left the ISR.',
       isMainPart(waitsFor('refused'), gap) &&
-        'The leader rejected them while fewer replicas were in sync than min.insync.replicas requires.',
+        'The leader rejected writes while fewer replicas were in sync than min.insync.replicas requires.',
       timedOut !== undefined &&
         `The producer waited for broker ${timedOut.brokerId} until its request.timeout.ms of ${formatPeriod(requestTimeoutMs)} expired.`,
     ],
@@ -219,6 +219,9 @@ const replicationCause =
 
 const hasEarlyAcknowledgements = (topic: string, { plan }: Findings): boolean =>
   plan.producers.some((each) => each.topic === topic && each.settings.acks === 1);
+
+const describePollTimeout = ({ settings }: ConsumerGroupWorkload['plan']): string =>
+  `A consumer exceeded its max.poll.interval.ms of ${formatPeriod(settings.maxPollIntervalMs)}`;
 
 function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explanations {
   const { name, topic, settings, offsetReset, worksInBackground } = group.plan;
@@ -234,14 +237,14 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
     (each) => 'keys' in each && typeof each.keys === 'object' && (each.keys.suffixes ?? 1) > 1,
   );
   const outOfRange = `Its position was no longer in the log, so it followed auto.offset.reset=${offsetReset}.`;
+  const pollTimeout = describePollTimeout(group.plan);
+  const { skippedAtStart } = group.observations;
   const hasChangedOwner =
     hasStep('crashMember') || (group.rebalances > 0 && !hasStep('resetOffsets') && !saw('pollTimeout'));
   return {
     skipped: [
-      saw('joinedAtEnd') &&
-        'It first joined after the producers had begun, and auto.offset.reset=latest skips the earlier records.',
       saw('startedAtEnd') &&
-        'It had no committed offset for their partition, and auto.offset.reset=latest starts at the end.',
+        `It had no committed offset for ${hasStep('addPartitions') ? 'the new partitions' : 'their partition'}, and auto.offset.reset=latest starts at the end.`,
       logs.some((log) => log.topic === prefix + topic && log.logStartOffset > 0) &&
         saw('outOfRange') &&
         'Retention deleted records before the group had read them.',
@@ -253,12 +256,13 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
         hasStep('crashMember') &&
         'Auto-commit covered records that still waited for the worker thread when the consumer crashed.',
       hasStep('resetOffsets') && 'Its offsets were reset.',
+      skippedAtStart > 0 &&
+        `It first joined after ${plural(skippedAtStart, 'record')} had been written, which auto.offset.reset=latest skips without any failure.`,
     ],
     deliveredAgain: [
       hasStep('resetOffsets') && 'Its offsets were reset.',
       saw('outOfRange') && offsetReset === 'earliest' && outOfRange,
-      saw('pollTimeout') &&
-        `A consumer exceeded its max.poll.interval.ms of ${formatPeriod(settings.maxPollIntervalMs)}, and could not commit its work.`,
+      saw('pollTimeout') && `${pollTimeout}, and could not commit its work.`,
       hasChangedOwner &&
         `After a rebalance it resumed at its last commit, and it commits every ${formatPeriod(settings.autoCommitIntervalMs)} (auto.commit.interval.ms).`,
     ],
@@ -305,6 +309,10 @@ function explainReadStall({ plan, observations }: ConsumerGroupWorkload, finding
         (hasCrash && sessionMs !== undefined
           ? `A crashed consumer keeps its partitions until its session timeout of ${formatPeriod(sessionMs)} expires.`
           : `No consumer was assigned ${gap.partition}.`),
+      observations.incidents.some(
+        ({ kind, atMs }) =>
+          kind === 'pollTimeout' && atMs <= period.toMs && (reason === 'unowned' || atMs >= period.fromMs),
+      ) && `${describePollTimeout(plan)}, and left the group.`,
       observations.incidents.some(
         ({ kind, atMs }) => kind === 'fetchTimeout' && atMs >= period.fromMs && atMs <= period.toMs + 1,
       ) &&

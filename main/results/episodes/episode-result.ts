@@ -8,7 +8,7 @@ import { capitalize, formatCount, formatDuration, formatList, plural } from '../
 import { exactly, largestInterval, upTo, type Interval } from '../../core/interval.ts';
 import { nameControllers } from '../../core/nodes.ts';
 import { demoClientId, maxObservedProducers } from '../../core/own-clients.ts';
-import { findTakeovers, formatBrokers } from './episode-words.ts';
+import { findTakeovers, formatBrokers, findUncleanReturns } from './episode-words.ts';
 import { joinCauses, listCauses } from './failure-causes.ts';
 import {
   formatClients,
@@ -84,13 +84,8 @@ export function describeEpisodeResult(
   const { episode, lost, clients } = facts;
   const causes = listCauses(episode.failures);
   const otherCause = isReassignment ? 'a reassignment removed a leader' : 'a leader changed';
-  // Kafka also calls it unclean when it elects the last leader again after a crash, although that one never fell behind.
   const uncleanElections = episode.elections.filter(({ isUnclean }) => isUnclean);
-  const returns = uncleanElections.filter(
-    ({ of, leader, decidedAtMs }) =>
-      episode.outages.findLast(({ partition, fromMs }) => partition === of && fromMs <= decidedAtMs)?.previousLeader ===
-      leader,
-  );
+  const returns = findUncleanReturns(episode);
   const unclean = uncleanElections.length > returns.length ? ', with an unclean election' : '';
   const retried = clients.reduce((sum, each) => sum + (each.retried ?? 0), 0);
   const sentences = [

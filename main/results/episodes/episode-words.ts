@@ -107,7 +107,7 @@ export function findCauses(failures: readonly EpisodeFailure[]): readonly Episod
 }
 
 export function describeFailures(failures: readonly EpisodeFailure[]): readonly string[] {
-  if (failures.length === 0) return ['No failure was observed.'];
+  if (failures.length === 0) return ['No broker or link was seen to fail.'];
   const split = describeSplit(
     failures.flatMap((failure) => (failure.kind === 'fault' ? failure.fault : [])),
     1,
@@ -170,6 +170,15 @@ export function findTakeovers({ elections, uncleanElections }: Episode): readonl
   );
 }
 
+/** Kafka also calls it unclean when it elects the last leader again after a crash, although that one never fell behind. */
+export function findUncleanReturns({ elections, outages }: Episode): readonly ElectionRecord[] {
+  return elections.filter(
+    ({ of, leader, decidedAtMs, isUnclean }) =>
+      isUnclean &&
+      outages.findLast(({ partition, fromMs }) => partition === of && fromMs <= decidedAtMs)?.previousLeader === leader,
+  );
+}
+
 function describeRecovery(episode: Episode): readonly string[] {
   const { outages, offlineMs, elections, quorumLosses, uncleanElections } = episode;
   const sentences: string[] = [];
@@ -188,7 +197,8 @@ function describeRecovery(episode: Episode): readonly string[] {
   const leaders = findTakeovers(episode);
   if (leaders.length > 0) {
     const count = new Set(leaders.map(({ of }) => of)).size;
-    const unclean = (uncleanElections ?? 0) > 0 ? `, with ${plural(uncleanElections ?? 0, 'unclean election')}` : '';
+    const uncleanCount = (uncleanElections ?? 0) - findUncleanReturns(episode).length;
+    const unclean = uncleanCount > 0 ? `, with ${plural(uncleanCount, 'unclean election')}` : '';
     const brokers = capitalize(formatBrokers(leaders.map(({ leader }) => leader)));
     sentences.push(`${brokers} took over ${plural(count, 'partition')}${unclean}.`);
   }
