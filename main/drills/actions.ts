@@ -306,21 +306,9 @@ export async function createDrillTopics(
   return ids;
 }
 
-/** Kafka delays a group's first rebalance by 3 s, and again for each member that joins meanwhile. */
-const groupStartMsMax = 15_000;
-
-export async function startDrillClients(
-  plan: DrillPlan,
-  clients: DrillClients,
-  until: (holds: () => boolean, limitMs: number) => Promise<boolean>,
-  onPoll: () => void,
-): Promise<void> {
-  // A group that starts at the end of the log would otherwise skip the records that arrive while it joins.
-  for (const { name, offsetReset } of plan.groups) if (offsetReset === 'latest') clients.startGroup(name);
-  const joining = [...clients.groups.values()].filter((group) => group.plan.members > 0);
-  if (joining.length > 0) await until(() => joining.every(({ isStarting }) => !isStarting), groupStartMsMax);
+export async function startDrillClients(plan: DrillPlan, clients: DrillClients, onPoll: () => void): Promise<void> {
   for (const { name, atStart } of plan.producers) if (atStart) await clients.startProducer(name);
-  for (const { name, offsetReset } of plan.groups) if (offsetReset !== 'latest') clients.startGroup(name);
+  for (const { name } of plan.groups) clients.startGroup(name);
   for (const { name, atStart } of plan.copiers) if (atStart) clients.startCopier(name);
   for (const { name } of plan.programs) await clients.startProgram(name, onPoll);
   for (const { name } of plan.registrars) clients.startRegistrar(name);

@@ -198,12 +198,7 @@ export class DrillRun {
       await this.#removeLeftovers();
       await this.#createTopics(plan.topics);
       await this.#network.open();
-      await startDrillClients(
-        plan,
-        this.#clients,
-        (holds, limitMs) => this.#clock.until(holds, limitMs),
-        () => this.#poll(),
-      );
+      await startDrillClients(plan, this.#clients, () => this.#poll());
       this.#enterState('running');
       if (this.onCall !== null)
         await this.#clock.pause(
