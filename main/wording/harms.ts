@@ -146,12 +146,12 @@ export function describeHarms(verdict: HarmEvidence): readonly string[] {
 /** Names the outcome of a run whose expectations all held. A loss is as expected only if an expectation covers it. */
 export function classifyPass(
   verdict: HarmEvidence & Pick<DrillVerdict, 'expectations'>,
-): 'Passed' | 'As expected' | 'Loss not checked' | 'No expectations' {
+): 'Passed' | 'As expected' | 'Passed despite a loss' | 'No expectations' {
   const losses = listHarms(verdict).filter(({ tone }) => tone === 'lost');
   const expected = verdict.expectations.map(({ measure }) => measure);
   if (losses.length > 0)
     return losses.every(({ measure, name }) => expected.includes(measure) || expected.includes(name))
       ? 'As expected'
-      : 'Loss not checked';
+      : 'Passed despite a loss';
   return expected.join() === 'violations' ? 'No expectations' : 'Passed';
 }

@@ -34,7 +34,7 @@ test("a drill's summary sentence shows lost records in red even if the drill exp
     { measure, actual: measures[measure], expected: '', passed: true },
   ];
   expect(headline({ measures, expectations: expecting('lost.quick') })).toBe(`As expected | ${sentence}`);
-  expect(headline({ measures, expectations: expecting('lost.safe') })).toBe(`Loss not checked | ${sentence}`);
+  expect(headline({ measures, expectations: expecting('lost.safe') })).toBe(`Passed despite a loss | ${sentence}`);
 });
 
 test('the headline shows an outage in amber and names the new leader of a single partition', () => {

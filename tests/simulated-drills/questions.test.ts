@@ -43,9 +43,10 @@ describe('the consumer', () => {
     async (step) => {
       const { measures, text } = await ask(`wait: 3s, ${step}, wait: 15s`, {
         producer: 'rate: 5',
-        group: 'members: 2, maxPollInterval: 3s',
+        group: 'members: 2, maxPollInterval: 3s, settings: { auto.commit.interval.ms: 2000 }',
       });
       expect(text).toContain('exceeded its max.poll.interval.ms of 3 s');
+ expect(measures['deliveredAgain']).toBeGreaterThan(0);
       expect(measures['readsUnavailableMs']).toBeGreaterThan(2000);
       expect(measures['readsUnavailableMs']).toBeLessThan(8000);
     },
@@ -68,7 +69,7 @@ describe('the consumer', () => {
         },
       );
       expect(measures).toMatchObject({ deliveredAgain: 0, skipped: 0, violations: 0 });
-      expect(text).toMatch(/Loss not checked.*became the leader without them, in an unclean election/s);
+      expect(text).toMatch(/Passed despite a loss.*became the leader without them, in an unclean election/s);
     },
   );
 

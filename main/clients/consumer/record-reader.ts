@@ -72,7 +72,7 @@ export class ConsumerPollLoop {
     const { assignment, runtime, onPoll, addMark } = this.#options;
     while (this.#state === 'reading') {
       if (!this.#isHanging) onPoll();
-      const isActive = assignment.poll() && !this.#isHanging;
+      const isActive = !this.#isHanging && assignment.poll();
       const slices = isActive ? this.#takeRecords() : [];
       if (isActive) this.#fetcher.sendRequests();
       if (slices.length === 0) {

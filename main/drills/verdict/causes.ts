@@ -285,7 +285,9 @@ function explainReadStall({ plan, observations }: ConsumerGroupWorkload, finding
   const gap = findLongestGap(findings, plan.name, 'reads');
   if (gap === undefined) return [];
   const period = { fromMs: findings.originMs + gap.fromMs, toMs: findings.originMs + gap.toMs };
-  const reason = observations.findStallReason(Number(gap.partition.split('-').at(-1)), period);
+  const partition = Number(gap.partition.split('-').at(-1));
+  const isAdded = findings.plan.topics.some(({ name, partitions }) => name === plan.topic && partition >= partitions);
+  const reason = observations.findStallReason(partition, period);
   const offline = explainOfflinePartition(gap, findings);
   const hasCrash = findings.clients.marks.some(
     ({ client, text, atMs }) =>
@@ -308,7 +310,7 @@ function explainReadStall({ plan, observations }: ConsumerGroupWorkload, finding
       reason === 'unowned' &&
         (hasCrash && sessionMs !== undefined
           ? `A crashed consumer keeps its partitions until its session timeout of ${formatPeriod(sessionMs)} expires.`
-          : `No consumer was assigned ${gap.partition}.`),
+          : isAdded ? `The group had not yet taken on the new partition ${gap.partition}.` : `No consumer was assigned ${gap.partition}.`),
       observations.incidents.some(
         ({ kind, atMs }) =>
           kind === 'pollTimeout' && atMs <= period.toMs && (reason === 'unowned' || atMs >= period.fromMs),

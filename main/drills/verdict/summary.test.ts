@@ -30,12 +30,12 @@ const summary = (measures: Readonly<Record<string, number | null>>, ...expected:
 
 test('mentions records that consumers skipped or duplicated, even if the logs are complete', () => {
   expect(summary({ skipped: 98, 'skipped.mailer': 98, 'skipped.audit': 0 })).toBe(
-    'Loss not checked: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; mailer: 98 never processed.',
+    'Passed despite a loss: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; mailer: 98 never processed.',
   );
   expect(
     summary({ 'copiesDuplicated.least': 1, 'copiesLost.most': 7, 'crashes.billing': 1, 'overtaken.x': null }),
   ).toBe(
-    'Loss not checked: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; billing: 1 crash; most: 7 not copied; least: 1 extra copy.',
+    'Passed despite a loss: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; billing: 1 crash; most: 7 not copied; least: 1 extra copy.',
   );
 });
 
