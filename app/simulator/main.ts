@@ -4,7 +4,7 @@
 
 import { errorMessage } from '../../main/core/error-message.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
-import type { SimulationRequest, SimulationResponse } from '../../main/wording/branches.ts';
+import type { SimulationRequest, SimulationResponse } from '../../main/what-if/branches.ts';
 import { NodeStoppedError } from '../../main/runtime/simulated/node-life.ts';
 
 export { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';

@@ -74,7 +74,7 @@ export async function bundleAnimationScriptForReports(/** @type {string} */ dire
   return modules;
 }
 
-/** Writes the page that main/wording/playable-page.ts fills in. Resolves with the paths of the bundled modules. */
+/** Writes the page that main/what-if/playable-page.ts fills in. Resolves with the paths of the bundled modules. */
 export async function bundlePlayableTemplate(/** @type {string} */ directory) {
   const { script, sha256, modules } = await bundleScript('renderer/playable-page.ts');
   const policy = `default-src 'none'; script-src 'sha256-${sha256}'; worker-src blob:; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'`;

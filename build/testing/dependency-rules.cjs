@@ -5,12 +5,11 @@ const tests = '\\.test\\.ts$';
 const mainPathPattern = (...folders) => `^main/(${folders.join('|')})/`;
 
 /** The folders without I/O, which also run in the page. */
-const pageFolders = 'core serde contract predictions search records snippets results wording course labs/models'.split(
-  ' ',
-);
+const pageFolders =
+  'core serde contract predictions search records snippets results wording what-if course labs/models'.split(' ');
 /** The folders that run clients under failures. */
 const drillFolders =
-  'delivery-checks results wording course incidents presets clients drills preset-trials labs probe'.split(' ');
+  'delivery-checks results wording what-if course incidents presets clients drills preset-trials labs probe'.split(' ');
 
 /** Matches main/broker/contract.ts, which defines the messages that a broker and its supervisor exchange. */
 const brokerContract = '^main/broker/contract\\.ts$';
@@ -24,7 +23,7 @@ const realMachineFiles =
  * sibling that is listed after it, which rules out cycles between them. Tests are exempt.
  */
 const layers = {
-  main: `core runtime wire broker serde contract predictions results wording search records snippets cluster registry connect
+  main: `core runtime wire broker serde contract predictions results wording what-if search records snippets cluster registry connect
     delivery-checks course incidents presets clients drills preset-trials labs probe project clone check host`,
   'main/runtime': 'node faulty simulated',
   'main/wire': 'protocol records net',

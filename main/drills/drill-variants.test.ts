@@ -8,12 +8,12 @@ import { assertDefined } from '../core/assert.ts';
 import { findProducerPreset } from '../presets/producer-presets.ts';
 import {
   changeDrillSetting,
-  describeRunDifference,
   describeSettingChange,
   findSingleChange,
   limitWaits,
   listDrillSettings,
-} from '../wording/drill-variants.ts';
+} from '../what-if/drill-variants.ts';
+import { describeRunDifference } from '../what-if/run-difference.ts';
 import { formatWaitCaveat } from '../wording/measure-words.ts';
 import { planDrill } from './plan-drill.ts';
 

@@ -9,7 +9,7 @@ import { actionNames, DrillFileError } from '../../main/drills/drill-file.ts';
 import { buildDrillGrammar } from '../../main/drills/drill-grammar.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { assignProblems, problemsAt } from '../../main/wording/drill-problems.ts';
-import { applyRemedy } from '../../main/wording/drill-variants.ts';
+import { applyRemedy } from '../../main/what-if/drill-variants.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { keepLineEndings } from '../../main/serde/file-text.ts';
 import {

@@ -3,14 +3,8 @@ import type { DrillVerdict } from '../../main/contract/drill-views.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import { branchDrill } from '../../main/drills/branch-drill.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
-import {
-  compareWithLiveFailure,
-  compareWithReality,
-  describeTrade,
-  writeBranchFile,
-  type BranchChange,
-  type Future,
-} from '../../main/wording/branches.ts';
+import { describeTrade, writeBranchFile, type BranchChange, type Future } from '../../main/what-if/branches.ts';
+import { compareWithLiveFailure, compareWithReality } from '../../main/what-if/agreement.ts';
 import { library } from './library.ts';
 
 const unclean = simulateFuture({ source: library.find('unclean-election-loses').source, seed: 1 });

@@ -7,11 +7,11 @@ import { planDrill } from '../../main/drills/plan-drill.ts';
 import { describeEpisodes } from '../../main/results/episodes/episode-words.ts';
 import {
   changeDrillSetting,
-  describeRunDifference,
   describeSettingChange,
   findSingleChange,
   listDrillSettings,
-} from '../../main/wording/drill-variants.ts';
+} from '../../main/what-if/drill-variants.ts';
+import { describeRunDifference } from '../../main/what-if/run-difference.ts';
 import { buildDrillResultHeadline } from '../../main/wording/verdict-headline.ts';
 import { library } from './library.ts';
 import { checkOperatorSeed } from './operator-drills.ts';

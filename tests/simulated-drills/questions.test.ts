@@ -46,7 +46,7 @@ describe('the consumer', () => {
         group: 'members: 2, maxPollInterval: 3s, settings: { auto.commit.interval.ms: 2000 }',
       });
       expect(text).toContain('exceeded its max.poll.interval.ms of 3 s');
- expect(measures['deliveredAgain']).toBeGreaterThan(0);
+      expect(measures['deliveredAgain']).toBeGreaterThan(0);
       expect(measures['readsUnavailableMs']).toBeGreaterThan(2000);
       expect(measures['readsUnavailableMs']).toBeLessThan(8000);
     },

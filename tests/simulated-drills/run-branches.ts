@@ -9,14 +9,9 @@ import { isWaitStep } from '../../main/contract/drill-views.ts';
 import { runDrillOnFreshCluster } from '../../main/host/run-drill.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
-import {
-  compareWithReality,
-  findStepsEndMs,
-  writeBranchFile,
-  type BranchChange,
-  type Future,
-} from '../../main/wording/branches.ts';
-import { listDrillSettings } from '../../main/wording/drill-variants.ts';
+import { findStepsEndMs, writeBranchFile, type BranchChange, type Future } from '../../main/what-if/branches.ts';
+import { compareWithReality } from '../../main/what-if/agreement.ts';
+import { listDrillSettings } from '../../main/what-if/drill-variants.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { chooseNewSeeds, requireSeedRange } from '../support/campaign-options.ts';
 import { brokerScript } from '../support/cluster.ts';

@@ -35,7 +35,7 @@ import { formatDrillRunLog, verdictText } from '../../../main/drills/report/verd
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import type { SimulatedDrillOptions } from '../../../main/host/simulation/simulate-drill.ts';
 import { readBuiltFile, simulateWithScript } from '../../../main/host/simulator-script.ts';
-import { writePlayablePage } from '../../../main/wording/playable-page.ts';
+import { writePlayablePage } from '../../../main/what-if/playable-page.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { InteractiveIncidentPrompt } from '../interactive-incident-prompt.ts';

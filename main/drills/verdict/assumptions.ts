@@ -111,7 +111,7 @@ function describeScenery({ plan }: DrillVerdictInput, measures: DrillMeasures): 
 
 function describeLimits({ deltas, isJournalComplete, clients, failure, steps }: DrillVerdictInput): (string | false)[] {
   return [
- steps.at(-1)?.isCleanUp === true && 'The totals of each client include the drill’s clean-up.',
+    steps.at(-1)?.isCleanUp === true && 'The totals of each client include the drill’s clean-up.',
     ...[...clients.groups].map(
       ([name, group]) =>
         failure === null &&

@@ -310,7 +310,9 @@ function explainReadStall({ plan, observations }: ConsumerGroupWorkload, finding
       reason === 'unowned' &&
         (hasCrash && sessionMs !== undefined
           ? `A crashed consumer keeps its partitions until its session timeout of ${formatPeriod(sessionMs)} expires.`
-          : isAdded ? `The group had not yet taken on the new partition ${gap.partition}.` : `No consumer was assigned ${gap.partition}.`),
+          : isAdded
+            ? `The group had not yet taken on the new partition ${gap.partition}.`
+            : `No consumer was assigned ${gap.partition}.`),
       observations.incidents.some(
         ({ kind, atMs }) =>
           kind === 'pollTimeout' && atMs <= period.toMs && (reason === 'unowned' || atMs >= period.fromMs),

@@ -5,7 +5,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { presets } from '../../presets/producer-presets.ts';
 import { branchDrill, nameBrokersByRole } from '../../drills/branch-drill.ts';
 import { planDrill } from '../../drills/plan-drill.ts';
-import { quoteStep, type Future, type SimulationRequest } from '../../wording/branches.ts';
+import { quoteStep, type Future, type SimulationRequest } from '../../what-if/branches.ts';
 import { simulateDrill } from './simulate-drill.ts';
 
 /** Throws if the file is invalid or cannot be simulated. Failures during the run are reported in the returned record. */

@@ -1,8 +1,8 @@
 <!-- A dialog that changes one durability setting of a finished drill, in order to run it again and compare. -->
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import type { PresetChoice } from '../../../main/wording/branches.ts';
-  import { nameDrillSetting, type DrillSetting } from '../../../main/wording/drill-variants.ts';
+  import type { PresetChoice } from '../../../main/what-if/branches.ts';
+  import { nameDrillSetting, type DrillSetting } from '../../../main/what-if/drill-variants.ts';
   import { capitalize } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';

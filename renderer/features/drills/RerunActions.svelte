@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { DrillRunRecord, DrillSummary } from '../../../main/contract/drill-views.ts';
-  import { changeDrillSetting, limitWaits, listDrillSettings } from '../../../main/wording/drill-variants.ts';
+  import { changeDrillSetting, limitWaits, listDrillSettings } from '../../../main/what-if/drill-variants.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';

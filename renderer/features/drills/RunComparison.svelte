@@ -1,12 +1,8 @@
 <!-- Shows the results of two drill runs side by side, with their difference in one sentence. -->
 <script lang="ts">
   import type { DrillStepRecord, DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import {
-    describeRunDifference,
-    describeSettingChange,
-    describeUnmetWaits,
-    findSingleChange,
-  } from '../../../main/wording/drill-variants.ts';
+  import { describeSettingChange, describeUnmetWaits, findSingleChange } from '../../../main/what-if/drill-variants.ts';
+  import { describeRunDifference } from '../../../main/what-if/run-difference.ts';
   import VerdictHead from './VerdictHead.svelte';
 
   type Side = { readonly verdict: DrillVerdict; readonly source: string; readonly steps: readonly DrillStepRecord[] };

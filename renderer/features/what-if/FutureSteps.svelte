@@ -7,7 +7,7 @@
     type DrillStepRecord,
   } from '../../../main/contract/drill-views.ts';
   import { formatFaultDuration } from '../../../main/core/fault-kinds.ts';
-  import type { BranchChange } from '../../../main/wording/branches.ts';
+  import type { BranchChange } from '../../../main/what-if/branches.ts';
   import Button from '../../ui/Button.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
 

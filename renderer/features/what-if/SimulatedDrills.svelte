@@ -1,9 +1,9 @@
 <!-- The head and the futures of a simulated drill, or of one that the user chooses among several. -->
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte';
-  import { writeBranchFile, type Future, type PresetChoice } from '../../../main/wording/branches.ts';
+  import { writeBranchFile, type Future, type PresetChoice } from '../../../main/what-if/branches.ts';
   import { simulationNote } from '../../../main/wording/measure-words.ts';
-  import type { PlayableDrill } from '../../../main/wording/playable-page.ts';
+  import type { PlayableDrill } from '../../../main/what-if/playable-page.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead, { type Breadcrumb } from '../../ui/PageHead.svelte';
   import { saveFile } from '../../ui/save-file.ts';

@@ -11,8 +11,8 @@
     explainNoAction,
     type BranchChange,
     type PresetChoice,
-  } from '../../../main/wording/branches.ts';
-  import { listDrillSettings } from '../../../main/wording/drill-variants.ts';
+  } from '../../../main/what-if/branches.ts';
+  import { listDrillSettings } from '../../../main/what-if/drill-variants.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';

@@ -4,7 +4,7 @@
 -->
 <script lang="ts" module>
   import { SvelteMap } from 'svelte/reactivity';
-  import { simulatorFile } from '../../../main/wording/playable-page.ts';
+  import { simulatorFile } from '../../../main/what-if/playable-page.ts';
   import { Futures } from './futures.svelte.ts';
 
   const futures = new Futures(`./drills/${simulatorFile}`);
@@ -22,8 +22,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
-  import { writeBranchFile, type Future } from '../../../main/wording/branches.ts';
-  import { writePlayablePage, type PlayableDrill } from '../../../main/wording/playable-page.ts';
+  import { writeBranchFile, type Future } from '../../../main/what-if/branches.ts';
+  import { writePlayablePage, type PlayableDrill } from '../../../main/what-if/playable-page.ts';
   import { readYamlMap } from '../../../main/serde/yaml/edit-yaml.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';

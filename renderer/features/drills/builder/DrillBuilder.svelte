@@ -13,7 +13,7 @@
   import { errorMessage } from '../../../../main/core/error-message.ts';
   import { capitalize, plural } from '../../../../main/core/format.ts';
   import { problemsAt } from '../../../../main/wording/drill-problems.ts';
-  import { withPresetDefinition } from '../../../../main/wording/drill-variants.ts';
+  import { withPresetDefinition } from '../../../../main/what-if/drill-variants.ts';
   import { formatMeasureLabel } from '../../../../main/wording/measure-words.ts';
   import {
     asYamlList,
