@@ -54,6 +54,12 @@ export type DrillStepRecord = {
   readonly kind: DrillStepKind;
   /** Set on the last step if it is not in the file, and repairs what the others left broken. */
   readonly isCleanUp?: true;
+  /** Set on an action with `skip`, which counts as a wait of no length. */
+  readonly isSkipped?: true;
+  /** The time from the step's turn to its start. Absent if it began at once. */
+  readonly delayMs?: number;
+  /** Each role that the action resolved, with its node, such as `["the leader of orders-0", "broker 2"]`. */
+  readonly roles?: readonly (readonly [role: string, node: string])[];
   readonly startMs: number;
   /** Null while the step is running. */
   readonly endMs: number | null;

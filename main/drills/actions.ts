@@ -9,7 +9,7 @@ import { makeFault, defaultPeerForFault } from '../core/fault-kinds.ts';
 import { describeFaultTarget } from '../core/fault-text.ts';
 import { alternateRacks, listBrokerIdsInRack, spreadFault } from '../core/racks.ts';
 import type { BrokerView } from '../contract/views.ts';
-import type { FaultPeer } from '../core/faults.ts';
+import type { Fault, FaultPeer } from '../core/faults.ts';
 import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillAction, BrokerActionKind, DrillPlan, NetworkFaultPeer, OperatorAction } from './drill-plan.ts';
@@ -53,7 +53,8 @@ export async function performDrillAction(
       for (const role of action.targets) {
         const found = role.kind === 'rack' ? selectInRack(role, action.verb, context) : [resolve(role, ids)];
         if (role.kind === 'frozen' || role.kind === 'stopped')
-          found.push(...listNodesInState(role.kind, world.view()).filter((id) => id !== found[0]));
+          while (listNodesInState(role.kind, world.view()).some((id) => !found.includes(id)))
+            found.push(resolve(role, found));
         ids.push(...found.filter((id) => !ids.includes(id)));
       }
       if (action.verb === 'wipe') await world.control.wipe(ids);
@@ -63,16 +64,7 @@ export async function performDrillAction(
       return { detail: `${brokerId === null ? 'brokers' : 'broker'} ${ids.join(', ')}`, brokerId };
     }
     case 'fault': {
-      const { fault: kind, direction, amounts } = action;
-      const ids = resolveAll(action.of, context);
-      const peers =
-        action.from.length === 0
-          ? [defaultPeerForFault(kind)]
-          : action.from.flatMap((peer) => peersOf(peer, ids, context));
-      const nodeIds = listNodes(world.view()).map(({ id }) => id);
-      const faults = peers.flatMap((peer) =>
-        spreadFault(makeFault(kind, { brokerId: 0, peer, direction }, amounts), ids, nodeIds),
-      );
+      const { ids, faults } = resolveFaults(action, context);
       // The links of a rack must fail together, or its brokers would still replicate over the remaining ones.
       await Promise.all(faults.map((fault) => world.control.addFault(fault)));
       if (ids.length > 1) return { detail: `brokers ${ids.join(', ')}`, brokerId: null };
@@ -97,10 +89,44 @@ export async function performDrillAction(
       return { detail: `${holdingFaults.length} dropped`, brokerId: null };
     }
     case 'heal':
+      if (action.only !== undefined) return endFaults(resolveFaults(action.only, context).faults, world);
       return heal(action.target === null ? null : resolveAll(action.target, context), world);
     default:
       return actOnLoad(action, context);
   }
+}
+
+function resolveFaults(
+  action: Extract<DrillAction, { kind: 'fault' }>,
+  context: DrillActionContext,
+): { ids: number[]; faults: Fault[] } {
+  const { fault: kind, direction, amounts } = action;
+  const ids = resolveAll(action.of, context);
+  const peers =
+    action.from.length === 0 ? [defaultPeerForFault(kind)] : action.from.flatMap((peer) => peersOf(peer, ids, context));
+  const nodeIds = listNodes(context.world.view()).map(({ id }) => id);
+  const faults = peers.flatMap((peer) =>
+    spreadFault(makeFault(kind, { brokerId: 0, peer, direction }, amounts), ids, nodeIds),
+  );
+  return { ids, faults };
+}
+
+/** Ends one active fault for each description. A filter that the description leaves empty matches any. */
+async function endFaults(
+  wanted: readonly Fault[],
+  { control }: DrillEnvironmentWithChangeTracker,
+): Promise<DrillActionResult> {
+  const matches = (active: Readonly<Record<string, unknown>>, fault: Fault): boolean =>
+    Object.entries(fault).every(
+      ([key, value]) =>
+        value === null || active[key] === 'everyone' || JSON.stringify(active[key]) === JSON.stringify(value),
+    );
+  const ids = new Set(
+    wanted.flatMap((each) => control.listFaults().find(({ fault }) => matches(fault, each))?.id ?? []),
+  );
+  if (ids.size === 0) throw new ClusterError('NO_SUCH_FAULT', 'this fault is not active');
+  await Promise.all([...ids].map((id) => control.clearFault(id)));
+  return { detail: `${ids.size} ended`, brokerId: null };
 }
 
 /** Returns the broker that has a role, or all nodes of a rack. Throws ClusterError if there is none. */

@@ -1,164 +1,146 @@
-// Writes the drill file of a branch. With the same seed, it repeats the simulated run from which it parts up to the fork.
+// Writes the drill file of a branch from the record of a run. The steps that had ended at the fork stay as they are, so
+// the same seed repeats the past. Every later action is written with the time and the brokers that it had.
 
-import type { DrillStepRecord } from '../contract/drill-views.ts';
+import { isWaitStep, type DrillStepRecord } from '../contract/drill-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
+import { assertDefined } from '../core/assert.ts';
 import { formatFaultDuration } from '../core/fault-kinds.ts';
-import { asYamlList, asYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
-import { explainNoAction, findStepsEndMs, quoteStep, type BranchChange } from '../what-if/branches.ts';
-import { applyRemedy, changeDrillSetting, describeSettingChange, limitWaits, omit } from '../what-if/drill-variants.ts';
-import { DrillFileError } from './drill-file.ts';
-import { parseDurationMs } from './drill-values.ts';
+import { asYamlList, asYamlMap, isYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
+import {
+  explainNoAction,
+  findFailureVerb,
+  findStepsEndMs,
+  nameStepBrokers,
+  positionOf,
+  quoteStep,
+  type BranchChange,
+  type Fork,
+} from '../what-if/branches.ts';
+import { describeSettingChange, omit, withSetting } from '../what-if/drill-variants.ts';
+import { isActionName } from './drill-file.ts';
 import { planDrill } from './plan-drill.ts';
-import { parseBrokerRole, resolveRoleToBrokerId, type BrokerRoleResolutionContext } from './roles.ts';
+import { parseBrokerRole, roleText } from './roles.ts';
 
-export type Branch = {
-  readonly source: string;
-  readonly atMs: number;
-  /** The place of the added step in the file, or null if the change adds none. */
-  readonly position: number | null;
-  /** Null for an added step, whose text is known only once its brokers have been named. */
-  readonly opening: string | null;
+/** `index` is that of the action's record, or null for an added action. */
+type TimedAction = { readonly index: number | null; readonly atMs: number; readonly step: YamlMap };
+
+/** `past` ends at `startMs`. The actions and the end of the steps follow at their own times. */
+type Schedule = {
+  readonly past: readonly YamlMap[];
+  readonly startMs: number;
+  readonly actions: readonly TimedAction[];
+  readonly endMs: number;
 };
 
-/** These keys describe the original story, and may be false for a branch. */
+/** These keys describe the original run, and may be false for a branch. */
 const narrativeKeys = ['teaches', 'situation', 'story', 'outage', 'remedy', 'predict', 'expect', 'original'];
-/** The steps last at least this long after the fork, so that the change can take effect before the faults are healed. */
+/** The steps last at least this long after a new or delayed action, so that it can take effect before the clean-up. */
 const futureMsMin = 3000;
 
-const writeFile = (file: YamlMap): string => updateYaml('name: branch\n', { name: file['name'], ...file });
-const readSteps = (source: string): YamlMap[] => asYamlList(readYamlMap(source)?.['steps']).map(asYamlMap);
-const withSteps = (source: string, steps: readonly YamlMap[]): string =>
-  writeFile({ ...omit(asYamlMap(readYamlMap(source)), narrativeKeys), steps });
-const positionOf = ({ index, position = index }: DrillStepRecord): number => position;
+const print = (file: YamlMap): string => updateYaml('name: branch\n', { name: file['name'], ...file });
+const formatMs = (ms: number): string => `${Math.max(0, Number(ms.toFixed(3)))}ms`;
 
-/** `records` are the steps of the run that `source` gave. Throws ClusterError if the change does not fit that run. */
-export function branchDrill(source: string, records: readonly DrillStepRecord[], change: BranchChange): Branch {
+/** `steps` are those of the run that `source` gave. Throws ClusterError if the change does not fit that run. */
+export function branchDrill(
+  source: string,
+  steps: readonly DrillStepRecord[],
+  change: BranchChange,
+): { source: string; fork: Fork } {
+  const file = asYamlMap(readYamlMap(source));
+  const records = steps.filter(({ isCleanUp }) => !isCleanUp);
   if (change.kind === 'setting') {
     const { setting, value, definition } = change;
-    // A remedy was written for the drill's own waits, and is one of the keys that a branch leaves out.
-    const remedied = setting.kind === 'remedy' ? applyRemedy(source) : null;
-    const changed =
-      remedied === null
-        ? changeDrillSetting(withSteps(source, loosen(source, records, 0)), setting, value, definition)
-        : withSteps(remedied, readSteps(remedied));
+    const changed = withSetting(file, setting, value, definition);
     const opening = describeSettingChange({ setting: { ...setting, value }, before: setting.value });
-    return { source: changed, atMs: 0, position: null, opening };
+    // A remedy can change the steps and the cluster, and its expectations were written for the drill's own waits.
+    const branch = setting.kind === 'remedy' ? changed : withSchedule(changed, readSchedule(file, records, 0));
+    return { source: print(branch), fork: { change, atMs: 0, position: null, opening } };
   }
-  const original = readSteps(source);
-  const record =
-    change.kind === 'act'
-      ? records.findLast((each) => each.startMs <= change.atMs && original[positionOf(each)]?.['after'] === undefined)
-      : records[change.index];
-  const obstacle = change.kind === 'act' ? explainNoAction(records, change.atMs) : null;
-  if (record === undefined || obstacle !== null)
-    throw new ClusterError('BAD_BRANCH', `no branch can begin here: ${obstacle ?? 'the run has no such step'}`);
-  const [position, atMs] = [positionOf(record), change.kind === 'act' ? change.atMs : record.startMs];
-  const steps = loosen(source, records, atMs);
-  const missingMs = Math.round(atMs + futureMsMin - findStepsEndMs(records));
-  if (missingMs > 0 || steps.length === 1) steps.push({ wait: `${Math.max(0, missingMs)}ms` });
-  if (change.kind === 'act') {
-    const after = `${Math.ceil(atMs - record.startMs)}ms`;
-    const added = { ...asYamlMap(readYamlMap(change.step)), after, optional: true };
-    return { source: withSteps(source, steps.toSpliced(position, 0, added)), atMs, position, opening: null };
-  }
-  if (change.kind === 'skip') {
-    const skipped = withoutOrphans(source, steps.toSpliced(position, 1));
-    return { source: skipped, atMs, position: null, opening: `without the ${quoteStep(record.text)}` };
-  }
-  const step = steps[position] ?? {};
-  const { after } = step;
-  const delayed =
-    typeof after === 'string' || typeof after === 'number'
-      ? [{ ...step, after: `${parseDurationMs(after) + change.byMs}ms` }]
-      : [{ wait: `${change.byMs}ms` }, step];
-  const opening = `with the ${quoteStep(record.text)} ${formatFaultDuration(change.byMs)} later`;
-  return { source: withSteps(source, steps.toSpliced(position, 1, ...delayed)), atMs, position: null, opening };
-}
+  const record = change.kind === 'act' ? undefined : records[change.index];
+  const atMs = change.kind === 'act' ? change.atMs : (record?.startMs ?? 0);
+  const isAction = record !== undefined && !isWaitStep(record);
+  const obstacle =
+    change.kind === 'act' ? explainNoAction(records, atMs) : isAction ? null : 'the run has no such action';
+  if (obstacle !== null) throw new ClusterError('BAD_BRANCH', `no branch can begin here: ${obstacle}`);
 
-/** Returns the steps, of which those that were unfinished at a time no longer end the run if they cannot be carried out. */
-function loosen(source: string, records: readonly DrillStepRecord[], atMs: number): YamlMap[] {
-  const isFinished = ({ startMs, endMs }: DrillStepRecord): boolean => startMs < atMs && (endMs ?? Infinity) <= atMs;
-  const finished = new Set(records.filter(isFinished).map(positionOf));
-  // The file is written again first, because a step that is a YAML alias cannot be edited in place.
-  const limited = limitWaits(
-    withSteps(source, readSteps(source)),
-    records.filter((each) => !isFinished(each)),
+  const schedule = readSchedule(file, records, atMs);
+  const before = schedule.actions.find(({ index }) => index === record?.index);
+  const after = changeAction(before ?? { index: null, atMs, step: {} }, change);
+  const actions = [...schedule.actions.filter((each) => each !== before), after].sort(
+    (one, other) => one.atMs - other.atMs,
   );
-  const plans = planDrill(source, 'the drill').steps;
-  return readSteps(limited).map((step, position) => {
-    const kind = plans[position]?.action.kind;
-    return finished.has(position) || kind === 'wait' || kind === 'pause' ? step : { ...step, optional: true };
-  });
+  const endMs = before?.atMs === after.atMs ? schedule.endMs : Math.max(schedule.endMs, after.atMs + futureMsMin);
+  const text = print(withSchedule(file, { ...schedule, actions, endMs }));
+  const position = schedule.past.length + actions.indexOf(after);
+  const name = quoteStep(assertDefined(planDrill(text, 'the branch').steps[position], 'the changed step').text);
+  const opening = {
+    skip: `without the ${name}`,
+    delay: `with the ${name} ${formatFaultDuration(Math.round(after.atMs - atMs))} later`,
+    replace: `with the ${name} instead of the ${quoteStep(record ? nameStepBrokers(record) : '')}`,
+    act: `with the ${name} at ${(atMs / 1000).toFixed(2)} s`,
+  }[change.kind];
+  return { source: text, fork: { change, atMs, position, opening } };
 }
 
-/** Writes the file without the steps that refer to a name which only a skipped step had given. */
-function withoutOrphans(source: string, steps: readonly YamlMap[]): string {
-  const text = withSteps(source, steps.length > 0 ? steps : [{ wait: `${futureMsMin}ms` }]);
-  const orphans = listProblems(text).flatMap((problem) => /: steps\.(\d+)\b/.exec(problem)?.[1] ?? []);
-  return orphans.length === 0
-    ? text
-    : withoutOrphans(
-        source,
-        steps.filter((_, position) => !orphans.includes(String(position))),
-      );
-}
-
-function listProblems(source: string): readonly string[] {
-  try {
-    planDrill(source, 'the branch');
-    return [];
-  } catch (error) {
-    if (error instanceof DrillFileError) return error.problems;
-    throw error;
+function changeAction(action: TimedAction, change: Exclude<BranchChange, { kind: 'setting' }>): TimedAction {
+  const { step, atMs } = action;
+  switch (change.kind) {
+    case 'act':
+      return { ...action, step: asYamlMap(readYamlMap(change.step)) };
+    case 'skip':
+      return { ...action, step: { ...step, skip: true } };
+    case 'delay':
+      return { ...action, atMs: atMs + change.byMs };
+    case 'replace': {
+      const verb = findFailureVerb(step);
+      if (verb === undefined) throw new ClusterError('BAD_BRANCH', 'only the failure of a broker can be replaced');
+      return { ...action, step: { [change.verb]: step[verb], ...omit(step, [verb]) } };
+    }
   }
 }
 
-/**
- * Replaces the broker numbers of one step with the roles that these brokers have now. On real brokers, the controller and
- * the leaders have other numbers in every run.
- */
-export function nameBrokersByRole(source: string, position: number, roles: BrokerRoleResolutionContext): string {
-  const steps = readSteps(source);
-  const partitions = Object.keys(asYamlMap(readYamlMap(source)?.['topics'])).flatMap((topic) =>
-    roles.view.partitions.flatMap((each) =>
-      each.topic === roles.topicName(topic) ? `${topic}-${each.partition}` : [],
-    ),
+function readSchedule(file: YamlMap, records: readonly DrillStepRecord[], forkMs: number): Schedule {
+  const steps = asYamlList(file['steps']).map(asYamlMap);
+  const stepOf = (record: DrillStepRecord): YamlMap => steps[positionOf(record)] ?? {};
+  const inFileOrder = records.toSorted((one, other) => positionOf(one) - positionOf(other));
+  const first = inFileOrder.find(
+    (each) => 'after' in stepOf(each) || each.startMs >= forkMs || (each.endMs ?? Infinity) > forkMs,
   );
-  const given = new Set(steps.slice(0, position).map((step) => step['as']));
-  const aliases = [...roles.remembered.keys()].filter((name) => given.has(name));
-  const candidates = [
-    ...aliases,
-    ...partitions.flatMap((partition) => [
-      `leader of ${partition}`,
-      'active controller',
-      ...['follower', 'plain follower', 'other follower'].map((role) => `${role} of ${partition}`),
-    ]),
-    'other voter',
-  ];
-  const rename = (value: unknown): unknown => {
-    if (typeof value === 'object' && value !== null && !Array.isArray(value))
-      return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, rename(each)]));
-    const id = typeof value === 'string' ? /^(?:broker|controller) (\d+)$/.exec(value)?.[1] : undefined;
-    return id === undefined ? value : (candidates.find((role) => isOnlyHolder(role, Number(id), roles)) ?? value);
+  if (first === undefined) throw new ClusterError('BAD_BRANCH', 'no branch can begin here: the run performed no step');
+  const actions = records
+    .filter((each) => positionOf(each) >= positionOf(first) && (!isWaitStep(each) || each.isSkipped))
+    .map((each) => ({ index: each.index, atMs: each.startMs, step: withRecordedBrokers(stepOf(each), each) }));
+  return {
+    past: steps.slice(0, positionOf(first)),
+    startMs: first.startMs - (first.delayMs ?? 0),
+    actions,
+    endMs: findStepsEndMs(records),
   };
-  const step = asYamlMap(rename(steps[position]));
-  // A broker that is down has no role, so a later branch needs a name to start it.
-  const victim = ['kill', 'stop', 'freeze', 'powerOff']
-    .map((key) => step[key])
-    .find((each) => typeof each === 'string');
-  const taken = new Set(steps.map((each) => each['as']));
-  let as = 'victim';
-  for (let number = 2; taken.has(as); number++) as = `victim-${number}`;
-  const needsName = victim !== undefined && !aliases.includes(victim);
-  return withSteps(source, steps.with(position, needsName ? { ...step, as } : step));
 }
 
-/** Whether a role names this broker however the seed chooses. */
-function isOnlyHolder(text: string, brokerId: number, roles: BrokerRoleResolutionContext): boolean {
-  const role = parseBrokerRole(text);
-  return [() => 0, (count: number) => count - 1].every(
-    (below) =>
-      typeof role !== 'string' &&
-      resolveRoleToBrokerId(role, { ...roles, random: { ...roles.random, below } }) === brokerId,
+function withSchedule(file: YamlMap, { past, startMs, actions, endMs }: Schedule): YamlMap {
+  const timed = actions.map(({ atMs, step }) => ({ ...step, after: formatMs(atMs - startMs), optional: true }));
+  return {
+    ...omit(file, narrativeKeys),
+    steps: [...past, ...timed, { wait: `${Math.max(0, Math.ceil(endMs - startMs) - 1)}ms` }],
+  };
+}
+
+/** Replaces each role with the node that had it. A note is dropped, because it may tell the original story. */
+function withRecordedBrokers(step: YamlMap, { roles = [] }: DrillStepRecord): YamlMap {
+  const unused = [...roles];
+  const replace = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.flatMap(replace);
+    if (isYamlMap(value)) return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, replace(each)]));
+    const role = typeof value === 'string' ? parseBrokerRole(value) : '';
+    if (typeof role === 'string') return value;
+    const matching = unused.filter(([text]) => text === roleText(role));
+    // "The stopped broker" means all of them.
+    const taken = role.kind === 'stopped' || role.kind === 'frozen' ? matching : matching.slice(0, 1);
+    for (const each of taken) unused.splice(unused.indexOf(each), 1);
+    return taken.length > 1 ? taken.map(([, node]) => node) : (taken[0]?.[1] ?? value);
+  };
+  return Object.fromEntries(
+    Object.entries(omit(step, ['note'])).map(([key, value]) => [key, isActionName(key) ? replace(value) : value]),
   );
 }

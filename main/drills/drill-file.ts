@@ -409,6 +409,10 @@ const step = v.strictObject({
   after: advanced('In the background, after', v.optional(durationSchema)),
   /** If true, the run continues when the action fails, for example because its broker is already down. */
   optional: advanced('Continue if it fails', v.optional(v.boolean())),
+  /** The action is listed in the result, but not performed. */
+  skip: advanced('Skip', v.optional(v.boolean())),
+  /** The step ends the fault that it describes, and no other. */
+  ends: advanced('End this fault instead', v.optional(v.boolean())),
   note: advanced('Description', v.optional(v.string()), { hint: 'replaces the step’s sentence' }),
 });
 

@@ -80,7 +80,11 @@ export type DrillAction =
    */
   | { readonly kind: 'measure'; readonly text: string; run(): Promise<string> }
   | { readonly kind: 'dropMessages' }
-  | { readonly kind: 'heal'; readonly target: BrokerRole | null }
+  | {
+      readonly kind: 'heal';
+      readonly target: BrokerRole | null;
+      readonly only?: Extract<DrillAction, { kind: 'fault' }>;
+    }
   | { readonly kind: 'startProducer' | 'stopProducer'; readonly producer: string }
   | { readonly kind: 'rate'; readonly producer: string; readonly perSecond: number }
   | { readonly kind: 'keys'; readonly producer: string; readonly keys: ProducerKeyPlan }
@@ -134,6 +138,7 @@ export type PlannedStep = {
   readonly afterMs?: number;
   /** If true, a failure of the action does not end the run. */
   readonly mayFail?: boolean;
+  readonly isSkipped?: true;
 };
 
 export type TopicPlan = {

@@ -36,7 +36,7 @@ import { performIncidentRepair } from './repairs.ts';
 import { removeClientFreezeEvents } from '../incidents/incident-filter.ts';
 import { DrillChangeTracker, type DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import { DrillClock } from './drill-clock.ts';
-import type { BrokerRole, BrokerRoleResolutionContext } from './roles.ts';
+import type { BrokerRole } from './roles.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
 import { VerifyInterruptedError } from './program/verify-results.ts';
@@ -78,8 +78,6 @@ export type DrillRunOptions = {
   readonly limits?: RunLimits | undefined;
   /** Called with the id of each created topic. */
   readonly onTopicCreated?: (topicId: string) => void;
-  /** Called when a step with `after` is due. It can return another step to perform in its place. */
-  readonly replanStep?: ((position: number, roles: BrokerRoleResolutionContext) => PlannedStep | null) | undefined;
 };
 
 const sampleMs = 100;
@@ -295,26 +293,29 @@ export class DrillRun {
   /** Performs the steps in order, and then waits for those in the background. */
   async #runSteps(steps: readonly PlannedStep[]): Promise<void> {
     const first = this.#progress.steps.length;
-    const { world, replanStep } = this.#options;
+    const { world } = this.#options;
     const timers: Timer[] = [];
     const background: Promise<void>[] = [];
     try {
       for (const [position, step] of steps.entries()) {
         const { afterMs } = step;
+        const turnMs = this.#clock.elapsedMs;
         if (afterMs === undefined) {
           // A failure during a group's start-up would be blamed for the wait that every new group has.
-          if (stepKindOf(step.action) === 'fault')
+          const isEarly =
+            stepKindOf(step.action) === 'fault' && [...this.#clients.groups.values()].some((group) => group.isStarting);
+          if (isEarly)
             await this.#clock.until(
               () => [...this.#clients.groups.values()].every((group) => !group.isStarting),
               groupStartTimeoutMs,
             );
-          await this.#step(step, first + position);
+          await this.#step(step, first + position, isEarly ? this.#clock.elapsedMs - turnMs : 0);
           continue;
         }
         const due = new Promise<void>((resolve) =>
           timers.push(world.runtime.clock.at(this.#clock.nowMs + afterMs, resolve)),
         );
-        const done = due.then(() => this.#step(replanStep?.(position, this.#steps.roles()) ?? step, first + position));
+        const done = due.then(() => this.#step(step, first + position, afterMs));
         // Its failure is thrown below, unless another step has ended the run by then.
         done.catch(() => undefined);
         background.push(done);
@@ -325,18 +326,22 @@ export class DrillRun {
     }
   }
 
-  async #step(step: PlannedStep, position?: number): Promise<void> {
-    const { action, text } = step;
+  async #step(step: PlannedStep, position?: number, delayMs = 0): Promise<void> {
+    const { action, text, isSkipped } = step;
+    const resolved: { roles?: [string, string][] } = {};
     this.#checkAborted();
     const kind = stepKindOf(action);
-    const index = this.#progress.beginStep({ text, kind, startMs: this.#clock.elapsedMs }, position);
+    const index = this.#progress.beginStep(
+      { text, kind, startMs: this.#clock.elapsedMs, ...(isSkipped && { isSkipped }), ...(delayMs > 0 && { delayMs }) },
+      position,
+    );
     if (kind !== 'wait' && this.onCall === null) this.#announce(text, index);
     if (isDisturbance(action)) this.#clients.countRebalances();
     try {
-      const done = await this.#steps.act(step);
-      this.#progress.endStep(index, { ...done, outcome: 'done', endMs: this.#clock.elapsedMs });
+      const done = await this.#steps.act(step, (role, node) => (resolved.roles ??= []).push([role, node]));
+      this.#progress.endStep(index, { ...done, ...resolved, outcome: 'done', endMs: this.#clock.elapsedMs });
     } catch (error) {
-      const [detail, end] = [errorMessage(error), { brokerId: null, endMs: this.#clock.elapsedMs }];
+      const [detail, end] = [errorMessage(error), { ...resolved, brokerId: null, endMs: this.#clock.elapsedMs }];
       if (step.mayFail === true && !(error instanceof Aborted))
         return this.#progress.endStep(index, { ...end, detail: `${failedActionDetail}: ${detail}`, outcome: 'done' });
       this.#progress.endStep(index, { ...end, detail, outcome: 'failed' });

@@ -10,7 +10,7 @@ import {
   changeDrillSetting,
   describeSettingChange,
   findSingleChange,
-  limitWaits,
+  keepWaitTimes,
   listDrillSettings,
 } from '../what-if/drill-variants.ts';
 import { describeRunDifference } from '../what-if/run-difference.ts';
@@ -68,10 +68,10 @@ test('a wait for the complete ISR follows the replication factor', () => {
   expect(change('replication factor', '2')).toContain('{ of: orders-0, size: 2 }');
 });
 
-test('a variant’s waits continue after twice their earlier time, and it still counts as one change', () => {
-  const earlier = [{ index: 0, startMs: 1000, endMs: 9000, outcome: 'done' }] as DrillStepRecord[];
-  const variant = limitWaits(change('preset', 'durable'), earlier);
-  expect(planDrill(variant, 'variant').steps[0]?.action).toMatchObject({ withinMs: 17_000, isOptional: true });
+test('a variant’s waits keep their earlier length, and it still counts as one change', () => {
+  const earlier = [{ index: 0, kind: 'wait', startMs: 1000, endMs: 9000, outcome: 'done' }] as DrillStepRecord[];
+  const variant = keepWaitTimes(change('preset', 'durable'), earlier);
+  expect(planDrill(variant, 'variant').steps[0]?.action).toMatchObject({ kind: 'pause', forMs: 8000 });
   expect(findSingleChange(saved, variant)).toMatchObject({ setting: { value: 'durable' } });
 });
 

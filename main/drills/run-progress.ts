@@ -48,14 +48,17 @@ export class RunProgress {
   }
 
   /** Returns the step's index. */
-  beginStep(step: Pick<DrillStepRecord, 'text' | 'kind' | 'startMs' | 'isCleanUp'>, position?: number): number {
+  beginStep(
+    step: Pick<DrillStepRecord, 'text' | 'kind' | 'startMs' | 'isCleanUp' | 'isSkipped' | 'delayMs'>,
+    position?: number,
+  ): number {
     const index = this.#steps.length;
     const place = position === undefined || position === index ? { index } : { index, position };
     this.#steps.push({ ...place, ...step, endMs: null, outcome: 'running', detail: '', brokerId: null });
     return index;
   }
 
-  endStep(index: number, end: Pick<DrillStepRecord, 'endMs' | 'outcome' | 'detail' | 'brokerId'>): void {
+  endStep(index: number, end: Pick<DrillStepRecord, 'endMs' | 'outcome' | 'detail' | 'brokerId' | 'roles'>): void {
     const step = this.#steps[index];
     if (step === undefined) return;
     this.#steps[index] = { ...step, ...end };

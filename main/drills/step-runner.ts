@@ -50,18 +50,35 @@ export class StepRunner {
 
   /**
    * Performs one step's action. A non-null `as` becomes an alias by which later steps can refer to the affected broker.
+   * `onRole` receives each role that the action resolves, with its node.
    */
-  async act({ action, as, afterMs }: PlannedStep): Promise<DrillActionResult> {
+  async act(
+    { action, as, afterMs, isSkipped }: PlannedStep,
+    onRole: (role: string, node: string) => void,
+  ): Promise<DrillActionResult> {
     // The drill's topics are created after this runner, and their first leaders are no new leaders.
     if (!this.#hasActed) this.#lastFault = takePreFaultSnapshot(this.#options.world.view(), this.#lastFault.atMs);
     this.#hasActed = true;
     // A wait compares the cluster with its state before the last fault, which a step in the background must not replace.
-    const done = await this.#execute(action, as, afterMs === undefined);
+    if (isSkipped) return { detail: 'skipped', brokerId: null };
+    const done = await this.#execute(action, as, afterMs === undefined, (role, taken) => {
+      const id = this.resolve(role, taken);
+      onRole(
+        roleText(role),
+        `${controllerIdsOf(this.#options.world.view()).includes(id) ? 'controller' : 'broker'} ${id}`,
+      );
+      return id;
+    });
     if (as !== null && done.brokerId !== null) this.#brokerAliases.set(as, done.brokerId);
     return { ...done, detail: nameControllers(done.detail, controllerIdsOf(this.#options.world.view())) };
   }
 
-  async #execute(action: DrillAction, as: string | null, isInTurn: boolean): Promise<DrillActionResult> {
+  async #execute(
+    action: DrillAction,
+    as: string | null,
+    isInTurn: boolean,
+    resolveRole: StepRunner['resolve'],
+  ): Promise<DrillActionResult> {
     const { world, client, clients, clock, topicName, controllerRacks } = this.#options;
     switch (action.kind) {
       case 'wait':
@@ -79,13 +96,13 @@ export class StepRunner {
       case 'recreateTopic':
         if (isInTurn) this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
         return {
-          detail: await this.#options.operator.perform(action, (role, taken) => this.resolve(role, taken)),
+          detail: await this.#options.operator.perform(action, resolveRole),
           brokerId: null,
         };
       default: {
         const kind = stepKindOf(action);
         const resolve = (role: BrokerRole, taken?: readonly number[]): number => {
-          const brokerId = this.resolve(role, taken);
+          const brokerId = resolveRole(role, taken);
           // Register the broker's alias (the step's `as` key) right away. The same step may also use the broker
           // selector `other follower of TOPIC-N`, which must pick a different broker. That selector skips brokers that
           // have an alias.

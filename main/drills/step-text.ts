@@ -36,6 +36,7 @@ export function describeStep(action: DrillAction, copiers: CopierModes = {}): st
     case 'dropMessages':
       return 'Drop the held messages';
     case 'heal':
+      if (action.only !== undefined) return `End the fault “${faultText(action.only)}”`;
       return action.target === null ? 'End all faults' : `End the faults of ${roleText(action.target)}`;
     default:
       return loadText(action, copiers);

@@ -4,12 +4,14 @@
 import type { ErrorResponse } from '../contract/contract.ts';
 import {
   failedActionDetail,
+  isWaitStep,
   type DrillRunRecord,
   type DrillStepRecord,
   type DrillVerdict,
 } from '../contract/drill-views.ts';
 import type { ProducerPresetView } from '../contract/producer-views.ts';
-import { asYamlMap, readYamlMap, updateYaml } from '../serde/yaml/edit-yaml.ts';
+import { capitalize, formatDuration, formatList } from '../core/format.ts';
+import { asYamlList, asYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
 import type { DrillSetting } from './drill-variants.ts';
 import { describeRunDifference } from './run-difference.ts';
 
@@ -19,6 +21,7 @@ export type BranchChange =
   | { readonly kind: 'act'; readonly atMs: number; readonly step: string }
   | { readonly kind: 'skip'; readonly index: number }
   | { readonly kind: 'delay'; readonly index: number; readonly byMs: number }
+  | { readonly kind: 'replace'; readonly index: number; readonly verb: string }
   | { readonly kind: 'setting'; readonly setting: DrillSetting; readonly value: string; readonly definition: unknown };
 
 export type SimulationRequest = {
@@ -30,15 +33,18 @@ export type SimulationRequest = {
 
 export type PresetChoice = Pick<ProducerPresetView, 'name' | 'summary' | 'definition'>;
 
+/** `opening` is a phrase such as "without the step …". `position` is the changed action's place in the new file. */
+export type Fork = {
+  readonly change: BranchChange;
+  readonly atMs: number;
+  readonly opening: string;
+  readonly position: number | null;
+};
+
 export type Future = {
   readonly run: DrillRunRecord & { readonly verdict: DrillVerdict };
-  /** Null unless the run is a branch. `opening` is a phrase such as "without the step …". */
-  readonly fork: {
-    readonly change: BranchChange;
-    readonly atMs: number;
-    readonly opening: string;
-    readonly position: number | null;
-  } | null;
+  /** Null unless the run is a branch. */
+  readonly fork: Fork | null;
   /** The built-in presets. */
   readonly presets: readonly PresetChoice[];
 };
@@ -52,14 +58,88 @@ export function explainNoAction(steps: readonly DrillStepRecord[], atMs: number)
 }
 
 export const findStepsEndMs = (steps: readonly DrillStepRecord[]): number =>
-  Math.max(0, ...steps.map(({ startMs, endMs }) => endMs ?? startMs));
+  Math.max(0, ...steps.map(({ startMs, endMs, isCleanUp }) => (isCleanUp ? 0 : (endMs ?? startMs))));
+
+export const positionOf = ({ index, position = index }: DrillStepRecord): number => position;
+
+/** Returns a step's sentence with the numbers of its brokers in place of their roles. */
+export function nameStepBrokers({ text, roles = [] }: DrillStepRecord): string {
+  // A role that stands for several brokers occurs only once in the sentence.
+  return roles.reduce((named, [role, node], index) => {
+    const previous = roles[index - 1];
+    return !named.includes(role) && previous?.[0] === role
+      ? named.replace(previous[1], `$& and ${node}`)
+      : named.replace(role, node);
+  }, text);
+}
+
+export type RecordedAction = Pick<DrillStepRecord, 'index' | 'startMs' | 'text' | 'detail'> & {
+  readonly state: 'done' | 'skipped' | 'impossible' | 'clean-up';
+};
+
+/** Lists what a run did, without its waits. */
+export function listActions(steps: readonly DrillStepRecord[]): readonly RecordedAction[] {
+  return steps
+    .filter((step) => !isWaitStep(step) || step.isSkipped)
+    .map((step) => {
+      const { index, startMs, detail, outcome, isSkipped, isCleanUp } = step;
+      const text = nameStepBrokers(step);
+      const hasFailed = outcome === 'failed' || detail.startsWith(failedActionDetail);
+      const state = isCleanUp ? 'clean-up' : isSkipped ? 'skipped' : hasFailed ? 'impossible' : 'done';
+      return { index, startMs, text, state, detail: text.includes(detail) ? '' : detail };
+    });
+}
+
+const failureVerbs = { kill: 'Kill', stop: 'Stop cleanly', freeze: 'Freeze', powerOff: 'Power off' };
+
+export const findFailureVerb = (step: YamlMap): string | undefined =>
+  Object.keys(failureVerbs).find((verb) => verb in step);
+
+/** Lists the other ways in which the brokers of a step can fail. */
+export function listReplacements(source: string, record: DrillStepRecord): readonly { verb: string; label: string }[] {
+  const own = record.isCleanUp
+    ? undefined
+    : findFailureVerb(asYamlMap(asYamlList(readYamlMap(source)?.['steps'])[positionOf(record)]));
+  return Object.entries(failureVerbs).flatMap(([verb, label]) =>
+    own === undefined || verb === own ? [] : { verb, label: `${label} instead` },
+  );
+}
+
+/** Smaller shifts come from the drill's own start and polling. */
+const shiftMsMin = 250;
+
+/** Says what differs between the steps of two runs besides the change itself, or returns null if nothing does. */
+export function describeSideEffects(
+  parent: readonly DrillStepRecord[],
+  steps: readonly DrillStepRecord[],
+): string | null {
+  const listOwn = (all: readonly DrillStepRecord[]) => listActions(all).filter(({ state }) => state !== 'clean-up');
+  const [before, after] = [listOwn(parent), listOwn(steps)];
+  const offsetMs = (steps[0]?.startMs ?? 0) - (parent[0]?.startMs ?? 0);
+  // A branch gives its actions fixed times and brokers, so only steps that take turns can drift.
+  const isScheduled = steps.some(({ position, isSkipped }) => position !== undefined || isSkipped);
+  const effects = after.flatMap(({ text, state, startMs }, place) => {
+    if (state === 'impossible' && !before.some((each) => each.text === text && each.state === state))
+      return `the ${quoteStep(text)} became impossible`;
+    const old = before[place];
+    if (isScheduled || old === undefined || before.length !== after.length) return [];
+    if (old.text !== text) return `the ${quoteStep(old.text)} became the ${quoteStep(text)}`;
+    const shiftMs = startMs - offsetMs - old.startMs;
+    return Math.abs(shiftMs) < shiftMsMin ? [] : `the ${quoteStep(text)} came ${formatShift(shiftMs)}`;
+  });
+  const endShiftMs = findStepsEndMs(steps) - offsetMs - findStepsEndMs(parent);
+  if (Math.abs(endShiftMs) >= shiftMsMin) effects.push(`the steps ended ${formatShift(endShiftMs)}`);
+  return effects.length === 0 ? null : `${capitalize(formatList(effects))}.`;
+}
+
+const formatShift = (ms: number): string => `${formatDuration(Math.abs(ms))} ${ms < 0 ? 'earlier' : 'later'}`;
 
 /** Names a step, whose text may itself have quotation marks. */
 export const quoteStep = (text: string): string => `step “${text.replace(/“(.*?)”/g, '‘$1’')}”`;
 
 /** States in one sentence what a branch gains and loses against the run from which it parted. */
 export function describeTrade(parent: Future, { run, fork }: Future): string {
-  const added = run.steps.find(({ index, position = index }) => position === fork?.position);
+  const added = run.steps.find((step) => positionOf(step) === fork?.position);
   if (added?.detail.startsWith(failedActionDetail) === true)
     return `The ${quoteStep(added.text)} failed${added.detail.slice(failedActionDetail.length)}.`;
   return describeRunDifference(parent.run.verdict, run.verdict, fork?.opening);
@@ -70,7 +150,7 @@ export const confirmedMeasures = { lost: 'lost', duplicated: 'duplicated', faile
 
 /** Returns the drill file of a branch, which expects the outcomes that the simulation had. */
 export function writeBranchFile({ run: { source, title, verdict }, fork }: Future): string {
-  if (fork === null) return source;
+  if (fork === null || (fork.change.kind === 'setting' && fork.change.setting.kind === 'remedy')) return source;
   const expect = [...Object.keys(confirmedMeasures), 'violations'].flatMap((measure): [string, unknown][] => {
     const count = verdict.measures[measure] ?? null;
     const isMeasurable = count !== null && (measure === 'violations' || verdict.producers.length > 0);

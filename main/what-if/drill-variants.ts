@@ -1,7 +1,6 @@
 // Changes one durability setting of a drill file. The module does no I/O.
 
-import { unmetWaitDetail, type DrillStepRecord } from '../contract/drill-views.ts';
-import { formatList } from '../core/format.ts';
+import { isWaitStep, type DrillStepRecord } from '../contract/drill-views.ts';
 import { asYamlList, asYamlMap, isYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
 
 export type DrillSetting = {
@@ -55,10 +54,13 @@ export function listDrillSettings(source: string): readonly DrillSetting[] {
 
 /** Returns the drill file with its remedy, or null if it has none. */
 export function applyRemedy(source: string): string | null {
-  const { remedy, ...file } = asYamlMap(readYamlMap(source));
-  if (!isYamlMap(remedy)) return null;
-  const changed = asYamlMap(mergeChange(omit(file, ['teaches', 'predict']), remedy['change']));
-  return updateYaml(source, { ...changed, expect: remedy['expect'] });
+  const file = asYamlMap(readYamlMap(source));
+  return isYamlMap(file['remedy']) ? updateYaml(source, withRemedy(file)) : null;
+}
+
+function withRemedy({ remedy, ...file }: YamlMap): YamlMap {
+  if (!isYamlMap(remedy)) return file;
+  return { ...asYamlMap(mergeChange(omit(file, ['teaches', 'predict']), remedy['change'])), expect: remedy['expect'] };
 }
 
 /** Maps are merged. A map that meets a list, such as `steps`, changes the keys that each item already has. */
@@ -102,15 +104,22 @@ export function withPresetDefinition(file: YamlMap, name: string, definition: un
  * Returns the drill file with one setting changed. `definition` holds the settings of a new preset that is not built
  * in. Throws if the text cannot be edited safely.
  */
-export function changeDrillSetting(
+export const changeDrillSetting = (
   source: string,
+  setting: DrillSetting,
+  value: string,
+  definition?: unknown,
+): string => updateYaml(source, withSetting(asYamlMap(readYamlMap(source)), setting, value, definition));
+
+export function withSetting(
+  original: YamlMap,
   { kind, of, value: before }: DrillSetting,
   value: string,
   definition?: unknown,
-): string {
-  if (kind === 'remedy') return applyRemedy(source) ?? source;
+): YamlMap {
+  if (kind === 'remedy') return withRemedy(original);
   // The lesson describes the original settings, and may be false for the new ones.
-  const file = omit(asYamlMap(readYamlMap(source)), ['teaches']);
+  const file = omit(original, ['teaches']);
   const section = kind === 'preset' ? 'producers' : 'topics';
   const entry = asYamlMap(asYamlMap(file[section])[of]);
   const withEntry = (changed: YamlMap): YamlMap => ({
@@ -119,12 +128,12 @@ export function changeDrillSetting(
   });
   if (kind === minInSyncKey) {
     const configs = { ...asYamlMap(entry['configs']), [minInSyncKey]: Number(value) };
-    return updateYaml(source, withEntry({ ...entry, configs }));
+    return withEntry({ ...entry, configs });
   }
   if (kind === 'preset') {
     const settings = 'settings' in entry ? { settings: omit(asYamlMap(entry['settings']), durabilityKeys) } : {};
     const changed = withEntry({ ...entry, preset: value, timeouts: 'preset', ...settings });
-    return updateYaml(source, withPresetDefinition(changed, value, definition));
+    return withPresetDefinition(changed, value, definition);
   }
   // A step that waits for an ISR of some size must wait for as many more or fewer replicas.
   const steps = asYamlList(file['steps']).map((step) => {
@@ -135,53 +144,32 @@ export function changeDrillSetting(
     const size = Math.max(1, Number(inSync['size']) + Number(value) - Number(before));
     return { ...asYamlMap(step), wait: { ...wait, inSync: { ...inSync, size } } };
   });
-  return updateYaml(source, { ...withEntry({ ...entry, replicationFactor: Number(value) }), steps });
+  return { ...withEntry({ ...entry, replicationFactor: Number(value) }), steps };
 }
-
-/** The shortest limits that `limitWaits` sets. Replicas can take a while to rejoin, and the verdict should see that. */
-const waitSecondsMin = { inSync: 10, other: 2 };
 
 /**
- * Lets each wait continue after about twice the time that it took in an earlier run. With another setting, a condition
- * such as "writes are refused" may never hold, and the run would end without figures to compare.
+ * Gives each wait the length that it had in an earlier run on real brokers, because another setting may meet its
+ * condition later or never. The roles stay, since real brokers have other numbers in each run.
  */
-export function limitWaits(source: string, earlier: readonly DrillStepRecord[]): string {
-  return editWaits(source, (wait, index) => {
-    const {
-      startMs = 0,
-      endMs = null,
-      outcome,
-    } = earlier.find((each) => (each.position ?? each.index) === index) ?? {};
-    if (outcome !== 'done' || endMs === null || 'orAfter' in wait) return wait;
-    const seconds = Math.max(
-      waitSecondsMin['inSync' in wait ? 'inSync' : 'other'],
-      Math.ceil((endMs - startMs) / 500) + 1,
-    );
-    return { ...omit(wait, ['within']), orAfter: `${seconds}s` };
-  });
-}
-
-function editWaits(source: string, edit: (wait: YamlMap, index: number) => YamlMap): string {
+export function keepWaitTimes(source: string, earlier: readonly DrillStepRecord[]): string {
   const file = asYamlMap(readYamlMap(source));
-  const steps = asYamlList(file['steps']).map((step, index) => {
-    const { wait } = asYamlMap(step);
-    return isYamlMap(wait) ? { ...asYamlMap(step), wait: edit(wait, index) } : step;
-  });
+  const steps = asYamlList(file['steps'])
+    .map(asYamlMap)
+    .map((step, position) => {
+      const record = earlier.find((each) => !each.isCleanUp && (each.position ?? each.index) === position);
+      if (record?.outcome !== 'done' || record.endMs === null || !isWaitStep(record) || !isYamlMap(step['wait']))
+        return step;
+      return { wait: `${Math.round(record.endMs - record.startMs)}ms` };
+    });
   return updateYaml(source, { ...file, steps });
 }
 
-const withoutWaitLimits = (source: string): string =>
+const withoutWaits = (file: YamlMap): string =>
   // Runs that were saved by earlier versions changed the preset without adding `timeouts`.
-  JSON.stringify(readYamlMap(editWaits(source, (wait) => omit(wait, ['within', 'orAfter']))), (key, value: unknown) =>
-    key === 'timeouts' && value === 'preset' ? undefined : value,
+  JSON.stringify(
+    { ...file, steps: asYamlList(file['steps']).filter((step) => !('wait' in asYamlMap(step))) },
+    (key, value: unknown) => (key === 'timeouts' && value === 'preset' ? undefined : value),
   );
-
-/** Names the steps that continued without their condition, or returns null if there are none. */
-export function describeUnmetWaits(steps: readonly DrillStepRecord[]): string | null {
-  const unmet = steps.filter(({ detail }) => detail.startsWith(unmetWaitDetail));
-  if (unmet.length === 0) return null;
-  return `This run continued without waiting any longer for ${unmet.length === 1 ? 'step' : 'steps'} ${formatList(unmet.map(({ index, text }) => `${index + 1} (${text})`))}.`;
-}
 
 export const nameDrillSetting = ({ kind, of }: DrillSetting): string =>
   kind === 'remedy' ? 'the remedy' : `${kind} of ${of}`;
@@ -200,7 +188,8 @@ export function findSingleChange(original: string, variant: string): SettingChan
     try {
       const definition = asYamlMap(readYamlMap(variant)?.['presets'])[setting.value];
       const expected = changeDrillSetting(original, before, setting.value, definition);
-      if (withoutWaitLimits(expected) === withoutWaitLimits(variant)) return { setting, before: before.value };
+      if (withoutWaits(asYamlMap(readYamlMap(expected))) === withoutWaits(asYamlMap(readYamlMap(variant))))
+        return { setting, before: before.value };
     } catch {
       // The original cannot be edited, so the variant was not made from it.
     }

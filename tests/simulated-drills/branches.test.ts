@@ -3,7 +3,15 @@ import type { DrillVerdict } from '../../main/contract/drill-views.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import { branchDrill } from '../../main/drills/branch-drill.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
-import { describeTrade, writeBranchFile, type BranchChange, type Future } from '../../main/what-if/branches.ts';
+import {
+  describeSideEffects,
+  findStepsEndMs,
+  listActions,
+  describeTrade,
+  writeBranchFile,
+  type BranchChange,
+  type Future,
+} from '../../main/what-if/branches.ts';
 import { compareWithLiveFailure, compareWithReality } from '../../main/what-if/agreement.ts';
 import { library } from './library.ts';
 
@@ -31,35 +39,47 @@ test('waiting instead of an unclean election loses nothing, and blocks writes fo
   expect(planDrill(writeBranchFile(future), 'branch').expectations).toContainEqual({ measure: 'lost', bound: 0 });
 });
 
-test('an action in the middle of a wait names its broker by role, can be branched again, and repeats from its file', async () => {
+test('an action in the middle of a wait can be branched again, and repeats from its file', async () => {
   const parent = await unclean;
   const atMs = Math.ceil(findStep(parent, 'Wait until payments has 1').startMs) + 300;
   const leader = findStep(parent, 'Kill the leader').brokerId;
   const frozen = await branch(parent, { kind: 'act', atMs, step: `freeze: broker ${leader}` });
-  const added = findStep(frozen, 'Freeze the leader of payments-0');
+  const added = findStep(frozen, `Freeze broker ${leader}`);
   expect([added.brokerId, Math.floor(added.startMs)]).toEqual([leader, atMs]);
   const resumed = await branch(frozen, { kind: 'act', atMs: atMs + 200, step: `resume: broker ${leader}` });
-  expect(findStep(resumed, 'Resume “victim”').brokerId).toBe(leader);
+  expect(findStep(resumed, 'Resume broker').brokerId).toBe(leader);
   const { run } = await simulateFuture({ source: writeBranchFile(resumed), seed: 1 });
   expect([run.verdict.passed, run.events]).toEqual([true, resumed.run.events]);
 }, 120_000);
 
-test('a skipped step takes with it the steps that need its name, and a delay keeps the other steps', async () => {
+test('without the last start, the outage lasts until the visible clean-up', async () => {
   const parent = await unclean;
-  const { source, steps } = parent.run;
-  const { index } = findStep(parent, 'Kill a follower');
-  const textsOf = (change: BranchChange) =>
-    planDrill(branchDrill(source, steps, change).source, 'branch').steps.map(({ text }) => text);
-  expect(textsOf({ kind: 'skip', index }).filter((text) => /behind|Kill/.test(text))).toEqual([
-    'Kill the leader of payments-0',
-  ]);
-  expect(textsOf({ kind: 'delay', index, byMs: 200 }).slice(index, index + 2)).toEqual([
-    'Wait 200 ms',
-    'Kill a follower of payments-0',
-  ]);
-  expect(() => textsOf({ kind: 'act', atMs: parent.run.elapsedMs, step: 'kill: broker 1' })).toThrow(
-    'the steps are over',
-  );
+  const waited = await branch(parent, { kind: 'skip', index: findStep(parent, 'Force').index });
+  expect(waited.run.verdict.measures['writesUnavailableMs']).toBeLessThan(3000);
+  const { run } = await branch(waited, { kind: 'skip', index: findStep(waited, 'Start broker').index });
+  expect(
+    listActions(run.steps)
+      .map(({ state }) => state)
+      .slice(-3),
+  ).toEqual(['skipped', 'skipped', 'clean-up']);
+  expect(run.verdict.unresolvedMs).toHaveProperty('offlineMs');
+  expect(() =>
+    branchDrill(run.source, run.steps, { kind: 'act', atMs: findStepsEndMs(run.steps) + 1, step: 'kill: broker 1' }),
+  ).toThrow('the steps are over');
+}, 120_000);
+
+test('a replaced failure keeps its broker, and a repair that no longer fits is reported', async () => {
+  const parent = await unclean;
+  const { index, brokerId } = findStep(parent, 'Kill the leader');
+  const { run } = await branch(parent, { kind: 'replace', index, verb: 'freeze' });
+  expect(describeSideEffects(parent.run.steps, run.steps)).toContain(`“Start broker ${brokerId}” became impossible`);
+});
+
+test('ending one fault leaves the other faults of its broker', async () => {
+  const source = `{ name: own, title: Own, topics: { t: {} }, steps: [cutOff: { of: broker 1, from: [broker 2, broker 3] },
+    freeze: broker 1, { cutOff: { of: broker 1, from: broker 2 }, ends: true }, heal: broker 1] }`;
+  const { run } = await simulateFuture({ source, seed: 1 });
+  expect(run.steps.slice(2).map(({ detail }) => detail)).toEqual(['1 ended', '2 ended']);
 });
 
 test('without the kill, a wait for a new leader is not met', async () => {

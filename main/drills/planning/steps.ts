@@ -74,10 +74,14 @@ function planStep(step: DrillFileStep, path: DrillFileValuePath, planning: Drill
     if (step[key] !== undefined && (action.kind === 'wait' || action.kind === 'pause'))
       problem([...path, key], `\`${key}\` belongs to an action, not to a wait; \`orAfter\` limits a wait`);
   }
+  if (step.ends === true && action.kind !== 'fault')
+    problem([...path, 'ends'], '`ends` belongs to a fault, such as cutOff');
+  const wanted: DrillAction =
+    step.ends === true && action.kind === 'fault' ? { kind: 'heal', target: action.of, only: action } : action;
   return {
-    action,
+    ...(step.skip === true ? { action: { kind: 'pause', forMs: 0 }, isSkipped: true } : { action: wanted }),
     as: step.as ?? null,
-    text: step.note ?? describeStep(action, planning.file.copiers),
+    text: step.note ?? describeStep(wanted, planning.file.copiers),
     ...(step.after !== undefined && { afterMs: parseDurationMs(step.after) }),
     ...(step.optional === true && { mayFail: true }),
   };

@@ -9,7 +9,7 @@ import type { DrillPlan } from '../../drills/drill-plan.ts';
 import { DrillRun, type DrillRunOptions } from '../../drills/drill-run.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
-export type SimulatedDrillOptions = Pick<DrillRunOptions, 'replanStep' | 'limits'> & {
+export type SimulatedDrillOptions = Pick<DrillRunOptions, 'limits'> & {
   readonly plan: DrillPlan;
   readonly seed: number;
   readonly onProgress?: (progress: DrillProgress) => void;
@@ -22,7 +22,7 @@ export type SimulatedDrillOptions = Pick<DrillRunOptions, 'replanStep' | 'limits
  * reported in the returned record.
  */
 export async function simulateDrill(options: SimulatedDrillOptions): Promise<DrillRunRecord> {
-  const { plan, seed, onProgress, onStart, replanStep, limits } = options;
+  const { plan, seed, onProgress, onStart, limits } = options;
   requireSupportedDrill({ ...plan, engine: simulationEngine });
   const { brokers, controllers, racks = [], profile, configs } = plan;
   const cluster = new SimulatedCluster({ seed, brokers, controllers, racks, profile, configs });
@@ -33,7 +33,6 @@ export async function simulateDrill(options: SimulatedDrillOptions): Promise<Dri
     world,
     runId: `${plan.name}-${seed}`,
     seed,
-    replanStep,
     limits,
     ...(onProgress && { onProgress }),
   });

@@ -3,40 +3,21 @@
 import { assertDefined } from '../../core/assert.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { presets } from '../../presets/producer-presets.ts';
-import { branchDrill, nameBrokersByRole } from '../../drills/branch-drill.ts';
+import { branchDrill } from '../../drills/branch-drill.ts';
 import { planDrill } from '../../drills/plan-drill.ts';
-import { quoteStep, type Future, type SimulationRequest } from '../../what-if/branches.ts';
+import type { Future, SimulationRequest } from '../../what-if/branches.ts';
 import { simulateDrill } from './simulate-drill.ts';
 
 /** Throws if the file is invalid or cannot be simulated. Failures during the run are reported in the returned record. */
 export async function simulateFuture({ source, seed, branch: wanted }: SimulationRequest): Promise<Future> {
-  const branch =
-    wanted === undefined
-      ? null
-      : branchDrill(
-          source,
-          wanted.steps.filter(({ isCleanUp }) => !isCleanUp),
-          wanted.change,
-        );
-  let plan = planDrill(branch?.source ?? source, 'the drill');
+  const branch = wanted && branchDrill(source, wanted.steps, wanted.change);
+  const plan = planDrill(branch?.source ?? source, 'the drill');
   if (plan.incident !== null)
     throw new ClusterError('BAD_DRILL', `${plan.name} is an incident, which cannot be branched`);
-  const run = await simulateDrill({
-    plan,
-    seed,
-    replanStep: (position, roles) => {
-      if (position !== branch?.position) return null;
-      plan = planDrill(nameBrokersByRole(plan.source, position, roles), 'the branch');
-      return plan.steps[position] ?? null;
-    },
-  });
-  const opening = `with the ${quoteStep(plan.steps[branch?.position ?? -1]?.text ?? '')} at ${((branch?.atMs ?? 0) / 1000).toFixed(2)} s`;
+  const run = await simulateDrill({ plan, seed });
   return {
-    run: { ...run, source: plan.source, verdict: assertDefined(run.verdict, 'the verdict of a finished run') },
-    fork:
-      branch && wanted
-        ? { change: wanted.change, atMs: branch.atMs, position: branch.position, opening: branch.opening ?? opening }
-        : null,
+    run: { ...run, verdict: assertDefined(run.verdict, 'the verdict of a finished run') },
+    fork: branch?.fork ?? null,
     presets: presets.map(({ name, summary }) => ({ name, summary, definition: null })),
   };
 }

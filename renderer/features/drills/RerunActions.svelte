@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { DrillRunRecord, DrillSummary } from '../../../main/contract/drill-views.ts';
-  import { changeDrillSetting, limitWaits, listDrillSettings } from '../../../main/what-if/drill-variants.ts';
+  import { changeDrillSetting, keepWaitTimes, listDrillSettings } from '../../../main/what-if/drill-variants.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -88,7 +88,7 @@
     note="The drill runs again with the same seed, on {wasOnTemporaryCluster ? 'a temporary cluster' : 'this cluster'}."
     onrun={(setting, ...change) =>
       confirmOrStart(
-        limitWaits(changeDrillSetting(run.source, setting, ...change), setting.kind === 'remedy' ? [] : run.steps),
+        keepWaitTimes(changeDrillSetting(run.source, setting, ...change), setting.kind === 'remedy' ? [] : run.steps),
       )}
     onclose={() => (isChanging = false)}
   />

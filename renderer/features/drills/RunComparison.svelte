@@ -1,13 +1,14 @@
 <!-- Shows the results of two drill runs side by side, with their difference in one sentence. -->
 <script lang="ts">
   import type { DrillStepRecord, DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { describeSettingChange, describeUnmetWaits, findSingleChange } from '../../../main/what-if/drill-variants.ts';
+  import { describeSettingChange, findSingleChange } from '../../../main/what-if/drill-variants.ts';
   import { describeRunDifference } from '../../../main/what-if/run-difference.ts';
+  import { describeSideEffects } from '../../../main/what-if/branches.ts';
   import VerdictHead from './VerdictHead.svelte';
 
   type Side = { readonly verdict: DrillVerdict; readonly source: string; readonly steps: readonly DrillStepRecord[] };
   const { run, other, otherHref }: { run: Side; other: Side; otherHref: string } = $props();
-  const unmetWaits = $derived(describeUnmetWaits(run.steps));
+  const unmetWaits = $derived(describeSideEffects(other.steps, run.steps));
   const change = $derived(findSingleChange(other.source, run.source));
   const describe = (value: string | null | undefined): string => {
     if (change?.setting.kind === 'remedy') return value ? ': with the remedy' : ': without the remedy';

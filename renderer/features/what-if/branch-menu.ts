@@ -25,7 +25,7 @@ export function buildBranchMenu(
     addFault: (fault) => addStep(writeFaultStep(fault, name)),
     clearFault: (faultId) => {
       const active = model.facts.faults.find(({ id }) => id === faultId);
-      if (active !== undefined) addStep(`heal: ${name(active.fault.brokerId)}`);
+      if (active !== undefined) addStep(`${writeFaultStep(active.fault, name)}\nends: true`);
     },
   };
   if (typeof target === 'object') return buildNetworkLinkMenu(target, model.facts.faults, actions);

@@ -1,0 +1,43 @@
+// Branches every bundled drill that can be simulated, and compares the records of both runs.
+
+import { expect, test } from 'vitest';
+import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
+import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
+import { listActions, type BranchChange, type Future } from '../../main/what-if/branches.ts';
+import { listHarms } from '../../main/wording/harms.ts';
+import { listSimulatedPlans } from './library.ts';
+
+const listOwnActions = ({ run }: Future) => listActions(run.steps).filter(({ state }) => state !== 'clean-up');
+const listTargets = (future: Future) =>
+  listOwnActions(future).map(
+    ({ index, startMs }) =>
+      `${Math.round(startMs)} ms: ${(future.run.steps[index]?.roles ?? []).map(([, node]) => node).join()}`,
+  );
+const listOutcomes = ({ run }: Future) => listHarms(run.verdict).map(({ name, kind, value }) => [name, kind, value]);
+
+test.each(
+  listSimulatedPlans().filter(
+    ({ incident, steps }) => incident === null && steps.some(({ action }) => !['wait', 'pause'].includes(action.kind)),
+  ),
+)(
+  'a branch of $name changes only what it is asked to',
+  async ({ name, source }) => {
+    const { below } = seededRandom('branch', name);
+    const parent = await simulateFuture({ source, seed: 1 });
+    const branch = (change: BranchChange) =>
+      simulateFuture({ source, seed: 1, branch: { change, steps: parent.run.steps } });
+    const actions = listOwnActions(parent);
+    const unchanged = await branch({ kind: 'delay', index: actions[0]?.index ?? -1, byMs: 0 });
+    expect(listTargets(unchanged)).toEqual(listTargets(parent));
+    expect(listOutcomes(unchanged)).toEqual(listOutcomes(parent));
+
+    const place = below(actions.length);
+    const index = actions[place]?.index ?? -1;
+    const changed = listTargets(
+      await branch(below(2) === 0 ? { kind: 'skip', index } : { kind: 'delay', index, byMs: 1000 }),
+    );
+    expect(changed).toEqual(expect.arrayContaining(listTargets(parent).toSpliced(place, 1)));
+    expect(changed).toHaveLength(actions.length);
+  },
+  600_000,
+);
