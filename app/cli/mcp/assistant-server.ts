@@ -318,7 +318,16 @@ function addCheckTool(server: McpServer, options: McpServerOptions): void {
         change: z
           .strictObject({
             moves: z
-              .array(z.strictObject({ topic: z.string(), partition: z.int(), replicas: z.array(z.int()).min(1) }))
+              .array(
+                z.strictObject({
+                  topic: z.string(),
+                  partition: z.int(),
+                  replicas: z
+                    .array(z.int())
+                    .min(1)
+                    .refine((ids) => new Set(ids).size === ids.length, 'a broker can hold only one replica'),
+                }),
+              )
               .optional(),
             minInSync: z.strictObject({ topic: z.string(), value: z.int().min(1) }).optional(),
           })

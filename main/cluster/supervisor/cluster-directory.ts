@@ -96,6 +96,7 @@ const throttleSchema = v.union([
   v.array(v.string()),
   v.object({
     topics: v.record(v.string(), v.array(v.nullable(v.string()))),
+    previousRates: v.optional(v.record(v.string(), v.array(v.nullable(v.string())))),
     lists: v.optional(v.record(v.string(), v.array(v.string()))),
     rates: v.optional(v.record(v.string(), v.string())),
   }),

@@ -4,6 +4,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ReassignmentThrottle, type SavedReassignmentThrottles } from './move-throttle.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
+import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 
 const planFor = (topic: string, follower = '0:3') => ({
   topics: new Map([[topic, ['0:1,0:2', follower] as const]]),
@@ -98,3 +99,34 @@ test('the user’s lists return after overlapping moves, and a wildcard from 0.6
   await settle(openWith({ orders: ['0:1', null] }).release('orders', new Set()));
   expect(await settle(fetchLists(client))).toEqual(['0:1', '']);
 });
+
+test.each([
+  ['9000', ['1000', '1000']],
+  ['500', ['1000', '500']],
+])(
+  'a move is limited in both directions despite a follower rate of %s, which returns afterwards',
+  async (value, during) => {
+    const { client, throttle, settle } = await setUp();
+    const keys = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'] as const;
+    const broker = { resourceType: 4, resourceName: '1' };
+    const fetchRates = async () => {
+      const { results } = await settle(
+        client.send(1, describeConfigsApi, { resources: [{ ...broker, configurationKeys: [...keys] }] }),
+      );
+      return keys.map(
+        (key) => results[0]?.configs.find(({ name, configSource }) => name === key && configSource === 2)?.value,
+      );
+    };
+    await settle(client.refresh(['orders']));
+    await settle(
+      client.send(1, incrementalAlterConfigsApi, {
+        resources: [{ ...broker, configs: [{ name: keys[1], configOperation: 0, value }] }],
+      }),
+    );
+    await settle(throttle.set(planFor('orders'), 2000));
+    await settle(throttle.set(planFor('orders'), 1000));
+    expect(await fetchRates()).toEqual(during);
+    await settle(throttle.release('orders', new Set()));
+    expect(await fetchRates()).toEqual([undefined, value]);
+  },
+);

@@ -1,8 +1,8 @@
 // Sets and removes reassignment throttles (KIP-73) like kafka-reassign-partitions: the throttled replicas are a topic
 // config, and the rate is a broker config.
 //
-// Other tools use the same configs for their own reassignments. Highwater therefore keeps an existing rate, and
-// afterwards removes only the values that it set itself and that are still unchanged.
+// Other tools use the same configs for their own reassignments. Highwater therefore never raises an existing rate,
+// and afterwards restores only the values that it set itself and that are still unchanged.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
@@ -24,6 +24,8 @@ export type SavedReassignmentThrottles = {
    * rates are removed from all brokers when the last topic's throttle is removed.
    */
   readonly rates?: Readonly<Record<string, string>> | undefined;
+  /** The leader and follower rates that each broker had before, if it had any. */
+  readonly previousRates?: Readonly<Record<string, readonly (string | null)[]>> | undefined;
 };
 
 export type ThrottleStore = {
@@ -65,7 +67,7 @@ export class ReassignmentThrottle {
   }
 
   /**
-   * Throttles the replicas of the plan. A broker that already has a rate from another tool keeps that rate.
+   * Throttles the replicas of the plan. A broker that already has a lower rate from another tool keeps that rate.
    * Returns those existing rates by broker id. Throws ClusterError.
    */
   set(plan: ThrottlePlan, bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
@@ -96,17 +98,19 @@ export class ReassignmentThrottle {
     const rate = String(bytesPerSecond);
     const others = new Map<number, number>();
     const rates: Record<string, string> = { ...this.#record.rates };
-    const limited: number[] = [];
+    const previousRates = { ...this.#record.previousRates };
+    const limited = new Map<number, Values>();
     for (const id of brokerIds) {
       const now = await this.#fetchConfigValues(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
-      const given = throttleRateConfigs.map((name) => now[name]).find((value) => value !== null && value !== rates[id]);
-      if (given !== undefined && given !== null) {
-        others.set(id, Number(given));
-        continue;
-      }
+      const previous = throttleRateConfigs.map(
+        (name, index) => (now[name] === rates[id] ? previousRates[id]?.[index] : now[name]) ?? null,
+      );
+      const wanted = previous.map((value) => (value !== null && Number(value) < bytesPerSecond ? value : rate));
+      if (wanted.some((value) => value !== rate)) others.set(id, Math.min(...wanted.map(Number)));
+      if (previous.some((value) => value !== null) || id in previousRates) previousRates[id] = previous;
       rates[id] = rate;
-      limited.push(id);
+      limited.set(id, Object.fromEntries(throttleRateConfigs.map((name, index) => [name, wanted[index] ?? rate])));
     }
     const before = new Map(Object.entries(this.#record.topics));
     const lists = new Map(Object.entries(this.#record.lists ?? {}));
@@ -120,9 +124,13 @@ export class ReassignmentThrottle {
       lists.set(topic, [...this.#ownListsOf(topic), ...wanted].slice(-rememberedListsMax));
     }
     // Save the previous config values before changing any, so that a partly applied throttle can still be removed.
-    this.#save({ topics: Object.fromEntries(before), lists: Object.fromEntries(lists), rates });
-    for (const id of limited)
-      await this.#alter(brokerOf(id), withSameValue(throttleRateConfigs, rate)).catch(ignoreNetworkError);
+    this.#save({
+      topics: Object.fromEntries(before),
+      lists: Object.fromEntries(lists),
+      rates,
+      ...(Object.keys(previousRates).length > 0 && { previousRates }),
+    });
+    for (const [id, values] of limited) await this.#alter(brokerOf(id), values).catch(ignoreNetworkError);
     // Configure the topics last, so that no replica is throttled before its rate is set.
     const [leaderConfig, followerConfig] = throttledReplicasConfigs;
     for (const [topic, [leader, follower]] of topics)
@@ -153,7 +161,12 @@ export class ReassignmentThrottle {
     await this.#alter(topicOf(topic), this.#findValuesToRestore(topic, now));
     const { [topic]: _, ...others } = this.#record.topics;
     if (Object.keys(others).length === 0) {
-      this.#save({ topics: {}, rates: await this.#releaseRates(moving) });
+      const rates = await this.#releaseRates(moving);
+      this.#save({
+        topics: {},
+        rates,
+        ...(Object.keys(rates).length > 0 && { previousRates: this.#record.previousRates }),
+      });
     } else this.#save({ ...this.#record, topics: others });
   }
 
@@ -165,7 +178,7 @@ export class ReassignmentThrottle {
    * set them, and would never remove them.
    */
   async #releaseRates(moving: ReadonlySet<string>): Promise<Readonly<Record<string, string>>> {
-    const { rates } = this.#record;
+    const { rates, previousRates } = this.#record;
     // Keep the brokers' throttle rates if any topic that is still being reassigned has throttled replicas. Another tool
     // may have started that reassignment and may depend on these rates.
     for (const topic of moving) {
@@ -178,10 +191,12 @@ export class ReassignmentThrottle {
       if (rates !== undefined && given === undefined) continue;
       const now = await this.#fetchConfigValues(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
-      const namesToClear = throttleRateConfigs.filter(
-        (name) => now[name] !== null && (rates === undefined || now[name] === given),
+      const restored = throttleRateConfigs.flatMap((name, index) =>
+        now[name] !== null && (rates === undefined || now[name] === given)
+          ? [[name, previousRates?.[id]?.[index] ?? null] as const]
+          : [],
       );
-      const outcome = await this.#alter(brokerOf(id), withSameValue(namesToClear, null)).catch(ignoreNetworkError);
+      const outcome = await this.#alter(brokerOf(id), Object.fromEntries(restored)).catch(ignoreNetworkError);
       if (outcome !== null) remaining.delete(String(id));
     }
     return Object.fromEntries(remaining);
@@ -228,10 +243,6 @@ export class ReassignmentThrottle {
 
 const brokerOf = (id: number): Resource => ({ type: configResourceType.broker, name: String(id) });
 const topicOf = (name: string): Resource => ({ type: configResourceType.topic, name });
-
-function withSameValue(names: readonly string[], value: string | null): Values {
-  return Object.fromEntries(names.map((name) => [name, value]));
-}
 
 /** Returns null for a network error and rethrows any other error, so that an unreachable broker can be skipped. */
 function ignoreNetworkError(error: unknown): null {

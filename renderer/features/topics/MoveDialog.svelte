@@ -123,7 +123,7 @@
         refusal = { code: first.code, message, advice: null };
       }
       const limits = limitedBefore.map((each) => `broker ${each.brokerId} ${formatByteRate(each.bytesPerSecond)}`);
-      note = limits.length === 0 ? '' : `Existing throttles are kept: ${formatList(limits)}.`;
+      note = limits.length === 0 ? '' : `Lower existing throttles are kept: ${formatList(limits)}.`;
       return first === undefined;
     } catch (error) {
       refusal = toDisplayableError(error);
