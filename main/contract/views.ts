@@ -323,6 +323,8 @@ export type ProducerView = {
   readonly lastBlockedMs: number | null;
   /** Set if `lastBlockedMs` is an upper bound. */
   readonly isLastBlockMaximum?: true;
+  /** Set if the brokers saw only a part of that block. */
+  readonly isLastBlockMinimum?: true;
   /** The partitions that the client has written to recently, in ascending order. */
   readonly partitions: readonly number[];
   /** The partitions of `__transaction_state` that hold the client's transactions. Absent if it uses none. */

@@ -4,6 +4,7 @@ import { atLeast, between, exactly, unknown, upTo, type Interval } from '../core
 import { pauseMsMin } from '../core/pauses.ts';
 import type { PublicClientResult } from './episode-views.ts';
 import type { Wait } from './producer-views.ts';
+import type { ProducerView } from './views.ts';
 
 /** A wait that a broker saw. If `isWhole` is false, it saw only a part. */
 export const seenWait = (fromMs: number, toMs: number, isWhole = true): Wait => ({
@@ -71,3 +72,7 @@ export function toPublicPause({
   if (most === null) return { pauseMs: least === 0 ? null : least, isPauseMinimum: least > 0, isPauseMaximum: false };
   return { pauseMs: most, isPauseMinimum: false, isPauseMaximum: most - least > toleranceMs };
 }
+
+/** Returns the words before the length of a producer's last block, with their trailing space. */
+export const nameLastBlockBound = (view: Pick<ProducerView, 'isLastBlockMaximum' | 'isLastBlockMinimum'>): string =>
+  view.isLastBlockMaximum ? 'up to ' : view.isLastBlockMinimum ? 'at least ' : '';

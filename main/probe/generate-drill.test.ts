@@ -103,7 +103,7 @@ test('text and HTML reports include each finding with its advice, and the number
   }
   expect(html).toContain('&lt;record-7&gt;');
   expect(html).not.toContain('<record-7>');
-  expect(html).toContain('killed after the request: 2 lost');
+  expect(html).toContain('killed after the request: 2 missing');
 });
 
 test('the HTML report labels a fault test as passed if the delivery guarantee held', () => {

@@ -122,12 +122,21 @@ export function listHarms({ measures, producers, causes = {}, unresolvedMs = {} 
   const pauses = [...outages.filter(({ kind }) => kind === 'pause'), ...delays].sort(
     (one, other) => other.value - one.value,
   );
+  const backlogs = find('maxLag')
+    .filter(({ client }) => `drainMs.${client}` in unresolvedMs && !(`readsUnavailableMs.${client}` in unresolvedMs))
+    .map((each): Harm => ({
+      ...each,
+      kind: 'unresolved',
+      tone: 'degraded',
+      predicate: `fell ${plural(each.value, 'record')} behind, and had not caught up when the drill ended`,
+    }));
   // An offline partition that a client felt appears as that client's pause.
   const isFelt = ({ client, value }: Harm) =>
     client === null && (value < pauseMsMin || pauses.some((each) => each.client !== null && each.value >= value / 2));
   return [
     ...records,
     ...outages.filter(({ kind }) => kind === 'unresolved'),
+    ...backlogs,
     ...pauses.filter(
       (each) => !isFelt(each) && (each.measure !== 'commitsUnavailableMs' || each.value >= coordinatorWaitMsMin),
     ),
@@ -153,5 +162,5 @@ export function classifyPass(
     return losses.every(({ measure, name }) => expected.includes(measure) || expected.includes(name))
       ? 'As expected'
       : 'Passed despite a loss';
-  return expected.join() === 'violations' ? 'No expectations' : 'Passed';
+  return expected.every((measure) => measure === 'violations') ? 'No expectations' : 'Passed';
 }

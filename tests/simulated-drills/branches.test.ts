@@ -45,7 +45,7 @@ test('an action in the middle of a wait can be branched again, and repeats from 
   const leader = findStep(parent, 'Kill the leader').brokerId;
   const frozen = await branch(parent, { kind: 'act', atMs, step: `freeze: broker ${leader}` });
   const added = findStep(frozen, `Freeze broker ${leader}`);
-  expect([added.brokerId, Math.floor(added.startMs)]).toEqual([leader, atMs]);
+  expect([added.brokerId, Math.round(added.startMs)]).toEqual([leader, atMs]);
   const resumed = await branch(frozen, { kind: 'act', atMs: atMs + 200, step: `resume: broker ${leader}` });
   expect(findStep(resumed, 'Resume broker').brokerId).toBe(leader);
   const { run } = await simulateFuture({ source: writeBranchFile(resumed), seed: 1 });

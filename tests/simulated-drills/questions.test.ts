@@ -52,6 +52,11 @@ describe('the consumer', () => {
     },
   );
 
+  test('has not caught up if only the clean-up drains its lag', async () => {
+    const { text } = await ask('work: { of: g, perRecord: 500ms }, wait: 5s', { group: '' });
+    expect(text).toMatch(/had not caught up when the drill ended.*not drained by the end/s);
+  });
+
   test('counts the records that it skipped before it first joined', async () => {
     const { measures, text } = await ask('wait: 4s', { cluster: 'profile: kafka', group: 'offsetReset: latest' });
     expect(text).toContain(`It first joined after ${measures['skipped']} records had been written`);

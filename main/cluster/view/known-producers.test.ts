@@ -331,6 +331,7 @@ test.each([
   leaders[0] = 2;
   report(9000, 2, { clientId, sent: [{ createdWallMs: 1100, receivedMs: 8700 }] });
   expect(costs().pauses).toMatchObject([{ fromMs, durationMs: atLeast(300) }]);
+  expect(at(9100)).toMatchObject({ lastBlockedMs: 300, isLastBlockMinimum: true });
 });
 
 test('a record counts as retried if the new leader reports its retry before the old one reports its rejection', () => {

@@ -145,6 +145,7 @@ export class KnownProducers implements ProducerAccount {
         ...(block !== null && !isExact(block) ? { isBlockAssumed: true } : {}),
         lastBlockedMs: lastBlocked?.pauseMs ?? null,
         ...(lastBlocked?.isPauseMaximum ? { isLastBlockMaximum: true } : {}),
+        ...(lastBlocked?.isPauseMinimum ? { isLastBlockMinimum: true } : {}),
         partitions: [...partitions.keys()].sort((one, other) => one - other),
         ...(transactionPartitions.size === 0 ? {} : { transactionPartitions: [...transactionPartitions] }),
         ...(staleLeaders.length === 0 ? {} : { staleLeaders }),

@@ -57,7 +57,10 @@ export function verdictText(verdict: DrillVerdict): string {
     );
   }
   for (const each of verdict.groups) {
-    const drained = each.drainMs === null ? 'not drained by the end' : `drained in ${ms(each.drainMs)}`;
+    const drained =
+      each.drainMs === null || verdict.unresolvedMs?.[`drainMs.${each.group}`] !== undefined
+        ? 'not drained by the end'
+        : `drained in ${ms(each.drainMs)}`;
     lines.push(
       `group ${each.group} (${each.assignor}): ${each.consumed} read, ${each.deliveredAgain} delivered again; ` +
         `highest lag ${each.maxLag}${each.maxLag === 0 ? '' : `, ${drained}`}; reads stalled for ${ms(each.unavailableMs)}; ` +

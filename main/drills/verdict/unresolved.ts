@@ -8,7 +8,7 @@ import type { PartitionPeriod } from './outages.ts';
 
 /** Returns how long each had lasted by then, by the name of its measure. */
 export function findUnresolvedOutages(
-  { steps, stepsEndMs, clients, originMs }: DrillVerdictInput,
+  { steps, stepsEndMs, clients, originMs, samples }: DrillVerdictInput,
   gaps: readonly ClientOutage[],
   offline: readonly PartitionPeriod[],
 ): Record<string, number> {
@@ -32,5 +32,14 @@ export function findUnresolvedOutages(
   for (const [name, { observations }] of clients.groups)
     for (const { fromMs, toMs } of observations.coordinatorWaits)
       add(`commitsUnavailableMs.${name}`, fromMs - originMs, toMs - originMs);
+  for (const [name, { plan }] of clients.groups) {
+    // A backlog drains once the producers stop. It counts if it exceeds what they send in two seconds.
+    const rate = [...clients.producers.values()].reduce(
+      (sum, each) => sum + (each.plan.topic === plan.topic ? each.plan.rate : 0),
+      0,
+    );
+    const caughtUp = samples.findLast(({ atMs, groups }) => atMs <= stepsEndMs && (groups[name]?.lag ?? 0) <= 2 * rate);
+    if (rate > 0 && caughtUp !== undefined) add(`drainMs.${name}`, caughtUp.atMs, Infinity);
+  }
   return found;
 }

@@ -5,6 +5,7 @@ import type { ProducerView } from '../../../main/contract/views.ts';
 import type { ClusterWideState } from '../../state/cluster-model.ts';
 import { formatDuration } from '../../text/format.ts';
 import { workloadClientId } from '../stage/stage-clients.ts';
+import { nameLastBlockBound } from '../../../main/contract/waits.ts';
 
 /** The writes of one client id to one topic. */
 export type ProducerWrites = ProducerTotals & {
@@ -47,7 +48,7 @@ export function findProducerProblem(writes: ProducerWrites, nowMs: number): Clie
   if (live?.staleLeaders) return { tone: 'lost', text: 'writes to an old leader' };
   if (blockedMs > 0) return { tone: 'lost', text: `blocked ${formatDuration(blockedMs)}` };
   const lastBlockedMs = live?.lastBlockedMs ?? null;
-  const bound = live?.isLastBlockMaximum ? 'up to ' : '';
+  const bound = nameLastBlockBound(live ?? {});
   if (lastBlockedMs !== null) return { tone: 'degraded', text: `was blocked ${bound}${formatDuration(lastBlockedMs)}` };
   return lastError !== null && nowMs - lastError.atMs < errorShownMs
     ? { tone: 'degraded', text: lastError.name }

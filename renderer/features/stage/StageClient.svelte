@@ -1,5 +1,6 @@
 <!-- A producer's or consumer group's card in the cluster diagram: its rate, its backlog or lag, and its errors or members. -->
 <script lang="ts">
+  import { nameLastBlockBound } from '../../../main/contract/waits.ts';
   import { formatInterval, isUnknown } from '../../../main/core/interval.ts';
   import { formatCompactNumber, formatCount, formatDuration, formatRate, plural } from '../../text/format.ts';
   import { formatProducerErrors } from '../../text/producer-errors.ts';
@@ -90,7 +91,7 @@
   {/if}
   {#if observed && shown.has('wasBlocked')}
     <div class="problem truncate">
-      paused {observed.isLastBlockMaximum ? 'up to ' : ''}{formatBlocked(observed.lastBlockedMs ?? 0)}
+      paused {nameLastBlockBound(observed)}{formatBlocked(observed.lastBlockedMs ?? 0)}
     </div>
   {/if}
   {#if members.length > 0 && rowCount > 0}

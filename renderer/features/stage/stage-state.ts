@@ -72,7 +72,13 @@ export type StageProducer = {
   /** The brokers' observations of one of the user's own producers. Absent for any other producer. */
   readonly observed?: Pick<
     ProducerView,
-    'failedRequests' | 'rejectedRecords' | 'lastError' | 'lastBlockedMs' | 'isLastBlockMaximum' | 'partitions'
+    | 'failedRequests'
+    | 'rejectedRecords'
+    | 'lastError'
+    | 'lastBlockedMs'
+    | 'isLastBlockMaximum'
+    | 'isLastBlockMinimum'
+    | 'partitions'
   >;
 };
 

@@ -10,6 +10,7 @@ import type {
   StageState,
   StageStatusLabel,
 } from './stage-state.ts';
+import { nameLastBlockBound } from '../../../main/contract/waits.ts';
 
 const processLabels: Readonly<Record<StageBrokerState['process'], StageStatusLabel | null>> = {
   running: null,
@@ -166,7 +167,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
           !!observed?.rejectedRecords && `${plural(observed.rejectedRecords, 'record')} rejected`,
           observed?.lastError ?? false,
           !!observed?.lastBlockedMs &&
-            `was blocked for ${observed.isLastBlockMaximum ? 'up to ' : ''}${formatDuration(observed.lastBlockedMs)}`,
+            `was blocked for ${nameLastBlockBound(observed)}${formatDuration(observed.lastBlockedMs)}`,
           stalledMs > 0 && `blocked for ${formatDuration(stalledMs)}`,
           stalledMs > 0 && backlog !== null && `${plural(backlog, 'record')} waiting`,
           lost !== null &&
