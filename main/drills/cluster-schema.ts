@@ -34,6 +34,8 @@ export const clusterSchema = v.strictObject({
     v.optional(scalarOrObjectSchema(v.picklist(['spread']), rackList)),
     { valueLabel: 'Controller rack', hint: '“spread” takes the brokers’ racks in turn' },
   ),
+  /** The node that leads the quorum when the drill begins. Dedicated controllers are numbered from 101. */
+  activeController: advanced('First active controller', v.optional(positiveIntegerSchema), { fallback: 'any' }),
   linkDelay: advanced('Delay between nodes', v.optional(durationSchema, 0)),
   /** `closing` is the default only because files without this key have always run that way. */
   deadHosts: advanced('Connections after a power loss', v.optional(v.picklist(['closing', 'silent']), 'closing'), {

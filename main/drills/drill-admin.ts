@@ -43,8 +43,8 @@ export function rotateReplicas(brokerIds: readonly number[], partition: number):
 }
 
 /**
- * Creates a topic and returns its id. If `replicas` is null, the controller assigns the replicas. Throws if the topic
- * cannot be created, including when it already exists.
+ * Creates a topic and returns its id. Without `replicas` and `plan.replicas`, the controller assigns the replicas.
+ * Throws if the topic cannot be created, including when it already exists.
  */
 export async function createTopic(
   client: ClusterClient,
@@ -56,10 +56,12 @@ export async function createTopic(
   const configs = Object.entries(plan.configs).map(([key, value]) => ({ name: key, value }));
   const placed = Array.from({ length: numPartitions }, (_, partitionIndex) => ({
     partitionIndex,
-    brokerIds: rotateReplicas(replicas ?? [], plan.rotateLeaders === true ? partitionIndex : 0),
+    brokerIds:
+      plan.replicas?.[partitionIndex]?.slice() ??
+      rotateReplicas(replicas ?? [], plan.rotateLeaders === true ? partitionIndex : 0),
   }));
   const topics =
-    replicas === null
+    replicas === null && plan.replicas === undefined
       ? [{ name, numPartitions, replicationFactor, configs }]
       : [{ name, numPartitions: -1, replicationFactor: -1, assignments: placed, configs }];
   const created = await client.sendToAny(createTopicsApi, { topics, timeoutMs });

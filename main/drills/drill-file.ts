@@ -78,6 +78,11 @@ const keys = scalarOrObjectSchema(
   ),
 );
 
+const replicaList = withWords(v.pipe(v.array(positiveIntegerSchema), v.minLength(1, 'a partition needs a replica')), {
+  valueLabel: 'Broker',
+  initial: [1],
+});
+
 const topic = v.strictObject({
   partitions: field('Partitions', v.optional(positiveIntegerSchema, 1)),
   /** Defaults to 3, or to the number of brokers available to the topic if that is lower. */
@@ -94,6 +99,12 @@ const topic = v.strictObject({
    * assign the replicas.
    */
   rotateLeaders: advanced('Rotate the leaders', v.optional(v.boolean(), false)),
+  /** The brokers of each partition, with its leader first. It implies the partition count and replication factor. */
+  replicas: advanced(
+    'Replicas of each partition',
+    v.optional(v.pipe(v.array(replicaList), v.minLength(1, 'the list needs at least one partition'))),
+    { valueLabel: 'Partition', hint: 'the leader first' },
+  ),
   configs: field('Configs', v.optional(topicConfigs, {})),
 });
 
@@ -553,10 +564,16 @@ export type DrillFileValuePath = YamlPath;
 
 /** Parses and validates a drill file. `sourceName` names the file in errors. Throws DrillFileError. */
 export function parseDrillFile(source: string, sourceName: string): ParsedYamlFile<DrillFile> {
-  return parseYamlFile(source, {
+  const parsed = parseYamlFile(source, {
     schema: drillFileSchema,
     subject: 'a drill',
     charactersMax: drillFileCharactersMax,
     toError: (problems) => new DrillFileError(sourceName, problems),
   });
+  for (const each of Object.values(parsed.file.topics)) {
+    if (each.replicas === undefined) continue;
+    if (each.partitions === 1) each.partitions = each.replicas.length;
+    each.replicationFactor ??= each.replicas[0]?.length;
+  }
+  return parsed;
 }

@@ -152,6 +152,8 @@ export type TopicPlan = {
   readonly leadBy: BrokerRole | null;
   /** Whether the leaders of the partitions are spread round-robin over the replica list. */
   readonly rotateLeaders?: boolean;
+  /** The brokers of each partition, with its leader first. */
+  readonly replicas?: readonly (readonly number[])[] | undefined;
   /** A broker that must not get a replica of the topic. */
   readonly without: BrokerRole | null;
   readonly configs: Readonly<Record<string, string>>;
@@ -201,6 +203,8 @@ export type DrillPlan = {
   readonly racks?: readonly string[] | undefined;
   /** The rack of each dedicated controller. By default, they are in none. */
   readonly controllerRacks?: readonly string[] | undefined;
+  /** The node that leads the quorum of a temporary cluster at the start. By default, any voter does. */
+  readonly activeController?: number | undefined;
   /** The one-way delay between any two nodes. By default, there is none. */
   readonly linkDelayMs?: number | undefined;
   /** Whether the connections of a node that loses power go silent. By default, they close. */

@@ -13,7 +13,7 @@ export type ClusterRequirements = Pick<
   DrillPlan,
   'brokers' | 'controllers' | 'racks' | 'profile' | 'configs' | 'schemaRegistry' | 'port' | 'engine'
 > &
-  Partial<Pick<DrillPlan, 'steps' | 'incident'>>;
+  Partial<Pick<DrillPlan, 'steps' | 'incident' | 'activeController'>>;
 
 export type TemporaryCluster = {
   readonly world: DrillEnvironment;
@@ -54,6 +54,9 @@ export function explainTemporaryCluster(plan: DrillPlan, view: ClusterView): str
   // The loss of a rack has the same effect only if every broker is in the rack that the drill assigns to it.
   if (plan.racks !== undefined && JSON.stringify(plan.racks) !== JSON.stringify(brokers.map(({ rack }) => rack)))
     return `it needs ${plural(plan.brokers, 'broker')} in the racks ${plan.racks.join(', ')}`;
+  const placedIds = plan.topics.flatMap(({ replicas = [] }) => replicas.flat());
+  const missingId = placedIds.find((id) => brokers.every((broker) => broker.id !== id));
+  if (missingId !== undefined) return `it places replicas on broker ${missingId}`;
   // The expectations of a drill depend on which nodes hold the quorum.
   if ((plan.controllers ?? 0) !== controllers.length)
     return `it needs ${plural(plan.controllers ?? 0, 'dedicated controller')}, and this cluster has ${controllers.length}`;

@@ -39,6 +39,7 @@ export function planDrill(text: string, sourceName: string): DrillPlan {
     controllers: cluster.controllers,
     racks: planRacks(planning),
     controllerRacks: planControllerRacks(planning),
+    activeController: planActiveController(planning),
     linkDelayMs: planLinkDelay(planning),
     deadHosts: cluster.deadHosts,
     profile: cluster.profile ?? 'laptop',
@@ -85,6 +86,14 @@ function planControllerRacks({ file, problem }: DrillPlanningContext): string[] 
     );
   const names = controllerRacks === 'spread' ? racks && [...new Set(racks)] : controllerRacks;
   return names && Array.from({ length: controllers }, (_, index) => String(names[index % names.length]));
+}
+
+function planActiveController({ file, problem }: DrillPlanningContext): number | undefined {
+  const { activeController, brokers, controllers = 0 } = file.cluster;
+  const [first, last] = controllers === 0 ? [1, brokers] : [101, 100 + controllers];
+  if (activeController !== undefined && (activeController < first || activeController > last))
+    problem(['cluster', 'activeController'], `must be a node from ${first} to ${last}`);
+  return activeController;
 }
 
 function planLinkDelay({ file, problem }: DrillPlanningContext): number {

@@ -24,6 +24,7 @@ import { readConnectSettingsFile } from '../connect/connect-file.ts';
 import { createConnectHandlers } from '../connect/connect-handlers.ts';
 import type { ConnectHandlers } from '../connect/open-connect.ts';
 import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
+import { moveActiveController } from '../drills/active-controller.ts';
 import { DrillService } from '../drills/drill-service.ts';
 import type { DrillEnvironment, ProgramSetup } from '../drills/drill-environment.ts';
 import type { ClusterRequirements, TemporaryCluster, TemporaryClusterFactory } from '../drills/fresh-cluster.ts';
@@ -257,6 +258,7 @@ export class Engine implements LocalOrExternalCluster {
     return Engine.#openEphemeral(
       { ...location, ...engines, brokers, controllers, racks: needs.racks ?? [], profile, configs, schemaRegistry },
       port,
+      needs.activeController,
     ).catch((error: unknown) => {
       if (port === undefined || !(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
       throw new ClusterError(
@@ -284,10 +286,11 @@ export class Engine implements LocalOrExternalCluster {
     };
   }
 
-  static async #openEphemeral(options: EngineOptions, port = 0): Promise<TemporaryCluster> {
+  static async #openEphemeral(options: EngineOptions, port = 0, activeController?: number): Promise<TemporaryCluster> {
     const engine = await Engine.prepare({ ...options, ephemeral: true, port });
     try {
       await engine.start();
+      await moveActiveController(engine.drillEnvironment(''), activeController);
     } catch (error) {
       await engine.stop();
       throw error;

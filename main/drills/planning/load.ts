@@ -11,6 +11,7 @@ import {
 } from '../../presets/producer-presets.ts';
 import { resolvePresetDefinition } from '../../presets/preset-definition.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../program/program-plan.ts';
+import type { DrillFile } from '../drill-file.ts';
 import type { TopicPlan } from '../drill-plan.ts';
 import type { CopierPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { parseDurationMs } from '../drill-values.ts';
@@ -37,6 +38,8 @@ export function planTopics({ file, names, problem }: DrillPlanningContext): Topi
         `replication factor ${replicationFactor} exceeds the number of brokers available to this topic (${availableBrokers})`,
       );
     }
+    const placementProblem = findPlacementProblem(topic, brokers);
+    if (placementProblem !== null) problem([...path, 'replicas'], placementProblem);
     const leadBy = topic.leadBy === undefined ? null : names.parseTarget(topic.leadBy, [...path, 'leadBy']);
     const excludedBroker = topic.without === undefined ? null : names.parseRole(topic.without, [...path, 'without']);
     return {
@@ -46,9 +49,23 @@ export function planTopics({ file, names, problem }: DrillPlanningContext): Topi
       leadBy,
       without: excludedBroker,
       rotateLeaders,
+      replicas: topic.replicas,
       configs: stringifyConfigValues(configs),
     };
   });
+}
+
+function findPlacementProblem(topic: DrillFile['topics'][string], brokers: number): string | null {
+  const { replicas, partitions, replicationFactor, leadBy, without, rotateLeaders } = topic;
+  if (replicas === undefined) return null;
+  if (leadBy !== undefined || without !== undefined || rotateLeaders)
+    return 'it cannot be combined with leadBy, without or rotateLeaders';
+  if (replicas.length !== partitions) return `it needs one list for each of the ${partitions} partitions`;
+  if (replicas.some((ids) => ids.length !== replicationFactor))
+    return `the length of every list must equal the replication factor (${replicationFactor})`;
+  if (replicas.some((ids) => new Set(ids).size < ids.length)) return 'a partition lists a broker twice';
+  const unknown = replicas.flat().find((id) => id > brokers);
+  return unknown === undefined ? null : `there is no broker ${unknown}: set cluster.brokers`;
 }
 
 export function planProducers({ file, names, problem }: DrillPlanningContext): ProducerPlan[] {

@@ -79,7 +79,7 @@ function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMe
   ];
 }
 
-function describeScenery({ plan }: DrillVerdictInput, measures: DrillMeasures): (string | false)[] {
+function describeScenery({ plan, snapshot }: DrillVerdictInput, measures: DrillMeasures): (string | false)[] {
   const hasStep = (matches: (action: DrillAction) => boolean) => plan.steps.some(({ action }) => matches(action));
   const losesPower = hasStep((action) => action.kind === 'broker' && action.verb === 'powerLoss');
   const losesRack = hasStep((action) =>
@@ -91,6 +91,9 @@ function describeScenery({ plan }: DrillVerdictInput, measures: DrillMeasures): 
     (measures['elections'] ?? 0) > 0 &&
     plan.producers.some(({ name, settings }) => settings.acks !== 'all' && measures[`lost.${name}`] === 0);
   return [
+    plan.activeController !== undefined &&
+      plan.activeController !== snapshot?.quorum.leaderId &&
+      `Node ${plan.activeController} was not the active controller at the start, because a drill moves that role only on a temporary cluster.`,
     losesPower &&
       plan.deadHosts !== 'silent' &&
       'The power loss closed all connections. A dead host closes none, so clients wait for request.timeout.ms; set cluster.deadHosts to silent for that.',

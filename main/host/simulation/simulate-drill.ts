@@ -3,6 +3,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillProgress, DrillRunRecord } from '../../contract/drill-views.ts';
 import { simulationEngine } from '../../core/broker-engine.ts';
+import { moveActiveController } from '../../drills/active-controller.ts';
 import type { DrillEnvironment } from '../../drills/drill-environment.ts';
 import { requireSupportedDrill } from '../../drills/drill-engine.ts';
 import type { DrillPlan } from '../../drills/drill-plan.ts';
@@ -28,6 +29,8 @@ export async function simulateDrill(options: SimulatedDrillOptions): Promise<Dri
   const cluster = new SimulatedCluster({ seed, brokers, controllers, racks, profile, configs });
   await cluster.settle(cluster.start());
   const world = createDrillEnvironment(cluster);
+  if (plan.activeController !== undefined && plan.activeController !== world.view().quorum.leaderId)
+    await cluster.settle(moveActiveController(world, plan.activeController), Infinity);
   const run = new DrillRun({
     plan,
     world,
