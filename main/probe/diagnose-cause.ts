@@ -134,7 +134,7 @@ export function buildFindings(
   return found.sort((a, b) => b.moments.length - a.moments.length);
 }
 
-function explainWait(result: ProbeFaultResult | undefined): string {
+export function explainWait(result: ProbeFaultResult | undefined): string {
   if (result?.missingAfterMs === undefined) return '';
   const { lost, missingAfterMs, moment } = result;
   const limit = formatTimeLimit(defaultProbeMs * (2 + Math.floor((2 * missingAfterMs) / defaultProbeMs)));

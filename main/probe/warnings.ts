@@ -5,7 +5,7 @@ import type { ProbeFaultResult, ProbeFinding, ProbeMoment, ProbeWarning } from '
 import { formatDuration, plural } from '../core/format.ts';
 import type { FaultTrialResult } from '../drills/program/trial-result.ts';
 import { describeInjectedFault } from '../wording/probe-words.ts';
-import { compareByLength } from './diagnose-cause.ts';
+import { compareByLength, explainWait } from './diagnose-cause.ts';
 
 /** The program's behavior without a fault of the cluster. A warning is only about behavior that a fault caused. */
 export type ProgramHabits = {
@@ -115,6 +115,6 @@ export function explainWarnings(
     const { moment, lastWords } = first.result;
     const quote = quotingKinds.includes(cause) && lastWords !== null ? ` It printed: ${lastWords}` : '';
     const seen = `It ${first.text} after this: ${describeInjectedFault(moment)}.`;
-    return [{ cause, title, why: `${seen} ${why}${quote}`, advice, moments: cases.map(({ index }) => index) }];
+    return [{ cause, title, why: `${seen} ${why}${explainWait(first.result)}${quote}`, advice, moments: cases.map(({ index }) => index) }];
   });
 }

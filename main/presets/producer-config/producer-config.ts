@@ -179,7 +179,7 @@ function judgeReleases(
     .map(judge)
     .find(({ verdict }) => verdict !== result.verdict && verdict !== 'unknown');
   if (other === undefined) return result;
-  const dependence = `The verdict depends on the version: ${result.verdict} with ${result.library.release}, but ${other.verdict} with ${other.library.release}.`;
+  const dependence = `The verdict depends on the version: ${result.verdict} with ${result.library.release}, but ${other.verdict} with some others, such as ${other.library.release}.`;
   if (current.versionExample === undefined || other.verdict !== 'unsafe')
     return { ...result, summary: `${result.summary} ${dependence}` };
   const summary = `${dependence} State yours in a comment, such as “${current.versionExample}”.`;
