@@ -115,6 +115,14 @@ export function explainWarnings(
     const { moment, lastWords } = first.result;
     const quote = quotingKinds.includes(cause) && lastWords !== null ? ` It printed: ${lastWords}` : '';
     const seen = `It ${first.text} after this: ${describeInjectedFault(moment)}.`;
-    return [{ cause, title, why: `${seen} ${why}${explainWait(first.result)}${quote}`, advice, moments: cases.map(({ index }) => index) }];
+    return [
+      {
+        cause,
+        title,
+        why: `${seen} ${why}${explainWait(first.result)}${quote}`,
+        advice,
+        moments: cases.map(({ index }) => index),
+      },
+    ];
   });
 }

@@ -148,14 +148,32 @@ export function describeTrade(parent: Future, { run, fork }: Future): string {
 /** The outcomes on which the simulation and real brokers should agree, although their counts depend on timing. */
 export const confirmedMeasures = { lost: 'lost', duplicated: 'duplicated', failed: 'refused' } as const;
 
+/** A branch names its brokers by number, so another cluster must begin with the same controller and replicas. */
+function withRecordedPlacement(file: YamlMap, { snapshot, deltas }: DrillRunRecord): YamlMap {
+  const states = deltas.flatMap(({ delta }) => delta.partitions ?? []);
+  const topics = Object.entries(asYamlMap(file['topics'])).map(([name, value]): [string, YamlMap] => {
+    const topic = asYamlMap(value);
+    const replicas = Array.from({ length: Number(topic['partitions'] ?? 1) }, (_, index) =>
+      states.find((each) => each.topic === name && each.partition === index)?.replicas.map(({ brokerId }) => brokerId),
+    );
+    // With the same controller and seed, these keys already give the same placement.
+    const isPlaced = ['replicas', 'leadBy', 'without', 'rotateLeaders'].some((key) => topic[key]);
+    return [name, isPlaced || replicas.includes(undefined) ? topic : { ...topic, replicas }];
+  });
+  const { leaderId } = snapshot.quorum;
+  const cluster = { ...asYamlMap(file['cluster']), ...(leaderId !== null && { activeController: leaderId }) };
+  return { ...file, cluster, topics: Object.fromEntries(topics) };
+}
+
 /** Returns the drill file of a branch, which expects the outcomes that the simulation had. */
-export function writeBranchFile({ run: { source, title, verdict }, fork }: Future): string {
+export function writeBranchFile({ run, fork }: Future): string {
+  const { source, title, verdict } = run;
   if (fork === null || (fork.change.kind === 'setting' && fork.change.setting.kind === 'remedy')) return source;
   const expect = [...Object.keys(confirmedMeasures), 'violations'].flatMap((measure): [string, unknown][] => {
     const count = verdict.measures[measure] ?? null;
     const isMeasurable = count !== null && (measure === 'violations' || verdict.producers.length > 0);
     return isMeasurable ? [[measure, count === 0 ? 0 : { atLeast: 1 }]] : [];
   });
-  const file = asYamlMap(readYamlMap(source));
+  const file = withRecordedPlacement(asYamlMap(readYamlMap(source)), run);
   return updateYaml(source, { ...file, title: `${title}, ${fork.opening}`, expect: Object.fromEntries(expect) });
 }

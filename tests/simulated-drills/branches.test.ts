@@ -75,6 +75,17 @@ test('a replaced failure keeps its broker, and a repair that no longer fits is r
   expect(describeSideEffects(parent.run.steps, run.steps)).toContain(`“Start broker ${brokerId}” became impossible`);
 });
 
+test('the file of a branch hits the same leader on a cluster that another seed has started', async () => {
+  const source = `{ name: own, title: Own, topics: { t: {} }, steps: [wait: 200ms, kill: leader of t-0, wait: 2s] }`;
+  const file = writeBranchFile(
+    await branch(await simulateFuture({ source, seed: 1 }), { kind: 'delay', index: 1, byMs: 200 }),
+  );
+  for (const seed of [2, 3, 4]) {
+    const { run } = await simulateFuture({ source: file, seed });
+    expect(run.verdict.measures['offlineMs']).toBeGreaterThan(500);
+  }
+});
+
 test('ending one fault leaves the other faults of its broker', async () => {
   const source = `{ name: own, title: Own, topics: { t: {} }, steps: [cutOff: { of: broker 1, from: [broker 2, broker 3] },
     freeze: broker 1, { cutOff: { of: broker 1, from: broker 2 }, ends: true }, heal: broker 1] }`;
