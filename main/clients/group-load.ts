@@ -370,7 +370,13 @@ export class ConsumerGroupWorkload {
     const consumedPerSecond = Math.round((this.#consumed - this.#sampledCount) / seconds);
     this.#sampledMs = nowMs;
     this.#sampledCount = this.#consumed;
-    return { consumed: this.#consumed, consumedPerSecond, lag: this.lag(), members: this.#members.length };
+    return {
+      consumed: this.#consumed,
+      consumedPerSecond,
+      lag: this.lag(),
+      members: this.#members.length,
+      ...(this.redeliveredCount > 0 && { deliveredAgain: this.redeliveredCount }),
+    };
   }
 
   get #nowMs(): number {

@@ -143,6 +143,8 @@ export type ProducerSample = {
 export type GroupSample = {
   readonly consumed: number;
   readonly consumedPerSecond: number;
+  /** The records read again so far. Absent if there are none, and in runs saved by earlier versions. */
+  readonly deliveredAgain?: number;
   /**
    * The high watermark minus the group's position, summed over all partitions. In a probe run (a fault test of a user's
    * program), the number of input records that have not been handled yet.
@@ -527,7 +529,12 @@ export type DrillRunRecord = DrillRunView & {
 export type DrillReplayData = Pick<
   DrillRunRecord,
   'topics' | 'originMs' | 'elapsedMs' | 'samples' | 'marks' | 'snapshot' | 'deltas' | 'events'
-> & { readonly verdict: Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers' | 'watch'> | null };
+> & {
+  readonly verdict:
+    | (Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers' | 'watch' | 'unresolvedMs'> &
+        Partial<Pick<DrillVerdict, 'measures'>>)
+    | null;
+};
 
 export type DrillRunSummary = {
   readonly runId: string;

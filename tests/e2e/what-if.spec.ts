@@ -73,7 +73,8 @@ test('the released page breaks a broker and a link, branches again, and changes 
   await page.goto(new URL('../../dist/highwater-drills.html', import.meta.url).href);
   const outcomes = outcomesOf(page);
   await expect(outcomes).toContainText('No acknowledged record was lost');
-  await expect(page.getByLabel('Drill', { exact: true }).getByRole('option')).toHaveCount(5);
+  await expect(page.getByLabel('Drill', { exact: true }).getByRole('option')).toHaveCount(12);
+  await expect(page.getByText(/^Highwater simulates a Kafka cluster/)).toContainText('shorter than Kafka’s');
 
   await page.getByRole('button', { name: 'Actions for broker 1' }).click();
   await page.getByRole('menuitem', { name: /^Freeze/ }).click();

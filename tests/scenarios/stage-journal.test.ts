@@ -144,7 +144,7 @@ test('with acks=1, the diagram shows the old leader’s log diverging and being 
   expect(lost(2263)).toEqual([59, 0]);
   expect(oldLeader(4398)).toMatchObject({ logEndOffset: 336, divergesAt: 271, truncated: null });
   expect(oldLeader(4399)).toMatchObject({ logEndOffset: 271, divergesAt: null, truncated: { from: 336, to: 271 } });
-  expect(captionsOf(run).at(-1)).toBe('The run is over. Producer quick (acks=1) lost 59 acknowledged records.');
+  expect(captionsOf(run).at(-1)).toBe('The run is over. Producer “quick” (acks=1) lost 59 acknowledged records.');
 });
 
 test('the diagram’s captions report "nothing is lost" only if the topic’s final contents were checked', () => {

@@ -148,15 +148,6 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
         ),
     ],
     [
-      'serving',
-      /^The others keep serving|is still available/,
-      ({ atMs }) =>
-        partitions.every((partition) => {
-          const leader = electionsOf(partition, atMs).at(-1);
-          return leader === undefined || (leader >= 0 && isAliveNear(leader, atMs, true) && !isFrozen(leader, atMs));
-        }),
-    ],
-    [
       'left the ISR',
       new RegExp(`^${nodes} left the ISR of (.*)\\.`),
       ({ ids, atMs, match }) =>
@@ -198,10 +189,14 @@ function buildRules(drill: WitnessedDrill): readonly Rule[] {
     ],
     [
       'final loss',
-      /^Producer .* lost ([\d,]+) acknowledged/,
-      ({ match }) =>
-        toNumber(match[1]) === lostIds.size ||
-        (drill.verdict.producers.some(({ unverified = 0 }) => unverified > 0) && toNumber(match[1]) < lostIds.size),
+      /^Producer “(.*)” .* lost ([\d,]+) acknowledged/,
+      ({ match }) => {
+        const own = new Set(
+          writes.flatMap(({ client, ids }) => (client === match[1] ? ids.filter((id) => lostIds.has(id)) : [])),
+        );
+        const isPartial = drill.verdict.producers.some(({ unverified = 0 }) => unverified > 0);
+        return isPartial ? toNumber(match[2]) <= own.size : toNumber(match[2]) === own.size;
+      },
     ],
   ];
 }

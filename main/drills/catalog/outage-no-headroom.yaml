@@ -12,7 +12,8 @@ outage:
   source: https://www.parse.ly/kafkapocalypse/
   leavesOut: >-
     Parse.ly's overloaded brokers failed in turn, whereas these only fall behind. The drill also leaves out the wrong
-    host names that stopped the producers during the repair. Its rates and its numbers of brokers are its own.
+    host names that stopped the producers during the repair. Its rates and its numbers of brokers, including
+    the remedy's six, are its own.
 level: basic
 chart: lag
 tags: [outage, network, lag]

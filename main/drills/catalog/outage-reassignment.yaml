@@ -2,19 +2,17 @@
 name: outage-reassignment
 title: A reassignment holds up ingestion
 teaches: A reassignment shares its links with replication. Without a throttle, the live topics fall behind, and their writes wait.
-situation: At Rollbar in 2020, engineers moved partitions and expected no effect. Here, an archive is copied without a throttle over the link that replicates a live topic.
+situation: An operator moves partitions and expects no effect. An archive is copied without a throttle over the link that replicates a live topic.
 story: >
-  In November 2020, Rollbar's engineers moved partitions away from orphaned broker ids, and expected no effect on
-  clients. The operation took very long, and ingestion broke. Here, the eight partitions of an archive are copied over
+  Moving partitions is meant to have no effect on clients. Here, the eight partitions of an archive are copied over
   the link that also replicates a live topic. Each partition gets an equal part of every fetch, which is less than the live
   one needs. Its high watermark falls behind, so writes with acks=all wait, and consumers get their records late. A
   throttle makes the move slower and leaves room for the live topic.
 outage:
   source: https://status.rollbar.com/incidents/j8lv6pbks1j9
   leavesOut: >-
-    Rollbar attributes the hang to a coordinator, which stopped its consumers first, and mentions neither bandwidth nor
-    throttles. This drill stages the same action with a common cause, a saturated link, and scales the fetches down to
-    match it. It leaves out the orphaned ids and the data that Rollbar gave up in order to recover.
+    Only the action comes from the report. There, a coordinator hung, and consuming failed while key topics still took
+    writes. The saturated link, the slow writes and the remedy are this drill's own, and its fetches are scaled down.
 level: advanced
 tags: [outage, reassignment, network]
 cluster:

@@ -2,18 +2,18 @@
 name: outage-recreated-topic
 title: A topic is recreated, and its consumer skips records
 teaches: A recreated topic keeps its name and loses its records and its committed offsets. A restarted consumer then follows auto.offset.reset, and the default skips records. One that keeps running can skip records with any setting.
-situation: A user of librdkafka recreated a topic in 2021. Here, the producer resumes before the consumer, which has the default auto.offset.reset.
+situation: A topic is deleted and created again. The producer resumes before the consumer, which has the default auto.offset.reset.
 story: >
-  In 2021, a user of librdkafka reported that a consumer missed messages after its topic had been deleted and created
-  again. Here, the consumer is stopped for that operation, and the producer resumes first. The group's offsets were
+  A consumer can miss records after its topic has been deleted and created again. Here, the consumer is stopped for
+  that operation, and the producer resumes first. The group's offsets were
   deleted with the topic, so it follows auto.offset.reset. With the default, latest, it starts after the new records, and
-  reports neither an error nor lag. With earliest, it reads the new topic from its start.
+  reports no error. With earliest, it reads the new topic from its start.
 outage:
   source: https://github.com/confluentinc/librdkafka/issues/3255
   leavesOut: >-
     The source is a bug report and not the review of an outage. Its consumer kept running and could not notice the new topic, and other
-    clients stall or keep their old offsets. This drill's consumer is restarted, as librdkafka's maintainers advise, and
-    it has read all of the old topic.
+    clients stall or keep their old offsets. This drill's consumer is restarted, and
+    it has read all of the old topic. The remedy is this drill's own.
 level: basic
 tags: [outage, consumer, offsets]
 topics:

@@ -2,7 +2,7 @@
 name: outage-stale-offsets
 title: A group's offsets go back, and it mails everyone again
 teaches: A committed offset is a consumer's only memory. If it goes back, every side effect since then is repeated.
-situation: At LinkedIn in 2016, a consumer resumed from an old offset. Here, the offsets of a mailer that has handled every request are set to the start of its topic.
+situation: In 2016, LinkedIn described a consumer that resumed from an old offset. Here, the offsets of a mailer that has handled every request are set to the start of its topic.
 story: >
   In 2016, LinkedIn described how a consumer of a quiet topic resumed from an outdated offset, and a deployment service
   sent its emails again. Here, a mailer has handled every request when its offsets are set to the start of the topic,

@@ -62,6 +62,8 @@ function toReplayRecord(run: DrillRunRecord): DrillReplayData {
     verdict: run.verdict && {
       failure: run.verdict.failure,
       producers: run.verdict.producers,
+      measures: run.verdict.measures,
+      ...(run.verdict.unresolvedMs && { unresolvedMs: run.verdict.unresolvedMs }),
       lostRecords: run.verdict.lostRecords,
       ...(run.verdict.ledgers && { ledgers: run.verdict.ledgers.map((ledger) => ({ ...ledger, records: [] })) }),
     },

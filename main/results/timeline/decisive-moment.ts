@@ -12,23 +12,29 @@ import { findLongestRepairWait } from '../episodes/episode-words.ts';
 import { findEpisodes } from '../episodes/episodes.ts';
 import { toClusterSamples } from '../episodes/recorded-run.ts';
 import { computeLinkLoads, summarizeLinkLoads } from './link-load.ts';
+import { findClientTopic, findHarmSoFar, listRunHarms } from './replayed-harms.ts';
 
 export type DecisiveMoment = { readonly atMs: number; readonly topic: string };
 
 /**
  * In order of preference: the loss of acknowledged records, the largest skew between limited brokers, the end of a wait
  * for a repair, the takeover after the longest outage, an election, a shrinking ISR, the clients' worst moment, and the
- * first action.
+ * first action. The topic is that of the client which suffered most.
  */
 export function findDecisiveMoment(run: DrillReplayData & Partial<Pick<DrillRunRecord, 'steps'>>): DecisiveMoment {
   const { originMs, elapsedMs, topics, verdict, steps = [] } = run;
-  const at = (atMs: number, topic = topics[0] ?? ''): DecisiveMoment => ({
+  const harm = listRunHarms(run).find(({ client }) => client !== null);
+  const harmedTopic = findClientTopic(run, harm?.client ?? '');
+  const firstTopic = harmedTopic ?? topics[0] ?? '';
+  const at = (atMs: number, topic = firstTopic): DecisiveMoment => ({
     atMs: Math.max(0, Math.min(Math.ceil(atMs), Math.floor(elapsedMs))),
     topic,
   });
   const losers = (verdict?.producers ?? []).filter(({ lost }) => lost > 0);
   if (losers.length > 0)
     return at(Math.max(...losers.map(({ producer }) => findLossMs(run, producer))), verdict?.lostRecords[0]?.topic);
+  // Skipped records are counted only when the logs are read back.
+  if (harm?.measure === 'skipped') return at(elapsedMs);
   const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
   const rewinds = verdict?.watch?.rewinds ?? [];
   const rewind = rewinds.find(({ partition }) => topics.includes(topicOf(partition)));
@@ -50,8 +56,8 @@ export function findDecisiveMoment(run: DrillReplayData & Partial<Pick<DrillRunR
   const outages = episodes
     .flatMap((episode) => episode.outages)
     .sort((one, other) => endOf(other) - other.fromMs - (endOf(one) - one.fromMs));
-  const outage = outages.find(({ partition }) => topicOf(partition) === topics[0]) ?? outages[0];
-  const topic = outage && topicOf(outage.partition);
+  const outage = outages.find(({ partition }) => topicOf(partition) === firstTopic) ?? outages[0];
+  const topic = harmedTopic ?? (outage && topicOf(outage.partition));
   const wait = findLongestRepairWait(episodes) ?? episodes.flatMap(({ quorumLosses }) => quorumLosses ?? [])[0];
   if (wait) return at(endOf(wait) - 1, topic);
   if (outage) {
@@ -63,6 +69,8 @@ export function findDecisiveMoment(run: DrillReplayData & Partial<Pick<DrillRunR
   if (election) return at(election.decidedAtMs + (election.metadataMs ?? 0));
   const shrink = run.events.find(({ entry }) => entry.kind === 'partition.isrShrunk' && topics.includes(entry.topic));
   if (shrink) return at(shrink.atMs);
+  const counted = findHarmSoFar(run.samples, run.samples.at(-1), harm?.client ?? '');
+  if (counted) return at(counted.atMs);
 
   const action = steps.find(({ kind }) => kind === 'fault') ?? steps.find((step) => !isWaitStep(step));
   let worst = { atMs: action?.endMs ?? episodes[0]?.startMs ?? 0, backlog: 0 };

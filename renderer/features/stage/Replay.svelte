@@ -11,6 +11,7 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
+  import { findDecisiveMoment } from '../../../main/results/timeline/decisive-moment.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
@@ -23,7 +24,7 @@
   type Props = {
     run: DrillReplayData;
     atMs: number;
-    /** The topic to show until the user chooses one. Defaults to the run's first topic. */
+    /** The topic to show until the user chooses one. Defaults to the one that suffered most. */
     initialTopic?: string | undefined;
     /** Where playback begins, unless the user has moved to another position. */
     startMs?: number | undefined;
@@ -63,8 +64,11 @@
   const lengthMs = $derived(fork?.lengthMs ?? run.elapsedMs);
   const replay = $derived(new ReplayStageBuilder(run));
   let chosen = $state.raw<{ topic: string; partition: number | null }>({ topic: '', partition: null });
+  /** A branch has the same topics, so a remedy stays on the topic that it cures. */
+  const topicsKey = $derived(run.topics.join());
+  const firstTopic = $derived(initialTopic ?? (topicsKey && untrack(() => findDecisiveMoment(run).topic)));
   const topic = $derived(
-    [chosen.topic, initialTopic, ...run.topics].find((name) => run.topics.includes(name ?? '')) ?? '',
+    [chosen.topic, firstTopic, ...run.topics].find((name) => run.topics.includes(name ?? '')) ?? '',
   );
   const stops = $derived(replay.stops(topic));
   let speed = $state('0.25');

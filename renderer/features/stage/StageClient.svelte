@@ -31,13 +31,14 @@
     const hasLoss = lost !== null && lost.most !== 0;
     const wanted = {
       loss: hasLoss,
+      harm: client.harm !== undefined,
       misdirected: isMisdirected,
       blocked: Boolean(observed) && isStalled && client.perSecond !== 0,
       queue: queued !== null || producer === null,
       errors: (observed?.failedRequests ?? 0) > 0,
-      detail: true,
+      detail: !client.harm || members.length === 0,
       wasBlocked: !isStalled && (observed?.lastBlockedMs ?? null) !== null,
-      noLoss: lost !== null && !hasLoss,
+      noLoss: lost !== null && !hasLoss && !client.harm,
     };
     return new Set(
       Object.entries(wanted)
@@ -83,6 +84,7 @@
       {formatProducerErrors(observed.failedRequests, observed.rejectedRecords)}
     </div>
   {/if}
+  {#if shown.has('harm')}<div class="warning truncate">{client.harm?.label}</div>{/if}
   {#if shown.has('misdirected')}<div class="warning">to the old leader</div>{/if}
   {#if producer && shown.has('blocked')}
     <div class="problem truncate" data-tip="Writes to some partitions have been blocked for this long">

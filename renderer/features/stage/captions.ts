@@ -45,7 +45,7 @@ type Picture = Omit<StageState, 'caption' | 'links'>;
 type Scene = Picture & { readonly episode: Episode | undefined };
 
 export function buildStageCaption(input: StageInput, picture: Picture): StageCaption {
-  const { tone, text } = chooseCaption(input, picture);
+  const { tone, text } = input.ending ?? chooseCaption(input, picture);
   return { tone, text: nameControllers(text, controllerIdsOf(picture)) };
 }
 
@@ -60,13 +60,15 @@ function chooseCaption(input: StageInput, picture: Picture): StageCaption {
     -1,
   );
   const state = describeState(scene);
-  const latest = input.isOver ? describeOutcome(picture) : ((moment && describeMoment(moment, input, scene)) ?? state);
+  const latest = (moment && describeMoment(moment, input, scene)) ?? state;
+  const sinceMs = moment?.atMs ?? input.nowMs - momentShownMs;
+  for (const { harm } of latest.tone === 'lost' ? [] : [...scene.producers, ...scene.groups])
+    if (harm && 'text' in harm && harm.atMs > sinceMs) return caption('degraded', harm.text);
   // Good news never hides a problem that remains. Blocked writes are the most urgent one.
   if (latest.tone !== 'ok' || state.tone === 'ok' || state.tone === 'plain') return latest;
   // A producer that writes to one partition again can still be blocked on another, and only that is worth stating.
-  if (moment?.kind === 'mark' && !input.isOver && listBlocked(scene).includes(moment.mark.client))
-    return caption(state.tone, blocked);
-  return caption(state.tone, latest.text, blocked || state.text);
+  if (moment?.kind === 'mark' && listBlocked(scene).includes(moment.mark.client)) return caption(state.tone, blocked);
+  return caption(state.tone, latest.text, blocked || (state.tone === 'lost' ? state.text : ''));
 }
 
 const caption = (tone: StageStatusColor, ...sentences: readonly string[]): StageCaption => ({
@@ -103,7 +105,7 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
       brokerId ?? scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
     if (leader < 0) return null;
     return kind === 'leader'
-      ? caption('accent', `Producer ${client} found the new leader, broker ${leader}, and is resending its backlog.`)
+      ? caption('accent', `Producer ${client} found the new leader, broker ${leader}.`)
       : caption('ok', `Producer ${client} is writing again, to broker ${leader}.`);
   }
   const { events } = moment;
@@ -137,10 +139,8 @@ function describeMoment(moment: StageMoment, input: StageInput, scene: Scene): S
     const cut = describeCut(fault);
     if (!stopsTraffic(fault) || listNodes(scene).find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
       return caption('degraded', cut === null ? `Fault: ${describeFault(fault)}.` : `The network is cut ${cut}.`);
-    const leads = scene.partitions.some(({ leader }) => leader === fault.brokerId);
-    const effect = leads ? 'It is still running, but cannot replicate, so it cannot commit new records.' : '';
     const others = scene.controllers.length === 0 ? 'brokers' : 'nodes';
-    return caption('lost', `The network cut broker ${fault.brokerId} off from the other ${others}.`, effect);
+    return caption('lost', `The network cut broker ${fault.brokerId} off from the other ${others}.`);
   }
   if (entry.kind === 'fault.cleared') {
     const cut = describeCut(entry.fault);
@@ -235,13 +235,7 @@ function describeProcess(
   const entry = events.at(-1)?.entry;
   if (entry === undefined || !('brokerId' in entry)) return null;
   const brokerName = `Broker ${entry.brokerId}`;
-  const isDedicated = controllerIdsOf(scene).includes(entry.brokerId);
-  if (entry.kind === 'process.stopping')
-    return caption(
-      'degraded',
-      `${brokerName} is shutting down.`,
-      isDedicated ? '' : 'Its partitions get new leaders first.',
-    );
+  if (entry.kind === 'process.stopping') return caption('degraded', `${brokerName} is shutting down.`);
   if (entry.kind === 'process.resumed') {
     const wait = describeWait(scene);
     return caption(wait === '' ? 'plain' : 'lost', `${brokerName} is no longer frozen.`, describeDown(scene), wait);
@@ -267,11 +261,8 @@ function describeProcess(
       `${capitalize(formatBrokers(ids))} ${verbPhrase.replace('was', 'were')}.`,
       describeWait(scene),
     );
-  const fallback = isDedicated
-    ? 'The other controllers keep the quorum.'
-    : 'The controller notices when its session ends.';
   const role = entry.brokerId === formerControllerId ? ', the active controller,' : '';
-  return caption('lost', `${brokerName}${role} ${verbPhrase}.`, describeWait(scene) || fallback);
+  return caption('lost', `${brokerName}${role} ${verbPhrase}.`, describeWait(scene));
 }
 
 /**
@@ -294,11 +285,11 @@ function describeWait(scene: Scene): string {
   if (blocked !== '' && isUnreachable) return `${blocked}: clients cannot reach the leader, but the controller can.`;
   if (nodes.some(({ id, process }) => id === controllerId && process === 'paused')) {
     if (blocked !== '') return `${blocked}, and a frozen controller cannot elect a new leader.`;
-    return 'The controller is frozen, so the voters must elect another. The partition leaders keep working.';
+    return 'The controller is frozen, so the voters must elect another.';
   }
   if (controllerId === null || silent.includes(controllerId)) {
     if (blocked !== '') return `${blocked}, and there is no active controller to elect a new leader.`;
-    return 'There is no active controller until the voters elect one. The partition leaders keep working.';
+    return 'There is no active controller until the voters elect one.';
   }
   const leaders = formatBrokers(stuck.map(({ leader }) => leader));
   return blocked === '' ? '' : `${blocked} until the session of ${leaders} ends and a new leader is elected.`;
@@ -331,10 +322,10 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
     const leaders = formatBrokers(takeovers.map(({ leader }) => leader));
     const epoch = takeovers.length === 1 ? ` in epoch ${election.leaderEpoch}` : '';
     const change = `${capitalize(leaders)} took over ${partitionsText(topic, takeovers)}${epoch}.`;
-    if (elections.some(({ unclean }) => unclean))
-      return caption('lost', cause, change, 'The election was unclean, so committed records may be lost.');
-    const lost = countLost(producers) ?? 0;
-    if (lost > 0) return caption('lost', cause, change, `It lacks ${plural(lost, 'acknowledged record')}.`);
+    const lost = countLost(producers);
+    const unclean = lost !== 0 && elections.some((each) => each.unclean) ? 'The election was unclean.' : '';
+    if (lost) return caption('lost', cause, change, `It lacks ${plural(lost, 'acknowledged record')}.`, unclean);
+    if (unclean !== '') return caption('degraded', cause, change, unclean);
     return caption('accent', cause, change);
   }
   if (shrunk.length === 0) return caption('degraded', cause);
@@ -366,15 +357,6 @@ function countLost(producers: Scene['producers']): number | null {
     : total;
 }
 
-function describeOutcome({ producers, topic }: Picture): StageCaption {
-  const lost = countLost(producers);
-  if (lost === null) return caption('plain', 'The run is over.');
-  if (lost === 0) return caption('ok', `The run is over. No acknowledged record of ${topic} was lost.`);
-  const losers = producers.filter(({ lost, observed }) => !observed && (lost?.least ?? 0) > 0);
-  const producerNames = formatList(losers.map(({ name, detail }) => `${name} (${detail})`));
-  return caption('lost', `The run is over. Producer ${producerNames} lost ${plural(lost, 'acknowledged record')}.`);
-}
-
 function describeState(scene: Scene): StageCaption {
   const { topic, partitions, brokers } = scene;
   const [first] = partitions;
@@ -388,13 +370,9 @@ function describeState(scene: Scene): StageCaption {
   const blocked = describeBlocked(scene);
   if (blocked !== '') return caption('degraded', blocked);
   const behind = brokers.filter(({ outOfSync }) => outOfSync > 0).map(({ id }) => id);
-  if (behind.length > 0)
-    return caption(
-      'degraded',
-      `Replicas on ${formatBrokers(behind)} are out of sync. The others keep serving ${topic}.`,
-    );
+  if (behind.length > 0) return caption('degraded', `Replicas on ${formatBrokers(behind)} are out of sync.`);
   const failures = (scene.episode?.failures ?? []).filter(({ repairedAtMs }) => repairedAtMs === null);
-  if (failures.length > 0) return caption('degraded', ...describeFailures(failures), `${topic} is still available.`);
+  if (failures.length > 0) return caption('degraded', ...describeFailures(failures));
   const followers = first.replicas.length - 1;
   const leaders = [...new Set(partitions.map(({ leader }) => leader))];
   const leadersText =

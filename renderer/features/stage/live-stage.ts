@@ -72,7 +72,6 @@ export class LiveStageBuilder {
       topic,
       chosenPartition,
       marks,
-      isOver: false,
     });
   }
 

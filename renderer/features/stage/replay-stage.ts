@@ -8,6 +8,7 @@ import { buildStageState } from './build-stage.ts';
 import { groupNotableEvents } from './moments.ts';
 import { findDrillClients, addMonotonicTimesToClientEvents } from './stage-clients.ts';
 import type { StageClientEvent, StageState } from './stage-state.ts';
+import { describeEnding } from '../../../main/results/timeline/replayed-harms.ts';
 
 export class ReplayStageBuilder {
   readonly #run: DrillReplayData;
@@ -73,8 +74,17 @@ export class ReplayStageBuilder {
         lost: isKnown && atMs >= (this.#lostAtMs.get(name) ?? 0) ? countLostBy(this.#run, producerResult, atMs) : null,
       };
     };
+    const isOver = atMs >= Math.floor(elapsedMs) && verdict !== null;
     return buildStageState({
-      ...findDrillClients({ cluster, topic, samples, marks, atMs, verdictOf }),
+      ...findDrillClients({
+        cluster,
+        topic,
+        samples,
+        marks,
+        atMs,
+        verdictOf,
+        measures: isOver ? verdict.measures : undefined,
+      }),
       cluster,
       earlier: (ageMs) => this.clusterAt(cluster.facts.monotonicMs - ageMs),
       events: this.#events,
@@ -82,7 +92,7 @@ export class ReplayStageBuilder {
       topic,
       chosenPartition,
       marks: this.#marks,
-      isOver: atMs >= elapsedMs && verdict !== null,
+      ending: isOver ? describeEnding(this.#run) : undefined,
     });
   }
 

@@ -1,14 +1,19 @@
 // Finds a topic's producers and consumer groups for the cluster diagram. They come either from the cluster's reported
 // state or from a drill's client metrics. A drill is a scripted failure scenario.
 
-import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
+import type {
+  ClientTimelineEvent,
+  DrillSample,
+  DrillVerdict,
+  ProducerVerdict,
+} from '../../../main/contract/drill-views.ts';
 import type { GroupView, ProducerView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
 import { exactly, sumIntervals } from '../../../main/core/interval.ts';
 import { pauseMsMin } from '../../../main/core/pauses.ts';
 import { type BandwidthUsageByBroker, computeLinkLoads } from '../../../main/results/timeline/link-load.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { plural } from '../../text/format.ts';
+import { formatCount, plural } from '../../text/format.ts';
 import { compareNames } from '../../text/name-order.ts';
 import {
   isServing,
@@ -18,6 +23,7 @@ import {
   type StageInput,
   type StageProducer,
 } from './stage-state.ts';
+import { findHarmSoFar } from '../../../main/results/timeline/replayed-harms.ts';
 
 type Clients = Pick<StageInput, 'producers' | 'groups' | 'bandwidthShares'>;
 
@@ -46,6 +52,8 @@ export type FindDrillClientsOptions = {
   readonly samples: readonly DrillSample[];
   readonly marks: readonly Pick<ClientTimelineEvent, 'client' | 'kind' | 'atMs'>[];
   readonly atMs: number;
+  /** The verdict's measures, at the end of a replay. */
+  readonly measures?: DrillVerdict['measures'] | undefined;
   /**
    * Returns a producer's acks setting and its number of lost records. Set only when replaying a finished drill (a
    * scripted failure scenario).
@@ -60,6 +68,7 @@ export function findDrillClients({
   marks,
   atMs,
   verdictOf,
+  measures,
 }: FindDrillClientsOptions): Clients {
   const end = samples.findLastIndex((sample) => sample.atMs <= atMs) + 1;
   const recent = samples.slice(Math.max(0, end - averagedSamples), end);
@@ -98,12 +107,14 @@ export function findDrillClients({
         stalledMs: isStalled ? sample.unansweredMs + atMs - sampledMs : 0,
         lost: lost === null ? null : exactly(lost),
         staleLeaders: sample.staleLeaders,
+        harm: findHarmSoFar(samples, latest, name),
       };
     });
   const groups = Object.entries(latest?.groups ?? {}).flatMap(([name, { members, lag }]): StageConsumerGroup[] => {
     const view = cluster.groups.find(({ groupId }) => groupId === `drill-${name}`) ?? findGroup(cluster, name);
     if (view !== undefined && view.partitions.length > 0 && !consumesTopic(view, topic)) return [];
     const perSecond = average((each) => each.groups[name]?.consumedPerSecond);
+    const skipped = measures?.[`skipped.${name}`];
     const detail = describeGroup(members, view?.state ?? '');
     return [
       {
@@ -113,6 +124,7 @@ export function findDrillClients({
         perSecond,
         isEstimated: false,
         lag,
+        harm: skipped ? { label: `${formatCount(skipped)} skipped` } : findHarmSoFar(samples, latest, name),
         members: view ? listMembers(view, cluster, topic) : [],
       },
     ];

@@ -111,7 +111,7 @@ function replicationRate(
   const { cluster, topic } = input;
   // An external cluster's offsets change only once per poll, so the window must span several polls.
   const before = input.earlier(Math.max(replicationWindowMs, 3 * (cluster.facts.external?.everyMs ?? 0)));
-  if (before === null || input.isOver) return 0;
+  if (before === null || input.ending) return 0;
   const seconds = (cluster.facts.monotonicMs - before.facts.monotonicMs) / 1000;
   const [now = null, previous = null] = [cluster, before].map(
     ({ partitions }) =>

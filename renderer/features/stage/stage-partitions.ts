@@ -35,7 +35,8 @@ export function buildStagePartition(view: PartitionView, facts: ClusterStateFrom
     .concat(view.highWatermark ?? []);
   const highWatermark = watermarks.length === 0 ? null : Math.max(...watermarks);
   const committed = highWatermark === null ? null : Math.min(highWatermark, leaderEnd ?? Infinity);
-  const endOf = ({ role, logEndOffset }: StageReplica): number | null => {
+  const endOf = ({ brokerId, role, logEndOffset }: StageReplica): number | null => {
+    if (facts.wiped.has(brokerId)) return 0;
     if (role === 'leader') return leaderEnd;
     // Every replica in the ISR has all committed records, so raise an outdated log end offset to the high watermark.
     return role === 'in-sync' && logEndOffset !== null ? Math.max(logEndOffset, committed ?? 0) : logEndOffset;
@@ -46,7 +47,7 @@ export function buildStagePartition(view: PartitionView, facts: ClusterStateFrom
     leaderEpoch,
     inSyncReplicas,
     logStartOffset: view.logStartOffset ?? 0,
-    highWatermark: committed,
+    highWatermark: replicas.every(({ brokerId }) => facts.wiped.has(brokerId)) ? 0 : committed,
     perSecond: view.messagesInPerSecond,
     health: assessHealth({ ...view, leader, inSyncReplicas }, facts),
     replicas: replicas.map((replica) => ({ ...replica, logEndOffset: endOf(replica) })),
@@ -78,7 +79,7 @@ function buildReplica(
   const broker = { process: facts.processes.get(brokerId) ?? 'absent' };
   const isInSync = leader >= 0 && inSyncReplicas.includes(brokerId);
   const role = brokerId === leader ? 'leader' : isInSync ? 'in-sync' : 'out-of-sync';
-  if (history === undefined)
+  if (history === undefined || facts.wiped.has(brokerId))
     return { brokerId, role, leaderEpoch, logEndOffset: sampled, divergesAt: null, truncated: null };
 
   const applied = isInSync ? leaderEpoch : Math.min(leaderEpoch, history.appliedEpochs.get(brokerId) ?? leaderEpoch);

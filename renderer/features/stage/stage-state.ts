@@ -7,6 +7,7 @@ import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts'
 import type { BrokerView, JournalEvent, ProducerView } from '../../../main/contract/views.ts';
 import type { LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
+import type { HarmSoFar } from '../../../main/results/timeline/replayed-harms.ts';
 
 export type StageStatusColor = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
 
@@ -40,8 +41,8 @@ export type StageInput = {
   readonly producers: readonly StageProducer[];
   readonly groups: readonly StageConsumerGroup[];
   readonly marks: readonly StageClientEvent[];
-  /** True at the end of a replay. */
-  readonly isOver: boolean;
+  /** The last caption, which is set only at the end of a replay. */
+  readonly ending?: StageCaption | undefined;
 };
 
 export type StageProducer = {
@@ -52,6 +53,7 @@ export type StageProducer = {
    */
   readonly isAggregate?: true;
   readonly isWorkload?: true;
+  readonly harm?: HarmSoFar | undefined;
   /** A short description, such as `acks=all`. */
   readonly detail: string;
   readonly perSecond: number | null;
@@ -90,6 +92,7 @@ export type StageConsumerGroup = {
   /** True if the rate was derived from committed offsets. */
   readonly isEstimated: boolean;
   readonly lag: number | null;
+  readonly harm?: Pick<HarmSoFar, 'label'> | HarmSoFar | undefined;
   readonly members: readonly StageGroupMember[];
 };
 

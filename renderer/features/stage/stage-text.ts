@@ -156,7 +156,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
     `${subject}: ${facts.filter((fact) => fact !== false && fact !== '').join(', ')}.`;
   return [
     ...producers.map(
-      ({ name, isAggregate, detail, perSecond, backlog, stalledMs, lost, lostPeriod = '', observed }) => {
+      ({ name, isAggregate, detail, perSecond, backlog, stalledMs, lost, lostPeriod = '', observed, harm }) => {
         const target = links.find(({ kind, peer, state }) => kind === 'produce' && peer === name && state !== 'idle');
         return sentence(isAggregate ? name : `Producer ${name}`, [
           detail,
@@ -165,6 +165,7 @@ export function describeStageAsText(stage: StageState): readonly string[] {
           target?.state === 'misdirected' && 'which is no longer the leader',
           observed !== undefined && plural(observed.failedRequests, 'error'),
           !!observed?.rejectedRecords && `${plural(observed.rejectedRecords, 'record')} rejected`,
+          harm?.label ?? false,
           observed?.lastError ?? false,
           !!observed?.lastBlockedMs &&
             `was blocked for ${nameLastBlockBound(observed)}${formatDuration(observed.lastBlockedMs)}`,
@@ -197,11 +198,12 @@ export function describeStageAsText(stage: StageState): readonly string[] {
       return focus && replica ? `${status} ${describeReplica(stage, focus, replica)}.` : status;
     }),
     ...links.filter(({ label }) => label !== null).map((link) => sentence(linkName(link), [linkLabel(link)])),
-    ...groups.map(({ name, detail, perSecond, lag, members }) =>
+    ...groups.map(({ name, detail, perSecond, lag, members, harm }) =>
       sentence(`Group ${name}`, [
         detail,
         `${formatRate(perSecond)} records per second`,
         `lag ${formatCount(lag)}`,
+        harm?.label ?? false,
         ...members.map((member) => `${member.name ?? 'unassigned'} (${formatPartitions(member.partitions)})`),
       ]),
     ),

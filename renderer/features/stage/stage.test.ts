@@ -387,7 +387,7 @@ test('the caption describes the loss of a standby controller, and then of the qu
     const quorum = { leaderId: 101, epoch: 1, highWatermark: 1, nodes: [], voterIds };
     return stageOf({ controllers, events, quorum, monotonicMs: 1100 }).caption.text;
   };
-  expect(captionAfterKilling(102)).toBe('Controller 102 was killed. The other controllers keep the quorum.');
+  expect(captionAfterKilling(102)).toBe('Controller 102 was killed.');
   expect(captionAfterKilling(102, 103)).toMatch(/^Controllers 102 and 103 were killed. The quorum is lost/);
 });
 

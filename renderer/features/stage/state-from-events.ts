@@ -40,6 +40,8 @@ export type ClusterStateFromEvents = {
   /** For each broker that is killed, crashed, frozen or without power, the time at which it stopped responding. */
   readonly silentSinceMs: Map<number, number>;
   readonly startedMs: Map<number, number>;
+  /** The brokers whose disks were replaced, and whose sampled offsets may still be those of the old disk. */
+  readonly wiped: Set<number>;
   /**
    * The time of each voter's last pre-vote round. The entry is removed when the voter follows a leader or an election
    * begins.
@@ -61,6 +63,7 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
     fenced: new Map(brokers.map(({ id, registration }) => [id, registration === 'fenced'])),
     silentSinceMs: new Map(),
     startedMs: new Map(),
+    wiped: new Set(),
     preVotesMs: new Map(),
     partitions: new Map(),
     faults: sample.faults,
@@ -97,6 +100,8 @@ export function deriveClusterStateFromEvents({ cluster, events, nowMs, topic }: 
     if (/^(process\.(killed|paused|powerLost)|fault\.added)/.test(entry.kind))
       for (const { truncations } of facts.partitions.values()) truncations.clear();
     if (entry.kind === 'process.started') facts.startedMs.set(entry.brokerId, monotonicMs);
+    if (entry.kind === 'process.wiped') facts.wiped.add(entry.brokerId);
+    if (entry.kind === 'broker.unfenced' && monotonicMs < sample.monotonicMs) facts.wiped.delete(entry.brokerId);
     applyQuorumEvent(facts, event, isRecent);
     applyPartitionEvent(facts, event, isRecent);
   }

@@ -1,6 +1,7 @@
 <!-- The root of a playable page. It provides the parts of the app's frame that menus, dialogs and tooltips need. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { introduceDrill } from '../../../main/what-if/introduce-drill.ts';
   import type { PlayableDrill } from '../../../main/what-if/playable-page.ts';
   import { setFallbackErrorReporter } from '../../ui/late-refusal.ts';
   import TooltipLayer from '../../ui/TooltipLayer.svelte';
@@ -12,7 +13,10 @@
   setFallbackErrorReporter((_title, refusal) => (futures.refusal = refusal));
 </script>
 
-<main><SimulatedDrills {futures} {drills} /></main>
+<main>
+  <p>{introduceDrill(futures.path[0]?.run.source ?? '{}')}</p>
+  <SimulatedDrills {futures} {drills} />
+</main>
 <section id="menus" aria-label="Open menu"></section>
 <TooltipLayer explainer={{ atPoint: () => null, forControl: () => null }} />
 
@@ -22,5 +26,10 @@
     flex-direction: column;
     height: 100%;
     min-width: 960px;
+  }
+  p {
+    margin: 0;
+    padding: 8px 16px;
+    color: var(--text-2);
   }
 </style>

@@ -265,7 +265,7 @@
       <Menu
         items={drillClientSections.map((section) => ({
           kind: 'action',
-          label: capitalize(nounOf(section)),
+          label: section === 'groups' ? 'Consumer group' : capitalize(nounOf(section)),
           blocked: section === 'copiers' && listNames(scope, 'topics').length < 2 ? 'needs two topics' : null,
           run: () => editEntry(section, null),
         }))}

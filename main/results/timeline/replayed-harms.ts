@@ -1,0 +1,51 @@
+// Finds where and when a replay can show the harms of a run.
+
+import type { DrillReplayData, DrillSample } from '../../contract/drill-views.ts';
+import { capitalize, formatCount, plural } from '../../core/format.ts';
+import { type Harm, listHarms } from './rank-harms.ts';
+
+/** A client's harmed records so far, as a label for its card and as a caption. The count last rose at `atMs`. */
+export type HarmSoFar = { readonly label: string; readonly text: string; readonly atMs: number };
+
+export const listRunHarms = ({ verdict }: DrillReplayData): readonly Harm[] =>
+  verdict === null ? [] : listHarms({ ...verdict, measures: verdict.measures ?? {} });
+
+export function findClientTopic({ samples, deltas, topics }: DrillReplayData, client: string): string | undefined {
+  const written = samples.findLast(({ producers }) => client in producers)?.producers[client]?.topic;
+  const read = deltas
+    .flatMap(({ delta }) => delta.groups ?? [])
+    .filter(({ groupId }) => groupId === client || groupId === `drill-${client}`);
+  return (
+    written ?? topics.find((name) => read.some(({ partitions }) => partitions.some(({ topic }) => topic === name)))
+  );
+}
+
+/** Returns a producer's failed records, or a group's repeated ones, as of the sample `latest`. */
+export function findHarmSoFar(
+  samples: readonly DrillSample[],
+  latest: DrillSample | undefined,
+  client: string,
+): HarmSoFar | undefined {
+  const countIn = ({ producers, groups }: DrillSample): number =>
+    producers[client]?.failed ?? groups[client]?.deliveredAgain ?? 0;
+  if (latest === undefined || countIn(latest) === 0) return undefined;
+  const count = countIn(latest);
+  const { atMs } = samples.find((sample) => countIn(sample) === count) ?? latest;
+  const records = plural(count, 'record');
+  return client in latest.producers
+    ? { atMs, label: `${formatCount(count)} failed`, text: `Producer ${client} has given up on ${records}.` }
+    : { atMs, label: `${formatCount(count)} read again`, text: `Group ${client} has read ${records} again.` };
+}
+
+/** States the worst harm of a finished run. A pause that has ended is not part of the run's last moment. */
+export function describeEnding(run: DrillReplayData): {
+  readonly text: string;
+  readonly tone: 'plain' | 'degraded' | 'lost';
+} {
+  const harm = listRunHarms(run).find(({ kind }) => kind !== 'pause');
+  if (harm === undefined) return { tone: 'plain', text: 'The run is over.' };
+  return {
+    tone: harm.tone === 'lost' ? 'lost' : 'degraded',
+    text: `The run is over. ${capitalize(harm.subject)} ${harm.predicate}.`,
+  };
+}
