@@ -48,6 +48,8 @@ async function bundleScript(entry, define = {}) {
     conditions: ['svelte', 'production'],
     legalComments: 'inline',
     define,
+    // The only imported style sheet is that of the charts, which the playable page includes itself.
+    loader: { '.css': 'empty' },
     plugins: [svelte],
     logLevel: 'warning',
   });
@@ -77,11 +79,12 @@ export async function bundleAnimationScriptForReports(/** @type {string} */ dire
 /** Writes the page that main/what-if/playable-page.ts fills in. Resolves with the paths of the bundled modules. */
 export async function bundlePlayableTemplate(/** @type {string} */ directory) {
   const { script, sha256, modules } = await bundleScript('renderer/playable-page.ts');
+  const chartStyles = readFileSync(join(root, 'node_modules/uplot/dist/uPlot.min.css'), 'utf8');
   const policy = `default-src 'none'; script-src 'sha256-${sha256}'; worker-src blob:; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'`;
   const page = `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
-<title>Highwater</title><style>${readStyles()}</style></head><body>
+<title>Highwater</title><style>${readStyles()}${chartStyles}</style></head><body>
 <div id="app"><noscript>This page needs JavaScript.</noscript></div>
 <!--data-->
 <script>${script}</script>

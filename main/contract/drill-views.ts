@@ -399,6 +399,8 @@ export type DrillVerdict = {
   readonly passed: boolean;
   /** Set if the run was simulated. Its latencies are then null, because computation took no time. */
   readonly isSimulated?: true;
+  /** Set if the drill stages a published outage or its remedy. */
+  readonly isOutage?: true;
   /** A one-sentence summary. */
   readonly summary: string;
   /**
@@ -546,6 +548,8 @@ export type DrillRunSummary = {
   readonly elapsedMs: number;
   readonly summary: string;
   readonly ledgers: readonly LedgerCounts[];
+  /** The outcome of a passed drill if it is more specific than that, such as `Reproduced`. */
+  readonly status?: string;
   /** Set if a change from outside disturbed the run, so that its result does not count. */
   readonly isDisturbed?: true;
 };

@@ -82,7 +82,7 @@ test('a replication factor must leave the followers that the steps name', () => 
 
 test('the sentence names the change and its effects, but neither noise nor figures that were not measured', () => {
   const verdict = (measures: DrillVerdict['measures'], failure: string | null = null) =>
-    ({ measures, failure, expectations: [] }) as unknown as DrillVerdict;
+    ({ measures, failure, expectations: [], producers: [] }) as unknown as DrillVerdict;
   const before = verdict({ lost: 52, failed: null, writesUnavailableMs: 1100, offlineMs: 1000 });
   const after = verdict({ lost: 0, failed: 3, writesUnavailableMs: 4200, offlineMs: 1200 });
   const single = findSingleChange(saved, change('min.insync.replicas', '3'));

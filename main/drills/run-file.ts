@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import type { DrillRunRecord, DrillRunSummary } from '../contract/drill-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
+import { classifyPass } from '../wording/harms.ts';
 import type { RunFormat } from './run-store.ts';
 
 export const savedRunFileExtension = '.hwrun.jsonl';
@@ -21,6 +22,9 @@ export const drillRunFormat: RunFormat<DrillRunRecord, DrillRunSummary> = {
     const ledgers = (verdict?.ledgers ?? []).map(({ records: _, ...counts }) => counts);
     const summary = verdict?.summary ?? narration;
     const facts = { runId, drill, title, seed, state, startedWallMs, elapsedMs, summary, ledgers };
+    const status =
+      verdict?.passed && !(verdict.incident ?? verdict.rehearsal ?? verdict.watch) ? classifyPass(verdict) : 'Passed';
+    if (status !== 'Passed') return { ...facts, status };
     return verdict?.disturbance === undefined ? facts : { ...facts, isDisturbed: true };
   },
 };

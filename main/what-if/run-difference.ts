@@ -1,8 +1,10 @@
 // States how two runs differ.
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
-import { capitalize, formatCount, formatDuration, formatList } from '../core/format.ts';
-import { splitRunFailure } from '../wording/verdict-headline.ts';
+import { capitalize, formatDuration, formatList } from '../core/format.ts';
+import { listHarms } from '../wording/harms.ts';
+import { formatMeasureLabel, formatMeasureValue } from '../wording/measure-words.ts';
+import { buildDrillResultHeadline, splitRunFailure } from '../wording/verdict-headline.ts';
 
 type NamedMeasure = readonly [measure: string, noun: string];
 
@@ -27,10 +29,83 @@ const consumerMeasures: readonly NamedMeasure[] = [
   ['deliveredAgain', 'records read again'],
   ['unownedMs', 'the longest time without a consumer'],
   ['readsUnavailableMs', 'the longest stall of reads'],
-  ['drainMs', 'the time to drain the lag'],
   ['maxLag', 'the highest lag'],
+  ['drainMs', 'the time to drain the lag'],
 ];
-const clausesMax = 3;
+const nouns = new Map([...comparedMeasures, ...consumerMeasures]);
+const rowsMax = 4;
+
+/** The value is infinite for what only the drill's clean-up ended, and null if it was not measured. */
+type Figure = { readonly value: number | null; readonly text: string };
+
+const toMeasure = (name: string): string => name.replace(/\..*/, '');
+
+function readFigure({ measures, unresolvedMs = {} }: DrillVerdict, name: string): Figure {
+  const value = measures[name] ?? null;
+  const measure = toMeasure(name);
+  if (!measure.endsWith('Ms')) return { value, text: formatMeasureValue(name, value) };
+  const lasted = Object.entries(unresolvedMs).flatMap(([key, ms]) =>
+    key === name || toMeasure(key) === name ? ms : [],
+  );
+  if (lasted.length === 0) return { value, text: value === null ? 'not measured' : formatDuration(value) };
+  return {
+    value: Infinity,
+    text: measure === 'drainMs' ? 'never' : `still going after ${formatDuration(Math.max(...lasted))}`,
+  };
+}
+
+/** Lists the figures of the runs: harm to records first, then the drill's own measures, lasting outages and pauses. */
+function rankFigures(verdicts: readonly DrillVerdict[]) {
+  const isRepeatable = verdicts.every(({ isSimulated }) => isSimulated);
+  const { ms, share } = isRepeatable ? simulatedNoise : noise;
+  const harms = verdicts.flatMap(listHarms);
+  const expected = verdicts.flatMap(({ expectations }) => expectations.map(({ measure }) => toMeasure(measure)));
+  // Real consumers vary between runs, so their pauses count only if the drill has an expectation about them.
+  const measures = new Set([
+    ...harms.filter(({ tone }) => tone === 'lost').map(({ measure }) => measure),
+    ...harms.filter(({ kind }) => kind === 'records').map(({ measure }) => measure),
+    ...[...nouns.keys()].filter((measure) => expected.includes(measure)),
+    ...harms.filter(({ kind }) => kind === 'unresolved').map(({ measure }) => measure),
+    ...(isRepeatable ? nouns : new Map(comparedMeasures)).keys(),
+  ]);
+  const areWritesSlow = verdicts.some(({ producers }) => producers.some(({ isSlow }) => isSlow));
+  return [...measures].map((measure) => {
+    const figures = verdicts.map((verdict) => readFigure(verdict, measure));
+    const values = figures.flatMap(({ value }) => value ?? []);
+    const [least, most] = [Math.min(...values), Math.max(...values)];
+    // Lags of different heights take different times to drain, so only a lag that never drained is a difference.
+    const isNoise =
+      most < Infinity &&
+      (measure === 'drainMs' || (measure.endsWith('Ms') && most - least < Math.max(ms, share * most)));
+    const noun =
+      measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or blocked writes' : nouns.get(measure);
+    const label = noun === undefined ? formatMeasureLabel(measure) : capitalize(noun.replace(/^the /, ''));
+    const isPartlyUnknown = measure !== 'drainMs' && values.length > 0 && values.length < figures.length;
+    return { measure, noun: noun ?? `“${label}”`, label, figures, differs: most > least && !isNoise, isPartlyUnknown };
+  });
+}
+
+/** Returns a row for each of the most important differences, or for every measure that differs, with a cell for each run. */
+export function tabulateDifferences(
+  verdicts: readonly DrillVerdict[],
+  showsAll: boolean,
+): readonly { readonly label: string; readonly cells: readonly string[] }[] {
+  const cellsOf = (name: string) => verdicts.map((verdict) => readFigure(verdict, name).text);
+  const repeatsTotal = (name: string) => name.includes('.') && cellsOf(name).join() === cellsOf(toMeasure(name)).join();
+  const rows = showsAll
+    ? [...new Set(verdicts.flatMap(({ measures }) => Object.keys(measures)))]
+        .filter((name) => new Set(cellsOf(name)).size > 1 && !repeatsTotal(name))
+        .map((measure) => ({ measure, label: formatMeasureLabel(measure) }))
+    : rankFigures(verdicts)
+        .filter(({ differs, isPartlyUnknown }) => differs || isPartlyUnknown)
+        .slice(0, rowsMax);
+  const areJudged = verdicts.every(({ expectations }) => expectations.some(({ measure }) => measure !== 'violations'));
+  const outcomes = verdicts.map((verdict) => buildDrillResultHeadline(verdict).status);
+  return [
+    ...(areJudged ? [{ label: 'Outcome', cells: outcomes }] : []),
+    ...rows.map(({ measure, label }) => ({ label, cells: cellsOf(measure) })),
+  ];
+}
 
 /** States how a run differs from another. `opening` names the difference between their files, if there is just one. */
 export function describeRunDifference(
@@ -44,28 +119,27 @@ export function describeRunDifference(
     const outcome = run.failure === null ? 'this run finished, but the other did not' : 'this run did not finish';
     return capitalize(`${opening}, ${outcome}: ${reason}.`);
   }
-  const toPair = ([measure, noun]: NamedMeasure) => {
-    const [before = null, after = null] = [other.measures[measure], run.measures[measure]];
-    return before === null || after === null ? [] : [{ isTime: measure.endsWith('Ms'), noun, before, after }];
-  };
-  const pairs = comparedMeasures.flatMap(toPair);
-  const isRepeatable = run.isSimulated === true && other.isSimulated === true;
-  const { ms, share } = isRepeatable ? simulatedNoise : noise;
-  // Real consumers vary between runs, so their figures count only if the drill has an expectation about them.
-  const expected = new Set(
-    [run, other].flatMap(({ expectations }) => expectations.map(({ measure }) => measure.split('.')[0])),
-  );
-  const all = [
-    ...pairs,
-    ...consumerMeasures.filter(([measure]) => isRepeatable || expected.has(measure)).flatMap(toPair),
-  ];
-  const clauses = all.flatMap(({ isTime, noun, before, after }) => {
-    const isNoise = isTime && Math.abs(after - before) < Math.max(ms, share * Math.max(before, after));
-    const format = isTime ? formatDuration : formatCount;
-    if (after === before || isNoise) return [];
-    return [`${noun} ${after < before ? 'fell' : 'rose'} from ${format(before)} to ${format(after)}`];
+  const ranked = rankFigures([other, run]);
+  const [lead, ...rest] = ranked.flatMap(({ measure, noun, differs, figures: [before, after] }) => {
+    if (!differs || !before || !after) return [];
+    const isGain = Number(after.value) < Number(before.value);
+    const [subject, ended] = measure === 'drainMs' ? ['the lag', 'drained'] : [noun, 'ended'];
+    if (after.value === Infinity) return { isGain, text: `${subject} never ${ended}` };
+    if (before.value === Infinity)
+      return {
+        isGain,
+        text: after.value === 0 ? `${noun} fell to zero` : `${subject} ${ended} after ${after.text} instead of never`,
+      };
+    return { isGain, text: `${noun} ${isGain ? 'fell' : 'rose'} from ${before.text} to ${after.text}` };
   });
-  if (clauses.length > 0) return capitalize(`${opening}, ${formatList(clauses.slice(0, clausesMax))}.`);
+  // The sentence names a trade: the main difference, and the main one in the opposite direction.
+  const second = rest.find(({ isGain }) => isGain !== lead?.isGain) ?? rest[0];
+  if (lead) return capitalize(`${opening}, ${lead.text}${second ? ` and ${second.text}` : ''}.`);
+  const pairs = ranked.filter(
+    ({ measure, figures }) =>
+      comparedMeasures.some(([each]) => each === measure) && figures.every(({ value }) => value !== null),
+  );
+  const isRepeatable = run.isSimulated === true && other.isSimulated === true;
   if (pairs.length === 0) return 'The two runs have no figures about losses or pauses in common.';
   const isComplete = isRepeatable && pairs.length === comparedMeasures.length;
   const unchanged = isComplete ? ['losses', 'duplicates', 'pauses'] : pairs.map(({ noun }) => noun);

@@ -17,13 +17,23 @@ export function describeHarms(verdict: HarmEvidence): readonly string[] {
 
 /** Names the outcome of a run whose expectations all held. A loss is as expected only if an expectation covers it. */
 export function classifyPass(
-  verdict: HarmEvidence & Pick<DrillVerdict, 'expectations'>,
-): 'Passed' | 'As expected' | 'Passed despite a loss' | 'No expectations' {
-  const losses = listHarms(verdict).filter(({ tone }) => tone === 'lost');
+  verdict: HarmEvidence & Pick<DrillVerdict, 'expectations' | 'isOutage'>,
+): 'Passed' | 'As expected' | 'Passed despite a loss' | 'No expectations' | 'Reproduced' | 'Remedied' {
+  const harms = listHarms(verdict);
+  // An outage's drill demands a harm, whereas its remedy only sets limits.
+  const demandsHarm = verdict.expectations.some(
+    ({ measure, expected, actual }) =>
+      (actual ?? 0) > 0 &&
+      !expected.startsWith('at most') &&
+      (/^(maxLag|latencyP99Ms)\b/.test(measure) || harms.some((harm) => [harm.measure, harm.name].includes(measure))),
+  );
+  if (verdict.isOutage && demandsHarm) return 'Reproduced';
+  const losses = harms.filter(({ tone }) => tone === 'lost');
   const expected = verdict.expectations.map(({ measure }) => measure);
   if (losses.length > 0)
     return losses.every(({ measure, name }) => expected.includes(measure) || expected.includes(name))
       ? 'As expected'
       : 'Passed despite a loss';
-  return expected.every((measure) => measure === 'violations') ? 'No expectations' : 'Passed';
+  if (expected.every((measure) => measure === 'violations')) return 'No expectations';
+  return verdict.isOutage ? 'Remedied' : 'Passed';
 }

@@ -6,6 +6,8 @@ import { areClientsHealthy, type IncidentReport } from '../contract/incident-vie
 import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
 import { formatCount, formatDuration, unknownValueText } from '../core/format.ts';
 import { pauseMsMin } from '../core/pauses.ts';
+import { listHarms } from './harms.ts';
+import { formatMeasureLabel } from './measure-words.ts';
 
 export type SummaryStatistic = {
   readonly label: string;
@@ -18,7 +20,9 @@ const lossMeasures: ReadonlySet<string> = new Set(['lost', 'recordsLost']);
 
 export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly SummaryStatistic[] {
   const measure = (name: string): number | null => verdict.measures[name] ?? null;
+  const counts = new Map<string, string>();
   const count = (name: string, label: string, tip: string): SummaryStatistic => {
+    counts.set(name, label);
     const value = measure(name);
     return {
       label,
@@ -69,7 +73,7 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
     count('standstills', 'Stalled', 'Times that the program stopped processing until it was restarted'),
   ];
   const hasPrograms = verdict.measures['handled'] !== undefined;
-  return [
+  const usual: readonly SummaryStatistic[] = [
     ...(hasPrograms ? ofPrograms() : []),
     ...(hasPrograms && verdict.producers.length === 0 ? [] : ofProducers()),
     ...(verdict.groups.length === 0
@@ -108,6 +112,17 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
           },
         ]),
   ];
+  // The harms to records come first, in the order of the headline.
+  const harms = listHarms(verdict).filter(({ kind }) => kind === 'records');
+  const leading = [...new Map(harms.map((harm) => [harm.measure, harm.tone]))].map(
+    ([name, tone]): SummaryStatistic =>
+      usual.find(({ label }) => label === counts.get(name)) ?? {
+        label: formatMeasureLabel(name).replace(/ \(.*/, ''),
+        value: formatCount(measure(name)),
+        tone: tone === 'lost' ? tone : 'degraded',
+      },
+  );
+  return [...new Set([...leading, ...usual])];
 }
 
 /**

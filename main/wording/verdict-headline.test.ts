@@ -41,11 +41,11 @@ test('the headline shows an outage in amber and names the new leader of a single
   const gaps = [{ client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 }] as const;
   const elections = [{ of: 'payments-0', leader: 2, decidedAtMs: 1500 } as ElectionRecord];
   expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps, elections })).toBe(
-    'Passed | [ok: No acknowledged record was lost], and [degraded: writes to 1 partition were blocked for 39.5 s during the failover to broker 2].',
+    'No expectations | [degraded: Writes to 1 partition were blocked for 39.5 s during the failover to broker 2], and [ok: no acknowledged record was lost].',
   );
   const twoPartitions = [...gaps, { ...gaps[0], partition: 'payments-1' }];
   expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps: twoPartitions, elections })).toContain(
-    'writes to 2 partitions were blocked for up to 39.5 s during the failover]',
+    'Writes to 2 partitions were blocked for up to 39.5 s during the failover]',
   );
 });
 
@@ -105,7 +105,7 @@ test('late acknowledgements are reported as slow writes, with the number of part
   const producers = [{ producer: 'shop', failed: 0, latencyMaxMs: 900, unavailableMs: 14_100 } as ProducerVerdict];
   const gaps = [gap, { ...gap, partition: 'orders-3', toMs: 9000 }];
   expect(headline({ measures: { lost: 0, writesUnavailableMs: 14_100 }, gaps, producers })).toContain(
-    'writes to 2 partitions were slow for up to 14.1 s',
+    'Writes to 2 partitions were slow for up to 14.1 s',
   );
 });
 
@@ -117,7 +117,7 @@ test('the headline is not green if a program produced no results or a partition 
     'resultsUnavailableMs.invoicer': 26_000,
   };
   expect(headline({ producers: [], measures: { ...measures, offlineMs: 17_000 } })).toBe(
-    'Passed | [ok: No record was lost], [degraded: “invoicer” produced no results for 26.0 s], and [degraded: a partition was offline for 17.0 s].',
+    'No expectations | [degraded: “invoicer” produced no results for 26.0 s], [degraded: a partition was offline for 17.0 s], and [ok: no record was lost].',
   );
 });
 
@@ -128,8 +128,8 @@ test('the headline of an unfinished run has only the first line of the failure',
 });
 
 test.each([
-  [1200, '[degraded: writes of “in-three” were blocked for 1.2 s]'],
-  [0, '[ok: writes of “in-three” were not blocked]'],
+  [1200, '[degraded: writes of “in-three” were blocked for 1.2 s], and [ok: no acknowledged record was lost]'],
+  [0, '[ok: no acknowledged record was lost], and [ok: writes of “in-three” were not blocked]'],
 ])('a drill that contrasts two producers reports both pauses if the shorter one is %i ms', (unavailableMs, clause) => {
   const producers = [
     { producer: 'in-two', failed: 0, unavailableMs: 9700 },
@@ -138,6 +138,6 @@ test.each([
   const measure = 'writesUnavailableMs.in-two';
   const expectations = [{ measure, expected: 'at least 6,000 ms', actual: 9700, passed: true }];
   expect(headline({ producers, expectations, measures: { lost: 0, [measure]: 9700 } })).toContain(
-    `[degraded: writes of “in-two” were blocked for 9.7 s], and ${clause}.`,
+    `[degraded: Writes of “in-two” were blocked for 9.7 s], ${clause}.`,
   );
 });

@@ -91,11 +91,21 @@ export function buildDrillResultHeadline(verdict: DrillVerdict): DrillResultHead
       unmet,
     };
   }
-  const clauses = [...(harms.some(({ tone }) => tone === 'lost') ? [] : [describeSafety(verdict)]), ...harms];
-  const all = [...clauses, ...describeResultPause(verdict), ...describeAvailability(verdict)];
+  const safety = harms.some(({ tone }) => tone === 'lost') ? [] : [describeSafety(verdict)];
+  const clauses = [...safety, ...harms, ...describeResultPause(verdict), ...describeAvailability(verdict)];
+  const isHarm = ({ tone }: Clause): boolean => tone === 'lost' || tone === 'degraded';
+  const all = [...clauses.filter(isHarm), ...clauses.filter((each) => !isHarm(each))];
   const failed = expectations.filter((each) => !each.passed);
   if (failed.length === 0) return { status: passed ? classifyPass(verdict) : 'Failed', parts: toSentence(all), unmet };
   return { status: 'Failed', ...leadWithExpectations(all, failed) };
+}
+
+/** Returns the cause of the worst harm. It names that harm too, unless the headline begins with it. */
+export function describeLeadingCause(verdict: DrillVerdict, { parts }: DrillResultHeadline): string | null {
+  const [worst] = listHarms(verdict);
+  if (!worst?.cause) return null;
+  const isLeading = [worst.name, worst.measure].includes(parts[0]?.figure?.measure ?? '');
+  return isLeading ? worst.cause : `${capitalize(worst.subject)} ${worst.predicate}. ${worst.cause}`;
 }
 
 /** Returns the most severe tone among the parts of a headline. */
@@ -124,6 +134,7 @@ function leadWithExpectations(
     const { text, about } = clause;
     const suffix = ` (expected ${expectation.expected})`;
     return {
+      ...clause,
       text: text + suffix,
       tone: 'lost',
       ...(about && { about: { ...about, predicate: about.predicate + suffix } }),
@@ -138,8 +149,8 @@ function leadWithExpectations(
 }
 
 function toSentence(clauses: readonly Clause[], formatStart = capitalize): readonly Clause[] {
-  const parts = clauses.flatMap(({ text, tone, about }, index): Clause[] => {
-    if (index === 0) return [{ text: formatStart(text), tone }];
+  const parts = clauses.flatMap(({ text, tone, about, figure }, index): Clause[] => {
+    if (index === 0) return [{ text: formatStart(text), tone, ...(figure && { figure }) }];
     const isSameClient = about !== undefined && clauses[index - 1]?.about?.client === about.client;
     return [
       { text: index === clauses.length - 1 ? ', and ' : ', ', tone: 'muted' },
@@ -201,7 +212,7 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
   ];
   const [worst] = listHarms(verdict).filter(({ kind }) => kind !== 'records');
   const lag = isExpected('maxLag') ? degraded('maxLag', `the lag peaked at ${plural(value('maxLag'), 'record')}`) : [];
-  if (worst?.kind === 'unresolved') return [...lag, toClause(worst)];
+  if (worst?.kind === 'unresolved') return [...(worst.measure === 'maxLag' ? [] : lag), toClause(worst)];
   if (isExpected('unownedMs'))
     return degraded('unownedMs', `partitions had no consumer for up to ${formatDuration(value('unownedMs'))}`);
   if (isExpected('busiestLinkShare')) {

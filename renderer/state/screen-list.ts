@@ -157,6 +157,7 @@ const screenList = [
     needsLocal: 'Drills run only on local clusters: they kill, freeze and cut off brokers.',
     parts: [
       { label: 'On call', hint: 'Diagnose and fix an unknown failure', path: ['on-call'] },
+      { label: 'Rewind a drill', hint: 'Act differently in a simulation, or try a remedy', path: ['what-if'] },
       { label: 'Probe your program', hint: 'Find the faults that break it', path: ['probe'] },
     ],
   },

@@ -16,6 +16,7 @@
   import { getPage } from '../state/context.ts';
   import { isDrillFile } from '../../main/contract/drill-source.ts';
   import { RequestState } from '../state/loaded.svelte.ts';
+  import { listBranches } from '../state/saved-branches.ts';
   import RefusalBox from '../ui/RefusalBox.svelte';
   import Tabs from '../ui/Tabs.svelte';
   import WhatIfScreen from './WhatIfScreen.svelte';
@@ -77,7 +78,11 @@
         { id: 'library', label: 'Library', count: library.value?.length },
         { id: 'on-call', label: 'On call' },
         { id: 'probe', label: 'Your program' },
-        { id: 'runs', label: 'Runs', count: runs.value?.length },
+        {
+          id: 'runs',
+          label: 'Runs',
+          count: runs.value ? runs.value.length + listBranches(appPreferences).length : undefined,
+        },
       ]}
       current={tab}
       onchange={(id) => router.go('drills', id === 'library' ? [] : [id])}

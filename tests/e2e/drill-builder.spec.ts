@@ -158,8 +158,7 @@ expect: { lost: 0 }
     /With the preset of checkout at durable instead of leader-only, lost records fell from \d+ to 0/,
     { timeout: 90_000 },
   );
-  await expect(comparison.getByRole('region', { name: 'Verdict of the other run' })).toContainText('Failed');
-  await expect(comparison.getByRole('region', { name: 'Verdict', exact: true })).toContainText('Passed');
+  await expect(comparison.getByRole('row', { name: /^Outcome/ }).getByRole('cell')).toHaveText(['Failed', 'Passed']);
   await expectAccessible(page, 'comparison');
 });
 
@@ -171,9 +170,9 @@ test('a library drill with another preset continues past a wait that can no long
   await page.getByRole('button', { name: 'Run and compare' }).click();
   const comparison = page.getByRole('region', { name: 'Comparison' });
   await expect(comparison).toContainText(/lost records fell from \d+ to 0/, { timeout: 90_000 });
-  await expect(comparison).toContainText(/without waiting any longer for steps? (.*, )?4 /);
+  await expect(page.getByRole('list', { name: 'Actions' })).toContainText(/Kill broker \d/);
   await page.setViewportSize({ width: 1100, height: 760 });
-  await expect(page.getByRole('button', { name: 'Report' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });
 });
 
 test('a freeze drill with the default steps passes at once, and leaves nothing in the lists', async ({ app, page }) => {

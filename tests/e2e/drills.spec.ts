@@ -46,7 +46,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
   await expect(verdict).toContainText('Correct: No (');
   await expect(verdict).toContainText('drill-payments-0');
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('No acknowledged record was lost');
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/no acknowledged record was lost/i);
   // On a busy machine, working off the backlog takes longer than the election, so most of the outage is slow writes.
   await expect(page.getByRole('region', { name: 'Main chart' })).toContainText(/writes (blocked|slow) \d/);
   await expect(page.getByRole('list', { name: 'Legend' })).toContainText('broker down');
@@ -129,9 +129,10 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
 
   // Compare with the first run, and download the report.
   await page.getByLabel('Compare with').selectOption({ index: 1 });
-  await expect(page.getByRole('heading', { name: 'Differences' })).toBeVisible();
+  await expect(page.getByRole('table', { name: 'Differences' })).toBeVisible();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Report' }).click();
+  await page.getByRole('button', { name: 'Export' }).click();
+  await page.getByRole('menuitem', { name: /^Report/ }).click();
   const report = readFileSync(await (await download).path(), 'utf8');
   expect(report).toContain('acks=1 and acks=all, side by side');
   expect(report).not.toMatch(/(src|href)="/);

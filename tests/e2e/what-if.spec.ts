@@ -18,7 +18,7 @@ const test = base.extend<{ app: TestCluster }>({
   },
 });
 
-const outcomesOf = (page: Page) => page.getByRole('region', { name: 'Outcomes' });
+const outcomesOf = (page: Page) => page.getByTestId('verdict');
 const waitedInstead = /Without the step “Force an unclean election of payments-0”, lost records fell from \d+ to 0/;
 
 test('waits instead of electing uncleanly, confirms that on real brokers, and shares it as a page', async ({
@@ -40,16 +40,17 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
   await page.getByRole('button', { name: /^Skip: Force an unclean election/ }).click();
   await expect(outcomes).toContainText(waitedInstead);
   await expectAccessible(page, 'branch');
-  const steps = page.getByRole('list', { name: 'Steps' });
-  await expect(steps).not.toContainText('Force an unclean');
+  const steps = page.getByRole('list', { name: 'Actions' });
+  await expect(steps.getByRole('deletion')).toContainText('Force an unclean');
   await page.getByRole('radio', { name: /^Original/ }).check();
-  await expect(steps).toContainText('Force an unclean');
+  await expect(steps.getByRole('button', { name: /^Skip: Force an unclean/ })).toBeVisible();
   await page.getByRole('radio', { name: /^This branch/ }).check();
 
   await page.getByRole('button', { name: 'Run on real brokers' }).click();
   await expect(outcomes).toContainText('The run on real brokers agrees: no record was lost', { timeout: 90_000 });
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as playable page' }).click();
+  await page.getByRole('button', { name: 'Export' }).click();
+  await page.getByRole('menuitem', { name: /^Playable page/ }).click();
   await (await download).saveAs(info.outputPath('page.html'));
 
   // The real run offers its simulated counterpart.
@@ -64,27 +65,51 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
   await page.goto(pathToFileURL(info.outputPath('page.html')).href);
   await expect(outcomes).toContainText(waitedInstead);
   await page.getByRole('button', { name: 'Undo the branch' }).click();
-  await expect(steps).toContainText('Force an unclean');
+  await expect(steps.getByRole('button', { name: /^Skip: Force an unclean/ })).toBeVisible();
   expect(requests.filter((scheme) => scheme !== 'file' && scheme !== 'blob')).toEqual([]);
   expect(problems).toEqual([]);
+});
+
+test('an outage offers its remedy on both engines, and Runs keeps the branch after a reload', async ({ app, page }) => {
+  await page.setViewportSize({ width: 1100, height: 700 });
+  await page.goto(app.uiUrl);
+  const outcomes = page.getByRole('row', { name: /^Outcome/ }).getByRole('cell');
+  for (const engine of ['This cluster', 'Simulated']) {
+    await navigateToHash(page, '#/drills/outage-size-limits');
+    await page.getByRole('radio', { name: engine }).check();
+    await page.getByRole('button', { name: 'Run it' }).click();
+    await expect(outcomesOf(page)).toContainText(/^\s*Reproduced\s*Producer “mirror” gave up/, { timeout: 90_000 });
+    await page.getByRole('button', { name: 'Try the remedy' }).click();
+    await expect(outcomes).toHaveText(['Reproduced', 'Remedied'], { timeout: 90_000 });
+    await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });
+  }
+  await navigateToHash(page, '#/drills/runs');
+  const rows = page.getByRole('grid', { name: 'Runs' }).getByRole('row');
+  await expect(rows).toHaveText([/Outcome/, /Remedied.*Simulated/, /Remedied/, /Reproduced/]);
+  await page.reload();
+  await rows.filter({ hasText: 'Simulated' }).click();
+  await expect(outcomes).toHaveText(['Reproduced', 'Remedied']);
 });
 
 test('the released page breaks a broker and a link, branches again, and changes a preset', async ({ page }) => {
   await page.goto(new URL('../../dist/highwater-drills.html', import.meta.url).href);
   const outcomes = outcomesOf(page);
-  await expect(outcomes).toContainText('No acknowledged record was lost');
+  await expect(outcomes).toContainText('no acknowledged record was lost');
   await expect(page.getByLabel('Drill', { exact: true }).getByRole('option')).toHaveCount(12);
   await expect(page.getByText(/^Highwater simulates a Kafka cluster/)).toContainText('shorter than Kafka’s');
 
+  await page.getByLabel('Moment of the run').fill('900');
   await page.getByRole('button', { name: 'Actions for broker 1' }).click();
   await page.getByRole('menuitem', { name: /^Freeze/ }).click();
   await expect(outcomes).toContainText(/With the step “Freeze [^”]+” at \d\.\d\d s/);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page
     .getByRole('button', { name: /checkout/ })
     .first()
     .click();
   await page.getByRole('menuitem', { name: /^Slow down/ }).click();
   await expect(page.getByRole('radio', { name: /^Previous branch/ })).toBeVisible();
+  await expect(page.getByRole('radio', { name: 'Original' })).toBeVisible();
 
   await page.getByRole('button', { name: 'Change one thing…' }).click();
   await page.getByLabel('New value').selectOption('fire-and-forget');
@@ -114,7 +139,7 @@ test('simulates while the cluster is stopped, can be canceled, and gives the run
   await expect(clusters.row('Spare')).toContainText('Stopped');
   await navigateToHash(page, '#/@spare/drills');
   await page.getByRole('button', { name: 'Simulate a drill' }).click();
-  await expect(outcomesOf(page)).toContainText('No acknowledged record was lost');
+  await expect(outcomesOf(page)).toContainText('no acknowledged record was lost');
   await expect(page.getByRole('button', { name: 'Run on real brokers' })).toBeDisabled();
 
   const endless = '{ name: long, title: Long, topics: { t: {} }, steps: [wait: 600m] }';

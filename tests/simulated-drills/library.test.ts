@@ -43,6 +43,7 @@ test.each(plans.map((plan) => [plan.name, plan] as const))(
     const run = await simulateDrill({ plan, seed: 1 });
     const verdict = run.verdict ?? expect.fail('the run has no verdict');
     expect(verdict.passed, verdict.summary).toBe(true);
+    if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Remedied: ');
     await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
   },
 );

@@ -1,6 +1,6 @@
 // Summarizes the result of a drill run in one sentence.
 
-import type { ExpectationResult, ProducerVerdict } from '../../contract/drill-views.ts';
+import type { DrillVerdict, ExpectationResult, ProducerVerdict } from '../../contract/drill-views.ts';
 import type { Episode } from '../../contract/episode-views.ts';
 import { describeIncidentOutcome, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatCount, plural } from '../../core/format.ts';
@@ -31,7 +31,7 @@ export function summarizeVerdict(
   incident: IncidentReport | null,
   measures: DrillMeasures,
   episodes: readonly Episode[] = [],
-  unresolvedMs: Readonly<Record<string, number>> = {},
+  facts: Pick<DrillVerdict, 'unresolvedMs' | 'isOutage'> = {},
 ): string {
   if (failure !== null) return `The run failed: ${splitRunFailure(failure).reason}.`;
   const pauseMs = measures['resultsUnavailableMs'] ?? 0;
@@ -40,17 +40,21 @@ export function summarizeVerdict(
   const isPauseNamed = named.some(
     ({ measure, actual }) => measure.startsWith('resultsUnavailableMs') && actual === pauseMs,
   );
-  const unresolved = listHarms({ measures, producers, unresolvedMs }).find(({ kind }) => kind === 'unresolved');
+  const pass = classifyPass({ measures, producers, expectations, ...facts });
+  const harms = listHarms({ measures, producers, ...facts });
+  // The worst lasting harm comes first, unless a failed expectation does.
+  const worst = broken.length > 0 ? undefined : harms.find(({ kind }) => kind !== 'pause' || pass === 'Reproduced');
+  const unresolved = harms.find((harm) => harm.kind === 'unresolved' && worst?.kind !== 'unresolved');
   // Report consumer failures in addition to the producers' record counts. Those counts do not reveal a record that was
   // stored but never processed.
   const counted = [
+    ...(worst === undefined ? [] : [`${worst.subject} ${worst.predicate}`]),
     countedText(producers, measures),
-    ...describeConsumerFailures(measures),
+    ...describeConsumerFailures({ ...measures, ...(worst && { [worst.name]: null }) }),
     ...(unresolved === undefined ? [] : [`${unresolved.subject} ${unresolved.predicate}`]),
     ...(pauseMs === 0 || isPauseNamed ? [] : [describeLongestResultPause(pauseMs, episodes)]),
   ].join('; ');
   const outcome = incident === null ? null : describeIncidentOutcome(incident);
-  const pass = classifyPass({ measures, producers, expectations });
   if (broken.length === 0) return `${outcome ?? (pass === 'Passed' ? 'As expected' : pass)}: ${counted}.`;
   const reasons = named.map(
     ({ measure, expected, actual }) =>

@@ -77,13 +77,18 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     expectations.push(checkExpectation('violations', 0, measures));
   }
   const unresolvedMs = findUnresolvedOutages(evidence, gaps, offline);
-  const outcome = summarizeVerdict(failure, producers, expectations, incident, measures, episodes, unresolvedMs);
+  const outage = plan.outage && ({ isOutage: true } as const);
+  const outcome = summarizeVerdict(failure, producers, expectations, incident, measures, episodes, {
+    unresolvedMs,
+    ...outage,
+  });
   const summary = evidence.isSimulated === true ? `Simulated. ${outcome}` : outcome;
   if (incident !== null) expectations.push(...checkIncidentExpectations(incident, measures));
   const longestGaps = new Set(gaps.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs)).slice(0, gapsMax));
   return {
     passed: failure === null && disturbance === null && expectations.every((each) => each.passed),
     ...(evidence.isSimulated === true && { isSimulated: true }),
+    ...outage,
     summary,
     ...(disturbance === null ? {} : { disturbance, summary: `${describeDisturbance(disturbance)}.` }),
     ...(plan.teaches === '' ? {} : { teaches: plan.teaches }),

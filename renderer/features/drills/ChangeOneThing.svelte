@@ -1,4 +1,16 @@
 <!-- A dialog that changes one durability setting of a finished drill, in order to run it again and compare. -->
+<script lang="ts" module>
+  export type ChangeOffer = {
+    isBusy: boolean;
+    presets: readonly PresetChoice[];
+    /** The error with which the presets failed to load. */
+    refusal?: ErrorResponse | null;
+    /** States how the drill runs again. */
+    note: string;
+    onrun: (setting: DrillSetting, value: string, definition: unknown) => Promise<void> | void;
+  };
+</script>
+
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { PresetChoice } from '../../../main/what-if/branches.ts';
@@ -9,22 +21,12 @@
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
 
-  type Props = {
-    settings: readonly DrillSetting[];
-    presets: readonly PresetChoice[];
-    /** The error with which the presets failed to load. */
-    refusal?: ErrorResponse | null;
-    /** States how the drill runs again. */
-    note: string;
-    onrun: (setting: DrillSetting, value: string, definition: unknown) => Promise<void> | void;
-    onclose: () => void;
-  };
-  const { settings, presets, refusal, note, onrun, onclose }: Props = $props();
+  type Props = ChangeOffer & { settings: readonly DrillSetting[]; onclose: () => void };
+  const { settings, isBusy, presets, refusal, note, onrun, onclose }: Props = $props();
 
   let index = $state(0);
   const setting = $derived(settings[index]);
   const choices = $derived.by(() => {
-    if (setting?.kind === 'remedy') return [setting.of];
     const { min = 1, max = 0 } = setting?.range ?? {};
     const numbers = Array.from({ length: max - min + 1 }, (_, each) => String(min + each));
     const all = setting?.kind === 'preset' ? presets.map(({ name }) => name) : numbers;
@@ -35,6 +37,7 @@
 
   async function run(): Promise<void> {
     if (setting !== undefined && value !== undefined) await onrun(setting, value, preset?.definition);
+    onclose();
   }
 </script>
 
@@ -44,7 +47,7 @@
     {onclose}
     submit="Run and compare"
     submitting="Starting…"
-    disabled={value === undefined}
+    disabled={isBusy || value === undefined}
     columns={2}
   >
     <Field label="Setting">
@@ -60,17 +63,13 @@
         </select>
       {/snippet}
     </Field>
-    {#if setting?.kind === 'remedy'}
-      <p class="wide">The drill runs with {setting.of}.</p>
-    {:else}
-      <Field label="New value" hint="was {setting?.value ?? 'the default'}">
-        {#snippet control(props)}
-          <select {...props} bind:value
-            >{#each choices as each (each)}<option>{each}</option>{/each}</select
-          >
-        {/snippet}
-      </Field>
-    {/if}
+    <Field label="New value" hint="was {setting?.value ?? 'the default'}">
+      {#snippet control(props)}
+        <select {...props} bind:value
+          >{#each choices as each (each)}<option>{each}</option>{/each}</select
+        >
+      {/snippet}
+    </Field>
     {#if refusal}<RefusalBox {refusal} />{/if}
     {#if choices.length === 0 && setting?.range}
       <p class="wide">No other value suits this drill’s brokers and steps.</p>

@@ -111,7 +111,7 @@
           note={compared === undefined ? chart.note : null}
           bands={chart.bands}
           showsValues={chart.kind !== 'offsets'}
-          height={isMain ? 130 : 80}
+          height={isMain && other === null ? 130 : 80}
           syncKey="drill"
           {fromMs}
           {atMs}

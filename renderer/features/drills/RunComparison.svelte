@@ -1,72 +1,82 @@
-<!-- Shows the results of two drill runs side by side, with their difference in one sentence. -->
+<!-- Compares runs in one sentence, a table of what differs, and a chart. The table's head chooses the run on the stage. -->
 <script lang="ts">
-  import type { DrillStepRecord, DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { describeSettingChange, findSingleChange } from '../../../main/what-if/drill-variants.ts';
-  import { describeRunDifference } from '../../../main/what-if/run-difference.ts';
-  import { describeSideEffects } from '../../../main/what-if/branches.ts';
-  import VerdictHead from './VerdictHead.svelte';
+  import type { Snippet } from 'svelte';
+  import type { Future } from '../../../main/what-if/branches.ts';
+  import { tabulateDifferences } from '../../../main/what-if/run-difference.ts';
 
-  type Side = { readonly verdict: DrillVerdict; readonly source: string; readonly steps: readonly DrillStepRecord[] };
-  const { run, other, otherHref }: { run: Side; other: Side; otherHref: string } = $props();
-  const unmetWaits = $derived(describeSideEffects(other.steps, run.steps));
-  const change = $derived(findSingleChange(other.source, run.source));
-  const describe = (value: string | null | undefined): string => {
-    if (change?.setting.kind === 'remedy') return value ? ': with the remedy' : ': without the remedy';
-    return change === null ? '' : `: ${change.setting.kind} ${value ?? 'by default'}`;
+  type Props = {
+    sentence: string;
+    sideEffects: string | null;
+    sides: readonly { name: string; run: Future['run']; isShown: boolean }[];
+    onshow: (run: Future['run']) => void;
+    children?: Snippet;
   };
+  const { sentence, sideEffects, sides, onshow, children }: Props = $props();
+  const uid = $props.id();
+  const verdicts = $derived(sides.map(({ run }) => run.verdict));
+  let showsAll = $state(false);
 </script>
 
 <section aria-label="Comparison">
-  <p>
-    {describeRunDifference(
-      other.verdict,
-      run.verdict,
-      change ? describeSettingChange(change) : undefined,
-    )}{#if unmetWaits}<small>{unmetWaits}</small>{/if}
-  </p>
-  <div>
-    <h2><a href={otherHref}>Other run</a>{describe(change?.before)}</h2>
-    <VerdictHead verdict={other.verdict} label="Verdict of the other run" />
-  </div>
-  <div>
-    <h2>This run{describe(change?.setting.value)}</h2>
-    <VerdictHead verdict={run.verdict} />
-  </div>
+  <p role="status"><b>{sentence}</b> {sideEffects}</p>
+  <table aria-label="Differences">
+    <thead>
+      <tr>
+        <td><label><input type="checkbox" bind:checked={showsAll} /> All differences</label></td>
+        {#each sides as { name, run, isShown } (name)}
+          <th scope="col">
+            <label><input type="radio" name={uid} checked={isShown} onchange={() => onshow(run)} /> {name}</label>
+          </th>
+        {/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each tabulateDifferences(verdicts, showsAll) as { label, cells }}
+        <tr
+          ><th scope="row">{label}</th>{#each cells as cell}<td>{cell}</td>{/each}</tr
+        >
+      {/each}
+    </tbody>
+  </table>
+  <div>{@render children?.()}</div>
 </section>
 
 <style>
   section {
     display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
+    grid-template-columns: fit-content(50%) minmax(0, 1fr);
+    align-items: start;
+    padding-left: 16px;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--size-table);
   }
   p {
     grid-column: 1 / -1;
-    padding: 10px 16px;
-    border-bottom: 1px solid var(--line);
-    background: var(--surface-2);
-    font-size: var(--size-title);
-    font-weight: 600;
+    padding: 8px 16px 4px 0;
   }
-  small {
+  b {
     display: block;
-    color: var(--text-2);
-    font-size: var(--size-table);
+    font-size: var(--size-headline);
+    font-weight: 550;
+  }
+  table {
+    border-collapse: collapse;
+  }
+  tbody tr {
+    border-top: 1px solid var(--line);
+  }
+  th {
+    text-align: left;
     font-weight: 400;
   }
-  div {
-    display: grid;
-    grid-template-rows: auto 1fr;
+  tr > :not(:first-child) {
+    padding: 2px 0 2px 12px;
+    text-align: right;
+    white-space: nowrap;
+    font-weight: 550;
   }
-  div + div {
-    border-left: 1px solid var(--line);
-  }
-  a {
-    color: var(--accent-text);
-  }
-  h2 {
-    padding: 8px 16px 0;
-    color: var(--text-2);
-    font-size: var(--size-table);
-    font-weight: 500;
+  input {
+    margin: 0 2px 0 0;
+    vertical-align: -2px;
   }
 </style>

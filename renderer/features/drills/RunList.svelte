@@ -1,7 +1,8 @@
-<!-- The table of saved runs, newest first. -->
+<!-- The table of saved runs and branches, newest first. -->
 <script lang="ts">
   import type { DrillRunSummary } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
+  import { listBranches } from '../../state/saved-branches.ts';
   import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
   import { findShownRunState, runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -10,11 +11,13 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   const { runs }: { runs: readonly DrillRunSummary[] } = $props();
-  const { router } = getPage();
+  const { router, appPreferences } = getPage();
+  const rows = $derived([...runs, ...listBranches(appPreferences)].sort((a, b) => b.startedWallMs - a.startedWallMs));
+  type Row = (typeof rows)[number];
 
-  const columns: Column<DrillRunSummary>[] = [
+  const columns: Column<Row>[] = [
     { id: 'title', label: 'Drill', width: 260, text: (run) => run.title, sortBy: (run) => run.title },
-    { id: 'state', label: 'Outcome', width: 130, cell: outcome, sortBy: (run) => run.state },
+    { id: 'state', label: 'Outcome', width: 170, cell: outcome, sortBy: (run) => run.status ?? run.state },
     {
       id: 'when',
       label: 'Time',
@@ -38,12 +41,12 @@
   A passed run gets a gray icon, because green would suggest that no data was lost. A scenario that expects to lose
   records passes when it loses them.
 -->
-{#snippet outcome(run: DrillRunSummary)}
+{#snippet outcome(run: Row)}
   {@const shown = findShownRunState(run)}
   <StateGlyph
     shape={shown === 'passed' ? 'disc' : shown === 'failed' ? 'cross' : 'square'}
     tone={shown === 'failed' ? 'lost' : 'muted'}
-  />{runStateLabels[shown]}
+  />{run.status ?? runStateLabels[shown]}
 {/snippet}
 {#snippet empty()}
   <EmptyState title="No runs yet">
@@ -53,10 +56,13 @@
 {/snippet}
 
 <DataTable
-  rows={runs}
+  {rows}
   {columns}
   keyOf={(run) => run.runId}
   label="Runs"
-  onopen={(run) => router.go('drills', ['runs', run.runId])}
+  onopen={(run) =>
+    'session' in run
+      ? router.go('drills', ['what-if'], { branch: run.runId })
+      : router.go('drills', ['runs', run.runId])}
   {empty}
 />

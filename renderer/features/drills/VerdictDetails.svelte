@@ -6,7 +6,7 @@
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { findLongestElectionOutage, layOutElectionPhases } from '../../../main/results/timeline/election-phases.ts';
   import { describeEpisodes } from '../../../main/results/episodes/episode-words.ts';
-  import { listCaveats } from '../../../main/wording/measure-words.ts';
+  import { listCaveats, simulationNote } from '../../../main/wording/measure-words.ts';
   import { buildDrillSummaryStatistics } from '../../../main/wording/verdict-figures.ts';
   import { formatDuration } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -18,7 +18,7 @@
   const episodes = $derived(describeEpisodes(verdict.episodes));
   const outage = $derived(findLongestElectionOutage(verdict));
   const harms = $derived(describeHarms(verdict));
-  const caveats = $derived(listCaveats(verdict).join(' '));
+  const caveats = $derived([...listCaveats(verdict), ...(verdict.isSimulated ? [simulationNote] : [])].join(' '));
 </script>
 
 <section aria-label="Results">

@@ -5,12 +5,15 @@
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { buildDrillClientLanes } from '../../../main/wording/client-lanes.ts';
-  import { simulationNote } from '../../../main/wording/measure-words.ts';
-  import { buildDrillResultHeadline, findHeadlineTone } from '../../../main/wording/verdict-headline.ts';
+  import {
+    buildDrillResultHeadline,
+    describeLeadingCause,
+    findHeadlineTone,
+  } from '../../../main/wording/verdict-headline.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import ClientTimeline from './ClientTimeline.svelte';
 
-  const { verdict, label = 'Verdict' }: { verdict: DrillVerdict; label?: string } = $props();
+  const { verdict }: { verdict: DrillVerdict } = $props();
 
   const unbreakablePhrase = /(\d[\d.,]* (?:ms|s|min)\b|broker \d+)/;
   const toneShapes = { ok: 'disc', degraded: 'half', lost: 'cross' } as const;
@@ -18,11 +21,12 @@
   const { status, parts, unmet, output } = $derived(headline);
   const tone = $derived(findHeadlineTone(headline));
   const sentence = $derived(parts.map(({ text }) => text).join(''));
+  const cause = $derived(describeLeadingCause(verdict, headline));
   /** The lesson that the drill teaches, shown only if the drill passed and was not an incident. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>
 
-<section aria-label={label}>
+<section aria-label="Verdict">
   <strong
     class:failed={!verdict.passed}
     data-tip={verdict.passed && !verdict.incident
@@ -44,7 +48,7 @@
       <pre tabindex="0" aria-label="Output">{output}</pre>
     {/if}
     {#each unmet as text}<p>{text}</p>{/each}
-    {#if verdict.isSimulated}<p>{simulationNote}</p>{/if}
+    {#if cause}<p>{cause}</p>{/if}
     <div class="below">
       <ClientTimeline timeline={buildDrillClientLanes(verdict)} />
       {#if lesson !== undefined}<p class="lesson">{lesson}</p>{/if}

@@ -48,6 +48,8 @@
 
 <style>
   p {
+    padding: 4px 16px;
+    border-bottom: 1px solid var(--line);
     color: var(--text-2);
   }
   p :global(svg) {

@@ -1,14 +1,29 @@
 <!-- The head and the futures of a simulated drill, or of one that the user chooses among several. -->
 <script lang="ts">
-  import { onDestroy, untrack, type Snippet } from 'svelte';
-  import { writeBranchFile, type Future, type PresetChoice } from '../../../main/what-if/branches.ts';
+  import { onDestroy, tick, untrack, type ComponentProps, type Snippet } from 'svelte';
+  import {
+    describeSideEffects,
+    describeTrade,
+    explainNoAction,
+    writeBranchFile,
+    type BranchChange,
+    type Future,
+    type PresetChoice,
+  } from '../../../main/what-if/branches.ts';
   import { simulationNote } from '../../../main/wording/measure-words.ts';
   import type { PlayableDrill } from '../../../main/what-if/playable-page.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead, { type Breadcrumb } from '../../ui/PageHead.svelte';
   import { saveFile } from '../../ui/save-file.ts';
   import type { Futures } from './futures.svelte.ts';
-  import WhatIf from './WhatIf.svelte';
+  import type { ClusterModel } from '../../state/cluster-model.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Menu, { type MenuItem } from '../../ui/Menu.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import type { StageLink } from '../stage/stage-state.ts';
+  import { linkName } from '../stage/stage-text.ts';
+  import { buildBranchMenu } from './branch-menu.ts';
+  import RunView from '../drills/RunView.svelte';
 
   type Props = {
     futures: Futures;
@@ -18,8 +33,21 @@
     /** More actions for the future on the stage, and a note below its outcome. */
     buttons?: Snippet<[Future]>;
     note?: Snippet<[Future]>;
+    exports?: readonly MenuItem[];
+    tools?: ComponentProps<typeof RunView>['tools'];
+    onbranched?: () => void;
   };
-  const { futures, drills, crumbs = [], presets = null, buttons, note }: Props = $props();
+  const {
+    futures,
+    drills,
+    crumbs = [],
+    presets = null,
+    buttons,
+    note: remark,
+    exports = [],
+    tools,
+    onbranched,
+  }: Props = $props();
 
   let drill = $derived(drills.find(isOpen) ?? drills[0]);
   const shown = $derived(futures.shownPath.at(-1));
@@ -30,14 +58,64 @@
   onDestroy(() => futures.close());
 
   /** The futures can outlive this component, so that the user finds them again after a visit to another screen. */
-  function isOpen({ source, seed }: PlayableDrill): boolean {
-    const run = untrack(() => futures.path[0]?.run);
-    return run?.source === source && run.seed === seed;
+  function isOpen({ source, seed, changes }: PlayableDrill): boolean {
+    const session = untrack(() => futures.session);
+    const hasChanges = changes.length === 0 || JSON.stringify(changes) === JSON.stringify(session?.changes);
+    return session?.source === source && session.seed === seed && hasChanges;
+  }
+
+  const latest = $derived(futures.path.at(-1));
+  const parent = $derived(futures.path.at(-2));
+  const fork = $derived(
+    parent && latest?.fork
+      ? { atMs: latest.fork.atMs, lengthMs: Math.max(parent.run.elapsedMs, latest.run.elapsedMs) }
+      : undefined,
+  );
+  const comparison = $derived.by(() => {
+    if (!parent || !latest) return null;
+    const sides = futures.path.flatMap((future, index) => {
+      const name =
+        index === 0 ? 'Original' : future === latest ? 'This branch' : future === parent && 'Previous branch';
+      return name ? { name, run: future.run, isShown: future === shown } : [];
+    });
+    const sideEffects = describeSideEffects(parent.run.steps, latest.run.steps);
+    return { sentence: describeTrade(parent, latest), sideEffects, sides, onshow: futures.show };
+  });
+
+  /** A branch opens at its fork, unless it differs from the beginning on. */
+  let query = $derived<Record<string, string | null>>(
+    latest?.fork?.atMs ? { at: String(Math.ceil(latest.fork.atMs)) } : {},
+  );
+
+  let view = $state<RunView>();
+  async function branch(change: BranchChange): Promise<void> {
+    if (!(await futures.branch(change))) return;
+    onbranched?.();
+    await tick();
+    if (change.kind === 'act') view?.togglePlay();
+  }
+
+  function saveDrillFile(): void {
+    if (shown) saveFile(`${shown.run.drill}${shown.fork ? '-branch' : ''}.yaml`, 'text/yaml', writeBranchFile(shown));
+  }
+
+  let isMenuOpen = $state(false);
+  let menu = $state.raw<{ heading: string; items: readonly MenuItem[]; anchor: HTMLElement } | null>(null);
+  function openMenu(target: number | StageLink, anchor: HTMLElement, model: ClusterModel): void {
+    const momentMs = Number(query['at']);
+    const obstacle = explainNoAction(shown?.run.steps ?? [], momentMs);
+    const items = buildBranchMenu(target, model, (step) => void branch({ kind: 'act', atMs: momentMs, step }));
+    menu = {
+      heading: `${typeof target === 'object' ? linkName(target) : `Broker ${target}`}, at ${(momentMs / 1000).toFixed(2)} s`,
+      items: items.map((item) => (obstacle !== null && item.kind === 'action' ? { ...item, blocked: obstacle } : item)),
+      anchor,
+    };
+    isMenuOpen = true;
   }
 </script>
 
 <PageHead title={drill?.title ?? ''} {crumbs}>
-  {#snippet facts()}<span data-tip={simulationNote}>Simulated</span><span>seed {drill?.seed}</span>{/snippet}
+  {#snippet facts()}<span data-tip="{simulationNote} Its seed is {drill?.seed}.">Simulated</span>{/snippet}
   {#snippet actions()}
     {#if drills.length > 1}
       <select aria-label="Drill" bind:value={drill}>
@@ -45,22 +123,52 @@
       </select>
     {/if}
     {#if shown}
+      {#if futures.isSimulating}<Button onclick={() => futures.cancel()}>Cancel simulating</Button>
+      {:else if parent}<Button onclick={() => futures.goBack()}>Undo the branch</Button>{/if}
       {@render buttons?.(shown)}
-      <Button
-        tip="A drill file that expects this outcome, for the library or for CI"
-        onclick={() =>
-          saveFile(`${shown.run.drill}${shown.fork ? '-branch' : ''}.yaml`, 'text/yaml', writeBranchFile(shown))}
-        >Save as a file</Button
-      >
+      <Menu items={[{ kind: 'action', label: 'Drill file', hint: 'YAML', run: saveDrillFile }, ...exports]}>
+        {#snippet trigger({ props })}<Button {...props}>Export</Button>{/snippet}
+      </Menu>
     {/if}
   {/snippet}
 </PageHead>
-<WhatIf {futures} {presets} onretry={open}
-  >{#if shown}{@render note?.(shown)}{/if}</WhatIf
->
+{#if futures.refusal}<RefusalBox refusal={futures.refusal} />{/if}
+{#if shown}
+  <RunView
+    bind:this={view}
+    run={shown.run}
+    {comparison}
+    {fork}
+    {tools}
+    place={{ query: (name) => query[name] ?? '', setQuery: (changes) => (query = { ...query, ...changes }) }}
+    change={{
+      isBusy: futures.isSimulating,
+      presets: presets ?? shown.presets,
+      note: 'The simulation starts again from the beginning, with the same seed.',
+      onrun: (setting, value, definition) => void branch({ kind: 'setting', setting, value, definition }),
+    }}
+    onbranch={(change) => void branch(change)}
+    ontarget={openMenu}
+  >
+    {#snippet note()}{@render remark?.(shown)}{/snippet}
+  </RunView>
+{:else if futures.isSimulating}
+  <EmptyState title="Simulating the drill…">
+    The brokers’ own code runs on a virtual clock. No cluster is affected.
+    {#snippet actions()}<Button onclick={() => futures.cancel()}>Cancel</Button>{/snippet}
+  </EmptyState>
+{:else if futures.refusal === null}
+  <EmptyState title="The simulation was canceled">
+    {#snippet actions()}<Button look="primary" onclick={open}>Simulate again</Button>{/snippet}
+  </EmptyState>
+{/if}
+{#if menu}
+  {@const { heading, items, anchor } = menu}
+  <Menu {heading} {items} {anchor} bind:open={isMenuOpen} onclosed={() => anchor.focus()} />
+{/if}
 
 <style>
   select {
-    max-width: 200px;
+    max-width: 12vw;
   }
 </style>

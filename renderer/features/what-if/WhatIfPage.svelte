@@ -8,7 +8,7 @@
   import { Futures } from './futures.svelte.ts';
 
   const futures = new Futures(`./drills/${simulatorFile}`);
-  /** The ids of the runs on real brokers that were started here, by the text of their drill. */
+  /** The ids of the runs on real brokers that were started here, by their cluster, seed and drill. */
   const realRunIds = new SvelteMap<string, string>();
   let comparedRunId = '';
 
@@ -22,7 +22,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
-  import { writeBranchFile, type Future } from '../../../main/what-if/branches.ts';
+  import { describeTrade, writeBranchFile, type Future } from '../../../main/what-if/branches.ts';
   import { writePlayablePage, type PlayableDrill } from '../../../main/what-if/playable-page.ts';
   import { readYamlMap } from '../../../main/serde/yaml/edit-yaml.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
@@ -31,14 +31,22 @@
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { saveFile } from '../../ui/save-file.ts';
+  import { buildDrillResultHeadline } from '../../../main/wording/verdict-headline.ts';
+  import { readBranch, saveBranch } from '../../state/saved-branches.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import { editDrillOfRun } from '../drills/open-drill.ts';
+  import SaveRecording from '../drills/SaveRecording.svelte';
   import { loadLeadingDrills } from './leading-drills.ts';
   import RealityCheck from './RealityCheck.svelte';
   import SimulatedDrills from './SimulatedDrills.svelte';
 
   const { hasCluster }: { hasCluster: boolean } = $props();
-  const { cluster, drills: feed, router, notices } = getPage();
+  const page = getPage();
+  const { cluster, drills: feed, router, notices, appPreferences } = page;
 
   const source = $derived(router.query('drill'));
+  const branchId = $derived(router.query('branch'));
+  const saved = $derived(readBranch(appPreferences, branchId));
   const seed = $derived(/^\d{1,15}$/.test(router.query('seed')) ? Number(router.query('seed')) : 1);
   const leading = new RequestState<readonly PlayableDrill[]>();
   const presets = new RequestState<readonly ProducerPresetView[]>();
@@ -56,18 +64,30 @@
     untrack(() => futures.goBack(1));
   });
   const drills = $derived.by(() => {
+    if (branchId !== '') return saved && [saved.session];
     if (source === '') return leading.value;
     const title = readYamlMap(source)?.['title'];
     return [{ title: typeof title === 'string' ? title : 'What if', source, seed, changes: [] }];
   });
 
+  function keepBranch(): void {
+    const [session, parent, latest] = [futures.session, ...futures.path.slice(-2)];
+    if (!session || !parent || !latest) return;
+    const { verdict, elapsedMs } = latest.run;
+    const status = verdict.isOutage || !verdict.passed ? buildDrillResultHeadline(verdict).status : 'Branch';
+    const summary = `Simulated. ${describeTrade(parent, latest)}`;
+    const state = verdict.passed ? 'passed' : 'failed';
+    saveBranch(appPreferences, { session, state, status, summary, elapsedMs, startedWallMs: Date.now() });
+  }
+
+  const keyOf = ({ seed, source }: Future['run']): string => `${router.route.workspace} ${seed} ${source}`;
   let isStarting = $state(false);
   async function runOnRealBrokers(future: Future): Promise<void> {
     isStarting = true;
     try {
       const input = { source: writeBranchFile(future), seed: future.run.seed, onTemporaryCluster: true };
       const { runId } = await cluster.bridge.request('drill.run', input);
-      realRunIds.set(future.run.source, runId);
+      realRunIds.set(keyOf(future.run), runId);
     } catch (error) {
       notices.refused('The drill did not start', toDisplayableError(error));
     } finally {
@@ -76,23 +96,17 @@
   }
 
   async function savePlayablePage(): Promise<void> {
-    const [original, ...branches] = futures.path;
-    if (original === undefined) return;
-    const changes = branches.flatMap(({ fork }) => fork?.change ?? []);
+    const { session, path } = futures;
+    if (session === undefined) return;
     try {
-      const { title, source, seed, drill } = original.run;
-      saveFile(
-        `${drill}.html`,
-        'text/html',
-        await writePlayablePage([{ title, source, seed, changes }], readBuiltFile),
-      );
+      saveFile(`${path[0]?.run.drill}.html`, 'text/html', await writePlayablePage([session], readBuiltFile));
     } catch (error) {
       notices.refused('The page was not saved', toDisplayableError(error));
     }
   }
 
   const findRealRunId = ({ run, fork }: Future): string | undefined =>
-    realRunIds.get(run.source) ?? ((fork === null && router.query('real')) || undefined);
+    realRunIds.get(keyOf(run)) ?? ((fork === null && router.query('real')) || undefined);
 </script>
 
 {#if drills}
@@ -100,9 +114,13 @@
     {futures}
     {drills}
     presets={presets.value}
+    exports={[{ kind: 'action', label: 'Playable page', hint: 'HTML', run: () => void savePlayablePage() }]}
+    onbranched={keepBranch}
     crumbs={[{ label: 'Drills', href: router.href('drills') }]}
   >
+    {#snippet tools(recording)}<SaveRecording {...recording} />{/snippet}
     {#snippet buttons(future)}
+      {#if hasCluster}<Button onclick={() => editDrillOfRun(page, future.run)}>Edit</Button>{/if}
       <Button
         disabled={!hasCluster || isStarting || feed.isRunning}
         tip={hasCluster
@@ -110,11 +128,8 @@
           : 'Start this cluster first'}
         onclick={() => void runOnRealBrokers(future)}>{isStarting ? 'Starting…' : 'Run on real brokers'}</Button
       >
-      <Button
-        tip="One HTML file in which anyone can rewind and branch this drill"
-        onclick={() => void savePlayablePage()}>Save as playable page</Button
-      >
     {/snippet}
     {#snippet note(future)}<RealityCheck {future} runId={findRealRunId(future)} />{/snippet}
   </SimulatedDrills>
+{:else if branchId !== '' && appPreferences.isLoaded}<EmptyState title="This branch is not saved here" />
 {:else if leading.refusal}<RefusalBox refusal={leading.refusal} />{/if}

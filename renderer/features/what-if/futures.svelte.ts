@@ -7,8 +7,8 @@ import type { PlayableDrill } from '../../../main/what-if/playable-page.ts';
 
 export class Futures {
   path = $state.raw<readonly Future[]>([]);
-  /** Whether the stage shows the run from which the last branch parted, and not that branch. */
-  showsParent = $state(false);
+  /** The position of the future on the stage. It is beyond the path's end unless the user has chosen one. */
+  #shownIndex = $state(Infinity);
   isSimulating = $state(false);
   refusal = $state.raw<ErrorResponse | null>(null);
   readonly #workerUrl: string;
@@ -22,8 +22,19 @@ export class Futures {
 
   /** The futures up to the one on the stage. */
   get shownPath(): readonly Future[] {
-    return this.showsParent ? this.path.slice(0, -1) : this.path;
+    return this.path.slice(0, this.#shownIndex + 1);
   }
+
+  /** What `open` needs to repeat these futures. */
+  get session(): PlayableDrill | undefined {
+    const run = this.path[0]?.run;
+    const changes = this.path.flatMap(({ fork }) => fork?.change ?? []);
+    return run && { title: run.title, source: run.source, seed: run.seed, changes };
+  }
+
+  readonly show = (run: Future['run']): void => {
+    this.#shownIndex = this.path.findIndex((each) => each.run === run);
+  };
 
   async open({ source, seed, changes }: Omit<PlayableDrill, 'title'>): Promise<void> {
     this.path = [];
@@ -43,7 +54,7 @@ export class Futures {
   goBack(length = this.path.length - 1): void {
     this.cancel();
     this.path = this.path.slice(0, length);
-    this.showsParent = false;
+    this.#shownIndex = Infinity;
   }
 
   cancel(): void {
@@ -63,7 +74,7 @@ export class Futures {
     const response = await this.#simulate(request);
     if (response === null) return false;
     if ('refusal' in response) this.refusal = response.refusal;
-    else [this.path, this.showsParent] = [[...earlier, response.future], false];
+    else [this.path, this.#shownIndex] = [[...earlier, response.future], Infinity];
     return 'future' in response;
   }
 

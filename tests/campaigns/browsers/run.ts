@@ -92,7 +92,7 @@ async function tourApp(browser: BrowserSession, url: string): Promise<void> {
   await browser.click('//*[self::label or @role="radio"][normalize-space()="Simulated"]');
   await browser.click('//button[contains(., "Run it")]');
   await browser.click('//button[starts-with(@aria-label, "Skip: Force an unclean election") and not(@disabled)]');
-  await browser.waitFor('//*[@aria-label="Outcomes"][contains(., "lost records fell from")]');
+  await browser.waitFor('//*[@aria-label="Comparison"][contains(., "lost records fell from")]');
   await expectNoErrors('a simulated drill');
 }
 
