@@ -232,6 +232,19 @@ export type OriginalFailure = {
   readonly producers: Readonly<
     Record<string, Partial<Record<'lost' | 'pauseMs' | 'pauseAtLeastMs', number | undefined>>>
   >;
+  /** Absent in drills that earlier versions saved, as is `leftOut`. */
+  readonly harms?: readonly OriginalHarm[] | undefined;
+  /** One sentence for each way in which the drill differs from the failure. */
+  readonly leftOut?: readonly string[] | undefined;
+};
+
+/** The bounds of a measure in a live failure. `most` is null if nothing limits it. */
+export type OriginalHarm = {
+  readonly measure: string;
+  /** The drill's copies of the harmed client. Empty if it was left out, and absent for a total. */
+  readonly clients?: readonly string[] | undefined;
+  readonly least: number;
+  readonly most: number | null;
 };
 
 export type ShortenedPresetTimeout = { readonly setting: string; readonly presetMs: number; readonly valueMs: number };

@@ -222,10 +222,12 @@ export type FailureResultView = EpisodeResult & {
   readonly episode: Episode;
   readonly startWallMs: number;
   readonly clients: readonly ClientResult[];
+  /** These totals include the records of unknown clients. Absent in recordings of earlier versions. */
+  readonly totals?: { readonly lost: Interval; readonly duplicated: Interval };
   /** True once the cluster and its clients have recovered. A final result never changes. */
   readonly isFinal: boolean;
 };
 
 /** A result without its episode, whose monotonic times are meaningless after a relaunch. */
-export type StoredResult = Omit<FailureResultView, 'episode'>;
+export type StoredResult = Omit<FailureResultView, 'episode' | 'totals'>;
 export type PublicResult = Omit<StoredResult, 'clients'> & { readonly clients: readonly PublicClientResult[] };

@@ -13,7 +13,7 @@ export function listResults({
   earlierResults = [],
   results = [],
 }: Pick<ClusterView, 'earlierResults' | 'results'>): readonly StoredResult[] {
-  const all = [...earlierResults, ...results.map(({ episode: _episode, ...result }) => result)];
+  const all = [...earlierResults, ...results.map(({ episode: _episode, totals: _totals, ...result }) => result)];
   return all.slice(Math.max(0, all.filter(({ isFinal }) => isFinal).length - resultsMax));
 }
 

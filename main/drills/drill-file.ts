@@ -498,6 +498,17 @@ const original = v.strictObject({
     v.record(drillIdentifierSchema, v.strictObject({ lost: figure, pauseMs: figure, pauseAtLeastMs: figure })),
     {},
   ),
+  harms: v.optional(
+    v.array(
+      v.strictObject({
+        measure: v.string(),
+        clients: v.optional(v.array(drillIdentifierSchema)),
+        least: v.number(),
+        most: v.nullable(v.number()),
+      }),
+    ),
+  ),
+  leftOut: v.optional(v.array(v.string())),
 });
 
 export const drillFileSchema = v.pipe(

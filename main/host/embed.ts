@@ -8,7 +8,7 @@ import type { DrillRunRecord } from '../contract/drill-views.ts';
 import { defaultProbeMs, type DeliveryGuarantee, type ProbeReport } from '../contract/probe-views.ts';
 import type { ClusterView } from '../contract/views.ts';
 import type { ClientAuth, SecuredAccess } from '../cluster/security/secured-access.ts';
-import type { ProfileName } from '../cluster/supervisor/profiles.ts';
+import type { ProfileName } from '../core/broker-profiles.ts';
 import type { ActiveFault, FaultOptions, PowerLossOptions } from '../core/faults.ts';
 import { DrillLibrary } from '../drills/drill-library.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';

@@ -2,7 +2,7 @@
 // renamed in its module, export it here under the old name with `as`.
 
 export type { ClientAuth, SecuredAccess, TlsFiles } from '../cluster/security/secured-access.ts';
-export type { ProfileName } from '../cluster/supervisor/profiles.ts';
+export type { ProfileName } from '../core/broker-profiles.ts';
 export type { FirstTopic } from '../cluster/topics/first-topic.ts';
 export type { Checkpoint } from '../contract/checkpoint-views.ts';
 export type { ClientLogin } from '../contract/connection-views.ts';

@@ -79,6 +79,12 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed', { timeout: 120_000 });
   await expect(page.getByRole('region', { name: 'Verdict' }).getByRole('table')).toContainText('none lost');
 
+  await page.getByRole('link', { name: 'Cluster', exact: true }).click();
+  await headline.getByRole('button', { name: 'Replay' }).click();
+  await dialog.getByRole('button', { name: 'What if…' }).click();
+  // A busy machine lengthens the live pauses, so the comparison can have any outcome.
+  await expect(page.getByText(/The live failure .* in the simulation|The live failure cannot/)).toBeVisible(eventually);
+
   // The result outlasts the drill, and goes only when it is dismissed.
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();
   await expect(headline).toContainText('broker 1 was killed');

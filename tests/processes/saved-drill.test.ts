@@ -3,11 +3,10 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { DrillVerdict } from '../../main/contract/drill-views.ts';
-import type { Episode } from '../../main/contract/episode-views.ts';
 import { runDrillOnFreshCluster } from '../../main/host/run-drill.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { verdictText } from '../../main/drills/report/verdict-text.ts';
-import { writeEpisodeDrill } from '../../main/results/episodes/episode-drill.ts';
+import { causeLiveFailure } from '../simulated-drills/live-failures.ts';
 import { brokerScript, createTemporaryDirectory } from '../support/cluster.ts';
 
 async function run(source: string): Promise<DrillVerdict> {
@@ -25,30 +24,12 @@ async function run(source: string): Promise<DrillVerdict> {
 
 test('a saved freeze loses records as the original did, because its producer has the observed timeout', async () => {
   // The freeze outlasts the 1.5 s after which a drill's own producers give up on a request, and so lose nothing.
-  const episode = {
-    failures: [{ kind: 'frozen', brokerId: 2, atMs: 0, repairedAtMs: 6000, isStartObserved: true }],
-    outages: [{ previousLeader: 2 }],
-    elections: [],
-    quorumLosses: [],
-  } as unknown as Episode;
-  const client = { role: 'producer', pauseMs: { least: 6000, most: 6000 } } as const;
-  const setting = {
-    brokerIds: [1, 2, 3],
-    controllerId: 3,
-    profile: 'laptop',
-    topic: 'payments',
-    partitionCount: 3,
-    replicationFactor: 3,
-    inSyncMin: 2,
-    producers: [{ clientId: 'checkout', acks: 1, recordsPerSecond: 30, timeoutMs: 30_000, software: 'librdkafka' }],
-    original: {
-      summary: 'Broker 2 was frozen.',
-      clients: [{ ...client, name: 'checkout', lost: { least: 52, most: 52 } }],
-    },
-  };
-  const verdict = await run(writeEpisodeDrill(episode, setting, 'mine'));
+  const placement = { brokers: 3, orders: [[2, 1, 3]], archive: [[1]], inSyncMin: 2 };
+  const { source } = await causeLiveFailure(1, { ...placement, kind: 'freeze', victims: [2], forMs: 6000 });
+  const verdict = await run(source.replace(/activeController: \d/, 'activeController: 3'));
+  expect(verdict.assumptions?.join(' ')).not.toContain('was not the active controller');
   expect(verdict).toMatchObject({ passed: false, failure: null });
-  expect(verdictText(verdict)).toMatch(/Lost records of checkout: 52 originally, [1-9]\d* in this drill/);
+  expect(verdictText(verdict)).toMatch(/Lost records of clicks: [1-9]\d* originally, [1-9]\d* in this drill/);
 });
 
 test('a rack that is cut off loses acks=1 records, but no acks=all records', async () => {

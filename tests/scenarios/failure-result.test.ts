@@ -10,12 +10,13 @@ import { planDrill } from '../../main/drills/plan-drill.ts';
 import { renderHtmlReport } from '../../main/drills/report/html-report.ts';
 import { parseSavedRun } from '../../main/drills/run-file.ts';
 import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
-import { writeEpisodeDrill } from '../../main/results/episodes/episode-drill.ts';
+import { writeEpisodeDrill } from '../../main/what-if/episode-drill.ts';
 import { FailureResultTracker } from '../../main/results/episodes/result-tracker.ts';
 import {
   findAffectedTopic,
-  findEpisodeSetting,
   findFailureResult,
+  findReplayTopic,
+  toLiveFailure,
 } from '../../renderer/features/events/failure-result.ts';
 import { findDisplayedAgeMs, LiveStageBuilder } from '../../renderer/features/stage/live-stage.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
@@ -92,9 +93,14 @@ test.each(drills)(
     const { model, recorder, result } = watch(load(drill));
     if (result === null) return expect.fail('there is no result');
     const { episode } = result;
-    const setting = findEpisodeSetting(result, model);
-    expect(planDrill(writeEpisodeDrill(episode, setting, 'mine'), 'mine.yaml').steps.length).toBeGreaterThan(5);
-    const run = recorder.replay(episode.startMs, episode.endMs ?? Infinity, model.events, setting.topic);
+    const plan = planDrill(writeEpisodeDrill(toLiveFailure(result, model), {}, 'mine'), 'mine.yaml');
+    expect(plan.steps.filter(({ afterMs }) => afterMs !== undefined).length).toBeGreaterThan(1);
+    const run = recorder.replay(
+      episode.startMs,
+      episode.endMs ?? Infinity,
+      model.events,
+      findReplayTopic(result, model),
+    );
     if (run === null) return expect.fail('there is no recording');
     const replay = new ReplayStageBuilder(run);
     expect(replay.at(0, 'payments').caption.tone).not.toBe('lost');
@@ -151,7 +157,16 @@ test('the replay and the drill are about the affected topic that was being writt
   const { episode, before } = result;
   const outages = [...episode.outages.map((each) => ({ ...each, partition: 'idle-0' })), ...episode.outages];
   expect(findAffectedTopic({ ...episode, outages }, before)).toBe('payments');
-  expect(findEpisodeSetting(result, model).producers?.map(({ acks }) => acks)).toEqual([1]);
+  const broker = [
+    { name: 'replica.lag.time.max.ms', value: '7000', source: 'static' },
+    { name: 'broker.heartbeat.interval.ms', value: '300', source: 'static' },
+    { name: 'log.dirs', value: '/data', source: 'static' },
+  ] as const;
+  const topics = new Map([['payments', [{ name: 'flush.messages', value: '1', source: 'topic' }] as const]]);
+  const plan = planDrill(writeEpisodeDrill(toLiveFailure(result, model), { broker, topics }, 'mine'), 'mine.yaml');
+  expect(plan.producers).toMatchObject([{ name: 'shop', topic: 'payments', rate: 10, settings: { acks: 1 } }]);
+  expect(plan.configs).toEqual({ 'replica.lag.time.max.ms': '7000' });
+  expect(plan.topics).toMatchObject([{ configs: { 'flush.messages': '1' } }]);
 });
 
 test('the result never claims that a producer with acks=0 lost nothing', () => {

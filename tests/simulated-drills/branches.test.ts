@@ -133,7 +133,14 @@ test('real brokers confirm a simulation only if they finished and had the same k
   );
   expect(compare(verdict({ lost: null, duplicated: 0, failed: 0 })).kind).toBe('unknown');
   expect(compare(verdict({ lost: 391 }, 'no leader')).kind).toBe('unknown');
-  const original = { summary: '', producers: { shop: { lost: 0 } } };
+  expect(compare(verdict({ lost: 3, duplicated: 0, failed: 0 })).kind).toBe('differs');
+  const blocked = (ms: number) => verdict({ lost: 0, 'writesUnavailableMs.shop': ms });
+  expect(compareWithReality(blocked(960), blocked(71_000), 'the run').kind).toBe('differs');
+  expect(compareWithReality(blocked(71_000), blocked(0), 'the run').kind).toBe('differs');
+  expect(compareWithReality(blocked(960), blocked(1200), 'the run').kind).toBe('agrees');
+  const earlier = { summary: '', producers: { shop: { lost: 396 } } };
+  expect(compareWithLiveFailure({ ...simulated, original: earlier })?.kind).toBe('unknown');
+  const original = { ...earlier, harms: [{ measure: 'lost', least: 0, most: 0 }] };
   expect(compareWithLiveFailure({ ...simulated, original })?.sentence).toMatch(
     /^The live failure differs: 0 records were lost/,
   );

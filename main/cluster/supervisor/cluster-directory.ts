@@ -23,7 +23,7 @@ import { listFormattedDirectories, opensAll } from './folder-shape.ts';
 import { listBrokerApplicationLogs, listLogDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
 import type { SavedCordonSettings } from './fleet/leaving-cordon.ts';
 import type { SavedReassignmentThrottles } from '../topics/move-throttle.ts';
-import { brokerConfigProfiles, type ProfileName } from './profiles.ts';
+import { brokerConfigProfiles, type ProfileName } from '../../core/broker-profiles.ts';
 import { TlsDirectory } from '../security/tls-material.ts';
 import { brokersMax, logDirsMax, type Topology } from './topology.ts';
 

@@ -6,7 +6,7 @@ import { idleWorkload } from '../view/idle-workload.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import type { ClusterEngines } from './cluster-engines.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { resolveBrokerTimeouts } from './profiles.ts';
+import { resolveBrokerTimeouts } from '../../core/broker-profiles.ts';
 import { buildSecuredListenerView } from './secured-view.ts';
 import { clientBootstrapServers, schemaRegistryUrlOf, securedSchemaRegistryUrlOf, type Topology } from './topology.ts';
 

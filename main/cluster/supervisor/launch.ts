@@ -10,7 +10,7 @@ import { CheckpointStore } from './checkpoint-store.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterEngines, type ApacheKafkaLoader } from './cluster-engines.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { ProfileName } from './profiles.ts';
+import type { ProfileName } from '../../core/broker-profiles.ts';
 import { quickRejoinField, supportsQuickRejoin } from './quick-rejoin-control.ts';
 import {
   mergeSecuredListenerSettings,

@@ -9,7 +9,7 @@ import {
   type SecuredAccess,
   type TlsFiles,
 } from '../security/secured-access.ts';
-import { profileConfigs, type ProfileName } from './profiles.ts';
+import { profileConfigs, type ProfileName } from '../../core/broker-profiles.ts';
 
 export type TopologyBroker = {
   readonly id: number;

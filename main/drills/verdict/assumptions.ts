@@ -16,6 +16,7 @@ const largeValueBytes = 1000;
 
 export function listAssumptions(evidence: DrillVerdictInput, measures: DrillMeasures): string[] {
   const sentences = [
+    ...(evidence.plan.original?.leftOut ?? []),
     ...describeClients(evidence, measures),
     describeLibrdkafka(evidence, measures),
     ...describeScenery(evidence, measures),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { resolveBrokerTimeouts } from '../../cluster/supervisor/profiles.ts';
+import { resolveBrokerTimeouts } from '../../core/broker-profiles.ts';
 import type { JournalEntry, JournalEvent } from '../../core/journal.ts';
 import { describeShortenedTimeouts } from '../../wording/measure-words.ts';
 import { findTimeoutsBelowKafkaDefaults } from './kafka-timeouts.ts';

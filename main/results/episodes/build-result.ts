@@ -11,7 +11,7 @@ import { demoClientId, isBuiltInProducerClientId, isDrillOrLabResource } from '.
 import { aftermathMs } from '../../core/pauses.ts';
 import { ClientPaths } from './client-paths.ts';
 import { buildWriterRow, compareHarm, listGroupRows, toOpenPause, type WriterEvidence } from './client-results.ts';
-import { isRepeatable } from './episode-drill.ts';
+import { isRepeatable } from './repeatable-failures.ts';
 import { nodesOf, userTopicsOf, type ClusterState, type EpisodeJournal } from './episode-journal.ts';
 import { describeEpisodeResult, findOpenBlocks } from './episode-result.ts';
 import type { GroupStalls } from './group-stalls.ts';
@@ -157,12 +157,15 @@ export function buildFailureResult(
   ].sort(compareHarm);
   const hasUnacknowledgedWrites = evidence.some((each) => each.hasUnacknowledgedWrites);
   const allRejections = [...rejections.values()].flat();
+  const totals = {
+    lost: sumIntervals([harm.lost, hasUnacknowledgedWrites || !costs.isComplete ? unknown : none]),
+    duplicated: sumIntervals([harm.duplicated, costs.isComplete ? none : unknown]),
+  };
   const result = describeEpisodeResult(
     {
       episode: measured,
       clients,
-      lost: sumIntervals([harm.lost, hasUnacknowledgedWrites || !costs.isComplete ? unknown : none]),
-      duplicated: sumIntervals([harm.duplicated, costs.isComplete ? none : unknown]),
+      ...totals,
       storedWithError: harms.reduce((sum, each) => sum + each.storedWithError, 0),
       hasUnacknowledgedWrites,
       // A producer that retries until its delivery timeout also drops records that it has never sent.
@@ -179,7 +182,7 @@ export function buildFailureResult(
     },
   );
   const startWallMs = Math.round(before.facts.wallMs + episode.startMs - before.facts.monotonicMs);
-  return { ...result, episode, startWallMs, clients, isFinal };
+  return { ...result, episode, startWallMs, clients, totals, isFinal };
 }
 
 function listWorkloadPauses(

@@ -8,7 +8,7 @@
   import * as v from 'valibot';
   import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
   import { listResults } from '../../../main/contract/stored-results.ts';
-  import { isRepeatable, writeEpisodeDrill } from '../../../main/results/episodes/episode-drill.ts';
+  import { isRepeatable } from '../../../main/results/episodes/repeatable-failures.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -21,10 +21,11 @@
   import { findConsumerFailure, isAfterEpisode } from './consumer-failure.ts';
   import {
     type FailureResult,
-    findEpisodeSetting,
     findFailureResult,
     findReplayableResult,
+    findReplayTopic,
     findResultTone,
+    toLiveFailure,
   } from './failure-result.ts';
   import { buildClusterStatusSummary } from './headline.ts';
   import RecentResults from './RecentResults.svelte';
@@ -88,7 +89,7 @@
 
   /** Opens the replay of a failure of brokers, or else that of the consumer's failure. */
   function openReplay(title: string, failure: FailureResult | null): void {
-    const { topic = '' } = failure ? findEpisodeSetting(failure, model.current) : (consumer ?? {});
+    const topic = failure ? findReplayTopic(failure, model.current) : (consumer?.topic ?? '');
     const fromMs = failure?.episode.startMs ?? startMs;
     const endMs = failure ? (failure.episode.endMs ?? Infinity) : (consumer?.endMs ?? 0);
     const run = cluster.recorder.replay(fromMs, endMs, model.current.events, topic);
@@ -98,13 +99,15 @@
     isReplayOpen = true;
   }
 
-  function saveAsDrill(shown: FailureResult): void {
+  async function saveAsDrill(shown: FailureResult): Promise<void> {
     const file = findFreeDraftName(drills.drafts.all, 'my-failure');
-    openYamlFile(page, file, writeDrill(shown, file.replace('.yaml', '')));
+    openYamlFile(page, file, await writeDrill(shown, file.replace('.yaml', '')));
   }
 
-  const writeDrill = (shown: FailureResult, name: string): string =>
-    writeEpisodeDrill(shown.episode, findEpisodeSetting(shown, model.current), name);
+  async function writeDrill(shown: FailureResult, name: string): Promise<string> {
+    const { writeFailureDrill } = await import('./failure-drill.ts');
+    return writeFailureDrill(cluster.bridge, toLiveFailure(shown, model.current), name);
+  }
 </script>
 
 <section class="headline {tone}" class:result class:faded={result?.isFaded} aria-label="Headline">
@@ -160,7 +163,7 @@
         {#if failure?.episode.failures.some(isRepeatable)}<Button
             size="small"
             tip="Rewind this failure in the simulation, and act differently"
-            onclick={() => openSimulation(page.router, writeDrill(failure, 'my-failure'))}>What if…</Button
+            onclick={async () => openSimulation(page.router, await writeDrill(failure, 'my-failure'))}>What if…</Button
           >{/if}
         <SaveRecording {replay} {title} name="failure" />
       </Replay>

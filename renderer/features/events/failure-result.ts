@@ -3,8 +3,7 @@
 import type { Episode, FailureResultView, StoredResult } from '../../../main/contract/episode-views.ts';
 import { eventsMaxOf, withoutPartialHistory } from '../../../main/contract/event-retention.ts';
 import { mayBePositive, none } from '../../../main/core/interval.ts';
-import { controllerIdsOf } from '../../../main/core/nodes.ts';
-import type { EpisodeSetting } from '../../../main/results/episodes/episode-drill.ts';
+import type { LiveFailure } from '../../../main/what-if/episode-drill.ts';
 import { describeOpenBlocks, findOpenBlocks } from '../../../main/results/episodes/episode-result.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { FailureRecorder } from '../../state/failure-recorder.ts';
@@ -69,39 +68,29 @@ export function findAffectedTopic(
   return ranked.filter(({ rate }) => rate > 0).sort((a, b) => b.rank - a.rank || b.rate - a.rate)[0]?.topic;
 }
 
-/** The demo workload's producer, under the name of its row in a result. The brokers' observations leave it out. */
-const workloadProducer = { clientId: 'Workload', acks: -1, timeoutMs: 5000 };
-
-/** Returns the topic that a replay or a drill of the episode is about, and the cluster around it. */
-export function findEpisodeSetting(result: FailureResult, model: ClusterModel): EpisodeSetting {
-  const { episode, before, summary, clients } = result;
-  const { brokers, facts, partitions, topics } = before ?? model;
-  const affected = episode.outages.map(({ partition }) => partition.slice(0, partition.lastIndexOf('-')));
+/** Returns the topic on which the replay of a failure opens. */
+export function findReplayTopic({ episode, before }: FailureResult, model: ClusterModel): string {
+  const { facts, topics } = before ?? model;
   const names = [
     findAffectedTopic(episode, before ?? model),
     ...(facts.workload.running ? [facts.workload.topic] : []),
-    ...affected,
+    ...episode.outages.map(({ partition }) => partition.slice(0, partition.lastIndexOf('-'))),
+    topics.find(({ internal }) => !internal)?.topic,
   ];
-  const view =
-    names.map((name) => topics.find(({ topic }) => topic === name)).find(Boolean) ??
-    topics.find(({ internal }) => !internal);
-  const election = episode.elections.find(({ of }) => of === 'quorum');
-  const { workload } = facts;
-  const hasWorkload = workload.running && workload.topic === view?.topic;
+  return names.find((name) => topics.some(({ topic }) => topic === name)) ?? '';
+}
+
+export function toLiveFailure(shown: FailureResult, model: ClusterModel): LiveFailure {
+  const { facts, brokers, groups, topics, partitions } = shown.before ?? model;
+  // A recording has no internal topics, and only the first of the others.
+  const unrecorded = model.topics.filter(({ topic }) => !partitions.has(topic));
+  const allPartitions = [...new Map([...model.partitions, ...partitions]).values()].flat();
   return {
-    brokerIds: brokers.map(({ id }) => id),
-    dedicatedIds: controllerIdsOf(facts),
-    controllerId: election?.previousLeader ?? facts.quorum.leaderId,
-    profile: facts.profile ?? 'laptop',
-    topic: view?.topic ?? 'orders',
-    partitionCount: view?.partitionCount ?? 3,
-    replicationFactor: view?.replicationFactor ?? Math.min(3, brokers.length),
-    racks: brokers.map(({ rack }) => rack),
-    producers: [
-      ...(facts.producers ?? []).filter(({ topic }) => topic === view?.topic),
-      ...(hasWorkload ? [{ ...workloadProducer, recordsPerSecond: workload.targetPerSecond }] : []),
-    ],
-    original: { summary, clients },
-    inSyncMin: partitions.get(view?.topic ?? '')?.[0]?.inSyncMin,
+    // The failure may have continued since its replay was opened.
+    result: model.facts.results?.find(({ episode }) => episode.startMs === shown.episode.startMs) ?? shown,
+    view: { ...facts, brokers, groups, topics: [...topics, ...unrecorded], partitions: allPartitions },
+    isRecorded: shown.before !== null,
+    events: model.events,
+    nowMs: model.facts.monotonicMs,
   };
 }

@@ -1,7 +1,7 @@
 // Builds the stage's menus for a simulated replay. Each item adds a step to the drill, and controls no broker.
 
 import type { BrokerAction } from '../../../main/core/menu-faults.ts';
-import { writeFaultStep } from '../../../main/results/episodes/episode-drill.ts';
+import { writeFaultStep } from '../../../main/what-if/episode-steps.ts';
 import type { NodeActions } from '../../state/actions.ts';
 import { type ClusterModel, listClusterNodes } from '../../state/cluster-model.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';

@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { findProjectRoot, type BenchmarkCluster } from '../benchmarks/clusters/cluster.ts';
 import { ClusterObserver } from '../benchmarks/observer.ts';
-import { brokerConfigProfiles } from '../../../main/cluster/supervisor/profiles.ts';
+import { brokerConfigProfiles } from '../../../main/core/broker-profiles.ts';
 import { clientsUnderTest, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
 import { runClientSubcommand } from './member.ts';
 import { countComparedCases, compareResults, type OutputDifference } from './programs/differences.ts';

@@ -1,8 +1,8 @@
 // Timing profiles for brokers. `kafka` keeps Kafka's defaults. `laptop` mainly shortens the timeouts that a user has to
 // wait for, so that a failover takes about one second instead of ten.
 
-import { brokerEngineNameOf } from '../../core/broker-engine.ts';
-import { defaultBrokerTimeoutsMs, type BrokerTimeouts } from '../../core/broker-timeouts.ts';
+import { brokerEngineNameOf } from './broker-engine.ts';
+import { defaultBrokerTimeoutsMs, type BrokerTimeouts } from './broker-timeouts.ts';
 
 export type ProfileName = 'laptop' | 'kafka';
 

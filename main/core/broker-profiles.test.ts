@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brokerConfigProfiles, resolveBrokerTimeouts } from './profiles.ts';
+import { brokerConfigProfiles, resolveBrokerTimeouts } from './broker-profiles.ts';
 
 // Records in test fixtures and imported files often have old timestamps. If a preset of broker configs made retention
 // run more often, these records would be deleted before anything could read them.

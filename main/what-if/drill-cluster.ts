@@ -1,0 +1,142 @@
+// Copies the shape of a running cluster into the `cluster` and `topics` sections of a drill.
+
+import type { ConfigView } from '../contract/endpoints/topics.ts';
+import type { ClusterView, PartitionView } from '../contract/views.ts';
+import { brokerConfigProfiles } from '../core/broker-profiles.ts';
+import { defaultBrokerTimeoutsMs } from '../core/broker-timeouts.ts';
+import { formatList } from '../core/format.ts';
+import { controllerIdsOf } from '../core/nodes.ts';
+
+export type CopiedView = Pick<
+  ClusterView,
+  'brokers' | 'controllers' | 'quorum' | 'profile' | 'timeoutsMs' | 'topics' | 'partitions'
+>;
+type Configs = readonly Pick<ConfigView, 'name' | 'value' | 'source'>[];
+/** The settings that a view lacks. An entry is undefined if it could not be read. */
+export type ClusterSettings = {
+  readonly broker?: Configs | undefined;
+  readonly topics?: ReadonlyMap<string, Configs | undefined>;
+};
+type DrillTopic = {
+  readonly replicas: readonly (readonly number[])[];
+  readonly configs: Readonly<Record<string, string>>;
+};
+
+export type DrillCluster = {
+  readonly cluster: Readonly<Record<string, unknown>>;
+  readonly topics: Readonly<Record<string, DrillTopic>>;
+  /** One sentence for each way in which the copy differs from the cluster. */
+  readonly leftOut: readonly string[];
+  /** Returns the drill's name for a node, such as `broker 2` or `controller 101`. */
+  readonly nameNode: (id: number) => string;
+};
+
+const partitionsPerTopicMax = 100;
+const defaultOffsetsPartitions = 50;
+/** The broker settings that shape a failure. None is a secret, an address or a path, because drills are shared. */
+const copiedBrokerSetting =
+  /^(broker|controller|replica|group|log|leader|unclean|auto\.leader|message)\.(.+\.)?(ms|seconds|minutes|hours|bytes|messages|enable)$/;
+
+export function copyCluster(
+  view: CopiedView,
+  topicNames: readonly string[],
+  settings: ClusterSettings = {},
+): DrillCluster {
+  const { brokers, quorum } = view;
+  const [brokerIds, controllerIds] = [brokers.map(({ id }) => id), controllerIdsOf(view)];
+  // A drill's brokers are numbered from 1 and its controllers from 101, while the cluster's ids can have gaps.
+  const numberOf = (id: number): number =>
+    controllerIds.includes(id) ? 101 + controllerIds.indexOf(id) : brokerIds.indexOf(id) + 1;
+  const nameNode = (id: number): string => `${controllerIds.includes(id) ? 'controller' : 'broker'} ${numberOf(id)}`;
+  const voterIds = controllerIds.length > 0 ? controllerIds : brokerIds;
+  const configs = copyBrokerSettings(view, settings.broker ?? []);
+  const partitionsOf = (name: string) =>
+    view.partitions.filter(({ topic }) => topic === name).sort((one, other) => one.partition - other.partition);
+  const unread = [
+    ...(settings.broker === undefined ? ['the brokers'] : []),
+    ...topicNames.filter((name) => settings.topics?.get(name) === undefined),
+  ];
+  const renumbered = [...brokerIds, ...controllerIds].filter((id) => numberOf(id) !== id);
+  const shortened = topicNames.filter((name) => partitionsOf(name).length > partitionsPerTopicMax);
+  const leftOut = [
+    unread.length > 0 && `The settings of ${formatList(unread)} could not be read, so defaults are assumed.`,
+    renumbered.length > 0 && `In the drill, ${formatList(renumbered.map((id) => `node ${id} is ${nameNode(id)}`))}.`,
+    shortened.length > 0 && `Only the first ${partitionsPerTopicMax} partitions of ${formatList(shortened)} are kept.`,
+    topicNames.some((name) => new Set(partitionsOf(name).map(({ replicas }) => replicas.length)).size > 1) &&
+      'All partitions of a topic have as many replicas as its least replicated one.',
+    brokers.some(({ isAdded }) => isAdded) &&
+      'The cluster has added brokers, so the drill’s quorum may have other voters.',
+    topicNames
+      .flatMap(partitionsOf)
+      .some(({ move, replicas, inSyncReplicas }) => move || inSyncReplicas.length < replicas.length) &&
+      'The drill starts with all replicas in sync and no reassignment, unlike the cluster.',
+  ];
+  return {
+    cluster: {
+      brokers: brokers.length,
+      ...(controllerIds.length > 0 && { controllers: controllerIds.length }),
+      ...(brokers.some(({ rack }) => rack !== null) && { racks: brokers.map(({ rack }) => rack ?? 'none') }),
+      ...(quorum.leaderId !== null &&
+        voterIds.includes(quorum.leaderId) && { activeController: numberOf(quorum.leaderId) }),
+      profile: view.profile ?? 'kafka',
+      ...(Object.keys(configs).length > 0 && { configs }),
+    },
+    topics: Object.fromEntries(
+      topicNames.map((name) => [name, copyTopic(partitionsOf(name), settings.topics?.get(name) ?? [], numberOf)]),
+    ),
+    leftOut: leftOut.filter((sentence) => sentence !== false),
+    nameNode,
+  };
+}
+
+/** Returns only the settings that differ from a new cluster's, because any setting requires a temporary cluster. */
+function copyBrokerSettings(
+  { brokers, profile, timeoutsMs, topics }: CopiedView,
+  configs: Configs,
+): Record<string, string> {
+  const offsets = topics.find(({ topic }) => topic === '__consumer_offsets');
+  const usual: Record<string, string | number> = {
+    ...defaultBrokerTimeoutsMs,
+    ...brokerConfigProfiles[profile ?? 'kafka'],
+    'offsets.topic.num.partitions': defaultOffsetsPartitions,
+    'offsets.topic.replication.factor': Math.min(3, brokers.length),
+  };
+  const actual = {
+    ...timeoutsMs,
+    ...toValues(configs.filter(({ name, source }) => source !== 'default' && copiedBrokerSetting.test(name))),
+    ...(offsets && {
+      'offsets.topic.num.partitions': offsets.partitionCount,
+      'offsets.topic.replication.factor': offsets.replicationFactor,
+    }),
+  };
+  return Object.fromEntries(
+    Object.entries(actual).flatMap(([name, value]) =>
+      String(value) === String(usual[name]) ? [] : [[name, String(value)]],
+    ),
+  );
+}
+
+const toValues = (configs: Configs): Record<string, string> =>
+  Object.fromEntries(configs.flatMap(({ name, value }) => (value === null ? [] : [[name, value]])));
+
+function copyTopic(
+  partitions: readonly PartitionView[],
+  configs: Configs,
+  numberOf: (id: number) => number,
+): DrillTopic {
+  const lists = partitions.slice(0, partitionsPerTopicMax).map(({ replicas, leader, move }) =>
+    replicas
+      .map(({ brokerId }) => brokerId)
+      .filter((id) => move?.adding.includes(id) !== true)
+      .sort((one, other) => Number(other === leader) - Number(one === leader)),
+  );
+  // Kafka creates a topic only if all its partitions have the same number of replicas.
+  const factor = Math.min(...lists.map(({ length }) => length));
+  const inSyncMin = partitions[0]?.inSyncMin;
+  // A topic's codec has no bearing on a failure, and the simulation lacks zstd.
+  const own = configs.filter(({ name, source }) => source !== 'default' && !/^compression\.|\.throttled\./.test(name));
+  return {
+    replicas: lists.map((ids) => ids.slice(0, factor).map(numberOf)),
+    configs: { ...toValues(own), ...(inSyncMin !== undefined && { 'min.insync.replicas': String(inSyncMin) }) },
+  };
+}
