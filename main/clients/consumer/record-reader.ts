@@ -33,6 +33,8 @@ export class ConsumerPollLoop {
   #wake = (): void => undefined;
   #state: 'reading' | 'finishing' | 'gone' = 'reading';
   #isHanging = false;
+  /** Timers are late on a busy machine. The next work is that much shorter, so that the consumer keeps its stated speed. */
+  #lateMs = 0;
   /** The tail of the promise chain that processes fetched records in the background, simulating a worker thread. */
   #background: Promise<void> = Promise.resolve();
 
@@ -139,7 +141,10 @@ export class ConsumerPollLoop {
     const workMs = recordCount * this.#options.workPerRecordMs();
     if (workMs <= 0) return;
     this.#options.working(workMs);
-    await pause(this.#options.runtime.clock, workMs);
+    const { clock } = this.#options.runtime;
+    const dueMs = clock.monotonicMs() + workMs - this.#lateMs;
+    await pause(clock, Math.max(0, workMs - this.#lateMs));
+    this.#lateMs = Math.min(sliceMsMax, Math.max(0, Math.floor(clock.monotonicMs() - dueMs)));
   }
 
   /**
