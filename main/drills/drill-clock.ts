@@ -2,14 +2,17 @@
 // taking samples and notices an abort.
 
 import { pause } from '../runtime/pause.ts';
-import type { Clock } from '../runtime/runtime.ts';
+import type { Clock, Timer } from '../runtime/runtime.ts';
 
 const pollIntervalMs = 20;
+/** Covers the rounding of a time in a drill file. */
+const sameTimeMs = 0.002;
 
 export class DrillClock {
   readonly originMs: number;
   readonly #clock: Clock;
   readonly #poll: () => void;
+  readonly #alarms = new Set<{ readonly atMs: number; readonly ring: () => void }>();
 
   /**
    * `poll` is called repeatedly while `pause`, `until` or `pollWhile` is waiting. If it throws, that method rejects
@@ -27,6 +30,27 @@ export class DrillClock {
 
   get elapsedMs(): number {
     return this.nowMs - this.originMs;
+  }
+
+  /**
+   * Calls `run` after a delay. If a poll falls on that time, the call takes the poll's place among the other timers. A
+   * recorded step thus repeats on the same side of a record that is sent in the same millisecond.
+   */
+  after(delayMs: number, run: () => void): Timer {
+    const alarm = {
+      atMs: this.nowMs + delayMs,
+      ring: () => {
+        cancel();
+        run();
+      },
+    };
+    const timer = this.#clock.at(alarm.atMs + sameTimeMs, alarm.ring);
+    const cancel = (): void => {
+      this.#alarms.delete(alarm);
+      timer.cancel();
+    };
+    this.#alarms.add(alarm);
+    return { cancel };
   }
 
   async pause(ms: number): Promise<void> {
@@ -54,6 +78,7 @@ export class DrillClock {
   }
 
   async #pollAndSleep(): Promise<void> {
+    for (const { atMs, ring } of this.#alarms) if (this.nowMs >= atMs - sameTimeMs) ring();
     this.#poll();
     await pause(this.#clock, pollIntervalMs);
   }

@@ -293,9 +293,8 @@ export class DrillRun {
   /** Performs the steps in order, and then waits for those in the background. */
   async #runSteps(steps: readonly PlannedStep[]): Promise<void> {
     const first = this.#progress.steps.length;
-    const { world } = this.#options;
     const timers: Timer[] = [];
-    const background: Promise<void>[] = [];
+    const background = new Set<Promise<void>>();
     try {
       for (const [position, step] of steps.entries()) {
         const { afterMs } = step;
@@ -312,15 +311,14 @@ export class DrillRun {
           await this.#step(step, first + position, isEarly ? this.#clock.elapsedMs - turnMs : 0);
           continue;
         }
-        const due = new Promise<void>((resolve) =>
-          timers.push(world.runtime.clock.at(this.#clock.nowMs + afterMs, resolve)),
+        const done = new Promise<void>((resolve) =>
+          timers.push(this.#clock.after(afterMs, () => resolve(this.#step(step, first + position, afterMs)))),
         );
-        const done = due.then(() => this.#step(step, first + position, afterMs));
         // Its failure is thrown below, unless another step has ended the run by then.
-        done.catch(() => undefined);
-        background.push(done);
+        done.then(() => background.delete(done)).catch(() => undefined);
+        background.add(done);
       }
-      if (background.length > 0) await this.#clock.pollWhile(Promise.all(background));
+      if (background.size > 0) await this.#clock.pollWhile(Promise.all(background));
     } finally {
       for (const timer of timers) timer.cancel();
     }

@@ -29,7 +29,14 @@ test.each(
     const actions = listOwnActions(parent);
     const unchanged = await branch({ kind: 'delay', index: actions[0]?.index ?? -1, byMs: 0 });
     expect(listTargets(unchanged)).toEqual(listTargets(parent));
-    expect(listOutcomes(unchanged)).toEqual(listOutcomes(parent));
+    // Counts must be equal. Durations come from samples, and may differ by half of their interval.
+    expect(listOutcomes(unchanged)).toEqual(
+      listOutcomes(parent).map(([measure, kind, value]) => [
+        measure,
+        kind,
+        String(measure).includes('Ms') ? expect.closeTo(Number(value), -2) : value,
+      ]),
+    );
 
     const place = below(actions.length);
     const index = actions[place]?.index ?? -1;
