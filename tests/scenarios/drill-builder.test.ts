@@ -155,8 +155,8 @@ test('every action is offered, and the groups of the broker menu come first', ()
   expect([...new Set(actions.map(({ group }) => group))].slice(0, 3)).toEqual(['Time', 'Broker', 'Faults']);
 });
 
-// A copier uses every topic of this scope, so none can be recreated. default-steps.test.ts covers that step.
-test.each(actions.filter(({ key }) => key !== 'recreateTopic'))(
+// A copier uses every topic of this scope, so none can be recreated or extended. default-steps.test.ts covers both.
+test.each(actions.filter(({ key }) => key !== 'recreateTopic' && key !== 'addPartitions'))(
   'the form of the step $key starts with a valid value',
   ({ key, shape }) => {
     expect(findProblems(withStep({ [key]: initialValue(everyScope, shape) }))).toEqual([]);

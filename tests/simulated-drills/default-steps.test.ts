@@ -11,6 +11,7 @@ test.each([
   'wipe reassign recreateTopic',
   'cutOff reassign',
   'cutOff recreateTopic',
+  'addPartitions',
   'refuse reassign',
   'refuse recreateTopic',
 ])('the default steps %s pass without a warning', async (steps) => {
