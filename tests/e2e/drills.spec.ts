@@ -140,7 +140,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   const reader = await page.context().newPage();
   await reader.setContent(report);
   await reader.getByRole('slider', { name: 'Moment of the run' }).press('End');
-  await expect(reader.getByRole('region', { name: 'Stage' })).toContainText(/Producer quick \(acks=1\) lost \d+/);
+  await expect(reader.getByRole('region', { name: 'Stage' })).toContainText(/Producer “quick” \(acks=1\) lost \d+/);
   await reader.close();
 
   // Third drill: stopping the drill manually undoes its faults, and the run is still saved.
