@@ -320,18 +320,22 @@ test.each([
 });
 
 test.each([
-  ['Kafka Streams', 'app-1-StreamThread-1-producer', [], 8700],
-  ['Kafka Connect', 'connector-producer-mirror-0', [], 8700],
-  ['an application whose timestamps are out of order', 'checkout', [{ createdWallMs: 200 }], 1000],
-])('the old timestamps of %s do not lengthen the proven part of a pause', (_, clientId, earlier, fromMs) => {
+  ['Kafka Streams', 'app-1-StreamThread-1-producer', [], 8700, null],
+  ['Kafka Connect', 'connector-producer-mirror-0', [], 8700, null],
+  ['an application whose timestamps are out of order', 'checkout', [{ createdWallMs: 200 }], 1000, 8000],
+])('the old timestamps of %s do not lengthen the proven part of a pause', (_, clientId, earlier, fromMs, most) => {
   const { at, report, leaders, down, costs } = setUp({ software: 'apache-kafka-java' });
   report(1000, 1, { clientId, sent: [{}, ...earlier] });
   down.add(1);
   at(1100);
   leaders[0] = 2;
   report(9000, 2, { clientId, sent: [{ createdWallMs: 1100, receivedMs: 8700 }] });
-  expect(costs().pauses).toMatchObject([{ fromMs, durationMs: atLeast(300) }]);
-  expect(at(9100)).toMatchObject({ lastBlockedMs: 300, isLastBlockMinimum: true });
+  expect(costs().pauses).toMatchObject([{ fromMs, durationMs: between(300, most) }]);
+  expect(at(9100)).toMatchObject(
+    most === null
+      ? { lastBlockedMs: 300, isLastBlockMinimum: true }
+      : { lastBlockedMs: most, isLastBlockMaximum: true },
+  );
 });
 
 test('a record counts as retried if the new leader reports its retry before the old one reports its rejection', () => {

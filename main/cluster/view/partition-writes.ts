@@ -124,16 +124,19 @@ export class PartitionWrites {
     const searches = loss !== null || hasNewLeader ? this.#findSearches(toMs, evidence, true) : [];
     const waits = [...(this.#open?.waits ?? []), ...searches];
     const firstMs = searches.reduce((least, each) => Math.min(least, each.fromMs), fromMs);
-    if (!evidence.hasExactTimestamps && rejectedMs < fromMs) waits.push(possibleWait(rejectedMs, toMs, false));
+    if (!evidence.hasExactTimestamps && rejectedMs < fromMs)
+      waits.push(possibleWait(rejectedMs, toMs, evidence.hidesWaits));
     const unseenMs = evidence.hidesWaits
       ? this.#takeSilence(toMs, failureMs)
       : this.#findUnseenWait(firstMs, toMs, evidence);
-    if (unseenMs !== null) waits.push(possibleWait(unseenMs, toMs, evidence.hasExactTimestamps || evidence.hidesWaits));
+    // The silence before an acknowledgement bounds the wait of a producer whose timestamps do not.
+    const isBounded = evidence.hasExactTimestamps || (evidence.hidesWaits && unseenMs !== null);
+    if (unseenMs !== null) waits.push(possibleWait(unseenMs, toMs, isBounded));
     // The other writes of a client that stamps each attempt may still be backing off, and their retries will look new.
     const isBrief = !evidence.copiesTimestamps && loss === null && toMs - fromMs < timeoutMsMin;
     const isTroubled = loss !== null || waits.length > 0;
     if (isTroubled || toMs - fromMs >= pauseMsMin + evidence.usualWaitMs) {
-      waits.push(...splitAtTimeout(fromMs, outcome, evidence.hasExactTimestamps || isBrief, evidence.timeoutMs));
+      waits.push(...splitAtTimeout(fromMs, outcome, isBounded || isBrief, evidence.timeoutMs));
       this.#record(waits, loss !== null ? 'lostLeader' : this.#open !== null ? 'blocked' : 'slow');
     }
     // A silence alone causes no retries, so it does not explain timestamps that are out of order.
@@ -233,7 +236,7 @@ export class PartitionWrites {
       kind === 'abandoned' && (this.#loss !== null || this.rejected.isEmpty) && atMs - createdMs >= timeoutMsMin;
     const waits = isLate
       ? [possibleWait(createdMs, atMs)]
-      : splitAtTimeout(createdMs, outcome, evidence.hasExactTimestamps, evidence.timeoutMs);
+      : splitAtTimeout(createdMs, outcome, evidence.hasExactTimestamps || evidence.hidesWaits, evidence.timeoutMs);
     for (const wait of waits) addWait(open.waits, wait);
     open.evidenceMs = Math.max(open.evidenceMs, atMs);
   }
