@@ -172,7 +172,7 @@ function planStage(name, tier) {
   return {
     name,
     seconds: secondsIn(tier) ?? secondsIn('remainder') ?? secondsIn('quick') ?? 0,
-    load: ['unit', 'simulation'].includes(name) ? availableParallelism() : 1,
+    load: ['unit', 'simulation', 'package'].includes(name) ? availableParallelism() : 1,
     after: ['unit', 'simulation', 'package', 'processes', 'pages', 'unused'].includes(name) ? ['build'] : [],
   };
 }
