@@ -194,7 +194,10 @@ function explainWritePause(
       monotonicMs - findings.originMs <= gap.toMs + pauseMsMin,
   );
   const hasQuota = findings.plan.steps.some(({ action }) => action.kind === 'quota' && action.producer === plan.name);
-  return orActiveFaults(
+  const moved = findings.deltas
+    .flatMap(({ atMs, delta }) => (atMs >= gap.fromMs && atMs <= gap.toMs ? (delta.partitions ?? []) : []))
+    .find(({ move }) => move !== undefined);
+  const sentences = orActiveFaults(
     [
       offline,
       offline === false && hasQuota && 'It had a quota, which makes brokers delay it.',
@@ -212,6 +215,10 @@ function explainWritePause(
     gap,
     findings,
   );
+  return [
+    ...sentences,
+    offline === false && moved !== undefined && `Meanwhile, a reassignment was copying ${moved.topic}.`,
+  ];
 }
 
 const replicationCause =
