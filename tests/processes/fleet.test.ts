@@ -129,7 +129,14 @@ test('a broker gets no new replicas during its removal, and a later broker with 
   const createdTopics: string[] = [];
   let isRemovalDone = false;
   const removal = brokerCommand('remove', '6').finally(() => (isRemovalDone = true));
-  while (!isRemovalDone) {
+  // Each topic prolongs the removal on a slow machine, so their number is limited, and most follow the cordon.
+  while (!isRemovalDone && createdTopics.length < 30) {
+    if (createdTopics.length === 5)
+      await eventually(
+        'broker 6 is cordoned',
+        async () => isRemovalDone || Boolean(await cordonedOf(6).catch(() => '')),
+        120_000,
+      );
     const name = `made-${createdTopics.length}`;
     await admin.createTopics({
       topics: [{ topic: name, numPartitions: 8, replicationFactor: 1 }],

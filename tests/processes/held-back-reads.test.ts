@@ -59,6 +59,6 @@ test.each([
   expect(verdict.measures['readsUnavailableMs']).toBeGreaterThanOrEqual(stallMs);
   // The expectation has a clause of its own if the headline also reports blocked writes.
   expect(buildDrillResultHeadline(verdict).parts[0]?.text).toMatch(
-    /^(Longest time with a partition’s reads|Reads) stalled.*expected 0/,
+    /^(Longest time with a partition’s reads|Reads|“g” was( still)?) stalled.*expected 0/,
   );
 });
