@@ -122,11 +122,13 @@ function withSchedule(file: YamlMap, { past, startMs, actions, endMs }: Schedule
   const timed = actions.map(({ atMs, step }) => ({ ...step, after: formatMs(atMs - startMs), optional: true }));
   return {
     ...omit(file, narrativeKeys),
+    // A drill that breaks a guarantee on purpose would otherwise fail the default expectation.
+    ...('violations' in asYamlMap(file['expect']) && { expect: { violations: { atLeast: 0 } } }),
     steps: [...past, ...timed, { wait: `${Math.max(0, Math.ceil(endMs - startMs) - 1)}ms` }],
   };
 }
 
-/** Replaces each role with the node that had it. A note is dropped, because it may tell the original story. */
+/** Replaces each role with the node that had it. A note is dropped, because it may describe only the original run. */
 function withRecordedBrokers(step: YamlMap, { roles = [] }: DrillStepRecord): YamlMap {
   const unused = [...roles];
   const replace = (value: unknown): unknown => {

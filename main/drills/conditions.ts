@@ -49,6 +49,8 @@ export type DrillObservations = {
 };
 
 export type PreFaultSnapshot = {
+  /** The time by which a killed or frozen broker had certainly stopped acknowledging writes. */
+  readonly effectiveMs?: number;
   readonly atMs: number;
   /** Leaders by `topic-partition`. */
   readonly leaders: ReadonlyMap<string, number>;
@@ -136,7 +138,8 @@ export function checkWaitCondition(wait: WaitCondition, facts: DrillObservations
       return { isMet: (off === undefined) === (wait.kind === 'well'), seen: off?.seen ?? 'the clients are healthy' };
     }
     case 'writesResume': {
-      const isMet = facts.producer(wait.by)?.acknowledgedSince(facts.lastFault.atMs) === true;
+      const isMet =
+        facts.producer(wait.by)?.acknowledgedSince(facts.lastFault.effectiveMs ?? facts.lastFault.atMs) === true;
       return { isMet, seen: isMet ? 'acknowledged again' : 'no record sent since the fault is acknowledged' };
     }
     case 'writesStall': {

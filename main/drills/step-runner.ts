@@ -36,6 +36,8 @@ export type StepRunnerOptions = {
   readonly topicName: (name: string) => string;
 };
 
+const adminActions: ReadonlySet<DrillAction['kind']> = new Set(['elect', 'config', 'quota', 'addPartitions']);
+
 export class StepRunner {
   readonly #options: StepRunnerOptions;
   /** Maps each alias that a drill step defined with its `as` key to the id of the broker. */
@@ -61,6 +63,10 @@ export class StepRunner {
     this.#hasActed = true;
     // A wait compares the cluster with its state before the last fault, which a step in the background must not replace.
     if (isSkipped) return { detail: 'skipped', brokerId: null };
+    // The drill's own request must not wait for a broker that the drill has frozen.
+    const { client, clock, world } = this.#options;
+    const frozen = adminActions.has(action.kind) ? [...world.changeTracker.frozen] : [];
+    for (const id of frozen) client.setUnresponsive(id, true);
     const done = await this.#execute(action, as, afterMs === undefined, (role, taken) => {
       const id = this.resolve(role, taken);
       onRole(
@@ -68,7 +74,9 @@ export class StepRunner {
         `${controllerIdsOf(this.#options.world.view()).includes(id) ? 'controller' : 'broker'} ${id}`,
       );
       return id;
-    });
+    }).finally(() => frozen.forEach((id) => client.setUnresponsive(id, false)));
+    if (afterMs === undefined && action.kind === 'broker' && ['kill', 'pause', 'powerLoss'].includes(action.verb))
+      this.#lastFault = { ...this.#lastFault, effectiveMs: clock.nowMs };
     if (as !== null && done.brokerId !== null) this.#brokerAliases.set(as, done.brokerId);
     return { ...done, detail: nameControllers(done.detail, controllerIdsOf(this.#options.world.view())) };
   }

@@ -64,7 +64,7 @@ export const positionOf = ({ index, position = index }: DrillStepRecord): number
 
 /** Returns a step's sentence with the numbers of its brokers in place of their roles. */
 export function nameStepBrokers({ text, roles = [] }: DrillStepRecord): string {
-  // A role that stands for several brokers occurs only once in the sentence.
+  // A role that names several brokers occurs only once in the sentence.
   return roles.reduce((named, [role, node], index) => {
     const previous = roles[index - 1];
     return !named.includes(role) && previous?.[0] === role
@@ -108,7 +108,7 @@ export function listReplacements(source: string, record: DrillStepRecord): reado
 /** Smaller shifts come from the drill's own start and polling. */
 const shiftMsMin = 250;
 
-/** Says what differs between the steps of two runs besides the change itself, or returns null if nothing does. */
+/** Describes the differences between the steps of two runs besides the change itself, or returns null. */
 export function describeSideEffects(
   parent: readonly DrillStepRecord[],
   steps: readonly DrillStepRecord[],

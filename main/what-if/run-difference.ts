@@ -35,7 +35,7 @@ const consumerMeasures: readonly NamedMeasure[] = [
 const nouns = new Map([...comparedMeasures, ...consumerMeasures]);
 const rowsMax = 4;
 
-/** The value is infinite for what only the drill's clean-up ended, and null if it was not measured. */
+/** The value is infinite for an outage that only the drill's clean-up ended, and null if it was not measured. */
 type Figure = { readonly value: number | null; readonly text: string };
 
 const toMeasure = (name: string): string => name.replace(/\..*/, '');
@@ -76,7 +76,9 @@ function rankFigures(verdicts: readonly DrillVerdict[]) {
     // Lags of different heights take different times to drain, so only a lag that never drained is a difference.
     const isNoise =
       most < Infinity &&
-      (measure === 'drainMs' || (measure.endsWith('Ms') && most - least < Math.max(ms, share * most)));
+      (measure === 'drainMs' ||
+        (measure === 'deleted' && most - least < most / 100) ||
+        (measure.endsWith('Ms') && most - least < Math.max(ms, share * most)));
     const noun =
       measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or blocked writes' : nouns.get(measure);
     const label = noun === undefined ? formatMeasureLabel(measure) : capitalize(noun.replace(/^the /, ''));
@@ -134,7 +136,10 @@ export function describeRunDifference(
   });
   // The sentence names a trade: the main difference, and the main one in the opposite direction.
   const second = rest.find(({ isGain }) => isGain !== lead?.isGain) ?? rest[0];
-  if (lead) return capitalize(`${opening}, ${lead.text}${second ? ` and ${second.text}` : ''}.`);
+  const loss = listHarms(run).find(({ tone }) => tone === 'lost');
+  const kept = ranked.find(({ measure, differs }) => measure === loss?.measure && !differs);
+  const remainder = kept ? `; ${kept.noun} stayed at ${kept.figures[1]?.text}` : '';
+  if (lead) return capitalize(`${opening}, ${lead.text}${second ? ` and ${second.text}` : ''}${remainder}.`);
   const pairs = ranked.filter(
     ({ measure, figures }) =>
       comparedMeasures.some(([each]) => each === measure) && figures.every(({ value }) => value !== null),
@@ -143,5 +148,5 @@ export function describeRunDifference(
   if (pairs.length === 0) return 'The two runs have no figures about losses or pauses in common.';
   const isComplete = isRepeatable && pairs.length === comparedMeasures.length;
   const unchanged = isComplete ? ['losses', 'duplicates', 'pauses'] : pairs.map(({ noun }) => noun);
-  return capitalize(`${opening}, ${formatList(unchanged)} stayed about the same.`);
+  return capitalize(`${opening}, ${formatList(unchanged)} stayed about the same${remainder}.`);
 }

@@ -72,6 +72,8 @@ test('a replaced failure keeps its broker, and a repair that no longer fits is r
   const parent = await unclean;
   const { index, brokerId } = findStep(parent, 'Kill the leader');
   const { run } = await branch(parent, { kind: 'replace', index, verb: 'freeze' });
+  expect(run.verdict.passed).toBe(true);
+  expect(run.verdict.measures['offlineMs']).toBeLessThan(3000);
   expect(describeSideEffects(parent.run.steps, run.steps)).toContain(`“Start broker ${brokerId}” became impossible`);
 });
 

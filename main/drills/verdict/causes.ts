@@ -207,8 +207,8 @@ function explainWritePause(
         hasShrunk &&
         isMainPart(waitsFor('response'), gap) &&
         'With acks=all, the leader waited for a follower until that left the ISR.',
-      isMainPart(waitsFor('refused'), gap) &&
-        'The leader rejected writes while fewer replicas were in sync than min.insync.replicas requires.',
+      waitsFor('refused').length > 0 &&
+        'No write could succeed while fewer replicas were in sync than min.insync.replicas requires.',
       timedOut !== undefined &&
         `The producer waited for broker ${timedOut.brokerId} until its request.timeout.ms of ${formatPeriod(requestTimeoutMs)} expired.`,
     ],

@@ -21,7 +21,20 @@ export function findUnresolvedOutages(
       found[measure] = Math.max(found[measure] ?? 0, Math.round(stepsEndMs - fromMs));
   };
   for (const { fromMs, toMs } of offline) add('offlineMs', fromMs, toMs);
-  for (const { client, kind, fromMs, toMs } of gaps) add(`${kind}UnavailableMs.${client}`, fromMs, toMs);
+  // A producer whose writes had resumed needs a moment for the rest of its backlog.
+  const hadResumed = ({ client, kind, partition, fromMs, toMs, isSlow }: ClientOutage): boolean =>
+    kind === 'writes' &&
+    isSlow !== true &&
+    toMs >= recoveredByMs &&
+    toMs < stepsEndMs + aftermathMs &&
+    (clients.producers.get(client)?.sentRecords ?? []).some(
+      (each) =>
+        each.outcome === 'acknowledged' &&
+        partition.endsWith(`-${each.partition}`) &&
+        each.sentMs - originMs >= fromMs &&
+        (each.endMs ?? Infinity) - originMs <= stepsEndMs,
+    );
+  for (const gap of gaps) if (!hadResumed(gap)) add(`${gap.kind}UnavailableMs.${gap.client}`, gap.fromMs, gap.toMs);
   for (const [name, { sentRecords }] of clients.producers) {
     // Rejections end when the producer stops sending.
     const last = sentRecords.at(-1);

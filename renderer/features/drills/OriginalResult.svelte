@@ -11,7 +11,7 @@
   <section aria-label="Original failure">
     <p>
       <b>Original failure</b>{verdict.original.summary}
-      {#if Object.values(verdict.original.producers).some(({ lost = 0 }) => lost > 0)}
+      {#if !verdict.original.harms && Object.values(verdict.original.producers).some(({ lost = 0 }) => lost > 0)}
         The number of lost records depends on how many partitions the failed broker led, which can differ in this drill.
       {/if}
     </p>

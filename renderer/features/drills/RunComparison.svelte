@@ -1,4 +1,4 @@
-<!-- Compares runs in one sentence, a table of what differs, and a chart. The table's head chooses the run on the stage. -->
+<!-- Compares runs in one sentence, a table of differences, and a chart. The table's head chooses the run on the stage. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Future } from '../../../main/what-if/branches.ts';

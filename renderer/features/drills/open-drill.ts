@@ -53,5 +53,9 @@ export function openSimulation(
   source: string,
   real?: { readonly runId: string; readonly seed: number },
 ): void {
-  router.go('drills', ['what-if'], { drill: source, ...(real && { seed: String(real.seed), real: real.runId }) });
+  router.go('drills', ['what-if'], {
+    drill: source,
+    start: String(Date.now()),
+    ...(real && { seed: String(real.seed), real: real.runId }),
+  });
 }

@@ -106,7 +106,9 @@ export function findDrillClients({
         backlog: sample.pending ?? null,
         stalledMs: isStalled ? sample.unansweredMs + atMs - sampledMs : 0,
         lost: lost === null ? null : exactly(lost),
-        staleLeaders: sample.staleLeaders,
+        // The samples show a write to a replaced leader only a moment after the election.
+        staleLeaders:
+          sample.staleLeaders ?? samples.find((each) => each.atMs >= atMs + 300)?.producers[name]?.staleLeaders,
         harm: findHarmSoFar(samples, latest, name),
       };
     });

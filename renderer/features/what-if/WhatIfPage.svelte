@@ -10,7 +10,7 @@
   const futures = new Futures(`./drills/${simulatorFile}`);
   /** The ids of the runs on real brokers that were started here, by their cluster, seed and drill. */
   const realRunIds = new SvelteMap<string, string>();
-  let comparedRunId = '';
+  let lastStart = '';
 
   async function readBuiltFile(name: string): Promise<string> {
     const response = await fetch(`./drills/${name}`);
@@ -56,11 +56,11 @@
   $effect(() => {
     if (hasCluster) untrack(() => void presets.load(cluster.responses.request('producers.presets', {})));
   });
-  // Another real run opens on its own counterpart, even if the same drill and seed have been branched before.
+  // A new start opens on the original run, even if the same drill and seed have been branched before.
   $effect.pre(() => {
-    const real = router.query('real');
-    if (real === '' || real === comparedRunId) return;
-    comparedRunId = real;
+    const start = router.query('start') || router.query('real');
+    if (start === '' || start === lastStart) return;
+    lastStart = start;
     untrack(() => futures.goBack(1));
   });
   const drills = $derived.by(() => {

@@ -25,7 +25,7 @@ export class Futures {
     return this.path.slice(0, this.#shownIndex + 1);
   }
 
-  /** What `open` needs to repeat these futures. */
+  /** The argument with which `open` repeats these futures. */
   get session(): PlayableDrill | undefined {
     const run = this.path[0]?.run;
     const changes = this.path.flatMap(({ fork }) => fork?.change ?? []);
