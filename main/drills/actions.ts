@@ -262,9 +262,12 @@ async function actOnLoad(
     case 'config':
       await setTopicConfigs(client, world.prefix + action.topic, action.set);
       return resultWithDetail(world.prefix + action.topic);
-    case 'elect':
-      await electLeader(client, topicName(action.of.topic), action.of.partition, action.isUnclean);
-      return resultWithDetail('election requested');
+    case 'elect': {
+      const isElected = await electLeader(client, topicName(action.of.topic), action.of.partition, action.isUnclean);
+      return resultWithDetail(
+        isElected ? 'election requested' : 'no effect: the controller saw no need for an election',
+      );
+    }
   }
 }
 

@@ -112,19 +112,21 @@ export async function setQuota(client: ClusterClient, clientId: string, bytesPer
   requireOk(response.entries[0]?.errorCode, response.entries[0]?.errorMessage ?? null);
 }
 
+/** Resolves to false if the controller found no election necessary. */
 export async function electLeader(
   client: ClusterClient,
   topic: string,
   partition: number,
   isUnclean: boolean,
-): Promise<void> {
+): Promise<boolean> {
   const topicPartitions = [{ topic, partitions: [partition] }];
   const electionType = isUnclean ? 1 : 0;
   const response = await client.sendToAny(electLeadersApi, { electionType, topicPartitions, timeoutMs });
   requireOk(response.errorCode);
   const result = response.replicaElectionResults[0]?.partitionResult[0];
-  if (result === undefined || result.errorCode === ErrorCode.ELECTION_NOT_NEEDED) return;
+  if (result === undefined || result.errorCode === ErrorCode.ELECTION_NOT_NEEDED) return false;
   requireOk(result.errorCode, result.errorMessage);
+  return true;
 }
 
 /** With null `assignments`, the controller places the new partitions. */

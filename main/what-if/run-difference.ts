@@ -146,7 +146,8 @@ export function describeRunDifference(
   );
   const isRepeatable = run.isSimulated === true && other.isSimulated === true;
   if (pairs.length === 0) return 'The two runs have no figures about losses or pauses in common.';
+  if (kept) return capitalize(`${opening}, no figure changed much${remainder}.`);
   const isComplete = isRepeatable && pairs.length === comparedMeasures.length;
   const unchanged = isComplete ? ['losses', 'duplicates', 'pauses'] : pairs.map(({ noun }) => noun);
-  return capitalize(`${opening}, ${formatList(unchanged)} stayed about the same${remainder}.`);
+  return capitalize(`${opening}, ${formatList(unchanged)} stayed about the same.`);
 }

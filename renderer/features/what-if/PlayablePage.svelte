@@ -14,7 +14,7 @@
 </script>
 
 <main>
-  <p>{introduceDrill(futures.path[0]?.run.source ?? '{}')}</p>
+  <p>{introduceDrill(futures.path[0]?.run.source ?? '{}', futures.path.length > 1)}</p>
   <SimulatedDrills {futures} {drills} />
 </main>
 <section id="menus" aria-label="Open menu"></section>
