@@ -172,8 +172,10 @@ function planStage(name, tier) {
   return {
     name,
     seconds: secondsIn(tier) ?? secondsIn('remainder') ?? secondsIn('quick') ?? 0,
-    load: ['unit', 'simulation', 'package'].includes(name) ? availableParallelism() : 1,
-    after: ['unit', 'simulation', 'package', 'processes', 'pages', 'unused'].includes(name) ? ['build'] : [],
+    load: ['unit', 'simulation', 'package', 'witnessed'].includes(name) ? availableParallelism() : 1,
+    after: ['unit', 'simulation', 'package', 'processes', 'witnessed', 'pages', 'unused'].includes(name)
+      ? ['build']
+      : [],
   };
 }
 

@@ -23,15 +23,20 @@ const pageProjects = { page: ['--project=page'], browser: ['--project=browser', 
 const isRequested = (name) =>
   requested.length === 0 ||
   requested.includes(name) ||
+  (name === 'witnessed' && requested.includes('processes')) ||
   (name === 'pages' && requested.some((each) => each in pageProjects));
 /** Use every core. By default Vitest leaves one core idle. */
 const allCores = '--maxWorkers=100%';
 /** A simulation takes seconds, but the longest ones take much longer than a unit test on a busy machine. */
 const simulationTimeout = '--testTimeout=120000';
 
+/** These process tests compare durations with a witness, which the load of the browser tests would distort. */
+const witnessedFiles = ['tests/processes/random-drills.test.ts', 'tests/processes/results-campaign.test.ts'];
+
 function runTierOfStage(title, stage, extraArgs, options = {}) {
   const { args, env } = selectFiles(tier, stage);
-  return runVitest(title, stage, [...args, ...extraArgs], { ...options, env });
+  const excluded = [env.HIGHWATER_EXCLUDED_TESTS, ...witnessedFiles].filter(Boolean).join(',');
+  return runVitest(title, stage, [...args, ...extraArgs], { ...options, env: { HIGHWATER_EXCLUDED_TESTS: excluded } });
 }
 
 const stages = {
@@ -54,6 +59,13 @@ const stages = {
     runTierOfStage('real processes', 'processes', ['--fileParallelism', '--maxWorkers=3'], {
       isBackground: selectedStages.includes('pages'),
     }),
+  witnessed: () =>
+    runVitest('real processes beside a witness', 'witnessed', [
+      ...witnessedFiles,
+      '--project=processes',
+      '--fileParallelism',
+      '--maxWorkers=2',
+    ]),
   simulation: () => runTierOfStage('simulated clusters', 'simulation', [allCores, simulationTimeout]),
   // Run all Playwright projects with one command, because loading the specs' imports takes as long as several tests.
   pages: () => {
@@ -67,7 +79,7 @@ const stages = {
 
 /** The stages that have no tests in a tier. The remainder uses the build of the quick tier. */
 const omittedStages = {
-  quick: ['package', 'pages'],
+  quick: ['package', 'pages', 'witnessed'],
   remainder: [...Object.keys(commonCheckStages), 'renderer', 'imports', 'unused'],
   all: [],
 };
