@@ -4,6 +4,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { readRecordIds } from '../../main/clients/read-topic.ts';
+import { planDrill } from '../../main/drills/plan-drill.ts';
+import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { NetworkError } from '../../main/runtime/runtime.ts';
 import { listOffsetsApi } from '../../main/wire/protocol/messages/list-offsets.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
@@ -86,5 +88,14 @@ export const scenarios = {
     const second = Buffer.from(zstdBatch);
     second.writeBigInt64BE(1n); // The base offset, which the checksum does not cover.
     return readRecordIds(Buffer.concat([buildTestBatch(['a']), second]), 0, {});
+  },
+
+  /** Simulates a drill twice with one seed. The reader that counts its copies loads zstd. */
+  async repeatedDrill(): Promise<unknown> {
+    const source = `{ name: copy, title: Copy, topics: { a: {}, b: {} }, producers: { shop: { topic: a, rate: 10 } },
+      copiers: { job: { from: a, to: b, mode: exactly-once } }, steps: [wait: 1s], expect: { copiesLost: 0 } }`;
+    const simulate = () => simulateDrill({ plan: planDrill(source, 'copy'), seed: 1 });
+    const first = await simulate();
+    return { state: first.state, isEqual: JSON.stringify(first) === JSON.stringify(await simulate()) };
   },
 };

@@ -49,3 +49,7 @@ test('ListOffsets finds a timestamp in a zstd batch that was written before the 
 test('a client loads zstd for a batch that is not the first in a fetch response', async ({ signal }) => {
   expect(await runInNewProcess('mixedFetch', signal)).toMatchObject({ nextOffset: 4 });
 });
+
+test('the first simulated drill of a process equals the second, although it loads zstd', async ({ signal }) => {
+  expect(await runInNewProcess('repeatedDrill', signal)).toEqual({ state: 'passed', isEqual: true });
+});

@@ -21,6 +21,7 @@ import { highwaterVersion } from '../../core/version.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld, type NodeFailure } from '../../runtime/simulated/simulated-world.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ClusterViewPublisher } from '../cluster-view-publisher.ts';
 import { retireIdentities } from '../restore/retire-identities.ts';
 import { runAllSteps } from '../run-all-steps.ts';
@@ -104,7 +105,12 @@ export class SimulatedCluster {
   }
 
   /** Runs the world until `promise` settles. Throws if that takes longer than `timeoutMs` of virtual time. */
-  settle<Result>(promise: Promise<Result>, timeoutMs = settleMsMax): Promise<Result> {
+  async settle<Result>(promise: Promise<Result>, timeoutMs = settleMsMax): Promise<Result> {
+    // The world reports a rejection below. Until then it must not count as unhandled.
+    promise.catch(() => undefined);
+    // Loading zstd takes real time. If a reader loaded it during the run, the virtual time that passes meanwhile would
+    // depend on the machine's speed.
+    await loadCompressionCodec('zstd');
     return this.world.settle(promise, timeoutMs);
   }
 
