@@ -5,6 +5,7 @@ import { expect, test as base } from '@playwright/test';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
+import { enterEndlessDrill } from './pages/endless-drill.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 
 const test = base.extend<{ app: TestCluster }>({
@@ -116,6 +117,7 @@ test('the editor completes names and keeps invalid YAML, and a run can use a tem
   await expect(page.getByRole('dialog').getByRole('heading', { name: 'Roles' })).toBeVisible();
   await page.keyboard.press('Escape');
 
+  await enterEndlessDrill(page);
   await page.getByRole('radio', { name: 'A temporary cluster' }).check();
   await page.getByRole('button', { name: 'Run it' }).click();
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Kill the leader', { timeout: 60_000 });

@@ -6,6 +6,7 @@ import { expect, test as base, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { enterEndlessDrill } from './pages/endless-drill.ts';
 
 const test = base.extend<{ app: TestCluster }>({
   app: async ({}, use) => {
@@ -20,7 +21,8 @@ async function run(page: Page, title: string, answers: readonly string[] = []): 
   await page.getByRole('link', { name: new RegExp(`^${title}`) }).click();
   for (const answer of answers) await page.getByRole('radio', { name: answer, exact: true }).first().check();
   await page.getByRole('button', { name: 'Run it' }).click();
-  await expect(page.getByRole('button', { name: 'Stop and heal' })).toBeVisible();
+  // A short drill can end before a busy browser has shown its live view.
+  await expect(page.getByRole('button', { name: 'Stop and heal' }).or(page.getByTestId('verdict'))).toBeVisible();
 }
 
 test('“Start the first drill” starts it', async ({ app, page }) => {
@@ -145,8 +147,13 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
 
   // Third drill: stopping the drill manually undoes its faults, and the run is still saved.
   await page.getByRole('link', { name: 'Drills' }).first().click();
-  await run(page, 'min.insync.replicas=3, and a follower dies');
-  await expect(steps).toContainText('Kill a follower of payments-0');
+  await page.getByRole('button', { name: 'New drill' }).click();
+  await page.getByRole('menuitem', { name: /^Untitled drill/ }).click();
+  await page.getByRole('button', { name: 'Show YAML' }).click();
+  await enterEndlessDrill(page);
+  await page.getByRole('button', { name: 'Run it' }).click();
+  await expect(steps).toContainText('Kill the leader of payments-0');
+  await expect(page.getByText('2 of 3 brokers up')).toBeVisible();
   await page.getByRole('button', { name: 'Stop and heal' }).click();
   await expect(page.getByText('Stopped', { exact: true })).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText('3 of 3 brokers up')).toBeVisible();

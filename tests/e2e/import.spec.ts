@@ -48,7 +48,8 @@ test('imports every record of a large file exactly once when the import is stopp
   const button = dialog.getByRole('button', { name: `Import ${lines.toLocaleString('en-US')}` });
   await expect(button).toBeEnabled({ timeout: 30_000 + lines });
   const readMs = performance.now() - beginMs;
-  await dialog.getByLabel('Records/s').fill('5000');
+  // At this rate the import outlasts the test, so it cannot end before it is stopped.
+  await dialog.getByLabel('Records/s').fill('100');
   await button.click();
   await expect(dialog.getByRole('status')).toHaveText(new RegExp(`^[1-9][\\d,]* of ${lines.toLocaleString('en-US')}`));
   await dialog.getByRole('button', { name: 'Stop' }).click();
