@@ -135,6 +135,8 @@ export class GroupMember {
         if (this.#state !== 'running') break;
         if (!(error instanceof RejoinRequired)) {
           failingSinceMs ??= startMs;
+          // An isolated coordinator would name itself again, so the lookup must be able to ask any broker, as Java's does.
+          this.#control.learnBrokersFrom(this.#fetcher);
           this.#control.forgetCoordinator(groupId);
           this.#addMark('error', errorReason(error));
           await pause(runtime.clock, retryMs);

@@ -194,7 +194,7 @@ export class Sender {
       return { reason: queue.isRefused ? 'refused' : 'backoff', brokerId: -1 };
     }
     // The requests of other partitions have filled the connection.
-    if (this.#client.isConnected(leader)) return { reason: 'response', brokerId: leader };
+    if (leader >= 0 && this.#client.isConnected(leader)) return { reason: 'response', brokerId: leader };
     if (this.#nodes.retryAtMs(leader) === Infinity) return { reason: 'connection', brokerId: leader };
     if (this.#metadata.isRefreshing) return { reason: 'metadata', brokerId: -1 };
     const isBackingOff = leader < 0 || (this.#metadata.isStale && this.#metadata.nextMs > this.#nowMs);

@@ -196,6 +196,11 @@ export class ClusterClient {
     this.#rotation.passOver(this.#brokerIdOf(this.#preferredNodeId));
   }
 
+  /** Adds the brokers that another client of the same process knows. */
+  learnBrokersFrom(other: ClusterClient): void {
+    for (const [nodeId, endpoint] of other.#nodes) this.#nodes.set(nodeId, endpoint);
+  }
+
   /** Returns the id of the broker at a bootstrap address, if it is known. Any other node id is returned unchanged. */
   #brokerIdOf(nodeId: number): number {
     const address = this.#options.bootstrap[-1 - nodeId];
