@@ -6,6 +6,9 @@ import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { PartitionPeriod } from './outages.ts';
 
+/** Writes that resumed earlier than this before the end, and are still late, have been blocked again. */
+const resumedMsMax = 1000;
+
 /** Returns how long each had lasted by then, by the name of its measure. */
 export function findUnresolvedOutages(
   { steps, stepsEndMs, clients, originMs, samples }: DrillVerdictInput,
@@ -32,15 +35,17 @@ export function findUnresolvedOutages(
         each.outcome === 'acknowledged' &&
         partition.endsWith(`-${each.partition}`) &&
         each.sentMs - originMs >= fromMs &&
+        (each.endMs ?? 0) - originMs >= stepsEndMs - resumedMsMax &&
         (each.endMs ?? Infinity) - originMs <= stepsEndMs,
     );
   for (const gap of gaps) if (!hadResumed(gap)) add(`${gap.kind}UnavailableMs.${gap.client}`, gap.fromMs, gap.toMs);
   for (const [name, { sentRecords }] of clients.producers) {
     // Rejections end when the producer stops sending.
-    const last = sentRecords.at(-1);
-    if (last?.outcome !== 'failed' || last.sentMs - originMs < stepsEndMs - aftermathMs) continue;
-    const gap = gaps.findLast(({ client, partition }) => client === name && partition.endsWith(`-${last.partition}`));
-    if (gap !== undefined) add(`writesUnavailableMs.${name}`, gap.fromMs, Infinity);
+    for (const last of new Map(sentRecords.map((each) => [each.partition, each])).values()) {
+      if (last.outcome !== 'failed' || last.sentMs - originMs < stepsEndMs - aftermathMs) continue;
+      const gap = gaps.findLast(({ client, partition }) => client === name && partition.endsWith(`-${last.partition}`));
+      if (gap !== undefined) add(`writesUnavailableMs.${name}`, gap.fromMs, Infinity);
+    }
   }
   for (const [name, { observations }] of clients.groups)
     for (const { fromMs, toMs } of observations.coordinatorWaits)
