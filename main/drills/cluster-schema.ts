@@ -36,6 +36,12 @@ export const clusterSchema = v.strictObject({
   ),
   /** The node that leads the quorum when the drill begins. Dedicated controllers are numbered from 101. */
   activeController: advanced('First active controller', v.optional(positiveIntegerSchema), { fallback: 'any' }),
+  /** Gives the offsets topic one partition on these brokers, so that the first of them coordinates every group. */
+  offsetsReplicas: advanced(
+    'Replicas of the offsets topic',
+    v.optional(v.pipe(v.array(positiveIntegerSchema), v.minLength(1, 'a partition needs a replica'))),
+    { valueLabel: 'Broker', hint: 'the coordinator first' },
+  ),
   linkDelay: advanced('Delay between nodes', v.optional(durationSchema, 0)),
   /** `closing` is the default only because files without this key have always run that way. */
   deadHosts: advanced('Connections after a power loss', v.optional(v.picklist(['closing', 'silent']), 'closing'), {

@@ -31,6 +31,8 @@ export type DrillObservations = {
   group(name: string): ObservedGroupState | null;
   copier(name: string): ObservedCopierState | null;
   registrar(name: string): ObservedSchemaRegistrations | null;
+  /** Describes a client that has not worked since the current wait began, or returns null. */
+  findIdleClient(): string | null;
   /**
    * The time of the last fault step, and the cluster's state just before it. Initially, this describes the start of the
    * run.
@@ -142,6 +144,10 @@ export function checkWaitCondition(wait: WaitCondition, facts: DrillObservations
         facts.producer(wait.by)?.acknowledgedSince(facts.lastFault.effectiveMs ?? facts.lastFault.atMs) === true;
       return { isMet, seen: isMet ? 'acknowledged again' : 'no record sent since the fault is acknowledged' };
     }
+    case 'clientsWork': {
+      const idle = facts.findIdleClient();
+      return { isMet: idle === null, seen: idle ?? 'all clients work' };
+    }
     case 'writesStall': {
       const forMs = facts.producer(wait.by)?.oldestPendingAgeMs(facts.nowMs) ?? 0;
       return { isMet: forMs >= wait.forMs, seen: `the oldest record has waited for ${formatDuration(forMs)}` };
@@ -173,6 +179,7 @@ type StateWait = Exclude<
       | 'well'
       | 'unwell'
       | 'writesResume'
+      | 'clientsWork'
       | 'writesStall'
       | 'lag';
   }

@@ -2,6 +2,7 @@
 
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { requireOk } from '../cluster/cluster-error.ts';
+import { offsetsTopic } from '../core/internal-topics.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
 import { alterClientQuotasApi } from '../wire/protocol/messages/alter-client-quotas.ts';
 import { createTopicsApi } from '../wire/protocol/messages/create-topics.ts';
@@ -49,7 +50,7 @@ export function rotateReplicas(brokerIds: readonly number[], partition: number):
 export async function createTopic(
   client: ClusterClient,
   name: string,
-  plan: TopicPlan,
+  plan: Pick<TopicPlan, 'partitions' | 'replicationFactor' | 'configs' | 'replicas' | 'rotateLeaders'>,
   replicas: readonly number[] | null,
 ): Promise<string> {
   const { partitions: numPartitions, replicationFactor } = plan;
@@ -67,6 +68,12 @@ export async function createTopic(
   const created = await client.sendToAny(createTopicsApi, { topics, timeoutMs });
   requireOk(created.topics[0]?.errorCode, created.topics[0]?.errorMessage ?? null);
   return created.topics[0]?.topicId ?? '';
+}
+
+/** Creates the offsets topic with one partition. Throws if it exists. */
+export async function createOffsetsTopic(client: ClusterClient, replicas: readonly number[]): Promise<void> {
+  const configs = { 'cleanup.policy': 'compact', 'compression.type': 'producer' };
+  await createTopic(client, offsetsTopic, { partitions: 1, replicationFactor: replicas.length, configs }, replicas);
 }
 
 /**

@@ -229,6 +229,7 @@ const wait = v.strictObject({
     'Timely responses',
     v.optional(v.strictObject({ by: producerName, within: field('Longest response time', durationSchema) })),
   ),
+  clientsWork: choice('Producers', 'All clients to work', v.optional(v.boolean()), { valueLabel: 'Clients work' }),
   writesResume: choice('Producers', 'Writes to resume', v.optional(producerName)),
   writesStall: choice(
     'Producers',

@@ -31,6 +31,7 @@ export type WaitCondition =
   | { readonly kind: 'newLeader' | 'offline'; readonly of: DrillTopicPartition }
   | { readonly kind: 'leader'; readonly of: DrillTopicPartition; readonly is: BrokerRole }
   | { readonly kind: 'newController' }
+  | { readonly kind: 'clientsWork' }
   | { readonly kind: 'inSync'; readonly topic: string; readonly partition: number | null; readonly size: number }
   | { readonly kind: 'reassigned'; readonly topic: string }
   | { readonly kind: 'fenced' | 'unfenced' | 'ended'; readonly target: BrokerRole }
@@ -205,6 +206,8 @@ export type DrillPlan = {
   readonly controllerRacks?: readonly string[] | undefined;
   /** The node that leads the quorum of a temporary cluster at the start. By default, any voter does. */
   readonly activeController?: number | undefined;
+  /** The brokers of the offsets topic's only partition. By default, the cluster creates and places that topic. */
+  readonly offsetsReplicas?: readonly number[] | undefined;
   /** The one-way delay between any two nodes. By default, there is none. */
   readonly linkDelayMs?: number | undefined;
   /** Whether the connections of a node that loses power go silent. By default, they close. */

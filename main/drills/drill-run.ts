@@ -25,7 +25,7 @@ import { areTopicsReady, listDisplayedTopics, prefixedTopicName } from './drill-
 import type { DrillPlan, IncidentPlan, PlannedStep, TopicPlan } from './drill-plan.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 import { removeEarlierRunResources, type EarlierDrillTopicLookup } from './earlier-run.ts';
-import { fetchProducerQuota } from './drill-admin.ts';
+import { createOffsetsTopic, fetchProducerQuota } from './drill-admin.ts';
 import { isCauseRemoved } from './incident-cause.ts';
 import { IncidentMonitor } from './incident-monitor.ts';
 import { listClientTargets } from './incident-targets.ts';
@@ -194,6 +194,7 @@ export class DrillRun {
     try {
       this.#enterState('preparing', 'Creating topics and starting clients.');
       await this.#removeLeftovers();
+      if (plan.offsetsReplicas) await createOffsetsTopic(this.#client, plan.offsetsReplicas);
       await this.#createTopics(plan.topics);
       await this.#network.open();
       await startDrillClients(plan, this.#clients, () => this.#poll());

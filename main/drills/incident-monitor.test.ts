@@ -47,6 +47,7 @@ function factsAt(nowMs: number, seconds: number, scenario: Scenario): DrillObser
     get roles(): never {
       throw new Error('these conditions do not resolve roles');
     },
+    findIdleClient: () => null,
     producer: () => ({
       acknowledged: 0,
       failed: scenario.failed?.(seconds) ?? 0,

@@ -40,13 +40,18 @@ export function planDrill(text: string, sourceName: string): DrillPlan {
     racks: planRacks(planning),
     controllerRacks: planControllerRacks(planning),
     activeController: planActiveController(planning),
+    offsetsReplicas: planOffsetsReplicas(planning),
     linkDelayMs: planLinkDelay(planning),
     deadHosts: cluster.deadHosts,
     profile: cluster.profile ?? 'laptop',
     engine: cluster.engine,
     schemaRegistry: names.hasRegistry,
     port: cluster.port,
-    configs: stringifyConfigValues(cluster.configs ?? {}),
+    configs: stringifyConfigValues({
+      ...cluster.configs,
+      // Any broker setting makes the drill use a temporary cluster, which has no offsets topic yet.
+      ...(cluster.offsetsReplicas && { 'offsets.topic.num.partitions': 1 }),
+    }),
     topics: planTopics(planning),
     producers: planProducers(planning),
     groups: planConsumerGroups(planning),
@@ -94,6 +99,13 @@ function planActiveController({ file, problem }: DrillPlanningContext): number |
   if (activeController !== undefined && (activeController < first || activeController > last))
     problem(['cluster', 'activeController'], `must be a node from ${first} to ${last}`);
   return activeController;
+}
+
+function planOffsetsReplicas({ file, problem }: DrillPlanningContext): readonly number[] | undefined {
+  const { offsetsReplicas, brokers } = file.cluster;
+  if (offsetsReplicas?.some((id, index) => id > brokers || offsetsReplicas.indexOf(id) < index))
+    problem(['cluster', 'offsetsReplicas'], `must list different brokers from 1 to ${brokers}`);
+  return offsetsReplicas;
 }
 
 function planLinkDelay({ file, problem }: DrillPlanningContext): number {

@@ -7,6 +7,7 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import { unmetWaitDetail, type DrillStepKind } from '../contract/drill-views.ts';
 import type { Random } from '../runtime/runtime.ts';
 import { performDrillAction, type DrillActionResult } from './actions.ts';
+import { ClientProgress } from './client-progress.ts';
 import type { ClusterRecording } from './cluster-recording.ts';
 import {
   captureClientCounters,
@@ -141,13 +142,15 @@ export class StepRunner {
   /** Resolves with a description of the observed state. Throws on timeout, unless the wait is optional. */
   async #wait({ wait, withinMs, isOptional }: WaitConditionWithTimeout): Promise<string> {
     const baseline = captureClientCounters(wait, this.#clientFacts);
+    const { clients, world, clock } = this.#options;
+    const progress = wait.kind === 'clientsWork' ? new ClientProgress(clients, world, clock.nowMs) : undefined;
     let seen = '';
     const isMet = () => {
-      const now = checkWaitCondition(wait, this.facts(baseline));
+      const now = checkWaitCondition(wait, this.facts(baseline, progress));
       seen = now.seen;
       return now.isMet;
     };
-    if (await this.#options.clock.until(isMet, withinMs)) return seen;
+    if (await clock.until(isMet, withinMs)) return seen;
     if (isOptional === true) return `${unmetWaitDetail}; last seen: ${seen}`;
     throw new Error(`timed out after ${withinMs / 1000} s; last seen: ${seen}`);
   }
@@ -182,8 +185,8 @@ export class StepRunner {
   };
 
   /** Returns the current state of the cluster and the clients, for checking wait conditions. */
-  facts(baseline: DrillObservations['baseline'] = emptyClientCounters): DrillObservations {
-    const { clock, recording } = this.#options;
+  facts(baseline: DrillObservations['baseline'] = emptyClientCounters, progress?: ClientProgress): DrillObservations {
+    const { clock, recording, clients, world } = this.#options;
     const lastFault = this.#lastFault;
     let roles: BrokerRoleResolutionContext | undefined;
     // Most conditions read only a client's counters. Building the view for each poll took 7 % of a simulated run.
@@ -193,6 +196,7 @@ export class StepRunner {
       nowMs: clock.nowMs,
       lastFault,
       baseline,
+      findIdleClient: () => (progress ?? new ClientProgress(clients, world, lastFault.atMs)).findIdleClient(),
       get view() {
         return getRoles().view;
       },

@@ -175,6 +175,8 @@ function conditionText(wait: WaitCondition): string {
       return `${wait.by} is rejected${wait.error === null ? '' : ` with ${wait.error}`}`;
     case 'answered':
       return `${wait.by} is acknowledged within ${formatFaultDuration(wait.withinMs)}`;
+    case 'clientsWork':
+      return 'all clients work';
     case 'well':
       return 'the clients have recovered';
     case 'unwell':

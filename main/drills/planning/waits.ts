@@ -65,6 +65,7 @@ function countWait(
   if (wait.writesResume !== undefined) {
     return { kind: 'writesResume', by: names.checkClient('producer', wait.writesResume, path) };
   }
+  if (wait.clientsWork !== undefined) return { kind: 'clientsWork' };
   if (wait.writesStall !== undefined) {
     const { by, for: forTime } = wait.writesStall;
     return { kind: 'writesStall', by: names.checkClient('producer', by, path), forMs: parseDurationMs(forTime) };

@@ -104,11 +104,13 @@ export class MessageInterceptor {
     if (!this.#isWaiting) return null;
     const { apiKey, clientId } = request;
     const from = this.#options.senderOf(clientId);
+    // Apache Kafka numbers a broker's fetcher threads, and one hold must fit both engines.
+    const names = [clientId, clientId?.replace(/^(broker-\d+-fetcher)-\d+$/, '$1')];
     const found = this.#holdFaults.find(
       (each) =>
         each.apiKey === apiKey &&
         each.message === message &&
-        (each.clientId === null ? from !== null : each.clientId === clientId) &&
+        (each.clientId === null ? from !== null : names.includes(each.clientId)) &&
         (from === null || matchesFaultPeer(each.peer, from)) &&
         !this.#holders.has(each.holdId),
     );
