@@ -356,6 +356,10 @@ export const commands = {
         'list | run NAME|FILE | replay FILE',
         'Rehearses a failure on a new cluster and prints the verdict. Exit code 1 if an expectation is not met.',
       ],
+      [
+        'explore NAME|FILE',
+        "Simulates many failures of a drill's cluster, and prints the shortest that harm its clients. Exit code 1 if one breaks an upper limit of the file, and 3 if undecided.",
+      ],
       ['new [FILE]', 'Writes a short, commented drill file to start from (default: drill.yaml).'],
       [
         'incident [NAME|FILE]',
@@ -370,6 +374,8 @@ export const commands = {
       ),
       controllers: controllersOption,
       seed: valueOption('N', 'repeats the random choices of an earlier run (default: a random seed)'),
+      failures: valueOption('N', 'explore: the most failures in one schedule, from 0 to 3 (default 3)'),
+      save: valueOption('DIR', 'explore: saves the cases and the fix as drills, in a new or empty directory'),
       level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),
       incidents: flagOption('list: lists the incidents instead, including the answers'),
       report: valueOption('FILE.html', 'saves a report, replacing an existing file'),

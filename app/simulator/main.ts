@@ -3,16 +3,31 @@
 // so a seed gives the same run everywhere. build/building/simulator.mjs puts the files of portable/ in place of Node's modules.
 
 import { errorMessage } from '../../main/core/error-message.ts';
+import type { SearchRequest, SearchResponse } from '../../main/explore/remote-simulator.ts';
+import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import type { SimulationRequest, SimulationResponse } from '../../main/what-if/branches.ts';
 import { NodeStoppedError } from '../../main/runtime/simulated/node-life.ts';
 
 export { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 
+type Request = SimulationRequest | SearchRequest;
+type Response = SimulationResponse | SearchResponse;
+
+export async function respond(request: Request): Promise<Response> {
+  try {
+    if ('call' in request) return { result: await { prepareSearch, trySchedule }[request.call](request.source) };
+    return { future: await simulateFuture(request) };
+  } catch (error) {
+    const { code = 'SIMULATION_FAILED', advice = null } = error as { code?: string; advice?: string | null };
+    return { refusal: { code, message: errorMessage(error), advice } };
+  }
+}
+
 type WorkerScope = {
-  onmessage: (event: { readonly data: SimulationRequest }) => void;
+  onmessage: (event: { readonly data: Request }) => void;
   onunhandledrejection: (event: { readonly reason: unknown; preventDefault(): void }) => void;
-  postMessage(response: SimulationResponse): void;
+  postMessage(response: Response): void;
 };
 
 if ('importScripts' in globalThis) {
@@ -20,12 +35,5 @@ if ('importScripts' in globalThis) {
   scope.onunhandledrejection = (event) => {
     if (event.reason instanceof NodeStoppedError) event.preventDefault();
   };
-  scope.onmessage = ({ data }) =>
-    void simulateFuture(data).then(
-      (future) => scope.postMessage({ future }),
-      (error: unknown) => {
-        const { code = 'SIMULATION_FAILED', advice = null } = error as { code?: string; advice?: string | null };
-        scope.postMessage({ refusal: { code, message: errorMessage(error), advice } });
-      },
-    );
+  scope.onmessage = ({ data }) => void respond(data).then((response) => scope.postMessage(response));
 }

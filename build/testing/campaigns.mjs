@@ -49,6 +49,10 @@ export const campaigns = {
     file: 'tests/campaigns/engines/run.ts',
     summary: 'the drill library on Highwater and on Apache Kafka, side by side',
   },
+  explore: {
+    file: 'tests/simulated-drills/run-search.ts',
+    summary: 'the search for harmful failures against the check and real brokers',
+  },
   faults: { file: 'tests/campaigns/faults/run.ts', summary: 'random faults on real brokers under load' },
   fuzz: { file: 'tests/fuzz/run.ts', summary: 'malformed input for every parser and decoder' },
   'kafka-opens': {

@@ -6,7 +6,9 @@ const mainPathPattern = (...folders) => `^main/(${folders.join('|')})/`;
 
 /** The folders without I/O, which also run in the page. */
 const pageFolders =
-  'core serde contract predictions search records snippets results wording what-if course labs/models'.split(' ');
+  'core serde contract predictions search records snippets results wording what-if explore course labs/models'.split(
+    ' ',
+  );
 /** The folders that run clients under failures. */
 const drillFolders =
   'delivery-checks results wording what-if course incidents presets clients drills preset-trials labs probe'.split(' ');
@@ -23,7 +25,7 @@ const realMachineFiles =
  * sibling that is listed after it, which rules out cycles between them. Tests are exempt.
  */
 const layers = {
-  main: `core runtime wire broker serde contract predictions results wording what-if search records snippets cluster registry connect
+  main: `core runtime wire broker serde contract predictions results wording what-if explore search records snippets cluster registry connect
     delivery-checks course incidents presets clients drills preset-trials labs probe project clone check host`,
   'main/runtime': 'node faulty simulated',
   'main/wire': 'protocol records net',
@@ -39,7 +41,7 @@ const layers = {
   app: 'browser cli electron simulator',
   renderer: 'theme engine text ui state features views dev',
   'renderer/features': `stage shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces
-    drills rehearsal watch generate groups connect topics transactions check brokers events flow partition labs learn matrix what-if palette`,
+    drills rehearsal watch generate groups connect topics transactions check brokers events flow partition labs learn matrix what-if explore palette`,
 };
 
 const layerRules = Object.entries(layers).flatMap(([parent, list]) => {

@@ -2,12 +2,7 @@
 // loss of any one broker or rack, with every acknowledged record on two replicas. All replication findings share one
 // plan per topic, so that their fixes do not conflict.
 
-import type {
-  ClusterShape,
-  ClusterShapeBroker,
-  ClusterShapePartition,
-  ClusterShapeTopic,
-} from '../contract/cluster-shape.ts';
+import type { ClusterShapeBroker, ClusterShapePartition, ClusterShapeTopic } from '../contract/cluster-shape.ts';
 import type { CheckFindingFix, ReplicaMove } from '../contract/findings.ts';
 import { BrokerReplicaCounts } from '../core/replica-spread.ts';
 import { formatList } from '../core/format.ts';
@@ -18,6 +13,11 @@ import {
   buildTopicSettingsFixAction,
   type ReassignmentOrConfigAction,
 } from './finding.ts';
+
+type Broker = Pick<ClusterShapeBroker, 'id' | 'rack' | 'isFenced'>;
+export type RepairedTopic = Pick<ClusterShapeTopic, 'name' | 'minInSyncReplicas' | 'allowsUncleanElection'> & {
+  readonly partitions: readonly Pick<ClusterShapePartition, 'partition' | 'leader' | 'replicas' | 'move'>[];
+};
 
 type TopicRepair = {
   /** The value to which `min.insync.replicas` must be lowered before the reassignment, or null if it can stay. */
@@ -36,13 +36,13 @@ export function replicasBeforeReassignment({
 }
 
 export class ReplicationFixPlanner {
-  readonly #brokers: ReadonlyMap<number, ClusterShapeBroker>;
+  readonly #brokers: ReadonlyMap<number, Broker>;
   /** Racks are taken into account only if every broker has a rack and the cluster spans at least two racks. */
   readonly #usesRacks: boolean;
   readonly #loads: BrokerReplicaCounts;
   readonly #repairs = new Map<string, TopicRepair>();
 
-  constructor({ brokers, topics }: ClusterShape) {
+  constructor({ brokers, topics }: { readonly brokers: readonly Broker[]; readonly topics: readonly RepairedTopic[] }) {
     this.#brokers = new Map(brokers.map((broker) => [broker.id, broker]));
     const racks = new Set(brokers.map(({ rack }) => rack));
     this.#usesRacks = racks.size > 1 && !racks.has(null);
@@ -56,14 +56,14 @@ export class ReplicationFixPlanner {
    * is appended to the `advice` text.
    */
   fix(advice: string, topics: readonly ClusterShapeTopic[]): CheckFindingFix {
-    const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
+    const repairs = topics.map((topic) => ({ topic: topic.name, ...this.repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
     const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
     // While brokers are down, the reassignment may be unusable: it may have too few replicas, or move an offline
     // partition and never finish. In that case, advise starting the brokers instead.
     const isPlanLimited = this.#brokers.size >= 3 && moves.some(({ replicas }) => replicas.length < 3);
     const movesOfflinePartition = topics.some((topic) =>
-      this.#repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
+      this.repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
     );
     if (down.length > 0 && (isPlanLimited || movesOfflinePartition)) {
       return buildFix(`${advice} Start ${formatList(down)} first, and then check again to get the commands.`, []);
@@ -102,13 +102,13 @@ export class ReplicationFixPlanner {
     return buildFix(sentences.join(' '), actions);
   }
 
-  #repair(topic: ClusterShapeTopic): TopicRepair {
+  repair(topic: RepairedTopic): TopicRepair {
     const repair = this.#repairs.get(topic.name) ?? this.#plan(topic);
     this.#repairs.set(topic.name, repair);
     return repair;
   }
 
-  #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: ClusterShapeTopic): TopicRepair {
+  #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: RepairedTopic): TopicRepair {
     const factor = partitions.reduce((min, each) => Math.min(min, replicasBeforeReassignment(each).length), Infinity);
     const wanted = Math.max(2, Math.min(minInSyncReplicas ?? 2, factor - 1));
     const placed = partitions.map((partition) => {

@@ -25,6 +25,8 @@ const steadyIntervalMs = 500;
 const unwatchedIntervalMs = 2000;
 
 export class ClusterViewPublisher {
+  /** A cluster that serves only a simulated drill needs no live results, which take about 5 % of its time. */
+  tracksResults = true;
   readonly #clock: Clock;
   readonly #supervisor: Supervisor;
   readonly #pushes: PushDispatcher;
@@ -168,6 +170,7 @@ export class ClusterViewPublisher {
     this.#publishedMs = this.#clock.monotonicMs();
     if (delta === null) return;
     for (const record of this.#recorders) record(delta);
+    if (!this.tracksResults) return;
     const tracked = this.#results.track(this.#incidentFilter.filterDelta(delta));
     // While the cluster stops, its brokers' shutdowns would be added to a result that is not final yet.
     const isRunning = !this.#isClosed && !['stopping', 'stopped'].includes(this.#supervisor.view.facts.state);

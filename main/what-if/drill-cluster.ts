@@ -37,6 +37,23 @@ const defaultOffsetsPartitions = 50;
 const copiedBrokerSetting =
   /^(broker|controller|replica|group|log|leader|unclean|auto\.leader|message)\.(.+\.)?(ms|seconds|minutes|hours|bytes|messages|enable)$/;
 
+type NodeNumbers = Pick<DrillCluster, 'nameNode'> & {
+  readonly numberOf: (id: number) => number;
+  /** A sentence about the nodes whose number changes, or false if none does. */
+  readonly renumbering: string | false;
+};
+
+/** A drill's brokers are numbered from 1 and its controllers from 101, while a cluster's ids can have gaps. */
+export function numberNodes(brokerIds: readonly number[], controllerIds: readonly number[]): NodeNumbers {
+  const numberOf = (id: number): number =>
+    controllerIds.includes(id) ? 101 + controllerIds.indexOf(id) : brokerIds.indexOf(id) + 1;
+  const nameNode = (id: number): string => `${controllerIds.includes(id) ? 'controller' : 'broker'} ${numberOf(id)}`;
+  const changes = [...brokerIds, ...controllerIds].flatMap((id) =>
+    numberOf(id) === id ? [] : `node ${id} is ${nameNode(id)}`,
+  );
+  return { numberOf, nameNode, renumbering: changes.length > 0 && `In the drill, ${formatList(changes)}.` };
+}
+
 export function copyCluster(
   view: CopiedView,
   topicNames: readonly string[],
@@ -44,10 +61,7 @@ export function copyCluster(
 ): DrillCluster {
   const { brokers, quorum } = view;
   const [brokerIds, controllerIds] = [brokers.map(({ id }) => id), controllerIdsOf(view)];
-  // A drill's brokers are numbered from 1 and its controllers from 101, while the cluster's ids can have gaps.
-  const numberOf = (id: number): number =>
-    controllerIds.includes(id) ? 101 + controllerIds.indexOf(id) : brokerIds.indexOf(id) + 1;
-  const nameNode = (id: number): string => `${controllerIds.includes(id) ? 'controller' : 'broker'} ${numberOf(id)}`;
+  const { numberOf, nameNode, renumbering } = numberNodes(brokerIds, controllerIds);
   const voterIds = controllerIds.length > 0 ? controllerIds : brokerIds;
   const configs = copyBrokerSettings(view, settings.broker ?? []);
   const partitionsOf = (name: string) =>
@@ -56,11 +70,10 @@ export function copyCluster(
     ...(settings.broker === undefined ? ['the brokers'] : []),
     ...topicNames.filter((name) => settings.topics?.get(name) === undefined),
   ];
-  const renumbered = [...brokerIds, ...controllerIds].filter((id) => numberOf(id) !== id);
   const shortened = topicNames.filter((name) => partitionsOf(name).length > partitionsPerTopicMax);
   const leftOut = [
     unread.length > 0 && `The settings of ${formatList(unread)} could not be read, so defaults are assumed.`,
-    renumbered.length > 0 && `In the drill, ${formatList(renumbered.map((id) => `node ${id} is ${nameNode(id)}`))}.`,
+    renumbering,
     shortened.length > 0 && `Only the first ${partitionsPerTopicMax} partitions of ${formatList(shortened)} are kept.`,
     topicNames.some((name) => new Set(partitionsOf(name).map(({ replicas }) => replicas.length)).size > 1) &&
       'All partitions of a topic have as many replicas as its least replicated one.',

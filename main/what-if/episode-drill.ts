@@ -5,7 +5,7 @@ import type { JournalEvent } from '../contract/views.ts';
 import { controllerIdsOf, nameControllers } from '../core/nodes.ts';
 import { describeFailures } from '../results/episodes/episode-words.ts';
 import { isRepeatable } from '../results/episodes/repeatable-failures.ts';
-import { formatYamlValue, isYamlMap, type YamlMap } from '../serde/yaml/edit-yaml.ts';
+import type { YamlMap } from '../serde/yaml/edit-yaml.ts';
 import { copyCluster, type ClusterSettings, type CopiedView, type DrillCluster } from './drill-cluster.ts';
 import {
   formatFirstNames,
@@ -16,6 +16,7 @@ import {
 } from './episode-clients.ts';
 import { buildOriginal } from './episode-original.ts';
 import { listFailureActions, scheduleActions, type TimedAction } from './episode-steps.ts';
+import { printDrill } from './print-drill.ts';
 
 export type LiveFailure = {
   readonly result: FailureResultView;
@@ -30,7 +31,6 @@ const topicsMax = 8;
 const topicNameLengthMax = 200;
 /** The drill continues this long after the last effect of the failure. */
 const tailMs = 3000;
-const lineLengthMax = 110;
 
 const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
 
@@ -101,7 +101,7 @@ export function writeEpisodeDrill(live: LiveFailure, settings: ClusterSettings, 
     expect: topicNames.length > 0 ? { lost: 0 } : {},
     original: { ...buildOriginal(result, clients, nowMs), leftOut: sentences.filter((each) => each !== false) },
   };
-  return `${printMap(file, '').join('\n')}\n`;
+  return printDrill(file);
 }
 
 const toSection = (clients: readonly ImitatedClient[]): YamlMap =>
@@ -143,15 +143,4 @@ function listOmissions(
       'A fault for one client or topic applies to all of them in the drill.',
     'Reassignments, preferred elections, and changes to clients or broker settings during the failure are not repeated.',
   ];
-}
-
-/** Prints the sections as blocks, and a deeper value on one line if it fits. */
-function printMap(map: YamlMap, indent: string): string[] {
-  return Object.entries(map).flatMap(([key, value]) => {
-    const head = `${indent}${formatYamlValue(key)}:`;
-    const line = `${head} ${formatYamlValue(value)}`;
-    if (indent !== '' && line.length <= lineLengthMax) return line;
-    if (isYamlMap(value) && Object.keys(value).length > 0) return [head, ...printMap(value, `${indent}  `)];
-    return Array.isArray(value) ? [head, ...value.map((item) => `${indent}  - ${formatYamlValue(item)}`)] : line;
-  });
 }

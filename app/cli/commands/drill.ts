@@ -1,4 +1,4 @@
-// `highwater drill list | new | run | incident | replay`: lists, creates, runs and replays drills. A drill is a scripted failure on a
+// `highwater drill list | new | run | explore | incident | replay`: lists, creates, runs and replays drills. A drill is a scripted failure on a
 // temporary cluster. A run exits with 0 if it completed without an error and met every expectation, and with 1
 // otherwise.
 
@@ -38,6 +38,7 @@ import { readBuiltFile, simulateWithScript } from '../../../main/host/simulator-
 import { writePlayablePage } from '../../../main/what-if/playable-page.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
+import { exploreDrill } from '../explore-drill.ts';
 import { InteractiveIncidentPrompt } from '../interactive-incident-prompt.ts';
 import { expandHome } from '../../../main/runtime/node/home-path.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
@@ -55,6 +56,9 @@ export async function run(args: string[]): Promise<number> {
   if (rest.length > 0)
     throw new UsageError(`drill ${verb ?? ''} takes one name or file; unexpected: "${rest.join(' ')}"`);
   if (parsed.values.playable !== undefined && verb !== 'run') throw new UsageError('--playable belongs to drill run');
+  for (const name of ['failures', 'save'] as const)
+    if (parsed.values[name] !== undefined && verb !== 'explore')
+      throw new UsageError(`--${name} belongs to drill explore`);
   switch (verb) {
     case 'list':
       return list(parsed);
@@ -63,13 +67,16 @@ export async function run(args: string[]): Promise<number> {
     case 'run':
       if (subject === undefined) throw new UsageError('drill run needs the name of a drill or a file');
       return runSingleDrill(subject, parsed);
+    case 'explore':
+      if (subject === undefined) throw new UsageError('drill explore needs the name of a drill or a file');
+      return exploreDrill(openLibrary().find(subject), parsed);
     case 'incident':
       return runIncident(subject, parsed);
     case 'replay':
       if (subject === undefined) throw new UsageError('drill replay needs the journal file of a run');
       return replay(subject, parsed);
     default:
-      throw unknownSubcommandError('drill', verb, ['list', 'new', 'run', 'incident', 'replay']);
+      throw unknownSubcommandError('drill', verb, ['list', 'new', 'run', 'explore', 'incident', 'replay']);
   }
 }
 

@@ -28,6 +28,7 @@ export async function simulateDrill(options: SimulatedDrillOptions): Promise<Dri
   const { brokers, controllers, racks = [], profile, configs } = plan;
   const cluster = new SimulatedCluster({ seed, brokers, controllers, racks, profile, configs });
   await cluster.settle(cluster.start());
+  cluster.publisher.tracksResults = false;
   const world = createDrillEnvironment(cluster);
   if (plan.activeController !== undefined && plan.activeController !== world.view().quorum.leaderId)
     await cluster.settle(moveActiveController(world, plan.activeController), Infinity);

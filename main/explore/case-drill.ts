@@ -1,0 +1,30 @@
+// Writes a schedule as an ordinary drill file. The drill's clean-up is the repair.
+
+import { capitalize } from '../core/format.ts';
+import { asYamlMap } from '../serde/yaml/edit-yaml.ts';
+import { printDrill } from '../what-if/print-drill.ts';
+import { describeFailures, waitFor, writeFailureSteps } from './failures.ts';
+import type { Schedule } from './schedules.ts';
+import type { Subject } from './subject.ts';
+
+/** Held fetches stand for a lasting fault, so a follower must not give up on one. */
+const stalledFetcherConfigs = { 'replica.socket.timeout.ms': 600_000 };
+
+export function writeCaseDrill(subject: Subject, schedule: Schedule): string {
+  const { name, file, patience, limits } = subject;
+  const waitForClients = (withinMs: number) => waitFor({ clientsWork: true }, withinMs);
+  const steps = schedule.flatMap((failure, index) => [
+    ...writeFailureSteps(subject, failure),
+    waitForClients(index === schedule.length - 1 ? patience.recoveryMs : patience.shrinkMs),
+  ]);
+  const cluster = asYamlMap(file['cluster']);
+  const configs = { ...asYamlMap(cluster['configs']), ...stalledFetcherConfigs };
+  return printDrill({
+    name,
+    title: capitalize(describeFailures(subject, schedule) || 'nothing fails'),
+    ...file,
+    ...(steps.some((step) => 'hold' in step) && { cluster: { ...cluster, configs } }),
+    steps: [{ wait: '500ms' }, waitForClients(patience.recoveryMs), ...steps],
+    expect: Object.fromEntries(Object.entries(limits).map(([measure, atMost]) => [measure, atMost && { atMost }])),
+  });
+}

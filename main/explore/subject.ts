@@ -1,0 +1,52 @@
+// The cluster and the clients that a search tries to harm.
+
+import type { YamlMap } from '../serde/yaml/edit-yaml.ts';
+
+/** A case opens as a simulated drill with this seed, and so repeats what the search saw. */
+export const searchSeed = 1;
+
+export const harmKinds = ['lost', 'duplicated', 'writes', 'reads'] as const;
+export type HarmKind = (typeof harmKinds)[number];
+
+export type SubjectNode = {
+  readonly id: number;
+  readonly rack: string | null;
+  readonly isBroker: boolean;
+  readonly quorumRole: 'active' | 'standby' | 'none';
+};
+
+export type SubjectPartition = {
+  /** Partitions of one family have the same settings and clients, so they fail in the same way. */
+  readonly family: string;
+  /** The leader is first. */
+  readonly replicas: readonly number[];
+};
+
+/** The longest time that each stage of a failover can take with the subject's timeouts. */
+export type Patience = {
+  readonly fenceMs: number;
+  readonly shrinkMs: number;
+  readonly requestMs: number;
+  /** A client that has not recovered after this time needs a repair. */
+  readonly recoveryMs: number;
+};
+
+export type Subject = {
+  readonly name: string;
+  /** The drill's cluster, topics and clients, with every replica placed. */
+  readonly file: YamlMap;
+  readonly nodes: readonly SubjectNode[];
+  /** The partitions that clients use, including that of the offsets topic. */
+  readonly partitions: readonly SubjectPartition[];
+  /** The rates of the producers that may briefly send faster, to have requests in flight when a broker goes down. */
+  readonly burstRates: Readonly<Record<string, number>>;
+  readonly patience: Patience;
+  /** The harms that the clients can show. Without a group, for example, reads cannot stop. */
+  readonly testedHarms: readonly HarmKind[];
+  /** The drill's upper limits, by measure. */
+  readonly limits: Readonly<Record<string, number>>;
+  /** One sentence for each assumption and reduction. */
+  readonly notes: readonly string[];
+  /** The drill with the changes that the checks recommend, or null if they recommend none. */
+  readonly fix: { readonly changes: readonly string[]; readonly source: string } | null;
+};

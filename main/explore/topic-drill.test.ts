@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import type { ClusterShape } from '../contract/cluster-shape.ts';
+import { buildTestBroker, buildTestClusterShape, buildTestTopic } from '../contract/cluster-shape.test-kit.ts';
+import { planDrill } from '../drills/plan-drill.ts';
+import { writeTopicDrill } from './topic-drill.ts';
+
+function copy(shape: Partial<ClusterShape>) {
+  const { source, notes } = writeTopicDrill(buildTestClusterShape(shape), 'orders', { name: 'leader-only' });
+  return { plan: planDrill(source, 'the copy'), notes: notes.join(' ') };
+}
+
+test('the copy keeps the placement, the leaders, the controllers’ racks and the offsets topic', () => {
+  const { plan, notes } = copy({
+    brokers: [buildTestBroker(0, 'a'), buildTestBroker(5, 'b')],
+    quorum: { leaderId: 8, voters: [7, 8, 9].map((id) => ({ id, isCaughtUp: true, rack: id === 9 ? 'b' : 'a' })) },
+    topics: [
+      buildTestTopic('orders', [{ replicas: [0, 5], leader: 5 }], {
+        'min.insync.replicas': '1',
+        'vendor.setting': 'x',
+      }),
+      buildTestTopic('__consumer_offsets', [[0, 5], [5]]),
+    ],
+  });
+  expect(plan).toMatchObject({
+    racks: ['a', 'b'],
+    controllerRacks: ['a', 'a', 'b'],
+    activeController: 102,
+    offsetsReplicas: [2],
+  });
+  expect(plan.topics[0]?.replicas).toEqual([[2, 1]]);
+  expect(plan.topics[0]?.configs).toEqual({ 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'false' });
+  expect(notes).toContain('node 5 is broker 2');
+});
+
+test('a large cluster is reduced around its weakest partition', () => {
+  const brokers = Array.from({ length: 60 }, (_, index) => buildTestBroker(index + 1, 'abc'.charAt(index % 3)));
+  const spread = Array.from({ length: 2000 }, (_, index) => [0, 1, 2].map((step) => 1 + ((index + step) % 60)));
+  const { plan, notes } = copy({ brokers, topics: [buildTestTopic('orders', [...spread, [52, 55, 58]])] });
+  expect(plan.topics[0]?.replicas?.map((ids) => ids.map((id) => plan.racks?.[id - 1]).join())).toContain('a,a,a');
+  expect(notes).toContain('9 of the 60 brokers');
+  expect(notes).toContain('become dedicated controllers');
+});
+
+test('whatever could not be read is stated', () => {
+  const { notes } = copy({
+    quorum: null,
+    isElrEnabled: null,
+    topics: [{ ...buildTestTopic('orders'), minInSyncReplicas: null }],
+  });
+  for (const part of ['The quorum could not be read', 'The minimum ISR of orders is unknown', 'may lack'])
+    expect(notes).toContain(part);
+});
+
+test('a topic with another kind of replication is refused', () => {
+  expect(() => copy({ topics: [{ ...buildTestTopic('orders'), replicationRule: 'majority' }] })).toThrow(
+    'does not use Apache Kafka’s replication',
+  );
+});

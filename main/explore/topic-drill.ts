@@ -1,0 +1,187 @@
+// Writes the drill that stands for one topic in a search. It starts from the check's reading of the cluster, because
+// only that has the voters, their racks and the gaps of an external cluster.
+
+import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../contract/cluster-shape.ts';
+import { formatList } from '../core/format.ts';
+import { offsetsTopic } from '../core/internal-topics.ts';
+import type { YamlMap } from '../serde/yaml/edit-yaml.ts';
+import { numberNodes } from '../what-if/drill-cluster.ts';
+import { withPresetDefinition } from '../what-if/drill-variants.ts';
+import { printDrill } from '../what-if/print-drill.ts';
+import { choosePartitions, sortWeakestFirst } from './choose-partitions.ts';
+
+export type TopicDrill = { readonly source: string; readonly notes: readonly string[] };
+type Notes = (string | false | null)[];
+
+const brokersMax = 9;
+const topicNameLengthMax = 200;
+const unknownRack = 'unknown';
+
+/** Throws if the topic is missing, or is not replicated as Apache Kafka does it. */
+export function writeTopicDrill(
+  shape: ClusterShape,
+  name: string,
+  preset: { readonly name: string; readonly definition?: unknown },
+): TopicDrill {
+  const topic = shape.topics.find((each) => each.name === name);
+  if (topic === undefined || topic.partitions.length === 0) throw new Error(`the cluster reports no topic ${name}`);
+  if (topic.isInternal) throw new Error(`${name} is an internal topic; search a topic that your clients write to`);
+  if (['majority', 'diskless', 'unreported'].includes(topic.replicationRule ?? ''))
+    throw new Error(`${name} does not use Apache Kafka’s replication, which is all that the search can simulate`);
+  const notes: Notes = [];
+  const rackOf = (id: number) => shape.brokers.find((broker) => broker.id === id)?.rack ?? null;
+  const all = topic.partitions.map(listReplicas);
+  const factor = all.reduce((least, { length }) => Math.min(least, length), Infinity);
+  const chosen = choosePartitions(
+    name,
+    all.map((ids) => ids.slice(0, factor)),
+    rackOf,
+  );
+  const offsets = shape.topics.find((each) => each.name === offsetsTopic);
+  const [coordinators = []] = sortWeakestFirst(
+    listOffsetsPartitions(shape, name, offsets, notes).map(listReplicas),
+    rackOf,
+  );
+  const brokerIds = chooseBrokers([
+    coordinators,
+    ...sortWeakestFirst(chosen.replicas, rackOf),
+    ...shape.brokers.map(({ id }) => [id]),
+  ]);
+  const placements = chosen.replicas.filter((ids) => ids.every((id) => brokerIds.includes(id)));
+  if (placements.length === 0)
+    throw new Error(`${name} needs more than the ${brokersMax} brokers that a drill can have`);
+  const hasRacks = brokerIds.some((id) => rackOf(id) !== null);
+  const { controllerIds, keys } = copyQuorum(shape, brokerIds, hasRacks, notes);
+  const { numberOf, renumbering } = numberNodes(brokerIds, controllerIds);
+  const defaults = shape.brokers.find(({ settings }) => settings !== null)?.settings ?? {};
+  const drillTopic = name.slice(0, topicNameLengthMax);
+  const file = {
+    name: 'what-breaks-it',
+    title: name,
+    cluster: {
+      brokers: brokerIds.length,
+      ...(hasRacks && { racks: brokerIds.map((id) => rackOf(id) ?? unknownRack) }),
+      ...keys,
+      ...(coordinators.length > 0 && { offsetsReplicas: coordinators.map(numberOf) }),
+      configs: offsets
+        ? copySettings(offsets, notes)
+        : {
+            'min.insync.replicas': defaults['min.insync.replicas'] ?? 1,
+            'offsets.topic.replication.factor': Math.min(
+              brokerIds.length,
+              Number(defaults['offsets.topic.replication.factor'] ?? 3),
+            ),
+          },
+    },
+    topics: {
+      [drillTopic]: {
+        replicas: placements.map((ids) => ids.map(numberOf)),
+        configs: { ...copySettings(topic, notes), ...copyFlushSettings(topic) },
+      },
+    },
+    producers: { writer: { topic: drillTopic, preset: preset.name } },
+    groups: { reader: { topic: drillTopic } },
+    steps: [{ wait: '1s' }],
+  };
+  notes.push(
+    'The cluster was only read. The copy has one producer, “writer”, and one group, “reader”. Of the settings, it keeps the minimum ISR, unclean elections and flushing.',
+    renumbering,
+    chosen.note,
+    shape.brokers.length > brokerIds.length &&
+      `The copy has ${brokerIds.length} of the ${shape.brokers.length} brokers, which hold ${placements.length} of the partitions.`,
+    all.some(({ length }) => length > factor) && 'All partitions have as many replicas as the least replicated one.',
+    topic.partitions.some(({ move, replicas, inSyncReplicas }) => move || inSyncReplicas.length < replicas.length) &&
+      'The copy starts with all replicas in sync and no reassignment, unlike the cluster.',
+    hasRacks &&
+      brokerIds.some((id) => rackOf(id) === null) &&
+      `Brokers without a known rack are in the rack “${unknownRack}”.`,
+    shape.isElrEnabled !== true &&
+      `The copy runs Kafka 4.3’s rules with eligible leader replicas, which the cluster ${shape.isElrEnabled === false ? 'lacks' : 'may lack'}. Without them, fewer failures can lose records.`,
+  );
+  return {
+    source: printDrill(withPresetDefinition(file, preset.name, preset.definition)),
+    notes: notes.filter((note) => typeof note === 'string'),
+  };
+}
+
+const listReplicas = ({ replicas, leader, move }: ClusterShapePartition): number[] =>
+  replicas
+    .filter((id) => move?.adding.includes(id) !== true)
+    .sort((one, other) => Number(other === leader) - Number(one === leader));
+
+/** Takes whole sets of brokers, in the order of their importance, as long as they fit into a drill. */
+function chooseBrokers(sets: readonly (readonly number[])[]): number[] {
+  let chosen = new Set<number>();
+  for (const ids of sets) {
+    const grown = new Set([...chosen, ...ids]);
+    if (grown.size <= brokersMax) chosen = grown;
+  }
+  return [...chosen].sort((one, other) => one - other);
+}
+
+function listOffsetsPartitions(
+  { groups }: ClusterShape,
+  topic: string,
+  offsets: ClusterShapeTopic | undefined,
+  notes: Notes,
+): readonly ClusterShapePartition[] {
+  const used = new Set(groups.flatMap((group) => (group.topics.includes(topic) ? group.coordinatorPartition : [])));
+  const ofReaders = offsets?.partitions.filter(({ partition }) => used.has(partition)) ?? [];
+  notes.push(
+    offsets === undefined
+      ? `${offsetsTopic} does not exist or could not be read, so the copy creates it with the brokers’ settings, or else Kafka’s defaults.`
+      : `The group commits to the least redundant partition of ${offsetsTopic}${ofReaders.length > 0 ? ' that the topic’s groups use' : ''}.`,
+  );
+  return ofReaders.length > 0 ? ofReaders : (offsets?.partitions ?? []);
+}
+
+function copySettings({ name, minInSyncReplicas, allowsUncleanElection }: ClusterShapeTopic, notes: Notes): YamlMap {
+  notes.push(
+    minInSyncReplicas === null && `The minimum ISR of ${name} is unknown, so Kafka’s default of 1 is assumed.`,
+    allowsUncleanElection === null && `Whether ${name} allows unclean elections is unknown, so none are assumed.`,
+  );
+  return {
+    'min.insync.replicas': minInSyncReplicas ?? 1,
+    'unclean.leader.election.enable': allowsUncleanElection ?? false,
+  };
+}
+
+/** The default of these settings is the largest 64-bit number, which means never. */
+const copyFlushSettings = ({ effectiveSettings, explicitSettings }: ClusterShapeTopic): YamlMap =>
+  Object.fromEntries(
+    Object.entries({ ...effectiveSettings, ...explicitSettings }).filter(
+      ([key, value]) => /^flush\.(ms|messages)$/.test(key) && Number.isSafeInteger(Number(value)),
+    ),
+  );
+
+/** In a drill, either all brokers are the voters or none is. */
+function copyQuorum(
+  { quorum, brokers, zooKeeper }: ClusterShape,
+  brokerIds: readonly number[],
+  hasRacks: boolean,
+  notes: Notes,
+): { controllerIds: number[]; keys: YamlMap } {
+  if (quorum === null || quorum.voters.length === 0) {
+    const cause = zooKeeper ? 'ZooKeeper cannot be simulated' : 'The quorum could not be read';
+    notes.push(`${cause}, so three dedicated controllers are assumed.`);
+    return { controllerIds: [], keys: { controllers: 3 } };
+  }
+  const voters = quorum.voters.toSorted((one, other) => one.id - other.id);
+  const ids = voters.map(({ id }) => id);
+  const active = Math.max(0, ids.indexOf(quorum.leaderId));
+  if (String(ids) === String(brokerIds)) return { controllerIds: [], keys: { activeController: 1 + active } };
+  const combined = brokers.filter(({ id }) => ids.includes(id));
+  const racks = voters.map(({ id, rack }) => rack ?? combined.find((broker) => broker.id === id)?.rack ?? null);
+  const isPlaced = hasRacks && !racks.includes(null);
+  notes.push(
+    combined.length > 0 &&
+      `The voters on the nodes ${formatList(combined.map(({ id }) => id))} become dedicated controllers, so a broker’s failure spares them, unlike in the cluster.`,
+    hasRacks &&
+      !isPlaced &&
+      'Kafka does not report the racks of dedicated controllers. You can state them under Check.',
+  );
+  return {
+    controllerIds: combined.length > 0 ? [] : ids,
+    keys: { controllers: ids.length, activeController: 101 + active, ...(isPlaced && { controllerRacks: racks }) },
+  };
+}

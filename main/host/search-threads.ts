@@ -1,0 +1,41 @@
+// Runs a search with the built simulator, in one thread per core.
+
+import { availableParallelism } from 'node:os';
+import { Worker } from 'node:worker_threads';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { errorMessage } from '../core/error-message.ts';
+import { RemoteSimulator } from '../explore/remote-simulator.ts';
+import { runSearch, simulatorsMax, type Search, type SearchOptions } from '../explore/search.ts';
+import { simulatorFile } from '../what-if/playable-page.ts';
+import { readBuiltFile } from './simulator-script.ts';
+
+/** A simulated broker that exits in an asynchronous function rejects its promise, which is no fault. */
+const threadScript = `
+const { parentPort, workerData } = require('node:worker_threads');
+const { respond } = new Function(workerData + '\\nreturn highwaterSimulator;')();
+process.on('unhandledRejection', (error) => {
+  if (error?.name !== 'NodeStoppedError') throw error;
+});
+parentPort.on('message', async (request) => parentPort.postMessage(await respond(request)));`;
+
+/** Throws ClusterError if the drill cannot be searched. After an abort, it returns the trials so far. */
+export async function searchInThreads(
+  source: string,
+  catalogDirectory: string,
+  options: Omit<SearchOptions, 'simulators'> & { readonly signal?: AbortSignal } = {},
+): Promise<Search> {
+  const workerData = readBuiltFile(catalogDirectory, simulatorFile);
+  const create = () =>
+    new RemoteSimulator(
+      (onResponse, onCrash) =>
+        new Worker(threadScript, { eval: true, workerData, execArgv: [] })
+          .on('message', onResponse)
+          .on('error', (error) => onCrash(errorMessage(error))),
+      ({ code, message, advice }) => new ClusterError(code, message, advice),
+    );
+  const length = Math.min(simulatorsMax, availableParallelism()) - 1;
+  const simulators = [create(), ...Array.from({ length }, create)] as const;
+  const close = (): void => simulators.forEach((each) => each.close());
+  options.signal?.addEventListener('abort', close);
+  return runSearch(source, { ...options, simulators }).finally(close);
+}

@@ -1,0 +1,106 @@
+// Makes a drill cheap enough to run hundreds of times. Whether a failure loses records or stops a client hardly depends
+// on the load or the timeouts, so each is reduced unless one of the drill's limits depends on it.
+
+import { brokerConfigProfiles, resolveBrokerTimeouts } from '../../core/broker-profiles.ts';
+import type { DrillPlan } from '../../drills/drill-plan.ts';
+import type { Patience, Subject } from '../../explore/subject.ts';
+import { asYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
+import { omit } from '../../what-if/drill-variants.ts';
+
+const shortRequestTimeoutMs = 1500;
+const shortMetadataAgeMs = 2000;
+const recordsPerPartitionAndSecond = 4;
+const rateMin = 10;
+
+/** A limit of 0 for one of these holds or breaks at any speed. */
+const qualitativeMeasure =
+  /^(lost|duplicated|reordered|skipped|overtaken|copiesLost|copiesDuplicated|violations|uncleanElections)\b/;
+const timeoutMeasure = /^(\w+UnavailableMs|offlineMs|electionMs|detectionMs|voteMs|discoveryMs|\w*[eE]lections)\b/;
+
+/** Returns the measures whose limits need the drill's own timeouts, and those that also need its load. */
+export function listDemandingLimits(limits: Subject['limits']): { timeouts: string[]; load: string[] } {
+  const timeouts = Object.keys(limits).filter((measure) => limits[measure] !== 0 || !qualitativeMeasure.test(measure));
+  const load = timeouts.filter(
+    (measure) => !timeoutMeasure.test(measure) && !(/^failed\b/.test(measure) && limits[measure] === 0),
+  );
+  return { timeouts, load };
+}
+
+/** Changes each entry of a section, given its plan. */
+export function mapSection<Plan extends { readonly name: string }>(
+  file: YamlMap,
+  section: string,
+  plans: readonly Plan[],
+  change: (entry: YamlMap, plan: Plan) => YamlMap,
+): YamlMap {
+  const entries = plans.map((plan) => [plan.name, change(asYamlMap(asYamlMap(file[section])[plan.name]), plan)]);
+  return plans.length === 0 ? file : { ...file, [section]: Object.fromEntries(entries) };
+}
+
+/** The added settings come last, because they must override another spelling of the same key. */
+export const withSettings = (client: YamlMap, settings: YamlMap): YamlMap => ({
+  ...client,
+  settings: { ...omit(asYamlMap(client['settings']), Object.keys(settings)), ...settings },
+});
+
+export function reduceLoad(file: YamlMap, plan: DrillPlan): YamlMap {
+  return mapSection(file, 'producers', plan.producers, (producer, { topic, keys }) => {
+    const partitions = plan.topics.find(({ name }) => name === topic)?.partitions ?? 1;
+    const rate = Math.max(rateMin, partitions * recordsPerPartitionAndSecond);
+    return { ...producer, rate, keys: keys === 'none' ? keys : 1000 };
+  });
+}
+
+export function shortenTimeouts(file: YamlMap, plan: DrillPlan): YamlMap {
+  const cluster = asYamlMap(file['cluster']);
+  const configs = omit(asYamlMap(cluster['configs']), Object.keys(brokerConfigProfiles.laptop));
+  const ofProducers = mapSection(file, 'producers', plan.producers, (producer, { settings }) =>
+    withSettings(producer, { 'request.timeout.ms': Math.min(settings.requestTimeoutMs, shortRequestTimeoutMs) }),
+  );
+  const ofGroups = mapSection(ofProducers, 'groups', plan.groups, (group) => {
+    const settings = Object.entries(asYamlMap(group['settings'])).filter(([key]) => !key.endsWith('.ms'));
+    return { ...omit(group, ['sessionTimeout']), settings: Object.fromEntries(settings) };
+  });
+  return { ...ofGroups, cluster: { ...cluster, profile: 'laptop', configs } };
+}
+
+/**
+ * A client that gets no error from an isolated leader stays with it until its metadata expires, by default after five
+ * minutes. That is a pause and no stop, so the age is shortened. It stays long enough to break a limit on reads.
+ */
+export function shortenMetadataAge(file: YamlMap, plan: DrillPlan, limits: Subject['limits']): YamlMap {
+  const readLimitsMs = Object.entries(limits).flatMap(([measure, limit]) => (/^read\w+Ms/.test(measure) ? limit : []));
+  const ageMs = Math.ceil(
+    Math.max(shortMetadataAgeMs, ...readLimitsMs.map((ms) => 2 * ms), findPatience(plan).requestMs),
+  );
+  const shorten = (client: YamlMap, ownMs = Infinity) =>
+    withSettings(client, { 'metadata.max.age.ms': Math.min(ownMs, ageMs) });
+  const changed = mapSection(file, 'producers', plan.producers, (each, own) => shorten(each, own.metadataMaxAgeMs));
+  return mapSection(changed, 'groups', plan.groups, (each, { settings }) => shorten(each, settings.metadataMaxAgeMs));
+}
+
+export function findPatience({ profile, configs, engine, producers, groups }: DrillPlan): Patience {
+  const {
+    'broker.session.timeout.ms': sessionMs = 0,
+    'controller.quorum.fetch.timeout.ms': quorumMs = 0,
+    'replica.lag.time.max.ms': lagMs = 0,
+  } = resolveBrokerTimeouts(profile, configs, engine);
+  const requestMs = Math.max(...[...producers, ...groups].map(({ settings }) => settings.requestTimeoutMs));
+  const ageMs = Math.max(
+    ...producers.map(({ metadataMaxAgeMs = 0 }) => metadataMaxAgeMs),
+    ...groups.map(({ settings }) => settings.metadataMaxAgeMs),
+  );
+  const groupMs = Math.max(
+    0,
+    ...groups.map(({ settings }) => settings.sessionTimeoutMs + settings.autoCommitIntervalMs),
+  );
+  // A leader checks its ISR twice per replica.lag.time.max.ms, and a new controller starts every session again.
+  const shrinkMs = Math.ceil(1.5 * lagMs + 500);
+  const recoveryMs = Math.max(shrinkMs, groupMs) + 2 * requestMs + 2 * ageMs;
+  return {
+    fenceMs: Math.ceil(1.2 * sessionMs + 2 * quorumMs),
+    shrinkMs,
+    requestMs,
+    recoveryMs: Math.ceil(recoveryMs / 1000) * 1000,
+  };
+}

@@ -1,0 +1,100 @@
+// Runs searches and single schedules on the simulated brokers.
+
+import { expect, test } from 'vitest';
+import { planDrill } from '../../main/drills/plan-drill.ts';
+import { writeCaseDrill } from '../../main/explore/case-drill.ts';
+import { columnOf, failureCounts, listShorterSchedules, type Schedule } from '../../main/explore/schedules.ts';
+import { runSearch } from '../../main/explore/search.ts';
+import { listCells } from '../../main/explore/table.ts';
+import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
+import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
+import { design, knownCases, withGroup } from './search-cases.ts';
+import { compareSearchWithCheck } from './search-clusters.ts';
+
+async function listHarms(source: string, schedule: Schedule) {
+  const { harms, problem } = await trySchedule(writeCaseDrill(await prepareSearch(source), schedule));
+  expect(problem).toBeNull();
+  return harms.map(({ measure }) => measure);
+}
+
+test.each(knownCases)(
+  'a search finds the case of $name, which needs each of its failures',
+  async ({ source, harm, measure, schedule }) => {
+    const column = columnOf(schedule);
+    const search = await runSearch(source, {
+      simulators: [{ prepareSearch, trySchedule }],
+      failuresMax: failureCounts[column],
+    });
+    const cell = listCells(search).find((each) => each.harm === harm && each.column === column);
+    expect(cell?.cases.map((each) => each.schedule)).toContainEqual(schedule);
+    expect(search.trials.flatMap(({ outcome }) => outcome?.problem ?? [])).toEqual([]);
+    for (const shorter of listShorterSchedules(schedule))
+      expect(await listHarms(source, shorter)).not.toContain(measure);
+  },
+  180_000,
+);
+
+test.each(knownCases.filter(({ source }) => source !== design({})))(
+  'the fix removes the case of $name',
+  async ({ source, measure, schedule }) => {
+    const { fix } = await prepareSearch(source);
+    expect(await listHarms(fix?.source ?? '', schedule)).not.toContain(measure);
+  },
+);
+
+test.each([1, 2, 3])('the stopped writes of generated cluster %i agree with the check', async (seed) => {
+  expect((await compareSearchWithCheck(seed)).differences).toEqual([]);
+});
+
+test('a minimum of 1 loses records when the brokers are the voters, and the case replays exactly', async () => {
+  const subject = await prepareSearch(design({ cluster: '', minimum: 1 }));
+  const source = writeCaseDrill(subject, [
+    { kind: 'loseFollowers', target: 1 },
+    { kind: 'powerOff', target: 1 },
+  ]);
+  const { measures } = await trySchedule(source);
+  const { verdict } = (await simulateFuture({ source, seed: 1 })).run;
+  expect(measures['lost']).toBeGreaterThan(0);
+  expect(verdict.measures['lost']).toBe(measures['lost']);
+  expect(JSON.stringify(verdict.causes)).not.toContain('broker -1');
+});
+
+test.each([1, 2, 3])('a group leaves its isolated coordinator on broker %i without a repair', async (target) => {
+  const cluster = `offsetsReplicas: [${[target, ...[1, 2, 3].filter((id) => id !== target)].join()}]`;
+  expect(await listHarms(design({ cluster, extra: withGroup }), [{ kind: 'isolate', target }])).toEqual([]);
+});
+
+test.each([1, 2, 3])('writes that fail at once on the partitions of broker %i have stopped', async (target) => {
+  const source = design({ topic: 'replicas: [[1, 2], [2, 3], [3, 1]]', preset: 'no-retries' });
+  expect(await listHarms(source, [{ kind: 'kill', target }])).toEqual(['writesUnavailableMs.app']);
+});
+
+test('a limit on a pause keeps the timeouts, and a limit on a count also keeps the load', async () => {
+  const planWith = async (limits: string) => {
+    const subject = await prepareSearch(design({ cluster: 'profile: kafka', extra: `expect: { ${limits} }` }));
+    const { profile, producers } = planDrill(writeCaseDrill(subject, []), 'the case');
+    return [profile, producers[0]?.settings.requestTimeoutMs, producers[0]?.rate];
+  };
+  expect(await planWith('lost: 0, elections: 1')).toEqual(['laptop', 1500, 10]);
+  expect(await planWith('writesUnavailableMs: { atMost: 5s }')).toEqual(['kafka', 30_000, 10]);
+  expect(await planWith('lost: { atMost: 50 }')).toEqual(['kafka', 30_000, 200]);
+});
+
+test('a long failover with Kafka’s timeouts is no stop', async () => {
+  const source = design({ cluster: 'profile: kafka', extra: 'expect: { writesUnavailableMs: { atMost: 5s } }' });
+  const outcome = await trySchedule(writeCaseDrill(await prepareSearch(source), [{ kind: 'powerOff', target: 1 }]));
+  expect(outcome).toMatchObject({ harms: [], problem: null });
+  expect(outcome.measures['writesUnavailableMs']).toBeGreaterThan(25_000);
+});
+
+test('a sound design gets no fix', async () => {
+  expect((await prepareSearch(design({ cluster: 'racks: [a, b, c]', extra: withGroup }))).fix).toBeNull();
+});
+
+test.each([
+  ['it has no producer', design({}).replace(/^producers.*$/m, '')],
+  ['even without a failure', design({}).replace('min.insync.replicas: 2', 'max.message.bytes: 10')],
+  ['must list different brokers from 1 to 3', design({ cluster: 'offsetsReplicas: [1, 4]' })],
+])('a search is refused with “%s”', async (reason, source) => {
+  await expect(prepareSearch(source)).rejects.toThrow(reason);
+});
