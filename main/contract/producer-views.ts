@@ -150,6 +150,8 @@ export type ProducerProofView = {
   readonly problem: string | null;
   /** Empty unless all faults have run. */
   readonly sides: readonly ProducerProofSide[];
+  /** A drill with the user's producer and topic, in which a search can try other failures. */
+  readonly searchDrill: string;
   readonly notImitated: readonly string[];
 };
 

@@ -7,6 +7,7 @@ import { formatList, plural } from '../core/format.ts';
 import { formatYamlValue } from '../serde/yaml/edit-yaml.ts';
 import { toPresetDefinition } from '../presets/preset-definition.ts';
 import type { ProducerSettings } from '../presets/producer-presets.ts';
+import { printDrill } from '../what-if/print-drill.ts';
 
 export type ProofCandidate = Pick<ProducerProofSide, 'name' | 'topic'> & { readonly settings: ProducerSettings };
 
@@ -66,6 +67,21 @@ ${recover}${acknowledgesAlone && given.settings.acks === 'all' ? powerLoss : ''}
 expect: { lost: 0, duplicated: 0, reordered: 0, failed: 0 }
 `;
 }
+
+/** Writes the drill that _Find what breaks it_ searches. Three controllers keep the quorum out of the producer's result. */
+export const writeSearchDrill = (settings: ProducerSettings, topic: ProofCandidate['topic']): string =>
+  printDrill({
+    name: 'your-producer',
+    title: 'Your producer',
+    cluster: { brokers: Math.max(3, topic.replicas), controllers: 3 },
+    topics: {
+      'your-topic': { replicationFactor: topic.replicas, configs: { 'min.insync.replicas': topic.minInSyncReplicas } },
+    },
+    presets: { yours: toPresetDefinition(settings) },
+    producers: { writer: { topic: 'your-topic', preset: 'yours' } },
+    groups: { reader: { topic: 'your-topic' } },
+    steps: [{ wait: '1s' }],
+  });
 
 const harms = [
   ['loss', 'lost', 'losses', (count: number) => `lost ${plural(count, 'acknowledged record')}`],

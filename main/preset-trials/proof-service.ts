@@ -10,7 +10,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 import type { DrillEnvironment } from '../drills/drill-environment.ts';
 import { measurePresets } from './producer-benchmark-service.ts';
 import { requireRunnable } from '../presets/preset-catalog.ts';
-import { describeProof, writeProofDrill, type ProofCandidate } from './proof-drill.ts';
+import { describeProof, writeProofDrill, writeSearchDrill, type ProofCandidate } from './proof-drill.ts';
 
 type AfterRun = (run: DrillRunRecord, world: DrillEnvironment, signal: AbortSignal) => Promise<void>;
 /** Starts a drill on a temporary cluster, which stays up until `afterRun` has ended. Throws if a job is in the way. */
@@ -43,7 +43,15 @@ export class ProofService {
     const done = this.#startDrill(writeProofDrill(candidates), (run, world, signal) =>
       this.#finish({ run, world, signal }, candidates, risks),
     );
-    this.#view = { phase: 'faults', runId: null, summary: null, problem: null, sides: [], notImitated };
+    this.#view = {
+      phase: 'faults',
+      runId: null,
+      summary: null,
+      problem: null,
+      sides: [],
+      notImitated,
+      searchDrill: writeSearchDrill(given, topic),
+    };
     done.then(
       ({ runId }) => this.#update({ phase: 'ended', runId }),
       (error: unknown) => this.#update({ phase: 'ended', problem: errorMessage(error) }),

@@ -8,6 +8,7 @@
   import ScreenHead from '../features/shell/ScreenHead.svelte';
   import { findCurrentTab } from '../state/sidebar.ts';
   import { screenByName, screenEntries } from './screens.ts';
+  import WhatIfScreen from './WhatIfScreen.svelte';
 
   const { cluster, router, workspaces } = getPage();
   let loaded = $state.raw<ReadonlyMap<string, Component>>(new Map());
@@ -86,6 +87,8 @@
       <h1>The {entry.label} screen could not be loaded</h1>
       <p>{problem}. Reload the page to try again.</p>
     </main>
+  {:else if needsLocal && entry.name === 'drills' && router.route.path[0] === 'what-if'}
+    <main><WhatIfScreen hasCluster={false} /></main>
   {:else if needsLocal}
     <main>
       {@render heading()}

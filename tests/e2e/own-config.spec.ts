@@ -45,6 +45,10 @@ test('a Spring file with acks=1 loses records, its fix does not, and no secret i
   await own.getByRole('link', { name: 'Watch the replay' }).click();
   await expect(page.getByRole('button', { name: 'Run again' })).toBeVisible();
   await page.goBack();
+  await own.getByRole('link', { name: 'Find what breaks it' }).click();
+  await expect(page.getByRole('row', { name: /^Records lost/ })).toContainText('“writer” loses', { timeout: 120_000 });
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await page.goBack();
 
   await click('Check the fixed settings');
   await expect(own.getByRole('status').first()).toContainText('Safe');

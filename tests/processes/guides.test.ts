@@ -96,6 +96,17 @@ test('the guide to test suites works as written', () => follow('test-suite'));
 
 test('the guide to rewinding works as written', () => follow('rewind'));
 
+test('the guide to the search works as written, and its saved cases are never replaced', async () => {
+  const directory = await follow('find-what-breaks-it');
+  const explore = (args: string) => run(directory, `highwater drill explore ${args}`.split(' '));
+  expect(await explore('orders.yaml --save cases')).toEqual({
+    exitCode: 2,
+    output: expect.stringContaining('not empty'),
+  });
+  const { output } = await explore('cases/fixed.yaml --failures 0 --json');
+  expect(JSON.parse(output)).toMatchObject({ isComplete: true, limits: [{ measure: 'lost', state: 'kept' }] });
+}, 600_000);
+
 test('the guide to drills in CI works as written', async () => {
   const directory = await follow('drill-for-ci');
   expect(readFileSync(join(directory, 'failover.xml'), 'utf8')).toContain('failures="0"');

@@ -268,6 +268,11 @@
           </p>
         </div>
         {#if drill}
+          {#if drill.programs.length === 0}
+            <Button onclick={() => router.go('drills', ['what-if', 'search'], { drill: source })}
+              >Find what breaks it</Button
+            >
+          {/if}
           <Button id="edit-drill" onclick={() => void setEditing(!editing)}
             >{editing ? 'Back to the description' : 'Edit the file'}</Button
           >

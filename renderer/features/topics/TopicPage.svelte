@@ -177,6 +177,11 @@
   {/snippet}
   {#snippet actions()}
     {#if view}
+      {#if !view.internal}
+        <Button size="small" onclick={() => router.go('drills', ['what-if', 'search'], { topic })}
+          >Find what breaks it</Button
+        >
+      {/if}
       {#if tab === 'messages'}
         <Button
           size="small"

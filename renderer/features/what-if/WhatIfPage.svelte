@@ -11,6 +11,7 @@
   /** The ids of the runs on real brokers that were started here, by their cluster, seed and drill. */
   const realRunIds = new SvelteMap<string, string>();
   let lastStart = '';
+  let isRealRunWanted = false;
 
   async function readBuiltFile(name: string): Promise<string> {
     const response = await fetch(`./drills/${name}`);
@@ -20,13 +21,14 @@
 </script>
 
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
   import { describeTrade, writeBranchFile, type Future } from '../../../main/what-if/branches.ts';
   import { writePlayablePage, type PlayableDrill } from '../../../main/what-if/playable-page.ts';
   import { readYamlMap } from '../../../main/serde/yaml/edit-yaml.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { formatRouteHash } from '../../state/route.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -42,7 +44,7 @@
 
   const { hasCluster }: { hasCluster: boolean } = $props();
   const page = getPage();
-  const { cluster, drills: feed, router, notices, appPreferences } = page;
+  const { cluster, drills: feed, router, notices, appPreferences, workspaces } = page;
 
   const source = $derived(router.query('drill'));
   const branchId = $derived(router.query('branch'));
@@ -70,6 +72,22 @@
     return [{ title: typeof title === 'string' ? title : 'What if', source, seed, changes: [] }];
   });
 
+  const crumb = $derived.by(() => {
+    if (router.query('search') === '') return { label: 'Drills', href: router.href('drills') };
+    const query = Object.fromEntries(new URLSearchParams(router.query('search')));
+    return { label: 'What breaks it', href: router.href('drills', ['what-if', 'search'], query) };
+  });
+  /** An external cluster cannot start a temporary one, so a running local cluster does that in its place. */
+  const isExternal = $derived(Boolean(cluster.model?.facts.external));
+  const local = $derived(
+    workspaces.list?.workspaces.find(({ settings, state }) => settings.kind === 'local' && state === 'running'),
+  );
+  function continueLocally(workspace: string): void {
+    const { search: _, ...query } = router.route.query;
+    isRealRunWanted = true;
+    location.hash = formatRouteHash({ ...router.route, workspace, query });
+  }
+
   function keepBranch(): void {
     const [session, parent, latest] = [futures.session, ...futures.path.slice(-2)];
     if (!session || !parent || !latest) return;
@@ -95,6 +113,12 @@
     }
   }
 
+  onMount(() => {
+    const future = futures.shownPath.at(-1);
+    if (isRealRunWanted && hasCluster && future) void runOnRealBrokers(future);
+    isRealRunWanted = false;
+  });
+
   async function savePlayablePage(): Promise<void> {
     const { session, path } = futures;
     if (session === undefined) return;
@@ -116,17 +140,18 @@
     presets={presets.value}
     exports={[{ kind: 'action', label: 'Playable page', hint: 'HTML', run: () => void savePlayablePage() }]}
     onbranched={keepBranch}
-    crumbs={[{ label: 'Drills', href: router.href('drills') }]}
+    crumbs={[crumb]}
   >
     {#snippet tools(recording)}<SaveRecording {...recording} />{/snippet}
     {#snippet buttons(future)}
       {#if hasCluster}<Button onclick={() => editDrillOfRun(page, future.run)}>Edit</Button>{/if}
       <Button
-        disabled={!hasCluster || isStarting || feed.isRunning}
-        tip={hasCluster
+        disabled={!(hasCluster || (isExternal && local)) || isStarting || feed.isRunning}
+        tip={hasCluster || (isExternal && local)
           ? 'Runs this future on a temporary cluster, and compares the outcomes'
-          : 'Start this cluster first'}
-        onclick={() => void runOnRealBrokers(future)}>{isStarting ? 'Starting…' : 'Run on real brokers'}</Button
+          : `Start ${isExternal ? 'a local' : 'this'} cluster first`}
+        onclick={() => (isExternal && local ? continueLocally(local.id) : void runOnRealBrokers(future))}
+        >{isStarting ? 'Starting…' : 'Run on real brokers'}</Button
       >
     {/snippet}
     {#snippet note(future)}<RealityCheck {future} runId={findRealRunId(future)} />{/snippet}
