@@ -468,6 +468,8 @@ export type WriteOutcome = {
   readonly isFirstError: boolean;
   /** Set if an `abandoned` batch is in the log. */
   readonly isStored?: true;
+  /** Set if the error of a `rejected` batch may not have reached the client, which then sends the batch again. */
+  readonly mayBeUnread?: true;
   /** A hash of each record, or null if the records were not read. */
   readonly ids: readonly number[] | null;
 };

@@ -338,7 +338,10 @@ export class ProducerTraffic implements ResponseObserver {
       if (kind === 'retriable') this.#identify(write);
       this.#addReceipt(write, exchange, this.#judgeDelivery(write, exchange, kind, atMs));
       const isFirstError = (kind === 'retriable' || kind === 'rejected') && write.traffic !== failed;
-      this.#add(write, exchange, kind, atMs, isFirstError);
+      this.#add(write, exchange, kind, atMs, {
+        isFirstError,
+        ...(kind === 'rejected' && !isDelivered && { mayBeUnread: true }),
+      });
       if (!isFirstError) continue;
       failed = write.traffic;
       failed.failedRequests += 1;
@@ -397,7 +400,13 @@ export class ProducerTraffic implements ResponseObserver {
     traffic.receipts.push(receipt);
   }
 
-  #add(write: Write, { receivedMs }: Exchange, kind: WriteOutcome['kind'], atMs: number, isFirstError = false): void {
+  #add(
+    write: Write,
+    { receivedMs }: Exchange,
+    kind: WriteOutcome['kind'],
+    atMs: number,
+    flags: Pick<WriteOutcome, 'isFirstError' | 'mayBeUnread'> = { isFirstError: false },
+  ): void {
     const { traffic, partition, state, createdWallMs, errorCode } = write;
     if (traffic.outcomes.length >= outcomesMax) return;
     if (kind === 'retriable') state.retryUntilMs = atMs + retryWindowMs;
@@ -414,7 +423,7 @@ export class ProducerTraffic implements ResponseObserver {
     }
     const isError = kind === 'retriable' || kind === 'rejected';
     const error = !isError ? null : errorCode === null ? 'connection closed' : errorName(errorCode);
-    const details = { error, isFirstError, ids };
+    const details = { error, ...flags, ids };
     const stored = kind === 'abandoned' && errorCode === ErrorCode.NONE ? ({ isStored: true } as const) : {};
     state.latest = { kind, partition, records, createdWallMs, receivedMs, atMs, ...details, ...stored };
     traffic.outcomes.push(state.latest);

@@ -38,8 +38,11 @@ type KnownProducer = {
   readonly transactionPartitions: Set<number>;
   latest: Pick<ProducerReport, 'clientId' | 'topic' | 'acks' | 'timeoutMs' | 'software'>;
   seenMs: number;
+  disconnectedMs: number;
   /** The smallest age that a batch had when it was acknowledged, or null before the first acknowledgement. */
   usualAgeMs: number | null;
+  /** The age of the batch that was acknowledged last. */
+  lastAgeMs: number;
   /** Whether the application is known to set the timestamps of its records. */
   copiesTimestamps: boolean;
   records: number;
@@ -166,7 +169,11 @@ export class KnownProducers implements ProducerAccount {
     const blocks = [...producer.partitions].flatMap(([partition, writes]) => {
       const leader = assignmentOf(producer.latest.topic, partition)?.leader;
       const lost = leader === undefined ? [] : [leader, ...coordinators].filter((brokerId) => !isReachable(brokerId));
-      const state = { isLost: lost.length > 0, isSearchVisible: lost.length > 0 && lost.every(isRefusing) };
+      const state = {
+        isLost: lost.length > 0,
+        isSearchVisible: lost.length > 0 && lost.every(isRefusing),
+        hasJustDisconnected: nowMs - producer.disconnectedMs <= steadyMs,
+      };
       const block = writes.update(nowMs, state, isConnected, evidence);
       const change = writes.rejected.takeUnconfirmedChange(nowMs, writes.isBlocked);
       producer.rejectedRecords += change;
@@ -221,6 +228,7 @@ export class KnownProducers implements ProducerAccount {
     // A network cut also closes connections, but does not mean that the producer has exited.
     else if (isReachable(brokerId)) {
       producer.brokerIds.delete(brokerId);
+      producer.disconnectedMs = nowMs;
       if (![...producer.brokerIds].some(isReachable)) producer.brokerIds.clear();
     }
   }
@@ -237,7 +245,7 @@ export class KnownProducers implements ProducerAccount {
   /** Returns the monotonic time of a batch's first timestamp, or of its arrival if the timestamps cannot be trusted. */
   #findCreationMs(producer: KnownProducer, { kind, createdWallMs, receivedMs, atMs }: WriteOutcome): number {
     const stampedMs = createdWallMs - Math.min(...this.#clockOffsetsMs);
-    if (kind === 'accepted') producer.usualAgeMs = Math.min(producer.usualAgeMs ?? Infinity, atMs - stampedMs);
+    if (kind === 'accepted') addAge(producer, atMs - stampedMs);
     const isStamped =
       createdWallMs > 0 && !producer.copiesTimestamps && areTimestampsCurrent(producer.usualAgeMs ?? atMs - stampedMs);
     return isStamped ? Math.min(stampedMs, receivedMs) : receivedMs;
@@ -268,7 +276,7 @@ export class KnownProducers implements ProducerAccount {
       return;
     }
     writes.reject(outcome, createdMs, evidenceOf(producer));
-    rejection.final += records;
+    rejection[outcome.mayBeUnread ? 'unconfirmed' : 'final'] += records;
     producer.rejectedRecords += records;
   }
 
@@ -320,7 +328,9 @@ export class KnownProducers implements ProducerAccount {
       transactionPartitions: new Set(),
       latest: report,
       seenMs: 0,
+      disconnectedMs: -Infinity,
       usualAgeMs: null,
+      lastAgeMs: 0,
       copiesTimestamps: copiesInputTimestamps(report.clientId),
       records: 0,
       failedRequests: 0,
@@ -336,6 +346,16 @@ export class KnownProducers implements ProducerAccount {
 const longestFirst = (one: Wait, other: Wait): number => other.toMs - other.fromMs - (one.toMs - one.fromMs);
 
 const areTimestampsCurrent = (ageMs: number): boolean => ageMs >= usualAgeMs.min && ageMs <= usualAgeMs.max;
+
+/** An event time can be recent by chance, so timestamps that were old count as current only after two such batches in a row. */
+function addAge(producer: KnownProducer, ageMs: number): void {
+  const wereOld = (producer.usualAgeMs ?? 0) > usualAgeMs.max;
+  producer.usualAgeMs = Math.min(
+    producer.usualAgeMs ?? Infinity,
+    wereOld ? Math.max(ageMs, producer.lastAgeMs) : ageMs,
+  );
+  producer.lastAgeMs = ageMs;
+}
 
 function evidenceOf({
   latest,

@@ -44,6 +44,8 @@ export type LeaderState = {
   readonly isLost: boolean;
   /** Whether a write to the lost leader fails at once, and another broker would see the search for a new one. */
   readonly isSearchVisible: boolean;
+  /** Whether the producer's connection has just closed. A leader that shuts down causes that too. */
+  readonly hasJustDisconnected: boolean;
 };
 
 type LeaderLoss = {
@@ -162,11 +164,14 @@ export class PartitionWrites {
   #findUnseenWait(firstMs: number, toMs: number, evidence: ProducerEvidence): number | null {
     const loss = this.#loss;
     // A client that has abandoned a write can let later ones expire while it reconnects.
-    if (loss === null) return firstMs - this.#abandonedMs >= evidence.timeoutMs ? this.#abandonedMs : null;
+    const mayHaveExpired = firstMs - this.#abandonedMs >= evidence.timeoutMs;
+    if (loss === null) return mayHaveExpired ? this.#abandonedMs : null;
+    const wasWaiting = (this.#open?.waits.length ?? 0) > 0;
+    if (!wasWaiting && mayHaveExpired && evidence.hasExactTimestamps) return Math.min(this.#abandonedMs, loss.atMs);
     const gapMs = firstMs - loss.atMs;
     const showsSearches = !evidence.hasExactTimestamps && !loss.isSearchHidden;
     // A write that was waiting when the leader was lost can have waited until it expired.
-    if (!showsSearches && gapMs > 0 && (this.#open?.waits.length ?? 0) > 0) return loss.atMs;
+    if (!showsSearches && gapMs > 0 && wasWaiting) return loss.atMs;
     if (gapMs <= coveredMs) return null;
     // The first search is the first failed attempt, even if the gaps between the searches do not show one backoff.
     if (showsSearches) return evidence.lookupsMs.find((each) => each > loss.atMs && each < firstMs - coveredMs) ?? null;
@@ -232,8 +237,11 @@ export class PartitionWrites {
     const open = (this.#open ??= { waits: [], evidenceMs: atMs, retryMs: errorRetryMs });
     // A broker can find an abandoned request long after the client has given up on it, for example after a freeze.
     // A broker that keeps responding with errors sees the connection close at once.
+    const isOvertaken = this.#acknowledged.atMs > createdMs + timeoutMsMin;
     const isLate =
-      kind === 'abandoned' && (this.#loss !== null || this.rejected.isEmpty) && atMs - createdMs >= timeoutMsMin;
+      kind === 'abandoned' &&
+      (this.#loss !== null || this.rejected.isEmpty || isOvertaken) &&
+      atMs - createdMs >= timeoutMsMin;
     const waits = isLate
       ? [possibleWait(createdMs, atMs)]
       : splitAtTimeout(createdMs, outcome, evidence.hasExactTimestamps || evidence.hidesWaits, evidence.timeoutMs);
@@ -260,7 +268,9 @@ export class PartitionWrites {
       if (silentMs <= recentMs || (isRecent && this.#loss.isSearchHidden))
         this.#open ??= { waits: [], evidenceMs: nowMs, retryMs: wasSteady ? steadyRetryMs : 0 };
       if (this.#open !== null) this.#open.evidenceMs = nowMs;
-    }
+    } else if (leader.isLost && leader.hasJustDisconnected && evidence.hasExactTimestamps && this.#open === null)
+      // The producer may have exited, so the loss counts only if it writes again.
+      this.#loss ??= { atMs: nowMs, wasSteady: false, wasRecent: isRecent, isSearchHidden: false };
     const [open, loss] = [this.#open, this.#loss];
     if (open === null) return null;
     // A client's backoff doubles, so an unseen write can be retried as long after an outage as the outage has lasted.
