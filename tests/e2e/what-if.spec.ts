@@ -98,7 +98,9 @@ test('the released page breaks a broker and a link, branches again, and changes 
   await page.goto(new URL('../../dist/highwater-drills.html', import.meta.url).href);
   const outcomes = outcomesOf(page);
   await expect(outcomes).toContainText('no acknowledged record was lost');
-  await expect(page.getByLabel('Drill', { exact: true }).getByRole('option')).toHaveCount(12);
+  await page.getByRole('button', { name: 'Change drill' }).click();
+  await expect(page.getByRole('menuitem')).toHaveCount(12);
+  await page.keyboard.press('Escape');
   await expect(page.getByText(/^Highwater simulates a Kafka cluster/)).toContainText('shorter than Kafka’s');
 
   await page.getByLabel('Moment of the run').fill('900');

@@ -16,12 +16,12 @@
   type Row = (typeof rows)[number];
 
   const columns: Column<Row>[] = [
-    { id: 'title', label: 'Drill', width: 260, text: (run) => run.title, sortBy: (run) => run.title },
+    { id: 'title', label: 'Drill', width: 190, cell: wrapped, text: (run) => run.title, sortBy: (run) => run.title },
     { id: 'state', label: 'Outcome', width: 170, cell: outcome, sortBy: (run) => run.status ?? run.state },
     {
       id: 'when',
       label: 'Time',
-      width: 170,
+      width: 160,
       text: (run) => formatDateTimeWithoutMillis(run.startedWallMs),
       sortBy: (run) => run.startedWallMs,
     },
@@ -33,7 +33,7 @@
       text: (run) => `${(run.elapsedMs / 1000).toFixed(1)} s`,
       sortBy: (run) => run.elapsedMs,
     },
-    { id: 'summary', label: 'Verdict', width: 300, grow: true, quiet: true, text: (run) => run.summary },
+    { id: 'summary', label: 'Verdict', width: 300, grow: true, quiet: true, cell: wrapped, text: (run) => run.summary },
   ];
 </script>
 
@@ -48,6 +48,10 @@
     tone={shown === 'failed' ? 'lost' : 'muted'}
   />{run.status ?? runStateLabels[shown]}
 {/snippet}
+{#snippet wrapped(run: Row, columnId: string)}
+  {@const text = columnId === 'title' ? run.title : run.summary}
+  <span class="wrapped" data-tip={text}>{text}</span>
+{/snippet}
 {#snippet empty()}
   <EmptyState title="No runs yet">
     Run a drill: its verdict and replay are kept here.
@@ -60,9 +64,22 @@
   {columns}
   keyOf={(run) => run.runId}
   label="Runs"
+  rowHeight={56}
   onopen={(run) =>
     'session' in run
       ? router.go('drills', ['what-if'], { branch: run.runId })
       : router.go('drills', ['runs', run.runId])}
   {empty}
 />
+
+<style>
+  .wrapped {
+    display: -webkit-box;
+    overflow: hidden;
+    line-height: 16px;
+    white-space: normal;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 3;
+    line-clamp: 3;
+  }
+</style>

@@ -118,9 +118,9 @@
   {#snippet facts()}<span data-tip="{simulationNote} Its seed is {drill?.seed}.">Simulated</span>{/snippet}
   {#snippet actions()}
     {#if drills.length > 1}
-      <select aria-label="Drill" bind:value={drill}>
-        {#each drills as each (each)}<option value={each}>{each.title}</option>{/each}
-      </select>
+      <Menu items={drills.map((each) => ({ kind: 'action', label: each.title, run: () => (drill = each) }))}>
+        {#snippet trigger({ props })}<Button {...props}>Change drill</Button>{/snippet}
+      </Menu>
     {/if}
     {#if shown}
       {#if futures.isSimulating}<Button onclick={() => futures.cancel()}>Cancel simulating</Button>
@@ -166,9 +166,3 @@
   {@const { heading, items, anchor } = menu}
   <Menu {heading} {items} {anchor} bind:open={isMenuOpen} onclosed={() => anchor.focus()} />
 {/if}
-
-<style>
-  select {
-    max-width: 12vw;
-  }
-</style>
