@@ -76,6 +76,11 @@ export const campaigns = {
   mutations: { file: 'tests/simulation/mutations.ts', summary: 'deliberate bugs that the simulation must find' },
   onboarding: { file: 'tests/campaigns/onboarding/run.ts', summary: "a new user's time to an explained failure" },
   package: { file: 'tests/package/run.ts', summary: 'the tarball, the git install and the single executable' },
+  pictures: {
+    file: 'tests/campaigns/screenshots/run.ts',
+    args: ['--retake', '--to', 'docs/images', '--theme', 'dark'],
+    summary: 'retakes every picture in docs/images',
+  },
   'producer-config': {
     file: 'tests/campaigns/producer-config/run.ts',
     summary: 'preset check against six client libraries',

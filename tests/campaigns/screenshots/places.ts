@@ -14,13 +14,13 @@ export type ScreenshotTarget = {
   /** Runs after the screenshot, to prepare the cluster and the page for the next one. */
   readonly after?: (page: Page) => Promise<void>;
   /**
-   * The cluster that the screen needs instead of the one with sample content: one as a new user gets it, one with SASL
-   * and ACLs, or one of Apache Kafka.
+   * The cluster that the screen needs instead of the one with sample content: one as a new user gets it, one with a
+   * chain of services, one with SASL and ACLs, or one of Apache Kafka.
    */
-  readonly cluster?: 'fresh' | 'secured' | 'apache-kafka';
+  readonly cluster?: 'fresh' | 'services' | 'secured' | 'apache-kafka';
   /** Selects the part of the page to capture. The default is the whole window. */
   readonly part?: (page: Page) => Locator;
-  /** The window's height, if the screen needs more than the default. */
+  /** The window's height, if the screen needs a different one. */
   readonly height?: number;
 };
 
@@ -90,6 +90,15 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     after: (page) => page.getByRole('button', { name: 'Discard' }).click(),
   },
   targetAt('flow-demo', '#/flow', (page) => page.getByRole('group', { name: 'Groups' }).getByText('billing').waitFor()),
+  {
+    ...targetAt('flow', '#/flow', async (page) => {
+      await text(page, 'wrong topic?');
+      await expect(page.getByText('1 member · caught up')).toHaveCount(2, { timeout: 60_000 });
+      await expect(page.getByText(/≈ [1-9][\d.]*\/s/)).toHaveCount(3, { timeout: 60_000 });
+    }),
+    cluster: 'services',
+    height: 520,
+  },
   targetAt('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
   targetAt('topics', '#/topics', (page) => row(page, /balances/)),
   targetAt('topic-partitions', '#/topics/orders?tab=partitions', (page) => row(page, /^0\b/)),

@@ -1,14 +1,17 @@
 // `npm run campaign -- screenshots` captures the screens listed in places.ts on a real cluster, in the dark and light
-// themes. It also updates the images that already exist in docs/images. Requires `npm run build` and Chromium (see
-// tests/support/chromium.ts).
+// themes. Requires `npm run build` and Chromium (see tests/support/chromium.ts).
+//
+// `npm run campaign -- pictures` retakes every file in docs/images instead, which also needs Java. To add a picture, add
+// its screen to places.ts, run `pictures --only NAME`, and show docs/images/NAME-dark.png on a page.
 //
 // Options:
 // - `--to DIR`: output directory (default test-results/screenshots)
-// - `--only a,b`: capture only these screens; `apache-kafka` needs Java, and is captured only if it is named here
+// - `--only a,b`: capture only these screens; `apache-kafka` needs Java, so `screenshots` omits it by default
 // - `--theme dark|light`: capture only this theme
 // - `--size WxH`: window size (default 1280x800)
 
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
@@ -17,19 +20,25 @@ import { authorizerConfig, createTemporaryDirectory, TestCluster } from '../../s
 import { WebSocketApiClient } from '../../support/contract-client.ts';
 import { populateSecuredCluster, populateScreenshotCluster } from './cluster-content.ts';
 import { clusterName, type ScreenshotTarget, screenshotTargets } from './places.ts';
+import { startShopServices } from './shop-services.ts';
 import { shrinkPng } from './small-png.ts';
 
 const bytesMax = 200 * 1024;
+const animationName = 'stage';
 
 const { values } = parseArgs({
   options: {
     to: { type: 'string', default: 'test-results/screenshots' },
+    retake: { type: 'boolean', default: false },
     only: { type: 'string' },
     theme: { type: 'string' },
     size: { type: 'string', default: '1280x800' },
   },
 });
-const only = values.only?.split(',');
+const listExisting = (): string[] => readdirSync(values.to).map((file) => file.replace(/(-dark)?\.png$/, ''));
+const only = values.only?.split(',') ?? (values.retake ? listExisting() : undefined);
+const unknown = only?.find((each) => each !== animationName && !screenshotTargets.some(({ name }) => name === each));
+if (unknown !== undefined) throw new Error(`places.ts has no screen "${unknown}"`);
 const wanted = screenshotTargets.filter(({ name }) => only?.includes(name) ?? name !== 'apache-kafka');
 const [width = 1280, height = 800] = values.size.split('x').map(Number);
 const root = process.cwd();
@@ -40,6 +49,7 @@ const browser = await chromium.launch(chromiumLaunchOptions());
 try {
   await takeAll('fresh', []);
   await takeAll(undefined, [], ({ ready }) => populateScreenshotCluster(ready.bootstrap));
+  await takeAll('services', ['--no-demo'], ({ ready }) => startShopServices(ready.bootstrap));
   await takeAll('secured', ['--sasl', '--user', 'checkout:secret', '--config', authorizerConfig], async ({ uiUrl }) => {
     const client = await WebSocketApiClient.connect(uiUrl);
     await populateSecuredCluster(client);
@@ -48,6 +58,18 @@ try {
   await takeAll('apache-kafka', ['--engine', 'apache-kafka', '--controllers', '3']);
 } finally {
   await browser.close();
+}
+if (only?.includes(animationName)) takeAnimation();
+
+/** Records a new run, because a cached one may come from older code. */
+function takeAnimation(): void {
+  const runs = createTemporaryDirectory();
+  try {
+    const args = ['build/testing/campaign.mjs', 'stage-pictures', '--runs', runs.path];
+    execFileSync(process.execPath, args, { stdio: 'inherit' });
+  } finally {
+    runs.remove();
+  }
 }
 
 /**
@@ -105,8 +127,6 @@ async function takeScreenshots(
     await settlePage(page);
     const png = shrinkPng(await (part?.(page) ?? page).screenshot({ animations: 'disabled', caret: 'hide' }));
     writeFileSync(join(outputDirectory, `${name}-${theme}.png`), png);
-    const shown = join(root, 'docs/images', `${name}-${theme}.png`);
-    if (existsSync(shown)) writeFileSync(shown, png);
     await after?.(page);
     const size = `${Math.round(png.length / 1024)} KB`;
     console.log(`${name}-${theme}.png ${size}${png.length > bytesMax ? ' (more than 200 KB)' : ''}`);
