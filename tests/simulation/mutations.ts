@@ -2,10 +2,12 @@
 // bugs. It injects each deliberate bug into a bundle of the engine, never into the source tree, and runs seeds until
 // one fails. By default it uses the seeds of `npm test`. With `--statements`, the bugs are in the account of a failure,
 // and the seeds are chosen from those of the `statements` campaign.
+//
+// detecting-seeds.json has the seed that last detected each bug, which runs first. `--write-docs` updates it.
 
 import { build, type Plugin } from 'esbuild';
 import { spawn } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeFiguresToReport } from '../support/reports.ts';
@@ -27,6 +29,16 @@ const subject = values.statements
   : { entry: 'tests/simulation/run.ts', mutations, seeds: testedSeeds };
 const chosenSeeds = values.seeds ?? subject.seeds.join(',');
 const cache = resolve('node_modules/.cache/mutations');
+const detectingSeedsFile = new URL('detecting-seeds.json', import.meta.url);
+const detectingSeeds = JSON.parse(readFileSync(detectingSeedsFile, 'utf8')) as Record<string, number>;
+
+function orderSeeds({ name }: SourceMutation): string {
+  const rank = (seed: string): number => (Number(seed) === detectingSeeds[name] ? 0 : 1);
+  return chosenSeeds
+    .split(',')
+    .sort((one, other) => rank(one) - rank(other))
+    .join(',');
+}
 
 function mutationPlugin({ file, from, to }: SourceMutation): Plugin {
   const path = resolve(file);
@@ -73,11 +85,12 @@ function runCampaign(file: string, seeds: string): Promise<string> {
 
 async function testMutation(mutation: SourceMutation): Promise<boolean> {
   const file = await bundle(mutation);
-  const text = await runCampaign(file, chosenSeeds);
+  const text = await runCampaign(file, orderSeeds(mutation));
   rmSync(file, { force: true });
   const found = /^seed (\d+) FAILED: (.*)$/m.exec(text);
   const resultText = found === null ? `NOT FOUND in seeds ${chosenSeeds}` : `found by seed ${found[1]} (${found[2]})`;
   console.log(`${mutation.name}: ${mutation.bug}\n  ${resultText}`);
+  if (found !== null) detectingSeeds[mutation.name] = Number(found[1]);
   return found !== null;
 }
 
@@ -89,6 +102,7 @@ const summary = `With seeds that were chosen for these bugs, the simulation foun
 console.log(summary);
 if (values['write-docs'] === true && !values.statements) {
   const command = `npm run campaign -- mutations --seeds ${chosenSeeds}`;
+  writeFileSync(detectingSeedsFile, `${JSON.stringify(detectingSeeds, null, 2)}\n`);
   writeFiguresToReport('mutations', command, [`**${summary}**`, ...missed].join('\n'));
 }
 process.exit(missed.length === 0 ? 0 : 1);
