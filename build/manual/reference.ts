@@ -142,17 +142,26 @@ function keysAt(
   return keys;
 }
 
-function projectKeys(...path: string[]): string {
-  const rows = keysAt(projectSchema, path).map(([key, { description, enum: values }]) => [
-    code(key),
-    [
-      values === undefined ? '' : `${values.map((value) => code(String(value))).join(', ')}.`,
-      escapeHelp(description ?? ''),
-    ]
-      .join(' ')
-      .trim() || 'Required.',
-  ]);
-  return table(['key', 'meaning'], rows);
+/** `shared` names the keys that are described once, as the options of a command. */
+function projectKeys(path: readonly string[], shared?: { readonly command: string; readonly keys: string }): string {
+  const keys = keysAt(projectSchema, path);
+  const isShared = ([key]: [string, JsonSchema]): boolean => shared?.keys.split(' ').includes(key) === true;
+  const rows = keys
+    .filter((each) => !isShared(each))
+    .map(([key, { description, enum: values }]) => [
+      code(key),
+      [
+        values === undefined ? '' : `${values.map((value) => code(String(value))).join(', ')}.`,
+        escapeHelp(description ?? ''),
+      ]
+        .join(' ')
+        .trim() || 'Required.',
+    ]);
+  if (shared !== undefined) {
+    const names = keys.filter(isShared).map(([key]) => code(key));
+    rows.push([names.join(', '), `Like the options of [${code(shared.command)}](commands.md#${shared.command}).`]);
+  }
+  return rows.map((row) => `- ${row.join(': ')}`).join('\n');
 }
 
 /** Lists the keys of each section of a drill file, with their allowed values and defaults. */
@@ -171,7 +180,8 @@ function drillKeys(): string {
 function faultKinds(): string {
   const rows = faultKindNames.map((kind) => [
     code(kind),
-    code(faultKindSynopsis(kind)),
+    // The page states once which options all link faults share.
+    code(faultKindSynopsis(kind).replace('[--peer PEER] [--direction both|in|out]', '').trim()),
     [code(faultStepName(kind)), formatFaultStepSettings(kind)].filter((each) => each !== '').join(': '),
     faultKindDefinition(kind).does,
   ]);
@@ -208,11 +218,19 @@ export const generatedSections: Readonly<Record<string, Readonly<Record<string, 
     checks: () => table(['check', 'reported when'], describedRows(Object.keys(checkNames), descriptions.checks)),
   },
   'reference/project-file.md': {
-    cluster: () => projectKeys('cluster'),
-    topics: () => projectKeys('topics'),
-    seed: () => projectKeys('topics', 'seed'),
-    generate: () => projectKeys('topics', 'generate'),
-    acls: () => projectKeys('acls'),
+    cluster: () =>
+      projectKeys(['cluster'], {
+        command: 'up',
+        keys: 'controllers racks port host profile quickRejoin engine logDirs tls',
+      }),
+    topics: () => projectKeys(['topics']),
+    seed: () =>
+      projectKeys(['topics', 'seed'], {
+        command: 'produce',
+        keys: 'format keySeparator wholeRow consoleHeaders avroJson',
+      }),
+    generate: () => projectKeys(['topics', 'generate'], { command: 'generate', keys: 'count keys keyField skew' }),
+    acls: () => projectKeys(['acls']),
   },
   'DRILLS.md': {
     keys: drillKeys,

@@ -104,7 +104,7 @@ export function describeShortenedTimeouts(timeouts: readonly ShortenedTimeout[] 
   return `The timeouts of this run are short. With Kafka’s defaults, ${formatList(effects)}.`;
 }
 
-/** Returns the sentences that limit what a result says about production. */
+/** Returns the sentences that state how far a result applies to production. */
 export function listCaveats({ assumptions = [], shortTimeouts }: DrillVerdict): readonly string[] {
   return [...assumptions, describeShortenedTimeouts(shortTimeouts) ?? []].flat();
 }

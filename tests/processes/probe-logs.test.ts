@@ -36,7 +36,7 @@ test('a crash on a null value is a warning, and the probe skips that record befo
   expect(code).toBe(0);
 });
 
-test('a service that abandons a poll at a malformed record is broken, and the finding says how long the probe waited', async () => {
+test('a service that abandons a poll at a malformed record is broken, and the finding reports how long the probe waited', async () => {
   const { code, report } = await probe('drops-poll', '--only', 'poison');
   const why = expect.stringMatching(/missing after [\d.]+ s\. To wait longer, use --only ".+" --for 10m/);
   expect(report.findings).toMatchObject([{ cause: 'drops-batch', why }]);

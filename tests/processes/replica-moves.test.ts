@@ -146,7 +146,7 @@ test('a finished reassignment removes its own throttle and keeps a throttle set 
   expect(await ratesOf(2)).toEqual(['7000000', '7000000']);
 });
 
-test('`topic alter` says what a higher minimum ISR makes worse, without asking a script to confirm', async () => {
+test('`topic alter` reports what a higher minimum ISR makes worse, without asking a script to confirm', async () => {
   const run = createCommandRunner('--data', externalCluster.ready.dataDir);
   const { stdout, stderr } = await run('topic alter payments --config min.insync.replicas=2');
   expect(stderr).toContain('Losing broker 1 or broker 2 would then stop writes to payments-0.');

@@ -1,4 +1,4 @@
-// Asks public questions about Kafka's failures as drills, and checks the answers that a user reads in the terminal.
+// Runs public questions about Kafka's failures as drills, and checks the results that a user reads in the terminal.
 
 import { describe, expect, test } from 'vitest';
 import { assertDefined } from '../../main/core/assert.ts';

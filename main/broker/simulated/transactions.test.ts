@@ -152,7 +152,7 @@ it.each([true, false])(
     const cluster = await clusterWithTopics(1, properties, shortensWaits);
     const program = copier(cluster, 2);
     const countEnded = (): number => program.commits + program.aborts;
-    // By the third transaction, the coordinator is connected to every leader.
+    // The coordinator is connected to every leader by the third transaction.
     const frozen = new Promise<void>((resolve) => {
       program.onRequest = (coordinatorId, api) => {
         if (api !== 'EndTxn' || countEnded() !== 2) return;

@@ -39,7 +39,7 @@ test('mentions records that consumers skipped or duplicated, even if the logs ar
   );
 });
 
-test('the summary says "As expected" only if the drill has an expectation', () => {
+test('the summary reports "As expected" only if the drill has an expectation', () => {
   const measures = { 'workedAgain.billing': 35 };
   expect(summary(measures)).toMatch(/^No expectations: “billing” repeated its work for 35 records; 705 /);
   expect(summary(measures, ['workedAgain.billing', 35])).toMatch(/^As expected: /);
