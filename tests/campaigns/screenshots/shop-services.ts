@@ -9,7 +9,7 @@ type Stop = () => Promise<void>;
 export async function startShopServices(bootstrap: string): Promise<Stop> {
   const kafka = createKafkaJsClient(bootstrap, 'checkout');
   for (const topic of ['shop.orders', 'shop.payments', 'shop.shipments']) await createTopic(kafka, topic, 3);
-  await createTopic(kafka, 'shop.retry', 1);
+  for (const topic of ['shop.retry', 'shop.order']) await createTopic(kafka, topic, 1);
   const stops = await Promise.all([
     startService(bootstrap, 'payments', ['shop.orders', 'shop.retry'], (topic, order) =>
       topic === 'shop.orders' && order % 3 === 0 ? 'shop.retry' : 'shop.payments',
