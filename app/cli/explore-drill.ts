@@ -67,12 +67,14 @@ export async function exploreDrill(plan: DrillPlan, parsed: ArgumentsOf<'drill'>
 function listFiles(search: Search): (readonly [name: string, text: string])[] {
   const fix = findOfferedFix(search);
   const cases = [
-    ...listCells(search).map(({ harm, column, cases: [first] }) => [`${harm}-${column}`, first?.schedule] as const),
-    ...checkLimits(search).map(({ measure, schedule }) => [`limit-${measure}`, schedule] as const),
+    ...listCells(search).map(
+      ({ harm, column, cases: [first] }) => [`${harm}-${column}`, first?.schedule, first?.measure] as const,
+    ),
+    ...checkLimits(search).map(({ measure, schedule }) => [`limit-${measure}`, schedule, undefined] as const),
   ];
   return [
-    ...cases.flatMap(([name, schedule]) =>
-      schedule ? [[`${name}.yaml`, writeCaseDrill(search.subject, schedule)] as const] : [],
+    ...cases.flatMap(([name, schedule, measure]) =>
+      schedule ? [[`${name}.yaml`, writeCaseDrill(search.subject, schedule, measure)] as const] : [],
     ),
     ...(fix ? [[fixedFile, fix.source] as const] : []),
   ];
@@ -104,7 +106,7 @@ function formatSearch(search: Search, directory: string | undefined): string {
     directory === undefined
       ? [files.length > 0 && `--save DIR writes each case${fix ? ' and the fixed design' : ''} as a drill.`]
       : [
-          `Saving ${plural(files.length, 'drill')} in ${directory}.`,
+          files.length === 0 ? 'There is no case to save.' : `Saving ${plural(files.length, 'drill')} in ${directory}.`,
           files.length > 0 && `  highwater drill run ${pathOf(files[0]?.[0])} --engine simulation --seed ${searchSeed}`,
           fix !== null && `  highwater drill explore ${pathOf(fixedFile)}`,
         ],

@@ -46,7 +46,7 @@ export const conditions = {
     '`{ by, more }`: that many more records or schemas since the step began',
   refused: '`{ by, error, more }`',
   answered: '`{ by, within }`: every record of the last second got its response in time',
-  clientsWork: '`true`: since the step began, every partition in use was written and read, and its groups committed',
+  clientsWork: '`true`: no partition is offline, and every client has written, read and committed since the step began',
   'writesResume writesStall': 'a producer; `{ by, for }`',
   'newLeader offline': 'a partition',
   'leader inSync': '`{ of, is }`; `{ of, size }`',

@@ -79,6 +79,9 @@ export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
 /** The detail of a wait with `orAfter` starts with this text if its condition never held. */
 export const unmetWaitDetail = 'this did not happen';
 
+/** The detail of an unmet `clientsWork` ends with this text if its only obstacle is an offline partition. */
+export const offlinePartitionDetail = 'has no leader';
+
 /** The detail of a step with `optional` starts with this text if its action failed. */
 export const failedActionDetail = 'this did not succeed';
 

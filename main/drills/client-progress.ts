@@ -1,5 +1,6 @@
-// Decides the condition `clientsWork`: whether every producer and group of a drill has made progress since some time.
+// Decides the condition `clientsWork`: whether every producer, group and copier of a drill has made progress since some time.
 
+import { offlinePartitionDetail } from '../contract/drill-views.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 
@@ -12,12 +13,16 @@ export class ClientProgress {
   readonly #sinceMs: number;
   /** Whether each piece of work has succeeded since then, by the sentence that reports it as missing. */
   readonly #work = new Map<string, boolean>();
+  readonly #view: DrillEnvironment['view'];
+  readonly #copiedBefore: ReadonlyMap<string, number>;
   #readEvents = 0;
 
   constructor(clients: DrillClients, { prefix, view }: Pick<DrillEnvironment, 'prefix' | 'view'>, sinceMs: number) {
     this.#clients = clients;
     this.#prefix = prefix;
     this.#sinceMs = sinceMs;
+    this.#view = view;
+    this.#copiedBefore = new Map([...clients.copiers].map(([name, { copied }]) => [name, copied]));
     const { partitions } = view();
     for (const [name, { plan }] of clients.producers) {
       const own = partitions.filter(({ topic }) => topic === prefix + plan.topic);
@@ -29,7 +34,7 @@ export class ClientProgress {
 
   /** Returns a sentence about the first missing piece of work, or null if none is missing. */
   findIdleClient(): string | null {
-    const { history, producers, groups } = this.#clients;
+    const { history, producers, groups, copiers } = this.#clients;
     const note = (work: string, isDone: boolean) => this.#work.set(work, isDone || this.#work.get(work) === true);
     for (const event of history.slice(this.#readEvents)) {
       if (!('partition' in event)) continue;
@@ -53,6 +58,11 @@ export class ClientProgress {
     }
     this.#readEvents = history.length;
     for (const [work, isDone] of this.#work) if (!isDone) return work;
-    return null;
+    for (const [name, { copied }] of copiers)
+      if (copied === this.#copiedBefore.get(name)) return `${name} has not copied`;
+    const offline = this.#view().partitions.find(
+      ({ topic, leader }) => leader < 0 && topic.startsWith(this.#prefix) && !topic.startsWith('__'),
+    );
+    return offline ? `${offline.topic}-${offline.partition} ${offlinePartitionDetail}` : null;
   }
 }

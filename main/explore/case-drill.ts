@@ -10,8 +10,14 @@ import type { Subject } from './subject.ts';
 /** Held fetches stand for a lasting fault, so a follower must not give up on one. */
 const stalledFetcherConfigs = { 'replica.socket.timeout.ms': 600_000 };
 
-export function writeCaseDrill(subject: Subject, schedule: Schedule): string {
-  const { name, file, patience, limits } = subject;
+/** The drill fails if it shows the harm that `measure` counts, so that a saved case is a regression test. */
+export function writeCaseDrill(subject: Subject, schedule: Schedule, measure?: string): string {
+  const { name, file, patience } = subject;
+  const isLimited = measure === undefined || measure.replace(/\..*/, '') in subject.limits;
+  const limits = {
+    ...(!isLimited && { [measure]: measure.includes('Ms.') ? patience.recoveryMs / 2 : 0 }),
+    ...subject.limits,
+  };
   const waitForClients = (withinMs: number) => waitFor({ clientsWork: true }, withinMs);
   const steps = schedule.flatMap((failure, index) => [
     ...writeFailureSteps(subject, failure),
@@ -25,6 +31,6 @@ export function writeCaseDrill(subject: Subject, schedule: Schedule): string {
     ...file,
     ...(steps.some((step) => 'hold' in step) && { cluster: { ...cluster, configs } }),
     steps: [{ wait: '500ms' }, waitForClients(patience.recoveryMs), ...steps],
-    expect: Object.fromEntries(Object.entries(limits).map(([measure, atMost]) => [measure, atMost && { atMost }])),
+    expect: Object.fromEntries(Object.entries(limits).map(([key, atMost]) => [key, atMost && { atMost }])),
   });
 }

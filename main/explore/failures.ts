@@ -14,7 +14,7 @@ const predicates = {
   cutIn: 'stops receiving from the other nodes',
   cutOut: 'stops sending to the other nodes',
   loseFollowers: 'stops replicating to its followers',
-  loseResponses: 'briefly loses its responses to clients',
+  loseResponses: 'loses its responses to clients for 1.5 s',
   slowLinks: 'gets slow links',
   wipe: 'returns with an empty disk',
 } as const;
@@ -57,7 +57,7 @@ export const waitFor = (condition: YamlMap, withinMs: number): YamlMap => ({
 
 /** Returns the steps that cause a failure, and wait until the cluster has noticed it or never will. */
 export function writeFailureSteps(subject: Subject, failure: Failure): YamlMap[] {
-  const { fenceMs, shrinkMs, requestMs } = subject.patience;
+  const { fenceMs, shrinkMs } = subject.patience;
   const of = nameTarget(subject, failure);
   const nodes = listTargetNodes(subject, failure);
   const noticed = nodes.some(({ isBroker }) => isBroker) ? waitFor({ fenced: of }, fenceMs) : { wait: `${fenceMs}ms` };
@@ -80,8 +80,13 @@ export function writeFailureSteps(subject: Subject, failure: Failure): YamlMap[]
     case 'loseFollowers':
       return [...blockFollowers(subject, failure), { wait: `${shrinkMs}ms` }];
     case 'loseResponses':
-      // Clients that stayed cut off would stop with any design, so the fault ends after their first retry.
-      return [{ cutClientsOff: { of, direction: 'out' } }, { wait: `${requestMs + 1000}ms` }, { heal: of }];
+      // Clients that stayed cut off would stop with any design, so a reset of their connections ends the fault.
+      return [
+        { cutClientsOff: { of, direction: 'out' } },
+        { wait: '1.5s' },
+        { refuse: { of, from: 'clients' } },
+        { heal: of },
+      ];
     case 'slowLinks':
       return [{ delay: { of, by: slowLinkDelay } }];
     case 'wipe':

@@ -1,6 +1,11 @@
 // Reduces the run of one schedule to the harms that the table shows.
 
-import { unmetWaitDetail, type DrillRunRecord, type DrillVerdict } from '../contract/drill-views.ts';
+import {
+  offlinePartitionDetail,
+  unmetWaitDetail,
+  type DrillRunRecord,
+  type DrillVerdict,
+} from '../contract/drill-views.ts';
 import { plural } from '../core/format.ts';
 import type { HarmKind } from './subject.ts';
 
@@ -20,8 +25,8 @@ export type Outcome = {
   readonly problem: string | null;
 };
 
-const counts: Readonly<Record<string, readonly [HarmKind, (count: number) => string]>> = {
-  lost: ['lost', (count) => `loses ${plural(count, 'acknowledged record')}`],
+const counts: Readonly<Record<string, readonly [HarmKind, (count: number, noun: string) => string]>> = {
+  lost: ['lost', (count, noun) => `loses ${plural(count, noun)}`],
   copiesLost: ['lost', (count) => `never copies ${plural(count, 'record')}`],
   duplicated: ['duplicated', (count) => `writes ${plural(count, 'duplicate')}`],
   copiesDuplicated: ['duplicated', (count) => `writes ${plural(count, 'duplicate')}`],
@@ -51,14 +56,24 @@ export function judgeRun({ verdict, steps }: Pick<DrillRunRecord, 'verdict' | 's
     const [count, stop] = [counts[name], stops[name]];
     if (client === undefined) continue;
     if (count && value === null) problem = `${measure} could not be counted`;
-    if (count && value) harms.push({ kind: count[0], measure, clause: `“${client}” ${count[1](value)}` });
+    const noun = verdict.producers.some(({ producer, acks }) => producer === client && acks === '0')
+      ? 'record'
+      : 'acknowledged record';
+    if (count && value) harms.push({ kind: count[0], measure, clause: `“${client}” ${count[1](value, noun)}` });
     if (!stop || !lasting.includes(measure)) continue;
     const object = name === 'commitsUnavailableMs' ? 'its offsets' : 'a partition';
     harms.push({ kind: stop[0], measure, clause: `“${client}” ${stop[1]} ${object}` });
   }
-  if (isStuck && !harms.some(({ measure }) => lasting.includes(measure)))
+  if (
+    isStuck &&
+    !wait.detail.endsWith(offlinePartitionDetail) &&
+    !harms.some(({ measure }) => lasting.includes(measure))
+  )
     problem ??= `the clients neither recovered nor stopped (${wait.detail.split('last seen: ').at(-1)})`;
-  const endless = lasting.flatMap((measure) => [measure, measure.replace(/\..*/, '')]);
+  // A blocked producer gives up on its records when their delivery timeout expires, however long that is.
+  const endless = lasting
+    .flatMap((measure) => [measure, measure.replace('writesUnavailableMs', 'failed')])
+    .flatMap((measure) => [measure, measure.replace(/\..*/, '')]);
   return {
     harms,
     measures: { ...verdict.measures, ...Object.fromEntries(endless.map((measure) => [measure, Infinity])) },

@@ -87,8 +87,14 @@ test('a canceled search claims only what ran, and continues on more simulators t
 test('a fix gains a cell only if its schedules ran, and a new harm is a cost', async () => {
   const before = await search(/stop: broker 1/);
   expect(describeFixEffects(before, await search(/wipe/))).toEqual({
-    gains: ['Records lost: no longer found with a planned restart.'],
-    costs: ['Records lost: now found with one failure.'],
+    gains: ['With a planned restart, the schedules no longer lose records.'],
+    costs: ['With one failure, some schedules now lose records.'],
   });
   expect(describeFixEffects(before, await search(never, /stop: broker 1/)).gains).toEqual([]);
+});
+
+test('a limit on the lag is undecided if reads had stopped, because a later repair would raise the lag', () => {
+  const outcome = { harms: [], measures: { maxLag: 10, readsUnavailableMs: Infinity }, problem: null };
+  const result = { subject: { ...subject, limits: { maxLag: 500 } }, failuresMax: 1, omitted: [] };
+  expect(checkLimits({ ...result, trials: [{ schedule: [], outcome }] })).toMatchObject([{ state: 'undecided' }]);
 });

@@ -50,3 +50,10 @@ export type Subject = {
   /** The drill with the changes that the checks recommend, or null if they recommend none. */
   readonly fix: { readonly changes: readonly string[]; readonly source: string } | null;
 };
+
+/** Whether a limit holds or breaks regardless of the load, the timeouts and the length of an outage. */
+export const isQualitativeLimit = (measure: string, atMost: number): boolean =>
+  atMost === 0 &&
+  /^(lost|duplicated|reordered|skipped|overtaken|copiesLost|copiesDuplicated|violations|uncleanElections)\b/.test(
+    measure,
+  );

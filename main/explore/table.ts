@@ -13,13 +13,19 @@ import {
   type Schedule,
 } from './schedules.ts';
 import { schedulesPerColumnMax, type Search, type Trial } from './search.ts';
-import { harmKinds, type HarmKind, type Subject } from './subject.ts';
+import { harmKinds, isQualitativeLimit, type HarmKind, type Subject } from './subject.ts';
 
 export const harmLabels: Readonly<Record<HarmKind, string>> = {
   lost: 'Records lost',
   duplicated: 'Records duplicated',
   writes: 'Writes stop',
   reads: 'Reads or commits stop',
+};
+const harmVerbs: Readonly<Record<HarmKind, string>> = {
+  lost: 'lose records',
+  duplicated: 'duplicate records',
+  writes: 'stop writes',
+  reads: 'stop reads or commits',
 };
 export const columnLabels: Readonly<Record<Column, string>> = {
   restart: 'A planned restart',
@@ -31,7 +37,7 @@ export const columnLabels: Readonly<Record<Column, string>> = {
 
 export const needsFewerSentence = 'Fewer failures already do this.';
 
-export type Case = { readonly schedule: Schedule; readonly sentence: string };
+export type Case = { readonly schedule: Schedule; readonly measure: string; readonly sentence: string };
 
 export type Cell = {
   readonly harm: HarmKind;
@@ -78,7 +84,9 @@ function buildCell(search: Search, harm: HarmKind, column: Column): Cell {
     column,
     ...counts,
     cases: candidates.flatMap(({ schedule, own, isProven }) =>
-      isProven ? { schedule, sentence: `If ${describeFailures(subject, schedule)}, ${own.clause}.` } : [],
+      isProven
+        ? { schedule, measure: own.measure, sentence: `If ${describeFailures(subject, schedule)}, ${own.clause}.` }
+        : [],
     ),
     needsFewer: counts.harmful > 0 && candidates.length === 0,
     summary: trials.length > 0 ? describeCounts(counts) : explainEmptyCell(search, harm, column),
@@ -142,9 +150,18 @@ export function checkLimits({ subject, trials, omitted }: Search): LimitResult[]
       const sentence = `${limit} is broken (${value}) if ${describeFailures(subject, breach.schedule)}.`;
       return { measure, atMost, state: 'broken', sentence, schedule: breach.schedule };
     }
-    const kept = trials.filter((trial) => valueOf(trial) !== null && trial.outcome?.problem === null).length;
+    // Most measures keep growing while a client is stopped, so the time of the repair would decide them.
+    const isFinal = isQualitativeLimit(measure, atMost) || /^(\w+UnavailableMs|offlineMs|failed)\b/.test(measure);
+    const hasStop = ({ outcome }: Trial) => Object.values(outcome?.measures ?? {}).includes(Infinity);
+    const kept = trials.filter(
+      (trial) => valueOf(trial) !== null && trial.outcome?.problem === null && (isFinal || !hasStop(trial)),
+    ).length;
     const unknown = trials.length + omitted.length - kept;
-    const sentence = `${limit} held in ${plural(kept, 'schedule')}${unknown > 0 ? `, and was not measured in ${unknown}` : ''}.`;
+    const parts = [
+      kept > 0 && `held in ${plural(kept, 'schedule')}`,
+      unknown > 0 && `was not measured in ${plural(unknown, 'schedule')}`,
+    ];
+    const sentence = `${limit} ${formatList(parts.filter((part) => part !== false))}.`;
     return { measure, atMost, state: unknown > 0 ? 'undecided' : 'kept', sentence, schedule: null };
   });
 }
@@ -168,12 +185,12 @@ export function describeFixEffects(before: Search, after: Search): { gains: stri
       [all, some].flatMap((words) => {
         const own = changes.filter((each) => each.harm === harm && each.words === words);
         const where = formatList(own.map(({ column }) => columnLabels[column].toLowerCase()));
-        return own.length === 0 ? [] : `${harmLabels[harm]}: ${words} with ${where}.`;
+        return own.length === 0 ? [] : `With ${where}, ${words} ${harmVerbs[harm]}.`;
       }),
     );
   };
   return {
-    gains: describe(before, after, ['no longer found', 'some cases are gone']),
-    costs: describe(after, before, ['now found', 'there are new cases']),
+    gains: describe(before, after, ['the schedules no longer', 'some schedules no longer']),
+    costs: describe(after, before, ['some schedules now', 'further schedules']),
   };
 }

@@ -124,7 +124,9 @@ export function compareWithReality(simulated: DrillVerdict, real: RealOutcome, s
     reported.add(harm.name);
     findings.push(finding);
   }
-  return conclude(subject, findings);
+  const { kind, sentence } = conclude(subject, findings);
+  const isLossConfirmed = kind === 'differs' && [real, simulated].every(({ measures }) => (measures['lost'] ?? 0) > 0);
+  return { kind, sentence: isLossConfirmed ? `${sentence} Both runs confirm a loss.` : sentence };
 }
 
 /** Compares a simulated run with the live failure from which its drill was written. Null for any other drill. */

@@ -74,7 +74,7 @@ steps: [wait: 1s]`;
   const fix = page.getByRole('group', { name: 'Fix' });
   await expect(fix).toContainText('Set enable.idempotence=true for “app”.');
   await fix.getByRole('button', { name: 'Search with the fix' }).click();
-  await expect(fix).toContainText(/Gains. .*Records duplicated: no longer found/, { timeout });
+  await expect(fix).toContainText(/Gains. .*the schedules no longer duplicate records/, { timeout });
   await expect(duplicates).toContainText('Before the fix');
   await expect(lostRow(page)).toContainText('If broker 1 loses power');
 });

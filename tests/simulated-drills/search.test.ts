@@ -8,6 +8,8 @@ import { runSearch } from '../../main/explore/search.ts';
 import { listCells } from '../../main/explore/table.ts';
 import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
+import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
+import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { design, knownCases, withGroup } from './search-cases.ts';
 import { compareSearchWithCheck } from './search-clusters.ts';
 
@@ -53,10 +55,14 @@ test('a minimum of 1 loses records when the brokers are the voters, and the case
     { kind: 'powerOff', target: 1 },
   ]);
   const { measures } = await trySchedule(source);
-  const { verdict } = (await simulateFuture({ source, seed: 1 })).run;
+  const { run } = await simulateFuture({ source, seed: 1 });
+  const { verdict } = run;
   expect(measures['lost']).toBeGreaterThan(0);
   expect(verdict.measures['lost']).toBe(measures['lost']);
   expect(JSON.stringify(verdict.causes)).not.toContain('broker -1');
+  expect(verdict.causes?.['lost.app']).toMatch(/^With min.insync.replicas=1, .* lost power .* No replica was known/);
+  const [partition] = new ReplayStageBuilder(run).at(findDecisiveMoment(run).atMs, 'orders').partitions;
+  expect(partition?.replicas[0]).toMatchObject({ role: 'leader', logEndOffset: 0 });
 });
 
 test.each([1, 2, 3])('a group leaves its isolated coordinator on broker %i without a repair', async (target) => {
@@ -85,6 +91,40 @@ test('a long failover with Kafka’s timeouts is no stop', async () => {
   const outcome = await trySchedule(writeCaseDrill(await prepareSearch(source), [{ kind: 'powerOff', target: 1 }]));
   expect(outcome).toMatchObject({ harms: [], problem: null });
   expect(outcome.measures['writesUnavailableMs']).toBeGreaterThan(25_000);
+});
+
+async function restartBroker(source: string, target: number) {
+  return trySchedule(writeCaseDrill(await prepareSearch(source), [{ kind: 'restart', target }]));
+}
+
+test.each([1, 2])('a producer without keys does not hide the offline partition on broker %i', async (target) => {
+  const source = design({ topic: 'replicas: [[1], [2]]', preset: 'durable, keys: none', extra: withGroup });
+  expect((await restartBroker(source, target)).measures).toMatchObject({
+    readsUnavailableMs: Infinity,
+    offlineMs: Infinity,
+    failed: Infinity,
+  });
+});
+
+test('an idle topic can be offline without a harm, but a copier that writes to it leaves no result', async () => {
+  const source = design({}).replace('topics: {', 'topics: { copies: { replicas: [[3]] },');
+  expect(await restartBroker(source, 3)).toMatchObject({ harms: [], problem: null, measures: { offlineMs: Infinity } });
+  const { problem } = await restartBroker(
+    `${source}copiers: { c: { from: orders, to: copies, mode: at-least-once } }`,
+    3,
+  );
+  expect(problem).toContain('c has not copied');
+});
+
+test('lost responses pause a producer only for as long as they last', async () => {
+  const source = design({
+    preset: 'durable, timeouts: preset',
+    extra: 'expect: { writesUnavailableMs: { atMost: 5s } }',
+  });
+  const { measures } = await trySchedule(
+    writeCaseDrill(await prepareSearch(source), [{ kind: 'loseResponses', target: 1 }]),
+  );
+  expect(measures['writesUnavailableMs']).toBeLessThan(3000);
 });
 
 test('a sound design gets no fix', async () => {

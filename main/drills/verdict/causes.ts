@@ -105,13 +105,22 @@ function explainLoss(
   const { acks } = plan.settings;
   // The failure of a disk explains a loss only if no replica with the records could take over.
   const hadNoSuccessor = acks === 'all' || unclean.length > 0;
+  const wasAlone = lost.some(({ partition, acknowledgedAtMs }) => {
+    const state = deltas
+      .flatMap(({ atMs, delta }) => (atMs <= acknowledgedAtMs ? (delta.partitions ?? []) : []))
+      .findLast((each) => isAffected(each) && each.partition === partition);
+    return state?.inSyncMin === 1 && state.inSyncReplicas.length === 1 && state.replicas.length > 1;
+  });
   return [
+    acks === 'all' && wasAlone && 'With min.insync.replicas=1, the leader acknowledged records that no follower had.',
     hadNoSuccessor && wiped.length > 0 && `${capitalize(formatBrokers(wiped))} returned with an empty disk.`,
     hadNoSuccessor &&
       powerless.length > 0 &&
       `${capitalize(formatBrokers(powerless))} lost power before they were flushed to disk.`,
     unclean.length > 0 &&
-      `${capitalize(formatBrokers(unclean))} became the leader without them, in an unclean election.`,
+      (unclean.every((id) => [...wiped, ...powerless].includes(id))
+        ? `No replica was known to be complete, so ${formatBrokers(unclean)} became the leader without them.`
+        : `${capitalize(formatBrokers(unclean))} became the leader without them, in an unclean election.`),
     acks === 1 &&
       unclean.length === 0 &&
       'With acks=1, a leader acknowledged them alone, and the next leader did not have them.',

@@ -13,6 +13,7 @@ import { writeCaseDrill } from '../../explore/case-drill.ts';
 import { choosePartitions } from '../../explore/choose-partitions.ts';
 import { judgeRun, type Outcome } from '../../explore/outcome.ts';
 import { harmKinds, searchSeed, type Subject, type SubjectNode } from '../../explore/subject.ts';
+import { formatBrokers } from '../../results/episodes/episode-words.ts';
 import { asYamlMap, readYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
 import { omit } from '../../what-if/drill-variants.ts';
 import { printDrill } from '../../what-if/print-drill.ts';
@@ -53,7 +54,6 @@ export async function prepareSearch(source: string): Promise<Subject> {
   const isLight = clients.listDemandingLimits(limits).load.length === 0;
   const written = new Set([...plan.producers.map(({ topic }) => topic), ...plan.copiers.map(({ to }) => to)]);
   const hasReaders = plan.groups.some(({ topic }) => written.has(topic));
-  const hasEvenLoad = isLight && plan.producers.every(({ keys }) => keys !== 'none');
   const subject: Subject = {
     name: given.name,
     file,
@@ -61,7 +61,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
     partitions: [
       ...plan.topics.flatMap(({ name, replicas: lists = [] }) =>
         written.has(name)
-          ? lists.map((replicas, index) => ({ family: hasEvenLoad ? name : `${name} ${index}`, replicas }))
+          ? lists.map((replicas, index) => ({ family: isLight ? name : `${name} ${index}`, replicas }))
           : [],
       ),
       ...(plan.offsetsReplicas ? [{ family: offsetsTopic, replicas: plan.offsetsReplicas }] : []),
@@ -74,14 +74,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
     patience,
     testedHarms: harmKinds.filter((harm) => harm !== 'reads' || hasReaders),
     limits,
-    notes: [
-      `The cluster has ${describeNodeCounts(plan.brokers, plan.controllers)}, and node ${view.quorum.leaderId} is the active controller.`,
-      `Every schedule is simulated once, with clients that behave like Java’s. “Stop” means that a client had not recovered by itself after ${formatPeriod(patience.recoveryMs)}, which allows for the timeouts of a failover.`,
-      ...notes,
-      plan.offsetsReplicas !== undefined &&
-        `The offsets topic has one partition, with the replicas ${plan.offsetsReplicas.join(', ')}.`,
-      plan.copiers.length > 0 && 'A copier’s losses and duplicates are counted, but not whether it stops.',
-    ].filter((note) => typeof note === 'string'),
+    notes: [...describeSearch(plan, patience), ...notes].filter((note) => typeof note === 'string'),
     fix: planSearchFix(
       { ...omit(original, ['teaches', 'predict', 'remedy', 'outage']), ...placed },
       planFile(placed),
@@ -89,11 +82,29 @@ export async function prepareSearch(source: string): Promise<Subject> {
     ),
   };
   const { harms, problem } = await trySchedule(writeCaseDrill(subject, []));
-  if (harms[0] || problem !== null) throw refuse(`even without a failure, ${harms[0]?.clause ?? problem}`);
+  if (harms[0] || problem !== null)
+    throw refuse(`even without a failure, ${harms[0]?.clause ?? problem}; run the drill to see why`);
   return subject;
 }
 
 type Notes = (string | false | null)[];
+
+function describeSearch(plan: DrillPlan, { recoveryMs }: Subject['patience']): Notes {
+  const { brokers, controllers = 0, activeController, offsetsReplicas, linkDelayMs = 0, deadHosts } = plan;
+  return [
+    `The cluster has ${describeNodeCounts(brokers, controllers)}. ${controllers > 0 ? 'Node' : 'Every broker is a voter of the quorum, and broker'} ${activeController} is the active controller.`,
+    brokers < 3 && 'Two in-sync replicas and a spare would take three brokers, which no fix adds.',
+    offsetsReplicas !== undefined && `The offsets topic has one partition, on ${formatBrokers(offsetsReplicas)}.`,
+    `Every schedule is simulated once, with clients that behave like Java’s. Links have a delay of ${linkDelayMs} ms, and a host without power closes ${deadHosts === 'silent' ? 'no connection' : 'its connections'}.`,
+    `A failure lasts until its repair. “Stop” means that a client had not recovered by itself after ${formatPeriod(recoveryMs)}, which allows for the timeouts of a failover.`,
+    controllers === 0 &&
+      brokers > 1 &&
+      'Stalled replication stands for a lasting fault, such as a blocked port. A single stuck fetch would end after replica.socket.timeout.ms, so its cases raise that setting.',
+    plan.groups.length > 0 && 'Duplicates are extra copies in the log, and not records that a group reads again.',
+    plan.copiers.length > 0 &&
+      'A copier’s stop cannot be measured, so such a schedule has no result unless another client stops too.',
+  ];
+}
 
 /** An expectation that demands some harm describes the drill's steps, which the search ignores. */
 function listUpperLimits({ expectations }: DrillPlan, notes: Notes): Subject['limits'] {
@@ -113,21 +124,16 @@ function listUpperLimits({ expectations }: DrillPlan, notes: Notes): Subject['li
 function extractDesign(original: YamlMap, plan: DrillPlan, notes: Notes): YamlMap {
   const cluster = omit(asYamlMap(original['cluster']), ['engine', 'port', 'schemaRegistry']);
   const needsRacks = plan.racks !== undefined && (plan.controllers ?? 0) > 0;
-  const assumptions = [
-    ['linkDelay', '2ms', 'links have a delay of 2 ms'],
-    ['deadHosts', 'silent', 'a host without power closes no connection'],
-    ...(needsRacks
-      ? [['controllerRacks', 'spread', 'the controllers stand in the brokers’ racks in turn'] as const]
-      : []),
-  ] as const;
-  const assumed = assumptions.filter(([key]) => !(key in cluster));
+  const harsh = { linkDelay: '2ms', deadHosts: 'silent', ...(needsRacks && { controllerRacks: 'spread' }) };
   notes.push(
-    assumed.length > 0 && `The search assumes that ${formatList(assumed.map(([, , clause]) => clause))}.`,
+    needsRacks &&
+      plan.controllerRacks === undefined &&
+      'The controllers are assumed to stand in the brokers’ racks in turn.',
     plan.producers.some(({ settings }) => settings.compressionType === 'zstd') && 'Producers use lz4 in place of zstd.',
   );
   const sections = Object.fromEntries(Object.entries(original).filter(([key]) => keptSections.includes(key)));
   return {
-    cluster: { ...cluster, ...Object.fromEntries(assumed.map(([key, value]) => [key, value])) },
+    cluster: { ...harsh, ...cluster },
     ...omit(sections, ['cluster']),
   };
 }
@@ -190,9 +196,9 @@ function reduce(placed: YamlMap, nodes: readonly SubjectNode[], limits: Subject[
   const demanding = clients.listDemandingLimits(limits);
   const plan = planFile(placed);
   let file = clients.mapSection(placed, 'copiers', plan.copiers, (copier) => omit(copier, ['atStart']));
-  file = clients.mapSection(file, 'producers', plan.producers, (producer, { settings }) =>
+  file = clients.mapSection(file, 'producers', plan.producers, (producer, { settings, keys }) =>
     clients.withSettings(
-      omit(producer, ['atStart']),
+      { ...omit(producer, ['atStart']), ...(keys === 'none' && { keys: clients.evenKeyCount }) },
       settings.compressionType === 'zstd' ? { 'compression.type': 'lz4' } : {},
     ),
   );
@@ -211,11 +217,13 @@ function reduce(placed: YamlMap, nodes: readonly SubjectNode[], limits: Subject[
   if (demanding.timeouts.length === 0) file = clients.shortenTimeouts(file, plan);
   notes.push(
     demanding.load.length === 0
-      ? 'The load is reduced to a few records per partition and second, so production would lose or duplicate other numbers.'
+      ? 'Each partition gets a few records per second, so production would lose or duplicate other numbers.'
       : `The drill keeps its load for the limit on ${formatList(demanding.load)}, which slows the search.`,
     demanding.timeouts.length === 0
       ? 'The timeouts are shortened, so production would pause for longer.'
       : `The drill keeps its timeouts for the limit on ${formatList(demanding.timeouts)}.`,
+    plan.producers.some(({ keys }) => keys === 'none') &&
+      'All records get keys, so that every partition is tested. Without keys, Java’s producer avoids a partition that has no leader.',
     'Clients refresh their metadata often. With the default, one can stay with an isolated leader for five minutes or more.',
   );
   return clients.shortenMetadataAge(file, planFile(file), limits);

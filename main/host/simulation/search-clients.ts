@@ -3,7 +3,7 @@
 
 import { brokerConfigProfiles, resolveBrokerTimeouts } from '../../core/broker-profiles.ts';
 import type { DrillPlan } from '../../drills/drill-plan.ts';
-import type { Patience, Subject } from '../../explore/subject.ts';
+import { isQualitativeLimit, type Patience, type Subject } from '../../explore/subject.ts';
 import { asYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
 import { omit } from '../../what-if/drill-variants.ts';
 
@@ -11,15 +11,16 @@ const shortRequestTimeoutMs = 1500;
 const shortMetadataAgeMs = 2000;
 const recordsPerPartitionAndSecond = 4;
 const rateMin = 10;
+/** This many keys reach every partition. */
+export const evenKeyCount = 1000;
 
-/** A limit of 0 for one of these holds or breaks at any speed. */
-const qualitativeMeasure =
-  /^(lost|duplicated|reordered|skipped|overtaken|copiesLost|copiesDuplicated|violations|uncleanElections)\b/;
 const timeoutMeasure = /^(\w+UnavailableMs|offlineMs|electionMs|detectionMs|voteMs|discoveryMs|\w*[eE]lections)\b/;
 
 /** Returns the measures whose limits need the drill's own timeouts, and those that also need its load. */
 export function listDemandingLimits(limits: Subject['limits']): { timeouts: string[]; load: string[] } {
-  const timeouts = Object.keys(limits).filter((measure) => limits[measure] !== 0 || !qualitativeMeasure.test(measure));
+  const timeouts = Object.entries(limits).flatMap(([measure, atMost]) =>
+    isQualitativeLimit(measure, atMost) ? [] : measure,
+  );
   const load = timeouts.filter(
     (measure) => !timeoutMeasure.test(measure) && !(/^failed\b/.test(measure) && limits[measure] === 0),
   );
@@ -44,10 +45,10 @@ export const withSettings = (client: YamlMap, settings: YamlMap): YamlMap => ({
 });
 
 export function reduceLoad(file: YamlMap, plan: DrillPlan): YamlMap {
-  return mapSection(file, 'producers', plan.producers, (producer, { topic, keys }) => {
+  return mapSection(file, 'producers', plan.producers, (producer, { topic }) => {
     const partitions = plan.topics.find(({ name }) => name === topic)?.partitions ?? 1;
     const rate = Math.max(rateMin, partitions * recordsPerPartitionAndSecond);
-    return { ...producer, rate, keys: keys === 'none' ? keys : 1000 };
+    return { ...producer, rate, keys: evenKeyCount };
   });
 }
 

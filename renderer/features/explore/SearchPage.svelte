@@ -124,6 +124,7 @@
             <b>Costs.</b>
             {effects.costs.join(' ') || 'No new case was found.'} Latency and disk space are not compared.
           </p>
+          {#if search?.subject.fix === null}<p class="quiet">The checks know no fix for any remaining case.</p>{/if}
         {/if}
       </div>
       {#if fixed}<Button onclick={() => router.setQuery({ fix: null })}>Show without the fix</Button>
@@ -145,7 +146,7 @@
   section {
     display: grid;
     gap: 12px;
-    align-content: start;
+    grid-auto-rows: max-content;
     min-height: 0;
     padding: 12px 16px;
     overflow-y: auto;

@@ -28,14 +28,17 @@
         {#each cells.filter((cell) => cell.harm === harm) as cell (cell.column)}
           {@const [shortest] = cell.cases}
           {@const earlier = earlierCells[cells.indexOf(cell)]}
-          <td class={shortest && tone}>
+          <td
+            class={shortest && tone}
+            class:gained={earlier?.harmful && cell.harmful + cell.failed + cell.pending === 0}
+          >
             <p>
               {#if cell.harmful > 0}<StateGlyph shape="triangle" {tone} />{/if}
               {cell.summary}
             </p>
             {#if shortest}
-              <button onclick={() => onopen(writeCaseDrill(search.subject, shortest.schedule))}>
-                {shortest.sentence} <span>Play</span>
+              <button onclick={() => onopen(writeCaseDrill(search.subject, shortest.schedule, shortest.measure))}>
+                {shortest.sentence} <span>Open</span>
               </button>
             {:else if cell.needsFewer}<p>{needsFewerSentence}</p>{/if}
             {#if earlier && earlier.harmful !== cell.harmful && cell.pending === 0}<p>
@@ -68,6 +71,10 @@
   }
   td > :not(:first-child) {
     margin-top: 4px;
+  }
+  .gained {
+    background: color-mix(in srgb, var(--accent) 9%, transparent);
+    color: var(--text-1);
   }
   .lost {
     background: color-mix(in srgb, var(--lost) 9%, transparent);

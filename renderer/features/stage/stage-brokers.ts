@@ -83,9 +83,13 @@ export function buildStageBrokers(
       session: isDedicatedController ? null : estimateSession(id, input, facts),
       vote: describeVote(id, facts, input.nowMs, name),
       faults: [
-        ...facts.faults.flatMap(({ fault }): StageStatusLabel[] =>
-          fault.brokerId === id && !isNetworkFault(fault) ? [{ text: faultLabel(fault), tone: 'degraded' }] : [],
-        ),
+        ...[
+          ...new Set(
+            facts.faults.flatMap(({ fault }) =>
+              fault.brokerId === id && !isNetworkFault(fault) ? faultLabel(fault) : [],
+            ),
+          ),
+        ].map((text): StageStatusLabel => ({ text, tone: 'degraded' })),
         ...labelUndrawnLinkFaults(id, isIsolated(id) ? [] : connected, links, input, facts).map((label) => ({
           ...label,
           text: name(label.text),

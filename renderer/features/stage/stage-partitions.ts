@@ -101,6 +101,10 @@ function buildReplica(
   }
   const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
   const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
+  // A leader that has just returned may have lost records, which its last sample still includes.
+  const hasReturned = role === 'leader' && hasRestarted && history.election?.previousLeader === brokerId;
+  if (hasReturned && nowMs - (history.epochStartMs ?? -Infinity) < sampleDelayMs)
+    logEndOffset = history.epochStarts.get(leaderEpoch) ?? logEndOffset;
   // The former leader's log reaches at least `divergesAt`, even if it last reported a lower offset. The new leader
   // copied the records before that offset from the former leader.
   if (isStale && !hasRestarted && logEndOffset !== null && divergesAt < Infinity)

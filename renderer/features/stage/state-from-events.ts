@@ -21,6 +21,8 @@ export type PartitionHistory = {
   readonly truncations: Map<number, Truncation>;
   /** Each replica's next truncation after the displayed time. This is known only in a replay. */
   readonly nextTruncations: Map<number, Truncation>;
+  /** The time at which the latest leader began its epoch. */
+  epochStartMs?: number;
   election: { readonly atMs: number; readonly previousLeader: number } | null;
   leadership: Pick<PartitionView, 'leader' | 'leaderEpoch'> | null;
   isr: Pick<PartitionView, 'inSyncReplicas' | 'leaderEpoch'> | null;
@@ -175,7 +177,9 @@ function applyPartitionEvent(facts: ClusterStateFromEvents, event: JournalEvent,
     history.truncations.set(sourceBrokerOf(event), { from: entry.from, to: entry.to, atMs });
   else if (entry.kind === 'replica.leading' || entry.kind === 'replica.following') {
     history.appliedEpochs.set(sourceBrokerOf(event), leaderEpoch);
-    if (entry.kind === 'replica.leading') history.epochStarts.set(leaderEpoch, entry.logEndOffset);
+    if (entry.kind !== 'replica.leading') return;
+    history.epochStarts.set(leaderEpoch, entry.logEndOffset);
+    history.epochStartMs = atMs;
   }
 }
 
