@@ -218,6 +218,22 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     },
   },
   {
+    name: 'search',
+    cluster: 'fresh',
+    show: async (page) => {
+      await navigateToHash(page, '#/topics');
+      await page.getByRole('button', { name: 'Create topic' }).first().click();
+      const dialog = page.getByRole('dialog');
+      await dialog.getByPlaceholder('min.insync.replicas=2').fill('min.insync.replicas=1');
+      await dialog.getByLabel('Name').fill('payments');
+      await dialog.getByLabel('Name').press('Enter');
+      await dialog.waitFor({ state: 'hidden' });
+      await navigateToHash(page, '#/topics/payments');
+      await page.getByRole('button', { name: 'Find what breaks it' }).click();
+      await page.getByText(/^(\d+) of \1 schedules simulated/).waitFor({ timeout: 600_000 });
+    },
+  },
+  {
     name: 'drill-transactions',
     show: async (page) => {
       await navigateToHash(page, '#/drills/zombie-fenced');
