@@ -49,6 +49,9 @@ export function judgeRun({ verdict, steps }: Pick<DrillRunRecord, 'verdict' | 's
   const lasting = Object.entries(verdict.unresolvedMs ?? {}).flatMap(([measure, durationMs]) =>
     isStuck && durationMs >= halfMs ? measure : [],
   );
+  // A producer that stays with an isolated leader loses records until the repair, and leaves its groups nothing to read.
+  for (const { producer, lostByTime } of isStuck ? verdict.producers : [])
+    if ((lostByTime?.at(-1)?.[0] ?? 0) > wait.startMs + halfMs) lasting.push(`lost.${producer}`);
   const harms: Harm[] = [];
   let problem: string | null = null;
   for (const [measure, value] of Object.entries(verdict.measures)) {

@@ -17,6 +17,7 @@ const subject: Subject = {
   patience: { fenceMs: 1, shrinkMs: 1, requestMs: 1, recoveryMs: 1 },
   testedHarms: ['lost', 'duplicated', 'writes'],
   limits: { lost: 0 },
+  doubts: {},
   notes: [],
   fix: null,
 };

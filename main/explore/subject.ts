@@ -45,6 +45,8 @@ export type Subject = {
   readonly testedHarms: readonly HarmKind[];
   /** The drill's upper limits, by measure. */
   readonly limits: Readonly<Record<string, number>>;
+  /** The reasons why the search cannot confirm some of the limits, by measure. It can still break them. */
+  readonly doubts: Readonly<Record<string, string>>;
   /** One sentence for each assumption and reduction. */
   readonly notes: readonly string[];
   /** The drill with the changes that the checks recommend, or null if they recommend none. */
@@ -54,6 +56,4 @@ export type Subject = {
 /** Whether a limit holds or breaks regardless of the load, the timeouts and the length of an outage. */
 export const isQualitativeLimit = (measure: string, atMost: number): boolean =>
   atMost === 0 &&
-  /^(lost|duplicated|reordered|skipped|overtaken|copiesLost|copiesDuplicated|violations|uncleanElections)\b/.test(
-    measure,
-  );
+  /^(lost|duplicated|reordered|overtaken|copiesLost|copiesDuplicated|violations|uncleanElections)\b/.test(measure);

@@ -142,17 +142,27 @@ export function checkLimits({ subject, trials, omitted }: Search): LimitResult[]
   return Object.entries(subject.limits).map(([measure, atMost]) => {
     const limit = `The limit of ${formatMeasureValue(measure, atMost)} for ${measure}`;
     const valueOf = ({ outcome }: Trial) => outcome?.measures[measure] ?? null;
+    const hasStop = ({ outcome }: Trial) => Object.values(outcome?.measures ?? {}).includes(Infinity);
     const [breach] = trials
       .filter((trial) => (valueOf(trial) ?? 0) > atMost)
       .sort((one, other) => one.schedule.length - other.schedule.length);
     if (breach !== undefined) {
       const value = valueOf(breach) === Infinity ? 'until a repair' : formatMeasureValue(measure, valueOf(breach));
-      const sentence = `${limit} is broken (${value}) if ${describeFailures(subject, breach.schedule)}.`;
+      const includesStop = hasStop(breach) && valueOf(breach) !== Infinity && !isQualitativeLimit(measure, atMost);
+      const sentence = `${limit} is broken (${value}${includesStop ? ', in a run with a stop' : ''}) if ${describeFailures(subject, breach.schedule)}.`;
       return { measure, atMost, state: 'broken', sentence, schedule: breach.schedule };
     }
+    const doubt = subject.doubts[measure];
+    if (doubt !== undefined)
+      return {
+        measure,
+        atMost,
+        state: 'undecided',
+        sentence: `${limit} is undecided, because ${doubt}.`,
+        schedule: null,
+      };
     // Most measures keep growing while a client is stopped, so the time of the repair would decide them.
     const isFinal = isQualitativeLimit(measure, atMost) || /^(\w+UnavailableMs|offlineMs|failed)\b/.test(measure);
-    const hasStop = ({ outcome }: Trial) => Object.values(outcome?.measures ?? {}).includes(Infinity);
     const kept = trials.filter(
       (trial) => valueOf(trial) !== null && trial.outcome?.problem === null && (isFinal || !hasStop(trial)),
     ).length;

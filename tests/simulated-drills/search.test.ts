@@ -5,7 +5,7 @@ import { planDrill } from '../../main/drills/plan-drill.ts';
 import { writeCaseDrill } from '../../main/explore/case-drill.ts';
 import { columnOf, failureCounts, listShorterSchedules, type Schedule } from '../../main/explore/schedules.ts';
 import { runSearch } from '../../main/explore/search.ts';
-import { listCells } from '../../main/explore/table.ts';
+import { checkLimits, listCells } from '../../main/explore/table.ts';
 import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
@@ -125,6 +125,25 @@ test('lost responses pause a producer only for as long as they last', async () =
     writeCaseDrill(await prepareSearch(source), [{ kind: 'loseResponses', target: 1 }]),
   );
   expect(measures['writesUnavailableMs']).toBeLessThan(3000);
+});
+
+test.each([
+  ['rate: 200', 'skipped: 0, maxLag: { atMost: 10000 }', ['undecided', 'undecided']],
+  ['rate: 1', 'lost: 0, unsent: 0', ['undecided', 'kept']],
+  ['rate: 200', 'lost: 0, latencyP99Ms: { atMost: 1s }', ['kept', 'undecided']],
+])('with a slow group and %s, the limits %s are %j', async (rate, limits, states) => {
+  const extra = `groups: { billing: { topic: orders, workPerRecord: 10ms } }\nexpect: { ${limits} }`;
+  const search = await runSearch(design({ preset: `durable, ${rate}`, extra }), {
+    simulators: [{ prepareSearch, trySchedule }],
+    failuresMax: 0,
+  });
+  expect(checkLimits(search).map(({ state }) => state)).toEqual(states);
+});
+
+test('a group whose producer stays with an isolated leader has nothing to read, and has not stopped', async () => {
+  const source = design({ cluster: 'controllers: 3', topic: 'partitions: 1', preset: 'leader-only', extra: withGroup });
+  for (const kind of ['isolate', 'cutOut'] as const)
+    expect(await listHarms(source, [{ kind, target: 1 }])).toEqual(['lost.app']);
 });
 
 test('a sound design gets no fix', async () => {

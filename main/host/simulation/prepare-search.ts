@@ -74,6 +74,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
     patience,
     testedHarms: harmKinds.filter((harm) => harm !== 'reads' || hasReaders),
     limits,
+    doubts: clients.findDoubts(plan, limits),
     notes: [...describeSearch(plan, patience), ...notes].filter((note) => typeof note === 'string'),
     fix: planSearchFix(
       { ...omit(original, ['teaches', 'predict', 'remedy', 'outage']), ...placed },
@@ -217,8 +218,8 @@ function reduce(placed: YamlMap, nodes: readonly SubjectNode[], limits: Subject[
   if (demanding.timeouts.length === 0) file = clients.shortenTimeouts(file, plan);
   notes.push(
     demanding.load.length === 0
-      ? 'Each partition gets a few records per second, so production would lose or duplicate other numbers.'
-      : `The drill keeps its load for the limit on ${formatList(demanding.load)}, which slows the search.`,
+      ? `Each partition gets a few records per second, which take no time to process.${plan.producers.some(({ settings }) => !settings.enableIdempotence) ? ' Producers without idempotence send 1,000 per second during a shutdown or power loss.' : ''} Production would lose or duplicate other numbers.`
+      : `The drill keeps its load for the limit on ${formatList(demanding.load)}. A high rate slows the search, and a low one can miss a race.`,
     demanding.timeouts.length === 0
       ? 'The timeouts are shortened, so production would pause for longer.'
       : `The drill keeps its timeouts for the limit on ${formatList(demanding.timeouts)}.`,

@@ -11,6 +11,8 @@ const shortRequestTimeoutMs = 1500;
 const shortMetadataAgeMs = 2000;
 const recordsPerPartitionAndSecond = 4;
 const rateMin = 10;
+/** At this rate, several records fall into a handover on slow links. */
+const denseRatePerPartition = 20;
 /** This many keys reach every partition. */
 export const evenKeyCount = 1000;
 
@@ -19,12 +21,36 @@ const timeoutMeasure = /^(\w+UnavailableMs|offlineMs|electionMs|detectionMs|vote
 /** Returns the measures whose limits need the drill's own timeouts, and those that also need its load. */
 export function listDemandingLimits(limits: Subject['limits']): { timeouts: string[]; load: string[] } {
   const timeouts = Object.entries(limits).flatMap(([measure, atMost]) =>
-    isQualitativeLimit(measure, atMost) ? [] : measure,
+    isQualitativeLimit(measure, atMost) || measure.startsWith('latency') ? [] : measure,
   );
   const load = timeouts.filter(
     (measure) => !timeoutMeasure.test(measure) && !(/^failed\b/.test(measure) && limits[measure] === 0),
   );
   return { timeouts, load };
+}
+
+/** Explains which limits a short simulated schedule cannot confirm. `plan` has the load with which the schedules run. */
+export function findDoubts({ topics, producers, groups }: DrillPlan, limits: Subject['limits']): Subject['doubts'] {
+  const partitionsOf = (topic: string) => topics.find(({ name }) => name === topic)?.partitions ?? 1;
+  const slow = groups.find(({ topic, members, workPerRecordMs }) => {
+    const rate = producers.reduce((sum, each) => sum + (each.topic === topic ? each.rate : 0), 0);
+    return rate * workPerRecordMs >= 1000 * Math.min(members, partitionsOf(topic));
+  });
+  const [demanding] = listDemandingLimits(limits).load;
+  const sparse = producers.find(({ topic, rate }) => rate < denseRatePerPartition * partitionsOf(topic));
+  const explain = (measure: string, atMost: number): string | undefined => {
+    if (measure.startsWith('latency')) return 'a simulation does not measure latency';
+    if (/^(skipped|maxLag|drainMs|readDelayMs)\b/.test(measure))
+      return slow && `“${slow.name}” is slower than its producers, and its lag grows even without a failure`;
+    if (demanding === undefined || !isQualitativeLimit(measure, atMost)) return undefined;
+    return sparse && `“${sparse.name}” sends too rarely to meet every race; search without the limit on ${demanding}`;
+  };
+  return Object.fromEntries(
+    Object.entries(limits).flatMap(([measure, atMost]) => {
+      const reason = explain(measure, atMost);
+      return reason === undefined ? [] : [[measure, reason]];
+    }),
+  );
 }
 
 /** Changes each entry of a section, given its plan. */
@@ -45,7 +71,8 @@ export const withSettings = (client: YamlMap, settings: YamlMap): YamlMap => ({
 });
 
 export function reduceLoad(file: YamlMap, plan: DrillPlan): YamlMap {
-  return mapSection(file, 'producers', plan.producers, (producer, { topic }) => {
+  const withoutWork = mapSection(file, 'groups', plan.groups, (group) => omit(group, ['workPerRecord']));
+  return mapSection(withoutWork, 'producers', plan.producers, (producer, { topic }) => {
     const partitions = plan.topics.find(({ name }) => name === topic)?.partitions ?? 1;
     const rate = Math.max(rateMin, partitions * recordsPerPartitionAndSecond);
     return { ...producer, rate, keys: evenKeyCount };

@@ -115,7 +115,7 @@
   {/if}
   {#if search}<SearchTable {search} {before} onopen={openCase} />{/if}
   {#if fix}
-    <div class="row fix" role="group" aria-label="Fix">
+    <div class="row fix" style:order={fixed ? -1 : null} role="group" aria-label="Fix">
       <div>
         <p><b>{fixed ? 'This table has the fix, on a copy:' : 'The checks recommend:'}</b> {fix.changes.join(' ')}</p>
         {#if effects}
@@ -124,7 +124,9 @@
             <b>Costs.</b>
             {effects.costs.join(' ') || 'No new case was found.'} Latency and disk space are not compared.
           </p>
-          {#if search?.subject.fix === null}<p class="quiet">The checks know no fix for any remaining case.</p>{/if}
+          {#if search?.subject.fix === null}<p class="quiet">
+              Enough failures harm any design, and the checks know no further fix.
+            </p>{/if}
         {/if}
       </div>
       {#if fixed}<Button onclick={() => router.setQuery({ fix: null })}>Show without the fix</Button>
