@@ -11,15 +11,26 @@ export const explanations: readonly Explanation[] = [
       'Neither engine lost a record written with acks=all.',
   },
   {
-    drills: ['random-2', 'random-3'],
-    text: 'The lost records were written with acks=0, which may lose any record during a failover. Neither engine lost one written with acks=all.',
+    drills: ['random-1'],
+    text: 'Only the producer without idempotence wrote duplicates.',
   },
   {
-    drills: ['random-3'],
-    problem: /^servedWhileOffline /,
+    drills: ['random-2', 'random-3', 'random-4'],
+    text: 'All lost records were written with acks=0, which may lose any record during a failover.',
+  },
+  {
+    drills: ['outage-reassignment-remedy'],
+    problem: /^writesUnavailableMs\.ingest /,
     text:
-      'The first attempt on Kafka reported an outage too early. The controller had appended a decision without a majority, ' +
-      'and Highwater dated it by the append. Such a decision is now dated by its commit.',
+      'The drill allows 1.5 s of slow writes, which Kafka does not meet reliably on a busy machine. In both failed runs, ' +
+      'writes were already slow in the seconds before the reassignment.',
+  },
+  {
+    drills: ['zombie-fenced'],
+    problem: /^the copiers did not copy all |^\S+ was unknown,/,
+    text:
+      'Kafka fenced the old process, but at a load average of 24 its successor was still copying when the 30 s for ' +
+      'finishing ended. A repeat passed.',
   },
   {
     drills: ['random-1'],

@@ -7,9 +7,10 @@
 //   --results FILE  the saved results (default: tests/campaigns/engines/results.jsonl)
 //   --minutes N     starts no run after this time; 0 only writes the report
 //
-// Without names, the campaign resumes: it skips a drill that has a result for an engine. Delete the results to start
-// over. Clusters run one at a time, and test-results/engines keeps each run for `highwater drill replay`. The exit code
-// is 1 if a failure or a difference has no entry in explanations.ts.
+// Without names, the campaign resumes: it skips a drill that has a result for an engine. Delete the results when the
+// code has changed, so that the report describes one version. Clusters run one at a time, and test-results/engines keeps
+// each run for `highwater drill replay`. The exit code is 1 if a failure or a difference has no entry in
+// explanations.ts.
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

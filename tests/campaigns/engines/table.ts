@@ -39,11 +39,12 @@ export function listUnexplainedDrills(
   const signOf = (count: number | null) => (count === null ? 'unknown' : count > 0);
   return [...new Set(results.map(({ drill }) => drill))].filter((drill) => {
     const runs = results.filter((each) => each.drill === drill);
-    const outcomes = new Set(runs.map(({ lost, duplicated }) => `${signOf(lost)} ${signOf(duplicated)}`));
+    const passedRuns = runs.filter(({ passed }) => passed);
+    const outcomes = new Set(passedRuns.map(({ lost, duplicated }) => `${signOf(lost)} ${signOf(duplicated)}`));
     const own = explanations.filter(({ drills }) => drills.includes(drill));
     const isExplained = ({ passed, problems }: EngineResult): boolean =>
       passed || (problems.length > 0 && problems.every((text) => own.some(({ problem }) => problem?.test(text))));
-    return (outcomes.size > 1 && own.length === 0) || !runs.every(isExplained);
+    return (outcomes.size > 1 && own.every(({ problem }) => problem !== undefined)) || !runs.every(isExplained);
   });
 }
 
@@ -65,6 +66,7 @@ export function formatEngineReport({ details, drills, results, explanations, isS
     const first = shown.flatMap((drill) => runsOf(drill, engine)[0] ?? []);
     return `${first.filter(({ passed }) => passed).length} of ${first.length} on ${formatEngine(engine)}`;
   });
+  const loads = results.map(({ load }) => load);
   const formatNote = (each: Explanation) => `- ${each.drills.map(code).join(', ')}: ${each.text}`;
   const notes = explanations.filter(({ isUnresolved }) => isUnresolved !== true).map(formatNote);
   const unresolved = [
@@ -77,16 +79,16 @@ export function formatEngineReport({ details, drills, results, explanations, isS
   return `${[
     '# Drills on both engines',
     details,
-    `That line describes the latest run, and older rows can be from another machine. The same drill files ran on Highwater’s brokers and on [Apache Kafka](../guides/apache-kafka.md). At the first attempt, **${totals.join(', ')}** passed.`,
+    `The same drill files ran on Highwater’s brokers and on [Apache Kafka](../guides/apache-kafka.md). In this run, **${totals.join(' and ')}** passed, without counting repeats. The bundled drills and their limits were designed while running on both engines, so they are not an independent test of compatibility.`,
     'A library drill passes if it meets the expectations in its file. A random drill must also agree with an independent client that runs beside it.',
     '## Outcomes',
-    'A cell shows the first attempt’s lost or duplicated records, which some drills intend, and its longest pause in writes. The run passed unless the cell says otherwise. An empty cell was not run.',
+    `A cell shows the lost or duplicated records, which some drills intend, and the longest pause in writes. The run passed unless the cell says otherwise.${rows.flat().includes('') ? ' An empty cell was not run.' : ''}`,
     rows.map((row) => `| ${row.join(' | ')} |`).join('\n'),
     ...(notes.length === 0 ? [] : ['## Failures and differences', notes.join('\n')]),
     '## Limits',
     [
       ...unresolved,
-      '- Pauses do not compare the engines’ speed: the `laptop` profile fences a broker after 1 s on Highwater and after 3 s on Kafka.',
+      `- Pauses do not compare the engines’ speed: the load average was ${Math.min(...loads)} to ${Math.max(...loads)}, and the \`laptop\` profile fences a broker after 1 s on Highwater and after 3 s on Kafka.`,
       `- Kafka cannot run the drills with a disk, power or clock fault: ${drills
         .filter((drill) => !isShown(drill))
         .map(code)
