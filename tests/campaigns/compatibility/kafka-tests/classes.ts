@@ -1,8 +1,18 @@
 // The classes of Apache Kafka's own test suite that are run against Highwater. They are integration tests that send
 // requests to a running cluster.
 //
-// The harness starts every broker as a controller too, so shutting down a majority of the brokers loses the quorum.
-// ClientRebootstrapTest is left out for that reason.
+// By default, the harness starts every broker as a controller too, so shutting down a majority of the brokers loses
+// the quorum. ClientRebootstrapTest is left out for that reason.
+
+/**
+ * The classes that get a separate controller, as in Kafka's harness. They must not inspect it, because the shim still
+ * reports the brokers as controllers.
+ *
+ * ConsumerBounceTest must restart all brokers within its consumer's `max.poll.interval.ms` of 6 s, which leaves no time
+ * for a controller election. Otherwise the consumer leaves its group, rereads its uncommitted records, and the test
+ * times out while it waits for an exact count.
+ */
+export const classesWithSeparateController = new Set(['org.apache.kafka.clients.consumer.ConsumerBounceTest']);
 
 export const testClassGroups: readonly { readonly title: string; readonly classes: readonly string[] }[] = [
   {

@@ -15,8 +15,7 @@ const reasons: readonly Reason[] = [
   {
     tests:
       /^(ClusterToolTest\.testUnregister|DescribeFeaturesTest\.testSendRequestToWrongNodeType|StaticBrokerConfigTest\.testInternalConfigs|MetadataQuorumCommandTest\.testDescribeQuorum|DescribeQuorumRequestTest\.|PlaintextAdminIntegrationTest\.testElectUnclean|PlaintextProducerSendTest\.testSendToPartitionWithFollowerShutdown|ResetConsumerGroupOffsetTest\.testResetOffsetsWithOfflinePartitionNotIn)/,
-    reason:
-      'The tests assume separate controllers, but the harness starts every broker as a controller too. It does not use `--controllers`.',
+    reason: 'The tests assume separate controllers, but the harness starts their brokers as controllers too.',
   },
   {
     tests:

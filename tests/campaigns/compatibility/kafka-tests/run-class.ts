@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
+import { classesWithSeparateController } from './classes.ts';
 import type { RawTestResult } from './outcomes.ts';
 
 const flags = ['-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:+EnableDynamicAgentLoading'];
@@ -16,7 +17,12 @@ const classTimeoutMs = 45 * 60_000;
 export async function runKafkaTestClass(name: string, classPath: string, tests: string): Promise<RawTestResult[]> {
   const cli = join(findProjectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');
-  const args = [...flags, ...noLoggingFlags, `-Dhighwater.cli=${cli}`, `-Dhighwater.tests=${tests}`, '-cp', classPath];
+  const properties = [
+    `-Dhighwater.cli=${cli}`,
+    `-Dhighwater.tests=${tests}`,
+    `-Dhighwater.separateController=${classesWithSeparateController.has(name)}`,
+  ];
+  const args = [...flags, ...noLoggingFlags, ...properties, '-cp', classPath];
   const child = spawn('java', [...args, 'highwater.RunTests', name], { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   let errors = '';

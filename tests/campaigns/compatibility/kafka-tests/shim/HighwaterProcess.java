@@ -25,6 +25,8 @@ import org.apache.kafka.common.Uuid;
 final class HighwaterProcess {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CLI = System.getProperty("highwater.cli");
+    private static final boolean HAS_SEPARATE_CONTROLLER = Boolean.getBoolean("highwater.separateController");
+    private static final int SEPARATE_CONTROLLER_ID = 101;
 
     final Path directory;
     final String clusterId = Uuid.randomUuid().toString();
@@ -95,12 +97,12 @@ final class HighwaterProcess {
         stopped.add(id);
     }
 
-    /** Starts a broker. Waits until it serves only if a majority is running, since it cannot serve without a quorum. */
+    /** Starts a broker. Waits until it serves only if a quorum of controllers is running, since it needs one. */
     void startBroker(int id) {
         Process starting = broker("start", id);
         stopped.remove(id);
         int count = ready.get("brokers").size();
-        if (count - stopped.size() > count / 2) await(starting);
+        if (HAS_SEPARATE_CONTROLLER || count - stopped.size() > count / 2) await(starting);
     }
 
     private Process broker(String verb, int id) {
@@ -149,6 +151,9 @@ final class HighwaterProcess {
         ArrayNode brokers = topology.putArray("brokers");
         for (Node node : nodes) {
             brokers.addObject().put("id", node.id()).put("rack", node.rack()).put("port", 0).put("controllerPort", 0);
+        }
+        if (HAS_SEPARATE_CONTROLLER) {
+            topology.putArray("controllers").addObject().put("id", SEPARATE_CONTROLLER_ID).put("controllerPort", 0);
         }
         Files.createDirectories(directory.resolve("highwater"));
         JSON.writeValue(directory.resolve("highwater/cluster.json").toFile(), topology);
