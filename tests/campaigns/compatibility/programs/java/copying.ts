@@ -60,8 +60,12 @@ async function copyUnderKills(
       await copiers[0]?.end('SIGKILL');
       copiers[0] = copier('first');
     }
-    await feeding;
-    await cluster.start(id);
+    try {
+      await feeding;
+    } finally {
+      // The next case uses the same cluster, and needs all of its brokers.
+      await cluster.start(id);
+    }
     for (const topic of [from, to, ...internalTopics]) await observer.untilInSync(topic, waitTimeoutMs);
   }
   const copied = await pollUntil('all to be copied', waitTimeoutMs, async () => {
