@@ -43,6 +43,8 @@ type KnownProducer = {
   usualAgeMs: number | null;
   /** The age of the batch that was acknowledged last. */
   lastAgeMs: number;
+  /** The timestamp of the first acknowledged batch, for as long as it is the only one. */
+  onlyStampedMs: number | null;
   /** Whether the application is known to set the timestamps of its records. */
   copiesTimestamps: boolean;
   records: number;
@@ -245,7 +247,12 @@ export class KnownProducers implements ProducerAccount {
   /** Returns the monotonic time of a batch's first timestamp, or of its arrival if the timestamps cannot be trusted. */
   #findCreationMs(producer: KnownProducer, { kind, createdWallMs, receivedMs, atMs }: WriteOutcome): number {
     const stampedMs = createdWallMs - Math.min(...this.#clockOffsetsMs);
-    if (kind === 'accepted') addAge(producer, atMs - stampedMs);
+    // If the second batch is stamped long before the first, the first had an event time that was recent by chance.
+    if (stampedMs < (producer.onlyStampedMs ?? -Infinity) - recentMs) producer.usualAgeMs = atMs - stampedMs;
+    if (kind === 'accepted') {
+      producer.onlyStampedMs = producer.usualAgeMs === null ? stampedMs : null;
+      addAge(producer, atMs - stampedMs);
+    }
     const isStamped =
       createdWallMs > 0 && !producer.copiesTimestamps && areTimestampsCurrent(producer.usualAgeMs ?? atMs - stampedMs);
     return isStamped ? Math.min(stampedMs, receivedMs) : receivedMs;
@@ -331,6 +338,7 @@ export class KnownProducers implements ProducerAccount {
       disconnectedMs: -Infinity,
       usualAgeMs: null,
       lastAgeMs: 0,
+      onlyStampedMs: null,
       copiesTimestamps: copiesInputTimestamps(report.clientId),
       records: 0,
       failedRequests: 0,

@@ -120,8 +120,10 @@ export class PartitionWrites {
     const { atMs: toMs } = outcome;
     const loss = this.#loss;
     const rejectedMs = this.rejected.resolve(outcome);
-    const { hasEqualRecords } = this.rejected;
-    const fromMs = evidence.hasExactTimestamps || hasEqualRecords ? createdMs : Math.min(createdMs, rejectedMs);
+    // Java and librdkafka send their retries first, so a later match can be a new record with the same id.
+    const isLateMatch = evidence.hidesWaits && rejectedMs < this.#resumedMs && toMs - this.#resumedMs > pauseMsMin;
+    const mayBeNew = this.rejected.hasEqualRecords || (isLateMatch && this.#open === null);
+    const fromMs = evidence.hasExactTimestamps || mayBeNew ? createdMs : Math.min(createdMs, rejectedMs);
     const hasNewLeader = this.#acknowledged.brokerId >= 0 && brokerId !== this.#acknowledged.brokerId;
     const searches = loss !== null || hasNewLeader ? this.#findSearches(toMs, evidence, true) : [];
     const waits = [...(this.#open?.waits ?? []), ...searches];
@@ -294,9 +296,19 @@ export class PartitionWrites {
       waits.push(possibleWait(loss.atMs, open.evidenceMs));
     if (waits.length === 0 && loss?.isSearchHidden && !evidence.hasExactTimestamps && evidence.seenMs > open.evidenceMs)
       waits.push(possibleWait(loss.atMs, open.evidenceMs, false));
+    if (evidence.seenMs > this.seenMs) waits.push(...this.#findMovedRetry(open.evidenceMs, evidence));
     if (waits.length > 0) this.#record(waits, loss === null ? 'blocked' : 'lostLeader');
     this.#open = null;
     return null;
+  }
+
+  /**
+   * Returns the possible wait of rejected records that were not sent to this partition again. A client that stamps each
+   * attempt can retry them on another partition, where they look new, so the length of their backoff is unknown.
+   */
+  #findMovedRetry(rejectedMs: number, { hasExactTimestamps, hidesWaits }: ProducerEvidence): readonly Wait[] {
+    if (hasExactTimestamps || hidesWaits || this.rejected.isEmpty) return [];
+    return [possibleWait(rejectedMs, rejectedMs + coveredMs, false)];
   }
 
   /** Returns the waits that the searches for a leader show, since the last acknowledged write. */
