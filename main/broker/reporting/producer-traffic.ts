@@ -314,8 +314,12 @@ export class ProducerTraffic implements ResponseObserver {
 
   #check(exchange: Exchange, nowMs: number, isLast: boolean): void {
     const { path, receivedMs, writes } = exchange;
-    if (!path.isOpen)
-      return this.#finish(exchange, exchange.leftMs ?? nowMs, exchange.leftMs !== null && exchange.checksLeft <= 0);
+    if (!path.isOpen) {
+      // A client reads responses in order. If it may have missed one, it may have missed all later ones too.
+      const isInDoubt = exchange.leftMs === null || exchange.checksLeft > 0;
+      if (isInDoubt) this.#heldPaths.add(path);
+      return this.#finish(exchange, exchange.leftMs ?? nowMs, !isInDoubt && !this.#heldPaths.has(path));
+    }
     if (exchange.leftMs === null && path.writtenBytes - path.unsentBytes >= exchange.endBytes)
       this.#noteLeft(exchange, nowMs);
     const { leftMs } = exchange;

@@ -175,4 +175,12 @@ export const hardSeeds: readonly HardSeed[] = [
     rule: 'evidence.seenMs > this.seenMs',
     withoutRule: 'false',
   },
+  {
+    situation: 'a resumed leader responds to recent requests on a connection that its client has closed',
+    scenarioSeed: 32041,
+    timingSeed: 32041,
+    file: 'main/broker/reporting/producer-traffic.ts',
+    rule: '!isInDoubt && !this.#heldPaths.has(path)',
+    withoutRule: '!isInDoubt',
+  },
 ];
