@@ -7,7 +7,7 @@ import { describeFailures, waitFor, writeFailureSteps } from './failures.ts';
 import type { Schedule } from './schedules.ts';
 import type { Subject } from './subject.ts';
 
-/** Held fetches stand for a lasting fault, so a follower must not give up on one. */
+/** Held fetches represent a lasting fault, so a follower must not give up on one. */
 const stalledFetcherConfigs = { 'replica.socket.timeout.ms': 600_000 };
 
 /** The drill fails if it shows the harm that `measure` counts, so that a saved case is a regression test. */

@@ -1,4 +1,4 @@
-// Chooses the partitions that stand for a topic in a search, whose cost grows with their number.
+// Chooses the partitions that represent a topic in a search, whose cost grows with their number.
 
 const partitionsMax = 12;
 

@@ -48,7 +48,7 @@ test('only one of two equal followers is killed, unless one of them coordinates 
   expect(listKilled({ ...subject, partitions })).toEqual([1, 2, 3, 101]);
 });
 
-test('a cell without a harm counts its schedules, and one without a test says why', async () => {
+test('a cell without a harm counts its schedules, and one without a test gives the reason', async () => {
   const result = await search(never);
   expect(cellOf(result, 'restart')?.summary).toBe('none in 5 schedules');
   expect(cellOf(result, 'rack')?.summary).toBe('no racks to test');

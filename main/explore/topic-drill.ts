@@ -1,4 +1,4 @@
-// Writes the drill that stands for one topic in a search. It starts from the check's reading of the cluster, because
+// Writes the drill that represents one topic in a search. It starts from the check's reading of the cluster, because
 // only that has the voters, their racks and the gaps of an external cluster.
 
 import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../contract/cluster-shape.ts';

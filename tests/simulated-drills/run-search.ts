@@ -4,8 +4,11 @@
 // With `--engine apache-kafka` or `--engine highwater`, it runs the nine known cases on real brokers instead, or those
 // whose name contains `--only TEXT`. That needs `npm run build`.
 
+import { readdirSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
+import type { PlannedStep } from '../../main/drills/drill-plan.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { writeCaseDrill } from '../../main/explore/case-drill.ts';
 import { judgeRun, type Outcome } from '../../main/explore/outcome.ts';
@@ -41,17 +44,21 @@ async function runKnownCases(engine: string): Promise<void> {
     if (!name.includes(values.only ?? '')) continue;
     const subject = await prepareSearch(source);
     const found = writeCaseDrill(subject, schedule);
-    // Apache Kafka has longer timeouts, and cannot lose power here. An empty disk stands for the loss of unflushed
-    // records, and a frozen process for a silent host.
+    // Apache Kafka has longer timeouts, and cannot lose power here. A kill and emptied segments represent the loss of
+    // unflushed records, and a frozen process represents a silent host.
     const file = writeCaseDrill(
       { ...subject, patience: findPatience({ ...planDrill(found, name), engine }) },
       schedule,
     );
-    const verb = engine === 'highwater' ? 'powerOff' : harm === 'lost' ? 'wipe' : 'freeze';
+    const verb = engine === 'highwater' ? 'powerOff' : harm === 'lost' ? 'kill' : 'freeze';
+    const plan = planDrill(file.replace('powerOff:', `${verb}:`), name);
+    const dataDir = makeTemporaryDirectory('highwater-drill-');
+    const losesLog = verb === 'kill' && file.includes('powerOff:');
+    const steps = losesLog ? plan.steps.toSpliced(-1, 0, emptyLeaderSegments(dataDir)) : plan.steps;
     const run = await runDrillOnFreshCluster({
-      plan: { ...planDrill(file.replace('powerOff:', `${verb}:`), name), engine },
+      plan: { ...plan, steps, engine },
       seed: searchSeed,
-      dataDir: makeTemporaryDirectory('highwater-drill-'),
+      dataDir,
       brokerScript,
     });
     const real = judgeRun(run);
@@ -63,4 +70,16 @@ async function runKnownCases(engine: string): Promise<void> {
     );
     if (!agrees) process.exitCode = 1;
   }
+}
+
+function emptyLeaderSegments(dataDir: string): PlannedStep {
+  const run = async () => {
+    const paths = readdirSync(dataDir, { recursive: true, encoding: 'utf8' }).filter((path) =>
+      /-1\Worders-0\W\d+\.log$/.test(path),
+    );
+    if (paths.length === 0) throw new Error('broker 1 has no segment of orders-0');
+    for (const path of paths) truncateSync(join(dataDir, path));
+    return paths.join();
+  };
+  return { action: { kind: 'measure', text: 'Empty the segments', run }, as: null, text: 'Empty the segments' };
 }

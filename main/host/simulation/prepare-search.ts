@@ -100,7 +100,7 @@ function describeSearch(plan: DrillPlan, { recoveryMs }: Subject['patience']): N
     `A failure lasts until its repair. “Stop” means that a client had not recovered by itself after ${formatPeriod(recoveryMs)}, which allows for the timeouts of a failover.`,
     controllers === 0 &&
       brokers > 1 &&
-      'Stalled replication stands for a lasting fault, such as a blocked port. A single stuck fetch would end after replica.socket.timeout.ms, so its cases raise that setting.',
+      'Stalled replication represents a lasting fault, such as a blocked port. A single stuck fetch would end after replica.socket.timeout.ms, so its cases raise that setting.',
     plan.groups.length > 0 && 'Duplicates are extra copies in the log, and not records that a group reads again.',
     plan.copiers.length > 0 &&
       'A copier’s stop cannot be measured, so such a schedule has no result unless another client stops too.',
@@ -129,7 +129,7 @@ function extractDesign(original: YamlMap, plan: DrillPlan, notes: Notes): YamlMa
   notes.push(
     needsRacks &&
       plan.controllerRacks === undefined &&
-      'The controllers are assumed to stand in the brokers’ racks in turn.',
+      'The controllers are assumed to be in the brokers’ racks in turn.',
     plan.producers.some(({ settings }) => settings.compressionType === 'zstd') && 'Producers use lz4 in place of zstd.',
   );
   const sections = Object.fromEntries(Object.entries(original).filter(([key]) => keptSections.includes(key)));

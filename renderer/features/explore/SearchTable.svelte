@@ -1,4 +1,4 @@
-<!-- The answer of a search. A harmful cell links to its shortest case. -->
+<!-- The result of a search. A harmful cell links to its shortest case. -->
 <script lang="ts">
   import { writeCaseDrill } from '../../../main/explore/case-drill.ts';
   import { columns } from '../../../main/explore/schedules.ts';
