@@ -20,13 +20,13 @@ import {
   listSearchNotes,
   needsFewerSentence,
 } from '../../main/explore/table.ts';
-import { searchInThreads } from '../../main/host/search-threads.ts';
 import type { ArgumentsOf } from './command-table.ts';
 import { listenForShutdownSignals } from './end-signal.ts';
 import { drillDirectory, integerOption } from './options.ts';
 import { quotePath } from './output/quote-path.ts';
 import { formatTable } from './output/table.ts';
 import { requireWritablePath, writeFile } from './output/write-file.ts';
+import { searchInThreads } from './search-threads.ts';
 import { UsageError } from './usage.ts';
 
 const fixedFile = 'fixed.yaml';

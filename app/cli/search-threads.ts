@@ -2,12 +2,12 @@
 
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { ClusterError } from '../cluster/cluster-error.ts';
-import { errorMessage } from '../core/error-message.ts';
-import { RemoteSimulator } from '../explore/remote-simulator.ts';
-import { runSearch, simulatorsMax, type Search, type SearchOptions } from '../explore/search.ts';
-import { simulatorFile } from '../what-if/playable-page.ts';
-import { readBuiltFile } from './simulator-script.ts';
+import { ClusterError } from '../../main/cluster/cluster-error.ts';
+import { errorMessage } from '../../main/core/error-message.ts';
+import { RemoteSimulator } from '../../main/explore/remote-simulator.ts';
+import { runSearch, simulatorsMax, type Search, type SearchOptions } from '../../main/explore/search.ts';
+import { simulatorFile } from '../../main/what-if/playable-page.ts';
+import { readBuiltFile } from '../../main/host/simulator-script.ts';
 
 /** A simulated broker that exits in an asynchronous function rejects its promise, which is no fault. */
 const threadScript = `
