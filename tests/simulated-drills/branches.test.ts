@@ -131,7 +131,7 @@ test('real brokers confirm a simulation only if they finished and had the same k
     sentence: 'The run agrees: 391 records were lost, against 396 in the simulation.',
   });
   expect(compare(verdict({ lost: 391, duplicated: 1, failed: 0 })).sentence).toBe(
-    'The run differs: 1 record was duplicated, against 0 in the simulation.',
+    'The run differs: 1 record was duplicated, against 0 in the simulation. Both runs confirm a loss.',
   );
   expect(compare(verdict({ lost: null, duplicated: 0, failed: 0 })).kind).toBe('unknown');
   expect(compare(verdict({ lost: 391 }, 'no leader')).kind).toBe('unknown');
