@@ -10,7 +10,7 @@ import type { Subject } from './subject.ts';
 /** Held fetches represent a lasting fault, so a follower must not give up on one. */
 const stalledFetcherConfigs = { 'replica.socket.timeout.ms': 600_000 };
 
-/** The drill fails if it shows the harm that `measure` counts, so that a saved case is a regression test. */
+/** Adds a limit on `measure` unless the subject has one, so that a saved case is a regression test. */
 export function writeCaseDrill(subject: Subject, schedule: Schedule, measure?: string): string {
   const { name, file, patience } = subject;
   const isLimited = measure === undefined || measure.replace(/\..*/, '') in subject.limits;

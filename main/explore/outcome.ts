@@ -19,7 +19,7 @@ export type Harm = {
 
 export type Outcome = {
   readonly harms: readonly Harm[];
-  /** The measures. That of an outage which only the repair ended is infinite. */
+  /** A measure is infinite if its harm lasted until the repair. */
   readonly measures: DrillVerdict['measures'];
   /** Why the schedule could not run or be judged. Its lack of a harm then proves nothing. */
   readonly problem: string | null;
