@@ -283,7 +283,7 @@ class BrokerNode implements RunningBroker {
       () => this.#services.onLogsMaintained(),
     );
     // The controller elects a last known leader when it is unfenced, but only if it knows that replica's directory. After
-    // a disk is replaced, Kafka's slower start gives it the time to learn the new one.
+    // a disk is replaced, Kafka does not wait for that report, so its election can be delayed until the next rebalance.
     if (!(await this.#services.waitUntilDirectoriesReported(directoryReportTimeoutMs)))
       this.#loggers
         .of('node')

@@ -43,7 +43,6 @@ import {
   type ControllerResult,
   type RequestItemError,
 } from './decision.ts';
-import { buildRecordToRestoreElr } from './partition-change.ts';
 import { findTopicNameError } from './topic-names.ts';
 
 const minInSyncReplicasConfig = 'min.insync.replicas';
@@ -100,27 +99,11 @@ function changeRecords(
     if (name === minInSyncReplicasConfig) changesMinInSync = true;
   }
   // Clear the eligible leader replicas (ELR) when min.insync.replicas is written. The ELR was computed for the old
-  // value and may be unsafe with the new one.
+  // value and may be unsafe with the new one. As in Kafka, this leaves a partition with an empty ISR without any
+  // candidate, so that only an unclean election can give it a leader.
   const clearsElr =
     changesMinInSync && isElrEnabled(view) && (resource.type === ConfigResourceType.TOPIC || resource.name === '');
-  if (clearsElr) records.push(...clearElrRecords(view, resource.name));
-  return records;
-}
-
-/**
- * Returns the records that clear the eligible leader replicas (ELR) of one topic, or of all topics if `topicName` is
- * empty. Unlike in Kafka, a partition with an empty ISR keeps its ELR, because it would otherwise have no safe leader
- * candidate.
- */
-function clearElrRecords({ image }: ControllerDecisionContext, topicName: string): MetadataRecord[] {
-  const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];
-  for (const topic of image.topics.byName.values()) {
-    if (topicName !== '' && topic.name !== topicName) continue;
-    for (const [partitionId, partition] of topic.partitions) {
-      const kept = buildRecordToRestoreElr({ topicId: topic.id, partitionId }, partition);
-      if (kept !== null) records.push(kept);
-    }
-  }
+  if (clearsElr) records.push({ name: 'ClearElrRecord', version: 0, value: { topicName: resource.name } });
   return records;
 }
 

@@ -36,6 +36,8 @@ class History {
   readonly #random: Random;
   readonly #models = new Map<number, Model>();
   readonly #incarnations = new Map<number, number>();
+  /** The partitions that had no ISR when a change of min.insync.replicas cleared their candidates. */
+  readonly #stranded = new Set<number>();
   #offset = 0;
   #minInSyncReplicas = 2;
 
@@ -117,7 +119,17 @@ class History {
     else {
       const request = { electionType: 0, topicPartitions: null, timeoutMs: 1 };
       this.#replay(electLeaders(this.#view, request).records);
+      this.#electStranded();
     }
+  }
+
+  /** As in Kafka, only an unclean election gives a stranded partition a leader. */
+  #electStranded(): void {
+    const partitions = [...this.#stranded];
+    for (const index of partitions) expect(this.#partitions.get(index)?.leader).toBe(noLeader);
+    const request = { electionType: 1, topicPartitions: [{ topic: 't', partitions }], timeoutMs: 1 };
+    this.#replay(electLeaders(this.#view, request).records);
+    for (const index of partitions) if (this.#partitions.get(index)?.leader !== noLeader) this.#stranded.delete(index);
   }
 
   /** Simulates a leader that shrinks its ISR, or expands it with a follower that has caught up. */
@@ -165,8 +177,10 @@ class History {
     this.#minInSyncReplicas = 1 + this.#random.below(3);
     const configs = [{ name: 'min.insync.replicas', configOperation: 0, value: String(this.#minInSyncReplicas) }];
     const resources = [{ resourceType: ConfigResourceType.TOPIC, resourceName: 't', configs }];
-    this.#replay(incrementalAlterConfigs(this.#view, { resources, validateOnly: false }).records);
+    const { records } = incrementalAlterConfigs(this.#view, { resources, validateOnly: false });
+    this.#replay(records);
     for (const [index, partition] of this.#partitions) {
+      if (records.length > 0 && partition.inSyncReplicas.length === 0) this.#stranded.add(index);
       const model = this.#models.get(index);
       if (model !== undefined && partition.leader !== noLeader) this.#acknowledge(model, partition);
     }
@@ -174,6 +188,7 @@ class History {
 
   end(): void {
     for (const id of brokerIds) if (this.image.cluster.brokers.get(id)?.isFenced === true) this.#start(id, 'clean');
+    this.#electStranded();
     expect([...this.#partitions.values()].map(({ leader }) => leader)).not.toContain(noLeader);
   }
 

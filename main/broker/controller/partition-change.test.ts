@@ -125,6 +125,11 @@ describe('eligible leader replicas (ELR)', () => {
     expect(applyChange(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
   });
 
+  it('a leader that can no longer lead is stored as the last known leader, although it stays in the ISR', () => {
+    const now = applyChange(partition({ inSyncReplicas: [1] }), []);
+    expect(now).toMatchObject({ leader: -1, inSyncReplicas: [1], lastKnownEligibleLeaders: [1] });
+  });
+
   it('the last ISR member of a leaderless partition is stored as the last known leader', () => {
     // The replica's log directory is offline, so it is in the ISR but cannot lead.
     const before = partition({ leader: -1, inSyncReplicas: [1] });

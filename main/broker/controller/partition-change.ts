@@ -91,18 +91,6 @@ export function buildPartitionChangeRecord(options: PartitionChangeOptions): Met
   return isNoOp(change) ? null : { name: 'PartitionChangeRecord', version: partitionChangeVersion, value: change };
 }
 
-/** Returns a record that restores the ELR after a ClearElrRecord, or null if the partition does not need it. */
-export function buildRecordToRestoreElr(
-  partitionKey: { readonly topicId: string; readonly partitionId: number },
-  { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
-): MetadataRecord | null {
-  // A partition with an empty ISR keeps its ELR. It accepts no writes, so the replicas in its ELR still have all
-  // committed records.
-  if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
-  const value = { ...emptyChange(partitionKey), eligibleLeaderReplicas, lastKnownElr };
-  return { name: 'PartitionChangeRecord', version: partitionChangeVersion, value };
-}
-
 function emptyChange({ topicId, partitionId }: { readonly topicId: string; readonly partitionId: number }): Change {
   return {
     partitionId,
@@ -234,18 +222,18 @@ function writeElr(options: PartitionChangeOptions, target: Target, change: Chang
   }
 }
 
-/** Stores the last known leader when the ISR becomes empty, and clears it once the partition has a leader again. */
+/** Stores the last known leader when the partition loses its leader, and clears it at the next election. */
 function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): void {
   if (!options.isElrEnabled) return;
-  const { inSyncReplicas, lastKnownEligibleLeaders: lastKnown } = options.partition;
-  const { leader } = options.partition;
-  const isRecorded = lastKnown.length === 1 && lastKnown[0] === leader;
-  const keepsLeader = leader !== noLeader && change.leader !== noLeader;
-  // A leaderless partition can still have an ISR, if none of its members can lead. When that ISR becomes empty, store
-  // one of its members as the last known leader. Storing -1 would leave no candidate for a later election.
-  const last = leader === noLeader ? (inSyncReplicas.at(-1) ?? noLeader) : leader;
-  if (change.isr !== null && change.isr.length === 0 && !isRecorded) change.lastKnownElr = [last];
-  else if ((change.leader >= 0 || keepsLeader) && lastKnown.length > 0) change.lastKnownElr = [];
+  const { leader, inSyncReplicas, lastKnownEligibleLeaders: lastKnown } = options.partition;
+  if (lastKnown.length > 0) {
+    if (change.leader >= 0) change.lastKnownElr = [];
+    return;
+  }
+  if (leader !== noLeader && change.leader === noLeader) change.lastKnownElr = [leader];
+  // An older metadata log can hold a leaderless partition with an ISR and no last known leader. When that ISR becomes
+  // empty, one of its members must remain a candidate.
+  else if (change.isr?.length === 0) change.lastKnownElr = inSyncReplicas.slice(-1);
 }
 
 function writeAssignment(options: PartitionChangeOptions, target: Target, change: Change): void {

@@ -79,7 +79,8 @@ function reassign(
   }
   if (replicas === null) return cancel(view, topic, index, partition);
   validateManualReplicaAssignment(view, replicas, null);
-  const present = originalReplicas(partition).length;
+  // During a reassignment, the replication factor is that of its target.
+  const present = partition.replicas.filter((id) => !partition.removingReplicas.includes(id)).length;
   if (!allowsOtherFactor && replicas.length !== present) {
     throw new ApiError(
       ErrorCode.INVALID_REPLICATION_FACTOR,

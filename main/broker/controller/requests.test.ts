@@ -399,6 +399,19 @@ describe('other requests', () => {
     expect(() => elect(5, [0])).toThrow('Unknown election type 5');
   });
 
+  it('a second reassignment must keep the replication factor of the first one’s target', () => {
+    const cluster = new Cluster([1, 2, 3, 4]);
+    cluster.create({ name: 'a', assignments: [{ partitionIndex: 0, brokerIds: [1, 2] }] });
+    const reassign = (replicas: number[], allowReplicationFactorChange: boolean) => {
+      const topics = [{ name: 'a', partitions: [{ partitionIndex: 0, replicas }] }];
+      const request = { timeoutMs: 1, allowReplicationFactorChange, topics };
+      return cluster.run((view) => alterPartitionReassignments(view, request)).responses[0]?.partitions[0]?.errorCode;
+    };
+    expect(reassign([1, 2, 3], true)).toBe(ErrorCode.NONE);
+    expect(reassign([1, 4], false)).toBe(ErrorCode.INVALID_REPLICATION_FACTOR);
+    expect(reassign([1, 2, 4], false)).toBe(ErrorCode.NONE);
+  });
+
   it('a reassignment can be listed and cancelled', () => {
     const cluster = new Cluster([1, 2, 3, 4]);
     cluster.create({ name: 'a', assignments: [{ partitionIndex: 0, brokerIds: [1, 2] }] });

@@ -2,6 +2,9 @@
 // partition if the topic lists the leader's own replica in `leader.replication.throttled.replicas`. A follower
 // throttles a partition if the topic lists the follower's replica in `follower.replication.throttled.replicas`. Each
 // broker has one rate limit for all its throttled traffic as leader, and another as follower.
+//
+// As in Kafka, the bytes that in-sync followers fetch from those partitions count against the limit too. A move therefore
+// gets only the rate that they leave, and never finishes if that is below the rate of new writes.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListSetting, parseNumberSetting } from '../metadata/configs/config-definition.ts';
@@ -41,11 +44,15 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
     );
   }
 
-  isThrottled(topic: string, partition: number, replicaId: number): boolean {
+  isCharged(topic: string, partition: number): boolean {
     const { topics, bound } = this.#current();
     if (topics.size === 0 || bound === Number.POSITIVE_INFINITY) return false;
     const partitions = topics.get(topic);
-    if (partitions === undefined || (partitions !== null && !partitions.has(partition))) return false;
+    return partitions === null || partitions?.has(partition) === true;
+  }
+
+  isThrottled(topic: string, partition: number, replicaId: number): boolean {
+    if (!this.isCharged(topic, partition)) return false;
     const registration = this.#image().topics.byName.get(topic)?.partitions.get(partition);
     return registration?.inSyncReplicas.includes(replicaId) === false;
   }

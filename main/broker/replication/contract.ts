@@ -149,6 +149,8 @@ export type CoordinatorPartitionAccess = {
 
 /** A replication quota (KIP-73), which limits the traffic of throttled replicas while they are out of sync. */
 export type ReplicationThrottle = {
+  /** Whether the partition's replicated bytes count against the quota, even if the follower is in sync. */
+  isCharged(topic: string, partition: number): boolean;
   /** Whether this broker throttles the partition and the replica `replicaId` is out of sync. */
   isThrottled(topic: string, partition: number, replicaId: number): boolean;
   record(bytes: number): void;

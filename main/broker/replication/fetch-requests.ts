@@ -304,10 +304,12 @@ export class FetchRequestHandler {
     }
   }
 
-  private isThrottled({ topic, topicId, index, partition }: FetchSessionEntry, replicaId: number): boolean {
-    if (this.throttle === null || replicaId < 0) return false;
-    const name = topicId === zeroTopicId ? topic : (partition?.topic ?? topic);
-    return this.throttle.isThrottled(name, index, replicaId);
+  private isThrottled(entry: FetchSessionEntry, replicaId: number): boolean {
+    return replicaId >= 0 && this.throttle?.isThrottled(topicNameOf(entry), entry.index, replicaId) === true;
+  }
+
+  private isCharged(entry: FetchSessionEntry, replicaId: number): boolean {
+    return replicaId >= 0 && this.throttle?.isCharged(topicNameOf(entry), entry.index) === true;
   }
 
   private respond(
@@ -324,7 +326,7 @@ export class FetchRequestHandler {
     let current: (typeof responses)[number] | null = null;
     for (const { entry, fetched } of reading.rows) {
       if (!session.isFollower && entry.partition !== null) entry.partition.counters.bytesOut += fetched.sizeBytes;
-      if (fetched.sizeBytes > 0 && this.isThrottled(entry, fetch.replicaId)) this.throttle?.record(fetched.sizeBytes);
+      if (fetched.sizeBytes > 0 && this.isCharged(entry, fetch.replicaId)) this.throttle?.record(fetched.sizeBytes);
       if (current === null || current.topicId !== entry.topicId || current.topic !== entry.topic) {
         current = { topicId: entry.topicId, topic: entry.topic, partitions: [] };
         responses.push(current);
@@ -512,4 +514,8 @@ function mustInclude(entry: FetchSessionEntry, fetched: FetchedPartition): boole
     isFailed(fetched) ||
     requiresImmediateResponse(fetched)
   );
+}
+
+function topicNameOf({ topic, topicId, partition }: FetchSessionEntry): string {
+  return topicId === zeroTopicId ? topic : (partition?.topic ?? topic);
 }

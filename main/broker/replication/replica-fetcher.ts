@@ -438,11 +438,13 @@ export class ReplicaFetcher {
   }
 
   /**
-   * If the replica is throttled, charges the bytes to the follower quota and pauses the replica while the quota is
-   * exceeded.
+   * If the topic lists the replica as throttled, charges the bytes to the follower quota. Only a replica that is out of
+   * sync is paused while the quota is exceeded.
    */
   private throttleEntry(entry: FollowedPartition, bytes: number): void {
-    this.throttleOf(entry)?.record(bytes);
+    const { throttle } = this.options;
+    const { topic, partition } = entry.partition;
+    if (throttle?.isCharged(topic, partition) === true) throttle.record(bytes);
     this.pauseIfOverQuota(entry);
   }
 
