@@ -163,10 +163,10 @@ describe('errors', () => {
       { produceDelayMs: 1000 },
     );
     send('a');
-    await world.runFor(900);
+    await world.runFor(1400);
     send('b');
-    await world.runFor(3600);
-    // The last attempt for `a` is in flight, and fails after the delivery timeout.
+    await world.runFor(3100);
+    // The last attempt for `a` is in flight, and expires before its response arrives.
     isReplicating = true;
     await world.runFor(1300);
     send('c');
@@ -178,6 +178,16 @@ describe('errors', () => {
       ['b', 1, 0],
       ['c', 2, 0],
     ]);
+  });
+
+  it('fails a batch that expires in flight, although the broker then appends it', async () => {
+    const settings = { lingerMs: 0, deliveryTimeoutMs: 3000 };
+    const respond = (number: number) => (number === 0 ? ErrorCode.NOT_ENOUGH_REPLICAS : null);
+    const { world, outcomes, log, send } = await start(settings, respond, 1, { produceDelayMs: 1800 });
+    send('a');
+    await world.runFor(5000);
+    expect(outcomes).toMatchObject([{ type: 'failed', reason: 'expired', mayBeWritten: true }]);
+    expect(log).toMatchObject([{ values: ['a'] }]);
   });
 
   it('changes its epoch if the last batch expires and may have been written', async () => {

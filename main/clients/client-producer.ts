@@ -3,6 +3,7 @@
 // is not used because it has no linger.ms and does not batch across sends.
 
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
+import { javaClientOptions } from '../cluster/client/java-client-options.ts';
 import { pollUntil } from '../cluster/client/poll-until.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { partitionOfKey } from '../wire/protocol/partitioning.ts';
@@ -38,6 +39,7 @@ export type BatchingProducerOptions = {
   readonly metadataMaxAgeMs?: number | undefined;
   readonly onEvent?: (event: ProducerEvent) => void;
   readonly onTimeout?: SenderOptions['onTimeout'];
+  readonly onHeldForFormerLeader?: SenderOptions['onHeldForFormerLeader'];
   readonly onWait?: SenderOptions['onWait'];
 } & (
   | { readonly bootstrap: readonly NodeEndpoint[]; readonly clientId: string }
@@ -68,11 +70,11 @@ export class BatchingProducer {
       onWait,
       metadataMaxAgeMs,
     } = options;
-    const { requestTimeoutMs } = settings;
+    const likeJava = javaClientOptions(settings.requestTimeoutMs, settings.maxInFlightRequestsPerConnection);
     this.#client =
       'client' in options
         ? options.client
-        : new ClusterClient({ runtime, bootstrap: options.bootstrap, clientId: options.clientId, requestTimeoutMs });
+        : new ClusterClient({ runtime, bootstrap: options.bootstrap, clientId: options.clientId, ...likeJava });
     this.#partitioner = new StickyPartitioner(runtime.random, settings.batchSize);
     this.#accumulator = new RecordAccumulator(settings);
     const accumulator = this.#accumulator;
@@ -83,6 +85,7 @@ export class BatchingProducer {
       accumulator,
       onEvent,
       onTimeout,
+      onHeldForFormerLeader: options.onHeldForFormerLeader,
       onWait,
       metadataMaxAgeMs,
     });

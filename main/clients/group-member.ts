@@ -3,6 +3,7 @@
 // concurrently, like a Java consumer's heartbeat thread and poll loop.
 
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
+import { javaClientOptions } from '../cluster/client/java-client-options.ts';
 import { pause, waitAtMost } from '../runtime/pause.ts';
 import { AssignmentState } from './consumer/assignment.ts';
 import { ClassicMembership } from './consumer/classic-membership.ts';
@@ -35,11 +36,14 @@ export class GroupMember {
   constructor(options: GroupMemberOptions) {
     this.#options = options;
     const { runtime, random, bootstrap, name, plan } = options;
-    const client = { runtime: { ...runtime, random }, bootstrap, clientId: name, connectTimeoutMs: 1000 };
+    const client = { runtime: { ...runtime, random }, bootstrap, clientId: name };
     const { requestTimeoutMs, sessionTimeoutMs } = plan.settings;
     // Java's consumer also abandons a coordinator that has been silent for a whole session.
-    this.#control = new ClusterClient({ ...client, requestTimeoutMs: Math.min(requestTimeoutMs, sessionTimeoutMs) });
-    this.#fetcher = new ClusterClient({ ...client, requestTimeoutMs });
+    this.#control = new ClusterClient({
+      ...client,
+      ...javaClientOptions(Math.min(requestTimeoutMs, sessionTimeoutMs)),
+    });
+    this.#fetcher = new ClusterClient({ ...client, ...javaClientOptions(requestTimeoutMs) });
     const addMark = this.#addMark;
     this.#session = new GroupSession(addMark, () => this.#assignment.drop());
     const ofGroup = { ...options, client: this.#control, metadata: this.#fetcher, session: this.#session, addMark };

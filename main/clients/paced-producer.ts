@@ -88,6 +88,8 @@ export class PacedProducer {
   readonly sendErrorCounts = new Map<string, number>();
   /** The timeouts that expired at least once, including before a restart. */
   readonly expiredTimeouts = new Set<ProducerTimeoutName>();
+  /** Whether new batches ever waited for an older one that was in flight to a former leader. */
+  wasHeldForFormerLeader = false;
 
   constructor(options: PacedProducerOptions) {
     this.#options = options;
@@ -107,6 +109,7 @@ export class PacedProducer {
       settings: plan.settings,
       metadataMaxAgeMs: plan.metadataMaxAgeMs,
       onEvent: (event) => this.#onEvent(event),
+      onHeldForFormerLeader: () => (this.wasHeldForFormerLeader = true),
       onTimeout: (setting) => this.expiredTimeouts.add(setting),
       onWait: (partition, state) => {
         // After a restart, the old producer runs beside the new one for a moment.

@@ -14,7 +14,8 @@ export class PartitionQueue {
   readonly waiting: ProducerBatch[] = [];
   /** Batches that have a sequence but no final outcome, whether in flight or awaiting a retry. Sorted by sequence. */
   readonly unacknowledged: ProducerBatch[] = [];
-  inFlightCount = 0;
+  /** The batches whose requests have no response yet, including those that have expired meanwhile. */
+  readonly inFlight = new Set<ProducerBatch>();
   /** The broker that received the first request since `inFlightCount` was last 0. */
   inFlightNode = -1;
   /** Whether the last retry was caused by too few in-sync replicas. */
@@ -54,6 +55,10 @@ export class PartitionQueue {
     return batch.sizeInBytes;
   }
 
+  get inFlightCount(): number {
+    return this.inFlight.size;
+  }
+
   /** Whether it is unknown if the broker has the sequence numbers of a failed batch. */
   get hasUnresolvedSequence(): boolean {
     return this.#batchesAfterFailure !== null;
@@ -86,11 +91,17 @@ export class PartitionQueue {
     if (this.needsNewEpoch && this.inFlightCount > 0) return null;
     if (batch.baseSequence !== noSequence && this.unacknowledged[0] !== batch) return null;
     if (batch.baseSequence === noSequence && this.hasUnresolvedSequence && this.unacknowledged.length > 0) return null;
-    // After a leader change, new batches can succeed while older ones are still in flight to the former leader. If they
-    // pushed such a batch out of the broker's memory, its retry would be rejected and then written under a new epoch.
+    return this.isHeldByOldBatch ? null : batch;
+  }
+
+  /**
+   * Whether the next batch would push an unacknowledged one out of the broker's memory. That can happen after a leader
+   * change, while older batches are still in flight to the former leader. Their retries would be rejected, and then
+   * written under a new epoch. Java's producer has no such guard, so a drill's result states when this one has acted.
+   */
+  get isHeldByOldBatch(): boolean {
     const isWindowFull = this.#latest.length === rememberedBatchCount && this.#latest[0]?.isSettled === false;
-    if (batch.baseSequence === noSequence && isWindowFull && !this.needsNewEpoch) return null;
-    return batch;
+    return this.waiting[0]?.baseSequence === noSequence && isWindowFull && !this.needsNewEpoch;
   }
 
   assignSequence(batch: ProducerBatch): void {

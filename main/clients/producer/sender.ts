@@ -45,6 +45,8 @@ export type SenderOptions = {
   readonly onEvent: (event: ProducerEvent) => void;
   /** Called when a Produce request times out, or when a batch fails after its delivery timeout. */
   readonly onTimeout: (setting: ProducerTimeoutName) => void;
+  /** Called when new batches wait for an older one at a former leader. Java's producer would send them. */
+  readonly onHeldForFormerLeader?: (() => void) | undefined;
   /** Called for each partition after each run of the send loop. */
   readonly onWait?: ((partition: number, state: WaitState | null) => void) | undefined;
 };
@@ -205,8 +207,10 @@ export class Sender {
     const { deliveryTimeoutMs } = this.#options.settings;
     let hasExpired = false;
     for (const queue of this.#accumulator.queues()) {
-      for (const batch of [...queue.waiting]) {
-        if (nowMs < batch.createdMs + deliveryTimeoutMs) continue;
+      for (const batch of [...queue.inFlight, ...queue.waiting]) {
+        if (batch.isSettled || nowMs < batch.createdMs + deliveryTimeoutMs) continue;
+        // As in Java, a batch also expires in flight, although its response may yet report a success.
+        if (queue.inFlight.has(batch)) batch.mayBeWritten = true;
         const message = `not acknowledged within delivery.timeout.ms (${deliveryTimeoutMs} ms)`;
         this.#failBatch(queue, batch, ErrorCode.REQUEST_TIMED_OUT, message);
         hasExpired = true;
@@ -224,8 +228,10 @@ export class Sender {
     const bytesByNode = new Map<number, number>();
     for (const queue of this.#accumulator.queues()) {
       const batch = queue.next(this.#isIdempotent);
-      if (batch === null || this.#dueMs(queue, batch) > nowMs) continue;
       const node = this.#client.leaderOf(queue.topic, queue.partition);
+      const hasLeaderChanged = node >= 0 && queue.inFlightCount > 0 && queue.inFlightNode !== node;
+      if (hasLeaderChanged && queue.isHeldByOldBatch) this.#options.onHeldForFormerLeader?.();
+      if (batch === null || this.#dueMs(queue, batch) > nowMs) continue;
       if (node < 0 || !this.#nodes.isReady(node)) continue;
       if ((this.#inFlightByNode.get(node) ?? 0) >= inFlightMax) continue;
       // With max.in.flight=1, wait for the partition's previous batch even if it went to another broker, to keep the
@@ -249,6 +255,9 @@ export class Sender {
     const upkeepMs = Math.max(this.#metadata.nextMs, nowMs + 1);
     let next = this.#metadata.isStale ? upkeepMs : Infinity;
     for (const queue of this.#accumulator.queues()) {
+      for (const { isSettled, createdMs } of queue.inFlight) {
+        if (!isSettled) next = Math.min(next, createdMs + this.#options.settings.deliveryTimeoutMs);
+      }
       const first = queue.waiting[0];
       if (first === undefined) continue;
       next = Math.min(next, first.createdMs + this.#options.settings.deliveryTimeoutMs);
@@ -274,7 +283,7 @@ export class Sender {
       this.#prepare(queue, batch);
       queue.waiting.splice(queue.waiting.indexOf(batch), 1);
       if (queue.inFlightCount === 0) queue.inFlightNode = node;
-      queue.inFlightCount += 1;
+      queue.inFlight.add(batch);
       const partitions = topics.get(queue.topic) ?? [];
       partitions.push({ index: queue.partition, records: batch.bytes() });
       topics.set(queue.topic, partitions);
@@ -377,7 +386,7 @@ export class Sender {
 
   #endRequest(node: number, entries: readonly Entry[]): void {
     this.#inFlightByNode.set(node, (this.#inFlightByNode.get(node) ?? 1) - 1);
-    for (const { queue } of entries) queue.inFlightCount -= 1;
+    for (const { queue, batch } of entries) queue.inFlight.delete(batch);
     this.wakeAt(this.#nowMs);
   }
 

@@ -17,11 +17,11 @@ export class StickyPartitioner {
 
   /**
    * Returns the partition for the next record. `candidates` are the partitions with a leader, or all partitions if none
-   * has one.
+   * has one. As in Java, they matter only for the next choice: a partition that loses its leader still gets its bytes.
    */
   choose(topic: string, candidates: readonly number[], recordBytes: number): number {
     let choice = this.#choices.get(topic);
-    if (choice === undefined || choice.bytesLeft <= 0 || !candidates.includes(choice.partition)) {
+    if (choice === undefined || choice.bytesLeft <= 0) {
       choice = { partition: candidates[this.#random.below(candidates.length)] ?? 0, bytesLeft: this.#stickyBytes };
       this.#choices.set(topic, choice);
     }

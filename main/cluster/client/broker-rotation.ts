@@ -37,11 +37,13 @@ export class BrokerRotation {
     this.#failedAtMs.delete(nodeId);
   }
 
-  /** Returns the brokers in the order in which to try them. */
-  order(nodeIds: readonly number[], nowMs: number): number[] {
+  /** Returns the brokers in the order in which to try them. Among those that respond, a lower load comes first. */
+  order(nodeIds: readonly number[], nowMs: number, loadOf: (nodeId: number) => number = () => 0): number[] {
     const passedOver = [...this.#passedOver];
     const hasFailed = (id: number) => Number(nowMs - (this.#failedAtMs.get(id) ?? -Infinity) < failurePenaltyMs);
-    return nodeIds.toSorted((a, b) => hasFailed(a) - hasFailed(b) || passedOver.indexOf(a) - passedOver.indexOf(b));
+    return nodeIds.toSorted(
+      (a, b) => hasFailed(a) - hasFailed(b) || loadOf(a) - loadOf(b) || passedOver.indexOf(a) - passedOver.indexOf(b),
+    );
   }
 }
 

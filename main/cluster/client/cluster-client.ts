@@ -46,6 +46,10 @@ export type ClusterClientOptions = {
   readonly link?: LinkMonitor;
   readonly connectTimeoutMs?: number;
   readonly requestTimeoutMs?: number;
+  /** The timeout per broker for a request that any broker can serve. */
+  readonly anyNodeTimeoutMs?: number;
+  /** Sends such a request over the open connection with the fewest pending requests, unless it has `inFlightMax`. */
+  readonly leastLoaded?: { readonly inFlightMax: number };
 };
 
 export type TopicMetadata = {
@@ -310,7 +314,7 @@ export class ClusterClient {
    * Sends a request that any broker can serve. An idempotent request is tried on one broker after another until one
    * responds. A non-idempotent request is sent only once, to a broker that has just responded to a Metadata request.
    */
-  async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs?: number): Promise<P> {
+  async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs = this.#options.anyNodeTimeoutMs): Promise<P> {
     this.#requireSameClusterFor(api as Api);
     if (isNonIdempotent(api)) return this.#sendOnce(api, body, timeoutMs ?? defaultRequestTimeoutMs);
     return this.#sendWithFailover(api, body, timeoutMs ?? anyNodeTimeoutMs);
@@ -350,19 +354,32 @@ export class ClusterClient {
     }
   }
 
+  /** Returns the nodes in the order in which to try them for a request that any broker can serve. */
+  #orderBrokers(): number[] {
+    const { runtime, leastLoaded } = this.#options;
+    const nowMs = runtime.clock.monotonicMs();
+    const brokerIds = this.nodeIds.filter((id) => !this.#unresponsive.has(id));
+    if (leastLoaded === undefined) {
+      const preferred = this.#preferredNodeId === null || this.#isPreferredSuspect ? [] : [this.#preferredNodeId];
+      return [...preferred, ...this.#rotation.order(brokerIds, nowMs)];
+    }
+    const { inFlightMax } = leastLoaded;
+    return this.#rotation.order(brokerIds, nowMs, (id) => {
+      const pendingCount = this.#connections.pendingCount(id);
+      if (pendingCount >= inFlightMax) return inFlightMax + 1;
+      // A broker whose last response may have been stale ranks with those that need a new connection.
+      const isSuspect = this.#isPreferredSuspect && id === this.#preferredNodeId;
+      return this.isConnected(id) && !isSuspect ? pendingCount : inFlightMax;
+    });
+  }
+
   async #sendWithFailover<Q, P>(
     api: Api<Q, P>,
     body: RequestBody<Q>,
     timeoutMs: number,
     timeoutsMax = Infinity,
   ): Promise<P> {
-    const preferred = this.#preferredNodeId === null ? [] : [this.#preferredNodeId];
-    const brokerIds = this.nodeIds.filter((id) => !this.#unresponsive.has(id));
-    const candidates = new Set([
-      ...(this.#isPreferredSuspect ? [] : preferred),
-      ...this.#rotation.order(brokerIds, this.#options.runtime.clock.monotonicMs()),
-      ...this.#bootstrapIds,
-    ]);
+    const candidates = new Set([...this.#orderBrokers(), ...this.#bootstrapIds]);
     let lastError: unknown = null;
     let timeouts = 0;
     const wasSuspect = this.#isPreferredSuspect;

@@ -115,6 +115,11 @@ export class NodeConnections {
     await this.#getOrConnect(nodeId, this.#state(nodeId));
   }
 
+  /** Returns the number of requests that are waiting for the node's connection or for its responses. */
+  pendingCount(nodeId: number): number {
+    return this.#nodes.get(nodeId)?.pendingCount ?? 0;
+  }
+
   isConnected(nodeId: number): boolean {
     return this.#nodes.get(nodeId)?.open?.isOpen === true;
   }
