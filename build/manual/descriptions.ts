@@ -13,7 +13,8 @@ export const steps = {
     '`hold: { api, from, to, message, for }` holds the next matching message; `dropMessages` drops the held ones. If `from` names producers, only the first counts',
   'failRequests diskFull slowDisk diskError clockSkew': 'other [faults](reference/faults.md): `of` and their settings',
   heal: 'ends the faults on one broker or rack, or with `all` every fault of the drill',
-  rollingRestart: 'restarts each broker in turn; `between` is the wait after each',
+  rollingRestart:
+    'restarts each broker in turn; `downtime` keeps each down for a duration such as `5m`, and `between` is a condition to wait for after each',
   'upgrade upgradeFeatures':
     '`{ broker, to }` restarts a broker on [another version of Apache Kafka](guides/apache-kafka.md), as `rollingRestart` does with `to`; raises the feature versions',
   'startProducer stopProducer rate keys': 'control the load',

@@ -4,6 +4,7 @@
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { requireOk } from '../cluster/cluster-error.ts';
 import { GroupCoordinatorClient, requireGroupOk } from '../cluster/groups/group-coordinator.ts';
+import { setEligibleLeaderReplicas } from '../cluster/quorum/eligible-leaders.ts';
 import type { LaunchOptions } from '../cluster/supervisor/launch.ts';
 import { createStartupTopics, waitUntilAvailable } from '../cluster/topics/first-topics.ts';
 import { alterReassignments } from '../cluster/topics/reassignments.ts';
@@ -39,6 +40,11 @@ export function buildLaunchOptionsForClone(plan: ClonePlan) {
     racks: brokers.map(({ rack }) => rack),
     configs: settings,
   } satisfies Partial<LaunchOptions>;
+}
+
+/** Turns eligible leader replicas off if the source lacks them. Otherwise the clone keeps its engine's default. */
+export async function copyElectionRules(client: ClusterClient, { isElrEnabled }: ClonePlan): Promise<void> {
+  if (isElrEnabled === false) await setEligibleLeaderReplicas(client, false);
 }
 
 /**

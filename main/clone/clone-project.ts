@@ -78,6 +78,8 @@ function listSkipped(
   if (plan.controllers === undefined)
     add('Brokers that are not voters (in a project, every broker is a voter)', brokersThat(false));
   else add('The votes of brokers (in a project with dedicated controllers, no broker is a voter)', brokersThat(true));
+  if (plan.isElrEnabled === false)
+    notes.add('changed', 'The source has no eligible leader replicas, which a project cannot turn off', []);
   add('Schemas', schemas?.subjects.map(({ subject }) => subject) ?? []);
   const groupIds = plan.groups.map(({ groupId }) => groupId);
   add('Groups', groupIds);

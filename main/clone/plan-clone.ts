@@ -66,6 +66,7 @@ export function planClone(source: ClusterShape, options: ClonePlanOptions = {}):
   return {
     brokers: plannedBrokers.brokers,
     ...(plannedBrokers.controllers.length > 0 && { controllers: plannedBrokers.controllers }),
+    ...(shape.isElrEnabled !== null && { isElrEnabled: shape.isElrEnabled }),
     settings: defaults.brokerSettings,
     topics,
     groups,
@@ -131,7 +132,7 @@ const clonedParts: Readonly<Record<string, string>> = {
 };
 
 function noteSourceState(
-  { brokers, gaps }: ClusterShape,
+  { brokers, gaps, isElrEnabled }: ClusterShape,
   kept: readonly TopicWithAssignment[],
   notes: CloneDifferenceCollector,
 ): void {
@@ -143,6 +144,7 @@ function noteSourceState(
   notes.addFor('changed', 'Topics that are being moved have their target placement', moving);
   const lagging = topicsWith((each) => each.move === null && each.inSyncReplicas.length < each.replicas.length);
   notes.addFor('changed', 'Replicas that are out of sync in the source are in sync in the clone', lagging);
+  if (isElrEnabled === null) notes.add('not-read', 'Whether the source has eligible leader replicas', []);
   for (const { part, reason, subjects } of gaps) {
     const label = clonedParts[part];
     if (label !== undefined) notes.add('not-read', `${label}: ${reason}`, subjects);

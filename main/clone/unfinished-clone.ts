@@ -23,6 +23,7 @@ const unfinishedCloneSchema = v.object({
   plan: v.object({
     brokers: v.array(v.object({ id: v.number(), rack: v.nullable(v.string()), isVoter: v.boolean() })),
     controllers: v.optional(v.array(v.object({ id: v.number() }))),
+    isElrEnabled: v.optional(v.boolean()),
     settings,
     topics: v.array(v.object({ name: v.string(), replicaAssignment: v.array(v.array(v.number())), configs: settings })),
     groups: v.array(v.object({ groupId: v.string(), offsets: v.array(offset) })),

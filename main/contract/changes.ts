@@ -43,6 +43,7 @@ const effects: Readonly<Record<ClusterEndpoint, ImpactOnCluster>> = {
   'partition.replicas': 'none',
   'broker.configs': 'none',
   'broker.alterConfig': 'loss',
+  'broker.features': 'none',
   'broker.logDirs': 'none',
   'broker.loggers': 'none',
   'broker.setLogLevel': 'change',

@@ -9,6 +9,8 @@ export type ClonePlan = {
   readonly brokers: readonly PlannedCloneBroker[];
   /** The dedicated controllers. Absent if the voters are all brokers. */
   readonly controllers?: readonly { readonly id: number }[] | undefined;
+  /** Whether the source has eligible leader replicas. Absent if that is unknown. */
+  readonly isElrEnabled?: boolean | undefined;
   /** The broker settings, which are the same for all brokers of the clone. */
   readonly settings: ConfigValues;
   /** Includes the internal topics. */

@@ -69,6 +69,15 @@ export function compareVersions(one: string, other: string): number {
   return [0, 1, 2].map((index) => partOf(one, index) - partOf(other, index)).find((each) => each !== 0) ?? 0;
 }
 
+const firstVersionWithElrByDefault = '4.1';
+
+/** Whether a choice names a release of Apache Kafka whose new clusters have no eligible leader replicas. */
+export function startsWithoutElr(text: string | undefined): boolean {
+  const choice = parseBrokerEngine(text ?? 'highwater');
+  if (typeof choice === 'string' || choice.kind !== 'release') return false;
+  return compareVersions(choice.version ?? defaultKafkaVersion, firstVersionWithElrByDefault) < 0;
+}
+
 /** Returns a label such as `Apache Kafka 4.3.1`. Runs that earlier versions saved have no engine: it was Highwater. */
 export function formatBrokerEngine(engine: BrokerEngineView | undefined): string {
   if (engine === undefined) return 'Highwater';

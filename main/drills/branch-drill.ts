@@ -5,7 +5,7 @@ import { isWaitStep, type DrillStepRecord } from '../contract/drill-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { assertDefined } from '../core/assert.ts';
 import { formatFaultDuration } from '../core/fault-kinds.ts';
-import { asYamlList, asYamlMap, isYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
+import { asYamlMap, isYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
 import {
   explainNoAction,
   findFailureVerb,
@@ -17,6 +17,7 @@ import {
   type Fork,
 } from '../what-if/branches.ts';
 import { describeSettingChange, omit, withSetting } from '../what-if/drill-variants.ts';
+import { requireEditedDrill, type EditedDrill } from '../what-if/edited-drill.ts';
 import { isActionName } from './drill-file.ts';
 import { planDrill } from './plan-drill.ts';
 import { parseBrokerRole, roleText } from './roles.ts';
@@ -46,14 +47,14 @@ export function branchDrill(
   steps: readonly DrillStepRecord[],
   change: BranchChange,
 ): { source: string; fork: Fork } {
-  const file = asYamlMap(readYamlMap(source));
+  const file = requireEditedDrill(readYamlMap(source));
   const records = steps.filter(({ isCleanUp }) => !isCleanUp);
   if (change.kind === 'setting') {
     const { setting, value, definition } = change;
     const changed = withSetting(file, setting, value, definition);
     const opening = describeSettingChange({ setting: { ...setting, value }, before: setting.value });
     // A remedy can change the steps and the cluster, and its expectations were written for the drill's own waits.
-    const branch = setting.kind === 'remedy' ? changed : withSchedule(changed, readSchedule(file, records, 0));
+    const branch = setting.kind === 'remedy' ? changed : withSchedule(changed, readSchedule(changed, records, 0));
     return { source: print(branch), fork: { change, atMs: 0, position: null, opening } };
   }
   const record = change.kind === 'act' ? undefined : records[change.index];
@@ -99,8 +100,7 @@ function changeAction(action: TimedAction, change: Exclude<BranchChange, { kind:
   }
 }
 
-function readSchedule(file: YamlMap, records: readonly DrillStepRecord[], forkMs: number): Schedule {
-  const steps = asYamlList(file['steps']).map(asYamlMap);
+function readSchedule({ steps }: EditedDrill, records: readonly DrillStepRecord[], forkMs: number): Schedule {
   const stepOf = (record: DrillStepRecord): YamlMap => steps[positionOf(record)] ?? {};
   const inFileOrder = records.toSorted((one, other) => positionOf(one) - positionOf(other));
   const first = inFileOrder.find(
@@ -118,12 +118,12 @@ function readSchedule(file: YamlMap, records: readonly DrillStepRecord[], forkMs
   };
 }
 
-function withSchedule(file: YamlMap, { past, startMs, actions, endMs }: Schedule): YamlMap {
+function withSchedule(file: EditedDrill, { past, startMs, actions, endMs }: Schedule): YamlMap {
   const timed = actions.map(({ atMs, step }) => ({ ...step, after: formatMs(atMs - startMs), optional: true }));
   return {
-    ...omit(file, narrativeKeys),
+    ...omit<unknown>(file, narrativeKeys),
     // A drill that breaks a guarantee on purpose would otherwise fail the default expectation.
-    ...('violations' in asYamlMap(file['expect']) && { expect: { violations: { atLeast: 0 } } }),
+    ...('violations' in (file.expect ?? {}) && { expect: { violations: { atLeast: 0 } } }),
     steps: [...past, ...timed, { wait: `${Math.max(0, Math.ceil(endMs - startMs) - 1)}ms` }],
   };
 }

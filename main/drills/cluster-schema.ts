@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { brokerEngineSchema } from '../contract/broker-engine-schema.ts';
+import { defaultBrokerCount } from '../contract/drill-defaults.ts';
 import { portSchema } from '../contract/program-settings.ts';
 import { maxRackNameLength } from '../contract/workspace-views.ts';
 import { controllersMax } from '../core/nodes.ts';
@@ -19,7 +20,7 @@ const rackList = v.pipe(
 );
 
 export const clusterSchema = v.strictObject({
-  brokers: field('Brokers', v.optional(v.pipe(positiveIntegerSchema, v.maxValue(9)), 3)),
+  brokers: field('Brokers', v.optional(v.pipe(positiveIntegerSchema, v.maxValue(9)), defaultBrokerCount)),
   /** The number of dedicated controllers. With 0, the brokers are also the controllers. */
   controllers: field(
     'Dedicated controllers',
@@ -33,6 +34,12 @@ export const clusterSchema = v.strictObject({
     'Racks of the controllers',
     v.optional(scalarOrObjectSchema(v.picklist(['spread']), rackList)),
     { valueLabel: 'Controller rack', hint: '“spread” takes the brokers’ racks in turn' },
+  ),
+  /** The brokers that vote in the quorum. By default, all do, or none if there are dedicated controllers. */
+  voters: advanced(
+    'Brokers that vote',
+    v.optional(v.pipe(v.array(positiveIntegerSchema), v.minLength(1, 'the list needs at least one broker'))),
+    { valueLabel: 'Voter' },
   ),
   /** The node that leads the quorum when the drill begins. Dedicated controllers are numbered from 101. */
   activeController: advanced('First active controller', v.optional(positiveIntegerSchema), { fallback: 'any' }),
@@ -51,6 +58,10 @@ export const clusterSchema = v.strictObject({
     optionLabels: { laptop: 'Short', kafka: 'Kafka’s defaults' },
   }),
   engine: advanced('Engine', v.optional(engine)),
+  /** Whether the cluster has eligible leader replicas (KIP-966). By default, it does unless `engine` is before 4.1. */
+  eligibleLeaderReplicas: advanced('Eligible leader replicas', v.optional(v.boolean()), {
+    fallback: 'as in the engine',
+  }),
   configs: advanced('Broker configs', v.optional(configsSchema, {})),
   /**
    * Whether the drill needs a schema registry. It always does if the file defines `registrars`. If the current

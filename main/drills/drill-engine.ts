@@ -6,6 +6,7 @@ import {
   findUnsupportedFaultReason,
   parseBrokerEngine,
   simulationEngine,
+  startsWithoutElr,
   type BrokerEngineName,
 } from '../core/broker-engine.ts';
 import type { DrillAction, DrillPlan } from './drill-plan.ts';
@@ -27,6 +28,16 @@ export function listUpgradeEngines(plan: DrillSteps): string[] {
 export function listEnginePaths(plan: DrillSteps & Pick<DrillPlan, 'engine'>): string[] {
   const choices = [plan.engine ?? [], listUpgradeEngines(plan)].flat().map(parseBrokerEngine);
   return [...new Set(choices.flatMap((each) => (typeof each !== 'string' && each.kind === 'path' ? each.path : [])))];
+}
+
+/**
+ * Returns whether the drill's cluster must have eligible leader replicas, or undefined if it stays as it starts.
+ * Highwater's brokers, real or simulated, take the default of the Kafka release that the file names.
+ */
+export function chooseEligibleLeaderReplicas(plan: DrillPlan): boolean | undefined {
+  if (plan.eligibleLeaderReplicas !== undefined) return plan.eligibleLeaderReplicas;
+  const engine = brokerEngineNameOf(plan.engine) === 'apache-kafka' ? plan.engine : plan.statedEngine;
+  return startsWithoutElr(engine) ? false : undefined;
 }
 
 /** Returns why the engine cannot run the drill, or null if it can. */

@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import { consumerPropertyNames } from '../clients/consumer-settings.ts';
 import { clusterSchema, engine } from './cluster-schema.ts';
+import { defaultPresetName, resolveTopicSize } from '../contract/drill-defaults.ts';
 import { drillChartKinds } from '../contract/drill-views.ts';
 import { drillFileCharactersMax } from '../contract/drill-source.ts';
 import {
@@ -110,7 +111,7 @@ const topic = v.strictObject({
 
 const producer = v.strictObject({
   topic: field('Topic', topicReference),
-  preset: field('Preset', v.optional(withWords(v.string(), presetWords), 'durable')),
+  preset: field('Preset', v.optional(withWords(v.string(), presetWords), defaultPresetName)),
   /**
    * `short` replaces the timeouts of a built-in preset in the `laptop` profile. It is the default only because files
    * without this key have always run that way. New drills are written with `preset`.
@@ -135,9 +136,12 @@ const producer = v.strictObject({
   atStart: advanced('Starts with the drill', v.optional(v.boolean(), true)),
 });
 
+/** All members run in one process, each with its own connections to every broker. */
+const membersMax = 1000;
+
 const group = v.strictObject({
   topic: field('Topic', topicReference),
-  members: field('Members', v.optional(positiveIntegerSchema, 1)),
+  members: field('Members', v.optional(v.pipe(positiveIntegerSchema, v.maxValue(membersMax)), 1)),
   /**
    * `consumer` selects the KIP-848 protocol. The coordinator then computes the assignment, and the session timeout
    * comes from the broker's configs.
@@ -306,6 +310,8 @@ const actions = {
     'Cluster',
     'Restart all brokers in turn',
     v.strictObject({
+      /** How long each node stays stopped. By default, it starts again at once. */
+      downtime: field('Downtime of each', v.optional(durationSchema), { fallback: 'none' }),
       between: field('After each, wait for', v.optional(wait)),
       to: advanced('New engine', v.optional(engine)),
     }),
@@ -584,8 +590,8 @@ export function parseDrillFile(source: string, sourceName: string): ParsedYamlFi
   });
   for (const each of Object.values(parsed.file.topics)) {
     if (each.replicas === undefined) continue;
-    if (each.partitions === 1) each.partitions = each.replicas.length;
-    each.replicationFactor ??= each.replicas[0]?.length;
+    const { partitions, replicationFactor } = resolveTopicSize(each);
+    Object.assign(each, { partitions, replicationFactor });
   }
   return parsed;
 }

@@ -59,7 +59,12 @@ export type DrillAction =
   /** Acts on all targets at the same time. */
   | { readonly kind: 'broker'; readonly verb: BrokerActionKind; readonly targets: readonly BrokerRole[] }
   /** With `to`, each broker restarts on that engine. */
-  | { readonly kind: 'rollingRestart'; readonly between: WaitConditionWithTimeout | null; readonly to?: string }
+  | {
+      readonly kind: 'rollingRestart';
+      readonly between: WaitConditionWithTimeout | null;
+      readonly downtimeMs?: number;
+      readonly to?: string;
+    }
   | { readonly kind: 'upgrade'; readonly target: BrokerRole; readonly to: string }
   | { readonly kind: 'upgradeFeatures' }
   | {
@@ -204,6 +209,8 @@ export type DrillPlan = {
   readonly racks?: readonly string[] | undefined;
   /** The rack of each dedicated controller. By default, they are in none. */
   readonly controllerRacks?: readonly string[] | undefined;
+  /** The brokers that vote in the quorum. By default, all do, or none if there are dedicated controllers. */
+  readonly voters?: readonly number[] | undefined;
   /** The node that leads the quorum of a temporary cluster at the start. By default, any voter does. */
   readonly activeController?: number | undefined;
   /** The brokers of the offsets topic's only partition. By default, the cluster creates and places that topic. */
@@ -215,6 +222,10 @@ export type DrillPlan = {
   readonly profile: 'laptop' | 'kafka';
   /** An engine choice (core/broker-engine.ts). By default, the drill runs on any engine that supports its steps. */
   readonly engine?: string | undefined;
+  /** The engine that the file names. Unlike `engine`, it is kept when the user chooses another one for a run. */
+  readonly statedEngine?: string | undefined;
+  /** By default, the engine decides. See `chooseEligibleLeaderReplicas`. */
+  readonly eligibleLeaderReplicas?: boolean | undefined;
   /** Whether the drill needs a schema registry. */
   readonly schemaRegistry: boolean;
   /** The first broker's port in the temporary cluster. By default, a free port is used. */

@@ -13,6 +13,7 @@ import {
 import { incidentCauses } from '../contract/incident-views.ts';
 import type { ClusterDelta, ClusterView } from '../contract/views.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
+import { setEligibleLeaderReplicas } from '../cluster/quorum/eligible-leaders.ts';
 import { seededRandom } from '../runtime/simulated/seeded-random.ts';
 import { DrillCommentaryGenerator } from '../wording/drill-commentary-generator.ts';
 import type { Random, Timer } from '../runtime/runtime.ts';
@@ -36,6 +37,7 @@ import { performIncidentRepair } from './repairs.ts';
 import { removeClientFreezeEvents } from '../incidents/incident-filter.ts';
 import { DrillChangeTracker, type DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import { DrillClock } from './drill-clock.ts';
+import { chooseEligibleLeaderReplicas } from './drill-engine.ts';
 import type { BrokerRole } from './roles.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
@@ -194,6 +196,8 @@ export class DrillRun {
     try {
       this.#enterState('preparing', 'Creating topics and starting clients.');
       await this.#removeLeftovers();
+      const hasElr = chooseEligibleLeaderReplicas(plan);
+      if (hasElr !== undefined) await setEligibleLeaderReplicas(this.#client, hasElr);
       if (plan.offsetsReplicas) await createOffsetsTopic(this.#client, plan.offsetsReplicas);
       await this.#createTopics(plan.topics);
       await this.#network.open();

@@ -1,7 +1,7 @@
 // Decides whether a drill can run on the user's current cluster or needs a temporary one, and declares the interface
 // for starting a temporary cluster.
 
-import { listUpgradeEngines } from './drill-engine.ts';
+import { chooseEligibleLeaderReplicas, listUpgradeEngines } from './drill-engine.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { plural } from '../core/format.ts';
@@ -13,7 +13,7 @@ export type ClusterRequirements = Pick<
   DrillPlan,
   'brokers' | 'controllers' | 'racks' | 'profile' | 'configs' | 'schemaRegistry' | 'port' | 'engine'
 > &
-  Partial<Pick<DrillPlan, 'steps' | 'incident' | 'activeController'>>;
+  Partial<Pick<DrillPlan, 'steps' | 'incident' | 'activeController' | 'voters'>>;
 
 export type TemporaryCluster = {
   readonly world: DrillEnvironment;
@@ -60,6 +60,7 @@ export function explainTemporaryCluster(plan: DrillPlan, view: ClusterView): str
   // The expectations of a drill depend on which nodes hold the quorum.
   if ((plan.controllers ?? 0) !== controllers.length)
     return `it needs ${plural(plan.controllers ?? 0, 'dedicated controller')}, and this cluster has ${controllers.length}`;
+  if (plan.voters !== undefined) return 'it chooses the brokers that vote';
   if ((plan.schemaRegistry || plan.registrars.length > 0) && !schemaRegistryUrl?.startsWith('http:'))
     return 'it needs a schema registry without TLS';
   if (plan.profile === 'kafka' && profile === 'laptop') return 'it needs Kafka’s default timeouts';
@@ -72,6 +73,7 @@ export function explainTemporaryCluster(plan: DrillPlan, view: ClusterView): str
     return 'it deletes a broker’s data';
   if (steps.some(({ action }) => action.kind === 'reassign' && action.bytesPerSecond !== null))
     return 'its throttle applies to whole brokers';
+  if (chooseEligibleLeaderReplicas(plan) !== undefined) return 'it turns eligible leader replicas on or off';
   if (plan.port !== undefined) return `it needs its first broker on port ${plan.port}`;
   return Object.keys(plan.configs).length > 0 ? 'it sets broker configs' : null;
 }

@@ -1,8 +1,11 @@
 // Converts a drill file into an executable plan: durations in milliseconds, one action per step, and validated names.
 
+import { replicationDefaults } from '../cluster/supervisor/topology.ts';
+import { rackOfBroker } from '../contract/drill-defaults.ts';
 import { incidentCauses, type IncidentTargetKind } from '../contract/incident-views.ts';
 import { DrillFileError, parseDrillFile, type DrillFileValuePath, type DrillFileWaitCondition } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
+import { listVoterIds } from './drill-quorum.ts';
 import { DrillReferenceValidator, type DrillProblemReporter } from './planning/drill-names.ts';
 import { planExpectations } from './planning/expectations.ts';
 import { buildCopierPlans, planProducers, buildProgramPlans, planTopics } from './planning/load.ts';
@@ -35,19 +38,24 @@ export function planDrill(text: string, sourceName: string): DrillPlan {
     chart: file.chart,
     level,
     tags,
-    brokers: cluster.brokers ?? 3,
+    brokers: cluster.brokers,
     controllers: cluster.controllers,
     racks: planRacks(planning),
     controllerRacks: planControllerRacks(planning),
+    voters: planBrokerList(planning, 'voters'),
     activeController: planActiveController(planning),
-    offsetsReplicas: planOffsetsReplicas(planning),
+    offsetsReplicas: planBrokerList(planning, 'offsetsReplicas'),
     linkDelayMs: planLinkDelay(planning),
     deadHosts: cluster.deadHosts,
     profile: cluster.profile ?? 'laptop',
     engine: cluster.engine,
+    statedEngine: cluster.engine,
+    eligibleLeaderReplicas: cluster.eligibleLeaderReplicas,
     schemaRegistry: names.hasRegistry,
     port: cluster.port,
     configs: stringifyConfigValues({
+      // A cluster derives these defaults from its voting brokers, but the choice of voters must not change replication.
+      ...(cluster.voters && replicationDefaults(cluster.brokers)),
       ...cluster.configs,
       // Any broker setting makes the drill use a temporary cluster, which has no offsets topic yet.
       ...(cluster.offsetsReplicas && { 'offsets.topic.num.partitions': 1 }),
@@ -77,7 +85,7 @@ function planRacks({ file, problem }: DrillPlanningContext): string[] | undefine
   if (racks.length > brokers) {
     problem(['cluster', 'racks'], `${racks.length} racks need at least ${racks.length} brokers: set cluster.brokers`);
   }
-  return Array.from({ length: brokers }, (_, index) => String(racks[index % racks.length]));
+  return Array.from({ length: brokers }, (_, index) => rackOfBroker(racks, index + 1));
 }
 
 function planControllerRacks({ file, problem }: DrillPlanningContext): string[] | undefined {
@@ -94,18 +102,21 @@ function planControllerRacks({ file, problem }: DrillPlanningContext): string[] 
 }
 
 function planActiveController({ file, problem }: DrillPlanningContext): number | undefined {
-  const { activeController, brokers, controllers = 0 } = file.cluster;
-  const [first, last] = controllers === 0 ? [1, brokers] : [101, 100 + controllers];
-  if (activeController !== undefined && (activeController < first || activeController > last))
-    problem(['cluster', 'activeController'], `must be a node from ${first} to ${last}`);
+  const { activeController } = file.cluster;
+  const voterIds = listVoterIds(file.cluster);
+  if (activeController !== undefined && !voterIds.includes(activeController))
+    problem(['cluster', 'activeController'], `must be a voter: ${voterIds.join(', ')}`);
   return activeController;
 }
 
-function planOffsetsReplicas({ file, problem }: DrillPlanningContext): readonly number[] | undefined {
-  const { offsetsReplicas, brokers } = file.cluster;
-  if (offsetsReplicas?.some((id, index) => id > brokers || offsetsReplicas.indexOf(id) < index))
-    problem(['cluster', 'offsetsReplicas'], `must list different brokers from 1 to ${brokers}`);
-  return offsetsReplicas;
+function planBrokerList(
+  { file, problem }: DrillPlanningContext,
+  key: 'voters' | 'offsetsReplicas',
+): readonly number[] | undefined {
+  const { [key]: ids, brokers } = file.cluster;
+  if (ids?.some((id, index) => id > brokers || ids.indexOf(id) < index))
+    problem(['cluster', key], `must list different brokers from 1 to ${brokers}`);
+  return ids;
 }
 
 function planLinkDelay({ file, problem }: DrillPlanningContext): number {

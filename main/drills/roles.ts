@@ -150,7 +150,8 @@ export function resolveRoleToBrokerId(role: BrokerRole, context: BrokerRoleResol
     case 'controller':
       return view.quorum.leaderId ?? 'there is currently no active controller';
     case 'otherVoter': {
-      const voters = runningBrokers({ brokers: view.controllers ?? view.brokers });
+      const { voterIds = (view.controllers ?? view.brokers).map(({ id }) => id) } = view.quorum;
+      const voters = runningBrokers({ brokers: listNodes(view) }).filter((id) => voterIds.includes(id));
       const others = voters.filter((id) => id !== view.quorum.leaderId);
       return chooseFrom(others, context) ?? 'no other voter is running';
     }

@@ -4,6 +4,7 @@
 import type { FaultKind } from '../core/faults.ts';
 import type { DrillAction, DrillPlan, TopicPlan } from './drill-plan.ts';
 import { roleText, type BrokerRole } from './roles.ts';
+import { listBrokerConfigWarnings } from './broker-config-warnings.ts';
 
 type DownBroker = {
   readonly state: 'frozen' | 'stopped';
@@ -23,9 +24,12 @@ const isStable = ({ kind }: BrokerRole): boolean => ['id', 'controllerId', 'name
 const isNamedBy = (role: BrokerRole, { names }: DownBroker): boolean =>
   names.some((name) => roleText(name) === roleText(role));
 
-/** Returns the warnings, and whether the last step leaves a broker frozen or stopped. */
-export function findStepConflicts({ steps, topics }: DrillPlan): { warnings: string[]; leavesBrokerDown: boolean } {
-  const warnings: string[] = [];
+/** Returns the warnings about the steps and the broker settings, and whether the last step leaves a broker frozen or stopped. */
+export function findStepConflicts({ steps, topics, configs }: DrillPlan): {
+  warnings: string[];
+  leavesBrokerDown: boolean;
+} {
+  const warnings = listBrokerConfigWarnings({ configs });
   let down: readonly DownBroker[] = [];
   const hasDiskFault = steps.some(({ action }) => action.kind === 'fault' && isDiskFailure(action));
   let blocking: { readonly step: number; readonly fault: FaultAction } | null = null;

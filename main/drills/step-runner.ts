@@ -98,7 +98,7 @@ export class StepRunner {
       case 'measure':
         return { detail: await clock.pollWhile(action.run()), brokerId: null };
       case 'rollingRestart':
-        return this.#rollingRestart(action.between, action.to);
+        return this.#rollingRestart(action);
       case 'reassign':
       case 'addPartitions':
       case 'resetOffsets':
@@ -127,12 +127,17 @@ export class StepRunner {
     }
   }
 
-  async #rollingRestart(between: WaitConditionWithTimeout | null, engine?: string): Promise<DrillActionResult> {
+  async #rollingRestart({
+    between,
+    downtimeMs = 0,
+    to: engine,
+  }: Extract<DrillAction, { kind: 'rollingRestart' }>): Promise<DrillActionResult> {
     const { world, clock } = this.#options;
     const ids = world.changeTracker.nodeIds;
     for (const brokerId of ids) {
       this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
       await clock.pollWhile(world.control.stop(brokerId));
+      if (downtimeMs > 0) await clock.pause(downtimeMs);
       await clock.pollWhile(world.control.start(brokerId, engine));
       if (between !== null) await this.#wait(between);
     }

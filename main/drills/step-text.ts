@@ -25,8 +25,11 @@ export function describeStep(action: DrillAction, copiers: CopierModes = {}): st
       return action.text;
     case 'broker':
       return `${brokerVerbs[action.verb]} ${roleListFormat.format(action.targets.map(roleText))}`;
-    case 'rollingRestart':
-      return `Restart the brokers one at a time${action.to === undefined ? '' : ` on ${action.to}`}`;
+    case 'rollingRestart': {
+      const engine = action.to === undefined ? '' : ` on ${action.to}`;
+      const downtime = action.downtimeMs ? `, keeping each down for ${formatFaultDuration(action.downtimeMs)}` : '';
+      return `Restart the brokers one at a time${engine}${downtime}`;
+    }
     case 'upgrade':
       return `Restart ${roleText(action.target)} on ${action.to}`;
     case 'upgradeFeatures':

@@ -104,7 +104,7 @@ function duringBurst({ burstRates }: Subject, step: YamlMap): YamlMap[] {
 function blockFollowers(subject: Subject, failure: Failure): YamlMap[] {
   const leader = nameTarget(subject, failure);
   const followers = listFollowers(subject, failure.target);
-  if (subject.nodes.some(({ isBroker }) => !isBroker))
+  if (subject.nodes.every(({ isBroker, quorumRole }) => !isBroker || quorumRole === 'none'))
     return [{ cutOff: { of: leader, from: followers.map((id) => `broker ${id}`) } }];
   return followers.map((id) => ({
     hold: { api: 'Fetch', from: `broker ${id}`, to: leader, client: `broker-${id}-fetcher`, for: '10m' },

@@ -38,7 +38,24 @@ test('a large cluster is reduced around its weakest partition', () => {
   const { plan, notes } = copy({ brokers, topics: [buildTestTopic('orders', [...spread, [52, 55, 58]])] });
   expect(plan.topics[0]?.replicas?.map((ids) => ids.map((id) => plan.racks?.[id - 1]).join())).toContain('a,a,a');
   expect(notes).toContain('9 of the 60 brokers');
-  expect(notes).toContain('become dedicated controllers');
+  expect(plan).toMatchObject({ voters: [1, 2, 3], controllers: undefined });
+});
+
+test.each([
+  [[2], { voters: [2], controllers: undefined, activeController: 2 }],
+  [[3, 7, 8], { voters: [3], controllers: 2, activeController: 3 }],
+  [[1, 2, 3], { voters: undefined, controllers: undefined, activeController: 1 }],
+])('the copy of a quorum with the voters %j keeps them on their brokers', (ids, expected) => {
+  const quorum = { leaderId: ids[0] ?? -1, voters: ids.map((id) => ({ id, isCaughtUp: true })) };
+  expect(copy({ quorum, topics: [buildTestTopic('orders')] }).plan).toMatchObject(expected);
+});
+
+test.each([
+  [true, undefined],
+  [false, false],
+  [null, false],
+])('if the cluster reports eligible leader replicas as %s, the copy sets them to %s', (isElrEnabled, expected) => {
+  expect(copy({ isElrEnabled, topics: [buildTestTopic('orders')] }).plan.eligibleLeaderReplicas).toBe(expected);
 });
 
 test('whatever could not be read is stated', () => {

@@ -5,7 +5,7 @@ import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../
 import { formatList } from '../core/format.ts';
 import { offsetsTopic } from '../core/internal-topics.ts';
 import type { YamlMap } from '../serde/yaml/edit-yaml.ts';
-import { numberNodes } from '../what-if/drill-cluster.ts';
+import { numberNodes, writeQuorumKeys } from '../what-if/drill-cluster.ts';
 import { withPresetDefinition } from '../what-if/drill-variants.ts';
 import { printDrill } from '../what-if/print-drill.ts';
 import { choosePartitions, sortWeakestFirst } from './choose-partitions.ts';
@@ -42,11 +42,10 @@ export function writeTopicDrill(
     listOffsetsPartitions(shape, name, offsets, notes).map(listReplicas),
     rackOf,
   );
-  const brokerIds = chooseBrokers([
-    coordinators,
-    ...sortWeakestFirst(chosen.replicas, rackOf),
-    ...shape.brokers.map(({ id }) => [id]),
-  ]);
+  const [weakest = [], ...others] = sortWeakestFirst(chosen.replicas, rackOf);
+  const allIds = shape.brokers.map(({ id }) => id);
+  const votingIds = allIds.filter((id) => shape.quorum?.voters.some((voter) => voter.id === id));
+  const brokerIds = chooseBrokers([coordinators, weakest, votingIds, ...others, ...allIds.map((id) => [id])]);
   const placements = chosen.replicas.filter((ids) => ids.every((id) => brokerIds.includes(id)));
   if (placements.length === 0)
     throw new Error(`${name} needs more than the ${brokersMax} brokers that a drill can have`);
@@ -62,6 +61,7 @@ export function writeTopicDrill(
       brokers: brokerIds.length,
       ...(hasRacks && { racks: brokerIds.map((id) => rackOf(id) ?? unknownRack) }),
       ...keys,
+      ...(shape.isElrEnabled !== true && { eligibleLeaderReplicas: false }),
       ...(coordinators.length > 0 && { offsetsReplicas: coordinators.map(numberOf) }),
       configs: offsets
         ? copySettings(offsets, notes)
@@ -95,8 +95,8 @@ export function writeTopicDrill(
     hasRacks &&
       brokerIds.some((id) => rackOf(id) === null) &&
       `Brokers without a known rack are in the rack “${unknownRack}”.`,
-    shape.isElrEnabled !== true &&
-      `The copy runs Kafka 4.3’s rules with eligible leader replicas, which the cluster ${shape.isElrEnabled === false ? 'lacks' : 'may lack'}. Without them, fewer failures can lose records.`,
+    shape.isElrEnabled === null &&
+      'The cluster may lack eligible leader replicas, so the copy has none. With them, it could survive more failures.',
   );
   return {
     source: printDrill(withPresetDefinition(file, preset.name, preset.definition)),
@@ -154,7 +154,7 @@ const copyFlushSettings = ({ effectiveSettings, explicitSettings }: ClusterShape
     ),
   );
 
-/** In a drill, either all brokers are the voters or none is. */
+/** A voter becomes a dedicated controller unless it is one of the copy's brokers. */
 function copyQuorum(
   { quorum, brokers, zooKeeper }: ClusterShape,
   brokerIds: readonly number[],
@@ -167,21 +167,25 @@ function copyQuorum(
     return { controllerIds: [], keys: { controllers: 3 } };
   }
   const voters = quorum.voters.toSorted((one, other) => one.id - other.id);
-  const ids = voters.map(({ id }) => id);
-  const active = Math.max(0, ids.indexOf(quorum.leaderId));
-  if (String(ids) === String(brokerIds)) return { controllerIds: [], keys: { activeController: 1 + active } };
-  const combined = brokers.filter(({ id }) => ids.includes(id));
-  const racks = voters.map(({ id, rack }) => rack ?? combined.find((broker) => broker.id === id)?.rack ?? null);
+  const votingIds = brokerIds.filter((id) => voters.some((voter) => voter.id === id));
+  const dedicated = voters.filter(({ id }) => !votingIds.includes(id));
+  const controllerIds = dedicated.map(({ id }) => id);
+  const { numberOf } = numberNodes(brokerIds, controllerIds);
+  const omitted = brokers.filter(({ id }) => controllerIds.includes(id));
+  const racks = dedicated.map(({ id, rack }) => rack ?? omitted.find((broker) => broker.id === id)?.rack ?? null);
   const isPlaced = hasRacks && !racks.includes(null);
   notes.push(
-    combined.length > 0 &&
-      `The voters on the nodes ${formatList(combined.map(({ id }) => id))} become dedicated controllers, so a broker’s failure spares them, unlike in the cluster.`,
+    omitted.length > 0 &&
+      `The voters on the nodes ${formatList(omitted.map(({ id }) => id))} become dedicated controllers, because the copy has no room for their brokers.`,
     hasRacks &&
       !isPlaced &&
       'Kafka does not report the racks of dedicated controllers. You can state them under Check.',
   );
-  return {
-    controllerIds: combined.length > 0 ? [] : ids,
-    keys: { controllers: ids.length, activeController: 101 + active, ...(isPlaced && { controllerRacks: racks }) },
+  const active = voters.find(({ id }) => id === quorum.leaderId) ?? voters[0];
+  const keys = {
+    ...writeQuorumKeys(brokerIds, controllerIds, votingIds),
+    ...(active && { activeController: numberOf(active.id) }),
+    ...(isPlaced && racks.length > 0 && { controllerRacks: racks }),
   };
+  return { controllerIds, keys };
 }

@@ -2,7 +2,7 @@
 
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { LocalClusterSettings } from '../contract/workspace-views.ts';
-import { checkBrokerConfigs } from '../project/check-broker-configs.ts';
+import { checkBrokerConfigs } from '../cluster/supervisor/check-broker-configs.ts';
 import { Engine, type EngineOptions } from './engine.ts';
 import { ExternalCluster } from './external-cluster.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';

@@ -30,6 +30,7 @@ import { buildTopologyNodes } from './workspaces/topology-brokers.ts';
 import {
   buildLaunchOptionsForClone,
   createGroupsInClone,
+  copyElectionRules,
   createTopicsInClone,
   type CloneTarget,
 } from '../clone/apply-plan.ts';
@@ -142,6 +143,7 @@ async function fillClone(options: CloneBuildOptions, engine: Engine): Promise<Co
     return { runtime, bootstrap, client, onProgress: report };
   };
   try {
+    await copyElectionRules(client, plan);
     await createTopicsInClone(beginStep('Creating topics'), plan.topics);
     if (schemas !== null) await importSchemas(beginStep('Importing schemas').client, runtime.clock, schemas);
     const copy = await copyCloneRecords(options, engine);

@@ -27,6 +27,7 @@ import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import { moveActiveController } from '../drills/active-controller.ts';
 import { DrillService } from '../drills/drill-service.ts';
 import type { DrillEnvironment, ProgramSetup } from '../drills/drill-environment.ts';
+import { buildVoterOptions } from '../drills/drill-quorum.ts';
 import type { ClusterRequirements, TemporaryCluster, TemporaryClusterFactory } from '../drills/fresh-cluster.ts';
 import { createFaultEndpointHandlers } from '../cluster/supervisor/fault-handlers.ts';
 import { ProbeService } from '../probe/probe-service.ts';
@@ -256,7 +257,17 @@ export class Engine implements LocalOrExternalCluster {
     const { brokers, controllers, profile, configs, schemaRegistry, port, engine, steps = [], incident = null } = needs;
     const engines = { engine, upgradeEngines: listUpgradeEngines({ steps, incident }) };
     return Engine.#openEphemeral(
-      { ...location, ...engines, brokers, controllers, racks: needs.racks ?? [], profile, configs, schemaRegistry },
+      {
+        ...location,
+        ...engines,
+        ...buildVoterOptions(needs),
+        brokers,
+        controllers,
+        racks: needs.racks ?? [],
+        profile,
+        configs,
+        schemaRegistry,
+      },
       port,
       needs.activeController,
     ).catch((error: unknown) => {

@@ -13,7 +13,7 @@ import { InvalidSchema } from '../serde/schemas/invalid-schema.ts';
 import { createMessageWriter } from '../serde/schemas/message-writer.ts';
 import { detectSchemaLanguage, schemaFileBytesMax, schemaFileLimitMessage } from '../serde/schemas/schema-files.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
-import { checkBrokerConfigs } from './check-broker-configs.ts';
+import { checkBrokerConfigs } from '../cluster/supervisor/check-broker-configs.ts';
 import {
   parseProjectFile,
   ProjectFileError,

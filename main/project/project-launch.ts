@@ -10,7 +10,7 @@ import type { LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
-import { checkBrokerConfigs } from './check-broker-configs.ts';
+import { checkBrokerConfigs } from '../cluster/supervisor/check-broker-configs.ts';
 import {
   canDeleteRecords,
   claimCluster,

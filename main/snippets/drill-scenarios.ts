@@ -42,7 +42,7 @@ export const drillScenarios: readonly DrillScenario[] = [
     title: 'All brokers restart',
     hint: 'one after another',
     brokersMin: 3,
-    steps: () => ['rollingRestart: { between: { inSync: { of: payments, size: 3 } } }'],
+    steps: () => ['rollingRestart: { downtime: 5s, between: { inSync: { of: payments, size: 3 } } }'],
   },
   {
     title: 'A consumer crashes',

@@ -33,7 +33,8 @@ steps:
   - wait: { newLeader: payments-0 }
   - start: victim
   - wait: { inSync: { of: payments, size: 3 } }
-  - rollingRestart: { between: { inSync: { of: payments, size: 3 } } }
+  # A patch keeps a broker down for minutes. Try "downtime: 5m" with --engine simulation.
+  - rollingRestart: { downtime: 1s, between: { inSync: { of: payments, size: 3 } } }
   - wait: { writesResume: checkout }
 #>   - programWorks: service
 

@@ -9,10 +9,12 @@ import {
   type DrillStepRecord,
   type DrillVerdict,
 } from '../contract/drill-views.ts';
+import { resolveTopicSize } from '../contract/drill-defaults.ts';
 import type { ProducerPresetView } from '../contract/producer-views.ts';
 import { capitalize, formatDuration, formatList } from '../core/format.ts';
-import { asYamlList, asYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
+import { readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
 import type { DrillSetting } from './drill-variants.ts';
+import { readEditedDrill, requireEditedDrill, type EditedDrill, type EditedTopic } from './edited-drill.ts';
 import { describeRunDifference } from './run-difference.ts';
 
 /** `index` is that of a step's record in the run that is branched. */
@@ -97,9 +99,7 @@ export const findFailureVerb = (step: YamlMap): string | undefined =>
 
 /** Lists the other ways in which the brokers of a step can fail. */
 export function listReplacements(source: string, record: DrillStepRecord): readonly { verb: string; label: string }[] {
-  const own = record.isCleanUp
-    ? undefined
-    : findFailureVerb(asYamlMap(asYamlList(readYamlMap(source)?.['steps'])[positionOf(record)]));
+  const own = record.isCleanUp ? undefined : findFailureVerb(readEditedDrill(source)?.steps[positionOf(record)] ?? {});
   return Object.entries(failureVerbs).flatMap(([verb, label]) =>
     own === undefined || verb === own ? [] : { verb, label: `${label} instead` },
   );
@@ -149,19 +149,18 @@ export function describeTrade(parent: Future, { run, fork }: Future): string {
 export const confirmedMeasures = { lost: 'lost', duplicated: 'duplicated', failed: 'refused' } as const;
 
 /** A branch names its brokers by number, so another cluster must begin with the same controller and replicas. */
-function withRecordedPlacement(file: YamlMap, { snapshot, deltas }: DrillRunRecord): YamlMap {
+function withRecordedPlacement(file: EditedDrill, { snapshot, deltas }: DrillRunRecord): EditedDrill {
   const states = deltas.flatMap(({ delta }) => delta.partitions ?? []);
-  const topics = Object.entries(asYamlMap(file['topics'])).map(([name, value]): [string, YamlMap] => {
-    const topic = asYamlMap(value);
-    const replicas = Array.from({ length: Number(topic['partitions'] ?? 1) }, (_, index) =>
+  const topics = Object.entries(file.topics).map(([name, topic]): [string, EditedTopic] => {
+    // With the same controller and seed, these keys already give the same placement.
+    if (topic.replicas || topic.leadBy || topic.without || topic.rotateLeaders) return [name, topic];
+    const replicas = Array.from({ length: resolveTopicSize(topic).partitions }, (_, index) =>
       states.find((each) => each.topic === name && each.partition === index)?.replicas.map(({ brokerId }) => brokerId),
     );
-    // With the same controller and seed, these keys already give the same placement.
-    const isPlaced = ['replicas', 'leadBy', 'without', 'rotateLeaders'].some((key) => topic[key]);
-    return [name, isPlaced || replicas.includes(undefined) ? topic : { ...topic, replicas }];
+    return [name, replicas.every((ids) => ids !== undefined) ? { ...topic, replicas } : topic];
   });
   const { leaderId } = snapshot.quorum;
-  const cluster = { ...asYamlMap(file['cluster']), ...(leaderId !== null && { activeController: leaderId }) };
+  const cluster = { ...file.cluster, ...(leaderId !== null && { activeController: leaderId }) };
   return { ...file, cluster, topics: Object.fromEntries(topics) };
 }
 
@@ -174,6 +173,6 @@ export function writeBranchFile({ run, fork }: Future): string {
     const isMeasurable = count !== null && (measure === 'violations' || verdict.producers.length > 0);
     return isMeasurable ? [[measure, count === 0 ? 0 : { atLeast: 1 }]] : [];
   });
-  const file = withRecordedPlacement(asYamlMap(readYamlMap(source)), run);
+  const file = withRecordedPlacement(requireEditedDrill(readYamlMap(source)), run);
   return updateYaml(source, { ...file, title: `${title}, ${fork.opening}`, expect: Object.fromEntries(expect) });
 }

@@ -14,6 +14,7 @@ export type CopiedView = Pick<
 type Configs = readonly Pick<ConfigView, 'name' | 'value' | 'source'>[];
 /** The settings that a view lacks. An entry is undefined if it could not be read. */
 export type ClusterSettings = {
+  readonly isElrEnabled?: boolean | undefined;
   readonly broker?: Configs | undefined;
   readonly topics?: ReadonlyMap<string, Configs | undefined>;
 };
@@ -54,6 +55,18 @@ export function numberNodes(brokerIds: readonly number[], controllerIds: readonl
   return { numberOf, nameNode, renumbering: changes.length > 0 && `In the drill, ${formatList(changes)}.` };
 }
 
+/** Returns the keys `controllers` and `voters`, each only if it differs from a drill's default. */
+export function writeQuorumKeys(
+  brokerIds: readonly number[],
+  controllerIds: readonly number[],
+  voterIds: readonly number[],
+): { readonly controllers?: number; readonly voters?: readonly number[] } {
+  const controllers = controllerIds.length;
+  const voters = brokerIds.flatMap((id, index) => (voterIds.includes(id) ? index + 1 : []));
+  const isDefault = voters.length === 0 || (controllers === 0 && voters.length === brokerIds.length);
+  return { ...(controllers > 0 && { controllers }), ...(!isDefault && { voters }) };
+}
+
 export function copyCluster(
   view: CopiedView,
   topicNames: readonly string[],
@@ -62,7 +75,7 @@ export function copyCluster(
   const { brokers, quorum } = view;
   const [brokerIds, controllerIds] = [brokers.map(({ id }) => id), controllerIdsOf(view)];
   const { numberOf, nameNode, renumbering } = numberNodes(brokerIds, controllerIds);
-  const voterIds = controllerIds.length > 0 ? controllerIds : brokerIds;
+  const voterIds = quorum.voterIds ?? (controllerIds.length > 0 ? controllerIds : brokerIds);
   const configs = copyBrokerSettings(view, settings.broker ?? []);
   const partitionsOf = (name: string) =>
     view.partitions.filter(({ topic }) => topic === name).sort((one, other) => one.partition - other.partition);
@@ -77,7 +90,10 @@ export function copyCluster(
     shortened.length > 0 && `Only the first ${partitionsPerTopicMax} partitions of ${formatList(shortened)} are kept.`,
     topicNames.some((name) => new Set(partitionsOf(name).map(({ replicas }) => replicas.length)).size > 1) &&
       'All partitions of a topic have as many replicas as its least replicated one.',
-    brokers.some(({ isAdded }) => isAdded) &&
+    settings.isElrEnabled === undefined &&
+      'The cluster’s features could not be read, so eligible leader replicas are assumed.',
+    quorum.voterIds === undefined &&
+      brokers.some(({ isAdded }) => isAdded) &&
       'The cluster has added brokers, so the drill’s quorum may have other voters.',
     topicNames
       .flatMap(partitionsOf)
@@ -87,10 +103,11 @@ export function copyCluster(
   return {
     cluster: {
       brokers: brokers.length,
-      ...(controllerIds.length > 0 && { controllers: controllerIds.length }),
+      ...writeQuorumKeys(brokerIds, controllerIds, voterIds),
       ...(brokers.some(({ rack }) => rack !== null) && { racks: brokers.map(({ rack }) => rack ?? 'none') }),
       ...(quorum.leaderId !== null &&
         voterIds.includes(quorum.leaderId) && { activeController: numberOf(quorum.leaderId) }),
+      ...(settings.isElrEnabled === false && { eligibleLeaderReplicas: false }),
       profile: view.profile ?? 'kafka',
       ...(Object.keys(configs).length > 0 && { configs }),
     },

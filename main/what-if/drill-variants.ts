@@ -1,7 +1,17 @@
 // Changes one durability setting of a drill file. The module does no I/O.
 
+import { defaultPresetName, resolveTopicSize } from '../contract/drill-defaults.ts';
 import { isWaitStep, type DrillStepRecord } from '../contract/drill-views.ts';
-import { asYamlList, asYamlMap, isYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
+import { assertDefined } from '../core/assert.ts';
+import { asYamlMap, isYamlMap, readYamlMap, updateYaml, type YamlMap } from '../serde/yaml/edit-yaml.ts';
+import {
+  readEditedDrill,
+  requireEditedDrill,
+  type EditedDrill,
+  type EditedProducer,
+  type EditedTopic,
+} from './edited-drill.ts';
+import { withReplicationFactor } from './replication-factor.ts';
 
 export type DrillSetting = {
   readonly kind: 'remedy' | 'preset' | 'min.insync.replicas' | 'replication factor';
@@ -18,49 +28,49 @@ const durabilityKeys = ['acks', 'enable.idempotence', 'enableIdempotence', 'retr
 const minInSyncKey = 'min.insync.replicas';
 
 export function listDrillSettings(source: string): readonly DrillSetting[] {
-  const file = asYamlMap(readYamlMap(source));
-  const brokers = Number(asYamlMap(file['cluster'])['brokers'] ?? 3);
-  const presets = Object.entries(asYamlMap(file['producers'])).map(([of, producer]): DrillSetting => {
-    const { preset = 'durable', settings } = asYamlMap(producer);
-    const overrides = Object.entries(asYamlMap(settings)).filter(([key]) => durabilityKeys.includes(key));
-    const changes = overrides.map(([key, value]) => `${key}=${toText(value)}`);
-    const value = changes.length === 0 ? toText(preset) : `${toText(preset)} (${changes.join(', ')})`;
-    return { kind: 'preset', of, value, range: null };
-  });
-  const ofTopics = Object.entries(asYamlMap(file['topics'])).flatMap(([of, topic]): DrillSetting[] => {
-    const { replicationFactor, without, configs } = asYamlMap(topic);
-    const available = without === undefined ? brokers : brokers - 1;
-    const replicas = Number(replicationFactor ?? Math.max(1, Math.min(3, available)));
-    const minInSync = asYamlMap(configs)[minInSyncKey];
-    return [
-      {
-        kind: minInSyncKey,
-        of,
-        value: minInSync === undefined ? null : toText(minInSync),
-        range: { min: 1, max: replicas },
-      },
-      {
-        kind: 'replication factor',
-        of,
-        value: String(replicas),
-        range: { min: 1 + countNamedFollowers(file, of), max: available },
-      },
-    ];
-  });
-  const { say } = asYamlMap(file['remedy']);
-  const remedies = typeof say === 'string' ? [{ kind: 'remedy', of: say, value: null, range: null } as const] : [];
+  const file = readEditedDrill(source);
+  if (file === null) return [];
+  const { remedy, producers = {}, topics } = file;
+  const remedies: DrillSetting[] = remedy ? [{ kind: 'remedy', of: remedy.say, value: null, range: null }] : [];
+  const presets = Object.entries(producers).map(([name, producer]) => readPreset(name, producer));
+  const ofTopics = Object.entries(topics).flatMap(([name, topic]) => listTopicSettings(file, name, topic));
   return [...remedies, ...presets, ...ofTopics];
+}
+
+function readPreset(name: string, { preset = defaultPresetName, settings = {} }: EditedProducer): DrillSetting {
+  const overrides = Object.entries(settings).filter(([key]) => durabilityKeys.includes(key));
+  const changes = overrides.map(([key, value]) => `${key}=${value}`);
+  const value = changes.length === 0 ? preset : `${preset} (${changes.join(', ')})`;
+  return { kind: 'preset', of: name, value, range: null };
+}
+
+function listTopicSettings(file: EditedDrill, name: string, topic: EditedTopic): DrillSetting[] {
+  const { replicationFactor, availableBrokers } = resolveTopicSize(topic, file.cluster?.brokers);
+  const minInSync = topic.configs?.[minInSyncKey]?.toString() ?? null;
+  const factorRange = { min: 1 + countNamedFollowers(file, name), max: availableBrokers };
+  return [
+    { kind: minInSyncKey, of: name, value: minInSync, range: { min: 1, max: replicationFactor } },
+    { kind: 'replication factor', of: name, value: String(replicationFactor), range: factorRange },
+  ];
+}
+
+/** Lists the new values that the app offers for a setting. */
+export function listSettingChoices({ kind, value, range }: DrillSetting, presetNames: readonly string[]): string[] {
+  const { min = 1, max = 0 } = range ?? {};
+  const numbers = Array.from({ length: max - min + 1 }, (_, index) => String(min + index));
+  return (kind === 'preset' ? presetNames : numbers).filter((each) => each !== value);
 }
 
 /** Returns the drill file with its remedy, or null if it has none. */
 export function applyRemedy(source: string): string | null {
-  const file = asYamlMap(readYamlMap(source));
-  return isYamlMap(file['remedy']) ? updateYaml(source, withRemedy(file)) : null;
+  const file = readEditedDrill(source);
+  return file?.remedy === undefined ? null : updateYaml(source, withRemedy(file));
 }
 
-function withRemedy({ remedy, ...file }: YamlMap): YamlMap {
-  if (!isYamlMap(remedy)) return file;
-  return { ...asYamlMap(mergeChange(omit(file, ['teaches', 'predict']), remedy['change'])), expect: remedy['expect'] };
+function withRemedy({ remedy, ...file }: EditedDrill): EditedDrill {
+  if (remedy === undefined) return file;
+  const changed = mergeChange(omit<unknown>(file, ['teaches', 'predict']), remedy.change);
+  return { ...requireEditedDrill(changed), expect: remedy.expect };
 }
 
 /** Maps are merged. A map that meets a list, such as `steps`, changes the keys that each item already has. */
@@ -84,10 +94,8 @@ function mergeChange(value: unknown, change: unknown): unknown {
 }
 
 /** Returns how many followers of the topic the steps name as roles. */
-function countNamedFollowers(file: YamlMap, topic: string): number {
-  const roles = [
-    ...JSON.stringify(file['steps'] ?? []).matchAll(/"(other )?(?:plain )?follower (?:in ISR )?of ([^"]+)-\d+"/g),
-  ];
+function countNamedFollowers(file: EditedDrill, topic: string): number {
+  const roles = [...JSON.stringify(file.steps).matchAll(/"(other )?(?:plain )?follower (?:in ISR )?of ([^"]+)-\d+"/g)];
   return Math.max(0, ...roles.flatMap(([, other, name]) => (name === topic ? [other === undefined ? 1 : 2] : [])));
 }
 
@@ -109,42 +117,40 @@ export const changeDrillSetting = (
   setting: DrillSetting,
   value: string,
   definition?: unknown,
-): string => updateYaml(source, withSetting(asYamlMap(readYamlMap(source)), setting, value, definition));
+): string => updateYaml(source, withSetting(requireEditedDrill(readYamlMap(source)), setting, value, definition));
 
 export function withSetting(
-  original: YamlMap,
-  { kind, of, value: before }: DrillSetting,
+  original: EditedDrill,
+  { kind, of }: DrillSetting,
   value: string,
   definition?: unknown,
-): YamlMap {
-  if (kind === 'remedy') return withRemedy(original);
+): EditedDrill {
   // The lesson describes the original settings, and may be false for the new ones.
-  const file = omit(original, ['teaches']);
-  const section = kind === 'preset' ? 'producers' : 'topics';
-  const entry = asYamlMap(asYamlMap(file[section])[of]);
-  const withEntry = (changed: YamlMap): YamlMap => ({
-    ...file,
-    [section]: { ...asYamlMap(file[section]), [of]: changed },
-  });
-  if (kind === minInSyncKey) {
-    const configs = { ...asYamlMap(entry['configs']), [minInSyncKey]: Number(value) };
-    return withEntry({ ...entry, configs });
+  const file = { ...original };
+  delete file.teaches;
+  switch (kind) {
+    case 'remedy':
+      return withRemedy(original);
+    case 'preset':
+      return requireEditedDrill(withPresetDefinition(withPreset(file, of, value), value, definition));
+    case minInSyncKey:
+      return withMinInSync(file, of, Number(value));
+    case 'replication factor':
+      return withReplicationFactor(file, of, Number(value));
   }
-  if (kind === 'preset') {
-    const settings = 'settings' in entry ? { settings: omit(asYamlMap(entry['settings']), durabilityKeys) } : {};
-    const changed = withEntry({ ...entry, preset: value, timeouts: 'preset', ...settings });
-    return withPresetDefinition(changed, value, definition);
-  }
-  // A step that waits for an ISR of some size must wait for as many more or fewer replicas.
-  const steps = asYamlList(file['steps']).map((step) => {
-    const wait = asYamlMap(asYamlMap(step)['wait']);
-    const inSync = asYamlMap(wait['inSync']);
-    const isOfTopic = [inSync['of'], toText(inSync['of']).replace(/-\d+$/, '')].includes(of);
-    if (!isOfTopic) return step;
-    const size = Math.max(1, Number(inSync['size']) + Number(value) - Number(before));
-    return { ...asYamlMap(step), wait: { ...wait, inSync: { ...inSync, size } } };
-  });
-  return { ...withEntry({ ...entry, replicationFactor: Number(value) }), steps };
+}
+
+function withPreset(file: EditedDrill, name: string, preset: string): EditedDrill {
+  const producer = assertDefined(file.producers?.[name], `the producer ${name}`);
+  const settings = producer.settings && omit(producer.settings, durabilityKeys);
+  const changed = { ...producer, preset, timeouts: 'preset', ...(settings && { settings }) };
+  return { ...file, producers: { ...file.producers, [name]: changed } };
+}
+
+function withMinInSync(file: EditedDrill, name: string, minimum: number): EditedDrill {
+  const topic = assertDefined(file.topics[name], `the topic ${name}`);
+  const configs = { ...topic.configs, [minInSyncKey]: minimum };
+  return { ...file, topics: { ...file.topics, [name]: { ...topic, configs } } };
 }
 
 /**
@@ -152,23 +158,20 @@ export function withSetting(
  * condition later or never. The roles stay, since real brokers have other numbers in each run.
  */
 export function keepWaitTimes(source: string, earlier: readonly DrillStepRecord[]): string {
-  const file = asYamlMap(readYamlMap(source));
-  const steps = asYamlList(file['steps'])
-    .map(asYamlMap)
-    .map((step, position) => {
-      const record = earlier.find((each) => !each.isCleanUp && (each.position ?? each.index) === position);
-      if (record?.outcome !== 'done' || record.endMs === null || !isWaitStep(record) || !isYamlMap(step['wait']))
-        return step;
-      return { wait: `${Math.round(record.endMs - record.startMs)}ms` };
-    });
+  const file = requireEditedDrill(readYamlMap(source));
+  const steps = file.steps.map((step, position) => {
+    const record = earlier.find((each) => !each.isCleanUp && (each.position ?? each.index) === position);
+    if (record?.outcome !== 'done' || record.endMs === null || !isWaitStep(record) || typeof step.wait !== 'object')
+      return step;
+    return { wait: `${Math.round(record.endMs - record.startMs)}ms` };
+  });
   return updateYaml(source, { ...file, steps });
 }
 
-const withoutWaits = (file: YamlMap): string =>
+const withoutWaits = (file: EditedDrill): string =>
   // Runs that were saved by earlier versions changed the preset without adding `timeouts`.
-  JSON.stringify(
-    { ...file, steps: asYamlList(file['steps']).filter((step) => !('wait' in asYamlMap(step))) },
-    (key, value: unknown) => (key === 'timeouts' && value === 'preset' ? undefined : value),
+  JSON.stringify({ ...file, steps: file.steps.filter(({ wait }) => wait === undefined) }, (key, value: unknown) =>
+    key === 'timeouts' && value === 'preset' ? undefined : value,
   );
 
 export const nameDrillSetting = ({ kind, of }: DrillSetting): string =>
@@ -186,9 +189,9 @@ export function findSingleChange(original: string, variant: string): SettingChan
         : settings.find(({ kind, of }) => kind === before.kind && of === before.of);
     if (setting === undefined || setting.value === null || setting.value === before.value) continue;
     try {
-      const definition = asYamlMap(readYamlMap(variant)?.['presets'])[setting.value];
-      const expected = changeDrillSetting(original, before, setting.value, definition);
-      if (withoutWaits(asYamlMap(readYamlMap(expected))) === withoutWaits(asYamlMap(readYamlMap(variant))))
+      const actual = requireEditedDrill(readYamlMap(variant));
+      const expected = changeDrillSetting(original, before, setting.value, actual.presets?.[setting.value]);
+      if (withoutWaits(requireEditedDrill(readYamlMap(expected))) === withoutWaits(actual))
         return { setting, before: before.value };
     } catch {
       // The original cannot be edited, so the variant was not made from it.
@@ -202,6 +205,5 @@ export const describeSettingChange = ({ setting, before }: SettingChange): strin
     ? `with ${setting.of}`
     : `with the ${nameDrillSetting(setting)} at ${setting.value} instead of ${before ?? 'the default'}`;
 
-const toText = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value ?? null));
-export const omit = (map: YamlMap, keys: readonly string[]): YamlMap =>
+export const omit = <Value>(map: Readonly<Record<string, Value>>, keys: readonly string[]): Record<string, Value> =>
   Object.fromEntries(Object.entries(map).filter(([key]) => !keys.includes(key)));

@@ -10,6 +10,8 @@ const planWith = (cluster: object, topic: object) =>
 test.each([
   ...[1, 2, 3].map((activeController) => ({ brokers: 3, activeController })),
   { brokers: 5, activeController: 3 },
+  { brokers: 5, voters: [2, 4, 5], activeController: 4 },
+  { brokers: 3, controllers: 2, voters: [3], activeController: 3 },
   ...[101, 105].map((activeController) => ({ brokers: 3, controllers: 5, activeController })),
 ])('a drill on %j starts with that controller and its own placement', async (cluster) => {
   const plan = planWith(cluster, {
@@ -26,7 +28,10 @@ test.each([
 });
 
 test.each([
-  [{ activeController: 4 }, {}, 'from 1 to 3'],
+  [{ activeController: 4 }, {}, 'must be a voter: 1, 2, 3'],
+  [{ activeController: 2, voters: [1] }, {}, 'must be a voter: 1'],
+  [{ voters: [1, 1] }, {}, 'different brokers from 1 to 3'],
+  [{ voters: [4] }, {}, 'different brokers from 1 to 3'],
   [{}, { replicas: [[4]] }, 'no broker 4'],
   [{}, { replicas: [[1, 1]] }, 'twice'],
   [{}, { replicas: [[1], [1, 2]] }, 'replication factor'],

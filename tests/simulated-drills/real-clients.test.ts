@@ -27,7 +27,7 @@ test.each(scenarios)('the simulated drill $name agrees with Java clients on Apac
   const phrase = librdkafkaPhrases[scenario.name];
   if (phrase !== undefined)
     expect(mentioning('librdkafka')).toEqual(phrase === null ? [] : [expect.stringContaining(phrase)]);
-  expect(mentioning('so little traffic')).toHaveLength(scenario.name === 'leader-isolated-quiet' ? 1 : 0);
+  if (scenario.name.startsWith('leader-isolated')) expect(mentioning('twice its request.timeout.ms')).toHaveLength(1);
 });
 
 test('a running consumer can skip the first records of a recreated topic', async () => {

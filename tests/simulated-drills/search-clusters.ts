@@ -21,7 +21,7 @@ function generateShape(seed: number): ClusterShape {
     return Array.from({ length: Math.min(count, ids.length) }).flatMap(() => free.splice(below(free.length), 1));
   };
   const factor = [1, 2, 2, 3, 3, 3, 4][below(7)] ?? 3;
-  const voterIds = [ids, ids, [101], [101, 102, 103]][below(4)] ?? ids;
+  const voterIds = [ids, ids.slice(ids.length > 3 ? -3 : -1), [101], [101, 102, 103]][below(4)] ?? ids;
   const voters = voterIds.map((id) => {
     const rack = id > 100 ? pickRack() : null;
     return { id, isCaughtUp: true, ...(rack !== null && { rack }) };

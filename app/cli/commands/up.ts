@@ -10,7 +10,7 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import { highwaterVersion } from '../../../main/core/version.ts';
 import type { UiServer } from '../../browser/server.ts';
 import { prepareApp } from '../../../main/host/app.ts';
-import { checkBrokerConfigs } from '../../../main/project/check-broker-configs.ts';
+import { checkBrokerConfigs } from '../../../main/cluster/supervisor/check-broker-configs.ts';
 import { listOverriddenSettingWarnings } from '../../../main/cluster/supervisor/managed-settings.ts';
 import { externalBootstrapServers } from '../../../main/cluster/supervisor/topology.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';

@@ -14,7 +14,7 @@ import { OutageObserver, type OutageObservation } from './outage-observer.ts';
 import { plural } from '../../core/format.ts';
 import { describeRehearsalOutcome } from '../../wording/rehearsal-words.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { buildLaunchOptionsForClone, createTopicsInClone } from '../../clone/apply-plan.ts';
+import { buildLaunchOptionsForClone, copyElectionRules, createTopicsInClone } from '../../clone/apply-plan.ts';
 import { compareOutageOutcomes } from './compare-outcomes.ts';
 import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
 import { buildOutageDrillPlan, planRehearsalTraffic } from './rehearsal-drill.ts';
@@ -69,6 +69,7 @@ export async function runOutageRehearsal(
   try {
     throwIfCancelled();
     onActivity(`Creating ${plural(plan.clone.topics.length, 'topic')}.`);
+    await copyElectionRules(client, plan.clone);
     await createTopicsInClone(
       { runtime, bootstrap: world.bootstrap, client, onProgress: throwIfCancelled },
       plan.clone.topics,

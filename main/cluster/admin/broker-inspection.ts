@@ -20,6 +20,7 @@ import { requireOk, requireOkResult } from '../cluster-error.ts';
 import { buildDescribeAllConfigsRequest, toConfigView, configResourceType } from './config-views.ts';
 import { pollUntil } from '../client/poll-until.ts';
 import { fetchBrokerLoggers, setLogLevel } from './logger-levels.ts';
+import { hasEligibleLeaderReplicas } from '../quorum/eligible-leaders.ts';
 
 type BrokerHandlers = Pick<EndpointHandlers, keyof BrokerEndpointOutputs>;
 
@@ -49,6 +50,10 @@ export class BrokerInspectionHandlers {
       'broker.alterConfig': async ({ brokerId, name, value, validateOnly }) => {
         await this.#alterConfig(brokerId, name, value, validateOnly);
         return null;
+      },
+      'broker.features': async ({ brokerId }) => {
+        await requireKnownBroker(this.#client, brokerId);
+        return { isElrEnabled: await hasEligibleLeaderReplicas(this.#client, brokerId) };
       },
       'broker.logDirs': ({ brokerId }) => this.#describeLogDirs(brokerId),
       'broker.loggers': ({ brokerId }) => fetchBrokerLoggers(this.#client, brokerId),

@@ -15,6 +15,7 @@ export const brokerEndpointInputs = {
     value: v.nullable(v.string()),
     validateOnly: v.boolean(),
   }),
+  'broker.features': v.object({ brokerId }),
   'broker.logDirs': v.object({ brokerId }),
   'broker.loggers': v.object({ brokerId }),
   /** With a null level, the logger inherits its level again. The change lasts until the broker exits. */
@@ -69,6 +70,7 @@ export type LogTail = {
 export type BrokerEndpointOutputs = {
   'broker.configs': { readonly configs: readonly ConfigView[] };
   'broker.alterConfig': null;
+  'broker.features': { readonly isElrEnabled: boolean };
   'broker.logDirs': readonly LogDirView[];
   'broker.loggers': readonly LoggerView[];
   'broker.setLogLevel': null;

@@ -1,5 +1,6 @@
 // Validates the topics and clients declared in a drill's YAML file and converts them to plans, with defaults filled in.
 
+import { resolveTopicSize } from '../../contract/drill-defaults.ts';
 import { suggestName } from '../../core/closest-name.ts';
 import {
   findProducerPreset,
@@ -26,12 +27,11 @@ import { readPositiveSetting, shortenMetadataAge } from './groups.ts';
 const laptopTimeouts = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000 };
 
 export function planTopics({ file, names, problem }: DrillPlanningContext): TopicPlan[] {
-  const brokers = file.cluster.brokers ?? 3;
+  const { brokers } = file.cluster;
   return Object.entries(file.topics).map(([name, topic]) => {
     const { partitions, rotateLeaders, configs } = topic;
     const path = ['topics', name];
-    const availableBrokers = topic.without === undefined ? brokers : brokers - 1;
-    const replicationFactor = topic.replicationFactor ?? Math.max(1, Math.min(3, availableBrokers));
+    const { replicationFactor, availableBrokers } = resolveTopicSize(topic, brokers);
     if (replicationFactor > availableBrokers) {
       problem(
         [...path, 'replicationFactor'],

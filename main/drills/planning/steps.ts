@@ -166,9 +166,10 @@ function waitOrClusterAction(
     return timed === null ? null : { kind: 'wait', ...timed };
   }
   if (step.rollingRestart !== undefined) {
-    const { between, to } = step.rollingRestart;
+    const { between, downtime, to } = step.rollingRestart;
     return {
       kind: 'rollingRestart',
+      ...(downtime === undefined ? {} : { downtimeMs: parseDurationMs(downtime) }),
       ...(to === undefined ? {} : { to }),
       between: between === undefined ? null : planWaitCondition(between, [...path, 'between'], planning),
     };

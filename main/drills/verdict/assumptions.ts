@@ -3,21 +3,23 @@
 
 import { consumerPropertyNames, javaConsumerDefaults } from '../../clients/consumer-settings.ts';
 import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../../core/format.ts';
+import { listBrokerConfigWarnings } from '../broker-config-warnings.ts';
 import { deltasMax, eventsMax } from '../cluster-recording.ts';
 import { marksMax } from '../drill-clients.ts';
 import type { DrillAction } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
+import { describeKafkaDifferences } from './kafka-differences.ts';
 import { describeLibrdkafka } from './librdkafka.ts';
 import type { DrillMeasures } from './measures.ts';
 
-/** The lowest measured rate, in records per second, at which Java's producer noticed a request timeout promptly. */
-const busyRate = 50;
 const largeValueBytes = 1000;
 
 export function listAssumptions(evidence: DrillVerdictInput, measures: DrillMeasures): string[] {
   const sentences = [
+    ...listBrokerConfigWarnings(evidence.plan),
     ...(evidence.plan.original?.leftOut ?? []),
     ...describeClients(evidence, measures),
+    ...describeKafkaDifferences(evidence, measures),
     describeLibrdkafka(evidence, measures),
     ...describeScenery(evidence, measures),
     ...describeLimits(evidence),
@@ -49,18 +51,9 @@ function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMe
       );
     },
   );
-  const hasLeftIsolatedLeader =
-    (measures['elections'] ?? 0) > 0 &&
-    plan.steps.some(({ action }) => action.kind === 'fault') &&
-    [...clients.producers.values()].some(
-      ({ plan: { rate, settings }, expiredTimeouts }) =>
-        expiredTimeouts.has('request.timeout.ms') && settings.acks === 'all' && rate < busyRate,
-    );
   return [
     plan.producers.length + plan.groups.length > 0 &&
       'The drill’s producers and consumers behave like Kafka’s Java client.',
-    hasLeftIsolatedLeader &&
-      'With so little traffic, Java can wait for an isolated leader well beyond its request.timeout.ms.',
     (measures['elections'] ?? 0) > 0 &&
       plan.producers.some(
         ({ name, settings: { enableIdempotence, acks, retries } }) =>

@@ -7,7 +7,10 @@ import { assertDefined } from '../../core/assert.ts';
 import { formatList, formatPeriod } from '../../core/format.ts';
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { describeNodeCounts, listNodes } from '../../core/nodes.ts';
+import { listBrokerConfigWarnings } from '../../drills/broker-config-warnings.ts';
+import { chooseEligibleLeaderReplicas } from '../../drills/drill-engine.ts';
 import type { DrillPlan } from '../../drills/drill-plan.ts';
+import { listVoterIds } from '../../drills/drill-quorum.ts';
 import { planDrill } from '../../drills/plan-drill.ts';
 import { writeCaseDrill } from '../../explore/case-drill.ts';
 import { choosePartitions } from '../../explore/choose-partitions.ts';
@@ -91,14 +94,18 @@ export async function prepareSearch(source: string): Promise<Subject> {
 type Notes = (string | false | null)[];
 
 function describeSearch(plan: DrillPlan, { recoveryMs }: Subject['patience']): Notes {
-  const { brokers, controllers = 0, activeController, offsetsReplicas, linkDelayMs = 0, deadHosts } = plan;
+  const { brokers, controllers = 0, voters, activeController, offsetsReplicas, linkDelayMs = 0, deadHosts } = plan;
   return [
-    `The cluster has ${describeNodeCounts(brokers, controllers)}. ${controllers > 0 ? 'Node' : 'Every broker is a voter of the quorum, and broker'} ${activeController} is the active controller.`,
+    `The cluster has ${describeNodeCounts(brokers, controllers)}. ${controllers > 0 || voters ? 'Node' : 'Every broker is a voter of the quorum, and broker'} ${activeController} is the active controller.`,
+    voters !== undefined && `Of the brokers, only ${formatBrokers(voters)} can vote in the quorum.`,
+    plan.eligibleLeaderReplicas === false
+      ? 'The cluster has no eligible leader replicas, like one created before Kafka 4.1.'
+      : 'The cluster has eligible leader replicas, like one created with Kafka 4.1 or later.',
     brokers < 3 && 'Two in-sync replicas and a spare would take three brokers, which no fix adds.',
     offsetsReplicas !== undefined && `The offsets topic has one partition, on ${formatBrokers(offsetsReplicas)}.`,
     `Every schedule is simulated once, with clients that behave like Java’s. Links have a delay of ${linkDelayMs} ms, and a host without power closes ${deadHosts === 'silent' ? 'no connection' : 'its connections'}.`,
     `A failure lasts until its repair. “Stop” means that a client had not recovered by itself after ${formatPeriod(recoveryMs)}, which allows for the timeouts of a failover.`,
-    controllers === 0 &&
+    (controllers === 0 || voters !== undefined) &&
       brokers > 1 &&
       'Stalled replication represents a lasting fault, such as a blocked port. A single stuck fetch would end after replica.socket.timeout.ms, so its cases raise that setting.',
     plan.groups.length > 0 && 'Duplicates are extra copies in the log, and not records that a group reads again.',
@@ -124,9 +131,11 @@ function listUpperLimits({ expectations }: DrillPlan, notes: Notes): Subject['li
 /** Keeps the cluster and the clients, and makes the failures as harsh as real ones unless the file decides otherwise. */
 function extractDesign(original: YamlMap, plan: DrillPlan, notes: Notes): YamlMap {
   const cluster = omit(asYamlMap(original['cluster']), ['engine', 'port', 'schemaRegistry']);
+  const eligibleLeaderReplicas = chooseEligibleLeaderReplicas(plan);
   const needsRacks = plan.racks !== undefined && (plan.controllers ?? 0) > 0;
   const harsh = { linkDelay: '2ms', deadHosts: 'silent', ...(needsRacks && { controllerRacks: 'spread' }) };
   notes.push(
+    ...listBrokerConfigWarnings(plan),
     needsRacks &&
       plan.controllerRacks === undefined &&
       'The controllers are assumed to be in the brokers’ racks in turn.',
@@ -134,7 +143,7 @@ function extractDesign(original: YamlMap, plan: DrillPlan, notes: Notes): YamlMa
   );
   const sections = Object.fromEntries(Object.entries(original).filter(([key]) => keptSections.includes(key)));
   return {
-    cluster: { ...harsh, ...cluster },
+    cluster: { ...harsh, ...cluster, ...(eligibleLeaderReplicas !== undefined && { eligibleLeaderReplicas }) },
     ...omit(sections, ['cluster']),
   };
 }
@@ -164,15 +173,16 @@ async function startCluster(
   return assertDefined(readView, 'the view of a started cluster')();
 }
 
-function describeNodes(view: ClusterView, { controllers = 0, controllerRacks }: DrillPlan): SubjectNode[] {
+function describeNodes(view: ClusterView, plan: DrillPlan): SubjectNode[] {
+  const { controllerRacks } = plan;
+  const voterIds = listVoterIds(plan);
   return listNodes(view)
     .toSorted((one, other) => one.id - other.id)
     .map(({ id, rack, isDedicatedController = false }, index) => ({
       id,
       rack: isDedicatedController ? (controllerRacks?.[index - view.brokers.length] ?? null) : rack,
       isBroker: !isDedicatedController,
-      quorumRole:
-        id === view.quorum.leaderId ? 'active' : isDedicatedController || controllers === 0 ? 'standby' : 'none',
+      quorumRole: id === view.quorum.leaderId ? 'active' : voterIds.includes(id) ? 'standby' : 'none',
     }));
 }
 
@@ -224,7 +234,7 @@ function reduce(placed: YamlMap, nodes: readonly SubjectNode[], limits: Subject[
       ? 'The timeouts are shortened, so production would pause for longer.'
       : `The drill keeps its timeouts for the limit on ${formatList(demanding.timeouts)}.`,
     plan.producers.some(({ keys }) => keys === 'none') &&
-      'All records get keys, so that every partition is tested. Without keys, Java’s producer avoids a partition that has no leader.',
+      'All records get keys, so that every partition is tested. Without keys, Java’s producer leaves a partition without a leader only after it has given it batch.size bytes.',
     'Clients refresh their metadata often. With the default, one can stay with an isolated leader for five minutes or more.',
   );
   return clients.shortenMetadataAge(file, planFile(file), limits);

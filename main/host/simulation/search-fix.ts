@@ -7,6 +7,7 @@ import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import { formatList } from '../../core/format.ts';
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import type { DrillPlan } from '../../drills/drill-plan.ts';
+import { firstControllerId, listVoterIds } from '../../drills/drill-quorum.ts';
 import type { Subject } from '../../explore/subject.ts';
 import { retriesMax } from '../../presets/producer-presets.ts';
 import { asYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
@@ -89,15 +90,18 @@ function fixReplication(file: YamlMap, plan: DrillPlan, view: ClusterView, chang
 
 /** As in the check, a quorum needs three voters, and fewer than half of them in each rack. */
 function fixQuorum(file: YamlMap, plan: DrillPlan, changes: string[]): YamlMap {
-  const voters = plan.controllers || plan.brokers;
-  const voterRacks = (plan.controllers ? plan.controllerRacks : plan.racks) ?? [];
+  const voterIds = listVoterIds(plan);
+  const voters = voterIds.length;
+  const voterRacks = voterIds.flatMap(
+    (id) => plan.racks?.[id - 1] ?? plan.controllerRacks?.[id - firstControllerId] ?? [],
+  );
   const hasRacks = new Set(plan.racks).size > 1;
   const needsRack =
     hasRacks && voterRacks.some((rack) => 2 * voterRacks.filter((each) => each === rack).length >= voters);
   if (plan.brokers === 1 || (voters >= 3 && !needsRack)) return file;
   const controllerRacks = [...new Set([...(plan.racks ?? []), 'third-site', 'another-site'])].slice(0, 3);
-  const controllers = (plan.controllers ?? 0) <= 3 ? 3 : Math.max(5, voters);
+  const controllers = (plan.controllers ?? 0) <= 3 ? 3 : Math.max(5, plan.controllers ?? 0);
   changes.push(`Run ${controllers} dedicated controllers${hasRacks ? ' in three racks' : ''}.`);
-  const cluster = omit(asYamlMap(file['cluster']), ['activeController']);
+  const cluster = omit(asYamlMap(file['cluster']), ['activeController', 'voters']);
   return { ...file, cluster: { ...cluster, controllers, ...(hasRacks && { controllerRacks }) } };
 }

@@ -7,6 +7,7 @@ import { moveActiveController } from '../../drills/active-controller.ts';
 import type { DrillEnvironment } from '../../drills/drill-environment.ts';
 import { requireSupportedDrill } from '../../drills/drill-engine.ts';
 import type { DrillPlan } from '../../drills/drill-plan.ts';
+import { buildVoterOptions } from '../../drills/drill-quorum.ts';
 import { DrillRun, type DrillRunOptions } from '../../drills/drill-run.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
@@ -26,7 +27,15 @@ export async function simulateDrill(options: SimulatedDrillOptions): Promise<Dri
   const { plan, seed, onProgress, onStart, limits } = options;
   requireSupportedDrill({ ...plan, engine: simulationEngine });
   const { brokers, controllers, racks = [], profile, configs } = plan;
-  const cluster = new SimulatedCluster({ seed, brokers, controllers, racks, profile, configs });
+  const cluster = new SimulatedCluster({
+    seed,
+    brokers,
+    controllers,
+    racks,
+    profile,
+    configs,
+    ...buildVoterOptions(plan),
+  });
   await cluster.settle(cluster.start());
   cluster.publisher.tracksResults = false;
   const world = createDrillEnvironment(cluster);

@@ -30,7 +30,17 @@ import { SimulatedProcesses } from './simulated-processes.ts';
 
 export type SimulatedClusterOptions = Pick<
   LaunchOptions,
-  'brokers' | 'controllers' | 'racks' | 'profile' | 'configs' | 'logDirs' | 'quickRejoin' | 'port' | 'onBrokerEnd'
+  | 'brokers'
+  | 'controllers'
+  | 'observerIds'
+  | 'votingBrokerIds'
+  | 'racks'
+  | 'profile'
+  | 'configs'
+  | 'logDirs'
+  | 'quickRejoin'
+  | 'port'
+  | 'onBrokerEnd'
 > & {
   readonly seed: number;
   /** Topics to create before `start` resolves. */

@@ -3,7 +3,7 @@
 
 import { findBrokerConfig } from '../../broker/metadata/configs/config-schema.ts';
 import { isSecretSetting } from '../../core/secret-settings.ts';
-import { checkBrokerConfigs } from '../check-broker-configs.ts';
+import { checkBrokerConfigs } from '../../cluster/supervisor/check-broker-configs.ts';
 import { standardAuthorizer } from '../load-project.ts';
 import { findVariableUse } from './compose-images.ts';
 import type { ComposeService, ComposeVariable } from './compose-services.ts';

@@ -14,7 +14,7 @@
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { PresetChoice } from '../../../main/what-if/branches.ts';
-  import { nameDrillSetting, type DrillSetting } from '../../../main/what-if/drill-variants.ts';
+  import { listSettingChoices, nameDrillSetting, type DrillSetting } from '../../../main/what-if/drill-variants.ts';
   import { capitalize } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -26,12 +26,8 @@
 
   let index = $state(0);
   const setting = $derived(settings[index]);
-  const choices = $derived.by(() => {
-    const { min = 1, max = 0 } = setting?.range ?? {};
-    const numbers = Array.from({ length: max - min + 1 }, (_, each) => String(min + each));
-    const all = setting?.kind === 'preset' ? presets.map(({ name }) => name) : numbers;
-    return all.filter((each) => each !== setting?.value);
-  });
+  const presetNames = $derived(presets.map(({ name }) => name));
+  const choices = $derived(setting ? listSettingChoices(setting, presetNames) : []);
   let value = $derived(choices[0]);
   const preset = $derived(setting?.kind === 'preset' ? presets.find(({ name }) => name === value) : undefined);
 

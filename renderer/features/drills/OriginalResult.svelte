@@ -8,9 +8,9 @@
 </script>
 
 {#if verdict.original}
-  <section aria-label="Original failure">
+  <section aria-label="Live failure">
     <p>
-      <b>Original failure</b>{verdict.original.summary}
+      <b>Live failure</b>{verdict.original.summary}
       {#if !verdict.original.harms && Object.values(verdict.original.producers).some(({ lost = 0 }) => lost > 0)}
         The number of lost records depends on how many partitions the failed broker led, which can differ in this drill.
       {/if}
@@ -18,7 +18,7 @@
     {#if rows.length > 0}
       <table>
         <thead>
-          <tr><th scope="col">Measure</th><th scope="col">Original</th><th scope="col">This drill</th></tr>
+          <tr><th scope="col">Measure</th><th scope="col">Live</th><th scope="col">{verdict.isSimulated ? 'Simulated' : 'This drill'}</th></tr>
         </thead>
         <tbody>
           {#each rows as { label, original, drill } (label)}

@@ -8,15 +8,19 @@ const readTimeoutMs = 2000;
 
 export async function writeFailureDrill(bridge: EngineTransport, live: LiveFailure, name: string): Promise<string> {
   const timeout = new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), readTimeoutMs));
-  const read = <Configs>(request: Promise<{ readonly configs: Configs }>) =>
-    Promise.race([request.then(({ configs }) => configs).catch(() => undefined), timeout]);
-  const [broker, topics] = await Promise.all([
+  const read = <Response>(request: Promise<Response>) => Promise.race([request.catch(() => undefined), timeout]);
+  const [features, broker, topics] = await Promise.all([
+    read(Promise.any(live.view.brokers.map(({ id }) => bridge.request('broker.features', { brokerId: id })))),
     read(Promise.any(live.view.brokers.map(({ id }) => bridge.request('broker.configs', { brokerId: id })))),
     Promise.all(
       chooseEpisodeTopics(live).map(
-        async (topic) => [topic, await read(bridge.request('topic.configs', { topic }))] as const,
+        async (topic) => [topic, (await read(bridge.request('topic.configs', { topic })))?.configs] as const,
       ),
     ),
   ]);
-  return writeEpisodeDrill(live, { broker, topics: new Map(topics) }, name);
+  return writeEpisodeDrill(
+    live,
+    { isElrEnabled: features?.isElrEnabled, broker: broker?.configs, topics: new Map(topics) },
+    name,
+  );
 }

@@ -73,9 +73,14 @@
   );
   const comparison = $derived.by(() => {
     if (!parent || !latest) return null;
+    // Beside a live failure, "Original" could mean either that failure or its simulation.
+    const isOfLiveFailure = futures.path[0]?.run.verdict.original !== undefined;
+    const names = isOfLiveFailure
+      ? { first: 'Simulated', parent: 'Previous change', latest: 'Changed' }
+      : { first: 'Original', parent: 'Previous branch', latest: 'This branch' };
     const sides = futures.path.flatMap((future, index) => {
       const name =
-        index === 0 ? 'Original' : future === latest ? 'This branch' : future === parent && 'Previous branch';
+        index === 0 ? names.first : future === latest ? names.latest : future === parent && names.parent;
       return name ? { name, run: future.run, isShown: future === shown } : [];
     });
     const sideEffects = describeSideEffects(parent.run.steps, latest.run.steps);

@@ -66,6 +66,7 @@ const engineCalls: readonly EngineCall[] = [
   ['broker.loggers', { brokerId: 1 }],
   ['topic.offsetsAt', { topic: 'orders', wallMs: 0 }],
   ['broker.configs', { brokerId: serverNode }],
+  ['broker.features', { brokerId: serverNode }],
   ['broker.logDirs', { brokerId: serverNode }],
   ['quorum.describe', {}],
   ['groups.describe', { groupId: 'group' }],

@@ -1,11 +1,11 @@
 // Checks broker configs without a running broker. Reports invalid values, names that Kafka does not define, and configs
 // that Highwater manages itself.
 
-import { findConfigValueError } from '../broker/metadata/configs/config-definition.ts';
-import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
-import { parseListenerSetting } from '../broker/metadata/configs/listener-settings.ts';
-import { managedSettingReasons } from '../cluster/supervisor/managed-settings.ts';
-import { findClosestName } from '../core/closest-name.ts';
+import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
+import { brokerConfigs } from '../../broker/metadata/configs/config-schema.ts';
+import { parseListenerSetting } from '../../broker/metadata/configs/listener-settings.ts';
+import { managedSettingReasons } from './managed-settings.ts';
+import { findClosestName } from '../../core/closest-name.ts';
 
 export type ConfigProblem = {
   readonly name: string;
