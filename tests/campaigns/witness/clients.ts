@@ -1,8 +1,9 @@
 // Runs the clients of one library in a process, and collects the outcomes that they report.
 //
-// The producers are those of ../results/writers.ts. Two more kinds of argument take settings in the same way:
+// The producers are those of ../results/writers.ts. There are three more kinds of argument:
 // - `READER,TOPIC` starts a consumer, which prints `READ CLIENT_ID NUMBER GROUP PARTITION OFFSET TIME_MS` for each record.
 // - `TRANSACTION,TOPIC` writes one record in a transaction that it never ends, and prints `OPENED`.
+// - `COPIER,FROM,TO` copies records exactly once. It takes no settings, and only Java has it.
 
 import { spawn } from 'node:child_process';
 import { createWriteStream } from 'node:fs';
@@ -63,6 +64,11 @@ export class ClientProcess {
     return this.writes.length === this.#sentCount;
   }
 
+  get hasReadLastWrites(): boolean {
+    const lastByClient = new Map(this.writes.map(({ value }) => [value.split(' ')[0], value]));
+    return [...lastByClient.values()].every((last) => this.reads.some(({ value }) => value === last));
+  }
+
   /** Throws if the process has ended by itself, because its counts would be incomplete. */
   check(): void {
     if (this.#problem !== null && !this.#child.killed) throw new Error(this.#problem);
@@ -70,8 +76,16 @@ export class ClientProcess {
 
   /** Each producer starts at a random phase, so that a fault does not catch them all at the same point of a request. */
   startProducer(clientId: string, rate: number): void {
-    const send = () => this.#child.stdin.write(`${clientId} ${++this.#sentCount}\n`);
-    const start = () => this.#timers.push(setInterval(send, 1000 / rate));
+    const start = () => {
+      const startMs = performance.now();
+      let count = 0;
+      // A busy machine delays the timer, so each call sends all the records that are due.
+      const sendDue = () => {
+        const dueCount = Math.round(((performance.now() - startMs) * rate) / 1000);
+        for (; count < dueCount; count++) this.#child.stdin.write(`${clientId} ${++this.#sentCount}\n`);
+      };
+      this.#timers.push(setInterval(sendDue, 1000 / rate));
+    };
     this.#timers.push(setTimeout(start, (Math.random() * 1000) / rate));
   }
 

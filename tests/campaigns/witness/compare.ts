@@ -23,16 +23,18 @@ const knownDifferences: Readonly<Record<string, readonly string[]>> = {
 
 const toleranceShare = 0.25;
 export const toleranceMs = 2000;
+/** The number of requests that a producer can have in flight. */
+const toleranceRecords = 5;
 
-export const isPause = (measure: string): boolean => measure.includes('UnavailableMs');
+export const isPause = (measure: string): boolean => measure.includes('Ms.');
 
-/** A pause must be close to an observed one. A count must be zero, or above zero, as an observed one was. */
+/** A value must be close to an observed one. A count of zero agrees only with zero. */
 export function matchesSample(measure: string, value: number, observed: readonly number[]): boolean {
-  return observed.some((sample) =>
-    isPause(measure)
-      ? Math.abs(value - sample) <= Math.max(toleranceMs, sample * toleranceShare)
-      : Math.sign(value) === Math.sign(sample),
-  );
+  const slack = isPause(measure) ? toleranceMs : toleranceRecords;
+  return observed.some((sample) => {
+    if (!isPause(measure) && Math.sign(value) !== Math.sign(sample)) return false;
+    return Math.abs(value - sample) <= Math.max(slack, sample * toleranceShare);
+  });
 }
 
 export function compareScenario(scenario: Scenario, verdicts: readonly DrillVerdict[]): Comparison[] {

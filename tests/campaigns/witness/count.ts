@@ -14,6 +14,8 @@ export type Evidence = {
   readonly endMs: number;
   /** Records that were acknowledged before this time were deleted with their topic. It is 0 if none was recreated. */
   readonly recreatedMs: number;
+  /** How long the scenario waited for its reassignment, or null if it did not. */
+  readonly moveMs: number | null;
 };
 
 /** The values of each measure, such as `lost.acks-one`, with one value for each copy of the client. */
@@ -27,6 +29,7 @@ export function countSamples(scenario: Scenario, evidence: Evidence, library: st
   for (const topic of evidence.topics.filter((name) => name.startsWith(library))) {
     for (const name of Object.keys(scenario.producers)) add(name, countWrites(evidence, `${topic}.${name}`));
     for (const name of Object.keys(scenario.groups)) add(name, countReads(evidence, topic, `${topic}.${name}`));
+    if (evidence.moveMs !== null) add('topic', { moveMs: evidence.moveMs });
   }
   return samples;
 }

@@ -1,6 +1,7 @@
 // Three Apache Kafka brokers and a controller, without Highwater's supervisor or proxy. The links pass through relays
 // only if a scenario needs a network fault.
 
+import { readdirSync, rmSync, truncateSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { assertDefined } from '../../../main/core/assert.ts';
@@ -84,6 +85,10 @@ export class KafkaCluster {
 
   async perform(action: BrokerAction | LinkAction, brokerId: number): Promise<void> {
     const node = assertDefined(this.#nodes.get(brokerId), `broker ${brokerId}`);
+    if (action === 'start') {
+      node.process = KafkaNode.start(this.#libs, this.#directory, node.properties);
+      return;
+    }
     const running = assertDefined(node.process, `the process of broker ${brokerId}`);
     const { clients, followers, controller } = node.relays;
     switch (action) {
@@ -93,6 +98,14 @@ export class KafkaCluster {
         await (action === 'kill' ? running.kill() : running.stop());
         node.process = null;
         return action === 'restart' ? this.startStoppedNodes() : undefined;
+      case 'loseUnsynced':
+        await this.perform('kill', brokerId);
+        return emptySegments(this.#logDirectoryOf(brokerId));
+      case 'wipe':
+        await this.perform('kill', brokerId);
+        rmSync(this.#logDirectoryOf(brokerId), { recursive: true });
+        await KafkaNode.format(this.#libs, this.#directory, node.properties, clusterId);
+        return this.perform('start', brokerId);
       // A process that never resumes represents a dead host, because it neither responds nor closes a connection.
       case 'powerOff':
       case 'freeze':
@@ -129,12 +142,16 @@ export class KafkaCluster {
     }
   }
 
+  #logDirectoryOf(id: number): string {
+    return join(this.#directory, `node-${id}`);
+  }
+
   #add(id: number, controllerPort: number, own: BrokerProperties, relays: Node['relays'] = {}): void {
     const properties = {
       ...brokerConfigs,
       ...own,
       'node.id': String(id),
-      'log.dirs': join(this.#directory, `node-${id}`),
+      'log.dirs': this.#logDirectoryOf(id),
       'controller.quorum.voters': `${controllerId}@${host}:${controllerPort}`,
       'controller.listener.names': 'CONTROLLER',
       'listener.security.protocol.map': 'CLIENTS:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT',
@@ -143,4 +160,11 @@ export class KafkaCluster {
     };
     this.#nodes.set(id, { properties, relays, process: null, isPoweredOff: false });
   }
+}
+
+/** Represents a power loss before the operating system has written any record of the scenario's topics to disk. */
+function emptySegments(logDirectory: string): void {
+  const paths = readdirSync(logDirectory, { recursive: true, encoding: 'utf8' });
+  const segments = paths.filter((path) => path.endsWith('.log') && !path.startsWith('__'));
+  for (const path of segments) truncateSync(join(logDirectory, path));
 }

@@ -12,7 +12,15 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { metadataApi } from '../../../main/wire/protocol/messages/metadata.ts';
 import { eventually } from '../../support/cluster.ts';
 import type { Library } from '../results/writers.ts';
-import { addPartitions, createOffsetsTopic, createTopics, offsetsTopic, reassign } from './admin.ts';
+import {
+  addPartitions,
+  createOffsetsTopic,
+  createTopics,
+  isMoving,
+  offsetsTopic,
+  reassign,
+  throttleMove,
+} from './admin.ts';
 import { ClientProcess, formatSettings } from './clients.ts';
 import type { Evidence } from './count.ts';
 import { brokerIds, type KafkaCluster } from './kafka-cluster.ts';
@@ -37,6 +45,7 @@ export class KafkaRun {
   readonly #topics: readonly string[];
   #topicIds: readonly string[] = [];
   #recreatedMs = 0;
+  #moveMs: number | null = null;
 
   constructor(scenario: Scenario, options: Options) {
     this.#scenario = scenario;
@@ -59,13 +68,24 @@ export class KafkaRun {
       const processes = this.#processes.map(({ process }) => process);
       for (const each of processes) each.stopProducers();
       await this.#until('every write has its outcome', () => processes.every((each) => each.isDrained));
+      if (this.#scenario.isCopied)
+        await this.#until('every record is copied', () => processes.every((each) => each.hasReadLastWrites));
       for (const each of processes) each.kill();
       await this.#options.cluster.startStoppedNodes();
       await this.#waitUntilInSync();
       const stored = await this.#readLogs();
       await removeTopics(this.#admin, this.#topicIds);
       const [writes, reads] = [processes.flatMap((each) => each.writes), processes.flatMap((each) => each.reads)];
-      return { topics: this.#topics, writes, reads, stored, firstFaultMs, endMs, recreatedMs: this.#recreatedMs };
+      return {
+        topics: this.#topics,
+        writes,
+        reads,
+        stored,
+        firstFaultMs,
+        endMs,
+        recreatedMs: this.#recreatedMs,
+        moveMs: this.#moveMs,
+      };
     } finally {
       for (const { process } of this.#processes) process.kill();
       this.#admin.close();
@@ -73,7 +93,12 @@ export class KafkaRun {
   }
 
   #topicsOf({ name }: Library): string[] {
-    return (name === 'java' ? [1, 2, 3] : [1, 2]).map((copy) => `${name}-${this.#id}${copy}`);
+    return Array.from({ length: this.#scenario.copies[name] ?? 0 }, (_, copy) => `${name}-${this.#id}${copy}`);
+  }
+
+  /** Returns the topic to which the producers write the records that end up in `topic`. */
+  #inputOf(topic: string): string {
+    return this.#scenario.isCopied ? `input-${topic}` : topic;
   }
 
   async #prepareCluster(): Promise<void> {
@@ -82,13 +107,18 @@ export class KafkaRun {
     await this.#waitUntilInSync();
     await this.#admin.refresh([offsetsTopic]);
     if (this.#admin.topic(offsetsTopic) === null) await createOffsetsTopic(this.#admin, offsetsReplicas);
-    this.#topicIds = await createTopics(this.#admin, this.#topics, this.#scenario);
+    const names = new Set(this.#topics.flatMap((topic) => [topic, this.#inputOf(topic)]));
+    this.#topicIds = await createTopics(this.#admin, [...names], this.#scenario);
     await this.#waitUntilInSync();
     await electLeader(this.#admin, offsetsTopic, 0, false);
   }
 
   async #startClients(): Promise<void> {
-    const { producers, groups } = this.#scenario;
+    const { producers, groups, hasKeys, paddingBytes, isCopied } = this.#scenario;
+    const recordSettings = {
+      ...(!hasKeys && { 'partitioner.ignore.keys': true }),
+      ...(paddingBytes > 0 && { 'interceptor.classes': 'JavaClients$Padding', 'padding.bytes': paddingBytes }),
+    };
     for (const library of this.#options.libraries) {
       const topics = this.#topicsOf(library);
       const readers = topics.flatMap((topic) =>
@@ -99,10 +129,12 @@ export class KafkaRun {
       );
       const writers = topics.flatMap((topic) =>
         Object.entries(producers).map(
-          ([name, settings]) => `${topic}.${name},${topic},all,default,${formatSettings(library, settings)}`,
+          ([name, settings]) =>
+            `${topic}.${name},${this.#inputOf(topic)},all,default,${formatSettings(library, { ...settings, ...recordSettings })}`,
         ),
       );
-      this.#spawn(library, 'main', [...readers, ...writers]);
+      const copiers = isCopied ? topics.map((topic) => `COPIER,${this.#inputOf(topic)},${topic}`) : [];
+      this.#spawn(library, 'main', [...readers, ...copiers, ...writers]);
       if (hasStep(this.#scenario, 'crashMembers')) this.#spawn(library, 'crashing', readers);
     }
     const early = Object.keys(producers).filter((name) => !startsLate(this.#scenario, name));
@@ -142,10 +174,26 @@ export class KafkaRun {
       case 'addPartitions':
         await addPartitions(this.#admin, this.#topics, step[1]);
         return this.#waitUntilInSync();
-      case 'reassign':
-        return reassign(this.#admin, this.#topics, step[1]);
+      case 'reassign': {
+        const [, to, bytesPerSecond] = step;
+        const [from = []] = this.#scenario.replicas;
+        if (bytesPerSecond !== undefined) await throttleMove(this.#admin, this.#topics, { from, to, bytesPerSecond });
+        return reassign(this.#admin, this.#topics, to);
+      }
+      case 'waitForMove': {
+        const startMs = Date.now();
+        while (Date.now() < startMs + step[1] * 1000 && (await isMoving(this.#admin))) await sleep(500);
+        this.#moveMs = Date.now() - startMs;
+        return;
+      }
+      case 'electUnclean':
+        for (const topic of this.#topics) await electLeader(this.#admin, topic, 0, true);
+        return;
       case 'startProducer':
         return this.#startProducer(step[1]);
+      case 'stopProducers':
+        for (const { process } of this.#processes) process.stopProducers();
+        return;
       case 'recreateTopic':
         await removeTopics(this.#admin, this.#topicIds);
         await sleep(recreationGapMs);

@@ -6,6 +6,7 @@ import { loadavg } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { errorMessage } from '../../../main/core/error-message.ts';
+import { installApacheKafka } from '../../../main/host/apache-kafka/installation.ts';
 import { sourcePath, type Library } from '../results/writers.ts';
 import { countSamples } from './count.ts';
 import { KafkaCluster } from './kafka-cluster.ts';
@@ -31,22 +32,24 @@ function prepareLibraries({ libs, python, directory }: Options): Library[] {
 /** Returns whether every scenario ran to its end. */
 export async function observeOnKafka(scenarios: readonly Scenario[], options: Options): Promise<boolean> {
   const { libs, python, directory } = options;
-  const libraries = prepareLibraries(options);
+  const allLibraries = prepareLibraries(options);
   let cluster = null as KafkaCluster | null;
   let clusterLayout = '';
   let isComplete = true;
   for (const scenario of scenarios) {
     const needsRelays = scenario.linkDelayMs > 0 || hasStep(scenario, 'cutOff', 'cutClientsOff', 'loseResponses');
-    const layout = [needsRelays, ...scenario.offsetsReplicas].join();
+    const layout = [scenario.engine, needsRelays, ...scenario.offsetsReplicas].join();
     // After the topics of a reassignment below the minimum ISR were deleted, Kafka failed to register a killed broker.
     let isReusable = !hasStep(scenario, 'reassign');
     try {
       if (cluster === null || layout !== clusterLayout) {
         clusterLayout = layout;
         await cluster?.close();
-        cluster = new KafkaCluster(libs, mkdtempSync(join(directory, 'cluster-')), needsRelays);
+        const brokerLibs = scenario.engine === 'apache-kafka' ? libs : (await installApacheKafka(scenario.engine)).libs;
+        cluster = new KafkaCluster(brokerLibs, mkdtempSync(join(directory, 'cluster-')), needsRelays);
         await cluster.start();
       }
+      const libraries = allLibraries.filter(({ name }) => name in scenario.copies);
       const evidence = await new KafkaRun(scenario, { cluster, libraries, python, directory }).run();
       writeFileSync(join(directory, `${scenario.name}-${evidence.endMs}.json`), JSON.stringify(evidence));
       saveObservation({

@@ -27,6 +27,13 @@ const races: readonly Race[] = [
     most: 40,
     cause: 'which client finds the topic first',
   },
+  {
+    scenarios: ['consumer-crash', 'consumer-crash-kip848'],
+    measure: 'deliveredAgain.earliest',
+    // A member reads ten records per second, and commits every five seconds.
+    most: 50,
+    cause: 'the time since the last commit',
+  },
 ];
 
 /** Returns the cause of the race that explains all these values, or null if there is none. */

@@ -6,6 +6,7 @@ import { readObservations } from './observations.ts';
 const labels: Readonly<Record<string, string>> = {
   writesUnavailableMs: 'writes wait',
   readsUnavailableMs: 'reads wait',
+  moveMs: 'wait for the move',
   deliveredAgain: 'read again',
 };
 
@@ -30,7 +31,7 @@ function formatRange(measure: string, values: readonly number[]): string {
 function isNotable(comparison: Comparison): boolean {
   const { measure, agrees } = comparison;
   const most = Math.max(...sidesOf(comparison).flat());
-  return !agrees || (isPause(measure) ? most > toleranceMs && /^reads|idempotent$/.test(measure) : most > 0);
+  return !agrees || (isPause(measure) ? most > toleranceMs && /^reads|^move|idempotent$/.test(measure) : most > 0);
 }
 
 export function formatComparisons(comparisons: readonly Comparison[]): string {

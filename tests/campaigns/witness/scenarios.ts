@@ -1,30 +1,48 @@
 // The scenarios that run both as simulated drills and on Apache Kafka. Each has three brokers, one dedicated controller
-// and Kafka's default timeouts. Broker 1 leads the topic, and broker 3 coordinates the groups.
+// and Kafka's default timeouts. Broker 1 leads the first partition, and broker 3 coordinates the groups.
 //
-// No outage ends with the start of a broker, because its length would then depend on the time that a JVM needs to start.
+// A JVM needs much longer to start than a simulated broker, so few outages end with the start of a broker.
 
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 
-export type BrokerAction = 'kill' | 'stop' | 'restart' | 'freeze' | 'resume' | 'powerOff';
+export type BrokerAction =
+  | 'kill'
+  | 'stop'
+  | 'start'
+  | 'restart'
+  | 'freeze'
+  | 'resume'
+  | 'powerOff'
+  | 'loseUnsynced'
+  | 'wipe';
 export type LinkAction = 'cutOff' | 'cutClientsOff' | 'loseResponses' | 'heal';
 
 export type Step =
-  | readonly ['wait', seconds: number]
+  | readonly ['wait' | 'waitForMove', seconds: number]
   | readonly [BrokerAction | LinkAction, brokerId: number]
   | readonly ['setMinIsr' | 'addPartitions', count: number]
-  | readonly ['reassign', brokerIds: readonly number[]]
+  | readonly ['reassign', brokerIds: readonly number[], bytesPerSecond?: number]
   | readonly ['startProducer', name: string]
-  | readonly ['recreateTopic' | 'crashMembers' | 'abandonTransaction'];
+  | readonly ['recreateTopic' | 'crashMembers' | 'abandonTransaction' | 'electUnclean' | 'stopProducers'];
 
 export type Scenario = {
   readonly name: string;
-  readonly partitions: number;
-  readonly replicas: readonly number[];
+  /** The release of the brokers. The Java clients are always those of the default release. */
+  readonly engine: string;
+  /** The replicas of each partition, with the leader first. */
+  readonly replicas: readonly (readonly number[])[];
   readonly topicConfigs: Settings;
   readonly offsetsReplicas: readonly number[];
   readonly linkDelayMs: number;
   /** Records per second of each producer. */
   readonly rate: number;
+  readonly hasKeys: boolean;
+  /** The bytes that each record carries in addition to its id. */
+  readonly paddingBytes: number;
+  /** Whether the records reach the topic through an input topic and an exactly-once copier. */
+  readonly isCopied: boolean;
+  /** The number of copies of the clients in each library. Only Java's can omit keys, pad records or copy them. */
+  readonly copies: Readonly<Record<string, number>>;
   readonly producers: Readonly<Record<string, Settings>>;
   readonly groups: Readonly<Record<string, Settings>>;
   readonly steps: readonly Step[];
@@ -55,6 +73,26 @@ const acksOne = { ...plain, acks: 1 };
 const earliest = { 'auto.offset.reset': 'earliest' };
 const latest = { 'auto.offset.reset': 'latest' };
 const oneProducer = { producers: { idempotent }, rate: 20 };
+const onlyWriter = { producers: { idempotent }, groups: {} };
+const minIsrOne = { 'min.insync.replicas': 1 };
+const twoPartitions = [[1, 2, 3], [1, 2, 3]]; // prettier-ignore
+const threeLeaders = {
+  replicas: [[1, 2, 3], [2, 3, 1], [3, 1, 2]], // prettier-ignore
+  producers: { idempotent, retrying: plain, 'no-retries': { ...plain, retries: 0 } },
+  rate: 10,
+};
+const threePairs = { ...onlyWriter, replicas: [[1, 2], [2, 3], [3, 1]] }; // prettier-ignore
+const onePair = { replicas: [[1, 2]], producers: { idempotent, 'acks-one': acksOne }, groups: {} };
+/** The leader is alone in the ISR when it loses its unsynced records, and its follower returns before it does. */
+const lastReplicaLosesPower: readonly Step[] = [
+  ['freeze', 2],
+  ['wait', 14],
+  ['loseUnsynced', 1],
+  ['resume', 2],
+  ['wait', 55],
+  ['start', 1],
+  ['wait', 25],
+];
 const rollingRestart: readonly Step[] = [
   ['restart', 1],
   ['restart', 2],
@@ -64,12 +102,16 @@ const rollingRestart: readonly Step[] = [
 
 const define = (name: string, changes: Partial<Scenario>, ...steps: Step[]): Scenario => ({
   name,
-  partitions: 1,
-  replicas: [1, 2, 3],
+  engine: 'apache-kafka',
+  replicas: [[1, 2, 3]],
   topicConfigs: {},
   offsetsReplicas: [3, 2, 1],
   linkDelayMs: 0,
   rate: 5,
+  hasKeys: true,
+  paddingBytes: 0,
+  isCopied: false,
+  copies: { java: 3, librdkafka: 2 },
   producers: { idempotent, short, 'acks-one': acksOne, 'no-retries': { ...plain, retries: 0 } },
   groups: { earliest },
   steps: [['wait', 7], ...steps],
@@ -108,7 +150,7 @@ export const scenarios: readonly Scenario[] = [
   ),
   define(
     'reassignment-below-min-isr',
-    { ...oneProducer, replicas: [1, 2], groups: {} },
+    { ...oneProducer, replicas: [[1, 2]], groups: {} },
     ['stop', 2],
     ['reassign', [3, 2]],
     ['wait', 30],
@@ -119,7 +161,7 @@ export const scenarios: readonly Scenario[] = [
     'unclean-election',
     {
       producers: { idempotent, 'acks-one': acksOne },
-      replicas: [1, 2],
+      replicas: [[1, 2]],
       offsetsReplicas: [3],
       topicConfigs: { 'min.insync.replicas': 1, 'unclean.leader.election.enable': true },
       groups: { earliest, latest },
@@ -130,13 +172,13 @@ export const scenarios: readonly Scenario[] = [
     ['resume', 2],
     ['wait', 25],
   ),
-  define('no-coordinator', { ...oneProducer, replicas: [1, 2], offsetsReplicas: [3] }, ['kill', 3], ['wait', 70]),
-  define('coordinator-killed', { ...oneProducer, replicas: [1, 2] }, ['kill', 3], ['wait', 25]),
-  define('coordinator-host-dies', { ...oneProducer, replicas: [1, 2] }, ['powerOff', 3], ['wait', 75]),
-  define('consumer-crash', { ...oneProducer, partitions: 2 }, ['crashMembers'], ['wait', 55]),
+  define('no-coordinator', { ...oneProducer, replicas: [[1, 2]], offsetsReplicas: [3] }, ['kill', 3], ['wait', 70]),
+  define('coordinator-killed', { ...oneProducer, replicas: [[1, 2]] }, ['kill', 3], ['wait', 25]),
+  define('coordinator-host-dies', { ...oneProducer, replicas: [[1, 2]] }, ['powerOff', 3], ['wait', 75]),
+  define('consumer-crash', { ...oneProducer, replicas: twoPartitions }, ['crashMembers'], ['wait', 55]),
   define(
     'consumer-crash-kip848',
-    { ...oneProducer, partitions: 2, groups: { earliest: { ...earliest, 'group.protocol': 'consumer' } } },
+    { ...oneProducer, replicas: twoPartitions, groups: { earliest: { ...earliest, 'group.protocol': 'consumer' } } },
     ['crashMembers'],
     ['wait', 58],
   ),
@@ -186,5 +228,92 @@ export const scenarios: readonly Scenario[] = [
     'rolling-restart-acks-one',
     { linkDelayMs: 2, producers: { 'acks-one': acksOne }, groups: {}, rate: 50 },
     ...rollingRestart,
+  ),
+  define('three-leaders-killed', threeLeaders, ['kill', 1], ['wait', 20]),
+  define('three-leaders-host-dies', threeLeaders, ['powerOff', 1], ['wait', 60]),
+  define(
+    'keyless-partition-offline',
+    {
+      replicas: [[1], [2]],
+      topicConfigs: minIsrOne,
+      producers: { keyless: { ...idempotent, 'delivery.timeout.ms': 35_000 } },
+      groups: {},
+      rate: 2,
+      hasKeys: false,
+      copies: { java: 8 },
+    },
+    ['kill', 1],
+    ['wait', 45],
+    ['stopProducers'],
+    ['wait', 35],
+  ),
+  define('last-replica-loses-power', onePair, ...lastReplicaLosesPower),
+  define(
+    'min-isr-lowered-offline',
+    { ...onlyWriter, replicas: [[1, 2]] },
+    ['stop', 2],
+    ['stop', 1],
+    ['setMinIsr', 1],
+    ['start', 2],
+    ['start', 1],
+    ['wait', 70],
+    ['electUnclean'],
+    ['wait', 5],
+  ),
+  define(
+    'throttled-move',
+    { ...onlyWriter, replicas: [[1, 2]], topicConfigs: minIsrOne, paddingBytes: 40_000, copies: { java: 1 } },
+    ['wait', 23],
+    ['reassign', [1, 3], 320_000],
+    ['waitForMove', 70],
+  ),
+  define('last-replica-loses-power-3-9', { ...onePair, engine: 'apache-kafka@3.9' }, ...lastReplicaLosesPower),
+  define(
+    'retry-after-five-batches',
+    {
+      producers: { idempotent: { ...idempotent, 'metadata.max.age.ms': 10_000 } },
+      groups: {},
+      copies: { java: 6, librdkafka: 2 },
+    },
+    ['wait', 5],
+    ['loseResponses', 1],
+    ['wait', 3],
+    ['powerOff', 1],
+    ['wait', 125],
+    ['heal', 1],
+  ),
+  define(
+    'leader-isolated-long',
+    { producers: { idempotent }, rate: 1 },
+    ['cutOff', 1],
+    ['wait', 80],
+    ['heal', 1],
+    ['wait', 10],
+  ),
+  define('two-replicas-long-restart', threePairs, ['stop', 1], ['wait', 180], ['setMinIsr', 1], ['wait', 5]),
+  define('two-replicas-rolling-restart', threePairs, ...rollingRestart),
+  define(
+    'copier-without-coordinator',
+    {
+      replicas: [[1]],
+      topicConfigs: minIsrOne,
+      producers: { idempotent },
+      groups: { committed: { ...earliest, 'isolation.level': 'read_committed' } },
+      isCopied: true,
+      copies: { java: 3 },
+    },
+    ['stop', 2],
+    ['stop', 3],
+    ['wait', 60],
+    ['start', 2],
+    ['wait', 45],
+  ),
+  define(
+    'only-replica-wiped',
+    { ...onlyWriter, replicas: [[1]], topicConfigs: minIsrOne },
+    ['wipe', 1],
+    ['wait', 45],
+    ['electUnclean'],
+    ['wait', 5],
   ),
 ];

@@ -1,9 +1,8 @@
 // Runs a scenario as a simulated drill, and returns the measures of its verdict.
 
-import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
+import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
 import { planDrill } from '../../../main/drills/plan-drill.ts';
 import { simulateDrill } from '../../../main/host/simulation/simulate-drill.ts';
-import { createOffsetsTopic } from './admin.ts';
 import {
   brokerConfigs,
   controllerId,
@@ -18,7 +17,7 @@ const topic = 'orders';
 /** About the size of the values that the real clients send. */
 const valueBytes = 32;
 
-function toDrillSteps(step: Step, { groups }: Scenario): object[] {
+function toDrillSteps(step: Step, { producers, groups, replicas }: Scenario): object[] {
   switch (step[0]) {
     case 'wait':
       return [{ wait: `${step[1]}s` }];
@@ -27,9 +26,17 @@ function toDrillSteps(step: Step, { groups }: Scenario): object[] {
     case 'addPartitions':
       return [{ addPartitions: { of: topic, to: step[1] } }, { wait: '1s' }];
     case 'reassign':
-      return [{ reassign: { of: topic, to: step[1].map((id) => `broker ${id}`) } }];
+      return [{ reassign: { of: topic, to: step[1].map((id) => `broker ${id}`), bytesPerSecond: step[2] } }];
+    case 'waitForMove':
+      return [{ wait: { reassigned: topic, orAfter: `${step[1]}s` } }];
+    case 'electUnclean':
+      return [{ electUnclean: `${topic}-0` }];
+    case 'loseUnsynced':
+      return [{ powerOff: `broker ${step[1]}` }];
     case 'startProducer':
       return [{ startProducer: step[1] }];
+    case 'stopProducers':
+      return Object.keys(producers).map((name) => ({ stopProducer: name }));
     case 'recreateTopic':
       return [{ recreateTopic: topic }];
     case 'crashMembers':
@@ -39,7 +46,11 @@ function toDrillSteps(step: Step, { groups }: Scenario): object[] {
     case 'loseResponses':
       return [{ cutOff: { of: `broker ${step[1]}`, from: 'clients', direction: 'out' } }];
     case 'restart':
-      return [{ restart: `broker ${step[1]}` }, { wait: { inSync: { of: topic, size: 3 } } }, { wait: '1s' }];
+      return [
+        { restart: `broker ${step[1]}` },
+        { wait: { inSync: { of: topic, size: replicas[0]?.length } } },
+        { wait: '1s' },
+      ];
     default:
       return [{ [step[0]]: `${step[1] === controllerId ? 'controller' : 'broker'} ${step[1]}` }];
   }
@@ -49,12 +60,13 @@ const mapClients = (clients: Scenario['groups'], convert: (settings: Settings) =
   Object.fromEntries(Object.entries(clients).map(([name, settings]) => [name, convert(settings)]));
 
 function writeDrill(scenario: Scenario): string {
-  const { name, partitions, replicas, topicConfigs, linkDelayMs, rate } = scenario;
-  const hasCopier = hasStep(scenario, 'abandonTransaction');
+  const { name, engine, replicas, offsetsReplicas, topicConfigs, linkDelayMs, rate, isCopied } = scenario;
+  const hasFeed = hasStep(scenario, 'abandonTransaction');
+  const hasCopier = hasFeed || isCopied;
   const members = hasStep(scenario, 'crashMembers') ? 2 : 1;
-  const placement = { leadBy: 'broker 1', ...(replicas.includes(3) ? {} : { without: 'broker 3' }) };
+  const records = { valueBytes: valueBytes + scenario.paddingBytes, ...(!scenario.hasKeys && { keys: 'none' }) };
   const producers = mapClients(scenario.producers, (settings) => {
-    return { topic, rate, valueBytes, preset: 'kafka-defaults', settings, atStart: false };
+    return { topic: isCopied ? 'input' : topic, rate, ...records, preset: 'kafka-defaults', settings, atStart: false };
   });
   const groups = mapClients(
     scenario.groups,
@@ -68,15 +80,18 @@ function writeDrill(scenario: Scenario): string {
     cluster: {
       profile: 'kafka',
       controllers: 1,
-      deadHosts: 'silent',
+      engine,
+      offsetsReplicas,
+      // On Kafka, a kill represents the power loss that costs the unsynced records.
+      deadHosts: hasStep(scenario, 'loseUnsynced') ? 'closing' : 'silent',
       configs: brokerConfigs,
       ...(linkDelayMs > 0 && { linkDelay: `${linkDelayMs}ms` }),
     },
     topics: {
-      [topic]: { partitions, replicationFactor: replicas.length, configs: topicConfigs, ...placement },
-      ...(hasCopier && { input: {} }),
+      [topic]: { replicas, configs: topicConfigs },
+      ...(hasCopier && { input: { replicas, configs: topicConfigs } }),
     },
-    producers: { ...producers, ...(hasCopier && { feed: { topic: 'input', rate: 1 } }) },
+    producers: { ...producers, ...(hasFeed && { feed: { topic: 'input', rate: 1 } }) },
     groups,
     ...(hasCopier && { copiers: { job: { from: 'input', to: topic, mode: 'exactly-once' } } }),
     steps: [
@@ -89,19 +104,11 @@ function writeDrill(scenario: Scenario): string {
   });
 }
 
-export async function simulateScenario(scenario: Scenario, seed: number) {
-  let preparation = Promise.resolve();
-  const { verdict } = await simulateDrill({
-    plan: planDrill(writeDrill(scenario), `${scenario.name}.yaml`),
-    seed,
-    // A drill file cannot place the coordinator.
-    onStart: (_, cluster) => {
-      const { bootstrap } = cluster;
-      const client = new ClusterClient({ runtime: cluster.createClientRuntime(), bootstrap, clientId: 'admin' });
-      preparation = createOffsetsTopic(client, scenario.offsetsReplicas).finally(() => client.close());
-    },
-  });
-  await preparation;
+export async function simulateScenario(scenario: Scenario, seed: number): Promise<DrillVerdict> {
+  const plan = planDrill(writeDrill(scenario), `${scenario.name}.yaml`);
+  const { verdict, steps } = await simulateDrill({ plan, seed });
   if (verdict?.failure !== null) throw new Error(`${scenario.name} did not finish: ${verdict?.summary}`);
-  return verdict;
+  const move = steps[plan.steps.findIndex(({ action }) => action.kind === 'wait' && action.wait.kind === 'reassigned')];
+  if (move === undefined || move.endMs === null) return verdict;
+  return { ...verdict, measures: { ...verdict.measures, 'moveMs.topic': move.endMs - move.startMs } };
 }
