@@ -444,7 +444,7 @@ export type TransactionEnd = {
   readonly outcome: 'committed' | 'aborted' | 'unknown';
   readonly endedMs: number;
 };
-export type ProducerObservation = ProducerReport | TopicLookup | UnobservedWrite | TransactionEnd;
+export type ProducerObservation = ProducerReport | UnobservedWrite | TransactionEnd;
 
 /** The response to one batch, or to several consecutive batches that were accepted. */
 export type WriteOutcome = {
@@ -453,29 +453,29 @@ export type WriteOutcome = {
    * - `rejected`: the response has an error after which no producer sends the records again
    * - `retriable`: the response has any other error
    * - `waiting`: the response has not left yet, and is overdue
+   * - `sent`: a late acknowledgement has left. If the broker survives, `accepted` or `abandoned` follows.
    * - `abandoned`: the connection was closed before the response left, or so soon after it that it may not have been read
    */
-  readonly kind: 'accepted' | 'rejected' | 'retriable' | 'waiting' | 'abandoned';
+  readonly kind: 'accepted' | 'rejected' | 'retriable' | 'waiting' | 'sent' | 'abandoned';
   readonly partition: number;
   readonly records: number;
-  /** The timestamp of the first record, on the client's clock. It is −1 if the batch has none. */
-  readonly createdWallMs: number;
+  /** The arrival of the first batch, and the time of its response. */
   readonly receivedMs: number;
   readonly atMs: number;
+  /** The number of batches, and the time of the last response. Both are absent for a single batch. */
+  readonly batches?: number;
+  readonly lastAtMs?: number;
   /** Kafka's name for the error of a `rejected` or `retriable` batch. */
   readonly error: string | null;
   /** Whether this is the topic's first error in its request, so that failed requests can be counted. */
   readonly isFirstError: boolean;
   /** Set if an `abandoned` batch is in the log. */
   readonly isStored?: true;
-  /** Set if the error of a `rejected` batch may not have reached the client, which then sends the batch again. */
+  /** Set if a `rejected` or `abandoned` batch has a response that the client may or may not have read. */
   readonly mayBeUnread?: true;
   /** A hash of each record, or null if the records were not read. */
   readonly ids: readonly number[] | null;
 };
-
-/** A Metadata request for a topic. A client library that refreshes its metadata only on demand has a write waiting then. */
-export type TopicLookup = { readonly clientId: string; readonly topic: string; readonly lookupMs: number };
 
 /**
  * A process that ends resets its connections, which can discard a response that left this recently. A kill and a power

@@ -172,6 +172,17 @@ export type Episode = {
   readonly clients: readonly ClientCost[];
 };
 
+/** The start of a period in which the brokers acknowledged no write of a producer. */
+export type GapStart = {
+  readonly topic: string;
+  /** Null if the statement covers all partitions of the topic. */
+  readonly partition: number | null;
+  /** Counted from the start of the episode. */
+  readonly startMs: number;
+  /** The usual time between two acknowledgements until then, or null if there were too few. */
+  readonly usualIntervalMs: number | null;
+};
+
 /** One row of a result: the effect of the episode on one client. A figure that does not apply to its role is null. */
 export type ClientResult = {
   /** The demo workload, a producer's client id, or a group id. */
@@ -183,6 +194,12 @@ export type ClientResult = {
    * Absent if no pause was measured, and in results that earlier versions stored.
    */
   readonly pauseStartMs?: number | undefined;
+  /** The gap between two acknowledgements that a producer's pause was measured from. */
+  readonly gap?: (GapStart & { readonly durationMs: number }) | undefined;
+  /** Set if a producer has not written to a partition again, although its next write is overdue. */
+  readonly silence?: (GapStart & { readonly lastError: string | null }) | undefined;
+  /** The longest time that a request of a producer spent at a broker. Absent if none was slow. */
+  readonly slowestRequestMs?: number | undefined;
   /** The workload's failed records, or a producer's requests to which a broker responded with an error. Null if unknown. */
   readonly failed: number | null;
   /** The records that got an error and are not in the log. Records that expire in the producer are not counted. */
@@ -210,6 +227,8 @@ export type EpisodeResult = {
   /** One sentence: the worst outcomes first, then their causes. `sentences` has the whole account. */
   readonly summary: string;
   readonly sentences: readonly string[];
+  /** Set if the summary states only that nothing was lost. */
+  readonly isUneventful?: true | undefined;
   /** The basis of the claims, and the remaining unknowns. */
   readonly caveat: string;
   readonly hasLoss: boolean;

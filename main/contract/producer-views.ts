@@ -39,8 +39,30 @@ export type Wait = {
   readonly durationMs: Interval;
 };
 
-/** The waits of one client for one partition, from the first sign of a problem until its next acknowledged write. */
-export type WriteBlock = WritePath & { readonly waits: readonly Wait[] };
+export type Span = { readonly fromMs: number; readonly toMs: number };
+
+/** The time from one acknowledgement to the next, or to the present if the gap has not ended. */
+export type Gap = Span & {
+  readonly hasEnded: boolean;
+  /** The part without any acknowledgement, not even one on a connection that was about to close. */
+  readonly certain: Span;
+  /** The usual time between two acknowledgements before the gap, or null if there were too few. */
+  readonly usualIntervalMs: number | null;
+  /** The first sign that writes could not succeed promptly, and whether the producer was writing as usual until then. */
+  readonly obstacle: { readonly atMs: number; readonly wasWriting: boolean } | null;
+  /** The time from the first to the last request that failed or was overdue. */
+  readonly requests: Span | null;
+  readonly slowestRequestMs: number;
+  readonly lastError: string | null;
+};
+
+export type WriteGap = WritePath & {
+  /** For a gap on the whole topic, `partition` is that of the write that ended it. */
+  readonly scope: 'partition' | 'topic';
+  /** The timeout in the producer's requests, if it is known. */
+  readonly timeoutMs: number | undefined;
+  readonly gap: Gap;
+};
 
 /** The records that were first rejected with one error at about the same time. */
 export type WriteRejection = WritePath & {
@@ -56,7 +78,7 @@ export type WriteRejection = WritePath & {
 };
 
 export type ProducerCosts = {
-  readonly blocks: readonly WriteBlock[];
+  readonly gaps: readonly WriteGap[];
   readonly rejections: readonly WriteRejection[];
   /** False if some producers were not observed, because there were more than `maxObservedProducers`. */
   readonly isComplete: boolean;
@@ -89,7 +111,7 @@ export type ClientHarm = {
 };
 
 /** The differences between the responses to the producers and the logs. */
-export type Harm = Pick<ClientHarm, 'lost' | 'duplicated'> & {
+export type HarmCounts = Pick<ClientHarm, 'lost' | 'duplicated'> & {
   readonly clients: readonly (ClientHarm & { readonly clientId: string; readonly topic: string })[];
   /** The limits that have left a figure without an upper bound. */
   readonly limits: readonly ('bytes' | 'receipts')[];
@@ -97,10 +119,10 @@ export type Harm = Pick<ClientHarm, 'lost' | 'duplicated'> & {
 
 /** The account of the responses to each producer, as far as the result of a failure needs it. */
 export type ProducerAccount = {
-  /** Returns the blocks that overlap a period of monotonic time, and the rejections within it. */
+  /** Returns the gaps that overlap a period of monotonic time, and the rejections within it. */
   findCosts(fromMs: number, toMs: number): ProducerCosts;
   readonly ledger: {
-    findHarm(query: HarmQuery): Harm;
+    findHarm(query: HarmQuery): HarmCounts;
     /** Drops what no result can need. `neededFromMs` is the start of the oldest unfinished failure, or Infinity. */
     release(nowMs: number, neededFromMs: number): void;
   };

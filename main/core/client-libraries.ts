@@ -8,7 +8,7 @@ export const keepsTimestamps = (software: string | undefined, clientId: string):
   /^(apache-kafka-java|kgo)$|rdkafka|confluent-kafka/.test(software ?? '') && !copiesInputTimestamps(clientId);
 
 /** Whether a client id belongs to Kafka Streams or a Connect source, whose records can have the timestamps of their input. */
-export const copiesInputTimestamps = (clientId: string): boolean => /-StreamThread-|connector-producer-/.test(clientId);
+const copiesInputTimestamps = (clientId: string): boolean => /-StreamThread-|connector-producer-/.test(clientId);
 
 /** Whether a producer splits a batch that was too large, and sends its records again. */
 export const splitsLargeBatches = (software: string | undefined): boolean => software === 'apache-kafka-java';

@@ -228,6 +228,8 @@ export type JournalEntry =
       readonly groupId: string;
       readonly memberId: string;
       readonly reason: string;
+      /** The session timeout, if the member was removed for missing heartbeats. */
+      readonly expiredSessionMs?: number;
     }
   // Transaction events, as recorded in the coordinator's log.
   | {

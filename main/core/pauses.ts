@@ -77,3 +77,6 @@ export class CommitRhythm {
 
 /** The loss of a leader affects only the producers that wrote to the partition within this time. */
 export const recentMs = 3000;
+
+/** Acknowledgements within this time count as one write when a producer's usual interval is measured. */
+export const burstMs = 10;

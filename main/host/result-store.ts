@@ -11,11 +11,15 @@ import { DiskError } from '../runtime/runtime.ts';
 const figure = v.nullable(v.number());
 const interval = v.object({ least: v.number(), most: figure });
 const count = v.nullable(interval);
+const gapStart = { topic: v.string(), partition: figure, startMs: v.number(), usualIntervalMs: figure };
 const rowSchema = v.object({
   name: v.string(),
   role: v.picklist(['workload', 'producer', 'group']),
   pauseMs: figure,
   pauseStartMs: v.optional(v.number()),
+  gap: v.optional(v.object({ ...gapStart, durationMs: v.number() })),
+  silence: v.optional(v.object({ ...gapStart, lastError: v.nullable(v.string()) })),
+  slowestRequestMs: v.optional(v.number()),
   isPauseMinimum: v.boolean(),
   isPauseMaximum: v.boolean(),
   failed: figure,
@@ -29,7 +33,7 @@ const rowSchema = v.object({
 
 /** Earlier versions stored one value for each figure, and counted no duplicates. */
 function toRow(row: v.InferOutput<typeof rowSchema>): ClientResult {
-  const { name, role, pauseStartMs, failed, retried } = row;
+  const { name, role, pauseStartMs, gap, silence, slowestRequestMs, failed, retried } = row;
   const toInterval = (value: number | null, isMaximum: boolean, isMinimum = false): Interval =>
     value === null ? unknown : { least: isMaximum ? 0 : value, most: isMinimum ? null : value };
   const intervals = row.intervals ?? {
@@ -38,7 +42,13 @@ function toRow(row: v.InferOutput<typeof rowSchema>): ClientResult {
     lost: role === 'group' ? null : toInterval(row.lost, row.isLostMaximum),
     duplicated: null,
   };
-  return { name, role, ...(pauseStartMs === undefined ? {} : { pauseStartMs }), failed, retried, ...intervals };
+  const observations = {
+    ...(pauseStartMs !== undefined && { pauseStartMs }),
+    ...(gap && { gap }),
+    ...(silence && { silence }),
+    ...(slowestRequestMs !== undefined && { slowestRequestMs }),
+  };
+  return { name, role, ...observations, failed, retried, ...intervals };
 }
 
 const resultsSchema = v.array(
@@ -46,6 +56,7 @@ const resultsSchema = v.array(
     startWallMs: v.number(),
     summary: v.string(),
     sentences: v.array(v.string()),
+    isUneventful: v.optional(v.literal(true)),
     caveat: v.string(),
     hasLoss: v.boolean(),
     mayHaveLoss: v.boolean(),

@@ -73,6 +73,12 @@ export function buildResultClientLanes(
   };
 }
 
+/** A slow request is named only if the pause does not cover it, as when many requests are in flight. */
+function listObservations({ silence, pauseMs, slowestRequestMs = 0 }: ClientResult): readonly string[] {
+  if (silence !== undefined) return [`no write to ${silence.topic}-${silence.partition} since`];
+  return slowestRequestMs > (pauseMs.most ?? Infinity) ? [`slowest request ${formatDuration(slowestRequestMs)}`] : [];
+}
+
 function describeResultLane(client: ClientResult, isFinal: boolean, hasStarts: boolean): LaneContent {
   const { name, role, pauseStartMs = 0, failed, rejected, retried, lost, duplicated } = client;
   const { pauseMs, isPauseMinimum, isPauseMaximum } = toPublicPause(client.pauseMs);
@@ -87,7 +93,11 @@ function describeResultLane(client: ClientResult, isFinal: boolean, hasStarts: b
     paused: formatPause(pauseMs, boundMarks[bound]),
     loss: lost === null ? '' : (formatCounted(lost, 'lost')[0] ?? formatLoss(0)),
     hasLoss: (lost?.most ?? lost?.least ?? 0) > 0,
-    effects: [...formatCounted(duplicated, 'duplicated'), ...(role === 'workload' ? records : requests)],
+    effects: [
+      ...formatCounted(duplicated, 'duplicated'),
+      ...(role === 'workload' ? records : requests),
+      ...listObservations(client),
+    ],
     unknowns: [
       ...(pauseMs === null ? ['no broker could see whether the client waited'] : []),
       ...(lost !== null && isUnknown(lost)

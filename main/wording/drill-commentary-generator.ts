@@ -1,6 +1,7 @@
 // Turns cluster events into sentences of commentary, mainly for running drills and their reports.
 
 import { nameControllers } from '../core/nodes.ts';
+import { keepsLeader } from '../core/leader-changes.ts';
 import type { JournalEntry, JournalEvent } from '../contract/views.ts';
 import { schemasTopic } from '../core/internal-topics.ts';
 import { formatDuration, plural } from '../core/format.ts';
@@ -78,6 +79,12 @@ export class DrillCommentaryGenerator {
         const name = `${entry.topic}-${entry.partition}`;
         if (entry.leader < 0)
           return this.#narrateWithCause(event, `${name} has no leader: no replica in its ISR is alive`, 3);
+        if (keepsLeader(entry))
+          return this.#narrateWithCause(
+            event,
+            `Broker ${entry.leader} still leads ${name}, epoch ${entry.leaderEpoch}`,
+            3,
+          );
         const risk = entry.unclean ? ' It was outside the ISR: acknowledged records may be lost.' : '';
         const commentary = this.#narrateWithCause(
           event,

@@ -42,6 +42,16 @@ test('groups interleaved events by kind', () => {
   ]);
 });
 
+test('a new epoch of the same leader is not described as a change of leaders', () => {
+  const events = [elected(0, 2), elected(1, 2), elected(2, 3)].map((entry, index) =>
+    buildTestJournalEvent(index, index, entry),
+  );
+  expect(groupEventsIntoBursts(events, allFamilies).map(describeEventBurst)).toEqual([
+    '2 partitions keep their leaders after a change of their replicas.',
+    expect.stringMatching(/^Broker 3 leads \S+ after broker 2/),
+  ]);
+});
+
 test('counts a partition once if a burst has several events for it', () => {
   const describe = (...entries: JournalEntry[]): string[] =>
     groupEventsIntoBursts(
@@ -128,6 +138,7 @@ test('a new fault, or a session that expires after the repair, is not timed from
     groupId: 'g',
     memberId: 'm',
     reason: 'no heartbeat within 9 ms',
+    expiredSessionMs: 9,
   } as const;
   const entries = [killed, killed, expired, { kind: 'process.started', brokerId: 2, pid: 8 } as const, expired];
   const events = entries.map((entry, index) => buildTestJournalEvent(index, index * 400, entry));

@@ -3,6 +3,7 @@
 // event occurred.
 
 import type { JournalEntry, JournalEvent } from '../../main/contract/views.ts';
+import { keepsLeader } from '../../main/core/leader-changes.ts';
 import { type EventFamily, eventFamilyOf } from '../../main/results/timeline/journal-sentences.ts';
 
 /** The maximum gap between consecutive events of one burst, for most kinds of events. */
@@ -28,8 +29,7 @@ export function eventTimeMs(event: JournalEvent): number {
 
 /** Returns the session timeout of a member that was removed for missing heartbeats, or null for any other event. */
 export function findExpiredSessionMs({ entry }: JournalEvent): number | null {
-  const match = entry.kind === 'group.memberRemoved' ? /^no heartbeat within (\d+) ms$/.exec(entry.reason) : null;
-  return match && Number(match[1]);
+  return entry.kind === 'group.memberRemoved' ? (entry.expiredSessionMs ?? null) : null;
 }
 
 export type EventBurst = {
@@ -138,7 +138,7 @@ function groupingOf({ source, entry }: JournalEvent): { key: string; gapMs: numb
   const key = `${source} ${entry.kind}`;
   switch (entry.kind) {
     case 'partition.leaderElected':
-      return { key: `${key} ${entry.leader < 0} ${entry.unclean}`, gapMs: burstGapMs };
+      return { key: `${key} ${entry.leader < 0} ${entry.unclean} ${keepsLeader(entry)}`, gapMs: burstGapMs };
     case 'partition.isrShrunk':
     case 'partition.isrExpanded':
     case 'replica.leading':

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { ConsumerTraffic } from '../../main/broker/reporting/consumer-traffic.ts';
-import type { Wait, WriteRejection } from '../../main/contract/producer-views.ts';
+import type { Gap, WriteRejection } from '../../main/contract/producer-views.ts';
 import type {
   ClusterResizeProgress,
   GroupView,
@@ -13,7 +13,6 @@ import type {
   ProducerView,
 } from '../../main/contract/views.ts';
 import type { Fault } from '../../main/core/faults.ts';
-import { possibleWait, seenWait } from '../../main/contract/waits.ts';
 import { atLeast, exactly, none, unknown, upTo } from '../../main/core/interval.ts';
 import { LatestDeliveries } from '../../main/core/deliveries.ts';
 import { parseSavedRun } from '../../main/drills/run-file.ts';
@@ -40,13 +39,31 @@ function producer(clientId: string, changes: Partial<ProducerView> = {}): Produc
   return { clientId, topic: 'pay', acks: -1, partitions: [0], ...healthy, ...changes };
 }
 
+/** By default, the gap interrupts a producer that writes continuously. */
+function gapOf(fromMs: number, toMs: number, changes: Partial<Gap> = {}): Gap {
+  const span = { fromMs, toMs };
+  const obstacle = { atMs: fromMs, wasWriting: true };
+  return {
+    ...span,
+    certain: span,
+    hasEnded: true,
+    usualIntervalMs: 0,
+    obstacle,
+    requests: null,
+    slowestRequestMs: 0,
+    lastError: null,
+    ...changes,
+  };
+}
+
 /** A cluster in which broker 3 leads the only partition. */
 class Script {
   nowMs = 1000;
   producers = [producer('web-shop', { acks: 1 })];
   brokers = snapshot.brokers;
+  groups = [audit];
   fleet: ClusterResizeProgress | null = null;
-  pauses: { clientId: string; wait: Wait }[] = [];
+  pauses: { clientId: string; gap: Gap }[] = [];
   rejections: WriteRejection[] = [];
   loss = { atMs: NaN, records: 0 };
   isComplete = true;
@@ -78,10 +95,10 @@ class Script {
     },
     this.#deliveries,
     {
-      findCosts: (_, toMs) => ({
-        blocks: this.pauses.flatMap(({ clientId, wait }) =>
-          wait.fromMs <= toMs ? { clientId, ...pay, waits: [wait] } : [],
-        ),
+      findCosts: (fromMs, toMs) => ({
+        gaps: this.pauses
+          .filter(({ gap }) => gap.toMs > fromMs && gap.fromMs <= toMs)
+          .map((each) => ({ ...each, ...pay, scope: 'partition', timeoutMs: 5000 })),
         rejections: this.rejections,
         isComplete: this.isComplete,
       }),
@@ -106,6 +123,7 @@ class Script {
       number: 0,
       cluster: { monotonicMs: this.nowMs, producers: this.producers, fleet: this.fleet },
       brokers: this.brokers,
+      groups: this.groups,
       partitions: [this.#partition],
       events: entry === undefined ? [] : [{ ...event, monotonicMs: this.nowMs, entry }],
     });
@@ -223,7 +241,7 @@ test('the rows include a stalled group, omit an exited producer, and are ordered
   script.rejoin();
   script.respond();
   script.producers = [...others, producer('safe')];
-  script.pauses = [{ clientId: 'safe', wait: seenWait(1000, 23_000) }];
+  script.pauses = [{ clientId: 'safe', gap: gapOf(1000, 23_000) }];
   script.wait(7000);
   expect(script.results[0]?.clients).toMatchObject([
     { name: 'web-shop', lost: exactly(796) },
@@ -268,7 +286,7 @@ test.each([
   script.producers = [...script.producers, producer('bystander')];
   script.inject({ ...failProduce, code });
   script.rejections = [{ ...noRejection, error: code, ...counts }];
-  script.pauses = [{ clientId: 'bystander', wait: seenWait(1200, 1622) }];
+  script.pauses = [{ clientId: 'bystander', gap: gapOf(1200, 1622) }];
   script.wait(2000);
   expect(script.results[0]?.summary.slice(0, lead.length)).toBe(lead);
   expect(script.results[0]?.clients).toMatchObject([
@@ -285,8 +303,8 @@ test.each([
   script.record();
   script.record({ kind: 'process.killed', brokerId: 2, pid: 1 });
   script.pauses = [
-    { clientId: 'web-shop', wait: seenWait(-9000, 100) },
-    { clientId: 'web-shop', wait: seenWait(1000, 2200) },
+    { clientId: 'web-shop', gap: gapOf(-9000, 100) },
+    { clientId: 'web-shop', gap: gapOf(1000, 2200) },
   ];
   script.wait(2000);
   expect(script.results[0]?.summary).toBe(sentence);
@@ -336,13 +354,45 @@ test('a reassignment gets a result if it discards acknowledged records, and none
   expect(lossy.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', lost: exactly(2) });
 });
 
-test('a pause is a lower bound while a rejected record may still be backing off', () => {
+test('the result states the gap between two acknowledgements and the usual interval', () => {
   const script = new Script();
   script.inject({ ...failProduce, code: 'NOT_ENOUGH_REPLICAS' });
-  script.rejections = [{ ...noRejection, error: 'NOT_ENOUGH_REPLICAS', unconfirmed: 1 }];
-  script.pauses = [{ clientId: 'web-shop', wait: seenWait(1000, 2500) }];
-  script.wait(2000);
-  expect(script.results[0]?.clients).toMatchObject([{ name: 'web-shop', pauseMs: atLeast(1500) }]);
+  script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 5100, { usualIntervalMs: 100 }) }];
+  script.wait(5000);
+  expect(script.results[0]?.sentences).toContain(
+    'No write of “web-shop” to pay-0 was acknowledged for 4.1 s; it usually writes every 100 ms.',
+  );
+});
+
+test('a producer that dies of an error has not written since, and its pause has no upper bound', () => {
+  const script = new Script();
+  script.cut('fault.added', 'clients');
+  script.wait(1000);
+  script.cut('fault.cleared', 'clients');
+  const gap = gapOf(990, 7000, { hasEnded: false, lastError: 'OUT_OF_ORDER_SEQUENCE_NUMBER' });
+  script.pauses = [{ clientId: 'web-shop', gap }];
+  script.wait(7000);
+  const [result] = script.results;
+  expect(result?.summary).toMatch(/^Some writes from “web-shop” have not resumed after/);
+  expect(result?.sentences).toContain(
+    '“web-shop” has not written to pay-0 since the failure; its last error was OUT_OF_ORDER_SEQUENCE_NUMBER.',
+  );
+  expect(result?.clients[0]).toMatchObject({ name: 'web-shop', pauseMs: unknown });
+});
+
+test.each([
+  [0, []],
+  [2100, [{ name: 'audit', pauseMs: atLeast(2000) }]],
+])('a group whose last member leaves after %i ms is not paused beyond that', (stayMs, rows) => {
+  const script = new Script();
+  script.respond();
+  script.cut('fault.added', 'clients');
+  script.wait(stayMs);
+  script.groups = [{ ...audit, state: 'Empty', members: [] }];
+  script.wait(21_000);
+  script.cut('fault.cleared', 'clients');
+  script.wait(7000);
+  expect(script.results[0]?.clients).toMatchObject(rows);
 });
 
 test('a block that is only assumed does not stall a group', () => {
@@ -362,7 +412,7 @@ test('the removal of a broker has one result, which includes a pause that began 
   script.wait(200);
   script.record({ kind: 'process.stopping', brokerId: 3, pid: 1 });
   script.record({ kind: 'broker.fenced', brokerId: 3, reason: 'it shuts down' }, 1);
-  script.pauses = [{ clientId: 'web-shop', wait: seenWait(3000, 4400) }];
+  script.pauses = [{ clientId: 'web-shop', gap: gapOf(3000, 4400) }];
   script.wait(7000);
   expect(script.results).toMatchObject([
     {
@@ -378,10 +428,10 @@ test('the summary reports possible timeouts instead of claiming that nothing was
   script.cut('fault.added', 'clients');
   script.wait(6000);
   script.cut('fault.cleared', 'clients');
-  script.pauses = [{ clientId: 'web-shop', wait: possibleWait(1000, 7000) }];
+  script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 7000) }];
   script.wait(7000);
   expect(script.results[0]?.summary).toMatch(
-    /^Some writes may have timed out after .*, but nothing acknowledged was lost\.$/,
+    /^Some writes may have timed out and writes paused for 6.0 s after .*, but nothing acknowledged was lost\.$/,
   );
 });
 
@@ -456,7 +506,7 @@ test('late records do not prove that a producer with acks=0 has waited', () => {
   const script = new Script();
   script.producers = [producer('web-shop', { acks: 0 })];
   script.cut('fault.added', 'clients');
-  script.pauses = [{ clientId: 'web-shop', wait: seenWait(1000, 3000) }];
+  script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 3000) }];
   script.wait(3000);
   expect(script.results[0]?.clients[0]).toMatchObject({ name: 'web-shop', pauseMs: upTo(2000) });
 });
@@ -466,14 +516,14 @@ test.each([0, 28_800_000])('a suspension in which the clock advances by %i ms en
   script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
   script.wait(1000);
   script.fence();
-  script.pauses = [{ clientId: 'web-shop', wait: seenWait(1000, 2400) }];
+  script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 2400) }];
   script.wait(7000);
   script.record();
   script.nowMs += ms;
   script.record({ kind: 'cluster.suspended', durationMs: 28_800_000 });
   script.pauses.push(
-    { clientId: 'web-shop', wait: possibleWait(8990, script.nowMs + 2500) },
-    { clientId: 'stuck', wait: seenWait(6000, script.nowMs + 2500) },
+    { clientId: 'web-shop', gap: gapOf(8990, script.nowMs + 2500) },
+    { clientId: 'stuck', gap: gapOf(6000, script.nowMs + 2500) },
   );
   script.wait(3000);
   expect(script.results[0]?.clients.slice(0, 2)).toMatchObject([

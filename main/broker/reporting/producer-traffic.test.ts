@@ -38,9 +38,7 @@ function setUp(software = 'librdkafka') {
     time.nowMs += ms;
     return traffic.takeReports(isLast);
   };
-  const lookUp = () =>
-    traffic.begin({ context: contextOf(ApiKey.Metadata), body: { topics: [{ name: 'orders' }] } }, path);
-  return { path, produce, reportAfter, lookUp };
+  return { path, produce, reportAfter };
 }
 
 test('a request counts as one failure, and its final errors are distinguished from its retriable ones', () => {
@@ -86,7 +84,8 @@ test('a response that a fault holds back counts as waiting until its bytes have 
   produce()(ErrorCode.NONE);
   expect(reportAfter(3000)).toMatchObject([{ outcomes: [{ kind: 'waiting' }] }]);
   path.unsentBytes = 0;
-  for (let count = 0; count < 3; count++) expect(reportAfter(100)).toMatchObject([{ outcomes: [] }]);
+  expect(reportAfter(100)).toMatchObject([{ outcomes: [{ kind: 'sent', atMs: 13_100 }] }]);
+  for (let count = 0; count < 2; count++) expect(reportAfter(100)).toMatchObject([{ outcomes: [] }]);
   expect(reportAfter(100)).toMatchObject([{ outcomes: [{ kind: 'accepted', atMs: 13_100 }] }]);
 });
 
@@ -96,18 +95,10 @@ test.each([
 ])('if librdkafka keeps the connection of an old write open (%s), its acknowledgement is %s', (isOpen, kind, state) => {
   const { path, produce, reportAfter } = setUp();
   produce({ ageMs: 10_000 })(ErrorCode.NONE);
-  expect(reportAfter(1)).toMatchObject([{ outcomes: [] }]);
+  expect(reportAfter(1)).toMatchObject([{ outcomes: [{ kind: 'sent', records: 0 }] }]);
   path.isOpen = isOpen;
   const reports = [1, 1, 1].flatMap((ms) => reportAfter(ms));
   expect(reports.at(-1)).toMatchObject({ outcomes: [{ kind }], receipts: [{ from: 40, to: 42, state }] });
-});
-
-test('Metadata requests are reported only for a client whose timestamps do not survive a retry', () => {
-  const [restamping, keeping] = [setUp('sarama'), setUp('apache-kafka-java')];
-  restamping.lookUp();
-  keeping.lookUp();
-  expect(restamping.reportAfter(10)).toEqual([{ clientId: 'checkout', topic: 'orders', lookupMs: 10_000 }]);
-  expect(keeping.reportAfter(10)).toEqual([]);
 });
 
 test('long-silent producers with open connections make room for new ones', () => {

@@ -14,19 +14,11 @@ import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import { ErrorCode, errorName, isRetriable } from '../../wire/protocol/errors.ts';
 import type { EndTxnRequest, EndTxnResponse } from '../../wire/protocol/messages/end-txn.ts';
 import type { InitProducerIdRequest } from '../../wire/protocol/messages/init-producer-id.ts';
-import type { MetadataRequest } from '../../wire/protocol/messages/metadata.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { identifyRecords } from '../../wire/records/record-ids.ts';
-import type {
-  ProducerObservation,
-  TopicLookup,
-  TransactionEnd,
-  UnobservedWrite,
-  WriteOutcome,
-  WriteReceipt,
-} from '../contract.ts';
+import type { ProducerObservation, TransactionEnd, UnobservedWrite, WriteOutcome, WriteReceipt } from '../contract.ts';
 
 type Context = Pick<RequestContext, 'apiKey' | 'clientId' | 'clientSoftware' | 'receivedMs'>;
 type Mutable<Type> = { -readonly [Name in keyof Type]: Type[Name] };
@@ -124,7 +116,6 @@ export class ProducerTraffic implements ResponseObserver {
   readonly #exchanges = new Set<Exchange>();
   /** The connections with a response that has not been counted yet. Later responses wait, to keep their order. */
   readonly #heldPaths = new Set<ResponsePath>();
-  readonly #lookups = new Map<string, TopicLookup>();
   readonly #transactionEnds: TransactionEnd[] = [];
   #identified = { records: 0, bytes: 0 };
   #unobserved: UnobservedWrite | null = null;
@@ -144,7 +135,6 @@ export class ProducerTraffic implements ResponseObserver {
     { context, body }: { readonly context: Context; readonly body: unknown },
     path: ResponsePath,
   ): ResponseCallback | null {
-    if (context.apiKey === ApiKey.Metadata) this.#noteLookup(context, body as MetadataRequest);
     if (context.apiKey === ApiKey.InitProducerId) this.#noteEnd(context, body as InitProducerIdRequest, 'unknown');
     if (context.apiKey === ApiKey.EndTxn) return this.#observeEndTxn(context, body as EndTxnRequest);
     if (context.apiKey !== ApiKey.Produce) return null;
@@ -184,12 +174,10 @@ export class ProducerTraffic implements ResponseObserver {
     // A report, even an empty one, keeps the reporter at its short interval until the response has left.
     const pending = new Set([...this.#exchanges].flatMap(({ writes }) => writes.map(({ traffic }) => traffic)));
     const reports: ProducerObservation[] = [
-      ...this.#lookups.values(),
       ...this.#transactionEnds.splice(0),
       ...(this.#unobserved ? [this.#unobserved] : []),
     ];
     this.#unobserved = null;
-    this.#lookups.clear();
     this.#identified = { records: 0, bytes: 0 };
     for (const [key, traffic] of this.#traffic) {
       const { clientId, topic, acks, timeoutMs, software, failedRequests, outcomes, receipts, paths } = traffic;
@@ -229,16 +217,6 @@ export class ProducerTraffic implements ResponseObserver {
     if (transactionalId === null || this.#transactionEnds.length >= outcomesMax) return;
     this.#transactionEnds.push({ transactionalId, outcome, endedMs: receivedMs });
     this.#onChange();
-  }
-
-  #noteLookup({ clientId, clientSoftware, receivedMs }: Context, { topics }: MetadataRequest): void {
-    const id = (clientId ?? '').slice(0, clientIdLengthMax);
-    if (keepsTimestamps(clientSoftware?.name, id) || isBuiltInProducerClientId(id)) return;
-    for (const { name: topic } of topics ?? []) {
-      if (topic === null || this.#lookups.size >= maxObservedProducers || this.#lookups.has(`${topic} ${id}`)) continue;
-      this.#lookups.set(`${topic} ${id}`, { clientId: id, topic, lookupMs: receivedMs });
-      this.#onChange();
-    }
   }
 
   #beginWrite(traffic: Traffic, partition: number, records: Buffer | null, receivedMs: number): Write {
@@ -310,6 +288,9 @@ export class ProducerTraffic implements ResponseObserver {
       exchange.writes.some(({ createdWallMs }) => wallMs - createdWallMs >= lateMs);
     exchange.leftMs = nowMs;
     exchange.checksLeft = isLate ? lateChecks : 0;
+    if (!isLate && !this.#heldPaths.has(exchange.path)) return;
+    for (const write of exchange.writes)
+      if (write.errorCode === ErrorCode.NONE) this.#add(write, exchange, 'sent', nowMs);
   }
 
   #check(exchange: Exchange, nowMs: number, isLast: boolean): void {
@@ -342,9 +323,10 @@ export class ProducerTraffic implements ResponseObserver {
       if (kind === 'retriable') this.#identify(write);
       this.#addReceipt(write, exchange, this.#judgeDelivery(write, exchange, kind, atMs));
       const isFirstError = (kind === 'retriable' || kind === 'rejected') && write.traffic !== failed;
+      const mayBeUnread = kind === 'rejected' ? !isDelivered : kind === 'abandoned' && exchange.leftMs !== null;
       this.#add(write, exchange, kind, atMs, {
         isFirstError,
-        ...(kind === 'rejected' && !isDelivered && { mayBeUnread: true }),
+        ...(mayBeUnread && { mayBeUnread }),
       });
       if (!isFirstError) continue;
       failed = write.traffic;
@@ -411,25 +393,28 @@ export class ProducerTraffic implements ResponseObserver {
     atMs: number,
     flags: Pick<WriteOutcome, 'isFirstError' | 'mayBeUnread'> = { isFirstError: false },
   ): void {
-    const { traffic, partition, state, createdWallMs, errorCode } = write;
+    const { traffic, partition, state, errorCode } = write;
     if (traffic.outcomes.length >= outcomesMax) return;
     if (kind === 'retriable') state.retryUntilMs = atMs + retryWindowMs;
-    const records = kind === 'waiting' ? 0 : countRecords(write);
-    const ids = kind === 'waiting' || kind === 'rejected' ? null : write.ids;
+    const isInterim = kind === 'waiting' || kind === 'sent';
+    const records = isInterim ? 0 : countRecords(write);
+    const ids = isInterim || kind === 'rejected' ? null : write.ids;
     const { latest } = state;
-    // The oldest waiting write represents the others, and plain acknowledgements are merged into the slowest one.
-    if (latest?.kind === kind && kind === 'waiting') return;
-    if (latest?.kind === kind && kind === 'accepted' && latest.ids === null && ids === null) {
+    // The oldest write without a final outcome represents the others.
+    if (latest?.kind === kind && isInterim) return;
+    // Plain acknowledgements are merged, but only over a time that is too short to hide a pause.
+    const isPlain = kind === 'accepted' && ids === null;
+    if (isPlain && latest?.kind === kind && latest.ids === null && atMs - latest.atMs < pauseMsMin) {
       latest.records += records;
-      if (atMs - createdWallMs > latest.atMs - latest.createdWallMs)
-        Object.assign(latest, { createdWallMs, receivedMs, atMs });
+      latest.batches = (latest.batches ?? 1) + 1;
+      latest.lastAtMs = Math.max(atMs, latest.lastAtMs ?? latest.atMs);
       return;
     }
     const isError = kind === 'retriable' || kind === 'rejected';
     const error = !isError ? null : errorCode === null ? 'connection closed' : errorName(errorCode);
     const details = { error, ...flags, ids };
     const stored = kind === 'abandoned' && errorCode === ErrorCode.NONE ? ({ isStored: true } as const) : {};
-    state.latest = { kind, partition, records, createdWallMs, receivedMs, atMs, ...details, ...stored };
+    state.latest = { kind, partition, records, receivedMs, atMs, ...details, ...stored };
     traffic.outcomes.push(state.latest);
   }
 

@@ -68,6 +68,8 @@ export class WatchSession {
   readonly #history = new ClusterHistory();
   readonly #clients: ClusterClient[] = [];
   readonly #notes: string[] = [];
+  /** Set if the canary's topic could not be deleted. */
+  #leftoverTopic: LeftoverTopic | null = null;
   readonly #time: WatchClock;
   #state: WatchProgress['state'] = 'starting';
   #settings: { readonly value: ClusterSettings; readonly readAtMs: number } | null = null;
@@ -130,8 +132,8 @@ export class WatchSession {
       this.#state = 'watching';
     } catch (error) {
       await this.#release();
-      const left = this.#notes.find((note) => note.includes('could not be deleted'));
-      throw left === undefined ? error : new ClusterError('CANARY_FAILED', errorMessage(error), left, error);
+      if (this.#leftoverTopic === null) throw error;
+      throw new ClusterError('CANARY_FAILED', errorMessage(error), describeLeftover(this.#leftoverTopic), error);
     }
   }
 
@@ -320,15 +322,18 @@ export class WatchSession {
   }
 
   async #delete(topic: OwnTopic): Promise<void> {
-    const problems: string[] = [];
-    const attempt = () => this.#withClient((client) => deleteOwnTopic(client, topic));
-    for (let count = 0; count < deleteAttempts && problems.length === count; count++)
-      await attempt().catch((error: unknown) => problems.push(errorMessage(error)));
-    this.#notes.push(
-      problems.length < deleteAttempts
-        ? `The topic ${topic.name} was deleted.`
-        : `The topic ${topic.name} could not be deleted: ${problems.at(-1)}. The next watch offers to delete it.`,
-    );
+    let problem = '';
+    for (let attempt = 0; attempt < deleteAttempts; attempt++) {
+      try {
+        await this.#withClient((client) => deleteOwnTopic(client, topic));
+        this.#notes.push(`The topic ${topic.name} was deleted.`);
+        return;
+      } catch (error) {
+        problem = errorMessage(error);
+      }
+    }
+    this.#leftoverTopic = { name: topic.name, problem };
+    this.#notes.push(describeLeftover(this.#leftoverTopic));
   }
 
   async #readShape(): Promise<ClusterShape> {
@@ -340,3 +345,8 @@ export class WatchSession {
     return use(client).finally(() => client.close());
   }
 }
+
+type LeftoverTopic = { readonly name: string; readonly problem: string };
+
+const describeLeftover = ({ name, problem }: LeftoverTopic): string =>
+  `The topic ${name} could not be deleted: ${problem}. The next watch offers to delete it.`;

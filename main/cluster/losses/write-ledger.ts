@@ -5,7 +5,7 @@
 // only if its client was left in doubt about it, so the logs are read only after such a write. No clock is read.
 
 import type { ProducerReport, ReplicaReport } from '../../broker/contract.ts';
-import { comparedBytesMax, receiptsMax, type Harm, type HarmQuery } from '../../contract/producer-views.ts';
+import { comparedBytesMax, receiptsMax, type HarmCounts, type HarmQuery } from '../../contract/producer-views.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { atLeast, none, sumIntervals, type Interval } from '../../core/interval.ts';
 import type { JournalEntry, JournalEvent } from '../../core/journal.ts';
@@ -55,7 +55,7 @@ export class WriteLedger {
   /** The replicas that their brokers have closed since they led them. */
   readonly #closed = new Map<string, Entry & { readonly brokerId: number }>();
   /** The latest comparison for each period, by its start. */
-  readonly #latest = new Map<number, { readonly harm: Harm; readonly validUntilMs: number }>();
+  readonly #latest = new Map<number, { readonly harm: HarmCounts; readonly validUntilMs: number }>();
   /** The brokers that have been killed or have exited, and have not been started since. */
   readonly #downIds = new Set<number>();
   /** When each client last had a request to a topic in flight, by topic and client id. */
@@ -173,7 +173,7 @@ export class WriteLedger {
     }
   }
 
-  findHarm(query: HarmQuery): Harm {
+  findHarm(query: HarmQuery): HarmCounts {
     const known = this.#latest.get(query.fromMs);
     const entries = [...this.#entries.values()].filter(({ topic }) => query.topics.has(topic));
     const bytesMax = Math.min(comparedBytesMax, this.#scannedBytes + (query.isLast ? Infinity : stepBytesMax));
@@ -191,7 +191,7 @@ export class WriteLedger {
     const topics = [...groupBy(entries, ({ topic }) => topic)].map(([topic, each]) =>
       this.#compare(topic, each, query, bytesMax),
     );
-    const harm: Harm = {
+    const harm: HarmCounts = {
       clients: topics.flatMap(({ clients }) => clients),
       lost: sumIntervals(topics.map(({ lost }) => lost)),
       duplicated: sumIntervals(topics.map(({ duplicated }) => duplicated)),
@@ -207,7 +207,7 @@ export class WriteLedger {
     return harm;
   }
 
-  #compare(topic: string, entries: readonly Entry[], query: HarmQuery, bytesMax: number): Harm {
+  #compare(topic: string, entries: readonly Entry[], query: HarmQuery, bytesMax: number): HarmCounts {
     const doubtPeriod = { fromMs: query.fromMs - retryMsMax, toMs: query.toMs };
     const doubtsMs = entries.map(({ ledger }) => ledger.findFirstDoubtMs(doubtPeriod));
     const firstMs = doubtsMs.reduce((one, other) => Math.min(one, other), Infinity);

@@ -14,14 +14,12 @@ import type {
   GroupView,
   JournalEvent,
   PackedPartitionMetrics,
-  ProducerView,
   QuorumView,
   PackedTopicMetrics,
 } from '../../contract/views.ts';
 import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
 import { packPartitionMetrics } from '../../contract/partition-metrics.ts';
 import { partitionName } from '../../core/ids.ts';
-import { computeLinkCondition } from '../../core/link-conditions.ts';
 import type { ReadStoredBatches } from '../inspection/stored-batches.ts';
 import { buildGroupView, type PartitionLogRange } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
@@ -39,6 +37,8 @@ import {
   leaderHighWatermark,
   type KnownPartition,
 } from './partition-view.ts';
+import { createProducerSurroundings } from './producer-surroundings.ts';
+import { ProducerUpdates } from './producer-updates.ts';
 import { activeControllerOf, buildQuorumView } from './quorum-view.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
 import { buildTopicView } from './topic-view.ts';
@@ -69,12 +69,9 @@ const leaderReportMsMax = 1500;
  */
 const metricUpdatesPerSecondMax = 5000;
 
-/** The minimum interval between updates of the producers, unless one is new or blocked. */
-const producersIntervalMs = 500;
-
 export class ClusterViewBuilder {
   #facts: ClusterFacts;
-  readonly #readBatches: ReadStoredBatches | undefined;
+  readonly #hasLogs: boolean;
   /** The brokers and the dedicated controllers. */
   readonly #brokers = new Map<number, KnownBroker>();
   readonly #topics = new Map<string, TopicReport>();
@@ -85,19 +82,8 @@ export class ClusterViewBuilder {
    * after `leaderReportMsMax`, because its lag may have been computed from outdated log end offsets.
    */
   readonly #recentGroups = new Map<string, number>();
-  readonly producers = new KnownProducers({
-    readBatches: (replica, offset, bytesMax) => this.#readBatches?.(replica, offset, bytesMax) ?? null,
-    replicaOf: (id, topic, partition) => this.#brokers.get(id)?.replicas.get(partitionName(topic, partition)),
-    assignmentOf: (topic, partition) => this.#partitions.get(partitionName(topic, partition))?.report,
-    isReachable: (brokerId) =>
-      this.#brokers.get(brokerId)?.isWorking === true &&
-      !computeLinkCondition(this.#facts.faults, 'clients', brokerId).isCut &&
-      !computeLinkCondition(this.#facts.faults, brokerId, 'clients').isCut,
-    isRefusing: (id) => !this.#brokers.get(id)?.isAlive && [...this.#brokers.values()].some((each) => each.isWorking),
-  });
-  /** The producers as last published. Null until a broker has reported on producers, which only local ones do. */
-  #publishedProducers: { readonly atMs: number; readonly views: readonly ProducerView[] } | null = null;
-  #areProducersReported = false;
+  readonly producers: KnownProducers;
+  readonly #producerUpdates: ProducerUpdates;
   readonly deliveries = new LatestDeliveries();
   readonly #events = new EventBuffer();
   /**
@@ -130,8 +116,13 @@ export class ClusterViewBuilder {
 
   /** Only a local cluster has `readBatches`. */
   constructor(facts: ClusterFacts, readBatches?: ReadStoredBatches) {
-    this.#readBatches = readBatches;
+    this.#hasLogs = readBatches !== undefined;
     this.#facts = facts;
+    const listFaults = () => this.#facts.faults;
+    this.producers = new KnownProducers(
+      createProducerSurroundings(this.#brokers, this.#partitions, listFaults, readBatches),
+    );
+    this.#producerUpdates = new ProducerUpdates(this.producers);
   }
 
   get number(): number {
@@ -230,7 +221,7 @@ export class ClusterViewBuilder {
       this.#monotonicMs = Math.max(this.#monotonicMs, monotonicMs);
       this.#wallMs = Math.max(this.#wallMs, wallMs);
     }
-    if (this.#readBatches) for (const event of events) this.producers.ledger.addEvent(event);
+    if (this.#hasLogs) for (const event of events) this.producers.ledger.addEvent(event);
     this.#events.add(events, this.#facts.eventsMax);
   }
 
@@ -270,7 +261,7 @@ export class ClusterViewBuilder {
     this.#monotonicMs = Math.max(this.#monotonicMs, report.monotonicMs);
     this.#wallMs = Math.max(this.#wallMs, wallMs);
     this.addEvents(report.events);
-    this.producers.apply(brokerId, report, wallMs);
+    this.producers.apply(brokerId, report);
     if (broker.setQuorum(report.quorum)) this.#quorumChanged = true;
     broker.recordCounters(report.monotonicMs, report.counters);
     this.#changes.brokers.touch(brokerId);
@@ -279,7 +270,6 @@ export class ClusterViewBuilder {
     for (const replica of report.replicas) this.#applyReplica(broker, replica, report.monotonicMs);
     for (const id of findReadersOfLeaders(this.#groups, report.replicas)) this.#changes.groups.touch(id);
     this.#decayIdleRates(brokerId, broker, report);
-    this.#areProducersReported ||= report.producers !== undefined;
     for (const delivery of report.deliveries ?? []) this.deliveries.add(delivery);
     for (const key of report.removedReplicas) {
       broker.replicas.delete(key);
@@ -393,7 +383,7 @@ export class ClusterViewBuilder {
   view(): ClusterView {
     return {
       ...this.#facts,
-      ...(this.#publishedProducers && { producers: this.#publishedProducers.views }),
+      ...(this.#producerUpdates.published && { producers: this.#producerUpdates.published }),
       monotonicMs: this.#monotonicMs,
       wallMs: this.#wallMs,
       ...this.samplingView(),
@@ -472,7 +462,7 @@ export class ClusterViewBuilder {
       events: this.#events.takePending(),
     };
     const isSame = Object.values(lists).every(({ length }) => length === 0);
-    const producers = this.#takeProducers();
+    const producers = this.#producerUpdates.take(this.#monotonicMs);
     const hasControllerChange = [...brokers.changed].some((id) => this.brokerFacts(id)?.isDedicatedController);
     if (isSame && !hasControllerChange && producers === null && !this.#factsChanged && !this.#quorumChanged)
       return null;
@@ -489,20 +479,6 @@ export class ClusterViewBuilder {
     for (const each of Object.values(this.#changes)) each.clear();
     this.#sequenceNumber += 1;
     return { number: this.#sequenceNumber, cluster, ...lists };
-  }
-
-  /** Returns the producers if they are due for an update, and otherwise null. */
-  #takeProducers(): readonly ProducerView[] | null {
-    if (!this.#areProducersReported) return null;
-    const views = this.producers.update(this.#monotonicMs);
-    const last = this.#publishedProducers;
-    if (last?.views.length === views.length) {
-      const ageMs = this.#monotonicMs - last.atMs;
-      const isBlocked = [...views, ...last.views].some(({ blockedMs }) => blockedMs > 0);
-      if (views.length === 0 || ageMs === 0 || (ageMs < producersIntervalMs && !isBlocked)) return null;
-    }
-    this.#publishedProducers = { atMs: this.#monotonicMs, views };
-    return views;
   }
 
   /** Returns the pending partition metric updates, or an empty list while the rate limit delays them. */

@@ -1,30 +1,30 @@
 // The account of the responses to each producer, by client id and topic. It combines the reports of all brokers, and the
 // stage, Flow, the Producers screen and the results of failures all read it. No clock is read.
 
-import type { ProducerReport, TopicLookup, WriteOutcome } from '../../broker/contract.ts';
-import type { ProducerAccount, ProducerCosts, Wait, WritePath } from '../../contract/producer-views.ts';
+import type { ProducerReport, WriteOutcome } from '../../broker/contract.ts';
+import {
+  maxRememberedProducers,
+  type ProducerAccount,
+  type ProducerCosts,
+  type Wait,
+  type WriteGap,
+} from '../../contract/producer-views.ts';
 import type { ProducerView } from '../../contract/views.ts';
-import { findPauses, toPublicPause } from '../../contract/waits.ts';
-import { copiesInputTimestamps, keepsTimestamps } from '../../core/client-libraries.ts';
+import { toPublicPause } from '../../contract/waits.ts';
+import { measurePause } from '../../contract/write-gaps.ts';
 import { transactionsTopic } from '../../core/internal-topics.ts';
 import { isExact, type Interval } from '../../core/interval.ts';
 import { demoClientId, isBuiltInProducerClientId, maxObservedProducers } from '../../core/own-clients.ts';
 import { aftermathMs, pauseMsMin, recentMs } from '../../core/pauses.ts';
-import { setBounded } from '../../core/set-bounded.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
-import { WriteLedger, type LedgerSurroundings } from '../losses/write-ledger.ts';
+import { WriteLedger } from '../losses/write-ledger.ts';
 import type { ObservedBrokerTelemetry } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
-import { PartitionWrites, steadyMs, type Block, type ProducerEvidence } from './partition-writes.ts';
+import { PartitionWrites, steadyMs, type LeaderState } from './partition-writes.ts';
+import { ProducerGaps } from './producer-gaps.ts';
 import { ProducerHistory } from './producer-history.ts';
+import type { ProducerSurroundings } from './producer-surroundings.ts';
 import type { CountedRejection } from './rejected-records.ts';
-
-export type ProducerSurroundings = LedgerSurroundings & {
-  /** Whether a broker is working and not cut off from clients. */
-  isReachable(brokerId: number): boolean;
-  /** Whether a broker's process is gone, so that connections to it are refused, while another broker is reachable. */
-  isRefusing(brokerId: number): boolean;
-};
 
 type Telemetry = Pick<ObservedBrokerTelemetry, 'monotonicMs' | 'producers' | 'removedReplicas'>;
 
@@ -33,20 +33,11 @@ type KnownProducer = {
   /** The brokers to which the producer has an open connection. It is empty once the producer has exited. */
   readonly brokerIds: Set<number>;
   readonly rates: CounterRates;
-  readonly lookupsMs: number[];
+  readonly gaps: ProducerGaps;
   /** The partitions of `__transaction_state` whose leaders coordinate the producer's transactions. */
   readonly transactionPartitions: Set<number>;
   latest: Pick<ProducerReport, 'clientId' | 'topic' | 'acks' | 'timeoutMs' | 'software'>;
   seenMs: number;
-  disconnectedMs: number;
-  /** The smallest age that a batch had when it was acknowledged, or null before the first acknowledgement. */
-  usualAgeMs: number | null;
-  /** The age of the batch that was acknowledged last. */
-  lastAgeMs: number;
-  /** The timestamp of the first acknowledged batch, for as long as it is the only one. */
-  onlyStampedMs: number | null;
-  /** Whether the application is known to set the timestamps of its records. */
-  copiesTimestamps: boolean;
   records: number;
   failedRequests: number;
   rejectedRecords: number;
@@ -58,40 +49,40 @@ type KnownProducer = {
 /** A silent producer, and the duration of its last block, stay listed for this long. */
 const listedMs = 60_000;
 /** Beyond these numbers, the oldest entries are dropped. */
-const blocksMax = 20_000;
+const gapsMax = 20_000;
 const rejectionsMax = 20_000;
-const lookupsMax = 1000;
-const clockSamplesMax = 30;
 /** Rejections of the same kind within this time share an entry. */
 const rejectionMergeMs = 500;
-/** Timestamps whose usual age is outside this range come from another clock, or were set by the application. */
-const usualAgeMs = { min: -250, max: 1500 };
 
 export class KnownProducers implements ProducerAccount {
   readonly history = new ProducerHistory();
   readonly ledger: WriteLedger;
   readonly #producers = new Map<string, KnownProducer>();
   readonly #surroundings: ProducerSurroundings;
-  readonly #blocks = new Map<Block, WritePath>();
+  /** These outlive the listing of a silent producer, so that its return still ends its gap. */
+  readonly #gapsByProducer = new Map<string, ProducerGaps>();
+  readonly #endedGaps: WriteGap[] = [];
   readonly #rejections: CountedRejection[] = [];
-  /** Samples of the wall clock minus the monotonic clock. Each is too large by the time that its report took. */
-  readonly #clockOffsetsMs: number[] = [];
   /** The last time at which a producer's writes were left out, because there were too many producers. */
   #unobservedMs = -Infinity;
   #nowMs = 0;
+  #isReported = false;
 
   constructor(surroundings: ProducerSurroundings) {
     this.#surroundings = surroundings;
     this.ledger = new WriteLedger(surroundings);
   }
 
-  /** Takes a broker's report, which arrived at `wallMs`. */
-  apply(brokerId: number, { monotonicMs, producers, removedReplicas }: Telemetry, wallMs: number): void {
+  /** Whether any broker has reported on its producers. */
+  get isReported(): boolean {
+    return this.#isReported;
+  }
+
+  apply(brokerId: number, { monotonicMs, producers, removedReplicas }: Telemetry): void {
     if (producers === undefined) return;
-    if (this.#clockOffsetsMs.push(wallMs - monotonicMs) > clockSamplesMax) this.#clockOffsetsMs.shift();
+    this.#isReported = true;
     for (const report of producers) {
-      if ('lookupMs' in report) this.#addLookup(report);
-      else if ('unobservedMs' in report) this.#unobservedMs = monotonicMs;
+      if ('unobservedMs' in report) this.#unobservedMs = monotonicMs;
       else if ('endedMs' in report) this.ledger.transactions.add(report);
       else this.#addReport(brokerId, report, monotonicMs);
     }
@@ -102,19 +93,19 @@ export class KnownProducers implements ProducerAccount {
   forgetTopic(topic: string): void {
     this.history.forgetTopic(topic);
     this.ledger.forgetTopic(topic);
+    for (const [key, gaps] of this.#gapsByProducer) if (gaps.topic === topic) this.#gapsByProducer.delete(key);
     for (const [key, { latest }] of this.#producers) if (latest.topic === topic) this.#producers.delete(key);
   }
 
   findCosts(fromMs: number, toMs: number): ProducerCosts {
-    const blocks = [...this.#blocks]
-      .filter(([{ waits }]) => waits.some((wait) => wait.toMs > fromMs && wait.fromMs <= toMs))
-      .map(([{ waits }, path]) => ({ ...path, waits }));
+    const openGaps = [...this.#gapsByProducer.values()].flatMap((each) => each.listOpen(this.#nowMs));
+    const gaps = [...this.#endedGaps, ...openGaps].filter(({ gap }) => gap.toMs > fromMs && gap.fromMs <= toMs);
     const rejections = new Map(
       this.#rejections.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).map((each) => [each, { ...each }]),
     );
     for (const { partitions } of this.#producers.values())
       for (const writes of partitions.values()) writes.rejected.addPending(rejections, this.#nowMs, writes.isBlocked);
-    return { blocks, rejections: [...rejections.values()], isComplete: this.#unobservedMs < fromMs - recentMs };
+    return { gaps, rejections: [...rejections.values()], isComplete: this.#unobservedMs < fromMs - recentMs };
   }
 
   /** Advances every producer to `nowMs`, and returns the views sorted by client id. */
@@ -161,22 +152,18 @@ export class KnownProducers implements ProducerAccount {
 
   /** Starts and ends the blocks of a producer's partitions, and returns the longest one. A proven block takes precedence. */
   #updatePartitions(producer: KnownProducer, nowMs: number): Interval | null {
-    const { assignmentOf, isReachable, isRefusing } = this.#surroundings;
-    const evidence = evidenceOf(producer);
-    // A broker that shuts down closes the connection. A search for the leader shows that the producer has not exited.
-    const isConnected = producer.brokerIds.size > 0 || nowMs - (producer.lookupsMs.at(-1) ?? -Infinity) <= steadyMs;
+    const { assignmentOf, hasClientFault } = this.#surroundings;
+    const isConnected = producer.brokerIds.size > 0;
     const coordinators = [...producer.transactionPartitions].flatMap(
       (partition) => assignmentOf(transactionsTopic, partition)?.leader ?? [],
     );
     const blocks = [...producer.partitions].flatMap(([partition, writes]) => {
       const leader = assignmentOf(producer.latest.topic, partition)?.leader;
-      const lost = leader === undefined ? [] : [leader, ...coordinators].filter((brokerId) => !isReachable(brokerId));
-      const state = {
-        isLost: lost.length > 0,
-        isSearchVisible: lost.length > 0 && lost.every(isRefusing),
-        hasJustDisconnected: nowMs - producer.disconnectedMs <= steadyMs,
-      };
-      const block = writes.update(nowMs, state, isConnected, evidence);
+      const neededIds = leader === undefined ? [] : [leader, ...coordinators];
+      const state = this.#findLeaderState(neededIds);
+      const hasObstacle = state !== 'reachable' || neededIds.some(hasClientFault);
+      if (hasObstacle && isConnected) producer.gaps.obstruct(partition, nowMs);
+      const block = writes.update(nowMs, state, isConnected);
       const change = writes.rejected.takeUnconfirmedChange(nowMs, writes.isBlocked);
       producer.rejectedRecords += change;
       if (change !== 0) this.history.addUnconfirmed(producer.latest.clientId, producer.latest.topic, change);
@@ -190,10 +177,11 @@ export class KnownProducers implements ProducerAccount {
     );
   }
 
-  #addLookup({ clientId, topic, lookupMs }: TopicLookup): void {
-    const lookupsMs = this.#producers.get(`${topic} ${clientId}`)?.lookupsMs;
-    if (lookupsMs === undefined || lookupMs < (lookupsMs.at(-1) ?? -Infinity) + pauseMsMin) return;
-    if (lookupsMs.push(lookupMs) > lookupsMax) lookupsMs.shift();
+  #findLeaderState(brokerIds: readonly number[]): LeaderState {
+    const { isReachable, isRefusing } = this.#surroundings;
+    const lostIds = brokerIds.filter((brokerId) => !isReachable(brokerId));
+    if (lostIds.length === 0) return 'reachable';
+    return lostIds.every(isRefusing) ? 'refusing' : 'unresponsive';
   }
 
   #addReport(brokerId: number, report: ProducerReport, nowMs: number): void {
@@ -212,15 +200,8 @@ export class KnownProducers implements ProducerAccount {
       writes.touch(nowMs);
       producer.latest = report;
       producer.seenMs = nowMs;
-      if (reported.kind === 'accepted' && writes.isStampedOutOfOrder(brokerId, reported))
-        producer.copiesTimestamps = true;
-      const createdMs = this.#findCreationMs(producer, reported);
-      const isAnswer = reported.kind === 'accepted' || reported.kind === 'retriable';
-      const isIgnored = isAnswer && writes.mayHaveGivenUp(brokerId, reported, createdMs, evidenceOf(producer));
-      const outcome: WriteOutcome = isIgnored ? { ...reported, kind: 'abandoned', error: null } : reported;
-      if (reported.kind === 'accepted') producer.records += reported.records;
-      if (reported.isStored || (isIgnored && reported.kind === 'accepted')) writes.rejected.markStored(reported);
-      this.#addOutcome(brokerId, producer, writes, outcome, createdMs);
+      this.#addToGaps(brokerId, producer, reported);
+      if (reported.kind !== 'sent') this.#addOutcome(brokerId, producer, writes, reported);
     }
     if (producer === null) return;
     this.#addTransactions(producer, report);
@@ -230,7 +211,6 @@ export class KnownProducers implements ProducerAccount {
     // A network cut also closes connections, but does not mean that the producer has exited.
     else if (isReachable(brokerId)) {
       producer.brokerIds.delete(brokerId);
-      producer.disconnectedMs = nowMs;
       if (![...producer.brokerIds].some(isReachable)) producer.brokerIds.clear();
     }
   }
@@ -244,45 +224,35 @@ export class KnownProducers implements ProducerAccount {
     }
   }
 
-  /** Returns the monotonic time of a batch's first timestamp, or of its arrival if the timestamps cannot be trusted. */
-  #findCreationMs(producer: KnownProducer, { kind, createdWallMs, receivedMs, atMs }: WriteOutcome): number {
-    const stampedMs = createdWallMs - Math.min(...this.#clockOffsetsMs);
-    // If the second batch is stamped long before the first, the first had an event time that was recent by chance.
-    if (stampedMs < (producer.onlyStampedMs ?? -Infinity) - recentMs) producer.usualAgeMs = atMs - stampedMs;
-    if (kind === 'accepted') {
-      producer.onlyStampedMs = producer.usualAgeMs === null ? stampedMs : null;
-      addAge(producer, atMs - stampedMs);
-    }
-    const isStamped =
-      createdWallMs > 0 && !producer.copiesTimestamps && areTimestampsCurrent(producer.usualAgeMs ?? atMs - stampedMs);
-    return isStamped ? Math.min(stampedMs, receivedMs) : receivedMs;
+  #addToGaps(brokerId: number, producer: KnownProducer, outcome: WriteOutcome): void {
+    producer.gaps.timeoutMs = producer.latest.timeoutMs;
+    const ended = producer.gaps.add(brokerId, outcome, this.ledger.failureMs);
+    if (ended === null) return;
+    if (this.#endedGaps.push(ended) > gapsMax) this.#endedGaps.shift();
+    if (ended.scope === 'partition') addToLastFailure(producer, ended);
   }
 
-  #addOutcome(
-    brokerId: number,
-    producer: KnownProducer,
-    writes: PartitionWrites,
-    outcome: WriteOutcome,
-    createdMs: number,
-  ): void {
+  #addOutcome(brokerId: number, producer: KnownProducer, writes: PartitionWrites, outcome: WriteOutcome): void {
     const { kind, partition, records, atMs, error } = outcome;
     const { clientId, topic } = producer.latest;
+    const isLeader = this.#surroundings.assignmentOf(topic, partition)?.leader === brokerId;
     if (kind === 'accepted') {
-      writes.staleLeader = this.#surroundings.assignmentOf(topic, partition)?.leader === brokerId ? null : brokerId;
-      writes.accept(brokerId, outcome, createdMs, evidenceOf(producer), this.ledger.failureMs);
-    } else if (kind === 'waiting' || kind === 'abandoned')
-      writes.wait(brokerId, outcome, createdMs, evidenceOf(producer));
+      producer.records += records;
+      writes.staleLeader = isLeader ? null : brokerId;
+    }
+    if (outcome.isStored) writes.rejected.markStored(outcome);
+    // A broker that returns finds requests that their clients have long since sent to its successor.
+    const isLeftOver = kind === 'abandoned' && !isLeader;
+    if (kind === 'accepted' || kind === 'rejected') writes.settle(outcome);
+    else if (!isLeftOver) writes.wait(outcome);
     if (error === null) return;
     producer.lastError = error;
     const rejection = this.#rejectionOf({ clientId, topic, partition, error, atMs });
     if (outcome.isFirstError) rejection.requests += 1;
     if (kind === 'retriable') {
-      const sinceMs = writes.rejected.reject(outcome, rejection, createdMs);
-      if (sinceMs === null) writes.addPastWait(outcome, createdMs, evidenceOf(producer));
-      else writes.wait(brokerId, outcome, sinceMs, evidenceOf(producer));
+      writes.rejected.reject(outcome, rejection);
       return;
     }
-    writes.reject(outcome, createdMs, evidenceOf(producer));
     rejection[outcome.mayBeUnread ? 'unconfirmed' : 'final'] += records;
     producer.rejectedRecords += records;
   }
@@ -308,11 +278,7 @@ export class KnownProducers implements ProducerAccount {
   #writesOf(producer: KnownProducer, partition: number): PartitionWrites {
     const known = producer.partitions.get(partition);
     if (known !== undefined) return known;
-    const { clientId, topic } = producer.latest;
-    const writes = new PartitionWrites((block) => {
-      setBounded(this.#blocks, block, { clientId, topic, partition }, blocksMax);
-      if (block.cause !== 'slow') addToLastFailure(producer, block);
-    });
+    const writes = new PartitionWrites();
     producer.partitions.set(partition, writes);
     return writes;
   }
@@ -327,19 +293,17 @@ export class KnownProducers implements ProducerAccount {
       this.#unobservedMs = nowMs;
       return null;
     }
+    const firstSeenMs = report.outcomes[0]?.receivedMs ?? nowMs;
+    const gaps = this.#gapsByProducer.get(key) ?? new ProducerGaps(report.clientId, report.topic, firstSeenMs);
+    this.#gapsByProducer.set(key, gaps);
     const producer: KnownProducer = {
       partitions: new Map(),
       brokerIds: new Set(),
       rates: new CounterRates(),
-      lookupsMs: [],
+      gaps,
       transactionPartitions: new Set(),
       latest: report,
       seenMs: 0,
-      disconnectedMs: -Infinity,
-      usualAgeMs: null,
-      lastAgeMs: 0,
-      onlyStampedMs: null,
-      copiesTimestamps: copiesInputTimestamps(report.clientId),
       records: 0,
       failedRequests: 0,
       rejectedRecords: 0,
@@ -347,52 +311,25 @@ export class KnownProducers implements ProducerAccount {
       lastPauses: [],
     };
     this.#producers.set(key, producer);
+    for (const oldest of this.#gapsByProducer.keys()) {
+      if (this.#gapsByProducer.size <= maxRememberedProducers) break;
+      if (!this.#producers.has(oldest)) this.#gapsByProducer.delete(oldest);
+    }
     return producer;
   }
 }
 
 const longestFirst = (one: Wait, other: Wait): number => other.toMs - other.fromMs - (one.toMs - one.fromMs);
 
-const areTimestampsCurrent = (ageMs: number): boolean => ageMs >= usualAgeMs.min && ageMs <= usualAgeMs.max;
-
-/** An event time can be recent by chance, so timestamps that were old count as current only after two such batches in a row. */
-function addAge(producer: KnownProducer, ageMs: number): void {
-  const wereOld = (producer.usualAgeMs ?? 0) > usualAgeMs.max;
-  producer.usualAgeMs = Math.min(
-    producer.usualAgeMs ?? Infinity,
-    wereOld ? Math.max(ageMs, producer.lastAgeMs) : ageMs,
-  );
-  producer.lastAgeMs = ageMs;
-}
-
-function evidenceOf({
-  latest,
-  usualAgeMs: ageMs,
-  copiesTimestamps,
-  lookupsMs,
-  seenMs,
-  transactionPartitions,
-}: KnownProducer): ProducerEvidence {
-  const isCurrent = !copiesTimestamps && areTimestampsCurrent(ageMs ?? 0);
-  return {
-    hasExactTimestamps: isCurrent && keepsTimestamps(latest.software, latest.clientId),
-    copiesTimestamps: !isCurrent,
-    hidesWaits: transactionPartitions.size > 0 || (!isCurrent && keepsTimestamps(latest.software, latest.clientId)),
-    usualWaitMs: isCurrent ? Math.max(0, ageMs ?? 0) : 0,
-    timeoutMs: latest.timeoutMs ?? Infinity,
-    lookupsMs,
-    seenMs,
-  };
-}
-
 /**
  * Overlapping pauses of several partitions belong to the same failure. So does a pause in its aftermath without the loss
  * of a leader, as when a resumed broker rejects the waiting requests. Only the longest and the latest pause are kept.
  */
-function addToLastFailure(producer: KnownProducer, { waits, cause }: Block): void {
-  const [pause] = findPauses(waits).toSorted(longestFirst);
-  if (pause === undefined) return;
+function addToLastFailure(producer: KnownProducer, { gap }: WriteGap): void {
+  const pause = { fromMs: gap.fromMs, toMs: gap.toMs, durationMs: measurePause(gap) };
+  if (pause.durationMs.least === 0) return;
+  const hasLostLeader = gap.requests === null;
   const known = producer.lastPauses.toSorted(longestFirst);
-  const isSameFailure = known.some(({ toMs }) => pause.fromMs - toMs < (cause === 'lostLeader' ? 0 : aftermathMs));
+  const isSameFailure = known.some(({ toMs }) => pause.fromMs - toMs < (hasLostLeader ? 0 : aftermathMs));
   producer.lastPauses = [...(isSameFailure ? known.slice(0, 1) : []), pause];
 }

@@ -9,7 +9,6 @@ export type CountedRejection = { -readonly [Name in keyof WriteRejection]: Write
 type PendingRecord = {
   /** The rejection in which the record is counted, which is its first. */
   readonly rejection: CountedRejection;
-  readonly sinceMs: number;
   rejectedMs: number;
   isResent: boolean;
   /** Whether a retry is in the log, although its acknowledgement may not have reached the client. */
@@ -27,8 +26,6 @@ const acceptedMax = 2000;
 const unidentified = -1;
 
 export class RejectedRecords {
-  /** Whether the producer has written equal records, so that a record with a pending id need not be its retry. */
-  hasEqualRecords = false;
   /** Records with the same contents share an id, so each id has a list. */
   readonly #pending = new Map<number, PendingRecord[]>();
   /** When each of the latest accepted records arrived. The rejection of an earlier attempt can be reported later. */
@@ -43,21 +40,17 @@ export class RejectedRecords {
     return this.#count === 0;
   }
 
-  /**
-   * Adds the records of a batch that got a retriable error. Returns since when the oldest has waited, or null if another
-   * broker has already reported that it accepted their retry.
-   */
-  reject(outcome: WriteOutcome, rejection: CountedRejection, createdMs: number): number | null {
+  /** Adds the records of a batch that got a retriable error, unless another broker has already accepted their retry. */
+  reject(outcome: WriteOutcome, rejection: CountedRejection): void {
     const { ids, atMs } = outcome;
     if (ids !== null && ids.length > 0 && ids.every((id) => (this.#acceptedMs.get(id) ?? -Infinity) > atMs)) {
       rejection.retried += ids.length;
-      return null;
+      return;
     }
-    this.hasEqualRecords ||= ids?.some((id) => this.#acceptedMs.has(id)) === true;
     const known = this.#take(outcome);
     const followed = Math.min(outcome.records, pendingMax - this.#count);
     for (let index = 0; index < followed; index++) {
-      const record = known[index] ?? { rejection, sinceMs: createdMs, rejectedMs: 0, isResent: false };
+      const record = known[index] ?? { rejection, rejectedMs: 0, isResent: false };
       record.rejectedMs = outcome.atMs;
       const id = outcome.ids?.[index] ?? unidentified;
       const list = this.#pending.get(id) ?? [];
@@ -67,19 +60,14 @@ export class RejectedRecords {
     this.#count += followed;
     rejection.unconfirmed += outcome.records - followed;
     this.#droppedCount += outcome.records - followed;
-    return known.reduce((oldestMs, record) => Math.min(oldestMs, record?.sinceMs ?? Infinity), createdMs);
   }
 
-  /** Resolves the records of a batch that was accepted or finally rejected, and returns since when the oldest had waited. */
-  resolve(outcome: WriteOutcome): number {
-    let sinceMs = Infinity;
+  /** Resolves the records of a batch that was accepted or finally rejected. */
+  resolve(outcome: WriteOutcome): void {
     const taken = this.#take(outcome);
-    if (outcome.kind === 'accepted') this.#noteAccepted(outcome, taken);
-    for (const record of taken) {
-      if (record !== undefined && outcome.kind === 'accepted') record.rejection.retried += 1;
-      sinceMs = Math.min(sinceMs, record?.sinceMs ?? Infinity);
-    }
-    return sinceMs;
+    if (outcome.kind !== 'accepted') return;
+    this.#noteAccepted(outcome, taken);
+    for (const record of taken) if (record !== undefined) record.rejection.retried += 1;
   }
 
   /** The records stay pending, because their producer may send them again or report them as failed. */

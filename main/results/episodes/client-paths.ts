@@ -54,6 +54,17 @@ export class ClientPaths {
     );
   }
 
+  /** Whether a slow link can have delayed a client's traffic for this partition, which no broker can measure. */
+  hasSlowLink({ topic, partition }: Pick<WritePath, 'topic' | 'partition'>): boolean {
+    const leaders = this.#states.map((state) => state.partitions.get(topic)?.[partition]?.leader);
+    return this.#failures.some((failure) => {
+      if (failure.kind !== 'fault' || !leaders.includes(failure.fault.brokerId)) return false;
+      const { fault } = failure;
+      const isSlow = fault.kind === 'delay' || fault.kind === 'loss' || fault.kind === 'bandwidth';
+      return isSlow && (fault.peer === 'clients' || fault.peer === 'everyone');
+    });
+  }
+
   affectsWorkload(topic: string): boolean {
     const partitions = this.#states.flatMap((state) => state.partitions.get(topic) ?? []);
     return partitions.some(({ partition }) => this.affectsWrites({ clientId: demoClientId, topic, partition }));

@@ -1,7 +1,7 @@
 // Builds the rows of a result: the pause, the errors, the losses and the duplicates of each client that an episode affected.
 
 import type { ClientResult, Episode } from '../../contract/episode-views.ts';
-import type { Harm, Wait, WriteRejection } from '../../contract/producer-views.ts';
+import type { HarmCounts, Wait, WriteRejection } from '../../contract/producer-views.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import {
@@ -17,18 +17,19 @@ import {
 } from '../../core/interval.ts';
 import { demoClientId, isDrillOrLabResource } from '../../core/own-clients.ts';
 import type { GroupStall } from '../../core/pauses.ts';
-import { durationOf } from './periods.ts';
+import type { ClientPaths } from './client-paths.ts';
+import type { ProducerPauses } from './producer-pauses.ts';
 
 /** The evidence about one client id's writes during an episode. */
-export type WriterEvidence = {
+export type WriterEvidence = ProducerPauses & {
   readonly clientId: string;
-  readonly pauses: readonly Wait[];
+  readonly isBlocked: boolean;
   /** The measured parts of a block that has not ended. */
   readonly open: readonly Wait[];
-  /** Whether the client writes to a partition that is offline, so that no broker sees whether it has a write waiting. */
+  /** Whether the client writes to an offline partition or over a slow link, where no broker sees a write wait. */
   readonly isHidden: boolean;
   readonly rejections: readonly WriteRejection[];
-  readonly harms: Harm['clients'];
+  readonly harms: HarmCounts['clients'];
   /** Whether the episode touched the path of writes with acks=0, of which no broker knows unless they arrive. */
   readonly hasUnacknowledgedWrites: boolean;
   /** False if the client uses only acks=0. Its records can then be late although none of its sends has waited. */
@@ -58,8 +59,7 @@ export function buildWriterRow(episode: Episode, evidence: WriterEvidence): Clie
   const pauses = [...evidence.pauses, ...open];
   const [longest] = pauses.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
   const measuredMs = largestInterval(pauses.map(({ durationMs }) => durationMs));
-  // A record that has not been sent again may still be backing off.
-  const mayBeLonger = longest === undefined ? evidence.isHidden : sum('unconfirmed') > 0 && measuredMs.least > 0;
+  const isUnknown = longest === undefined && evidence.isHidden;
   const storedRecords = harms.reduce((total, each) => total + each.storedOnlyWithError, 0);
   // The workload resends records after a sequence error, and also fails a batch when it is stopped.
   const rejectedMax = Math.max(
@@ -72,8 +72,9 @@ export function buildWriterRow(episode: Episode, evidence: WriterEvidence): Clie
   const row = {
     name: isWorkload ? 'Workload' : clientId,
     role: isWorkload ? 'workload' : 'producer',
-    pauseMs: between(evidence.awaitsResponses ? measuredMs.least : 0, mayBeLonger ? null : measuredMs.most),
+    pauseMs: between(evidence.awaitsResponses ? measuredMs.least : 0, isUnknown ? null : measuredMs.most),
     ...startOf(longest, episode),
+    ...evidence.observations,
     failed: failedRecords === undefined ? sum('requests') : failedRecords,
     rejected: between(Math.max(0, Math.min(rejectedMax, sum('final') - storedRecords)), rejectedMax),
     retried: isWorkload ? null : sum('retried'),
@@ -81,9 +82,9 @@ export function buildWriterRow(episode: Episode, evidence: WriterEvidence): Clie
     lostByTopic: harms.flatMap((each) => (mayBePositive(each.lost) ? { topic: each.topic, lost: each.lost } : [])),
     duplicated: sumIntervals(harms.map((each) => each.duplicated)),
   } as const;
-  const isAffected =
-    [row.pauseMs, row.rejected, row.lost, row.duplicated].some(mayBePositive) || !!row.failed || !!row.retried;
-  return isAffected ? row : null;
+  const hasCost = [row.pauseMs, row.rejected, row.lost, row.duplicated].some(mayBePositive);
+  const hasTroubledRequests = [row.failed, row.retried, row.slowestRequestMs].some((figure) => (figure ?? 0) > 0);
+  return hasCost || hasTroubledRequests ? row : null;
 }
 
 /** `groups` are those whose path the episode touched, and `stalls` has the longest stall of each. */
@@ -91,6 +92,7 @@ export function listGroupRows(
   episode: Episode,
   groups: readonly GroupView[],
   stalls: ReadonlyMap<string, GroupStall>,
+  paths: ClientPaths,
   nowMs: number,
 ): readonly ClientResult[] {
   const isPlanned = episode.failures.every(({ kind }) => kind === 'stopped');
@@ -114,15 +116,11 @@ export function listGroupRows(
       return [{ ...row, pauseMs, ...startOf(stall, episode) }];
     }
     const read = new Set(partitions.map(({ topic, partition }) => partitionName(topic, partition)));
-    const outages = episode.outages.filter(({ partition }) => read.has(partition));
-    const [longest] = outages.toSorted((one, other) => durationOf(other, nowMs) - durationOf(one, nowMs));
-    if (longest === undefined && (isPlanned || !episode.elections.some(({ of }) => read.has(of)))) return [];
-    const isKnown = longest !== undefined && episode.offlineMs !== null && outages.every(({ toMs }) => toMs !== null);
-    return [
-      isKnown
-        ? { ...row, pauseMs: atLeast(durationOf(longest, nowMs)), ...startOf(longest, episode) }
-        : { ...row, pauseMs: unknown },
-    ];
+    // The state of the cluster does not prove a pause. It only shows that one may have gone unobserved.
+    const wasOffline = episode.outages.some(({ partition }) => read.has(partition));
+    const hasFailedOver = !isPlanned && episode.elections.some(({ of }) => read.has(of));
+    const hasSlowLink = partitions.some((each) => paths.hasSlowLink(each));
+    return wasOffline || hasFailedOver || hasSlowLink ? [{ ...row, pauseMs: unknown }] : [];
   });
 }
 

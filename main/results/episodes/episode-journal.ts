@@ -36,7 +36,7 @@ export type ObservedWriter = {
 };
 
 /** The cluster just before a failure, and the producers that were observed from then until the next failure. */
-type Baseline = ClusterState & { readonly failureMs: number; readonly writers: Map<string, ObservedWriter> };
+export type Baseline = ClusterState & { readonly failureMs: number; readonly writers: Map<string, ObservedWriter> };
 
 /** An episode can last for days. Beyond these limits its oldest observations are dropped. */
 const eventsMax = 50_000;

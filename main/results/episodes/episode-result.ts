@@ -2,7 +2,7 @@
 // its cost.
 
 import type { Episode, EpisodeResult } from '../../contract/episode-views.ts';
-import { comparedBytesMax, receiptsMax, type Harm } from '../../contract/producer-views.ts';
+import { comparedBytesMax, receiptsMax, type HarmCounts } from '../../contract/producer-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { capitalize, formatCount, formatDuration, formatList, plural } from '../../core/format.ts';
 import { exactly, largestInterval, upTo, type Interval } from '../../core/interval.ts';
@@ -10,6 +10,7 @@ import { nameControllers } from '../../core/nodes.ts';
 import { demoClientId, maxObservedProducers } from '../../core/own-clients.ts';
 import { findTakeovers, formatBrokers, findUncleanReturns } from './episode-words.ts';
 import { joinCauses, listCauses } from './failure-causes.ts';
+import { describeGaps } from './gap-sentences.ts';
 import {
   formatClients,
   formatPause,
@@ -19,7 +20,7 @@ import {
   type ResultFacts,
 } from './result-outcomes.ts';
 
-export type ResultLimit = Harm['limits'][number] | 'producers';
+export type ResultLimit = HarmCounts['limits'][number] | 'producers';
 
 export type ResultDetails = {
   /** Whether nothing failed, but a reassignment removed a leader. */
@@ -95,6 +96,7 @@ export function describeEpisodeResult(
     ...(returns.length > 0 ? ['The last leader was elected again after an unclean shutdown.'] : []),
     ...(errors.length > 0 ? [`Producers got ${formatList(errors)}.`] : []),
     ...(retried > 0 ? [`${plural(retried, 'write')} succeeded in a retry after an error.`] : []),
+    ...describeGaps(clients),
     ...listOutcomes(facts),
   ];
   const caveats = [
@@ -104,12 +106,14 @@ export function describeEpisodeResult(
     lost.most !== null && lost.most > lost.least ? 'Some acknowledgements may not have reached their clients.' : '',
     ...limits.map((limit) => limitTexts[limit]),
     clients.some(({ role, pauseMs }) => role === 'producer' && pauseMs.most !== 0)
-      ? 'Pauses are measured at the brokers, from requests and record timestamps.'
+      ? 'A producer’s pause is a gap between its acknowledgements. Inside the client, a record may have waited longer or expired.'
       : '',
   ];
   const name = (text: string): string => nameControllers(text, episode.controllerIds);
+  const headline = writeHeadline(facts, (joinCauses(causes) || otherCause) + unclean);
   return {
-    summary: name(writeHeadline(facts, (joinCauses(causes) || otherCause) + unclean)),
+    ...headline,
+    summary: name(headline.summary),
     sentences: sentences.map(name),
     caveat: caveats.filter((text) => text !== '').join(' '),
     hasLoss: lost.least > 0,

@@ -1,7 +1,8 @@
 // Measures the stalls of consumer groups from the Fetch responses that the brokers report. No clock is read.
 //
 // A group is stalled on a partition from the first sample that shows work for it until it next receives records. If the
-// work disappears first, the group may or may not be able to read again, so the stall is only a lower bound.
+// work disappears first, the group may or may not be able to read again, so the stall is only a lower bound. A
+// group without members is not trying to read, so it has no work.
 
 import type { Period } from '../../contract/episode-views.ts';
 import type { GroupView, PartitionView, ProducerView } from '../../contract/views.ts';
@@ -23,7 +24,7 @@ type ReadingSample = {
 /** `workMs` is the latest time at which there was work. */
 type Wait = { readonly fromMs: number; workMs: number };
 /** A failure can remove members from a group, so client ids and partitions stay until the measurement ends. */
-type Reader = { readonly clientIds: Set<string>; readonly waits: Map<string, Wait | null> };
+type Reader = { readonly clientIds: Set<string>; readonly waits: Map<string, Wait | null>; hasMembers: boolean };
 
 const stallsMax = 2000;
 
@@ -51,8 +52,9 @@ export class GroupStalls {
       for (const [name, wait] of reader.waits) {
         const latest = this.#findLatest(reader, name);
         if (latest === undefined) continue;
-        const hasWork =
+        const hasRecords =
           offline.has(name) || heldBack.has(name) || (partitions.get(name)?.logEndOffset ?? 0) > latest.highWatermark;
+        const hasWork = reader.hasMembers && hasRecords;
         if (wait === null) {
           if (hasWork) reader.waits.set(name, { fromMs: nowMs, workMs: nowMs });
           continue;
@@ -97,8 +99,10 @@ export class GroupStalls {
   }
 
   #addGroup({ groupId, members, partitions }: GroupView): void {
+    const known = this.#readers.get(groupId);
+    if (known !== undefined) known.hasMembers = members.length > 0;
     if (members.length === 0 || isDrillOrLabResource(groupId)) return;
-    const reader: Reader = this.#readers.get(groupId) ?? { clientIds: new Set(), waits: new Map() };
+    const reader: Reader = known ?? { clientIds: new Set(), waits: new Map(), hasMembers: true };
     this.#readers.set(groupId, reader);
     for (const { clientId } of members) reader.clientIds.add(clientId);
     for (const { topic, partition, memberId } of partitions) {

@@ -1,6 +1,6 @@
 // The outcomes of a live failure, from the worst to the mildest, and the headline that is made of them.
 
-import type { ClientResult, Episode } from '../../contract/episode-views.ts';
+import type { ClientResult, Episode, EpisodeResult } from '../../contract/episode-views.ts';
 import { toPublicPause } from '../../contract/waits.ts';
 import { capitalize, formatCount, formatDuration, formatList, plural } from '../../core/format.ts';
 import {
@@ -102,6 +102,9 @@ function describeOutage({ episode: { outages, offlineMs } }: ResultFacts): strin
     : `${plural(count, 'partition')} ${count === 1 ? 'was' : 'were'} offline${duration}`;
 }
 
+const hasRejections = ({ clients }: ResultFacts): boolean =>
+  clients.some(({ rejected }) => mayBePositive(rejected ?? none));
+
 function describeRejections({ clients }: ResultFacts): string {
   const affected = clients.filter(({ rejected }) => mayBePositive(rejected ?? none));
   const total = sumIntervals(affected.map(({ rejected }) => rejected ?? none));
@@ -110,8 +113,19 @@ function describeRejections({ clients }: ResultFacts): string {
     : `${formatRecords(total, 'write')} from ${formatClients(affected)} ${verbOf(total)} rejected`;
 }
 
-const findLongestPause = ({ clients }: ResultFacts): Interval =>
-  largestInterval(clients.flatMap((each) => (each.role === 'group' ? [] : each.pauseMs)));
+/** A producer that writes rarely has a wide upper bound, which must not blur a pause that is certain. */
+function findLongestPause({ clients }: ResultFacts): Interval {
+  const pauses = clients.flatMap((each) => (each.role === 'group' ? [] : each.pauseMs));
+  const certain = pauses.filter(({ least }) => least > 0);
+  return largestInterval(certain.length > 0 ? certain : pauses);
+}
+
+/** A producer that fell silent without an error may simply have finished, so only the details mention it. */
+function describeStoppedProducers({ clients, isBlocked, episode }: ResultFacts): string {
+  const stopped = clients.filter(({ silence }) => silence !== undefined && silence.lastError !== null);
+  if (stopped.length === 0 || isBlocked || episode.endMs === null) return '';
+  return `some writes from ${formatClients(stopped)} have not resumed`;
+}
 
 function describePause(facts: ResultFacts): string {
   const { isBlocked, episode } = facts;
@@ -145,6 +159,7 @@ const outcomes: readonly Outcome[] = [
         : '',
   },
   { weight: 'harm', describe: describeRejections },
+  { weight: 'harm', describe: describeStoppedProducers },
   {
     weight: 'harm',
     describe: ({ lost, episode, hasUnacknowledgedWrites }) =>
@@ -160,7 +175,7 @@ const outcomes: readonly Outcome[] = [
   },
   {
     weight: 'harm',
-    isImplied: (facts) => describeRejections(facts) !== '',
+    isImplied: hasRejections,
     describe: ({ mayHaveTimedOut }) => (mayHaveTimedOut ? 'some writes may have timed out' : ''),
   },
   { weight: 'delay', describe: describePause },
@@ -168,20 +183,20 @@ const outcomes: readonly Outcome[] = [
 ];
 
 /** Returns the claim that the comparison with the logs found no loss, or '' if it did not. */
-function describeSafety(facts: ResultFacts): string {
+function describeSafety(facts: ResultFacts, sequel = ' so far'): string {
   const { lost, episode, mayHaveTimedOut } = facts;
   if (lost.most !== 0 || isOffline(episode)) return '';
   // A record that failed is missing from the log too, although its producer knows that.
-  const subject = mayHaveTimedOut || describeRejections(facts) !== '' ? 'nothing acknowledged' : 'nothing';
+  const subject = mayHaveTimedOut || hasRejections(facts) ? 'nothing acknowledged' : 'nothing';
   if (episode.endMs !== null) return `${subject} was lost`;
-  return `${subject} has been lost${isCounted(facts.duplicated) ? '' : ' so far'}`;
+  return `${subject} has been lost${isCounted(facts.duplicated) ? '' : sequel}`;
 }
 
 const listClauses = (facts: ResultFacts, weight: Outcome['weight'], among = outcomes): readonly string[] =>
   among.flatMap((outcome) => (outcome.weight === weight && outcome.describe(facts)) || []);
 
 /** `cause` completes the clause "after …". */
-export function writeHeadline(facts: ResultFacts, cause: string): string {
+export function writeHeadline(facts: ResultFacts, cause: string): Pick<EpisodeResult, 'summary' | 'isUneventful'> {
   const harms = listClauses(
     facts,
     'harm',
@@ -189,10 +204,12 @@ export function writeHeadline(facts: ResultFacts, cause: string): string {
   );
   const longPause = findLongestPause(facts).least >= longPauseMs && describePause(facts);
   const clauses = harms.length > 0 ? harms.concat(longPause || []) : listClauses(facts, 'delay').slice(0, 1);
+  if (clauses.length === 0) {
+    const preposition = facts.episode.endMs === null ? 'since' : 'after';
+    return { summary: `${capitalize(describeSafety(facts, ''))} ${preposition} ${cause}.`, isUneventful: true };
+  }
   const safety = describeSafety(facts);
-  if (clauses.length === 0)
-    return `${capitalize(safety.replace('has been lost so far', 'has been lost'))} ${facts.episode.endMs === null ? 'since' : 'after'} ${cause}.`;
-  return `${capitalize(formatList(clauses))} after ${cause}${safety === '' ? '' : `, but ${safety}`}.`;
+  return { summary: `${capitalize(formatList(clauses))} after ${cause}${safety === '' ? '' : `, but ${safety}`}.` };
 }
 
 /** Returns a sentence for every outcome, ending with the worst. */

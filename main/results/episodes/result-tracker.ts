@@ -32,7 +32,7 @@ const lossKinds = /^(broker\.fenced|partition\.leaderElected|replica\.(truncated
 
 /** Without the brokers' reports, nothing is known about the producers. */
 const emptyAccount: ProducerAccount = {
-  findCosts: () => ({ blocks: [], rejections: [], isComplete: true }),
+  findCosts: () => ({ gaps: [], rejections: [], isComplete: true }),
   ledger: { findHarm: () => ({ clients: [], lost: unknown, duplicated: none, limits: [] }), release: () => undefined },
 };
 

@@ -2,6 +2,7 @@
 // category, label, color and priority.
 
 import { nameControllers } from '../../core/nodes.ts';
+import { keepsLeader } from '../../core/leader-changes.ts';
 import { describeFault, describeHeldMessage } from '../../core/fault-text.ts';
 import type { JournalEntry, JournalEvent, JournalKind } from '../../contract/views.ts';
 import { formatPartitionsByTopic } from './partitions-text.ts';
@@ -138,6 +139,7 @@ export function eventStyleOf(entry: JournalEntry): EventStyle {
     return entry.wanted ? { ...style, tone: 'plain', weight: 0 } : { ...style, label: 'Crashed', weight: 2 };
   if (entry.kind === 'partition.leaderElected' && (entry.leader < 0 || entry.unclean))
     return { ...style, label: entry.leader < 0 ? 'Leader lost' : 'Unclean election', tone: 'bad' };
+  if (keepsLeader(entry)) return { ...style, label: 'Replicas changed', tone: 'plain' };
   // Give the lowest display priority to the end of a `hold` fault. If the fault was holding a message, a separate event
   // already reports that the message was released or dropped.
   if (entry.kind === 'fault.cleared' && entry.fault.kind === 'hold') return { ...style, weight: 0 };
@@ -358,6 +360,8 @@ function leaderSentence(entry: Extract<JournalEntry, { kind: 'partition.leaderEl
   const name = `${entry.topic}-${entry.partition}`;
   if (entry.leader < 0)
     return `${name} has no leader: no replica in its ISR ${isrText(entry.inSyncReplicas)} is alive.`;
+  if (keepsLeader(entry))
+    return `Broker ${entry.leader} still leads ${name} after a change of its replicas, leader epoch ${entry.leaderEpoch}, ISR ${isrText(entry.inSyncReplicas)}.`;
   const before = entry.previousLeader >= 0 ? ` after broker ${entry.previousLeader}` : '';
   const uncleanWarning = entry.unclean ? ' It was outside the ISR: records may be lost.' : '';
   return `Broker ${entry.leader} leads ${name}${before}, leader epoch ${entry.leaderEpoch}, ISR ${isrText(entry.inSyncReplicas)}.${uncleanWarning}`;

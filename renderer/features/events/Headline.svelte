@@ -114,7 +114,9 @@
   <StateGlyph {...eventToneStyles[tone]} size={14} />
   <p>
     <span aria-hidden="true"
-      >{result ? joinResultSentence(result.title, brokers?.ongoing || (status.unfelt ?? '')) : status.sentence}</span
+      >{result
+        ? joinResultSentence(result.title, brokers?.ongoing || (status.unfelt ?? ''), brokers?.isUneventful)
+        : status.sentence}</span
     >
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->
     <span class="visually-hidden" role="status"

@@ -3,6 +3,7 @@
 
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
+import { keepsLeader } from '../../../main/core/leader-changes.ts';
 import { nameControllers } from '../../../main/core/nodes.ts';
 import type { EventBurst } from '../../state/bursts.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
@@ -61,6 +62,7 @@ function summarizeBurst(events: EventBurst['events']): string {
   const partitions = plural(keepLatestPerPartition(events).length, noun);
   switch (first.kind) {
     case 'partition.leaderElected':
+      if (keepsLeader(first)) return `${partitions} keep their leaders after a change of their replicas.`;
       return first.leader < 0
         ? `${partitions} have no leader: no replica in their ISR is alive.`
         : describeNewLeaders(events, partitions);

@@ -6,7 +6,7 @@ test('blocked writes follow a loss, and precede the statement that nothing has b
   expect(joinResultSentence('“pay” lost 3 records after broker 1 was frozen.', blocked)).toBe(
     '“pay” lost 3 records after broker 1 was frozen; writes have been blocked for 9.1 s.',
   );
-  expect(joinResultSentence('Nothing has been lost since broker 1 was frozen.', blocked)).toBe(
+  expect(joinResultSentence('Nothing has been lost since broker 1 was frozen.', blocked, true)).toBe(
     'Writes have been blocked for 9.1 s; nothing has been lost since broker 1 was frozen.',
   );
 });

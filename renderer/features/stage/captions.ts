@@ -1,6 +1,7 @@
 // Writes the caption above the cluster diagram: what happened last, and what that means for the displayed topic.
 
 import { stopsTraffic } from '../../../main/core/link-conditions.ts';
+import { keepsLeader } from '../../../main/core/leader-changes.ts';
 import type { Episode } from '../../../main/contract/episode-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import { describeFault } from '../../../main/core/fault-text.ts';
@@ -265,11 +266,24 @@ function describeProcess(
   return caption('lost', `${brokerName}${role} ${verbPhrase}.`, describeWait(scene));
 }
 
+/** Describes the wait for a leader or a controller, and adds the other partitions that then wait for a follower. */
+function describeWait(scene: Scene): string {
+  const leaderWait = describeLeaderWait(scene);
+  if (leaderWait === '' || scene.isExternal) return leaderWait;
+  const silentIds = listNodes(scene).flatMap((node) => (isServing(node) ? [] : node.id));
+  const isSilent = (brokerId: number): boolean => silentIds.includes(brokerId);
+  const waiting = scene.partitions.filter(
+    ({ leader, inSyncReplicas }) => leader >= 0 && !isSilent(leader) && inSyncReplicas.some(isSilent),
+  );
+  if (waiting.length === 0 || !scene.partitions.some(({ leader }) => isSilent(leader))) return leaderWait;
+  return `${leaderWait} With acks=all, ${plural(waiting.length, 'more partition waits', 'more partitions wait')} for a follower.`;
+}
+
 /**
  * Describes the wait caused by an unresponsive partition leader, or by a missing or frozen controller. Returns '' if
  * there is no such wait.
  */
-function describeWait(scene: Scene): string {
+function describeLeaderWait(scene: Scene): string {
   const { topic, partitions, controllerId, isExternal, episode } = scene;
   const nodes = listNodes(scene);
   const silent = nodes.filter((broker) => !isServing(broker)).map(({ id }) => id);
@@ -298,7 +312,7 @@ function describeWait(scene: Scene): string {
 function describeFailover(events: readonly JournalEvent[], all: readonly JournalEvent[], scene: Scene): StageCaption {
   const { topic, producers, partitions } = scene;
   const fenced = entriesOf(events, 'broker.fenced');
-  const elections = entriesOf(events, 'partition.leaderElected');
+  const elections = entriesOf(events, 'partition.leaderElected').filter((each) => !keepsLeader(each));
   const shrunk = entriesOf(events, 'partition.isrShrunk');
   const [first] = fenced;
   const sessions = fenced.some(({ brokerId }) => brokerId !== first?.brokerId) ? 'their sessions' : 'its session';
@@ -317,7 +331,10 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
   const election = elections.find(({ leader }) => leader >= 0);
   if (election !== undefined) {
     const takeovers = entriesOf(all, 'partition.leaderElected').filter(
-      ({ leader, previousLeader }) => leader >= 0 && elections.some((each) => each.previousLeader === previousLeader),
+      (entry) =>
+        entry.leader >= 0 &&
+        !keepsLeader(entry) &&
+        elections.some((each) => each.previousLeader === entry.previousLeader),
     );
     const leaders = formatBrokers(takeovers.map(({ leader }) => leader));
     const epoch = takeovers.length === 1 ? ` in epoch ${election.leaderEpoch}` : '';
@@ -328,6 +345,9 @@ function describeFailover(events: readonly JournalEvent[], all: readonly Journal
     if (unclean !== '') return caption('degraded', cause, change, unclean);
     return caption('accent', cause, change);
   }
+  const kept = entriesOf(events, 'partition.leaderElected').filter(keepsLeader);
+  if (kept.length > 0 && first === undefined)
+    return caption('accent', `The replicas of ${partitionsText(topic, kept)} changed, without a new leader.`);
   if (shrunk.length === 0) return caption('degraded', cause);
   const ids = shrunk.flatMap(({ changed }) => changed);
   const left = entriesOf(all, 'partition.isrShrunk').filter(({ changed }) => changed.some((id) => ids.includes(id)));

@@ -2,11 +2,12 @@
 
 import type { ClientResult, StoredResult } from '../../../main/contract/episode-views.ts';
 import { formatInterval, isUnknown, none, type Interval } from '../../../main/core/interval.ts';
+import { findLongestGap } from '../../support/longest-gap.ts';
 import type { Write, Writer } from './writers.ts';
 
 const pauseToleranceMs = 500;
-/** A write counts as slow from this wait on, as the manual defines a pause. */
-const slowMsMin = 250;
+/** A client whose write took longer than this must have a row. */
+const waitMsMax = 1000;
 
 /** The limits between which a value lies. They are equal if the client knows the value exactly. */
 type Range = readonly [least: number, most: number];
@@ -17,8 +18,9 @@ export type Witness = {
   readonly duplicated: Range;
   /** A write that the client abandoned may or may not have been rejected before. */
   readonly rejected: Range;
-  /** From the slowest write to the longest period of overlapping slow writes. They differ if writes finish meanwhile. */
+  /** From the longest wait of a write without any acknowledgement to the longest gap between two acknowledgements. */
   readonly pause: Range;
+  readonly slowestMs: number;
 };
 
 export type Check = {
@@ -29,33 +31,30 @@ export type Check = {
   readonly text: string;
 };
 
-/** `stored` has the number of copies of each value in the logs. */
+/** `stored` has the number of copies of each value in the logs. `acknowledgedMs` includes the earlier writes. */
 export function buildWitness(
   writer: Writer,
   writes: readonly Write[],
   stored: ReadonlyMap<string, number>,
   failedAtMs: number,
+  acknowledgedMs: readonly number[],
 ): Witness {
   const count = (outcome: string): number =>
     writes.filter((each) => each.outcome === outcome && !stored.has(each.value)).length;
   const duplicated = writes.reduce((sum, { value }) => sum + (stored.get(value) ?? 1) - 1, 0);
   const lost = writes.filter(({ outcome, value }) => outcome === 'acknowledged' && !stored.has(value)).length;
-  const slow = writes.filter(({ sentMs, doneMs }) => doneMs >= failedAtMs && doneMs - sentMs >= slowMsMin);
-  let period = { fromMs: 0, toMs: 0, hasFailed: false };
-  let longestMs = 0;
-  for (const { sentMs, doneMs, outcome } of slow.toSorted((one, other) => one.sentMs - other.sentMs)) {
-    // Java fails a whole batch at once, so nothing waits until the next write. A writer whose writes fail is still paused.
-    const isNew = sentMs > period.toMs + (period.hasFailed ? slowMsMin : 0);
-    const hasFailed = doneMs >= period.toMs ? outcome !== 'acknowledged' : period.hasFailed;
-    period = { fromMs: isNew ? sentMs : period.fromMs, toMs: Math.max(period.toMs, doneMs), hasFailed };
-    longestMs = Math.max(longestMs, period.toMs - period.fromMs);
-  }
+  const recent = writes.filter(({ doneMs }) => doneMs >= failedAtMs);
+  const timesMs = acknowledgedMs.toSorted((one, other) => one - other);
+  const stuckMs = Math.max(0, ...recent.map(({ sentMs, doneMs }) => findLongestGap(timesMs, sentMs, doneMs)));
+  const fromMs = timesMs.findLast((each) => each <= failedAtMs) ?? failedAtMs;
+  const toMs = Math.max(fromMs, ...recent.map(({ doneMs }) => doneMs));
   return {
     writer,
     lost: [lost, lost],
     duplicated: [duplicated, duplicated],
     rejected: [count('rejected'), count('rejected') + count('abandoned')],
-    pause: [Math.max(0, ...slow.map(({ sentMs, doneMs }) => doneMs - sentMs)), longestMs],
+    pause: [stuckMs, findLongestGap(timesMs, fromMs, toMs)],
+    slowestMs: Math.max(0, ...recent.map(({ sentMs, doneMs }) => doneMs - sentMs)),
   };
 }
 
@@ -78,13 +77,20 @@ function checkClient(witness: Witness, row: ClientResult | undefined, affectsAll
   const { clientId, role } = writer;
   if (!affectsAll && (role === 'bystander' || role === 'idle')) {
     const text = `row: the ${role} writer has ${row ? `one (${JSON.stringify(row)})` : 'none'}, and lost ${lost[0]}`;
-    return [{ clientId, subject: 'row', outcome: (row === undefined) === (lost[0] === 0) ? 'exact' : 'wrong', text }];
+    // A connected writer that falls silent just before the failure looks like one whose records never arrive.
+    const isOnlySilent = role === 'idle' && row !== undefined && isUnknown(row.pauseMs) && row.lost?.most === 0;
+    const isTrue = (row === undefined || isOnlySilent) === (lost[0] === 0);
+    return [{ clientId, subject: 'row', outcome: !isTrue ? 'wrong' : isOnlySilent ? 'bound' : 'exact', text }];
   }
+  const isRowMissing = row === undefined && witness.slowestMs > waitMsMax;
+  const pauseCheck = isRowMissing
+    ? ({ outcome: 'wrong', text: `a write took ${witness.slowestMs} ms, but there is no row` } as const)
+    : checkFigure('pause in ms', row?.pauseMs ?? none, pause, pauseToleranceMs);
   return [
     { clientId, subject: 'lost', ...checkFigure('lost', row?.lost ?? none, lost) },
     { clientId, subject: 'duplicated', ...checkFigure('duplicated', row?.duplicated ?? none, duplicated) },
     { clientId, subject: 'rejected', ...checkFigure('rejected', row?.rejected ?? none, rejected) },
-    { clientId, subject: 'pause', ...checkFigure('pause in ms', row?.pauseMs ?? none, pause, pauseToleranceMs) },
+    { clientId, subject: 'pause', ...pauseCheck },
   ];
 }
 

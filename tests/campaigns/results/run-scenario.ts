@@ -59,7 +59,10 @@ export async function runScenario(scenario: Scenario, libraries: readonly Librar
           .filter(
             ({ doneMs, outcome, value }) => doneMs >= failedAtMs || (outcome === 'acknowledged' && !stored.has(value)),
           );
-        return buildWitness(writer, writes, stored, failedAtMs);
+        const acknowledgedMs = each
+          .writesOf(writer)
+          .flatMap(({ outcome, doneMs }) => (outcome === 'acknowledged' ? doneMs : []));
+        return buildWitness(writer, writes, stored, failedAtMs, acknowledgedMs);
       }),
     );
     return { results, witnesses, checks: compareResults(results, witnesses, scenario.affectsAll === true) };

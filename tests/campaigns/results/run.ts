@@ -59,9 +59,9 @@ for (const scenario of selected) {
       ({ outcome, subject }) => outcome === 'wrong' || (outcome === 'unknown' && subject !== 'pause'),
     );
     const total = (name: 'lost' | 'duplicated' | 'rejected') => witnesses.reduce((sum, each) => sum + each[name][0], 0);
-    const slowestMs = Math.max(...witnesses.map(({ pause }) => pause[0]));
+    const slowestMs = Math.max(...witnesses.map((each) => each.slowestMs));
     // The failure does not touch the bystanders, so their slowest write shows the delay that a busy machine adds.
-    const noiseMs = Math.max(...witnesses.map(({ writer, pause }) => (writer.role === 'bystander' ? pause[0] : 0)));
+    const noiseMs = Math.max(...witnesses.map((each) => (each.writer.role === 'bystander' ? each.slowestMs : 0)));
     console.log(`${failed.length === 0 ? 'ok    ' : 'FAILED'} ${scenario.name}: ${tally(checks)}`);
     console.log(
       `  clients: ${total('lost')} lost, ${total('duplicated')} duplicated, ${total('rejected')} rejected, slowest write ${slowestMs} ms, of a bystander ${noiseMs} ms`,

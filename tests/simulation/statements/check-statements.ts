@@ -2,8 +2,9 @@
 
 import type { ClientResult, FailureResultView } from '../../../main/contract/episode-views.ts';
 import type { Interval } from '../../../main/core/interval.ts';
+import { checkWriterPauses } from './check-pauses.ts';
 import type { Failure, WriterPlan } from './scenario.ts';
-import type { Write } from './writers.ts';
+import type { Progress, Write } from './writers.ts';
 
 export type Truth = {
   readonly plan: WriterPlan;
@@ -12,48 +13,38 @@ export type Truth = {
   /** The writes since the act began, and whether each is in the log. */
   readonly writes: readonly (Write & { readonly isStored: boolean })[];
   readonly hasRetried: boolean;
-  readonly failingMs: number;
+  readonly acknowledgements: readonly Progress[];
+  /** The partitions that the producer writes to. */
+  readonly partitions: readonly number[];
+  /** The period of the act. */
+  readonly sinceMs: number;
+  readonly untilMs: number;
 };
 
 /** `width` is null if the stated interval has no upper bound. */
 export type Count = { readonly figure: 'lost' | 'duplicated'; readonly truth: number; readonly width: number | null };
-export type Findings = { readonly problems: string[]; readonly counts: Count[]; needlessRows: number; rows: number };
+export type Findings = {
+  readonly problems: string[];
+  readonly counts: Count[];
+  needlessRows: number;
+  rows: number;
+  waits: number;
+};
 
-const pauseToleranceMs = 500;
 const slowMsMin = 250;
 /** A broker notices only at its next report that a delayed response has left. */
 const reportIntervalMs = 100;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** Returns the slowest write, and the longest period of overlapping slow or failing writes. */
-function measurePause(writes: readonly Write[]): readonly [least: number, most: number] {
-  let [fromMs, toMs, longestMs] = [0, -Infinity, 0];
-  for (const { sentMs, doneMs, outcome } of writes) {
-    if (doneMs - sentMs < slowMsMin && outcome === 'acknowledged') continue;
-    // A writer whose writes fail is still paused until its next one.
-    const next = outcome === 'acknowledged' ? undefined : writes.find((each) => each.sentMs > doneMs);
-    if (sentMs > toMs + slowMsMin) fromMs = sentMs;
-    toMs = Math.max(toMs, next?.sentMs ?? doneMs);
-    longestMs = Math.max(longestMs, toMs - fromMs);
-  }
-  return [Math.max(0, ...writes.map(({ sentMs, doneMs }) => doneMs - sentMs)), longestMs];
-}
-
 function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Findings): void {
   const { plan, writes } = truth;
-  const check = (
-    figure: string,
-    intervals: readonly (Interval | null)[],
-    [least, most]: readonly [number, number],
-    tolerance = 0,
-  ) => {
-    const combine = (values: number[]): number => (figure === 'pause' ? Math.max(0, ...values) : sum(values));
+  const check = (figure: string, intervals: readonly (Interval | null)[], [least, most]: readonly [number, number]) => {
     const stated = [
-      combine(intervals.map((each) => each?.least ?? 0)),
-      combine(intervals.map((each) => (each ? (each.most ?? Infinity) : 0))),
+      sum(intervals.map((each) => each?.least ?? 0)),
+      sum(intervals.map((each) => (each ? (each.most ?? Infinity) : 0))),
     ] as const;
-    if (stated[0] > most + tolerance || stated[1] < least - tolerance)
+    if (stated[0] > most || stated[1] < least)
       findings.problems.push(
         `${figure} of ${plan.clientId}: stated ${stated.join(' to ')}, true ${Math.round(least)} to ${Math.round(most)}`,
       );
@@ -75,17 +66,9 @@ function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Find
     rows.map((row) => row.rejected),
     [rejected, failed.length + (plan.acks === 0 ? truth.lost : 0)],
   );
-  const [slowestMs, longestMs] = measurePause(writes);
-  const pause = [slowestMs, Math.max(longestMs, truth.failingMs)] as const;
-  if (plan.acks !== 0)
-    check(
-      'pause',
-      rows.map((row) => row.pauseMs),
-      pause,
-      pauseToleranceMs,
-    );
+  const slowestMs = Math.max(0, ...writes.map(({ sentMs, doneMs }) => doneMs - sentMs));
   const isHarmed =
-    truth.lost + truth.duplicated + failed.length > 0 || pause[0] >= slowMsMin - reportIntervalMs || truth.hasRetried;
+    truth.lost + truth.duplicated + failed.length > 0 || slowestMs >= slowMsMin - reportIntervalMs || truth.hasRetried;
   findings.rows += Number(rows.length > 0);
   if (isHarmed || rows.length === 0) return;
   // The brokers cannot always know that a client on the failure's path was unharmed. Its row then has only bounds.
@@ -184,5 +167,7 @@ export function checkStatements(
       results.flatMap(({ clients }) => clients.filter(({ name }) => name === truth.plan.clientId)),
       findings,
     );
+  // With acks=0, a client gets no acknowledgements to compare with.
+  for (const truth of truths) if (truth.plan.acks !== 0) checkWriterPauses(truth, results, findings);
   checkHeadlines(truths, results, failures, findings.problems);
 }

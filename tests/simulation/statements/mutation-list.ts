@@ -58,16 +58,16 @@ export const statementMutations: readonly SourceMutation[] = [
   {
     name: 'acks-zero-is-safe',
     bug: 'a producer with acks=0 is said to have lost only what a broker saw',
-    file: 'main/results/episodes/build-result.ts',
+    file: 'main/results/episodes/writer-evidence.ts',
     from: 'each.acks === 0 && paths.affectsWrites(each)',
     to: 'false',
   },
   {
-    name: 'expired-writes-have-no-pause',
-    bug: 'the wait of records that expired unseen is left out of the pause',
-    file: 'main/cluster/view/partition-writes.ts',
-    from: 'const gapMs = firstMs - loss.atMs;',
-    to: 'const gapMs = 0;',
+    name: 'gap-is-halved',
+    bug: 'a gap is measured from its middle instead of the previous acknowledgement',
+    file: 'main/cluster/view/acknowledgement-series.ts',
+    from: 'const span = { fromMs: this.#latestMs,',
+    to: 'const span = { fromMs: (this.#latestMs + nowMs) / 2,',
   },
   {
     name: 'duplicates-not-in-headline',

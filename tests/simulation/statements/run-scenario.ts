@@ -7,8 +7,10 @@ import { SimulatedCluster } from '../../../main/host/simulation/simulated-cluste
 import { pause } from '../../../main/runtime/pause.ts';
 import type { Runtime } from '../../../main/runtime/runtime.ts';
 import { alterPartitionReassignmentsApi } from '../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
+import { checkReaderPauses } from './check-pauses.ts';
 import { checkStatements, type Findings, type Truth } from './check-statements.ts';
 import { LogWitness } from './log-witness.ts';
+import { Reader } from './readers.ts';
 import type { Act, Failure, Scenario } from './scenario.ts';
 import { Writer } from './writers.ts';
 
@@ -81,21 +83,39 @@ async function recover(cluster: SimulatedCluster): Promise<boolean> {
   return false;
 }
 
+function scheduleEnds(clients: readonly (Writer | Reader)[], { clock }: Runtime): void {
+  for (const client of clients) {
+    const { endsAfterMs } = client.plan;
+    if (endsAfterMs !== undefined) clock.at(clock.monotonicMs() + endsAfterMs, () => void client.end());
+  }
+}
+
 export async function runScenario(seed: number, scenario: Scenario): Promise<ScenarioOutcome> {
   const { brokers, topics, hasRetention } = scenario;
   const configs = hasRetention ? { 'log.retention.check.interval.ms': '1000', 'log.initial.task.delay.ms': '0' } : {};
-  const cluster = new SimulatedCluster({ seed, brokers, configs, firstTopics: { topics } });
+  // Fifty partitions of offsets would take most of the simulation's time.
+  const groupConfigs = scenario.readers?.length ? { 'offsets.topic.num.partitions': '1' } : {};
+  const cluster = new SimulatedCluster({
+    seed,
+    brokers,
+    configs: { ...configs, ...groupConfigs },
+    firstTopics: { topics },
+  });
   const { world } = cluster;
   await cluster.settle(cluster.start());
   const runtime = cluster.createClientRuntime();
   const witness = new LogWitness(cluster);
   const writers = scenario.writers.map((plan) => new Writer(plan, cluster.createClientRuntime(), cluster.bootstrap));
   await cluster.settle(Promise.all(writers.map((writer) => writer.start())));
+  const readers = (scenario.readers ?? []).map(
+    (plan) => new Reader(plan, cluster.createClientRuntime(), cluster.bootstrap),
+  );
   const outcome = {
     problems: [] as string[],
     counts: [],
     needlessRows: 0,
     rows: 0,
+    waits: 0,
     results: [] as FailureResultView[],
     truths: [] as Truth[],
   };
@@ -135,8 +155,10 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
   for (const act of scenario.acts) {
     await prepare(act);
     const start = await takeStock();
+    const sinceMs = runtime.clock.monotonicMs();
     await world.runFor(3500);
-    for (const writer of writers) Object.assign(writer, { hasRetried: false, failingMs: 0 });
+    for (const writer of writers) writer.hasRetried = false;
+    if (act === scenario.acts.at(-1)) scheduleEnds([...writers, ...readers], runtime);
     const [known, done] = [cluster.view().results?.length ?? 0, [] as Failure[]];
     await cluster.settle(Promise.all(act.failures.map((failure) => cause(cluster, runtime, failure, done))));
     if (!(await recover(cluster))) {
@@ -146,12 +168,15 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     const { copies, stocks } = await takeStock();
     // A change of leaders that no failure preceded gets its result only now.
     await recover(cluster);
-    const truths = writers.map(({ plan, writes, hasRetried, failingMs }, index): Truth => {
+    const truths = writers.map(({ plan, writes, hasRetried, acknowledgements }, index): Truth => {
       const [before, after] = [start.stocks[index], stocks[index]];
       return {
         plan,
         hasRetried,
-        failingMs,
+        acknowledgements,
+        partitions: plan.partition === null ? [...(topics[0]?.replicaAssignment?.keys() ?? [])] : [plan.partition],
+        sinceMs,
+        untilMs: runtime.clock.monotonicMs(),
         lost: (after?.lost ?? NaN) - (before?.lost ?? NaN),
         // A power loss can also remove the duplicates of an earlier act.
         duplicated: writes.reduce(
@@ -163,6 +188,7 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     });
     const results = cluster.view().results?.slice(known) ?? [];
     checkStatements(truths, results, done, outcome);
+    for (const reader of readers) checkReaderPauses(reader, truths, results, outcome);
     outcome.results.push(...results);
     outcome.truths.push(...truths);
   }

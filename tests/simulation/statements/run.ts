@@ -1,4 +1,4 @@
-// `npm run campaign -- statements [--seeds 1..200] [--show] [--stop-at-first] [--wipes]` generates clusters, producers and
+// `npm run campaign -- statements [--seeds 1..200] [--show] [--stop-at-first] [--wipes]` generates clusters, clients and
 // overlapping failures, runs them on the simulated engine, and compares each result with the truth. `--show` prints the
 // scenario, the results and the truth of each seed. `--wipes` replaces a disk instead of each kill or power loss.
 
@@ -23,7 +23,7 @@ process.on('unhandledRejection', (error) => {
 });
 
 const counts: Count[] = [];
-const totals = { seeds: 0, failed: 0, results: 0, rows: 0, needlessRows: 0 };
+const totals = { seeds: 0, failed: 0, results: 0, rows: 0, waits: 0, needlessRows: 0 };
 const seeds = (values.seeds ?? chooseNewSeeds(200)).split(',').flatMap((range) => {
   const { first, last } = requireSeedRange('--seeds', range);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
@@ -35,11 +35,13 @@ for (const seed of seeds) {
   counts.push(...outcome.counts);
   totals.seeds += 1;
   totals.results += results.length;
+  totals.waits += outcome.waits;
   totals.rows += outcome.rows;
   totals.needlessRows += outcome.needlessRows;
   if (totals.seeds % 100 === 0) console.log(`${totals.seeds} seeds have run.`);
   if (values.show) {
-    for (const each of [...scenario.topics, ...scenario.acts]) console.log(JSON.stringify(each));
+    for (const each of [...scenario.topics, ...(scenario.readers ?? []), ...scenario.acts])
+      console.log(JSON.stringify(each));
     for (const { summary, clients } of results)
       console.log([summary, ...clients.map((row) => JSON.stringify(row))].join('\n  '));
     for (const { plan, lost, duplicated } of truths) console.log(JSON.stringify({ ...plan, lost, duplicated }));
@@ -69,5 +71,6 @@ for (const name of ['lost', 'duplicated'])
     ),
   );
 console.log(`${totals.needlessRows} of ${totals.rows} rows were of unharmed clients, and stated only bounds.`);
+console.log(`${totals.waits} clients waited for more than a second.`);
 console.log(`${totals.seeds} seeds with ${totals.results} results: ${totals.failed} failed.`);
 process.exit(totals.failed === 0 ? 0 : 1);

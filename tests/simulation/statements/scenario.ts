@@ -24,6 +24,13 @@ export type WriterPlan = {
   readonly transactions?: 'commit' | 'abortAndCommit';
   /** An idle writer stops before the first failure. A bystander writes to a broker that never fails. */
   readonly role: 'writer' | 'idle' | 'bystander';
+  /** Set if the application exits this long after the first failure of the last act. */
+  readonly endsAfterMs?: number;
+};
+
+export type ReaderPlan = Pick<WriterPlan, 'endsAfterMs'> & {
+  readonly groupId: string;
+  readonly protocol: 'classic' | 'consumer';
 };
 
 export type Failure = { readonly afterMs: number; readonly forMs: number } & (
@@ -40,6 +47,7 @@ export type Scenario = {
   readonly topics: readonly FirstTopic[];
   readonly hasRetention: boolean;
   readonly writers: readonly WriterPlan[];
+  readonly readers?: readonly ReaderPlan[];
   readonly acts: readonly Act[];
 };
 
@@ -48,6 +56,8 @@ export const quickSeeds = [1, 36];
 
 /** Lower seeds have no event times or transactions, because the hard seeds and the mutations rely on their scenarios. */
 const hiddenWaitsSeedMin = 2000;
+/** For the same reason, lower seeds have no consumers and no clients that end. */
+const readersSeedMin = 40_000;
 
 export function generateScenario(seed: number): Scenario {
   const random = seededRandom('statements', seed);
@@ -172,7 +182,19 @@ export function generateScenario(seed: number): Scenario {
         : { ...plan, clientId: 'event-times', eventAgeMs: 60_000 },
     );
   }
-  return { brokers, topics, hasRetention, writers, acts };
+  if (seed < readersSeedMin) return { brokers, topics, hasRetention, writers, acts };
+  const planEnd = (share: number) => (chance(share) ? { endsAfterMs: within(0, 6000) } : {});
+  const readers: readonly ReaderPlan[] = chance(0.5)
+    ? [{ groupId: 'ledger', protocol: pick('classic', 'consumer' as const), ...planEnd(0.5) }]
+    : [];
+  return {
+    brokers,
+    topics,
+    hasRetention,
+    writers: writers.map((each) => ({ ...each, ...planEnd(0.2) })),
+    readers,
+    acts,
+  };
 }
 
 /** Replaces the disks of the brokers that the scenario kills or powers off. */

@@ -94,7 +94,7 @@ test('a record that was sent again to the new leader is not lost with the log of
     acks: 1,
     requestTimeoutMs: 2000,
   });
-  expect(summary).toMatch(/after broker 1 was frozen, but nothing was lost\.$/);
+  expect(summary).toMatch(/after broker 1 was frozen, but nothing acknowledged was lost\.$/);
 });
 
 test('a power loss after failed responses is still counted exactly', async () => {

@@ -15,10 +15,18 @@ class TransactionFailed extends Error {}
 export class TransactionSender {
   isBusy = false;
   readonly #plan: WriterPlan;
+  readonly #onAcknowledged: (partition: number) => void;
   readonly #clock: Clock;
   readonly #producer: TransactionalProducer;
 
-  constructor(plan: WriterPlan, clock: Clock, client: ClusterClient, onRetry: () => void) {
+  constructor(
+    plan: WriterPlan,
+    clock: Clock,
+    client: ClusterClient,
+    onRetry: () => void,
+    onAcknowledged: (partition: number) => void,
+  ) {
+    this.#onAcknowledged = onAcknowledged;
     this.#plan = plan;
     this.#clock = clock;
     let coordinator = -1;
@@ -78,6 +86,7 @@ export class TransactionSender {
   async #run(partition: number, record: Omit<NewRecord, 'timestamp'>, isCommitted: boolean): Promise<void> {
     await this.#producer.addPartitions(this.#plan.topic, [partition]);
     await this.#producer.produce(this.#plan.topic, partition, [record], this.#clock.wallMs());
+    this.#onAcknowledged(partition);
     await this.#producer.end(isCommitted);
   }
 }

@@ -13,9 +13,13 @@ import { buildBatch, type NewRecord } from '../../../main/wire/records/batch-bui
 import type { WriterPlan } from './scenario.ts';
 import { TransactionSender } from './transaction-sender.ts';
 
+export type Progress = { readonly partition: number; readonly atMs: number };
+
 export type Write = {
   readonly id: string;
   readonly sentMs: number;
+  /** Null if each attempt chooses its partition again. */
+  partition: number | null;
   doneMs: number;
   /** A write is `rejected` if its last attempt got a final error from a broker, and `abandoned` after any other failure. */
   outcome: 'pending' | 'acknowledged' | 'rejected' | 'abandoned';
@@ -23,6 +27,7 @@ export type Write = {
 
 const softwareNames = { java: 'apache-kafka-java', librdkafka: 'librdkafka', kafkajs: 'unnamed' };
 const kafkajsRetries = 5;
+const closeTimeoutMs = 2000;
 
 export class Writer {
   readonly plan: WriterPlan;
@@ -30,9 +35,8 @@ export class Writer {
   isSending = false;
   /** Whether a request has failed since this was last reset, even if its retry succeeded. */
   hasRetried = false;
-  /** The longest time for which a kafkajs producer's writes to one partition failed, although they may have moved on. */
-  failingMs = 0;
-  readonly #failingSinceMs = new Map<number, number>();
+  readonly acknowledgements: Progress[] = [];
+  #hasEnded = false;
   readonly #runtime: Runtime;
   readonly #client: ClusterClient;
   readonly #producer: BatchingProducer | null;
@@ -55,7 +59,9 @@ export class Writer {
       deliveryTimeoutMs,
     } as const;
     const onEvent = (): void => void (this.hasRetried = true);
-    this.#transactions = plan.transactions ? new TransactionSender(plan, runtime.clock, this.#client, onEvent) : null;
+    this.#transactions = plan.transactions
+      ? new TransactionSender(plan, runtime.clock, this.#client, onEvent, this.#acknowledge)
+      : null;
     this.#producer =
       library === 'kafkajs' || plan.transactions
         ? null
@@ -67,6 +73,7 @@ export class Writer {
     if (this.#transactions !== null) await this.#transactions.start();
     const { clock, random } = this.#runtime;
     const tick = (): void => {
+      if (this.#hasEnded) return;
       if (this.isSending && !this.#transactions?.isBusy) this.#send();
       // With acks=0, a real client refreshes its metadata when a broker closes the connection. This one does so regularly.
       if (this.plan.acks === 0 && (this.plan.intervalMs > 1000 || random.next() < 0.2))
@@ -77,6 +84,18 @@ export class Writer {
     tick();
   }
 
+  /** Stops sending, and closes the connections. A batching producer drops the records that are pending after two seconds. */
+  async end(): Promise<void> {
+    this.#hasEnded = true;
+    await this.#producer?.close(closeTimeoutMs);
+    while (this.writes.some(({ outcome }) => outcome === 'pending')) await pause(this.#runtime.clock, 100);
+    this.#client.close();
+  }
+
+  readonly #acknowledge = (partition: number): void => {
+    this.acknowledgements.push({ partition, atMs: this.#runtime.clock.monotonicMs() });
+  };
+
   #choosePartition(): number {
     const count = this.#client.topic(this.plan.topic)?.partitions.length ?? 1;
     return this.plan.partition ?? this.#nextPartition++ % count;
@@ -86,7 +105,13 @@ export class Writer {
     const { clock, random } = this.#runtime;
     const { clientId, topic, hasEqualRecords, library, deliveryTimeoutMs, eventAgeMs } = this.plan;
     const id = `${clientId}:${this.writes.length}`;
-    const write: Write = { id, sentMs: clock.monotonicMs(), doneMs: Infinity, outcome: 'pending' };
+    const write: Write = {
+      id,
+      partition: this.plan.partition,
+      sentMs: clock.monotonicMs(),
+      doneMs: Infinity,
+      outcome: 'pending',
+    };
     this.writes.push(write);
     const finish = (outcome: Write['outcome']): void => {
       // Java fails a batch at its delivery timeout, even while its request is in flight.
@@ -106,15 +131,18 @@ export class Writer {
         .then((isCommitted) => finish(isCommitted ? 'acknowledged' : 'abandoned'));
     if (this.#producer === null) return void this.#sendLikeKafkajs(record).then(finish);
     const timestamp = clock.wallMs() - (eventAgeMs === undefined ? 0 : Math.round(eventAgeMs * random.next()));
-    this.#producer.send({ topic, timestamp, partition: this.#choosePartition(), ...record }, (outcome) =>
+    const partition = this.#choosePartition();
+    write.partition = partition;
+    this.#producer.send({ topic, timestamp, partition, ...record }, (outcome) => {
+      if (outcome.type === 'acknowledged') this.#acknowledge(partition);
       finish(
         outcome.type === 'acknowledged'
           ? 'acknowledged'
           : outcome.error === 'POLICY_VIOLATION'
             ? 'rejected'
             : 'abandoned',
-      ),
-    );
+      );
+    });
   }
 
   /** Each send retries by itself, with a new timestamp and a newly chosen partition, after it has refreshed the metadata. */
@@ -129,10 +157,7 @@ export class Writer {
       const response =
         leader < 0 ? Promise.resolve(null) : this.#client.send(leader, produceApi, request, { version: 7 });
       const errorCode = (await response.catch(() => null))?.responses[0]?.partitionResponses[0]?.errorCode;
-      const sinceMs = this.#failingSinceMs.get(index);
-      if (sinceMs !== undefined) this.failingMs = Math.max(this.failingMs, clock.monotonicMs() - sinceMs);
-      if (errorCode === 0) this.#failingSinceMs.delete(index);
-      else this.#failingSinceMs.set(index, sinceMs ?? clock.monotonicMs());
+      if (errorCode === 0) this.#acknowledge(index);
       if (errorCode === 0) return 'acknowledged';
       this.hasRetried = true;
       if (errorCode !== undefined && !isRetriable(errorCode)) return 'rejected';

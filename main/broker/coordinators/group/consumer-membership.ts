@@ -31,6 +31,7 @@ import {
 } from './group-subscription.ts';
 import type { GroupMigration } from './group-migration.ts';
 import type { MemberReportedPartitions } from './reconciliation.ts';
+import { describeRemoval, type RemovalCause } from './removal-cause.ts';
 
 export type MemberLookupRequest = {
   readonly memberId: string;
@@ -124,15 +125,20 @@ export class ConsumerMembership {
    * Removes members and bumps the group epoch. If this removes the last consumer-protocol members, the group may be
    * downgraded to a classic group instead (see `mayDowngrade`).
    */
-  fence(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupCoordinatorResult<null> {
+  fence(
+    group: ConsumerGroup,
+    members: readonly ConsumerGroupMember[],
+    cause: RemovalCause,
+  ): GroupCoordinatorResult<null> {
     if (members.length === 0) return noOpResult;
     const { groupId } = group;
+    const removal = describeRemoval(cause);
     for (const { memberId } of members) {
-      const entry = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
+      const entry = { kind: 'group.memberRemoved', groupId, memberId, ...removal } as const;
       group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
     }
     if (this.#migration.mayDowngrade(group, members)) return this.#migration.downgrade(group, members);
-    return { records: this.removalRecords(group, members, reason), response: null };
+    return { records: this.removalRecords(group, members, removal.reason), response: null };
   }
 
   /**
@@ -176,7 +182,7 @@ export class ConsumerMembership {
   /** Restarts the member's session timer. */
   scheduleSessionTimeout(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
     this.#timers.session(groupId, memberId, timeoutMs, () =>
-      this.#scheduleFence(groupId, memberId, `no heartbeat within ${timeoutMs} ms`),
+      this.#scheduleFence(groupId, memberId, { expiredSessionMs: timeoutMs }),
     );
   }
 
@@ -222,12 +228,12 @@ export class ConsumerMembership {
     this.#timers.cancelSync(groupId, memberId);
   }
 
-  #scheduleFence(groupId: string, memberId: string, reason: string): void {
+  #scheduleFence(groupId: string, memberId: string, cause: RemovalCause): void {
     this.#context.run(() => {
       const group = this.#context.groups.consumer(groupId);
       const member = group?.members.get(memberId);
       if (group === null || member === undefined) return noOpResult;
-      const removal = this.fence(group, [member], reason);
+      const removal = this.fence(group, [member], cause);
       return withRetryOnFailedRemoval(removal, (delayMs) => this.scheduleSessionTimeout(groupId, memberId, delayMs));
     });
   }

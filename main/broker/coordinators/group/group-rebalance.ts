@@ -9,6 +9,7 @@ import type { ClassicGroup } from './classic-group.ts';
 import { type ClassicGroupMember, noAssignment } from './classic-group-member.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
+import { describeRemoval, type RemovalCause } from './removal-cause.ts';
 
 type JoinMembers = NonNullable<Encodable<JoinGroupResponse>['members']>;
 
@@ -51,17 +52,17 @@ export class ClassicRebalancer {
     }
     const member = group.members.get(memberId);
     if (member === undefined || member.isExemptFromExpiry) return noOpResult;
-    return this.evict(group, member, `no heartbeat within ${member.sessionTimeoutMs} ms`, 'heartbeat expiration');
+    return this.evict(group, member, { expiredSessionMs: member.sessionTimeoutMs }, 'heartbeat expiration');
   }
 
   /** Removes a member that has failed, and starts or completes the rebalance. */
   evict(
     group: ClassicGroup,
     member: ClassicGroupMember,
-    reason: string,
+    cause: RemovalCause,
     trigger: string,
   ): GroupCoordinatorResult<null> {
-    this.removeMember(group, member, reason);
+    this.removeMember(group, member, cause);
     if (group.state === 'Stable' || group.state === 'CompletingRebalance') {
       return this.prepareOrComplete(group, `removing member ${member.memberId} on ${trigger}`);
     }
@@ -82,13 +83,14 @@ export class ClassicRebalancer {
    * Removes a member. Its pending JoinGroup or SyncGroup fails with UNKNOWN_MEMBER_ID, so that it joins again as a new
    * member.
    */
-  removeMember(group: ClassicGroup, member: ClassicGroupMember, reason: string): void {
+  removeMember(group: ClassicGroup, member: ClassicGroupMember, cause: RemovalCause): void {
     this.endSession(group, member.memberId);
     group.respondToJoin(member, { memberId: '', errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
     group.respondToSync(member, { errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
     group.remove(member.memberId);
     const { groupId } = group;
-    const entry = { kind: 'group.memberRemoved', groupId, memberId: member.memberId, reason } as const;
+    const removal = describeRemoval(cause);
+    const entry = { kind: 'group.memberRemoved', groupId, memberId: member.memberId, ...removal } as const;
     group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
     this.#context.ownership.onMemberRemoved(groupId, member.memberId);
     this.#context.changed(groupId);

@@ -10,6 +10,7 @@ import { resolveShareGroupSettings } from './share-group-config.ts';
 import { toMemberSubscription, type ShareGroupMember } from './share-group-member.ts';
 import { shareGroupEpochRecord, shareMemberTombstones } from './share-group-records.ts';
 import { ShareGroup } from './share-group.ts';
+import { describeRemoval, type RemovalCause } from '../removal-cause.ts';
 
 export class ShareMembership {
   readonly #context: GroupContext;
@@ -30,15 +31,16 @@ export class ShareMembership {
   }
 
   /** Removes a member and bumps the group epoch. */
-  remove(group: ShareGroup, { memberId }: ShareGroupMember, reason: string): GroupCoordinatorResult<null> {
+  remove(group: ShareGroup, { memberId }: ShareGroupMember, cause: RemovalCause): GroupCoordinatorResult<null> {
     const { groupId } = group;
-    const removalEntry = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
+    const removal = describeRemoval(cause);
+    const removalEntry = { kind: 'group.memberRemoved', groupId, memberId, ...removal } as const;
     group.lastEvent = this.#context.journal.record(removalEntry, group.lastEvent);
     const rest = [...group.members.values()].filter((member) => member.memberId !== memberId);
     const { topicNames } = computeGroupSubscription(rest.map(toMemberSubscription), new Map());
     const hash = this.#hashes.of(topicNames, this.#context.image());
     const epoch = group.epoch + 1;
-    const entry = { kind: 'group.rebalancing', groupId, generation: epoch, reason } as const;
+    const entry = { kind: 'group.rebalancing', groupId, generation: epoch, reason: removal.reason } as const;
     group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
     return {
       records: [...shareMemberTombstones(groupId, memberId), shareGroupEpochRecord(groupId, epoch, hash)],
@@ -66,7 +68,7 @@ export class ShareMembership {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof ShareGroup ? group.members.get(memberId) : undefined;
       if (!(group instanceof ShareGroup) || member === undefined) return noOpResult;
-      const removal = this.remove(group, member, `no heartbeat within ${timeoutMs} ms`);
+      const removal = this.remove(group, member, { expiredSessionMs: timeoutMs });
       return withRetryOnFailedRemoval(removal, (delayMs) => this.scheduleSessionTimeout(groupId, memberId, delayMs));
     });
   }

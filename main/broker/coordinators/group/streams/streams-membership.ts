@@ -10,6 +10,7 @@ import { resolveStreamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsGroupEpochRecord, streamsMemberTombstones } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
+import { describeRemoval, type RemovalCause } from '../removal-cause.ts';
 
 export class StreamsMembership {
   readonly #context: GroupContext;
@@ -28,14 +29,15 @@ export class StreamsMembership {
   }
 
   /** Removes a member and bumps the group epoch. */
-  remove(group: StreamsGroup, { memberId }: StreamsGroupMember, reason: string): GroupCoordinatorResult<null> {
+  remove(group: StreamsGroup, { memberId }: StreamsGroupMember, cause: RemovalCause): GroupCoordinatorResult<null> {
     const { groupId } = group;
-    const removalEntry = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
+    const removal = describeRemoval(cause);
+    const removalEntry = { kind: 'group.memberRemoved', groupId, memberId, ...removal } as const;
     group.lastEvent = this.#context.journal.record(removalEntry, group.lastEvent);
     return {
       records: [
         ...streamsMemberTombstones(groupId, memberId),
-        streamsGroupEpochRecord(groupId, { ...group, epoch: this.nextEpoch(group, reason) }),
+        streamsGroupEpochRecord(groupId, { ...group, epoch: this.nextEpoch(group, removal.reason) }),
       ],
       response: null,
     };
@@ -59,7 +61,7 @@ export class StreamsMembership {
   /** Restarts the member's session timer. */
   scheduleSessionTimeout(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
     this.#timers.session(groupId, memberId, timeoutMs, () =>
-      this.#scheduleRemoval(groupId, memberId, `no heartbeat within ${timeoutMs} ms`),
+      this.#scheduleRemoval(groupId, memberId, { expiredSessionMs: timeoutMs }),
     );
   }
 
@@ -81,12 +83,12 @@ export class StreamsMembership {
     this.#timers.cancelRebalance(groupId, memberId);
   }
 
-  #scheduleRemoval(groupId: string, memberId: string, reason: string): void {
+  #scheduleRemoval(groupId: string, memberId: string, cause: RemovalCause): void {
     this.#context.run(() => {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof StreamsGroup ? group.members.get(memberId) : undefined;
       if (!(group instanceof StreamsGroup) || member === undefined) return noOpResult;
-      const removal = this.remove(group, member, reason);
+      const removal = this.remove(group, member, cause);
       return withRetryOnFailedRemoval(removal, (delayMs) => this.scheduleSessionTimeout(groupId, memberId, delayMs));
     });
   }

@@ -1,0 +1,41 @@
+// Gives the account of the producers access to the state of the brokers and partitions.
+
+import type { ActiveFault } from '../../contract/views.ts';
+import { partitionName } from '../../core/ids.ts';
+import { computeLinkCondition } from '../../core/link-conditions.ts';
+import type { ReadStoredBatches } from '../inspection/stored-batches.ts';
+import type { LedgerSurroundings } from '../losses/write-ledger.ts';
+import type { KnownBroker } from './known-broker.ts';
+import type { KnownPartition } from './partition-view.ts';
+
+export type ProducerSurroundings = LedgerSurroundings & {
+  /** Whether a broker is working and not cut off from clients. */
+  isReachable(brokerId: number): boolean;
+  /** Whether a broker's process is gone, so that connections to it are refused, while another broker is reachable. */
+  isRefusing(brokerId: number): boolean;
+  /** Whether the link between a broker and its clients has a fault, which can hold up requests before they arrive. */
+  hasClientFault(brokerId: number): boolean;
+};
+
+export function createProducerSurroundings(
+  brokers: ReadonlyMap<number, KnownBroker>,
+  partitions: ReadonlyMap<string, KnownPartition>,
+  listFaults: () => readonly ActiveFault[],
+  readBatches: ReadStoredBatches | undefined,
+): ProducerSurroundings {
+  return {
+    readBatches: (replica, offset, bytesMax) => readBatches?.(replica, offset, bytesMax) ?? null,
+    replicaOf: (brokerId, topic, partition) => brokers.get(brokerId)?.replicas.get(partitionName(topic, partition)),
+    assignmentOf: (topic, partition) => partitions.get(partitionName(topic, partition))?.report,
+    isReachable: (brokerId) =>
+      brokers.get(brokerId)?.isWorking === true &&
+      !computeLinkCondition(listFaults(), 'clients', brokerId).isCut &&
+      !computeLinkCondition(listFaults(), brokerId, 'clients').isCut,
+    isRefusing: (brokerId) => !brokers.get(brokerId)?.isAlive && [...brokers.values()].some((each) => each.isWorking),
+    hasClientFault: (brokerId) =>
+      listFaults().some(
+        ({ fault }) =>
+          fault.brokerId === brokerId && 'peer' in fault && (fault.peer === 'clients' || fault.peer === 'everyone'),
+      ),
+  };
+}

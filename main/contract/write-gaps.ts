@@ -1,0 +1,42 @@
+// Derives a producer's pause from a gap between its acknowledgements.
+
+import { between, type Interval } from '../core/interval.ts';
+import { pauseMsMin, recentMs } from '../core/pauses.ts';
+import type { Gap, Span } from './producer-views.ts';
+
+/** An interval of up to this many usual ones is normal jitter. */
+const jitterFactor = 1.5;
+/** The supervisor can learn of an obstacle this long after it has arisen. */
+const noticeMsMax = 1000;
+
+export const lengthOf = ({ fromMs, toMs }: Span): number => Math.max(0, Math.round(toMs - fromMs));
+
+export const intersect = (one: Span, other: Span): Span => ({
+  fromMs: Math.max(one.fromMs, other.fromMs),
+  toMs: Math.min(one.toMs, other.toMs),
+});
+
+/** Returns the silence after which a producer no longer counts as writing. */
+export const findOverdueMs = (usualIntervalMs: number | null): number =>
+  usualIntervalMs === null ? recentMs : jitterFactor * usualIntervalMs + noticeMsMax;
+
+export const isUnusual = ({ certain, usualIntervalMs }: Gap): boolean =>
+  usualIntervalMs !== null && lengthOf(certain) >= jitterFactor * usualIntervalMs + pauseMsMin;
+
+/** Whether the producer had stopped writing before the obstacle arose, and no request of it met the obstacle. */
+export const wasIdle = ({ obstacle, requests }: Gap): boolean => obstacle?.wasWriting === false && requests === null;
+
+/**
+ * A pause lasts at most as long as its gap. It lasts at least as long as requests failed or waited, and as the gap
+ * exceeded the usual interval. The latter needs a producer that was writing before and after, since it may have ended.
+ */
+export function measurePause(gap: Gap): Interval {
+  const certain = intersect(gap.certain, gap);
+  const troubledMs = gap.requests === null ? 0 : lengthOf(intersect(gap.requests, certain));
+  const isInterruption = gap.hasEnded && gap.obstacle?.wasWriting !== false && isUnusual(gap);
+  const excessMs = isInterruption ? lengthOf(certain) - (gap.usualIntervalMs ?? 0) : 0;
+  const leastMs = dropShort(Math.max(troubledMs, excessMs));
+  return between(leastMs, gap.hasEnded ? dropShort(lengthOf(gap)) : null);
+}
+
+const dropShort = (durationMs: number): number => (durationMs < pauseMsMin ? 0 : durationMs);

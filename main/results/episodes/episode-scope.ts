@@ -1,0 +1,57 @@
+// Delimits the observations that belong to one episode. Each belongs to at most one, so that no cost is counted twice.
+
+import type { Episode, Period } from '../../contract/episode-views.ts';
+import type { ProducerAccount } from '../../contract/producer-views.ts';
+import type { JournalEvent } from '../../contract/views.ts';
+import { ClientPaths } from './client-paths.ts';
+import type { Baseline, ClusterState, EpisodeJournal } from './episode-journal.ts';
+import type { GroupStalls } from './group-stalls.ts';
+import type { Suspensions } from './suspensions.ts';
+
+export type ResultSources = {
+  readonly journal: EpisodeJournal;
+  readonly account: ProducerAccount;
+  readonly stalls: GroupStalls;
+  readonly suspensions: Suspensions;
+  readonly drillSteps: readonly JournalEvent[];
+  readonly state: ClusterState;
+  readonly nowMs: number;
+  /** The start of the next episode, or Infinity. */
+  readonly nextEpisodeMs: number;
+};
+
+export type EpisodeScope = {
+  readonly episode: Episode;
+  /** The period of the episode. `toMs` is Infinity until it has ended. */
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** The time just before the next failure or episode, or Infinity. Late effects count until then. */
+  readonly nextMs: number;
+  /** The cluster before each of the episode's failures. */
+  readonly baselines: readonly Baseline[];
+  readonly before: ClusterState;
+  /** The cluster before the next failure, or at present. */
+  readonly after: ClusterState;
+  readonly paths: ClientPaths;
+  readonly unmeasured: readonly Period[];
+};
+
+/** The times of an episode are rounded, while those of the observations are not. */
+const roundingMs = 1;
+
+/** Returns null if the cluster was not observed before the episode. */
+export function findEpisodeScope(episode: Episode, sources: ResultSources): EpisodeScope | null {
+  const { journal, state, suspensions, nextEpisodeMs } = sources;
+  const fromMs = episode.startMs - roundingMs;
+  const toMs = (episode.endMs ?? Infinity) + roundingMs;
+  const firstIndex = journal.baselines.findLastIndex(({ failureMs }) => failureMs <= episode.startMs + roundingMs);
+  const baselines = journal.baselines.slice(Math.max(0, firstIndex)).filter(({ failureMs }) => failureMs <= toMs);
+  const [before] = baselines;
+  if (before === undefined) return null;
+
+  const next = journal.baselines.find(({ failureMs }) => failureMs > toMs);
+  const nextMs = Math.min(next?.failureMs ?? Infinity, nextEpisodeMs) - 2 * roundingMs;
+  const paths = new ClientPaths(episode, before, state);
+  const unmeasured = suspensions.findUnmeasured(episode, nextMs);
+  return { episode, fromMs, toMs, nextMs, baselines, before, after: next ?? state, paths, unmeasured };
+}
