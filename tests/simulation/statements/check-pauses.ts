@@ -1,6 +1,7 @@
 // Compares the pauses in results with the times at which the simulated clients received acknowledgements and records.
 
 import type { FailureResultView, GapStart } from '../../../main/contract/episode-views.ts';
+import type { JournalEvent } from '../../../main/contract/views.ts';
 import { findLongestGap } from '../../support/longest-gap.ts';
 import type { Findings, Truth } from './check-statements.ts';
 import type { Reader } from './readers.ts';
@@ -62,7 +63,8 @@ export function checkWriterPauses(truth: Truth, results: readonly FailureResultV
 }
 
 export function checkReaderPauses(
-  { plan, reads, closingMs, closedMs }: Reader,
+  { plan, reads, closingMs }: Reader,
+  events: readonly JournalEvent[],
   truths: readonly Truth[],
   results: readonly FailureResultView[],
   findings: Findings,
@@ -73,8 +75,10 @@ export function checkReaderPauses(
   const partitions = [...new Set(reads.map(({ partition }) => partition))];
   const { sinceMs = 0, untilMs = 0 } = writers[0] ?? {};
   // If the coordinator did not get the request to leave, the consumer remains a member until its session expires.
-  const hasLeft = closedMs - closingMs < toleranceMs;
-  const endMs = hasLeft ? closedMs : untilMs;
+  const removal = events.findLast(
+    ({ entry, monotonicMs }) => entry.kind === 'group.memberRemoved' && monotonicMs >= closingMs,
+  );
+  const endMs = removal?.monotonicMs ?? untilMs;
   const longestMs = Math.max(0, ...partitions.map((each) => findLongestGap(timesOf(reads, each), sinceMs, endMs)));
   for (const { pauseMs } of rows)
     if (pauseMs.least > longestMs + toleranceMs)

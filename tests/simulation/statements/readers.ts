@@ -12,9 +12,8 @@ const ignore = (): void => undefined;
 export class Reader {
   readonly plan: ReaderPlan;
   readonly reads: Progress[] = [];
-  /** When the application began to close the consumer, and when that returned. */
+  /** When the application began to close the consumer. */
   closingMs = Infinity;
-  closedMs = Infinity;
   readonly #runtime: Runtime;
   readonly #member: GroupMember;
 
@@ -66,6 +65,5 @@ export class Reader {
   async end(): Promise<void> {
     this.closingMs = this.#runtime.clock.monotonicMs();
     await this.#member.stop();
-    this.closedMs = this.#runtime.clock.monotonicMs();
   }
 }

@@ -188,7 +188,7 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     });
     const results = cluster.view().results?.slice(known) ?? [];
     checkStatements(truths, results, done, outcome);
-    for (const reader of readers) checkReaderPauses(reader, truths, results, outcome);
+    for (const reader of readers) checkReaderPauses(reader, cluster.view().events, truths, results, outcome);
     outcome.results.push(...results);
     outcome.truths.push(...truths);
   }
