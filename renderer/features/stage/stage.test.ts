@@ -368,6 +368,15 @@ test('the caption says that the quorum is lost while two of three voters are fro
   );
 });
 
+test('the caption also counts the partitions that wait for a frozen follower', () => {
+  const events = [buildTestJournalEvent(1, 1000, { kind: 'process.paused', brokerId: 1, pid: 1 })];
+  const nodes = brokers(3).map((each): BrokerView => (each.id === 1 ? { ...each, process: 'paused' } : each));
+  const led = [1, 2, 3].map((leader, index) => buildTestPartitionView('orders', index, { leader }));
+  expect(stageOf({ events, brokers: nodes, partitions: led, monotonicMs: 1500 }).caption.text).toMatch(
+    /Writes to orders-0 are waiting.* With acks=all, 2 more partitions wait for a follower\.$/,
+  );
+});
+
 test('the caption describes the loss of a standby controller, and then of the quorum', () => {
   const voterIds = [101, 102, 103];
   const captionAfterKilling = (...ids: number[]): string => {
