@@ -72,6 +72,8 @@ export function clusterErrorFromCode(
 /** Whether the code is an authorization error, which retrying cannot fix. */
 export const isAuthorizationError = (code: string): boolean => code.endsWith('_AUTHORIZATION_FAILED');
 
+export const isDenial = (error: unknown): boolean => error instanceof ClusterError && isAuthorizationError(error.code);
+
 function defaultMessageFor(code: string): string {
   if (!isAuthorizationError(code)) return code;
   const resourceType = code.replace('_AUTHORIZATION_FAILED', '').toLowerCase().replaceAll('_', ' ');

@@ -6,7 +6,7 @@ import type { CanaryPlan } from '../../contract/watch-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
 import { mayBeSameTopic } from '../../cluster/client/topic-address.ts';
-import { ClusterError } from '../../cluster/cluster-error.ts';
+import { ClusterError, isAuthorizationError, isDenial } from '../../cluster/cluster-error.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { partitionName } from '../../core/ids.ts';
 import { BatchingProducer } from '../../clients/client-producer.ts';
@@ -37,8 +37,8 @@ export type CanaryPartition = {
   /** The number of records without a response. */
   pending: number;
   /** Why the partition cannot be written or read. Null once that has succeeded. */
-  writeProblem: string | null;
-  readProblem: string | null;
+  writeProblem: Problem | null;
+  readProblem: Problem | null;
 };
 
 /** Each partition is read once for this many records. */
@@ -47,7 +47,17 @@ const retryMs = 250;
 const startTimeoutMs = 30_000;
 const flushTimeoutMs = 5000;
 const finalReadTimeoutMs = 15_000;
-const denialPattern = /authoriz|permission/i;
+
+type Problem = { readonly reason: string; readonly isDenied: boolean };
+
+const problemOfCode = (code: string, prefix = ''): Problem => ({
+  reason: prefix + code,
+  isDenied: isAuthorizationError(code),
+});
+const problemOfError = (error: unknown, prefix = ''): Problem => ({
+  reason: prefix + errorMessage(error),
+  isDenied: isDenial(error),
+});
 
 export class Canary {
   readonly partitions: readonly CanaryPartition[];
@@ -72,8 +82,8 @@ export class Canary {
       name: partitionName(plan.topic, partition),
       ledger: new CanaryLedger(),
       pending: 0,
-      writeProblem: 'no acknowledgement arrived',
-      readProblem: 'no response arrived',
+      writeProblem: { reason: 'no acknowledgement arrived', isDenied: false },
+      readProblem: { reason: 'no response arrived', isDenied: false },
     }));
     const settings = { ...kafkaDefaults, requestTimeoutMs: canaryRequestTimeoutMs };
     this.#producer = new BatchingProducer({
@@ -82,7 +92,7 @@ export class Canary {
       settings,
       onEvent: (event) => {
         const affected = this.partitions.find(({ partition }) => partition === event.partition);
-        if (affected?.writeProblem && event.type === 'retry') affected.writeProblem = event.error;
+        if (affected?.writeProblem && event.type === 'retry') affected.writeProblem = problemOfCode(event.error);
       },
     });
   }
@@ -98,18 +108,18 @@ export class Canary {
     };
     await pollUntil(runtime.clock, isKnown, startTimeoutMs);
     await this.#producer.start([plan.topic]).catch((error: unknown) => {
-      throw startError(plan.topic, errorMessage(error));
+      throw startError(plan.topic, problemOfError(error));
     });
     this.#topicId = writingClient.topic(plan.topic)?.topicId;
     for (const each of this.partitions) {
       this.#send(each);
       void this.#follow(each);
     }
-    const findDenial = () => this.#listProblems().find(({ reason }) => denialPattern.test(reason));
+    const findDenial = () => this.#listProblems().find(({ isDenied }) => isDenied);
     const isDecided = () => this.#listProblems().length === 0 || findDenial() !== undefined || isCancelled();
     await pollUntil(runtime.clock, () => Promise.resolve(isDecided()), startTimeoutMs);
     const problem = findDenial() ?? this.#listProblems()[0];
-    if (problem !== undefined) throw startError(problem.subject, problem.reason);
+    if (problem !== undefined) throw startError(problem.subject, problem);
   }
 
   /** The brokers that lead the canary's partitions, according to its producer. */
@@ -118,13 +128,16 @@ export class Canary {
     return plan.partitions.map((partition) => writingClient.leaderOf(plan.topic, partition));
   }
 
-  #listProblems(): readonly { readonly subject: string; readonly reason: string }[] {
+  #listProblems(): readonly (Problem & { readonly subject: string })[] {
     const { producerIdError } = this.#producer;
     return [
-      { subject: this.#options.plan.topic, reason: producerIdError && `InitProducerId failed: ${producerIdError}` },
-      ...this.partitions.map(({ name, writeProblem }) => ({ subject: name, reason: writeProblem })),
-      ...this.partitions.map(({ name, readProblem }) => ({ subject: name, reason: readProblem })),
-    ].flatMap(({ subject, reason }) => (reason === null ? [] : { subject, reason }));
+      {
+        subject: this.#options.plan.topic,
+        problem: producerIdError === null ? null : problemOfCode(producerIdError, 'InitProducerId failed: '),
+      },
+      ...this.partitions.map(({ name, writeProblem }) => ({ subject: name, problem: writeProblem })),
+      ...this.partitions.map(({ name, readProblem }) => ({ subject: name, problem: readProblem })),
+    ].flatMap(({ subject, problem }) => (problem === null ? [] : { subject, ...problem }));
   }
 
   /** Starts the steady writes, and the measurement of pauses. */
@@ -202,7 +215,7 @@ export class Canary {
     const isQueued = this.#producer.send({ topic: plan.topic, partition, key: id, value: id }, (outcome) => {
       target.pending -= 1;
       if (outcome.type === 'failed') {
-        if (target.writeProblem !== null) target.writeProblem = outcome.error;
+        if (target.writeProblem !== null) target.writeProblem = problemOfCode(outcome.error);
         return ledger.fail(number);
       }
       target.writeProblem = null;
@@ -231,7 +244,7 @@ export class Canary {
         this.reads.noteSuccess(name);
         await pause(runtime.clock, plan.intervalMs * recordsPerRead);
       } catch (error) {
-        if (target.readProblem !== null) target.readProblem = `reading failed: ${errorMessage(error)}`;
+        if (target.readProblem !== null) target.readProblem = problemOfError(error, 'reading failed: ');
         await this.#refreshLeaders();
       }
     }
@@ -255,8 +268,8 @@ export class Canary {
   }
 }
 
-function startError(subject: string, reason: string): ClusterError {
-  const advice = denialPattern.test(reason)
+function startError(subject: string, { reason, isDenied }: Problem): ClusterError {
+  const advice = isDenied
     ? 'it needs Write and Read on its topic, and on Kafka before 2.8 also IdempotentWrite on the cluster (WriteDataIdempotently with MSK’s IAM); a watch without a canary needs none of these'
     : 'the canary needs to write and read its topic; a watch without a canary needs neither';
   return new ClusterError('CANARY_FAILED', `the canary cannot use ${subject}: ${reason}`, advice);

@@ -111,8 +111,7 @@ export class ClusterHistory {
     this.log.add({ atMs, observation, events, brokers, predictions, ...countImpairedPartitions(cluster) }, poll.pauses);
     this.logs.add(observation, atMs);
     this.groups.add(observation.groups, (name) => this.logs.endOf(name), atMs);
-    for (const [what, reason] of observation.gaps)
-      if (/authoriz/i.test(reason) && this.deniedData.size < missingDataMax) this.deniedData.add(what);
+    for (const what of observation.gaps.denied) if (this.deniedData.size < missingDataMax) this.deniedData.add(what);
     return events;
   }
 

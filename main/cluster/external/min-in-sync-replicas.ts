@@ -41,7 +41,7 @@ export async function fetchMinInSyncReplicas(
       const value = Number(configs.find(({ name }) => name === setting)?.value);
       if (errorCode === ErrorCode.NONE && value > 0) minima.set(resourceName, value);
       else if (errorCode !== ErrorCode.NONE && errorCode !== ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-        gaps.set(setting, errorName(errorCode));
+        gaps.refuse(setting, errorName(errorCode));
       }
     }
   } catch (error) {

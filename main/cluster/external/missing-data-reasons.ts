@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { ClusterError } from '../cluster-error.ts';
+import { ClusterError, isAuthorizationError, isDenial } from '../cluster-error.ts';
 
 export class MissingDataReasons extends Map<string, string> {
   /**
@@ -11,12 +11,24 @@ export class MissingDataReasons extends Map<string, string> {
    * duration is not used to set the polling interval.
    */
   hasUnansweredRequest = false;
+  /** The names of the data that is missing because the user lacks a permission. */
+  readonly denied = new Set<string>();
+
+  add(dataName: string, reason: string, isDenied: boolean): void {
+    this.set(dataName, reason);
+    if (isDenied) this.denied.add(dataName);
+  }
+
+  /** Marks data as missing because a response had the error with this name. */
+  refuse(dataName: string, code: string): void {
+    this.add(dataName, code, isAuthorizationError(code));
+  }
 
   /** Marks the data named `dataName` as missing, with `error` as the reason. */
   fail(dataName: string, error: unknown): void {
     this.hasUnansweredRequest ||=
       error instanceof NetworkError || (error instanceof ClusterError && noResponseCodes.has(error.code));
-    this.set(dataName, errorMessage(error));
+    this.add(dataName, errorMessage(error), isDenial(error));
   }
 }
 

@@ -95,7 +95,7 @@ async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): P
       try {
         const response = await client.send(coordinator, listGroupsApi, {});
         if (response.errorCode !== ErrorCode.NONE) {
-          gaps.set(groupsGapLabel(coordinator), errorName(response.errorCode));
+          gaps.refuse(groupsGapLabel(coordinator), errorName(response.errorCode));
           return;
         }
         for (const chunkOfGroups of splitIntoChunks(response.groups, groupsPerRequest)) {
@@ -201,7 +201,7 @@ async function shareOffsetsOf(
     const fetched = await fetchShareOffsets(client, coordinator, groupIds);
     for (const [groupId, { errorCode }] of fetched) {
       const isRefused = errorCode !== ErrorCode.NONE && !isTransientCoordinatorError(errorCode);
-      if (isRefused) gaps.set(`offsets of group ${groupId}`, errorName(errorCode));
+      if (isRefused) gaps.refuse(`offsets of group ${groupId}`, errorName(errorCode));
     }
     return fetched;
   } catch (error) {
@@ -227,7 +227,7 @@ function buildObservedGroup(
     offsets === null ? null : extractCommittedOffsets(offsets, (topicId) => nameOf.get(topicId) ?? null);
   if (committed !== null && committed.errorCode !== ErrorCode.NONE) {
     if (isTransientCoordinatorError(committed.errorCode)) return null;
-    gaps.set(`offsets of group ${groupId}`, errorName(committed.errorCode));
+    gaps.refuse(`offsets of group ${groupId}`, errorName(committed.errorCode));
   }
   return {
     groupId,

@@ -52,6 +52,7 @@ export class ExternalClusterPoller {
   #topics: ClusterObservation['topics'] = new Map();
   #sizes: ClusterObservation['sizes'] = new Map();
   #missingSizesReason: string | null = null;
+  #areSizesDenied = false;
   /**
    * True if a DescribeLogDirs request threw, for example on a timeout, although the broker passes its health checks.
    * The next poll then requests the sizes again.
@@ -108,9 +109,10 @@ export class ExternalClusterPoller {
       ]);
     // Fetch the log ends after the high watermarks, so that no in-sync replica appears to lack committed records.
     const logEnds = await fetchReplicaLogEnds(this.#client, topics, gaps);
-    for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user is no longer authorized to describe it');
+    for (const name of hiddenTopics)
+      gaps.add(`topic ${name}`, 'this user is no longer authorized to describe it', true);
     this.#cacheHighWatermarks(topics, ends);
-    if (this.#missingSizesReason !== null) gaps.set(sizesOnDisk, this.#missingSizesReason);
+    if (this.#missingSizesReason !== null) gaps.add(sizesOnDisk, this.#missingSizesReason, this.#areSizesDenied);
     return {
       clusterId: metadata.clusterId ?? '',
       brokers,
@@ -215,7 +217,7 @@ export class ExternalClusterPoller {
               for (const listed of topic.partitions) {
                 const { partitionIndex, errorCode } = listed;
                 if (errorCode === ErrorCode.NONE) offsets.set(partitionName(topic.name, partitionIndex), listed);
-                else if (!transientErrors.has(errorCode)) gaps.set(`offsets of ${topic.name}`, errorName(errorCode));
+                else if (!transientErrors.has(errorCode)) gaps.refuse(`offsets of ${topic.name}`, errorName(errorCode));
               }
             }
           }
@@ -227,6 +229,7 @@ export class ExternalClusterPoller {
 
   async #fetchSizes(gaps: MissingDataReasons): Promise<void> {
     this.#missingSizesReason = null;
+    this.#areSizesDenied = false;
     this.#areSizesMissing = false;
     const sizes = await Promise.all(
       this.#client.nodeIds.map(async (id) => {
@@ -241,6 +244,7 @@ export class ExternalClusterPoller {
           if (failedLogDir !== undefined)
             this.#missingSizesReason = `${errorName(failedLogDir.errorCode)} of ${failedLogDir.logDir} on broker ${id}`;
           if (response.errorCode !== ErrorCode.NONE) this.#missingSizesReason = errorName(response.errorCode);
+          this.#areSizesDenied ||= response.errorCode === ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
           for (const { name, partitions } of response.results.flatMap(({ topics }) => topics)) {
             for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
               if (!isFutureKey) brokerSizes.set(partitionName(name, partitionIndex), partitionSize);
