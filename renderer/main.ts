@@ -15,6 +15,7 @@ import { Router } from './state/router.svelte.ts';
 import { SavedSchemas } from './state/schemas.svelte.ts';
 import { WorkspaceActions } from './state/workspace-actions.svelte.ts';
 import { WorkspacesState } from './state/workspaces.svelte.ts';
+import { announceStart } from './state/start-notice.ts';
 
 /**
  * The page waits at most this long for the stored preferences before it renders, so that it does not flash the wrong
@@ -44,6 +45,10 @@ const preferenceStore = new PreferenceStore({
 addEventListener('pagehide', () => void preferenceStore.flush());
 preferenceStore.follow();
 await Promise.race([preferenceStore.loaded, new Promise((resolve) => setTimeout(resolve, preferencesWaitMs))]);
+const router = new Router();
+const workspaces = new WorkspacesState(link, (workspace) =>
+  announceStart(notices, workspace, () => router.go('workspaces', [], { selected: workspace.id })),
+);
 mount(App, {
   target,
   props: {
@@ -53,9 +58,9 @@ mount(App, {
       notices,
       appPreferences: preferenceStore,
       preferences: new Preferences(preferenceStore),
-      router: new Router(),
+      router,
       schemas: new SavedSchemas(preferenceStore),
-      workspaces: new WorkspacesState(link),
+      workspaces,
       workspaceActions: new WorkspaceActions(link.bridge, notices),
     },
   },

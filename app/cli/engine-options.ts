@@ -3,11 +3,11 @@
 
 import { dirname, join } from 'node:path';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
-import { localHosts } from '../../main/cluster/supervisor/launch.ts';
+import { localHosts } from '../../main/cluster/supervisor/cluster-definition.ts';
 import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervised-broker.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import { maxRackNameLength } from '../../main/contract/workspace-views.ts';
-import type { EngineOptions } from '../../main/host/engine.ts';
+import type { EngineOptions } from '../../main/host/engine-options.ts';
 import { mergeProjectOptions } from '../../main/project/project-launch.ts';
 import { listProjectConcerns } from '../../main/project/project-ownership.ts';
 import { readProject } from '../../main/project/read-project.ts';

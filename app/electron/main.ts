@@ -73,7 +73,7 @@ async function start(): Promise<void> {
   });
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
-  const { startsCluster, startsDemo } = decideLaunch(options.values, workspaces, engine);
+  const { startsCluster, startsDemo, question } = decideLaunch(options.values, workspaces, engine);
   // Launch the brokers now, so that they start while Electron initializes and opens the window.
   const homeFailure = startsCluster ? startHomeCluster(workspaces, engine, startsDemo) : null;
   await app.whenReady();
@@ -92,7 +92,7 @@ async function start(): Promise<void> {
   // Make sure that a window opens, even if the file that launched the app could not be opened.
   if (lacksWindow()) shell.openLink(null);
   if (!startsCluster) {
-    await workspaces.releaseHome();
+    await workspaces.releaseHome(question);
     void workspaces.resume({ api, onlyExternal: options.values['no-cluster'] === true });
     return;
   }

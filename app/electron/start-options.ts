@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { commands, type ArgumentsOf } from '../cli/command-table.ts';
 import { parseEngineOptions, type ConfirmProjectStart } from '../cli/engine-options.ts';
 import { resolveDataDir } from '../cli/options.ts';
-import type { EngineOptions } from '../../main/host/engine.ts';
+import type { EngineOptions } from '../../main/host/engine-options.ts';
 
 export type DesktopStartOptions = {
   readonly engine: Omit<EngineOptions, 'brokerScript'>;

@@ -17,6 +17,10 @@ export const campaigns = {
     file: 'tests/campaigns/benchmarks/idle-app.ts',
     summary: 'the CPU that the open app uses while idle',
   },
+  'bench-restart': {
+    file: 'tests/campaigns/benchmarks/unchanged-start.ts',
+    summary: 'the start of an unchanged cluster, beside another build',
+  },
   'bench-single': {
     file: 'tests/campaigns/benchmarks/single-broker/run.ts',
     summary: 'one broker beside in-memory test brokers',
@@ -93,6 +97,10 @@ export const campaigns = {
   'random-drills': {
     file: 'tests/campaigns/random-drills/run.ts',
     summary: 'verdicts of random drills against a witness',
+  },
+  settings: {
+    file: 'tests/campaigns/settings/run.ts',
+    summary: 'generated changes to long-lived clusters, compared with a model',
   },
   'simulated-drills': {
     file: 'tests/simulated-drills/run-generated.ts',

@@ -445,6 +445,8 @@ export type ClusterView = {
   readonly earlierResults?: readonly StoredResult[];
   /** The broker addition or removal that is in progress or has failed. Null or absent if there is none. */
   readonly fleet?: ClusterResizeProgress | null;
+  /** The users that the cluster's project file lists. A start with that file restores them and their passwords. */
+  readonly projectUsers?: readonly string[];
   /** The size of the event list, if a test has set it with `HIGHWATER_EVENTS_MAX`. */
   readonly eventsMax?: number;
   /** Up to `eventsMaxOf(view)` events, oldest first. See `retainEvents`. */

@@ -36,6 +36,13 @@ export type WorkspaceSettings = LocalWorkspace | ExternalWorkspace;
 
 export type WorkspaceState = 'stopped' | 'starting' | 'running' | 'stopping' | 'failed';
 
+/** The outcome of a local cluster's start. The app and the terminal show the same lines. */
+export type StartReport = {
+  readonly changes: readonly string[];
+  /** Likely mistakes, and the settings that did not take effect, each with the reason. */
+  readonly warnings: readonly string[];
+};
+
 export type WorkspaceView = {
   /**
    * Identifies the workspace in page URLs. It is also the name of the workspace's directory, unless `isAdopted` is
@@ -59,6 +66,13 @@ export type WorkspaceView = {
   readonly problem: string | null;
   /** The current step of a slow start, such as the download of Apache Kafka. */
   readonly progress?: string | undefined;
+  /** Present once a local cluster has started, and until it stops. */
+  readonly report?: StartReport | undefined;
+  /**
+   * Present while a start waits for a confirmation, because it would shorten the retention of existing records. It
+   * lists the changes, one per line. `workspaces.start` accepts them, and `workspaces.stop` declines.
+   */
+  readonly retentionQuestion?: string | undefined;
   /** Incremented on every start, so that clients can discard state from an earlier run. */
   readonly run: number;
   /** True for the workspace that the app was started with. */

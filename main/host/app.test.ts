@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { prepareApp } from './app.ts';
 import { Engine } from './engine.ts';
+import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 
 const stubEngine = {
   api: () => ({ handlers: {}, subscribe: () => () => undefined }),
@@ -42,6 +44,7 @@ test.each([
     }
     await handlers['workspaces.start']({ id });
     expect(prepare).toHaveBeenCalledTimes(2);
-    expect(prepare.mock.lastCall?.[0].advertise).toBe(expected);
+    const stored = new ClusterDirectory(engine.dataDir, nodeRuntime().disk).readTopology();
+    expect(prepare.mock.lastCall?.[0].advertise ?? stored?.savedAddress).toBe(expected);
   },
 );

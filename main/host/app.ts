@@ -1,13 +1,13 @@
 // Creates Highwater's backend for the web server and the Electron app. The backend manages all of the user's clusters.
 
-import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
-import type { LocalClusterSettings } from '../contract/workspace-views.ts';
 import { checkBrokerConfigs } from '../cluster/supervisor/check-broker-configs.ts';
-import { Engine, type EngineOptions } from './engine.ts';
+import { Engine } from './engine.ts';
+import type { EngineOptions } from './engine-options.ts';
 import { ExternalCluster } from './external-cluster.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { WorkspaceManager } from './workspaces/workspace-manager.ts';
+import { readStartSources, withDroppedProject } from './start/start-sources.ts';
 
 export type AppOptions = {
   readonly engine: EngineOptions;
@@ -23,23 +23,10 @@ export type AppOptions = {
 export async function prepareApp(options: AppOptions): Promise<{ workspaces: WorkspaceManager; engine: Engine }> {
   const { engine: first, root, isRootEphemeral } = options;
   const { brokerScript, dataDir, ephemeral = false } = first;
-  const { advertise: launchAdvertise, ...launchOptions } = first;
-  const { onBrokerEnd, project } = first;
-  const retainedOptions = {
-    ...(onBrokerEnd === undefined ? {} : { onBrokerEnd }),
-    ...(project === undefined ? {} : { project: { project: project.project, claim: project.claim } }),
-  };
-  const reopen = async (onEngineProgress?: EngineOptions['onEngineProgress']): Promise<Engine> => {
-    // Pass the stored advertised address, because the engine does not read it from the data directory. The stored
-    // address is the one given at launch, unless the user has since changed it in the cluster's settings.
-    const stored = new ClusterDirectory(dataDir, nodeRuntime().disk).readTopology();
-    const advertise = stored === null ? launchAdvertise : stored.advertise;
-    // When restarting an ephemeral cluster, pass the original options again, because its directory has been deleted.
-    // A persistent cluster reads most of its options from its directory.
-    const restartOptions = ephemeral ? launchOptions : { ...retainedOptions, dataDir, brokerScript };
-    return Engine.prepare({ ...restartOptions, onEngineProgress, ...(advertise === undefined ? {} : { advertise }) });
-  };
-  const engine = await Engine.prepare(first).catch((error: unknown) => {
+  const { disk } = nodeRuntime();
+  const reopen = async (onEngineProgress?: EngineOptions['onEngineProgress'], wasDiscarded?: boolean) =>
+    Engine.prepare({ ...(await readStartSources(disk, first, wasDiscarded)), onEngineProgress });
+  const engine = await Engine.prepare(await withDroppedProject(disk, first)).catch((error: unknown) => {
     if (isRootEphemeral) nodeRuntime().disk.removeTree(root);
     throw error;
   });
@@ -55,7 +42,7 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
       cluster: engine,
       reopen,
     },
-    open: ({ path, settings }, secrets, onEngineProgress) =>
+    open: async ({ path, settings }, secrets, onEngineProgress) =>
       settings.kind === 'external'
         ? ExternalCluster.open({
             runtime: nodeRuntime(),
@@ -65,23 +52,8 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
             keepsLagHistory: true,
             rehearsals: Engine.rehearsalServices(brokerScript),
           })
-        : prepareWorkspaceCluster(path, settings, { brokerScript, onEngineProgress }),
+        : Engine.prepare({ ...(await readStartSources(disk, { dataDir: path, brokerScript })), onEngineProgress }),
     checkConfigs: checkBrokerConfigs,
   });
   return { workspaces, engine };
-}
-
-async function prepareWorkspaceCluster(
-  dataDir: string,
-  { advertise }: LocalClusterSettings,
-  launch: Pick<EngineOptions, 'brokerScript' | 'onEngineProgress'>,
-): Promise<Engine> {
-  const { readPendingProjectFile } = await import('../project/dropped-project.ts');
-  const project = readPendingProjectFile(new ClusterDirectory(dataDir, nodeRuntime().disk));
-  return Engine.prepare({
-    dataDir,
-    ...launch,
-    ...(advertise === undefined ? {} : { advertise }),
-    ...(project === null ? {} : { project }),
-  });
 }

@@ -43,6 +43,7 @@ import {
   type EndpointRequestFunction,
 } from '../clone/read-source.ts';
 import { checkpointStoreOf, clearUnfinishedClone } from '../clone/unfinished-clone.ts';
+import { definitionOf } from '../cluster/supervisor/cluster-definition.ts';
 
 export type CloneRecordCopyOptions = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
   /**
@@ -213,12 +214,11 @@ function notesOfCopy({ topics }: CopyResult): CloneDifference[] {
 }
 
 async function assignFinalPorts({ choosePort, prepared }: CloneBuildOptions, built: Topology): Promise<Topology> {
-  const racks = built.brokers.map(({ rack }) => rack);
-  const controllers = built.controllers?.length ?? 0;
-  const first = await choosePort(racks.length, controllers);
+  const definition = definitionOf(built);
+  const first = await choosePort(definition.brokers.length, definition.controllers);
   return {
     ...built,
-    ...buildTopologyNodes(first, { brokers: racks.length, controllers, racks }, built),
+    ...buildTopologyNodes(first, definition, built),
     ...(prepared.schemas === null ? {} : { schemaRegistryPort: first + schemaRegistryPortOffset }),
   };
 }

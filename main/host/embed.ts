@@ -15,7 +15,8 @@ import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.t
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
 import type { FirstTopic } from '../cluster/topics/first-topic.ts';
 import { completeFault } from './complete-fault.ts';
-import { Engine, type EngineOptions } from './engine.ts';
+import { Engine } from './engine.ts';
+import type { EngineOptions } from './engine-options.ts';
 import { mergeProjectOptions } from '../project/project-launch.ts';
 import type { ProjectReport } from '../project/project-report.ts';
 import { readProject } from '../project/read-project.ts';

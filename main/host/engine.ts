@@ -3,93 +3,56 @@
 
 import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { listUpgradeEngines } from '../drills/drill-engine.ts';
+import { join } from 'node:path';
 import type { DrillRunRecord } from '../contract/drill-views.ts';
 import type { ClusterApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
 import type { ClusterView } from '../contract/views.ts';
-import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
+import type { StartReport, WorkspaceMetrics } from '../contract/workspace-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { JobRunner } from '../cluster/job-runner.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { BrokerFleet } from '../cluster/supervisor/fleet/broker-fleet.ts';
-import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
 import { startControlServer } from '../cluster/supervisor/control-server.ts';
-import { ensureScramUsers } from '../cluster/supervisor/scram-users.ts';
-import { abandonLaunch, prepareCluster } from '../cluster/supervisor/launch.ts';
-import type { ClusterReservations, LaunchOptions } from '../cluster/supervisor/launch.ts';
+import { abandonLaunch, prepareCluster, type PreparedCluster } from '../cluster/supervisor/launch.ts';
+import type { ClusterReservations } from '../cluster/supervisor/launch-options.ts';
+import { brokerEndpoints } from '../cluster/supervisor/topology.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { readConnectSettingsFile } from '../connect/connect-file.ts';
 import { createConnectHandlers } from '../connect/connect-handlers.ts';
 import type { ConnectHandlers } from '../connect/open-connect.ts';
 import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
-import { moveActiveController } from '../drills/active-controller.ts';
-import { DrillService } from '../drills/drill-service.ts';
-import type { DrillEnvironment, ProgramSetup } from '../drills/drill-environment.ts';
-import { buildVoterOptions } from '../drills/drill-quorum.ts';
-import type { ClusterRequirements, TemporaryCluster, TemporaryClusterFactory } from '../drills/fresh-cluster.ts';
+import type { DrillEnvironment } from '../drills/drill-environment.ts';
+import type { ClusterRequirements, TemporaryCluster } from '../drills/fresh-cluster.ts';
 import { createFaultEndpointHandlers } from '../cluster/supervisor/fault-handlers.ts';
-import { ProbeService } from '../probe/probe-service.ts';
-import { ProofService } from '../preset-trials/proof-service.ts';
-import { KeySkewLabService } from '../labs/key-skew-lab-service.ts';
 import { nodeProgramLauncher } from '../runtime/node/node-programs.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Listener, Runtime } from '../runtime/runtime.ts';
-import { createStartupTopics, type StartupTopicOptions } from '../cluster/topics/first-topics.ts';
-import type { ProjectStartOptions } from '../project/project-launch.ts';
 import type { ProjectReport } from '../project/project-report.ts';
-import type { ProjectFileApplier } from '../project/project-file-applier.ts';
-import {
-  OutageRehearsalService,
-  type OutageRehearsalDependencies,
-} from '../check/rehearse/outage-rehearsal-service.ts';
-import type { Project } from '../project/project.ts';
-import { joinProgressLines } from './progress-lines.ts';
+import type { OutageRehearsalDependencies } from '../check/rehearse/outage-rehearsal-service.ts';
 import { waitForStartedView } from './wait-for-started-view.ts';
 import { readProcessOptions } from './process-options.ts';
 import { runAllSteps } from './run-all-steps.ts';
 import { LocalClusterHandlers } from './local-cluster-handlers.ts';
 import { ClusterViewPublisher } from './cluster-view-publisher.ts';
-import type { NodeEndpoint } from '../wire/net/node-connections.ts';
-import { localWatchHandlers } from '../check/watch/watch-service.ts';
 import type { ClusterRestarter, LocalOrExternalCluster } from './workspaces/hosted-cluster.ts';
 import { CheckpointService, listConnectedClients } from './checkpoint-service.ts';
 import { HostedDemo } from './hosted-demo.ts';
 import { HostedSchemaRegistry } from './hosted-schema-registry.ts';
-import { createTemporaryFile } from '../cluster/supervisor/temporary-file.ts';
+import type { EngineOptions } from './engine-options.ts';
+import { createExperiments } from './hosted-experiments.ts';
+import { HostedProject } from './hosted-project.ts';
+import { ClusterStart } from './start/cluster-start.ts';
+import { createRehearsalServices, openFreshCluster } from './temporary-cluster.ts';
+import { createUserHandlers } from './user-handlers.ts';
 
-export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory' | 'loadApacheKafka'> & {
-  /** Receives a line of text for each step of fetching and starting Apache Kafka, which can take minutes. */
-  readonly onEngineProgress?: ((text: string) => void) | undefined;
-  /** Topics to create before `Engine.start` resolves. */
-  readonly firstTopics?: StartupTopicOptions;
-  /**
-   * A project file (highwater.yaml) to apply before `Engine.start` resolves. If the file seeds records at a limited
-   * rate, seeding continues in the background.
-   */
-  readonly project?: ProjectStartOptions;
-};
-
-/** The prefix for a drill's topic and group names when the drill runs on the user's own cluster. */
-const sharedDrillPrefix = 'drill-';
 /**
  * How long the cluster's startup waits for the preferred leader election, so that the first clients rarely see a leader
  * change. If the election takes longer, it continues in the background.
  */
 const electionWaitMs = 250;
-
-/**
- * Returns the directory of the built-in drill files. It is a sibling of the directory that contains the broker script.
- */
-const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirname(brokerScript)), 'drills');
-/**
- * The client id of a schema registry that a probe or drill starts for a program under test. It marks the registry's
- * requests as Highwater's own, so that they are not mistaken for the program's.
- */
-const probeRegistryClientId = 'highwater-ui-registry';
 
 export class Engine implements LocalOrExternalCluster {
   readonly supervisor: Supervisor;
@@ -103,30 +66,22 @@ export class Engine implements LocalOrExternalCluster {
   readonly #checkpoints: CheckpointService;
   readonly #services: LocalClusterHandlers;
   readonly #fleet: BrokerFleet;
-  readonly #drills: DrillService;
-  readonly #proofs: ProofService;
-  readonly #probes: ProbeService;
-  readonly #rehearsals: OutageRehearsalService;
-  readonly #keyLab: KeySkewLabService;
+  readonly #experiments: ReturnType<typeof createExperiments>;
+  readonly #project: HostedProject;
+  readonly #startup: ClusterStart;
   readonly #connect: ConnectHandlers;
   readonly #pushes = new PushDispatcher();
   readonly #publisher: ClusterViewPublisher;
   readonly #token: string;
   readonly #socketDirectory: string;
-  #projectRun: ProjectFileApplier | null = null;
-  #projectReport: ProjectReport | null = null;
+  #report: StartReport | undefined;
   #control: Listener | null = null;
   #uiUrl: string | null = null;
   #restarter: ClusterRestarter<Engine> | null = null;
   #isStarting = true;
   #isStopping = false;
 
-  constructor(
-    runtime: Runtime,
-    prepared: Awaited<ReturnType<typeof prepareCluster>>,
-    options: EngineOptions,
-    socketDirectory: string,
-  ) {
+  constructor(runtime: Runtime, prepared: PreparedCluster, options: EngineOptions, socketDirectory: string) {
     const { brokerScript } = options;
     this.#options = options;
     this.#reservations = { directory: prepared.directory, freePorts: prepared.freePorts };
@@ -135,7 +90,7 @@ export class Engine implements LocalOrExternalCluster {
     this.supervisor = prepared.supervisor;
     this.directory = prepared.directory;
     this.#token = Buffer.from(runtime.random.bytes(24)).toString('base64url');
-    const { topology } = this.supervisor;
+    this.#startup = new ClusterStart(runtime, prepared, options);
     this.#publisher = new ClusterViewPublisher(runtime.clock, this.supervisor, this.#pushes, this.directory);
     this.#fleet = new BrokerFleet({
       runtime,
@@ -172,46 +127,27 @@ export class Engine implements LocalOrExternalCluster {
         push: (to, payload) => this.#pushes.push(`requests.${to}`, payload),
       },
     });
-    const onEngineProgress = joinProgressLines((text) => this.#pushes.push('engine.progress', { text }));
-    const openCluster: TemporaryClusterFactory = (needs) =>
-      Engine.openFresh(
-        { ...needs, engine: needs.engine ?? topology.engine },
-        { dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript, onEngineProgress },
-      );
-    this.#drills = new DrillService({
+    this.#experiments = createExperiments({
       runtime,
       jobs,
-      catalogDirectory: catalogDirectoryOf(brokerScript),
-      runsDirectory: this.directory.file('drills'),
-      world: () => this.drillEnvironment(sharedDrillPrefix),
-      probesDirectory: this.directory.file('probes'),
-      openCluster,
-      push: (progress) => this.#pushes.push('drill.progress', progress),
+      supervisor,
+      directory,
+      brokerScript,
+      pushes: this.#pushes,
+      prepare: (temporary) => Engine.prepare(temporary),
+      drillEnvironment: (prefix) => this.drillEnvironment(prefix),
+      handlers: () => this.api().handlers,
     });
-    this.#proofs = new ProofService(runtime, (source, afterRun) => this.#drills.runApart(source, afterRun));
-    this.#probes = new ProbeService({
+    this.#project = new HostedProject({
       runtime,
-      jobs,
-      directory: this.directory.file('probes'),
-      openCluster,
-      push: (view) => this.#pushes.push('probe.progress', view),
-    });
-    this.#rehearsals = new OutageRehearsalService({
-      runtime,
-      jobs,
-      check: (controllerRacks) => this.api().handlers['check.run']({ observeMs: 0, controllerRacks }),
-      ...Engine.rehearsalServices(brokerScript, { engine: topology.engine }),
-      push: (progress) => this.#pushes.push('rehearsal.progress', progress),
+      supervisor,
+      directory,
+      registry: this.#registry,
+      handlers: () => this.api().handlers,
     });
     this.#connect = createConnectHandlers(() => readConnectSettingsFile(runtime.disk, this.directory.path), {
       clock: runtime.clock,
       clusterTls: null,
-    });
-    this.#keyLab = new KeySkewLabService(jobs, {
-      runtime,
-      bootstrap: this.#endpoints,
-      control: this.supervisor,
-      onView: (view) => this.#pushes.push('labs.keys', view),
     });
     this.#checkpoints = new CheckpointService({
       runtime,
@@ -254,71 +190,33 @@ export class Engine implements LocalOrExternalCluster {
     needs: ClusterRequirements,
     location: Pick<EngineOptions, 'dataDir' | 'brokerScript' | 'onEngineProgress'>,
   ): Promise<TemporaryCluster> {
-    const { brokers, controllers, profile, configs, schemaRegistry, port, engine, steps = [], incident = null } = needs;
-    const engines = { engine, upgradeEngines: listUpgradeEngines({ steps, incident }) };
-    return Engine.#openEphemeral(
-      {
-        ...location,
-        ...engines,
-        ...buildVoterOptions(needs),
-        brokers,
-        controllers,
-        racks: needs.racks ?? [],
-        profile,
-        configs,
-        schemaRegistry,
-      },
-      port,
-      needs.activeController,
-    ).catch((error: unknown) => {
-      if (port === undefined || !(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
-      throw new ClusterError(
-        error.code,
-        error.message,
-        'free the port, or change or remove cluster.port in the file',
-        error,
-      );
-    });
+    return openFreshCluster((options) => Engine.prepare(options), needs, location);
   }
 
   static rehearsalServices(
     brokerScript: string,
     engine: Pick<EngineOptions, 'engine' | 'onEngineProgress'> = {},
   ): OutageRehearsalDependencies {
-    return {
-      startClone: (launch) =>
-        Engine.#openEphemeral({
-          ...launch,
-          ...engine,
-          dataDir: makeTemporaryDirectory('highwater-drill-'),
-          brokerScript,
-        }),
-      catalogDirectory: catalogDirectoryOf(brokerScript),
-    };
-  }
-
-  static async #openEphemeral(options: EngineOptions, port = 0, activeController?: number): Promise<TemporaryCluster> {
-    const engine = await Engine.prepare({ ...options, ephemeral: true, port });
-    try {
-      await engine.start();
-      await moveActiveController(engine.drillEnvironment(''), activeController);
-    } catch (error) {
-      await engine.stop();
-      throw error;
-    }
-    return { world: engine.drillEnvironment(''), close: () => engine.stop() };
+    return createRehearsalServices((options) => Engine.prepare(options), brokerScript, engine);
   }
 
   /**
    * Starts the brokers and the schema registry, if there is one. Then applies the project file (highwater.yaml), if one
    * was given, and creates the initial topics.
    */
-  start(): Promise<{ readyMs: number }> {
-    return this.#start().finally(() => (this.#isStarting = false));
+  async start(): Promise<{ readyMs: number }> {
+    try {
+      return await this.#start();
+    } catch (error) {
+      if (!this.#isStopping) this.#startup.rollBack(error);
+      throw error;
+    } finally {
+      this.#isStarting = false;
+    }
   }
 
   async #start(): Promise<{ readyMs: number }> {
-    const { secured, project, firstTopics = {} } = this.#options;
+    this.#startup.forgetDeletedUsers();
     const { clock } = this.#runtime;
     this.#control = await startControlServer(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
@@ -330,11 +228,8 @@ export class Engine implements LocalOrExternalCluster {
       this.#registry.startAfter(starting),
       starting.then(() => Promise.race([this.supervisor.restorePreferredLeaders(), pause(clock, electionWaitMs)])),
     ]);
-    this.directory.removeDocument('restored.json');
-    // Replace the SCRAM credentials of the users that were given at this launch, whose passwords may have changed.
-    await ensureScramUsers(this.#runtime, this.supervisor.topology, Object.keys(secured?.users ?? {}));
-    if (project !== undefined) await this.#applyProject(project);
-    await createStartupTopics(this.#runtime, this.#endpoints, firstTopics);
+    this.#report = await this.#startup.apply(this.api().handlers, () => this.#project.apply(this.#options.project));
+    this.onViewChanged();
     await this.#revertLeftoverChanges();
     await waitForStartedView(this.#runtime.clock, () => this.view(), this.#options);
     return started;
@@ -353,7 +248,7 @@ export class Engine implements LocalOrExternalCluster {
 
   #stopComponents(mode: { readonly isRestart: boolean }): Promise<void> {
     return runAllSteps([
-      () => this.#projectRun?.stop(),
+      () => this.#project.stop(),
       () => this.#services.stop(),
       () => this.#fleet.close(),
       () => this.#demo.governor.stop(),
@@ -385,7 +280,7 @@ export class Engine implements LocalOrExternalCluster {
       ...(onBrokerEnd && { onBrokerEnd }),
       ...(startTimeoutMs === undefined ? {} : { startTimeoutMs }),
       ...(advertise === undefined ? {} : { advertise }),
-      ...(project && this.#projectRun?.isSeeding === true && { project }),
+      ...(project && this.#project.isSeeding && { project }),
     };
     const resumeDemo = this.#demo.governor.prepareResume();
     const changed = this.#stopComponents({ isRestart: true }).then(whileStopped);
@@ -411,44 +306,23 @@ export class Engine implements LocalOrExternalCluster {
     await changed;
   }
 
-  async #applyProject(project: ProjectStartOptions): Promise<void> {
-    this.#projectRun = await this.#createProjectRun(project);
-    this.#projectReport = await this.#projectRun.apply();
+  /** Undefined until the cluster has started. */
+  get report(): StartReport | undefined {
+    return this.#report;
   }
 
-  /** Creates the `ProjectFileApplier` that applies a project file to this cluster. Its module is loaded on demand. */
-  async #createProjectRun(options: ProjectStartOptions): Promise<ProjectFileApplier> {
-    const { ProjectFileApplier: ProjectFileApplier } = await import('../project/project-file-applier.ts');
-    return new ProjectFileApplier({
-      ...options,
-      runtime: this.#runtime,
-      bootstrap: this.#endpoints,
-      directory: this.directory,
-      handlers: this.api().handlers,
-      onProblem: (message) => console.error(`highwater: ${message}`),
-    });
-  }
-
-  #programSetup(): ProgramSetup {
-    const applyProject = async (project: Project): Promise<void> => {
-      const run = await this.#createProjectRun({ project });
-      await run.apply().finally(() => run.stop());
-    };
-    const enableRegistry = (port: number | null) => this.#registry.enable(port, probeRegistryClientId);
-    return {
-      registry: () => this.#registry.handlers,
-      createTemporaryFile: (name) => createTemporaryFile(this.#runtime.disk, name),
-      prepare: async (plan) => {
-        const { prepareClusterForProgram } = await import('../project/program-setup.ts');
-        const { handlers } = this.api();
-        return prepareClusterForProgram({ disk: this.#runtime.disk, handlers, enableRegistry, applyProject }, plan);
-      },
-    };
-  }
-
-  /** The result of applying the project file. Null if there is no project file or it has not been applied yet. */
+  /** The start's report if a project file was applied, and otherwise null. */
   get projectReport(): ProjectReport | null {
-    return this.#projectReport;
+    return this.#options.project === undefined ? null : (this.#report ?? null);
+  }
+
+  get retentionQuestion(): string | null {
+    return this.#startup.retentionQuestion;
+  }
+
+  /** Gives the directory its earlier settings back. The engine must then be stopped without being started. */
+  discardChanges(): void {
+    this.#startup.discard();
   }
 
   get stopWarning(): string | null {
@@ -478,11 +352,6 @@ export class Engine implements LocalOrExternalCluster {
     return this.#publisher.figures();
   }
 
-  get #endpoints(): readonly NodeEndpoint[] {
-    const { host, brokers } = this.supervisor.topology;
-    return brokers.map(({ port }) => ({ host, port }));
-  }
-
   /**
    * Returns the interface through which a drill (a scripted failure scenario) controls and observes this cluster.
    * `prefix` is prepended to the drill's topic and group names, to keep them apart from the user's.
@@ -492,10 +361,10 @@ export class Engine implements LocalOrExternalCluster {
     return {
       runtime: this.#runtime,
       control: supervisor,
-      bootstrap: this.#endpoints,
+      bootstrap: brokerEndpoints(supervisor.topology),
       withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
       programs: nodeProgramLauncher(),
-      programSetup: this.#programSetup(),
+      programSetup: this.#project.programSetup(),
       requests: {
         follow: (receive) => this.#subscribe('requests.clients', receive),
         details: (id) => this.#services.requestDetails(id),
@@ -511,23 +380,20 @@ export class Engine implements LocalOrExternalCluster {
    * temporary cluster if the drill needs one, for example because it sets broker configs or needs more brokers.
    */
   runDrill(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
-    return this.#drills.run(nameOrFile, seed);
+    return this.#experiments.drills.run(nameOrFile, seed);
   }
 
   /** Returns this cluster's endpoint handlers and push channels. */
   api(): ClusterApi {
     const { supervisor } = this;
+    const services = this.#services.handlers();
     const done = (work: Promise<unknown>) => work.then(() => null);
     return {
       handlers: {
-        ...this.#services.handlers(),
+        ...services,
+        ...createUserHandlers(supervisor, services),
         ...this.#fleet.handlers(),
-        ...this.#drills.handlers(),
-        ...this.#proofs.handlers(),
-        ...this.#probes.handlers(),
-        ...this.#rehearsals.handlers(),
-        ...localWatchHandlers,
-        ...this.#keyLab.handlers(),
+        ...this.#experiments.handlers,
         ...this.#demo.handlers(),
         ...this.#checkpoints.handlers(),
         ...this.#connect,
@@ -593,7 +459,7 @@ export class Engine implements LocalOrExternalCluster {
    */
   async #revertLeftoverChanges(): Promise<void> {
     await this.#fleet.uncordonBrokers().catch(() => undefined);
-    await this.#drills.restoreLeftoverQuotas().catch(() => undefined);
+    await this.#experiments.drills.restoreLeftoverQuotas().catch(() => undefined);
   }
 
   #writeRunningFile(): void {

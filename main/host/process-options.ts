@@ -1,7 +1,7 @@
 // Reads the launch options that depend on the real process. The supervisor cannot, because it also runs in a simulation.
 
 import { ClusterError } from '../cluster/cluster-error.ts';
-import type { LaunchOptions } from '../cluster/supervisor/launch.ts';
+import type { LaunchOptions } from '../cluster/supervisor/launch-options.ts';
 import type { Processes } from '../runtime/processes.ts';
 
 /** Throws ClusterError if this process cannot run brokers. */

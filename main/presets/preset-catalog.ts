@@ -79,6 +79,17 @@ export class PresetCatalog {
     throw new ClusterError('UNKNOWN_PRESET', `there is no preset ${name}`, suggestName(name, names));
   }
 
+  /** Returns the presets that are not built in. */
+  export(): PresetDefinitions {
+    const { saved, project } = this.#read();
+    return { ...saved, ...project };
+  }
+
+  /** Gives a new cluster the exported presets of another. */
+  import(saved: PresetDefinitions): void {
+    if (Object.keys(saved).length > 0) this.#write({ project: {}, saved });
+  }
+
   setProjectPresets(project: PresetDefinitions): void {
     const file = this.#read();
     if (JSON.stringify(file.project) !== JSON.stringify(project)) this.#write({ ...file, project });

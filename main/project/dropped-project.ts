@@ -1,7 +1,7 @@
 // Creates a cluster from a project file (highwater.yaml) that the user uploads in the UI, together with its schema and
 // seed files. Browsers do not reveal file paths, so the originals cannot be read again when the cluster starts. Their
 // contents are therefore saved in the data directory, in `highwater/project.json`, until they have been applied
-// completely.
+// completely. They then move to `applied-project.json`, from which a reset brings them back.
 
 import { supportsQuickRejoin } from '../cluster/supervisor/quick-rejoin-control.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -19,6 +19,12 @@ import { listBrokerPaths, listTopicPaths } from './project-paths.ts';
 import type { Project, ProjectTopicSchema } from './project.ts';
 import { resolvePath } from './read-project.ts';
 import { openSeedRecordSource } from './seed-records.ts';
+import {
+  buildTopology,
+  defaultDefinition,
+  definitionOf,
+  type ClusterDefinition,
+} from '../cluster/supervisor/cluster-definition.ts';
 
 const fileName = 'project.json';
 const defaultBrokers = 3;
@@ -108,15 +114,20 @@ export async function createWorkspaceFromProjectFile(
   // The controllers must avoid the ids and ports that the project gives to its brokers.
   const controllerIds = numberControllers(cluster.controllers ?? 0, brokerIds);
   const first = topology.brokers[0]?.port ?? defaultPort;
-  directory.writeTopology({
-    ...topology,
-    brokers: numbered,
-    controllers: topology.controllers && placeControllers(controllerIds, first, numbered),
-    ...(cluster.host === 'localhost' ? { localName: cluster.host } : {}),
-    logDirs: cluster.logDirs,
+  const definition: ClusterDefinition = {
+    ...definitionOf(topology),
+    brokers: numbered.map(({ id: brokerId, rack }) => ({ id: brokerId, rack })),
+    host: cluster.host ?? defaultDefinition.host,
+    logDirs: cluster.logDirs ?? defaultDefinition.logDirs,
     secured: getProjectSecuritySettings(project),
+  };
+  const placement = {
+    clusterId: topology.clusterId,
+    brokers: numbered,
+    controllers: placeControllers(controllerIds, first, numbered),
     schemaRegistryPort: registryPort ?? topology.schemaRegistryPort,
-  });
+  };
+  directory.writeTopology(buildTopology(definition, placement));
   directory.writeDocument(fileName, upload);
   return { id, warnings };
 }
@@ -127,7 +138,12 @@ export async function createWorkspaceFromProjectFile(
  */
 export function readPendingProjectFile(directory: ClusterDirectory): ProjectStartOptions | null {
   const upload = directory.readDocument(fileName, projectUploadSchema);
-  return upload && { project: loadUpload(upload), onComplete: () => directory.removeDocument(fileName) };
+  return (
+    upload && {
+      project: loadUpload(upload),
+      onComplete: () => directory.renameDocument(fileName, 'applied-project.json'),
+    }
+  );
 }
 
 function loadUpload({ fileName: sourceName, text, files }: ProjectUpload): Project {

@@ -40,7 +40,7 @@ export class ProjectFileApplier {
     const { runtime, bootstrap, launch } = options;
     this.#options = options;
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });
-    this.#report = { changes: [...(launch?.changes ?? [])], warnings: [...(launch?.warnings ?? [])] };
+    this.#report = { changes: [], warnings: [...(launch?.warnings ?? [])] };
   }
 
   /**
@@ -64,7 +64,10 @@ export class ProjectFileApplier {
       },
     };
     const saveOwner = () =>
-      this.#unlessStopped(() => claim?.owner && directory.writeDocument('origin.json', claim.owner));
+      this.#unlessStopped(
+        () =>
+          claim?.owner && directory.writeDocument('origin.json', { ...claim.owner, users: Object.keys(project.users) }),
+      );
     if (claim?.protectsRecords === false) saveOwner();
     this.#unlessStopped(() => new PresetCatalog(directory).setProjectPresets(project.presets));
     await this.#applyAcls();
@@ -146,6 +149,12 @@ export class ProjectFileApplier {
     // Register the schema even if the registry already has it, to obtain its id. That does not create a new version.
     const { id, version } = await handlers['schemas.register'](sent);
     if (known === null) this.#report.changes.push(`registered ${subject} version ${version}`);
+    else {
+      const { numbers } = await handlers['schemas.subject']({ subject, version: known });
+      const latest = Math.max(...numbers);
+      const problem = `the schema is version ${known} of ${subject}, but version ${latest} stays the latest, and "highwater produce" uses it`;
+      if (latest > known) this.#warn(path, `${problem}; to go back, delete the later versions or the subject`);
+    }
     return { ...schema, id };
   }
 

@@ -6,7 +6,7 @@ import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { mergeSecuredListenerSettings, type SecuredAccess } from '../cluster/security/secured-access.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
-import type { LaunchOptions } from '../cluster/supervisor/launch.ts';
+import type { LaunchOptions } from '../cluster/supervisor/launch-options.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
@@ -21,15 +21,17 @@ import {
 import type { ProjectReport } from './project-report.ts';
 import type { Project } from './project.ts';
 
-type ClusterOptions = Omit<LaunchOptions, 'brokerScript' | 'socketDirectory' | 'onChange'>;
+export type ClusterOptions = Omit<LaunchOptions, 'brokerScript' | 'socketDirectory' | 'onChange'>;
 
 /** Options for applying a project file (highwater.yaml) once the brokers are running. */
 export type ProjectStartOptions = {
   readonly project: Project;
   /** Absent if the cluster need not remember the project, as for an uploaded file. */
   readonly claim?: ProjectClaim | undefined;
-  /** The changes and warnings collected before the brokers started. They are listed first in the project's report. */
-  readonly launch?: ProjectReport;
+  /** The warnings collected before the brokers started. They are listed first in the project's report. */
+  readonly launch?: Pick<ProjectReport, 'warnings'>;
+  /** The options that were given beside the file, with which a later start can merge it again. */
+  readonly given?: ClusterOptions;
   /**
    * Called once the whole project file has been applied, including the seed records that are generated in the
    * background.
@@ -82,7 +84,6 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
     configs: { ...configs, ...given.configs },
   };
   const launch = {
-    changes: stored === null ? [] : describeChanges(options, stored),
     warnings: [
       ...(claimed?.warnings ?? []),
       ...withheld.map((name) => project.locate(['cluster', 'configs', name], describeWithheldSetting(name))),
@@ -96,7 +97,7 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
     owner: withheld.length > 0 ? null : claimed.owner,
     protectsRecords: claimed.protectsRecords,
   };
-  return { ...options, project: { project, claim, launch } };
+  return { ...options, project: { project, claim, launch, given } };
 }
 
 /** Lists the project's broker settings that could delete records of the stored cluster. */
@@ -118,41 +119,6 @@ export function getProjectSecuritySettings({ users, cluster }: Project): Secured
   return Object.keys(secured).length > 0 ? secured : undefined;
 }
 
-/**
- * Lists how the options change the stored cluster. Broker settings are listed by name only, because their values can be
- * passwords.
- */
-function describeChanges(options: ClusterOptions, stored: Topology): string[] {
-  const { configs = {}, secured, racks = [], port = 0, profile = stored.profile, logDirs = 1 } = options;
-  const ports = options.port === undefined ? (options.ports ?? []).slice(0, stored.brokers.length) : [];
-  const hasNewPorts = ports.some((each, index) => each !== stored.brokers[index]?.port);
-  const hadRegistry = stored.schemaRegistryPort !== undefined;
-  const hasRegistry = options.schemaRegistry ?? hadRegistry;
-  const hadQuickRejoin = stored.quickRejoin === true;
-  const storedHost = stored.localName ?? stored.host;
-  const { quickRejoin = hadQuickRejoin, host = storedHost } = options;
-  const rackChanges = stored.brokers.flatMap(({ id, rack: before }, index) => {
-    const rack = racks.length === 0 ? before : (racks[index % racks.length] ?? null);
-    if (rack === before) return [];
-    return rack === null ? `removed the rack of broker ${id}` : `moved broker ${id} to rack ${rack}`;
-  });
-  const changed = (now: Readonly<Record<string, string>>, before: Readonly<Record<string, string>> = {}) =>
-    Object.keys(now).filter((name) => now[name] !== before[name]);
-  return [
-    ...rackChanges,
-    ...(port === 0 || port === stored.brokers[0]?.port ? [] : [`changed the port to ${port}`]),
-    ...(hasNewPorts ? [`changed the ports to ${ports.join(', ')}`] : []),
-    ...(host === storedHost ? [] : [`changed the advertised host to ${host}`]),
-    ...(profile === stored.profile ? [] : [`changed the profile to ${profile}`]),
-    ...(quickRejoin === hadQuickRejoin ? [] : [`turned quick rejoin ${quickRejoin ? 'on' : 'off'}`]),
-    ...(logDirs > (stored.logDirs ?? 1) ? [`increased the log directories per broker to ${logDirs}`] : []),
-    ...(hasRegistry === hadRegistry ? [] : [`turned the schema registry ${hasRegistry ? 'on' : 'off'}`]),
-    ...(secured?.tls !== undefined && stored.secured?.tls === undefined ? ['turned TLS on'] : []),
-    ...changed(configs, stored.configs).map((name) => `set broker setting ${name}`),
-    ...changed(secured?.users ?? {}, stored.secured?.users).map((name) => `set the password of user ${name}`),
-  ];
-}
-
 function describeDifferences({ cluster, locate }: Project, options: ClusterOptions, stored: Topology): string[] {
   const warnings: string[] = [];
   const warn = (path: YamlPath, message: string) => void warnings.push(locate(path, message));
@@ -171,6 +137,14 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
   if (cluster.logDirs !== undefined && cluster.logDirs < (stored.logDirs ?? 1)) {
     warn(['cluster', 'logDirs'], `the brokers keep their ${stored.logDirs} log directories, which hold replicas`);
   }
+  const warnKept = (key: keyof Project['cluster'], kept: string, reset: string) => {
+    const message = `the cluster keeps ${kept}, which the file does not have; to change that, set "${key}: ${reset}"`;
+    if (cluster[key] === undefined && !(key in options)) warn(['cluster', key], message);
+  };
+  if (stored.profile !== 'laptop') warnKept('profile', `the profile ${stored.profile}`, 'laptop');
+  if (stored.brokers.some(({ rack, isObserver }) => rack !== null && isObserver !== true))
+    warnKept('racks', 'its racks', '[null]');
+  if (stored.localName !== undefined) warnKept('host', `the host ${stored.localName}`, stored.host);
   if (cluster.tls === false && stored.secured?.tls !== undefined) warn(['cluster', 'tls'], 'TLS stays on');
   const extra = (before: object = {}, now: object = {}) => Object.keys(before).filter((name) => !(name in now));
   // Find the stored settings that Kafka does not recognize. They have no effect, so it is harmless if they differ from
@@ -188,6 +162,10 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
     warn(['cluster', 'configs'], `${message}; to change one, set it in cluster.configs`);
   }
   const users = extra(stored.secured?.users, options.secured?.users);
-  if (users.length > 0) warn(['users'], `the cluster keeps users that the file does not have: ${users.join(', ')}`);
+  if (users.length > 0)
+    warn(
+      ['users'],
+      `the cluster keeps users that the file does not have: ${users.join(', ')}; delete them on the Users tab`,
+    );
   return warnings;
 }

@@ -15,6 +15,8 @@ const ownerSchema = v.object({
   checksum: v.string(),
   /** The uses of paths outside the project's repository that the user has confirmed. */
   confirmedAccess: v.array(v.string()),
+  /** The names of the file's users when it was last applied. */
+  users: v.optional(v.array(v.string())),
 });
 
 type ClusterOwner = v.InferOutput<typeof ownerSchema>;
@@ -92,6 +94,16 @@ export function canDeleteRecords(name: string, value: string, current: string | 
 /** Returns the warning for a setting that was left out because of `ProjectClaim.protectsRecords`. */
 export const describeWithheldSetting = (setting: string): string =>
   `${setting} is not applied, because it could delete records of another project; to apply it, start once with --yes`;
+
+/** Returns the users of the cluster's project file. A damaged origin.json must not block a start without that file. */
+export function readProjectUsers(directory: ClusterDirectory): readonly string[] {
+  try {
+    return directory.readDocument('origin.json', ownerSchema)?.users ?? [];
+  } catch (error) {
+    if (error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED') return [];
+    throw error;
+  }
+}
 
 const hasData = (disk: Disk, dataDir: string): boolean => listLogDirectories(disk, dataDir).length > 0;
 

@@ -9,12 +9,15 @@ import type { Runtime } from '../runtime/runtime.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { canDeleteRecords, describeWithheldSetting, type ProjectClaim } from './project-ownership.ts';
 import type { Project, ProjectTopic, MutableProjectReport } from './project.ts';
+import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { throttledReplicasConfigs } from '../cluster/topics/move-throttle.ts';
 
 export type ProjectTopicUpdateContext = {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly client: ClusterClient;
   readonly handlers: Pick<EndpointHandlers, 'topic.configs' | 'topic.alterConfigs' | 'topic.addPartitions'>;
+  readonly directory: Pick<ClusterDirectory, 'readThrottles'>;
   readonly project: Project;
   readonly claim?: ProjectClaim | undefined;
   readonly report: MutableProjectReport;
@@ -102,7 +105,16 @@ async function applyConfigs(context: ProjectTopicUpdateContext, { name, configs 
   const overrides = new Map(
     described.configs.filter(({ source }) => source === 'topic').map((each) => [each.name, each.value]),
   );
-  const differing = Object.entries(configs).filter(([setting, value]) => overrides.get(setting) !== value);
+  // A throttled move owns the topic's lists of throttled replicas, and restores the earlier lists when it ends.
+  const { topics: movingTopics } = context.directory.readThrottles();
+  const ownedByMove: readonly string[] = Object.hasOwn(movingTopics, name) ? throttledReplicasConfigs : [];
+  for (const setting of ownedByMove.filter((each) => each in configs)) {
+    const message = `${setting} of ${name} is not applied, because a move of its replicas uses it; start again after the move`;
+    report.warnings.push(project.locate(['topics', name, 'configs', setting], message));
+  }
+  const differing = Object.entries(configs).filter(
+    ([setting, value]) => overrides.get(setting) !== value && !ownedByMove.includes(setting),
+  );
   const currentValueOf = (setting: string) => described.configs.find((each) => each.name === setting)?.value ?? null;
   const withheld = differing
     .filter(
@@ -127,7 +139,7 @@ async function applyConfigs(context: ProjectTopicUpdateContext, { name, configs 
       });
     });
   }
-  const extra = [...overrides.keys()].filter((setting) => !(setting in configs));
+  const extra = [...overrides.keys()].filter((setting) => !(setting in configs) && !ownedByMove.includes(setting));
   if (extra.length > 0) {
     const message = `${name} keeps settings that the file does not have: ${extra.join(', ')}`;
     report.warnings.push(project.locate(['topics', name, 'configs'], message));

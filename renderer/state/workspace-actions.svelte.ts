@@ -52,8 +52,12 @@ export class WorkspaceActions {
   }
 
   /** Starts a local cluster by id, because a newly created one may not be in the workspace list yet. */
-  async startLocal(id: string, name: string): Promise<void> {
-    await this.#requestOrNotify('workspaces.start', { id }, `${name} could not be started`);
+  async startLocal(id: string, name: string, confirmed?: string): Promise<void> {
+    await this.#requestOrNotify('workspaces.start', { id, confirmed }, `${name} could not be started`);
+  }
+
+  async declineStart({ id, name }: WorkspaceView): Promise<void> {
+    await this.#requestOrNotify('workspaces.stop', { id }, `The start of ${name} could not be cancelled`);
   }
 
   /**
@@ -84,7 +88,14 @@ export class WorkspaceActions {
 
   async export({ id, name }: WorkspaceView, withSecrets = false): Promise<void> {
     const file = await this.#requestOrNotify('workspaces.export', { id, withSecrets }, `${name} could not be exported`);
-    if (file !== undefined) saveFile(file.fileName, 'application/json', file.text);
+    if (file === undefined) return;
+    saveFile(file.fileName, 'application/json', file.text);
+    this.reportOmissions(file.omitted);
+  }
+
+  reportOmissions(omitted: readonly string[]): void {
+    if (omitted.length > 0)
+      this.#notices.warn('The file has only settings', `It leaves out ${omitted.join('; ')}.`, null, 'export');
   }
 
   async saveCheckpoint({ id }: WorkspaceView, name: string, replace: boolean): Promise<void> {

@@ -12,8 +12,11 @@ export class WorkspacesState {
   /** Number of restarts seen per workspace. A workspace's page is recreated when its count changes. */
   #restarts = $state.raw<ReadonlyMap<string, number>>(new Map());
   readonly #link: EngineLink;
+  readonly #onReport: (workspace: WorkspaceView) => void;
 
-  constructor(link: EngineLink) {
+  /** `onReport` is called once for each start of a local cluster that has a report. */
+  constructor(link: EngineLink, onReport: (workspace: WorkspaceView) => void) {
+    this.#onReport = onReport;
     this.#link = link;
   }
 
@@ -56,6 +59,13 @@ export class WorkspacesState {
     for (const { id, run } of list.workspaces) {
       const before = this.list?.workspaces.find((each) => each.id === id)?.run ?? run;
       if (before !== run && before !== 0) restarts.set(id, (restarts.get(id) ?? 0) + 1);
+    }
+    for (const workspace of list.workspaces) {
+      const before = this.find(workspace.id);
+      const isKnown = before?.run === workspace.run && before.report !== undefined;
+      // A page that opens later repeats only the warnings.
+      const isOldNews = this.list === null && workspace.report?.warnings.length === 0;
+      if (workspace.report !== undefined && !isKnown && !isOldNews) this.#onReport(workspace);
     }
     this.#restarts = restarts;
     this.refusal = null;

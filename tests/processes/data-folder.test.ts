@@ -19,7 +19,8 @@ import { sendRequestToRunningCluster } from '../../app/cli/running.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { listHighwaterFiles } from '../../main/cluster/supervisor/own-files.ts';
-import { Engine, type EngineOptions } from '../../main/host/engine.ts';
+import { Engine } from '../../main/host/engine.ts';
+import type { EngineOptions } from '../../main/host/engine-options.ts';
 import { readTopic } from '../../main/clients/read-topic.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import {

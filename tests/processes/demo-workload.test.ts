@@ -2,7 +2,8 @@
 
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { Engine, type EngineOptions } from '../../main/host/engine.ts';
+import { Engine } from '../../main/host/engine.ts';
+import type { EngineOptions } from '../../main/host/engine-options.ts';
 import { chooseDemoNames } from '../../main/clients/demo-names.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { brokerScript, eventually, createTemporaryDirectory } from '../support/cluster.ts';

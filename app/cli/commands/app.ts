@@ -49,17 +49,20 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
   let removeRedirectFile: () => void = () => undefined;
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {
-    const { startsCluster, startsDemo } = decideLaunch(parsed.values, workspaces, engine);
+    const { startsCluster, startsDemo, question } = decideLaunch(parsed.values, workspaces, engine);
     if (!startsCluster) {
       const onlyExternal = parsed.values['no-cluster'] === true;
-      await workspaces.releaseHome();
+      await workspaces.releaseHome(question);
       if (!onlyExternal) workspaces.setUiUrl(ui.url);
       void workspaces.resume({ onlyExternal });
       removeRedirectFile = open('#/workspaces');
       console.log(
         asJson ? JSON.stringify({ ...getVersionsAndPid(), uiUrl: ui.url }) : `Highwater is at ${ui.url}#/workspaces`,
       );
-      if (!onlyExternal) console.log('The cluster stays stopped, as you left it. Start it on the Clusters screen.');
+      if (question !== null)
+        console.log(`The start can delete records:\n${question}\nConfirm it in the app, or add --yes.`);
+      else if (!onlyExternal)
+        console.log('The cluster stays stopped, as you left it. Start it on the Clusters screen.');
       await end.whenRequested;
       return 0;
     }

@@ -11,11 +11,11 @@ import { highwaterVersion } from '../../../main/core/version.ts';
 import type { UiServer } from '../../browser/server.ts';
 import { prepareApp } from '../../../main/host/app.ts';
 import { checkBrokerConfigs } from '../../../main/cluster/supervisor/check-broker-configs.ts';
-import { listOverriddenSettingWarnings } from '../../../main/cluster/supervisor/managed-settings.ts';
 import { externalBootstrapServers } from '../../../main/cluster/supervisor/topology.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { describeStrayLogs } from '../../../main/core/stray-logs.ts';
-import type { Engine, EngineOptions } from '../../../main/host/engine.ts';
+import type { Engine } from '../../../main/host/engine.ts';
+import type { EngineOptions } from '../../../main/host/engine-options.ts';
 import { findFreePortRange, listNodePorts } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import type { WorkspaceManager } from '../../../main/host/workspaces/workspace-manager.ts';
@@ -37,7 +37,7 @@ import {
   readEnvironmentVariable,
 } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
-import { formatProjectReportLines } from '../output/project.ts';
+import { formatChangeLines } from '../output/project.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { formatPlaintextPortNoticeLines, formatSecuredListenerLines } from '../output/secured.ts';
 import { formatExternalListenerLines } from '../output/external.ts';
@@ -134,15 +134,14 @@ export async function prepareClusters(
 }
 
 /**
- * Prints the project file's warnings, the --config settings that the cluster overrides, any stray logs, and a warning
+ * Prints the warnings of the start's report, any stray logs, and a warning
  * if `portOption` chose ports in the ephemeral range.
  */
 export function printStartupWarnings(engine: Engine, parsed: ArgumentsOf<'up'>, portOption = '--port'): void {
-  const { projectReport, supervisor } = engine;
+  const { report, supervisor } = engine;
   const strays = engine
     .view()
     .events.flatMap(({ entry }) => (entry.kind === 'log.stray' ? [describeStrayLogs(entry)] : []));
-  const overridden = listOverriddenSettingWarnings(parseConfigOptions(parsed), supervisor.topology);
   const chosenPorts = (integerOption(parsed, 'port') ?? 0) === 0 ? [] : listNodePorts(supervisor.topology);
   if (
     isEphemeral(parsed) &&
@@ -153,7 +152,7 @@ export function printStartupWarnings(engine: Engine, parsed: ArgumentsOf<'up'>, 
       `highwater: --ephemeral does not use HIGHWATER_DATA; give other commands --data ${engine.view().dataDir}`,
     );
   const portWarnings = listEphemeralPortWarnings(portOption, chosenPorts);
-  for (const warning of [...(projectReport?.warnings ?? []), ...overridden, ...strays, ...portWarnings])
+  for (const warning of [...(report?.warnings ?? []), ...strays, ...portWarnings])
     console.error(`highwater: ${warning}`);
 }
 
@@ -193,6 +192,7 @@ export function formatClusterReadyJson(engine: Engine, readyMs: number, uiUrl: s
     dataDir: view.dataDir,
     uiUrl,
     readyMs,
+    report: engine.report,
     ...(engine.projectReport === null ? {} : { project: engine.projectReport }),
     brokers: view.brokers.map(({ id, pid, host, port, controllerPort, metricsPort, logDir }) => ({
       id,
@@ -249,7 +249,7 @@ export function formatClusterReadyText(
     ...(count < 3
       ? [`  note       with ${count} broker${count === 1 ? '' : 's'}, internal topics have replication factor ${count}`]
       : []),
-    ...formatProjectReportLines(engine.projectReport),
+    ...formatChangeLines(engine.report?.changes ?? [], engine.projectReport !== null),
     ...(uiUrl === null ? [] : [`  UI         ${uiUrl}`]),
     'Press Ctrl-C to shut it down.',
   ].join('\n');

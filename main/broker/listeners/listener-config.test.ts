@@ -124,6 +124,7 @@ describe('parseJaasConfig', () => {
       new Map([
         ['user_alice', 'a"b\\c;='],
         ['user_bob b', ' '],
+        ['useScramCredentials', 'true'],
       ]),
     );
     expect(resolveListeners(new BrokerSettings(properties)).clients[1]).toEqual({

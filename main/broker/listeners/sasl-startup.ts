@@ -1,7 +1,7 @@
 // Sets up the enabled SASL mechanisms of a listener. PLAIN users come from the settings, and SCRAM users from the
 // metadata. Also resolves the credentials that this node uses for the same listener on other nodes.
 
-import type { MetadataImage } from '../metadata/metadata-image.ts';
+import { emptyMetadataImage, type MetadataImage } from '../metadata/metadata-image.ts';
 import { principalName, readDelegationTokenSecret } from '../metadata/delegation-tokens.ts';
 import { scramCredentialMapKey } from '../metadata/settings-image.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -14,6 +14,8 @@ import type { SaslMechanism } from '../../wire/net/sasl/sasl-mechanism.ts';
 import {
   deriveScramCredential,
   findScramMechanism,
+  matchesScramCredential,
+  scramMechanisms,
   computeDelegationTokenHmac,
   type ScramMechanism,
 } from '../../wire/net/sasl/scram-keys.ts';
@@ -57,7 +59,7 @@ function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism 
   const { settings, listener, runtime, image, log } = startup;
   const numberSetting = (each: string): number => readListenerNumber(settings, listener, each, name);
   const sessionMsMax = numberSetting('connections.max.reauth.ms');
-  if (name === 'PLAIN') return createPlainSaslMechanism({ users: plainUsers(settings, listener), sessionMsMax });
+  if (name === 'PLAIN') return plainMechanism(startup, sessionMsMax);
   if (name === 'OAUTHBEARER') {
     const advice = `set it to: ${bearerLoginModule} required;`;
     const options = new Map(
@@ -102,18 +104,34 @@ function tokenLogin(
   return { owner: principalName(token.owner), credential, endsMs: token.expirationTimestamp };
 }
 
-/** Reads the users from the `user_NAME="password"` options of PlainLoginModule. */
-function plainUsers(settings: BrokerSettings, listener: ListenerAddress): ReadonlyMap<string, string> {
+/**
+ * Reads the users from the `user_NAME="password"` options of PlainLoginModule. With Highwater's own option
+ * `useScramCredentials="true"`, passwords are checked against the SCRAM credentials instead, as a callback handler
+ * would do in Kafka. A changed password or a deleted user then affects every mechanism at once.
+ */
+function plainMechanism({ settings, listener, image }: SaslSetupOptions, sessionMsMax: number): SaslMechanism {
   const options = loginOptions(settings, listener, {
     mechanism: 'PLAIN',
     className: plainLoginModule,
     advice: `list the users in it: ${plainLoginModule} required user_alice="password";`,
   });
-  return new Map(
+  const users = new Map(
     options
       .filter(([option]) => option.startsWith(userPrefix))
       .map(([option, password]) => [option.slice(userPrefix.length), password]),
   );
+  const optionsByName = new Map(options);
+  if (optionsByName.get('useScramCredentials') !== 'true') return createPlainSaslMechanism({ users, sessionMsMax });
+  const verify = (user: string, password: string): boolean | null => {
+    const { scram } = image();
+    // The listed passwords still apply to the nodes' own login, and until a new cluster has its first credential. An
+    // image shares the empty image's map only until then, so deleting the last user does not bring them back.
+    if (user === optionsByName.get('username') || scram === emptyMetadataImage.scram) return null;
+    return scramMechanisms.some((mechanism) =>
+      matchesScramCredential(mechanism, password, scram.get(scramCredentialMapKey(mechanism.type, user))),
+    );
+  };
+  return createPlainSaslMechanism({ users, verify, sessionMsMax });
 }
 
 /** The settings that select the SASL mechanism for connections to other brokers and to controllers. */

@@ -89,7 +89,9 @@ function listenerDefaults(
       ? {}
       : {
           'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512',
-          [`${listener}.plain.sasl.jaas.config`]: plainJaasConfig(users, betweenNodes?.password),
+          [`${listener}.plain.sasl.jaas.config`]: plainJaasConfig(users, betweenNodes?.password, {
+            useScramCredentials: 'true',
+          }),
           // Kafka requires a JAAS config for each SASL mechanism. The OAUTHBEARER config has an effect only if the user
           // enables that mechanism.
           [`${listener}.scram-sha-256.sasl.jaas.config`]: `${loginModules}.scram.ScramLoginModule required;`,
@@ -181,13 +183,17 @@ function hasUserConfiguredStore(
  * Builds the JAAS config for SASL/PLAIN, which lists `users` with their passwords. If `nodePassword` is given, nodes
  * use it to log in to each other.
  */
-function plainJaasConfig(users: Readonly<Record<string, string>>, nodePassword: string | undefined): string {
+function plainJaasConfig(
+  users: Readonly<Record<string, string>>,
+  nodePassword: string | undefined,
+  otherOptions: Readonly<Record<string, string>> = {},
+): string {
   const nodeLoginOptions: Record<string, string> =
     nodePassword === undefined
       ? {}
       : { username: nodeUser, password: nodePassword, [`user_${nodeUser}`]: nodePassword };
   const known = Object.entries(users).map(([user, password]) => [`user_${user}`, password] as const);
-  const options = [...known, ...Object.entries(nodeLoginOptions)].map(
+  const options = [...known, ...Object.entries({ ...nodeLoginOptions, ...otherOptions })].map(
     ([name, value]) => ` ${quote(name)}=${quote(value)}`,
   );
   return `${loginModules}.plain.PlainLoginModule required${options.join('')};`;

@@ -2,7 +2,6 @@
 // address of the running supervisor and the brokers' application logs. `DIR/node-N/` is the first Kafka log directory
 // of broker N.
 
-import { controllersMax } from '../../core/nodes.ts';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import * as v from 'valibot';
 import { errorMessage } from '../../core/error-message.ts';
@@ -23,12 +22,11 @@ import { listFormattedDirectories, opensAll } from './folder-shape.ts';
 import { listBrokerApplicationLogs, listLogDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
 import type { SavedCordonSettings } from './fleet/leaving-cordon.ts';
 import type { SavedReassignmentThrottles } from '../topics/move-throttle.ts';
-import { brokerConfigProfiles, type ProfileName } from '../../core/broker-profiles.ts';
 import { TlsDirectory } from '../security/tls-material.ts';
-import { brokersMax, logDirsMax, type Topology } from './topology.ts';
+import { logDirsMax, type Topology } from './topology.ts';
+import { nodeIdSchema as id, portSchema as port, topologySchema } from './topology-schema.ts';
+import { listDefinitionChanges } from './definition-changes.ts';
 
-const id = v.pipe(v.number(), v.integer(), v.minValue(0));
-const port = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_535));
 const pid = v.pipe(v.number(), v.integer(), v.minValue(1));
 
 const runningSchema = v.object({
@@ -41,54 +39,6 @@ const runningSchema = v.object({
    */
   socketDirectory: v.optional(v.string()),
   brokers: v.array(v.object({ id, pid })),
-});
-
-const topologySchema = v.object({
-  formatVersion: v.literal(1),
-  clusterId: v.pipe(v.string(), v.minLength(1)),
-  profile: v.picklist(Object.keys(brokerConfigProfiles) as ProfileName[]),
-  quickRejoin: v.optional(v.boolean()),
-  engine: v.optional(v.string()),
-  host: v.pipe(v.string(), v.minLength(1)),
-  localName: v.optional(v.literal('localhost')),
-  brokers: v.pipe(
-    v.array(
-      v.object({
-        id,
-        port,
-        controllerPort: port,
-        metricsPort: v.optional(port),
-        securedPort: v.optional(port),
-        externalPort: v.optional(port),
-        rack: v.nullable(v.string()),
-        isObserver: v.optional(v.boolean()),
-        isVoter: v.optional(v.boolean()),
-        engine: v.optional(v.string()),
-      }),
-    ),
-    v.minLength(1),
-    v.maxLength(brokersMax),
-  ),
-  controllers: v.optional(
-    v.pipe(
-      v.array(v.object({ id, controllerPort: port, metricsPort: v.optional(port), engine: v.optional(v.string()) })),
-      v.minLength(1),
-      v.maxLength(controllersMax),
-    ),
-  ),
-  logDirs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(logDirsMax))),
-  configs: v.record(v.string(), v.string()),
-  schemaRegistryPort: v.optional(port),
-  advertise: v.optional(v.string()),
-  securedSchemaRegistryPort: v.optional(port),
-  secured: v.optional(
-    v.object({
-      users: v.optional(v.record(v.string(), v.string())),
-      tls: v.optional(v.object({ clientAuth: v.optional(v.picklist(['none', 'requested', 'required'])) })),
-      betweenNodes: v.optional(v.object({ password: v.optional(v.string()) })),
-      isOnlyWay: v.optional(v.boolean()),
-    }),
-  ),
 });
 
 /** The schema of throttles.json. It also accepts a plain list of topics, which is the format of Highwater 0.1.0. */
@@ -116,6 +66,8 @@ export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
 type DocumentName =
   | 'seeds.json'
   | 'project.json'
+  | 'applied-project.json'
+  | 'last-start.json'
   | 'origin.json'
   | 'restored.json'
   | 'issued-ids.json'
@@ -330,7 +282,43 @@ export class ClusterDirectory {
         'use the version that wrote it, or another directory',
       );
     }
-    return stored === undefined ? this.#readBackup() : this.#validate('cluster.json', topologySchema, stored);
+    const topology = stored === undefined ? this.#readBackup() : this.#validate('cluster.json', topologySchema, stored);
+    return topology && this.#withSavedAddress(topology);
+  }
+
+  /** Up to 0.7.0, only workspace.json shows whether the address came from the form or from --advertise. */
+  #withSavedAddress(topology: Topology): Topology {
+    const { advertise, savedAddress } = topology;
+    if (advertise === undefined || savedAddress !== undefined) return topology;
+    const workspace = this.#readOrIgnore(() => this.#readJson('workspace.json'));
+    const isSaved = v.is(v.object({ settings: v.object({ advertise: v.literal(advertise) }) }), workspace);
+    return { ...topology, savedAddress: isSaved ? advertise : null };
+  }
+
+  get hasData(): boolean {
+    return this.#logDirectories().length > 0;
+  }
+
+  /**
+   * Stores settings that the next start has yet to apply. Those of the last successful start stay in last-start.json
+   * until then, so that the difference survives further edits, a failed start and a crash.
+   */
+  stageTopology(next: Topology, stored: Topology | null): void {
+    if (!this.hasData) {
+      // A new cluster takes everything from its brokers' properties, except for the users.
+      if (next.secured?.users === undefined) this.removeDocument('last-start.json');
+      else this.writeDocument('last-start.json', { ...next, secured: { ...next.secured, users: {} } });
+    } else if (stored !== null && this.readLastStart() === null) {
+      const hasSameUsers = JSON.stringify(stored.secured?.users) === JSON.stringify(next.secured?.users);
+      if (!hasSameUsers || listDefinitionChanges(stored, next).length > 0)
+        this.writeDocument('last-start.json', stored);
+    }
+    this.writeTopology(next);
+  }
+
+  /** Returns the settings of the last successful start, or null if they have not been changed since. */
+  readLastStart(): Topology | null {
+    return this.readDocument('last-start.json', topologySchema);
   }
 
   /** Returns the backup only if it describes the data. Older releases change a cluster without updating its backup. */
@@ -452,6 +440,11 @@ export class ClusterDirectory {
 
   writeDocument(name: DocumentName, value: unknown): void {
     this.#writeJson(name, value);
+  }
+
+  /** Does nothing if the file is missing. */
+  renameDocument(from: DocumentName, to: DocumentName): void {
+    if (this.#disk.exists(this.file(from))) this.#disk.rename(this.file(from), this.file(to));
   }
 
   removeDocument(name: DocumentName): void {

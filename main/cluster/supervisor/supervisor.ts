@@ -9,17 +9,13 @@ import type { ConsumerSignal } from '../../core/consumer-signals.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
-import type { BrokerProcessConfig } from '../../broker/contract.ts';
 import type { ActiveFault, Fault, PowerLossOptions } from '../../core/faults.ts';
 import type { EventId, JournalEntry, JournalEvent } from '../../core/journal.ts';
 import { FaultControl } from '../faults/fault-control.ts';
-import type { Runtime } from '../../runtime/runtime.ts';
 import type { BrokerRequestObserver, ProcessState } from './broker-process.ts';
 import type { ClusterControlOperations } from './cluster-control.ts';
 import { replaceDisks } from './disk-replacement.ts';
-import { readIssuedIds } from './issued-ids-file.ts';
-import type { ClusterDirectory } from './cluster-directory.ts';
-import { requireSupportedFault, withBrokerEngine, type ClusterEngines } from './cluster-engines.ts';
+import { requireSupportedFault, withBrokerEngine } from './cluster-engines.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ClusterViewBuilder } from '../view/cluster-view.ts';
 import { createInitialView } from './initial-view.ts';
@@ -27,66 +23,30 @@ import { PreferredLeaderElection } from './preferred-leaders.ts';
 import { QuickRejoinControl } from './quick-rejoin-control.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
 import { SupervisedBroker, withoutLogAdvice } from './supervised-broker.ts';
-import type { ForwardedBrokerReport, UnexpectedBrokerExit } from './supervised-broker.ts';
 import { buildSecuredListenerView } from './secured-view.ts';
-import type { FreePortAllocator } from './free-ports.ts';
 import { requireAddedBroker } from './removable-brokers.ts';
 import { assignPortsToNewBroker, assignRegistryPorts } from './port-assignment.ts';
 import {
-  buildBrokerProperties,
   clientBootstrapServers,
   nodeIdentity,
   otherBrokerPorts,
   schemaRegistryUrlOf,
   securedSchemaRegistryUrlOf,
   initialVoters,
-  isBrokerNode,
   type TopologyNode,
   type TopologyBroker,
   type Topology,
 } from './topology.ts';
 import { WritePause } from './write-pause.ts';
-
-export type SupervisorOptions = {
-  readonly runtime: Runtime;
-  readonly engines: ClusterEngines;
-  readonly directory: ClusterDirectory;
-  readonly topology: Topology;
-  /** The configs that were stored before this launch. They are restored if a broker fails during `startAll`. */
-  readonly previousConfigs: Topology['configs'];
-  /** The port reservations, which are released after all brokers have stopped. */
-  readonly freePorts: FreePortAllocator;
-  /** Expiry of the generated broker certificate. Null without TLS or with user-supplied certificates. */
-  readonly certificateEndsMs: number | null;
-  readonly ephemeral: boolean;
-  /**
-   * The directory for Unix domain sockets. With `--plaintext closed`, these sockets replace the plaintext TCP ports.
-   */
-  readonly socketDirectory: string;
-  /** The path of the bundled script that each broker process runs. */
-  readonly brokerScript: string;
-  /** Time allowed for brokers to start serving. Each engine has its own default. */
-  readonly startTimeoutMs?: number;
-  readonly eventsMax?: number | undefined;
-  /**
-   * Called after the supervisor changes the cluster view. Calls are frequent, so the receiver should batch them before
-   * publishing.
-   */
-  readonly onChange?: () => void;
-  /** Called when a broker exits unexpectedly after the cluster has started. */
-  readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
-};
-
-const telemetryIntervalMs = 100;
+import { routeBrokerReport } from './broker-reports.ts';
+import { buildProcessConfig, logFileOf } from './process-config.ts';
+import type { SupervisorOptions } from './supervisor-options.ts';
 
 export class Supervisor implements ClusterControlOperations {
   readonly view: ClusterViewBuilder;
   readonly quickRejoin = new QuickRejoinControl({
     topology: () => this.#topology,
-    saveTopology: (topology) => {
-      this.#options.directory.writeTopology(topology);
-      this.#topology = topology;
-    },
+    saveTopology: (topology) => this.saveTopology(topology),
     faults: () => [...this.#brokers.keys()].map((id) => this.#faults.faultsFor(id)),
     onChange: (state) => {
       for (const broker of this.#brokers.values()) broker.send({ type: 'quick-rejoin', state });
@@ -169,11 +129,6 @@ export class Supervisor implements ClusterControlOperations {
     } catch (error) {
       this.view.setFacts({ state: 'failed', problem: errorMessage(error) });
       this.#notifyChange();
-      // Restore the previous configs in cluster.json, because the broker may have rejected a new one. Keeping a
-      // rejected config would make every later start fail.
-      if (!this.#stopping && error instanceof ClusterError && error.code === 'BROKER_FAILED') {
-        this.#options.directory.writeTopology({ ...this.#topology, configs: this.#options.previousConfigs });
-      }
       throw this.#options.ephemeral ? withoutLogAdvice(error) : error;
     }
     const readyMs = Math.round(clock.monotonicMs() - startedMs);
@@ -270,7 +225,7 @@ export class Supervisor implements ClusterControlOperations {
 
   /** Assigns and stores the ports of a schema registry that is enabled while the cluster runs. Throws ClusterError. */
   async addRegistryPorts(port: number | null = null): Promise<void> {
-    const { runtime, freePorts, directory, ephemeral } = this.#options;
+    const { runtime, freePorts, ephemeral } = this.#options;
     const sources = { network: runtime.network, free: freePorts };
     const assign = (picksFree: boolean) =>
       assignRegistryPorts(sources, picksFree ? { port: 0 } : {}, null, this.#topology);
@@ -280,8 +235,7 @@ export class Supervisor implements ClusterControlOperations {
       ? assign(ephemeral).catch(() => assign(true))
       : assignRegistryPorts(sources, { schemaRegistryPort: port }, null, this.#topology));
     this.#requireNotStopping();
-    this.#topology = { ...this.#topology, ...ports };
-    directory.writeTopology(this.#topology);
+    this.saveTopology({ ...this.#topology, ...ports });
   }
 
   /** Shows the schema registry's addresses in the cluster view. */
@@ -293,14 +247,22 @@ export class Supervisor implements ClusterControlOperations {
     this.#notifyChange();
   }
 
-  #changeTopology(brokers: readonly TopologyBroker[]): void {
-    this.#topology = { ...this.#topology, brokers };
+  /**
+   * Stores a change to the running cluster. A broker reads its static settings only when it starts, and the next start
+   * of the cluster regards the change as applied, so the caller must also make any dynamic change that it needs.
+   */
+  saveTopology(topology: Topology): void {
     const { directory, certificateEndsMs } = this.#options;
-    directory.writeTopology(this.#topology);
+    directory.writeTopology(topology);
+    this.#topology = topology;
     this.view.setFacts({
       bootstrap: clientBootstrapServers(this.#topology),
       secured: buildSecuredListenerView(this.#topology, directory.tls, certificateEndsMs),
     });
+  }
+
+  #changeTopology(brokers: readonly TopologyBroker[]): void {
+    this.saveTopology({ ...this.#topology, brokers });
     for (const broker of this.#brokers.values()) {
       broker.send({ type: 'neighbours', neighbours: otherBrokerPorts(this.#topology, broker.topologyEntry.id) });
     }
@@ -319,11 +281,10 @@ export class Supervisor implements ClusterControlOperations {
   }
 
   async #changeEngine(brokerId: number, choice: string): Promise<void> {
-    const { engines, directory } = this.#options;
+    const { engines } = this.#options;
     const engine = await engines.loadForUpgrade(this.#topology, choice);
     this.#requireNotStopping();
-    this.#topology = withBrokerEngine(this.#topology, brokerId, engine.choice);
-    directory.writeTopology(this.#topology);
+    this.saveTopology(withBrokerEngine(this.#topology, brokerId, engine.choice));
     this.view.setFacts({ engine: engines.describe(this.#topology) });
   }
 
@@ -460,7 +421,7 @@ export class Supervisor implements ClusterControlOperations {
       clock: runtime.clock,
       processes: { spawn: (options) => engines.of(this.#topology, brokerId).spawn(options) },
       script: brokerScript,
-      logFile: this.#logFile(topologyEntry),
+      logFile: logFileOf(this.#options.directory, topologyEntry),
       startTimeoutMs: this.#startTimeoutMs,
       supervisor: {
         recordEvent: (entry, cause) => {
@@ -468,7 +429,7 @@ export class Supervisor implements ClusterControlOperations {
           this.#publish(broker);
         },
         onStatusChange: () => this.#publish(broker),
-        onReport: (report) => this.#onReport(brokerId, report),
+        onReport: (report) => routeBrokerReport(this, this.#faults, this.#options, brokerId, report),
         onBrokerExit: () => {
           this.#faults.onBrokerExit(brokerId);
           this.consumerSignals.delete(brokerId);
@@ -486,69 +447,15 @@ export class Supervisor implements ClusterControlOperations {
     return broker;
   }
 
-  #logFile({ id }: TopologyNode): string {
-    return this.#options.directory.file(`logs/broker-${id}.log`);
-  }
-
   #start(broker: SupervisedBroker, cause: string | null): void {
-    const { directory, socketDirectory } = this.#options;
-    const topology = this.#topology;
+    const { directory } = this.#options;
     const { topologyEntry } = broker;
-    const plaintextPorts = [...(isBrokerNode(topologyEntry) ? [topologyEntry.port] : []), topologyEntry.controllerPort];
-    const config: BrokerProcessConfig = {
-      properties: buildBrokerProperties(
-        topology,
-        topologyEntry,
-        directory.logDirs(topologyEntry.id, broker.isBroker ? (topology.logDirs ?? 1) : 1),
-        directory.tls,
-      ),
-      clusterId: topology.clusterId,
-      logFile: this.#logFile(topologyEntry),
-      lockFile: directory.file(`node-${topologyEntry.id}.lock`),
-      telemetryIntervalMs,
-      shortensWaits: topology.profile !== 'kafka',
-      ...(topologyEntry.metricsPort === undefined ? {} : { metricsPort: topologyEntry.metricsPort }),
-      ...(topology.secured?.isOnlyWay === true
-        ? { privateSockets: { directory: socketDirectory, ports: plaintextPorts } }
-        : {}),
-      neighbours: otherBrokerPorts(topology, topologyEntry.id),
-      faults: this.#faults.faultsFor(topologyEntry.id),
-      quickRejoin: this.quickRejoin.state,
-      restoredWallMs: directory.readRestoredWallMs(),
-      firstProducerId: readIssuedIds(directory, topology.clusterId).nextProducerId,
-    };
+    const state = { faults: this.#faults.faultsFor(topologyEntry.id), quickRejoin: this.quickRejoin.state };
+    const config = buildProcessConfig({ ...this.#options, topology: this.#topology }, topologyEntry, state);
     broker.start(directory.writeBrokerConfig(topologyEntry.id, config), cause);
     const { untilMs, brokers } = this.#requestWatch;
     const forMs = untilMs - this.#options.runtime.clock.monotonicMs();
     if (forMs > 0) broker.send({ type: 'watch-requests', forMs, brokers });
-  }
-
-  #onReport(brokerId: number, report: ForwardedBrokerReport): void {
-    switch (report.type) {
-      case 'faultsApplied':
-        return this.#faults.onBrokerConfirmed(brokerId, report.number);
-      case 'message-held':
-        return this.#faults.onMessageHeld(report);
-      case 'message-given-up':
-        return this.#faults.onSenderDisconnected(report.faultId);
-      case 'requests-failed':
-        return this.#faults.onRequestsFailed(report.faultId, report.failedRequests);
-      case 'client-seen':
-        return void this.brokersWithClients.add(brokerId);
-      case 'requests':
-        return this.requestListener?.report(brokerId, report);
-      case 'telemetry': {
-        this.reportedMs.set(brokerId, report.monotonicMs);
-        if (report.consumerSignals) this.consumerSignals.set(brokerId, report.consumerSignals);
-        const controllerIds = controllerIdsOf(this.#topology);
-        const events = controllerIds.includes(brokerId)
-          ? report.events.map((event) => ({ ...event, controllerIds }))
-          : report.events;
-        this.view.applyTelemetry(brokerId, { ...report, events }, this.#options.runtime.clock.wallMs());
-        for (const entry of this.view.producers.ledger.takeDiscards()) this.record(entry);
-        return this.#notifyChange();
-      }
-    }
   }
 
   /**

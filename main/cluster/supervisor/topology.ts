@@ -70,6 +70,8 @@ export type Topology = {
   readonly schemaRegistryPort?: number | undefined;
   /** The host name or address that remote clients use. If absent, only local clients can connect. */
   readonly advertise?: string | undefined;
+  /** The value of `advertise` for a start that names none. Null or absent if no address is saved. */
+  readonly savedAddress?: string | null | undefined;
   /** The schema registry's port for clients that use authentication or TLS. */
   readonly securedSchemaRegistryPort?: number | undefined;
 };
@@ -289,4 +291,13 @@ const hostText = (host: string): string => (host.includes(':') ? `[${host}]` : h
 export function externalBootstrapServers({ advertise, brokers }: Topology): string | null {
   if (advertise === undefined) return null;
   return brokers.map(({ externalPort }) => `${hostText(advertise)}:${externalPort}`).join(',');
+}
+
+export const brokerEndpoints = ({ host, brokers }: Topology) => brokers.map(({ port }) => ({ host, port }));
+
+/** Replaces a user's saved password, or removes the user if `password` is null. */
+export function withPassword(topology: Topology, user: string, password: string | null): Topology {
+  const { [user]: _replaced, ...others } = topology.secured?.users ?? {};
+  const users = password === null ? others : { ...topology.secured?.users, [user]: password };
+  return { ...topology, secured: { ...topology.secured, users } };
 }

@@ -42,7 +42,7 @@ const dynamicSourceByResourceType: Readonly<Record<number, number>> = {
   [configResourceType.topic]: 1,
   [configResourceType.broker]: 2,
 };
-const throttledReplicasConfigs = [
+export const throttledReplicasConfigs = [
   'leader.replication.throttled.replicas',
   'follower.replication.throttled.replicas',
 ] as const;

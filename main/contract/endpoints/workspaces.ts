@@ -132,7 +132,8 @@ export const workspaceEndpointInputs = {
   'workspaces.setConnect': v.object({ id, settings: v.nullable(connectSettings), secrets: v.partial(connectSecrets) }),
   /** Tests unsaved Kafka Connect settings. */
   'workspaces.testConnect': v.object({ id, settings: connectSettings, secrets: v.partial(connectSecrets) }),
-  'workspaces.start': v.object({ id }),
+  /** `confirmed` repeats the workspace's `retentionQuestion`, so that it covers only the changes that the user saw. */
+  'workspaces.start': v.object({ id, confirmed: v.optional(v.string()) }),
   'workspaces.stop': v.object({ id }),
   'workspaces.duplicate': v.object({ id, name, withData: v.boolean() }),
   /** Deletes a local cluster's data and keeps its settings. */
@@ -192,8 +193,8 @@ export type WorkspaceEndpointOutputs = {
   'workspaces.duplicate': { readonly id: string };
   'workspaces.reset': { readonly freedBytes: number };
   'workspaces.delete': null;
-  'workspaces.export': { readonly fileName: string; readonly text: string };
-  'workspaces.import': { readonly id: string };
+  'workspaces.export': { readonly fileName: string; readonly text: string; readonly omitted: readonly string[] };
+  'workspaces.import': { readonly id: string; readonly omitted: readonly string[] };
   'workspaces.checkProject': ProjectSummary;
   'workspaces.createFromProject': { readonly id: string; readonly warnings: readonly string[] };
   'workspaces.dataSize': { readonly bytes: number };

@@ -11,7 +11,8 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { CheckpointStore } from '../../cluster/supervisor/checkpoint-store.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
-import { prepareCluster, type LaunchOptions } from '../../cluster/supervisor/launch.ts';
+import { prepareCluster } from '../../cluster/supervisor/launch.ts';
+import type { LaunchOptions } from '../../cluster/supervisor/launch-options.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import { createStartupTopics, type StartupTopicOptions } from '../../cluster/topics/first-topics.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';

@@ -2,7 +2,7 @@
 
 import type { ClusterApi } from '../../contract/host.ts';
 import type { JobRunner } from '../../cluster/job-runner.ts';
-import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
+import type { StartReport, WorkspaceMetrics } from '../../contract/workspace-views.ts';
 
 export type LocalOrExternalCluster = {
   readonly jobs: JobRunner;
@@ -12,6 +12,11 @@ export type LocalOrExternalCluster = {
   stop(): Promise<void>;
   /** Set by the stop of a local cluster if acknowledged records may be missing after its next start. */
   readonly stopWarning?: string | null;
+  readonly report?: StartReport | undefined;
+  /** Set if `start` would shorten the retention of existing records. It lists the topics, one per line. */
+  readonly retentionQuestion?: string | null;
+  /** Restores the earlier settings of a local cluster that will not be started. */
+  discardChanges?(): void;
   api(): ClusterApi;
   figures(): WorkspaceMetrics;
   /** Records the URL of the web UI in the cluster's running.json. Does nothing for an external cluster. */

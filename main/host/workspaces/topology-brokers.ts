@@ -2,7 +2,6 @@
 // I/O.
 
 import { numberControllers, placeControllers } from '../../cluster/supervisor/dedicated-controllers.ts';
-import type { LocalClusterSettings } from '../../contract/workspace-views.ts';
 import {
   controllerPortOffset,
   metricsPortOffset,
@@ -10,6 +9,7 @@ import {
   type TopologyBroker,
   type Topology,
 } from '../../cluster/supervisor/topology.ts';
+import type { ClusterDefinition } from '../../cluster/supervisor/cluster-definition.ts';
 
 /**
  * Builds the brokers and the dedicated controllers. If the numbers of both are unchanged, the controllers keep their
@@ -17,11 +17,11 @@ import {
  */
 export function buildTopologyNodes(
   first: number,
-  settings: Pick<LocalClusterSettings, 'brokers' | 'controllers' | 'racks'>,
+  definition: ClusterDefinition,
   known: Topology | null,
 ): Pick<Topology, 'brokers' | 'controllers'> {
-  const brokers = buildTopologyBrokers(first, settings, known);
-  const count = settings.controllers ?? 0;
+  const brokers = buildTopologyBrokers(first, definition, known);
+  const count = definition.controllers;
   if (count === 0) return { brokers };
   const same =
     known?.brokers.length === brokers.length && known.controllers?.length === count ? known.controllers : null;
@@ -42,29 +42,33 @@ export function buildTopologyNodes(
  * If the number of brokers is unchanged, each broker keeps its id and quorum role, which its stored data depends on.
  * Each also keeps its ports, unless the cluster's first port has changed.
  */
-export function buildTopologyBrokers(
+function buildTopologyBrokers(
   first: number,
-  { brokers, racks }: Pick<LocalClusterSettings, 'brokers' | 'racks'>,
+  { brokers, secured }: ClusterDefinition,
   known: Topology | null,
 ): readonly TopologyBroker[] {
-  const same = known?.brokers.length === brokers ? known.brokers : [];
+  const same = known?.brokers.length === brokers.length ? known.brokers : [];
   const hasMoved = same[0]?.port !== first;
-  return Array.from({ length: brokers }, (_, index) => {
+  return brokers.map(({ id, rack }, index) => {
     const before = same[index];
-    const rack = racks[index] ?? null;
     const ports = {
       port: first + index,
       controllerPort: first + controllerPortOffset + index,
       metricsPort: first + metricsPortOffset + index,
-      ...(known?.secured === undefined ? {} : { securedPort: first + securedPortOffset + index }),
+      ...(secured === undefined ? {} : { securedPort: first + securedPortOffset + index }),
     };
-    if (before === undefined) return { id: index + 1, ...ports, rack };
+    if (before === undefined) return { id, ...ports, rack };
     if (!hasMoved) return { ...ports, ...before, rack };
     return { ...identityOf(before), ...ports, rack };
   });
 }
 
-/** Returns the id and quorum role of a broker, which its stored data depends on. */
-export function identityOf({ id, isObserver, isVoter }: TopologyBroker) {
-  return { id, ...(isObserver === undefined ? {} : { isObserver }), ...(isVoter === undefined ? {} : { isVoter }) };
+/** Returns the id, quorum role and engine of a broker, which its stored data depends on. */
+export function identityOf({ id, isObserver, isVoter, engine }: TopologyBroker) {
+  return {
+    id,
+    ...(isObserver === undefined ? {} : { isObserver }),
+    ...(isVoter === undefined ? {} : { isVoter }),
+    ...(engine === undefined ? {} : { engine }),
+  };
 }

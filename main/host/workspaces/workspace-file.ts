@@ -11,9 +11,23 @@ import {
 } from '../../contract/endpoints/workspaces.ts';
 import type { WorkspaceSettings } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import { localHosts } from '../../cluster/supervisor/cluster-definition.ts';
+import { nodeIdSchema, topologySchema } from '../../cluster/supervisor/topology-schema.ts';
+import { presetDefinitionsSchema, type PresetDefinitions } from '../../presets/preset-definition.ts';
 
 const format = 'highwater-workspace';
 const version = 1;
+
+/** The part of a local cluster's definition that the form does not show. */
+const clusterSchema = v.object({
+  brokerIds: v.pipe(
+    v.array(nodeIdSchema),
+    v.check((ids) => new Set(ids).size === ids.length, 'has an id twice'),
+  ),
+  host: v.picklist(localHosts),
+  logDirs: v.unwrap(topologySchema.entries.logDirs),
+  secured: topologySchema.entries.secured,
+});
 
 export type WorkspaceFile = {
   readonly name: string;
@@ -24,6 +38,11 @@ export type WorkspaceFile = {
    * separate file.
    */
   readonly connect?: ConnectSettingsWithSecrets | undefined;
+  /** This field and the following ones are present only in exports. */
+  readonly cluster?: v.InferOutput<typeof clusterSchema> | undefined;
+  readonly presets?: PresetDefinitions | undefined;
+  /** Describes what the export left out. */
+  readonly omitted?: readonly string[] | undefined;
 };
 
 const headerSchema = v.object({ format: v.literal(format), version: v.number() });
@@ -32,10 +51,13 @@ const bodySchema = v.object({
   settings: workspaceSettingsSchema,
   secrets: v.optional(secretsSchema),
   connect: v.optional(connectSettingsWithSecretsSchema),
+  cluster: v.optional(clusterSchema),
+  presets: v.optional(presetDefinitionsSchema),
+  omitted: v.optional(v.array(v.string())),
 });
 
-export function serializeWorkspaceFile({ name, settings, secrets, connect }: WorkspaceFile): string {
-  return `${JSON.stringify({ format, version, name, settings, secrets, connect }, null, 2)}\n`;
+export function serializeWorkspaceFile(file: WorkspaceFile): string {
+  return `${JSON.stringify({ format, version, ...file }, null, 2)}\n`;
 }
 
 /** Throws ClusterError if the file is invalid. `sourceName` names the file in the message. */

@@ -23,6 +23,7 @@ export class WorkspaceLifecycle {
   #state: WorkspaceState = 'stopped';
   #problem: string | null = null;
   #progress: string | undefined;
+  #question: string | undefined;
   #run = 0;
   #cluster: LocalOrExternalCluster | null = null;
   #isDrilling = false;
@@ -49,13 +50,18 @@ export class WorkspaceLifecycle {
     return this.#lastStart;
   }
 
-  get view(): Pick<WorkspaceView, 'state' | 'problem' | 'progress' | 'run' | 'drilling' | 'figures'> {
+  get view(): Pick<
+    WorkspaceView,
+    'state' | 'problem' | 'progress' | 'report' | 'retentionQuestion' | 'run' | 'drilling' | 'figures'
+  > {
     const figures = this.#cluster?.figures() ?? null;
     const progress = this.#state === 'starting' ? { progress: this.#progress } : {};
     return {
       state: this.#state,
       problem: this.#problem,
       ...progress,
+      retentionQuestion: this.#question,
+      report: this.#cluster?.report,
       run: this.#run,
       drilling: this.#isDrilling,
       figures,
@@ -77,20 +83,23 @@ export class WorkspaceLifecycle {
   /**
    * Creates the cluster by calling `open`, and starts it in the background. Throws if `open` fails, unless the
    * workspace was stopped in the meantime. Returns early once `open` reports progress, because a download can outlast
-   * the UI's request. A later failure is shown in the workspace list.
+   * the UI's request. A later failure is shown in the workspace list. `confirmed` is the question that the user accepted.
    */
-  start(open: (onProgress: (line: string) => void) => Promise<LocalOrExternalCluster>): Promise<void> {
+  start(
+    open: (onProgress: (line: string) => void) => Promise<LocalOrExternalCluster>,
+    confirmed?: string,
+  ): Promise<void> {
     return new Promise((resolve, reject) => {
       const onProgress = joinProgressLines((text) => {
         this.#progress = text;
         this.#options.onChange();
         resolve();
       });
-      this.#openAndRun(() => open(onProgress)).then(resolve, reject);
+      this.#openAndRun(() => open(onProgress), confirmed).then(resolve, reject);
     });
   }
 
-  async #openAndRun(open: () => Promise<LocalOrExternalCluster>): Promise<void> {
+  async #openAndRun(open: () => Promise<LocalOrExternalCluster>, confirmed: string | undefined): Promise<void> {
     this.#progress = undefined;
     this.#setState('starting');
     const opening = Symbol('opening');
@@ -105,10 +114,24 @@ export class WorkspaceLifecycle {
     }
     if (this.#isClosed || this.#opening !== opening) return cluster.stop();
     this.#opening = null;
+    const question = cluster.retentionQuestion ?? null;
+    if (question !== null && question !== confirmed) return this.postpone(cluster, question);
     this.attach(cluster, 'starting');
     // Do not wait for the cluster to start, because the UI's request could time out first. If the start fails, the
     // error is shown in the workspace list.
     this.run(cluster).catch(() => undefined);
+  }
+
+  /** Releases a prepared cluster unchanged, and keeps its question for the user. */
+  async postpone(cluster: LocalOrExternalCluster, question: string): Promise<void> {
+    try {
+      cluster.discardChanges?.();
+    } finally {
+      this.#lastStop = this.#stopCluster(cluster);
+      await this.#lastStop;
+    }
+    this.#question = question;
+    this.#options.onChange();
   }
 
   attach(cluster: LocalOrExternalCluster, state: 'starting' | 'stopped'): void {
@@ -166,7 +189,7 @@ export class WorkspaceLifecycle {
     if (this.#cluster === null) {
       // Cancel a pending `start`, which checks `#opening` before it starts the cluster.
       this.#opening = null;
-      if (this.#state === 'failed' || this.#state === 'starting') this.#setState('stopped');
+      if (this.#state !== 'stopped' || this.#question !== undefined) this.#setState('stopped');
       return;
     }
     this.#lastStop = this.#stopCluster(this.#cluster);
@@ -201,6 +224,7 @@ export class WorkspaceLifecycle {
   #setState(state: WorkspaceState, problem: string | null = null): void {
     this.#state = state;
     this.#problem = problem;
+    this.#question = undefined;
     this.#options.onChange();
   }
 }

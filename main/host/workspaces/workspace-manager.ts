@@ -13,10 +13,8 @@ import type { AppApi, AppHandlers, ClusterApi } from '../../contract/host.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { kafkaConnectErrorLabels } from '../../connect/connect-client.ts';
-import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
-import { hideSecretValues, replaceSecretPlaceholders, omitSecretSettings } from '../../core/secret-settings.ts';
+import { hideSecretValues, replaceSecretPlaceholders } from '../../core/secret-settings.ts';
 import { requireValidRoute, resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
 import { ConnectionTestRunner } from '../../cluster/external/connection-tests.ts';
 import { findLocalKafka } from '../../cluster/external/find-local-kafka.ts';
@@ -33,8 +31,10 @@ import { WorkspaceLifecycle } from './workspace-lifecycle.ts';
 import { ignorePreferenceErrors, PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
 import { SharedSchemaRegistrySettings } from './shared-schema-registry-settings.ts';
 import { saveStop, StopMarks } from './stop-marks.ts';
-import { parseWorkspaceFile, serializeWorkspaceFile, type WorkspaceFile } from './workspace-file.ts';
+import { parseWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
+import { exportWorkspace, importWorkspace } from './workspace-export.ts';
+import { runningElsewhereError, WorkspaceGuards } from './workspace-guards.ts';
 
 export type WorkspaceManagerOptions = {
   readonly runtime: Runtime;
@@ -50,7 +50,8 @@ export type WorkspaceManagerOptions = {
     readonly dataDir: string;
     readonly ephemeral: boolean;
     readonly cluster: LocalOrExternalCluster;
-    reopen(onProgress?: ProgressReceiver): Promise<LocalOrExternalCluster>;
+    /** `wasDiscarded` is true while the options of the launch have yet to be applied. */
+    reopen(onProgress?: ProgressReceiver, wasDiscarded?: boolean): Promise<LocalOrExternalCluster>;
   };
   /** Prepares a workspace's local cluster or connects to its external one. Throws ClusterError on failure. */
   open(
@@ -90,12 +91,14 @@ export class WorkspaceManager implements AppApi {
   readonly #preferences: PreferenceFiles;
   readonly #homeStopMarks: StopMarks;
   readonly #clones: CloneJobManager;
+  readonly #guards: WorkspaceGuards;
   readonly #tests: ConnectionTestRunner;
   readonly #lifecycles = new Map<string, WorkspaceLifecycle>();
   readonly #pushes = new PushDispatcher();
   #uiUrl: string | null = null;
   #timer: Timer | null = null;
   #coalesceTimer: Timer | null = null;
+  #isLaunchPostponed = false;
   #isClosed = false;
 
   constructor(options: WorkspaceManagerOptions) {
@@ -117,6 +120,7 @@ export class WorkspaceManager implements AppApi {
       jobsOf: (id) => this.#lifecycles.get(id)?.cluster?.jobs,
       onChange: () => this.#schedulePublish(),
     });
+    this.#guards = new WorkspaceGuards(this.#store, this.#clones, this.#lifecycles);
     this.handlers = this.#handlers();
     this.#workspace(this.homeId).attach(home.cluster, 'stopped');
     this.#tick();
@@ -143,10 +147,13 @@ export class WorkspaceManager implements AppApi {
 
   /**
    * Releases the resources that were reserved for the home cluster, in a launch that does not start it. Unlike
-   * `workspaces.stop`, this has no effect on the next launch.
+   * `workspaces.stop`, this has no effect on the next launch. With a `question`, the start waits for the user's answer.
    */
-  releaseHome(): Promise<void> {
-    return this.#workspace(this.homeId).stop();
+  releaseHome(question: string | null = null): Promise<void> {
+    const home = this.#workspace(this.homeId);
+    if (question === null) return home.stop();
+    this.#isLaunchPostponed = true;
+    return home.postpone(this.#options.home.cluster, question);
   }
 
   /**
@@ -234,6 +241,7 @@ export class WorkspaceManager implements AppApi {
 
   #handlers(): AppHandlers {
     const store = this.#store;
+    const stores = { store, connect: this.#connect, registries: this.#registries };
     const notifyChanged = <T>(value: T): T => {
       this.#schedulePublish();
       return value;
@@ -251,8 +259,8 @@ export class WorkspaceManager implements AppApi {
         return notifyChanged({ id });
       },
       'workspaces.update': async ({ id, name, secrets: given = {}, withoutTls = false, ...changed }) => {
-        this.#requireIdle(id, 'change it');
-        this.#requireFinishedClone(id);
+        this.#guards.requireIdle(id, 'change it');
+        this.#guards.requireFinishedClone(id);
         const settings = restoreSecretValues(changed.settings, store.get(id).settings);
         this.#requireValid(settings);
         const secrets = settings.kind === 'external' ? this.#secretsFor(id, settings, given, withoutTls) : undefined;
@@ -265,8 +273,8 @@ export class WorkspaceManager implements AppApi {
         return notifyChanged(null);
       },
       'workspaces.testConnect': (input) => this.#connect.test(input),
-      'workspaces.start': async ({ id }) => {
-        await this.#start(id);
+      'workspaces.start': async ({ id, confirmed }) => {
+        await this.#start(id, confirmed);
         if (this.#lifecycles.get(id)?.state !== 'stopped') this.#saveRunningState(id, true);
         return null;
       },
@@ -280,8 +288,8 @@ export class WorkspaceManager implements AppApi {
         return null;
       },
       'workspaces.duplicate': async ({ id, name, withData }) => {
-        if (withData) this.#requireStopped(id, 'copy it with its data');
-        this.#requireFinishedClone(id);
+        if (withData) this.#guards.requireStopped(id, 'copy it with its data');
+        this.#guards.requireFinishedClone(id);
         // A duplicated external connection points to the same Kafka cluster, so it gets the Kafka Connect settings too.
         // A duplicated local cluster does not, because the Connect workers still use the original.
         const connect = store.get(id).settings.kind === 'external' ? this.#connect.export(id, true) : undefined;
@@ -293,12 +301,12 @@ export class WorkspaceManager implements AppApi {
         if (store.get(id).settings.kind === 'external') {
           throw new ClusterError('NEEDS_LOCAL_CLUSTER', 'only local clusters can be reset');
         }
-        this.#requireIdle(id, 'reset it');
-        this.#requireFinishedClone(id);
+        this.#guards.requireIdle(id, 'reset it');
+        this.#guards.requireFinishedClone(id);
         return notifyChanged({ freedBytes: store.reset(id) });
       },
       'workspaces.delete': ({ id }) => {
-        this.#requireIdle(id, 'delete it');
+        this.#guards.requireIdle(id, 'delete it');
         const preferences = this.#preferenceLocation({ workspace: id });
         store.remove(id);
         this.#preferences.forget(preferences);
@@ -307,26 +315,18 @@ export class WorkspaceManager implements AppApi {
         this.#clones.forget(id);
         return notifyChanged(null);
       },
-      'workspaces.export': ({ id, withSecrets = false }) => {
-        const { name, settings: kept } = store.get(id);
-        const settings =
-          withSecrets || kept.kind === 'external' ? kept : { ...kept, configs: omitSecretSettings(kept.configs) };
-        const secrets = withSecrets && kept.kind === 'external' ? store.secretsOf(id) : undefined;
-        const connect = this.#connect.export(id, withSecrets);
-        return { fileName: `${id}.highwater.json`, text: serializeWorkspaceFile({ name, settings, secrets, connect }) };
-      },
+      'workspaces.export': ({ id, withSecrets = false }) => exportWorkspace(stores, id, withSecrets),
       'workspaces.import': async ({ text, name }) => {
         const file = parseWorkspaceFile(text, 'the file');
-        if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, kafkaConnectErrorLabels);
-        const id = await this.#import(file, name);
-        if (file.connect !== undefined) this.#connect.write(id, file.connect);
-        return notifyChanged({ id });
+        this.#requireValid(file.settings);
+        const id = await importWorkspace(stores, { ...file, name: name ?? file.name });
+        return notifyChanged({ id, omitted: file.omitted ?? [] });
       },
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
       'workspaces.createFromProject': async ({ name, upload }) => {
         const { createWorkspaceFromProjectFile } = await loadProjects();
         const create = (settings: WorkspaceSettings) => store.create({ name, settings });
-        const directoryOf = (id: string) => new ClusterDirectory(store.pathOf(id), this.#options.runtime.disk);
+        const directoryOf = (id: string) => store.directoryOf(id);
         const usedPorts = () => store.list().workspaces.flatMap(({ ports }) => ports);
         return notifyChanged(await createWorkspaceFromProjectFile(upload, { create, directoryOf, usedPorts }));
       },
@@ -372,21 +372,6 @@ export class WorkspaceManager implements AppApi {
     return { directory: `${this.#store.get(id).path}/highwater`, isEphemeral: isRootEphemeral };
   }
 
-  async #import(file: WorkspaceFile, name: string | null): Promise<string> {
-    const wanted = name ?? file.name;
-    this.#requireValid(file.settings);
-    if (file.settings.kind === 'external') {
-      const { settings } = file;
-      return this.#store.create({ ...this.#registries.prepareImport({ ...file, settings }), name: wanted });
-    }
-    const { settings } = file;
-    return this.#store.create({ name: wanted, settings }).catch((error: unknown) => {
-      if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
-      // The ports in the imported file belong to another workspace, so pick free ones.
-      return this.#store.create({ name: wanted, settings: { ...settings, port: null } });
-    });
-  }
-
   /**
    * Combines the secrets that the user entered with the saved ones that still apply to `settings`. `id` is null for a
    * new connection. Throws ClusterError, for example if a secret must be entered again.
@@ -406,7 +391,7 @@ export class WorkspaceManager implements AppApi {
     return resolveConnectionSecrets(settings, given, { kept, registry }, hasAgreedToDisableTls);
   }
 
-  async #start(id: string): Promise<void> {
+  async #start(id: string, confirmed: string | undefined): Promise<void> {
     if (this.#isClosed) throw new ClusterError('WORKSPACE_BUSY', 'the app is shutting down');
     const workspace = this.#store.get(id);
     const hosted = this.#workspace(id);
@@ -415,11 +400,16 @@ export class WorkspaceManager implements AppApi {
       throw new ClusterError('WORKSPACE_BUSY', `${workspace.name} is stopping`, 'wait until it has stopped');
     }
     if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
-    this.#requireNotBeingCopied(workspace);
-    this.#requireFinishedClone(id);
-    await hosted.start((onProgress) =>
-      id === this.homeId ? this.#options.home.reopen(onProgress) : this.#open(workspace, onProgress),
+    this.#guards.requireNotBeingCopied(workspace);
+    this.#guards.requireFinishedClone(id);
+    await hosted.start(
+      (onProgress) =>
+        id === this.homeId
+          ? this.#options.home.reopen(onProgress, this.#isLaunchPostponed)
+          : this.#open(workspace, onProgress),
+      confirmed,
     );
+    if (id === this.homeId && hosted.view.retentionQuestion === undefined) this.#isLaunchPostponed = false;
   }
 
   async #open(workspace: StoredWorkspace, onProgress: ProgressReceiver): Promise<LocalOrExternalCluster> {
@@ -465,40 +455,6 @@ export class WorkspaceManager implements AppApi {
       runBy,
       ...(clone === undefined ? {} : { clone }),
     };
-  }
-
-  #requireIdle(id: string, action: string): void {
-    this.#requireStopped(id, action);
-    const workspace = this.#store.get(id);
-    this.#requireNotBeingCopied(workspace);
-    // The source cluster must not be changed while it is being cloned, or the rest of the clone could come from a
-    // different cluster. Starting the source is allowed, because cloning reads it over the Kafka protocol.
-    if (!this.#clones.isSourceOfRunningJob(id)) return;
-    const advice = `wait until the clone is complete, or cancel it, before you ${action}`;
-    throw new ClusterError('WORKSPACE_BUSY', `${workspace.name} is being cloned`, advice);
-  }
-
-  /**
-   * Throws if the workspace is being copied, because starting or changing it could corrupt the copy. This covers the
-   * source and the target of a duplication with data, and a clone that is still being built.
-   */
-  #requireNotBeingCopied({ id, name }: StoredWorkspace): void {
-    if (!this.#store.isBeingCopied(id) && this.#clones.stateOf(id) !== 'building') return;
-    throw new ClusterError('WORKSPACE_BUSY', `${name} is being copied`, 'wait until the copy is complete');
-  }
-
-  #requireFinishedClone(id: string): void {
-    const { name } = this.#store.get(id);
-    if (this.#clones.stateOf(id) === undefined) return;
-    throw new ClusterError('CLONE_INCOMPLETE', `${name} is an incomplete clone`, 'finish the clone, or delete it');
-  }
-
-  #requireStopped(id: string, action: string): void {
-    const workspace = this.#store.get(id);
-    if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
-    const hosted = this.#lifecycles.get(id);
-    if (!hosted?.cluster && hosted?.state !== 'starting') return;
-    throw new ClusterError('WORKSPACE_RUNS', `${workspace.name} is running`, `stop it before you ${action}`);
   }
 
   #requireValid(settings: WorkspaceSettings): void {
@@ -560,12 +516,4 @@ function restoreSecretValues(settings: WorkspaceSettings, before: WorkspaceSetti
 function isUnreachable(result: PromiseSettledResult<unknown> | undefined): boolean {
   const error: unknown = result?.status === 'rejected' ? result.reason : null;
   return error instanceof ClusterError && error.code === 'CLUSTER_UNREACHABLE';
-}
-
-function runningElsewhereError({ name }: StoredWorkspace, pid: number): ClusterError {
-  return new ClusterError(
-    'DIRECTORY_IN_USE',
-    `${name} is in use by highwater with pid ${pid}`,
-    'stop that process first',
-  );
 }

@@ -6,31 +6,22 @@
 //
 // An external connection keeps its settings in `workspace.json` and its secrets in a separate file.
 
-import { quickRejoinField } from '../../cluster/supervisor/quick-rejoin-control.ts';
-import { describeControllerCount } from '../../cluster/supervisor/dedicated-controllers.ts';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
-import type {
-  ExternalWorkspace,
-  LocalClusterSettings,
-  LocalWorkspace,
-  WorkspaceSettings,
-} from '../../contract/workspace-views.ts';
+import type { ExternalWorkspace, WorkspaceSettings } from '../../contract/workspace-views.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { listLogDirectories, rewriteClusterId } from '../../cluster/supervisor/own-files.ts';
 import { formatBootstrapServers, parseBootstrap } from '../../cluster/external/connection-settings.ts';
-import { schemaRegistryPortOffset, type Topology } from '../../cluster/supervisor/topology.ts';
+import type { Topology } from '../../cluster/supervisor/topology.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { workspacesMax } from '../../contract/workspace-views.ts';
-import { buildTopologyNodes, identityOf } from './topology-brokers.ts';
 import { noSecrets, readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
 import { readIssuedIds, writeIssuedIds } from '../../cluster/supervisor/issued-ids-file.ts';
 import { findNextProducerId } from '../restore/issued-ids.ts';
-import { copyDirectoryTree, directorySizeBytes } from '../../runtime/copy-tree.ts';
+import { directorySizeBytes } from '../../runtime/copy-tree.ts';
 import { CheckpointStore } from '../../cluster/supervisor/checkpoint-store.ts';
-import { findFreePortRange, listNodePorts, listLocalClusterPorts } from './port-ranges.ts';
+import { listNodePorts, listLocalClusterPorts } from './port-ranges.ts';
 import { preferencesFileName } from './preference-files.ts';
 import {
   parseWorkspaceFile,
@@ -38,9 +29,15 @@ import {
   serializeWorkspaceFile,
   type WorkspaceFile,
 } from './workspace-file.ts';
+import {
+  defaultDefinition,
+  definitionOf,
+  type ClusterDefinition,
+} from '../../cluster/supervisor/cluster-definition.ts';
+import { applySettings, placeCluster, requireSameNodes, settingsOf } from './workspace-definition.ts';
+import { fillDuplicate } from './workspace-duplicate.ts';
 
 const fileName = 'workspace.json';
-const host = '127.0.0.1';
 
 export type StoredWorkspace = Omit<WorkspaceFile, 'secrets' | 'connect'> & {
   readonly id: string;
@@ -150,7 +147,7 @@ export class WorkspaceStore {
   }
 
   secretsOf(id: string): ConnectionSecrets {
-    return readSecrets(this.#runtime.disk, this.#directory(id));
+    return readSecrets(this.#runtime.disk, this.directoryOf(id));
   }
 
   /** Like `secretsOf`, but returns null instead of throwing if the content of the secrets file is invalid. */
@@ -163,23 +160,24 @@ export class WorkspaceStore {
     }
   }
 
-  create(file: WorkspaceFile): Promise<string> {
-    return this.#runSerially(() => this.#create(file));
+  /** `base` supplies the part of a local cluster's definition that its settings do not have. */
+  create(file: WorkspaceFile, base = defaultDefinition): Promise<string> {
+    return this.#runSerially(() => this.#create(file, base));
   }
 
-  async #create(file: WorkspaceFile): Promise<string> {
+  async #create(file: WorkspaceFile, base: ClusterDefinition): Promise<string> {
     const names = this.#names();
     if (names.length >= workspacesMax) {
       throw new ClusterError('TOO_MANY_WORKSPACES', `there are ${names.length} workspaces`, 'delete one first');
     }
     this.#requireFreeName(file.name, null);
     const id = deriveUniqueWorkspaceId(file.name, new Set([...names, this.#adopted?.id ?? '']));
-    const directory = this.#directory(id);
+    const directory = this.directoryOf(id);
     if (file.settings.kind === 'external') {
       this.#writeConnection(id, { ...file, settings: file.settings });
       return id;
     }
-    const topology = await this.#buildTopology(file.settings, id, null);
+    const topology = await this.#place(applySettings(base, file.settings), file.settings.port, id, null);
     this.#runtime.disk.makeDirectory(directory.file('logs'));
     directory.writeTopology(topology);
     this.#writeFile(id, file);
@@ -201,25 +199,11 @@ export class WorkspaceStore {
       );
     }
     if (file.settings.kind === 'external') return this.#writeConnection(id, { ...file, settings: file.settings });
-    const directory = this.#directory(id);
+    const directory = this.directoryOf(id);
     const known = directory.readTopology();
-    if (known !== null && known.brokers.length !== file.settings.brokers && this.#hasData(id)) {
-      throw new ClusterError(
-        'WORKSPACE_HAS_DATA',
-        `${before.name} holds the data of ${known.brokers.length} brokers, not ${file.settings.brokers}`,
-        'reset it first, or duplicate it without its data',
-      );
-    }
-    const controllers = known?.controllers?.length ?? 0;
-    if (known !== null && controllers !== (file.settings.controllers ?? 0) && this.#hasData(id)) {
-      const message = `${before.name} holds the data of a cluster with ${describeControllerCount(controllers)}`;
-      throw new ClusterError('WORKSPACE_HAS_DATA', message, 'reset it first, or duplicate it without its data');
-    }
-    if (known !== null && known.engine !== engineOf(file.settings) && this.#hasData(id)) {
-      const message = `${before.name} holds the data of a cluster that runs on ${known.engine ?? 'highwater'}`;
-      throw new ClusterError('WORKSPACE_HAS_DATA', message, 'reset it first, or duplicate it without its data');
-    }
-    directory.writeTopology(await this.#buildTopology(file.settings, id, known));
+    if (known !== null && directory.hasData) requireSameNodes(before.name, known, file.settings);
+    const definition = applySettings(known === null ? defaultDefinition : definitionOf(known), file.settings);
+    directory.stageTopology(await this.#place(definition, file.settings.port, id, known), known);
     this.#writeFile(id, file);
   }
 
@@ -244,43 +228,22 @@ export class WorkspaceStore {
   }
 
   async #duplicate(id: string, name: string, withData: boolean, ids: string[]): Promise<string> {
-    const { settings, path } = this.get(id);
-    if (settings.kind === 'external') return this.create({ name, settings, secrets: this.secretsOf(id) });
-    const copy = await this.create({
-      name,
-      settings: { ...settings, port: null },
-    });
+    const { settings } = this.get(id);
+    const original = this.directoryOf(id);
+    const topology = original.readTopology();
+    const copy = await (settings.kind === 'external'
+      ? this.create({ name, settings, secrets: this.secretsOf(id) })
+      : this.create(
+          { name, settings: { ...settings, port: null } },
+          topology === null ? defaultDefinition : definitionOf(topology),
+        ));
     ids.push(copy);
-    const origin = this.#directory(id).readTopology();
-    const copyTopology = this.#directory(copy).readTopology();
-    if (origin !== null && copyTopology !== null)
-      this.#directory(copy).writeTopology(inheritFromOriginal(copyTopology, origin, withData));
-    if (withData) await this.#copyData(path, copy, copyTopology?.clusterId ?? '');
-    return copy;
-  }
-
-  async #copyData(from: string, copy: string, clusterId: string): Promise<void> {
-    const { disk, clock } = this.#runtime;
     const throwIfCancelled = (): void => {
       if (this.#isClosed)
         throw new ClusterError('COPY_ENDED', 'the app quit before the copy was complete', 'copy it again');
     };
-    new CheckpointStore(this.#runtime, from).recover();
-    const nodes = listLogDirectories(disk, from);
-    try {
-      throwIfCancelled();
-      for (const node of nodes) {
-        await copyDirectoryTree(disk, clock, `${from}/${node}`, `${this.pathOf(copy)}/${node}`, throwIfCancelled);
-        rewriteClusterId(disk, `${this.pathOf(copy)}/${node}`, clusterId);
-      }
-    } catch (error) {
-      // Delete the partial copy, which would otherwise start as a damaged cluster. Delete the log directories
-      // explicitly, because `ClusterDirectory.remove` does not recognize one whose meta.properties has not been copied
-      // yet.
-      for (const node of nodes) disk.removeTree(`${this.pathOf(copy)}/${node}`);
-      this.#directory(copy).remove();
-      throw error;
-    }
+    await fillDuplicate(this.#runtime, { original, copy: this.directoryOf(copy), withData, throwIfCancelled });
+    return copy;
   }
 
   /**
@@ -303,16 +266,16 @@ export class WorkspaceStore {
   }
 
   async #reassignUnusedPorts(id: string): Promise<boolean> {
-    const directory = this.#directory(id);
+    const directory = this.directoryOf(id);
     const [known, path] = [directory.readTopology(), directory.file(fileName)];
-    if (known === null || !this.#runtime.disk.exists(path) || this.#hasData(id)) return false;
+    if (known === null || !this.#runtime.disk.exists(path) || directory.hasData) return false;
     const { settings: wanted } = parseWorkspaceFile(
       Buffer.from(this.#runtime.disk.readFile(path)).toString('utf8'),
       path,
     );
     const { settings } = this.get(id);
     if (settings.kind === 'external' || wanted.kind === 'external' || wanted.port !== null) return false;
-    directory.writeTopology(await this.#buildTopology({ ...settings, port: null }, id, known));
+    directory.writeTopology(await this.#place(definitionOf(known), null, id, known));
     return true;
   }
 
@@ -329,7 +292,7 @@ export class WorkspaceStore {
   /** Returns the number of bytes that a reset would free. */
   dataBytes(id: string): number {
     this.get(id);
-    return this.#directory(id)
+    return this.directoryOf(id)
       .dataPaths()
       .reduce((sum, each) => sum + directorySizeBytes(this.#runtime.disk, each), 0);
   }
@@ -342,7 +305,7 @@ export class WorkspaceStore {
     // An interrupted restore would otherwise be finished at the next start, and bring its data into the empty cluster.
     new CheckpointStore(this.#runtime, this.get(id).path).recover();
     const freed = this.dataBytes(id);
-    const directory = this.#directory(id);
+    const directory = this.directoryOf(id);
     // Change the cluster id before deleting data. If the reset is interrupted, brokers reject the remaining old data
     // instead of serving it.
     const topology = directory.readTopology();
@@ -352,6 +315,7 @@ export class WorkspaceStore {
       if (nextProducerId > 0) writeIssuedIds(directory, topology.clusterId, { ...issued, nextProducerId });
       directory.writeTopology({ ...topology, clusterId: randomUuid(this.#runtime.random) });
     }
+    directory.renameDocument('applied-project.json', 'project.json');
     for (const each of directory.dataPaths()) this.#runtime.disk.removeTree(each);
     return freed;
   }
@@ -365,11 +329,11 @@ export class WorkspaceStore {
         'reset it here, or remove the directory yourself',
       );
     }
-    this.#directory(id).remove();
+    this.directoryOf(id).remove();
   }
 
   #read(id: string): StoredWorkspace {
-    const directory = this.#directory(id);
+    const directory = this.directoryOf(id);
     const { disk } = this.#runtime;
     const path = directory.file(fileName);
     const file = disk.exists(path) ? parseWorkspaceFile(Buffer.from(disk.readFile(path)).toString('utf8'), path) : null;
@@ -395,7 +359,7 @@ export class WorkspaceStore {
    */
   #writeConnection(id: string, file: WorkspaceFile & { readonly settings: ExternalWorkspace }): void {
     const { disk } = this.#runtime;
-    const directory = this.#directory(id);
+    const directory = this.directoryOf(id);
     const secrets = file.secrets ?? noSecrets;
     const bootstrap = formatBootstrapServers(parseBootstrap(file.settings.bootstrap));
     disk.makeDirectory(`${directory.path}/highwater`);
@@ -407,42 +371,9 @@ export class WorkspaceStore {
     return this.#homeDisplayName?.path === path ? this.#homeDisplayName.name : baseName(path);
   }
 
-  async #buildTopology(settings: LocalClusterSettings, id: string, known: Topology | null): Promise<Topology> {
+  #place(definition: ClusterDefinition, port: number | null, id: string, known: Topology | null): Promise<Topology> {
     const others = this.list().workspaces.filter((each) => each.id !== id);
-    const usedPorts = new Set(others.flatMap(({ ports }) => ports));
-    const { port, brokers, controllers, profile, configs, schemaRegistry, advertise } = settings;
-    const requestedPorts = port === null ? [] : listNodePorts(buildTopologyNodes(port, settings, known));
-    const clash = requestedPorts.find((each) => usedPorts.has(each));
-    if (clash !== undefined) {
-      const holder = others.find(({ ports }) => ports.includes(clash));
-      throw new ClusterError(
-        'PORT_TAKEN',
-        `port ${clash} belongs to the workspace ${holder?.name ?? ''}`,
-        'choose another first port, or leave the field empty',
-      );
-    }
-    const first = port ?? (await findFreePortRange(this.#runtime.network, brokers, usedPorts, controllers));
-    const hasMoved = known?.brokers[0]?.port !== first;
-    const registryPort = (hasMoved ? undefined : known.schemaRegistryPort) ?? first + schemaRegistryPortOffset;
-    const securedRegistryPort = hasMoved ? undefined : known.securedSchemaRegistryPort;
-    return {
-      formatVersion: 1,
-      clusterId: known?.clusterId ?? randomUuid(this.#runtime.random),
-      profile,
-      ...quickRejoinField(settings.quickRejoin, settings.engine),
-      ...(engineOf(settings) === undefined ? {} : { engine: settings.engine }),
-      host,
-      configs,
-      ...(known?.localName === undefined ? {} : { localName: known.localName }),
-      ...(known?.logDirs === undefined ? {} : { logDirs: known.logDirs }),
-      ...(known?.secured === undefined ? {} : { secured: known.secured }),
-      ...(advertise === undefined ? {} : { advertise }),
-      ...(schemaRegistry === true ? { schemaRegistryPort: registryPort } : {}),
-      ...(schemaRegistry === true && securedRegistryPort !== undefined
-        ? { securedSchemaRegistryPort: securedRegistryPort }
-        : {}),
-      ...buildTopologyNodes(first, settings, known),
-    };
+    return placeCluster(this.#runtime, definition, { port, known, others });
   }
 
   #requireFreeName(name: string, self: string | null): void {
@@ -451,19 +382,15 @@ export class WorkspaceStore {
     throw new ClusterError('NAME_TAKEN', `a cluster named ${name} already exists`, 'choose another name');
   }
 
-  #hasData(id: string): boolean {
-    return listLogDirectories(this.#runtime.disk, this.pathOf(id)).length > 0;
-  }
-
   #writeFile(id: string, file: WorkspaceFile): void {
-    const path = this.#directory(id).file(fileName);
+    const path = this.directoryOf(id).file(fileName);
     this.#runtime.disk.writeFileAtomic(
       path,
       Buffer.from(serializeWorkspaceFile({ name: file.name, settings: file.settings })),
     );
   }
 
-  #directory(id: string): ClusterDirectory {
+  directoryOf(id: string): ClusterDirectory {
     return new ClusterDirectory(this.pathOf(id), this.#runtime.disk);
   }
 
@@ -483,25 +410,6 @@ export class WorkspaceStore {
 }
 
 /**
- * Gives a duplicated workspace the original's security settings and number of log directories. If the data is copied
- * too, the duplicate also keeps the broker ids and quorum roles, which that data depends on.
- */
-function inheritFromOriginal(copy: Topology, original: Topology, withData: boolean): Topology {
-  const { logDirs, secured } = original;
-  const brokers = copy.brokers.map((each, index) => ({ ...each, ...identityOf(original.brokers[index] ?? each) }));
-  const controllers = copy.controllers?.map((each, index) => ({
-    ...each,
-    id: original.controllers?.[index]?.id ?? each.id,
-  }));
-  return {
-    ...copy,
-    ...(logDirs === undefined ? {} : { logDirs }),
-    ...(secured === undefined ? {} : { secured }),
-    ...(withData ? { brokers, controllers } : {}),
-  };
-}
-
-/**
  * Returns the ports that a workspace's settings specify, for use until it has a topology. Empty for an external
  * connection, or if no first port is set.
  */
@@ -509,27 +417,6 @@ function listPlannedPorts(settings: WorkspaceSettings | undefined): number[] {
   return settings?.kind === 'local' && settings.port !== null
     ? listLocalClusterPorts(settings.port, settings.brokers, settings.controllers)
     : [];
-}
-
-/** The topology has no `engine` field for Highwater's own brokers. */
-const engineOf = ({ engine }: LocalClusterSettings) => (engine === 'highwater' ? undefined : engine);
-
-function settingsOf(topology: Topology): LocalWorkspace {
-  const { brokers, profile, configs, schemaRegistryPort, advertise } = topology;
-  const racks = brokers.map(({ rack }) => rack);
-  return {
-    kind: 'local',
-    brokers: brokers.length,
-    ...(topology.controllers === undefined ? {} : { controllers: topology.controllers.length }),
-    racks,
-    profile,
-    ...(topology.engine === undefined ? {} : { engine: topology.engine }),
-    port: brokers[0]?.port ?? null,
-    configs,
-    ...(advertise === undefined ? {} : { advertise }),
-    ...(schemaRegistryPort === undefined ? {} : { schemaRegistry: true }),
-    ...(topology.quickRejoin === true ? { quickRejoin: true } : {}),
-  };
 }
 
 /** Normalizes slashes, because Windows accepts either kind. */

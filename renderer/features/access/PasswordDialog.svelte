@@ -1,6 +1,6 @@
 <!-- Creates a SCRAM user or changes a user's password. -->
 <script lang="ts">
-  import { getPage } from '../../state/context.ts';
+  import { getModel, getPage } from '../../state/context.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -13,8 +13,11 @@
   };
   let { open = $bindable(), user, onsaved }: Props = $props();
   const { cluster, notices } = getPage();
+  const model = getModel();
+  const facts = $derived(model.current.facts);
   let name = $state('');
   let password = $state('');
+  const isSaved = $derived(!facts.external && facts.secured?.users.includes(name) === true);
   $effect(() => {
     if (!open) return;
     name = user ?? '';
@@ -47,10 +50,16 @@
         {/snippet}
       </Field>
     {/if}
-    <Field label="Password" hint="hashed here; the cluster never receives the password">
+    <Field
+      label="Password"
+      hint={isSaved ? 'saved with the cluster’s settings' : 'hashed here; the cluster never receives the password'}
+    >
       {#snippet control(props)}
         <input {...props} type="password" autocomplete="new-password" bind:value={password} />
       {/snippet}
     </Field>
+    {#if facts.projectUsers?.includes(name)}<p>
+        The project file lists {name}, so the next start with that file sets its password again. Change it there too.
+      </p>{/if}
   </DialogForm>
 </Dialog>

@@ -111,6 +111,12 @@
     danger
   >
     <p>New logins fail immediately. Open connections stay open.</p>
+    {#if model.current.facts.projectUsers?.includes(userToDelete ?? '')}
+      <p>
+        The project file lists {userToDelete}, so the next start with that file creates the user again. Remove it there
+        too.
+      </p>
+    {/if}
   </DialogForm>
 </Dialog>
 

@@ -18,7 +18,8 @@
   }
 
   async function add(): Promise<void> {
-    const { id } = await workspaceActions.request('workspaces.import', { text, name: name.trim() || null });
+    const { id, omitted } = await workspaceActions.request('workspaces.import', { text, name: name.trim() || null });
+    workspaceActions.reportOmissions(omitted);
     router.setQuery({ selected: id });
     workspaceActions.close();
   }

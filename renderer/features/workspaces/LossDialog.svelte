@@ -31,7 +31,11 @@
     const topics = figures === null ? [] : [`${plural(figures.topicCount, 'topic')} with all records and groups.`];
     const lines: Readonly<Record<typeof verb, readonly string[]>> = {
       stop: [data, ...topics, 'It is ephemeral: the next start creates an empty cluster with a new cluster id.'],
-      reset: [data, 'Settings, ports, checkpoints and drill runs are kept. The cluster gets a new cluster id.'],
+      reset: [
+        data,
+        'Settings, ports, checkpoints and drill runs are kept. The cluster gets a new cluster id.',
+        'ACLs and whatever else was added at run time are removed. A project file’s topics and ACLs return when the file is next applied.',
+      ],
       delete: [
         data,
         'Settings, checkpoints and drill runs are deleted, too. Export the cluster first to keep its settings.',

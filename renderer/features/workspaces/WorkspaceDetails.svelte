@@ -34,6 +34,7 @@
   const statusStyle = $derived(workspaceStatusStyle(workspace));
   const environment = $derived(environmentBadge(workspace));
   const figures = $derived(workspace.figures);
+  const report = $derived(workspace.report);
   const bootstrap = $derived(figures?.bootstrap ?? '');
 
   const isExternal = $derived(workspace.settings.kind === 'external');
@@ -172,6 +173,15 @@
         <CopyButton text={bootstrap} label="Copy bootstrap address of {workspace.name}" />
       </div>
     {/if}
+    {#if report !== undefined && report.changes.length + report.warnings.length > 0}
+      <div>
+        <h3>Last start</h3>
+        <ul class="report">
+          {#each report.warnings as line, index (index)}<li><b>Warning:</b> {line}</li>{/each}
+          {#each report.changes as line, index (index)}<li>{line}</li>{/each}
+        </ul>
+      </div>
+    {/if}
     {#if statusRows.length > 0}
       <div>
         <h3>Status</h3>
@@ -192,6 +202,14 @@
 </section>
 
 <style>
+  .report {
+    display: grid;
+    gap: 4px;
+    margin: 0;
+    padding-left: 16px;
+    list-style: disc;
+  }
+  .report,
   .config {
     font-size: var(--size-table);
     overflow-wrap: anywhere;

@@ -13,10 +13,12 @@
   import LossDialog from './LossDialog.svelte';
   import ProjectDialog from './ProjectDialog.svelte';
   import RestoreDialog from './RestoreDialog.svelte';
+  import RetentionDialog from './RetentionDialog.svelte';
   import WorkspaceForm from './WorkspaceForm.svelte';
 
-  const { workspaceActions } = getPage();
+  const { workspaceActions, workspaces } = getPage();
   const dialog = $derived(workspaceActions.dialog);
+  const waiting = $derived(workspaces.list?.workspaces.find((each) => each.retentionQuestion !== undefined));
 </script>
 
 {#if dialog?.kind === 'create'}
@@ -51,4 +53,6 @@
   <DuplicateDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'stop' || dialog?.kind === 'reset' || dialog?.kind === 'delete'}
   <LossDialog workspace={dialog.workspace} verb={dialog.kind} />
+{:else if waiting !== undefined}
+  <RetentionDialog workspace={waiting} />
 {/if}

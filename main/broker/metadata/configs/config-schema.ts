@@ -116,6 +116,9 @@ function withFactors(name: string): readonly (readonly [name: string, factor: nu
   return family ?? [[name, 1]];
 }
 
+/** Lists a broker setting and its synonyms in other units, in order of precedence. */
+export const listSynonymNames = (name: string): string[] => withFactors(name).map(([member]) => member);
+
 /** The broker setting that a topic or group setting falls back to, or null. */
 export function findInheritedBrokerConfigName(definition: ConfigDefinition): string | null {
   return (

@@ -8,6 +8,8 @@ import { equalsInConstantTime } from './scram-keys.ts';
 export type PlainMechanismOptions = {
   /** Passwords by user. */
   readonly users: ReadonlyMap<string, string>;
+  /** Checks a password in place of `users`, unless it returns null. */
+  readonly verify?: (user: string, password: string) => boolean | null;
   readonly sessionMsMax: number;
 };
 
@@ -17,15 +19,15 @@ export type PlainMechanismOptions = {
  */
 const partsMax = 4;
 
-export function createPlainSaslMechanism({ users, sessionMsMax }: PlainMechanismOptions): SaslMechanism {
+export function createPlainSaslMechanism(options: PlainMechanismOptions): SaslMechanism {
   const exchange: SaslExchange = {
-    evaluate: (token) => ({ token: Buffer.alloc(0), user: userOf(token, users) }),
+    evaluate: (token) => ({ token: Buffer.alloc(0), user: userOf(token, options) }),
   };
-  return { name: 'PLAIN', sessionMsMax, begin: () => exchange };
+  return { name: 'PLAIN', sessionMsMax: options.sessionMsMax, begin: () => exchange };
 }
 
 /** Checks a message of the form `[authzid] NUL user NUL password` and returns the user. */
-function userOf(token: Buffer, users: ReadonlyMap<string, string>): string {
+function userOf(token: Buffer, { users, verify }: PlainMechanismOptions): string {
   const parts = token.toString('utf8').split('\0').slice(0, partsMax);
   const [authorizationId = '', user = '', password = ''] = parts;
   if (parts.length !== 3)
@@ -33,7 +35,9 @@ function userOf(token: Buffer, users: ReadonlyMap<string, string>): string {
   if (user === '') throw authenticationError('Authentication failed: username not specified');
   if (password === '') throw authenticationError('Authentication failed: password not specified');
   const expected = users.get(user);
-  if (expected === undefined || !equalsInConstantTime(Buffer.from(password), Buffer.from(expected))) {
+  const isListed = expected !== undefined && equalsInConstantTime(Buffer.from(password), Buffer.from(expected));
+  const isAccepted = verify?.(user, password) ?? isListed;
+  if (!isAccepted) {
     throw authenticationError('Authentication failed: Invalid username or password');
   }
   if (authorizationId !== '' && authorizationId !== user) throw authenticationError(authorizationIdMismatchMessage);

@@ -73,6 +73,17 @@ export function deriveScramCredential(mechanism: ScramMechanism, password: strin
   };
 }
 
+/** Whether a credential exists and was derived from the password. */
+export function matchesScramCredential(
+  mechanism: ScramMechanism,
+  password: string,
+  credential: { readonly salt: Uint8Array; readonly storedKey: Uint8Array; readonly iterations: number } | undefined,
+): boolean {
+  if (credential === undefined) return false;
+  const salted = deriveSaltedPassword(mechanism, password, credential.salt, credential.iterations);
+  return equalsInConstantTime(deriveStoredKey(mechanism, salted), credential.storedKey);
+}
+
 export function deriveStoredKey(mechanism: ScramMechanism, salted: Uint8Array): Buffer {
   return digest(mechanism, hmac(mechanism, salted, 'Client Key'));
 }

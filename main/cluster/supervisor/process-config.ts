@@ -1,0 +1,41 @@
+// Builds the configuration with which one broker or controller process starts.
+
+import type { BrokerProcessConfig } from '../../broker/contract.ts';
+import { readIssuedIds } from './issued-ids-file.ts';
+import type { ClusterDirectory } from './cluster-directory.ts';
+import { buildBrokerProperties, otherBrokerPorts, isBrokerNode, type TopologyNode } from './topology.ts';
+import type { SupervisorOptions } from './supervisor-options.ts';
+
+const telemetryIntervalMs = 100;
+
+export const logFileOf = (directory: ClusterDirectory, { id }: TopologyNode): string =>
+  directory.file(`logs/broker-${id}.log`);
+
+export function buildProcessConfig(
+  { directory, socketDirectory, topology }: SupervisorOptions,
+  node: TopologyNode,
+  state: Pick<BrokerProcessConfig, 'faults' | 'quickRejoin'>,
+): BrokerProcessConfig {
+  const plaintextPorts = [...(isBrokerNode(node) ? [node.port] : []), node.controllerPort];
+  return {
+    properties: buildBrokerProperties(
+      topology,
+      node,
+      directory.logDirs(node.id, isBrokerNode(node) ? (topology.logDirs ?? 1) : 1),
+      directory.tls,
+    ),
+    clusterId: topology.clusterId,
+    logFile: logFileOf(directory, node),
+    lockFile: directory.file(`node-${node.id}.lock`),
+    telemetryIntervalMs,
+    shortensWaits: topology.profile !== 'kafka',
+    ...(node.metricsPort === undefined ? {} : { metricsPort: node.metricsPort }),
+    ...(topology.secured?.isOnlyWay === true
+      ? { privateSockets: { directory: socketDirectory, ports: plaintextPorts } }
+      : {}),
+    neighbours: otherBrokerPorts(topology, node.id),
+    ...state,
+    restoredWallMs: directory.readRestoredWallMs(),
+    firstProducerId: readIssuedIds(directory, topology.clusterId).nextProducerId,
+  };
+}

@@ -1,0 +1,94 @@
+// Assembles the services that run experiments for a local cluster: drills, proofs, probes, rehearsals and the key lab.
+
+import type { EndpointHandlers } from '../contract/host.ts';
+import type { PushDispatcher } from '../contract/pushes.ts';
+import type { JobRunner } from '../cluster/job-runner.ts';
+import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
+import { brokerEndpoints } from '../cluster/supervisor/topology.ts';
+import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
+import { DrillService } from '../drills/drill-service.ts';
+import type { DrillEnvironment } from '../drills/drill-environment.ts';
+import type { TemporaryClusterFactory } from '../drills/fresh-cluster.ts';
+import { ProbeService } from '../probe/probe-service.ts';
+import { ProofService } from '../preset-trials/proof-service.ts';
+import { KeySkewLabService } from '../labs/key-skew-lab-service.ts';
+import type { Runtime } from '../runtime/runtime.ts';
+import { OutageRehearsalService } from '../check/rehearse/outage-rehearsal-service.ts';
+import { joinProgressLines } from './progress-lines.ts';
+import { localWatchHandlers } from '../check/watch/watch-service.ts';
+import {
+  catalogDirectoryOf,
+  createRehearsalServices,
+  openFreshCluster,
+  type PrepareEngine,
+} from './temporary-cluster.ts';
+
+/** The prefix for a drill's topic and group names when the drill runs on the user's own cluster. */
+const sharedDrillPrefix = 'drill-';
+
+type ExperimentOptions = {
+  readonly runtime: Runtime;
+  readonly jobs: JobRunner;
+  readonly supervisor: Supervisor;
+  readonly directory: ClusterDirectory;
+  readonly brokerScript: string;
+  readonly pushes: PushDispatcher;
+  readonly prepare: PrepareEngine;
+  readonly drillEnvironment: (prefix: string) => DrillEnvironment;
+  readonly handlers: () => EndpointHandlers;
+};
+
+export function createExperiments(options: ExperimentOptions) {
+  const { runtime, jobs, supervisor, directory, brokerScript, pushes, prepare, drillEnvironment, handlers } = options;
+  const { topology } = supervisor;
+  const onEngineProgress = joinProgressLines((text) => pushes.push('engine.progress', { text }));
+  const openCluster: TemporaryClusterFactory = (needs) =>
+    openFreshCluster(
+      prepare,
+      { ...needs, engine: needs.engine ?? topology.engine },
+      { dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript, onEngineProgress },
+    );
+  const drills = new DrillService({
+    runtime,
+    jobs,
+    catalogDirectory: catalogDirectoryOf(brokerScript),
+    runsDirectory: directory.file('drills'),
+    world: () => drillEnvironment(sharedDrillPrefix),
+    probesDirectory: directory.file('probes'),
+    openCluster,
+    push: (progress) => pushes.push('drill.progress', progress),
+  });
+  const proofs = new ProofService(runtime, (source, afterRun) => drills.runApart(source, afterRun));
+  const probes = new ProbeService({
+    runtime,
+    jobs,
+    directory: directory.file('probes'),
+    openCluster,
+    push: (view) => pushes.push('probe.progress', view),
+  });
+  const rehearsals = new OutageRehearsalService({
+    runtime,
+    jobs,
+    check: (controllerRacks) => handlers()['check.run']({ observeMs: 0, controllerRacks }),
+    ...createRehearsalServices(prepare, brokerScript, { engine: topology.engine }),
+    push: (progress) => pushes.push('rehearsal.progress', progress),
+  });
+  const keyLab = new KeySkewLabService(jobs, {
+    runtime,
+    bootstrap: brokerEndpoints(topology),
+    control: supervisor,
+    onView: (view) => pushes.push('labs.keys', view),
+  });
+  return {
+    drills,
+    handlers: {
+      ...drills.handlers(),
+      ...proofs.handlers(),
+      ...probes.handlers(),
+      ...rehearsals.handlers(),
+      ...localWatchHandlers,
+      ...keyLab.handlers(),
+    },
+  };
+}

@@ -1,0 +1,52 @@
+// Reads the sources of a start in the app: the cluster's directory, its project file, and the app's command line.
+
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import { mergeProjectOptions } from '../../project/project-launch.ts';
+import { keepOverriddenValues, reloadProject } from '../../project/reload-project.ts';
+import type { Disk } from '../../runtime/runtime.ts';
+import type { EngineOptions } from '../engine-options.ts';
+
+/**
+ * Returns the options for another start of a cluster. `launch` holds those that the app was launched with, which for
+ * most clusters is only the directory. They are repeated only if the directory does not hold them: if they were
+ * discarded, or if the cluster is ephemeral.
+ */
+export async function readStartSources(
+  disk: Disk,
+  launch: EngineOptions,
+  wasDiscarded = false,
+): Promise<EngineOptions> {
+  const { dataDir, brokerScript, onBrokerEnd, startTimeoutMs, advertise } = launch;
+  const directory = new ClusterDirectory(dataDir, disk);
+  const stored = directory.readTopology();
+  const given = { ...(launch.project?.given ?? launch), brokerScript };
+  // The desktop app replaces a taken port after the file has been merged.
+  if (launch.port !== undefined && launch.port !== launch.project?.project.cluster.port) given.port = launch.port;
+  const repeatsLaunch = stored === null || wasDiscarded;
+  const lasting = {
+    dataDir,
+    brokerScript,
+    ...(onBrokerEnd && { onBrokerEnd }),
+    ...(startTimeoutMs !== undefined && { startTimeoutMs }),
+    // Saving the form replaces the address of --advertise.
+    ...(advertise !== undefined && advertise === stored?.advertise && { advertise }),
+  };
+  const options = repeatsLaunch
+    ? { ...given, prefersQuickRejoin: launch.prefersQuickRejoin === true }
+    : { ...lasting, ephemeral: launch.ephemeral === true };
+  const origin = launch.project?.project.origin;
+  if (origin === undefined) return withDroppedProject(disk, options);
+  const project = reloadProject(disk, origin);
+  const isConfirmed = wasDiscarded && launch.project?.claim?.protectsRecords === false;
+  const merged = repeatsLaunch ? project : keepOverriddenValues(project, given, stored);
+  return mergeProjectOptions(disk, options, merged, { confirmation: isConfirmed ? 'asked' : undefined });
+}
+
+/** Adds the project file from which the cluster was created in the app, if it has yet to be applied. */
+export async function withDroppedProject(disk: Disk, options: EngineOptions): Promise<EngineOptions> {
+  const directory = new ClusterDirectory(options.dataDir, disk);
+  if (options.project !== undefined || !disk.exists(directory.file('project.json'))) return options;
+  const { readPendingProjectFile } = await import('../../project/dropped-project.ts');
+  const project = readPendingProjectFile(directory);
+  return project === null ? options : { ...options, project };
+}

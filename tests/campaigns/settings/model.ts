@@ -1,0 +1,91 @@
+// The manual's rules for a local cluster's settings. The model shares no code with Highwater.
+
+import type { ProjectFile, Source, Values } from './steps.ts';
+
+export const minIsr = 'min.insync.replicas';
+const hourMs = 3_600_000;
+
+/** The state that a checkpoint saves and a reset deletes. */
+export type Data = {
+  dynamic: Values;
+  passwords: Values;
+  /** The `retention.ms` of the topics that have their own. */
+  retention: Values;
+  records: string[];
+};
+
+/** The outcome that the app must show for a start. */
+export type ExpectedStart = { asks: boolean; changed: string[]; overridden: string[] };
+
+export class Model {
+  brokers: { id: number; rack: string | null; isAdded: boolean }[];
+  configs: Values = {};
+  savedPasswords: Values = {};
+  host = '127.0.0.1';
+  logDirs = 1;
+  savedAddress: string | undefined;
+  flagAddress: string | undefined;
+  data: Data = { dynamic: {}, passwords: {}, retention: {}, records: [] };
+  #isEmpty = true;
+  #startedConfigs: Values = {};
+
+  constructor(brokers: number) {
+    this.brokers = Array.from({ length: brokers }, (_, index) => ({ id: index + 1, rack: null, isAdded: false }));
+  }
+
+  deleteData(): void {
+    this.data = { dynamic: {}, passwords: {}, retention: {}, records: [] };
+    this.#isEmpty = true;
+  }
+
+  restore(data: Data): void {
+    this.data = structuredClone({ ...data, passwords: { ...this.savedPasswords, ...data.passwords } });
+  }
+
+  start(source: Source, retention: ProjectFile['retention']): ExpectedStart {
+    const before = this.#startedConfigs;
+    const earlierRetention = this.retentionOf('orders', before);
+    this.configs = { ...this.configs, ...source.configs };
+    this.host = source.host ?? this.host;
+    this.logDirs = source.logDirs ?? this.logDirs;
+    if (source.racks !== undefined) this.#assignRacks(source.racks);
+    Object.assign(this.savedPasswords, source.users);
+    Object.assign(this.data.passwords, this.#isEmpty ? this.savedPasswords : source.users);
+    Object.assign(this.data.retention, retention);
+    const edited = Object.keys({ ...before, ...this.configs }).filter((name) => before[name] !== this.configs[name]);
+    if (this.#isEmpty || edited.includes(minIsr)) {
+      const initialBrokers = this.brokers.filter(({ isAdded }) => !isAdded).length;
+      this.data.dynamic[minIsr] = this.configs[minIsr] ?? String(Math.min(2, initialBrokers));
+    }
+    const overridden = Object.keys(this.configs).filter((name) => this.#isOverridden(name));
+    const changed = this.#isEmpty ? [] : edited.filter((name) => !overridden.includes(name));
+    const length = (value: string) => (value === '-1' ? Infinity : Number(value));
+    const asks = this.data.records.length > 0 && length(this.retentionOf('orders')) < length(earlierRetention);
+    this.#isEmpty = false;
+    this.#startedConfigs = this.configs;
+    return { asks, changed, overridden };
+  }
+
+  #assignRacks(racks: string[]): void {
+    const assigned = this.brokers.map((broker, index) => ({ ...broker, rack: racks[index % racks.length] ?? null }));
+    const movesInitial = assigned.some(({ isAdded, rack }, index) => !isAdded && rack !== this.brokers[index]?.rack);
+    if (movesInitial || racks.length === assigned.length) this.brokers = assigned;
+  }
+
+  #isOverridden(name: string): boolean {
+    if (name !== 'log.retention.hours') return this.valueOf(name) !== this.configs[name];
+    return Number(this.retentionOf('any other topic')) !== Number(this.configs[name]) * hourMs;
+  }
+
+  valueOf(name: string): string | undefined {
+    const defaults: Values = { 'message.max.bytes': '1048588', 'num.partitions': '1' };
+    return this.data.dynamic[name] ?? this.configs[name] ?? defaults[name];
+  }
+
+  retentionOf(topic: string, configs = this.configs): string {
+    const fromHours = String(Number(configs['log.retention.hours'] ?? 168) * hourMs);
+    return (
+      this.data.retention[topic] ?? this.data.dynamic['log.retention.ms'] ?? configs['log.retention.ms'] ?? fromHours
+    );
+  }
+}
