@@ -32,7 +32,9 @@ const controllersOption = valueOption(
 
 const upOptions = {
   file: valueOption('FILE', 'a project file (highwater.yaml) with settings, topics, schemas, seeds, users and ACLs'),
-  yes: flagOption("lets the project file use paths outside its repository, or take over another project's cluster"),
+  yes: flagOption(
+    "lets the project file use paths outside its repository, or take over another project's cluster, and lets the app shorten a retention",
+  ),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   controllers: controllersOption,
   racks: valueOption('NAME,…', 'racks, assigned to the brokers in turn'),

@@ -71,7 +71,7 @@ export async function createKafkaJsClient(options: KafkaJsClientOptions): Promis
  * request queue once per millisecond, which keeps the process from sleeping. kafkajs schedules a check whenever it
  * queues a request, so an empty queue needs none.
  */
-async function stopIdleTimers(): Promise<void> {
+export async function stopIdleTimers(): Promise<void> {
   const { prototype } = (await import('kafkajs/src/network/requestQueue/index.js')).default;
   const schedule = prototype.scheduleCheckPendingRequests;
   prototype.scheduleCheckPendingRequests = function () {

@@ -280,7 +280,7 @@ export class Engine implements LocalOrExternalCluster {
       ...(onBrokerEnd && { onBrokerEnd }),
       ...(startTimeoutMs === undefined ? {} : { startTimeoutMs }),
       ...(advertise === undefined ? {} : { advertise }),
-      ...(project && this.#project.isSeeding && { project }),
+      ...(project && this.#project.isSeeding && { project: { ...project, keepsExistingTopics: true } }),
     };
     const resumeDemo = this.#demo.governor.prepareResume();
     const changed = this.#stopComponents({ isRestart: true }).then(whileStopped);

@@ -30,6 +30,8 @@ export type ProjectStartOptions = {
   readonly claim?: ProjectClaim | undefined;
   /** The warnings collected before the brokers started. They are listed first in the project's report. */
   readonly launch?: Pick<ProjectReport, 'warnings'>;
+  /** Set by a restart that only continues the seeding, and so must not revert the user's changes to topics. */
+  readonly keepsExistingTopics?: boolean;
   /** The options that were given beside the file, with which a later start can merge it again. */
   readonly given?: ClusterOptions;
   /**

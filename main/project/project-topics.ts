@@ -20,6 +20,7 @@ export type ProjectTopicUpdateContext = {
   readonly directory: Pick<ClusterDirectory, 'readThrottles'>;
   readonly project: Project;
   readonly claim?: ProjectClaim | undefined;
+  readonly keepsExistingTopics?: boolean;
   readonly report: MutableProjectReport;
 };
 
@@ -43,6 +44,8 @@ export async function createOrUpdateProjectTopics(
   report.changes.push(...topics.filter(({ name }) => created.has(name)).map(({ name }) => `created topic ${name}`));
   const existing = topics.filter(({ name }) => !created.has(name));
   let hasWithheld = false;
+  // Unchecked settings count as withheld, so that such a restart cannot make another project the owner.
+  if (context.keepsExistingTopics === true) return { created, hasWithheld: true };
   if (existing.length === 0) return { created, hasWithheld };
   const metadata = await client.metadata(metadataTimeoutMs);
   const partitionsByTopic = new Map(metadata.topics.map(({ name, partitions }) => [name, partitions]));

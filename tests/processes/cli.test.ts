@@ -42,6 +42,7 @@ test('up --json prints its ready line, stops on SIGTERM, and keeps the data for 
     dataDir: data,
     uiUrl: null,
     readyMs: expect.any(Number),
+    report: { changes: [], warnings: [] },
     clusterId: expect.stringMatching(/^[\w-]{22}$/),
   });
   expect(cluster.ready.brokers.map((broker) => broker.id)).toEqual([1, 2, 3]);

@@ -7,6 +7,7 @@ import { prepareCluster } from '../../main/cluster/supervisor/launch.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { brokerScript, createTemporaryDirectory } from '../support/cluster.ts';
+import { Engine } from '../../main/host/engine.ts';
 
 function createHome(): string {
   const { path, remove } = createTemporaryDirectory();
@@ -41,7 +42,7 @@ test('an existing single-broker cluster with a comma in its data directory path 
 test('a setting that a broker rejects at startup is not stored', async () => {
   const home = createHome();
   await (await prepare(home, { 'num.partitions': '2' })).stop();
-  const { supervisor, directory, stop } = await prepare(home, { 'num.partitions': 'abc' });
-  await expect(supervisor.startAll().finally(stop)).rejects.toMatchObject({ code: 'BROKER_FAILED' });
-  expect(directory.readTopology()?.configs).toEqual({ 'num.partitions': '2' });
+  const engine = await Engine.prepare({ dataDir: home, port: 0, brokerScript, configs: { 'num.partitions': 'abc' } });
+  await expect(engine.start().finally(() => engine.stop())).rejects.toMatchObject({ code: 'BROKER_FAILED' });
+  expect(engine.directory.readTopology()?.configs).toEqual({ 'num.partitions': '2' });
 });

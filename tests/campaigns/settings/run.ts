@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util';
 import fc from 'fast-check';
 import { chooseNewSeeds, requirePositiveNumber, requireSeedRange } from '../../support/campaign-options.ts';
 import { cliPath } from '../../support/cluster.ts';
+import { stopIdleTimers } from '../../../main/clients/kafkajs.ts';
 import { runLife } from './cluster-life.ts';
 import { lives, type Step } from './steps.ts';
 
@@ -49,6 +50,7 @@ async function work(): Promise<void> {
   while (nextSeed <= last) await runSeed(nextSeed++);
 }
 
+await stopIdleTimers();
 await Promise.all(Array.from({ length: requirePositiveNumber('--jobs', values.jobs) }, work));
 const total = [...counts.values()].reduce((sum, count) => sum + count, 0);
 console.log(`${total} changes, ${failures} failed clusters: ${JSON.stringify(Object.fromEntries(counts))}`);

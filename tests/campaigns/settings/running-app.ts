@@ -7,6 +7,7 @@ import type { StartReport, WorkspaceView } from '../../../main/contract/workspac
 import { WebSocketApiClient } from '../../support/contract-client.ts';
 
 export type RunningApp = {
+  readonly uiUrl: string;
   readonly request: WebSocketApiClient['request'];
   /** The report that the launch printed. */
   readonly report: StartReport | undefined;
@@ -30,6 +31,7 @@ export async function launchApp(cli: string, root: string, args: readonly string
   }
   const { request, close } = await WebSocketApiClient.connect(uiUrl);
   return {
+    uiUrl,
     request,
     report,
     async home() {
