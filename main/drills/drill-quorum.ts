@@ -1,6 +1,6 @@
 // Derives the quorum of a drill's cluster from its `brokers`, `controllers` and `voters` keys.
 
-import type { LaunchOptions } from '../cluster/supervisor/launch.ts';
+import type { LaunchOptions } from '../cluster/supervisor/launch-options.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
 type QuorumKeys = Pick<DrillPlan, 'brokers' | 'controllers' | 'voters'>;
