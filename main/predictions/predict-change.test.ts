@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClusterShape } from '../contract/cluster-shape.ts';
+import { buildTestClusterShape, buildTestTopic } from '../contract/cluster-shape.test-kit.ts';
 import { predictChange, toMinInSyncChange, warnAboutChange } from './predict-change.ts';
 
 /** Brokers 1 and 2 share rack a, and orders-0 is on brokers 1, 3 and 4. */
@@ -62,3 +63,13 @@ test('never takes what it could not read for a harmless change', async () => {
 test('a weakness that only moves to another broker is not reported', () => {
   expect(predictChange(clusterWith({ minimum: 3 }), moveTo(2, 3, 4))).toEqual([]);
 });
+
+test.each(['orders', null])(
+  'changing the minimum of %s warns of a partition that would lose its candidates',
+  (topic) => {
+    const offline = { replicas: [1, 2], leader: -1, inSyncReplicas: [], eligibleLeaderReplicas: [1, 2] };
+    const topics = [buildTestTopic('orders', [[1, 2], offline], { 'min.insync.replicas': '2' })];
+    const [warning] = predictChange(buildTestClusterShape({ topics }), { minInSync: { topic, value: 1 } });
+    expect(warning).toContain('which replicas can lead orders-1, so only an unclean election');
+  },
+);

@@ -20,7 +20,7 @@ export type PlannedChange = {
 
 type Cluster = Pick<ClusterShape, 'brokers' | 'topics'>;
 type State = { readonly topic: ClusterShapeTopic; readonly replicas: readonly number[] };
-type Effect = 'now' | 'offline' | 'writes' | 'oneCopy' | 'unknown';
+type Effect = 'stranded' | 'now' | 'offline' | 'writes' | 'oneCopy' | 'unknown';
 /** `loss` names the broker or rack, if the effect depends on one. */
 type Finding = { readonly effect: Effect; readonly loss: string; readonly partition: string };
 
@@ -35,6 +35,8 @@ const severities: Readonly<Record<PartitionOutageOutcome['state'], number | null
   'unknown-minimum': null,
 };
 const sentences: Readonly<Record<Effect, (partitions: string, losses: string) => string>> = {
+  stranded: (partitions) =>
+    `Kafka would forget which replicas can lead ${partitions}, so only an unclean election could end the outage. Start a replica first.`,
   now: (partitions) => `With the replicas that are down or out of sync now, this can stop writes to ${partitions}.`,
   offline: (partitions, losses) => `Losing ${losses} would then take ${partitions} offline.`,
   writes: (partitions, losses) => `Losing ${losses} would then stop writes to ${partitions}.`,
@@ -68,17 +70,21 @@ export function predictChange(
         ? topic.explicitSettings?.[minInSyncConfig] === undefined
         : minInSync?.topic === topic.name;
     const changed = isSet ? { ...topic, minInSyncReplicas: minInSync?.value ?? null } : topic;
-    return topic.partitions.flatMap((partition) => {
+    // A new default clears the eligible leader replicas of every topic, even of one that has its own minimum.
+    const clearsCandidates = isSet || minInSync?.topic === null;
+    return topic.partitions.flatMap((partition): Finding[] => {
       const [name, replicas] = [partitionName(topic.name, partition.partition), finalReplicasOf(partition)];
       unseen.delete(name);
-      if (!isSet && !targets.has(name)) return [];
+      const isStranded = clearsCandidates && partition.inSyncReplicas.length === 0;
+      const stranded: Finding[] = isStranded ? [{ effect: 'stranded', loss: '', partition: name }] : [];
+      if (!isSet && !targets.has(name)) return stranded;
       const effects = compareStates(
         cluster,
         partition,
         { topic, replicas },
         { topic: changed, replicas: targets.get(name) ?? replicas },
       );
-      return effects.map(([effect, loss]) => ({ effect, loss, partition: name }));
+      return [...stranded, ...effects.map(([effect, loss]) => ({ effect, loss, partition: name }))];
     });
   });
   return describeFindings([
