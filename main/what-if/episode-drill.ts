@@ -29,6 +29,8 @@ export type LiveFailure = {
 
 const topicsMax = 8;
 const topicNameLengthMax = 200;
+/** A map in a drill file cannot have these keys. */
+const reservedKeys = ['__proto__', 'constructor', 'prototype'];
 /** The drill continues this long after the last effect of the failure. */
 const tailMs = 3000;
 
@@ -38,7 +40,7 @@ const topicOf = (partition: string): string => partition.slice(0, partition.last
 export function chooseEpisodeTopics({ result: { episode, clients }, view }: LiveFailure): readonly string[] {
   const producers = listActiveProducers(view);
   const usable = view.topics.flatMap(({ topic, internal }) =>
-    internal || topic.length > topicNameLengthMax ? [] : topic,
+    internal || topic.length > topicNameLengthMax || reservedKeys.includes(topic) ? [] : topic,
   );
   const ranked = [
     ...clients.flatMap(({ lostByTopic = [] }) => lostByTopic.map(({ topic }) => topic)),

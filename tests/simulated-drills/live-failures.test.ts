@@ -5,9 +5,11 @@ import { planDrill } from '../../main/drills/plan-drill.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { compareWithLiveFailure } from '../../main/what-if/agreement.ts';
 import { causeLiveFailure, generateLiveScenario, type LiveScenario } from './live-failures.ts';
+import { expectValidChanges } from './offered-changes.ts';
 
 async function expectSameHarms(seed: number, scenario: LiveScenario) {
   const { truth, source } = await causeLiveFailure(seed, scenario);
+  expectValidChanges(source);
   const plan = planDrill(source, 'mine.yaml');
   expect(plan.topics.find(({ name }) => name === 'orders')?.replicas).toEqual(scenario.orders);
   const verdict = (await simulateDrill({ plan, seed: seed + 1000 })).verdict ?? expect.fail('there is no verdict');

@@ -20,6 +20,14 @@ const librdkafkaPhrases: Readonly<Record<string, string | null>> = {
   'consumer-crash': null,
 };
 
+/** The results that must warn of a known difference from Kafka or Java. */
+const warningPhrases: Readonly<Record<string, string>> = {
+  'leader-isolated-quiet': 'twice its request.timeout.ms',
+  'leader-isolated-long': 'twice its request.timeout.ms',
+  'retry-after-five-batches': 'held new records back',
+  'only-replica-wiped': 'up to five more minutes',
+};
+
 test.each(scenarios)('the simulated drill $name agrees with Java clients on Apache Kafka', async (scenario) => {
   const verdict = await simulateScenario(scenario, 1);
   expect(listNewDisagreements(compareScenario(scenario, [verdict]))).toEqual([]);
@@ -27,7 +35,8 @@ test.each(scenarios)('the simulated drill $name agrees with Java clients on Apac
   const phrase = librdkafkaPhrases[scenario.name];
   if (phrase !== undefined)
     expect(mentioning('librdkafka')).toEqual(phrase === null ? [] : [expect.stringContaining(phrase)]);
-  if (scenario.name.startsWith('leader-isolated')) expect(mentioning('twice its request.timeout.ms')).toHaveLength(1);
+  const warning = warningPhrases[scenario.name];
+  if (warning !== undefined) expect(mentioning(warning)).toHaveLength(1);
 });
 
 test('a running consumer can skip the first records of a recreated topic', async () => {
@@ -43,6 +52,8 @@ test.each([
   ['lost.app', 1, [0, 0], false],
   ['lost.app', NaN, [0, 5], false],
   ['lost.app', 1, [3, 5], true],
+  ['lost.app', 18, [138, 150], false],
+  ['lost.app', 110, [138, 150], true],
   ['writesUnavailableMs.app', 22_000, [9000, 30_000], false],
   ['writesUnavailableMs.app', 23_000, [9000, 30_000], true],
   ['writesUnavailableMs.app', 0, [1900], true],

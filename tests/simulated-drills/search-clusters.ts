@@ -11,7 +11,7 @@ import { toClusterBeforeOutage } from '../../main/predictions/from-shape.ts';
 import { predictOutage } from '../../main/predictions/predict-outage.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 
-function generateShape(seed: number): ClusterShape {
+export function generateShape(seed: number): ClusterShape {
   const { below } = seededRandom('search', seed);
   const ids = Array.from({ length: 2 + below(4) }, (_, index) => index + 1);
   const rackCount = [0, 2, 3, 3][below(4)] ?? 0;

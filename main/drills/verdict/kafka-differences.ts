@@ -63,7 +63,8 @@ function describeProducers({ plan, clients }: DrillVerdictInput, measures: Drill
     plan.steps.some(({ action }) => action.kind === 'fault') &&
     producers.some((each) => each.expiredTimeouts.has('request.timeout.ms') && each.plan.settings.acks === 'all');
   return [
-    hasLeftIsolatedLeader && 'Java can wait for an isolated leader for twice its request.timeout.ms.',
+    hasLeftIsolatedLeader &&
+      'Java can wait for an isolated leader for twice its request.timeout.ms, and fail more sends in that time.',
     producers.some(({ wasHeldForFormerLeader }) => wasHeldForFormerLeader) &&
       'An idempotent producer held new records back while older ones were in flight to the former leader. Java sends them. If the older ones were already replicated, it can then pause until delivery.timeout.ms, and fail or duplicate records.',
   ];
