@@ -1,5 +1,7 @@
 // Computes a drill's measures from the reports of real clients and the final logs, without any code of the verdict.
 
+import { crc32 } from 'node:zlib';
+import { partitionOfKey } from '../../../main/wire/protocol/partitioning.ts';
 import type { Write } from '../results/writers.ts';
 import type { Read } from './clients.ts';
 import type { Scenario } from './scenarios.ts';
@@ -10,6 +12,8 @@ export type Evidence = {
   readonly reads: readonly Read[];
   /** The final logs, in offset order within each partition. */
   readonly stored: readonly { readonly topic: string; readonly partition: number; readonly value: string }[];
+  /** The start of the steps. The clients write for a varying time before that, which a drill's clients do not. */
+  readonly startMs: number;
   readonly firstFaultMs: number;
   readonly endMs: number;
   /** Records that were acknowledged before this time were deleted with their topic. It is 0 if none was recreated. */
@@ -26,28 +30,41 @@ export function countSamples(scenario: Scenario, evidence: Evidence, library: st
   const add = (client: string, measures: Record<string, number>): void => {
     for (const [measure, value] of Object.entries(measures)) (samples[`${measure}.${client}`] ??= []).push(value);
   };
+  // A failed write reports no partition, so it is computed from the key. A producer without keys counts as one stream.
+  const count = scenario.hasKeys ? scenario.replicas.length : 1;
+  const partitionOf = (key: string) =>
+    library === 'java' ? partitionOfKey(Buffer.from(key), count) : crc32(key) % count;
   for (const topic of evidence.topics.filter((name) => name.startsWith(library))) {
-    for (const name of Object.keys(scenario.producers)) add(name, countWrites(evidence, `${topic}.${name}`));
+    for (const name of Object.keys(scenario.producers))
+      add(name, countWrites(evidence, `${topic}.${name}`, partitionOf));
     for (const name of Object.keys(scenario.groups)) add(name, countReads(evidence, topic, `${topic}.${name}`));
     if (evidence.moveMs !== null) add('topic', { moveMs: evidence.moveMs });
   }
   return samples;
 }
 
-function countWrites({ writes: all, stored, firstFaultMs, recreatedMs }: Evidence, clientId: string) {
+function countWrites(
+  { writes: all, stored, startMs, firstFaultMs, recreatedMs }: Evidence,
+  clientId: string,
+  partitionOf: (key: string) => number,
+) {
   const isOwn = ({ value }: { readonly value: string }) => value.startsWith(`${clientId} `);
   const writes = all.filter(isOwn).sort((one, other) => one.sentMs - other.sentMs);
   const copies = stored.filter(isOwn);
   const kept = new Set(copies.map(({ value }) => value));
-  const acknowledged = writes.filter(({ outcome, doneMs }) => outcome === 'acknowledged' && doneMs > recreatedMs);
+  const acknowledged = writes.filter(
+    ({ outcome, doneMs }) => outcome === 'acknowledged' && doneMs > Math.max(startMs, recreatedMs),
+  );
   const failed = writes.filter(({ outcome, doneMs }) => outcome !== 'acknowledged' && doneMs >= firstFaultMs);
-  // A pause lasts from a send until that record, or a later one if it fails, is acknowledged.
+  // A pause lasts from a send until that record, or a later one of its partition if it fails, is acknowledged.
   let writesUnavailableMs = 0;
-  let sinceMs: number | null = null;
-  for (const { sentMs, doneMs, outcome } of writes.filter((write) => write.doneMs >= firstFaultMs)) {
-    sinceMs ??= sentMs;
+  const waitingSinceMs = new Map<number, number>();
+  for (const { value, sentMs, doneMs, outcome } of writes.filter((write) => write.doneMs >= firstFaultMs)) {
+    const partition = partitionOf(value);
+    const sinceMs = waitingSinceMs.get(partition) ?? sentMs;
     writesUnavailableMs = Math.max(writesUnavailableMs, doneMs - sinceMs);
-    if (outcome === 'acknowledged') sinceMs = null;
+    if (outcome === 'acknowledged') waitingSinceMs.delete(partition);
+    else waitingSinceMs.set(partition, sinceMs);
   }
   return {
     lost: acknowledged.filter(({ value }) => !kept.has(value)).length,

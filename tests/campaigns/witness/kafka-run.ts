@@ -59,6 +59,7 @@ export class KafkaRun {
     try {
       await this.#prepareCluster();
       await this.#startClients();
+      const startMs = Date.now();
       let firstFaultMs = Infinity;
       for (const step of this.#scenario.steps) {
         if (step[0] !== 'wait') firstFaultMs = Math.min(firstFaultMs, Date.now());
@@ -81,6 +82,7 @@ export class KafkaRun {
         writes,
         reads,
         stored,
+        startMs,
         firstFaultMs,
         endMs,
         recreatedMs: this.#recreatedMs,
