@@ -10,7 +10,7 @@ export class UsualInterval {
   readonly #samplesMs: number[] = [];
   #burstMs = 0;
 
-  /** Adds the time between two acknowledgements. Those of a burst are added up, so that they displace few samples. */
+  /** Adds the time between two acknowledgements. The intervals of a burst are summed, so that they displace few samples. */
   add(intervalMs: number): void {
     this.#burstMs += intervalMs;
     if (this.#burstMs < burstMs) return;

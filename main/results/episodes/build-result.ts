@@ -71,7 +71,7 @@ export function buildFailureResult(
   return { ...description, episode, startWallMs, clients, totals, isFinal };
 }
 
-/** Counts the lost and duplicated records of the user's topics. Of the built-in clients, only the demo is listed. */
+/** Counts the lost and duplicated records of the user's topics. The demo is the only built-in client listed. */
 function compareWithLogs(scope: EpisodeScope, { account, state, nowMs }: ResultSources, isFinal: boolean): HarmCounts {
   const { failures, uncleanElections } = scope.episode;
   const hasLostData = failures.some(({ kind }) => kind === 'powerLost' || kind === 'wiped');

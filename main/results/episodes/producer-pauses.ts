@@ -27,7 +27,7 @@ export function findProducerPauses(
     .map((each) => ({ ...each, gap: startAtFailure(each.gap, startMs) }))
     .filter(({ gap }) => isWorthStating(gap))
     .flatMap((each) => measure(each, unmeasured));
-  // A partition that the producer was not using says little, and must not blur a pause that was measured elsewhere.
+  // The gap of a partition that the producer was not using must not blur a pause that was measured elsewhere.
   const hasCertainPause = measured.some(({ pause }) => pause.durationMs.least > 0);
   const counted = measured.filter(({ gap }) => !hasCertainPause || !wasIdle(gap)).sort(longestFirst);
 
