@@ -310,6 +310,17 @@ test.each([
   expect(script.results[0]?.summary).toBe(sentence);
 });
 
+test.each([
+  [1, ['web-shop']],
+  [2, []],
+])('a client with outdated metadata can meet a fault only at the preferred leader (broker %i)', (brokerId, names) => {
+  const script = new Script();
+  script.inject({ ...failProduce, brokerId, code: 'POLICY_VIOLATION' });
+  script.rejections = [{ ...noRejection, error: 'POLICY_VIOLATION', final: 1 }];
+  script.wait(1000);
+  expect(script.results[0]?.clients.map(({ name }) => name)).toEqual(names);
+});
+
 test('a full disk is one failure, although the broker loses a log directory and exits', () => {
   const script = new Script();
   script.inject({ kind: 'disk-full', brokerId: 3, freeBytes: 0 });

@@ -38,7 +38,7 @@ function setUp(software = 'librdkafka') {
     time.nowMs += ms;
     return traffic.takeReports(isLast);
   };
-  return { path, produce, reportAfter };
+  return { time, path, produce, reportAfter };
 }
 
 test('a request counts as one failure, and its final errors are distinguished from its retriable ones', () => {
@@ -99,6 +99,18 @@ test.each([
   path.isOpen = isOpen;
   const reports = [1, 1, 1].flatMap((ms) => reportAfter(ms));
   expect(reports.at(-1)).toMatchObject({ outcomes: [{ kind }], receipts: [{ from: 40, to: 42, state }] });
+});
+
+test('merged acknowledgements never hide a gap', () => {
+  const { time, produce, reportAfter } = setUp();
+  for (const gapMs of [0, 20, 900]) {
+    time.nowMs += gapMs;
+    // The records of a built-in client are not identified, so its acknowledgements can be merged.
+    produce({ clientId: 'highwater-demo' })(ErrorCode.NONE);
+  }
+  expect(reportAfter(1)).toMatchObject([
+    { outcomes: [{ atMs: 10_000, lastAtMs: 10_020, batches: 2 }, { atMs: 10_920 }] },
+  ]);
 });
 
 test('long-silent producers with open connections make room for new ones', () => {

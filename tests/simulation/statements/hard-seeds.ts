@@ -40,14 +40,6 @@ export const hardSeeds: readonly HardSeed[] = [
     withoutRule: 'true',
   },
   {
-    situation: 'a client with outdated metadata meets a fault of the former leader',
-    scenarioSeed: 1131,
-    timingSeed: 1131,
-    file: 'main/results/episodes/client-paths.ts',
-    rule: 'replicas[0]?.brokerId ?? leader',
-    withoutRule: 'leader',
-  },
-  {
     situation: 'a client sends a batch again because its final error came too late',
     scenarioSeed: 30087,
     timingSeed: 30087,
