@@ -37,9 +37,13 @@ test(
         rack: undefined,
         address: 'localhost',
       },
+      { kind: 'checkpoint' },
+      { kind: 'deleteUser', user: 'alice' },
+      { kind: 'restore' },
       { kind: 'failedStart' },
       { kind: 'addBroker', rack: 'b' },
       { kind: 'relaunch', flags: { configs: {}, users: {}, host: 'localhost', logDirs: 2 }, withFile: true },
+      { kind: 'removeBroker' },
       { kind: 'duplicate', withData: true },
       { kind: 'export' },
     ];

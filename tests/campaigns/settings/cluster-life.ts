@@ -30,8 +30,9 @@ export async function runLife({ brokers, steps }: Life, options: LifeOptions): P
   const life = new ClusterLife(directory.path, brokers, options);
   try {
     await life.begin();
-    for (const [index, step] of steps.entries()) {
-      if (!life.canPerform(step)) continue;
+    for (const [index, generated] of steps.entries()) {
+      const step = life.adapt(generated);
+      if (step === null) continue;
       try {
         await life.perform(step);
         await life.check();
@@ -80,13 +81,15 @@ class ClusterLife {
     this.#running = null;
   }
 
-  canPerform(step: Step): boolean {
+  /** Replaces a step that is not possible now by the one that makes it possible. Returns null for an empty step. */
+  adapt(step: Step): Step | null {
     const { brokers, data } = this.#model;
-    if (step.kind === 'restore') return this.#checkpoint !== null;
-    if (step.kind === 'addBroker') return brokers.length < 4;
-    if (step.kind === 'removeBroker') return brokers.some(({ isAdded }) => isAdded);
-    if (step.kind === 'alterCluster') return Object.keys(step.configs).length > 0;
-    return step.kind !== 'deleteUser' || step.user in data.passwords;
+    if (step.kind === 'restore' && this.#checkpoint === null) return { kind: 'checkpoint' };
+    if (step.kind === 'removeBroker' && !brokers.some(({ isAdded }) => isAdded))
+      return { kind: 'addBroker', rack: 'b' };
+    if (step.kind === 'deleteUser' && !(step.user in data.passwords))
+      return { kind: 'setPassword', user: step.user, password: 'one' };
+    return step.kind === 'alterCluster' && Object.keys(step.configs).length === 0 ? null : step;
   }
 
   async perform(step: Step): Promise<unknown> {

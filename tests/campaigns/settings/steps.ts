@@ -79,7 +79,10 @@ const step = fc.oneof<fc.WeightedArbitrary<Step>[]>(
   { weight: 6, arbitrary: fc.record({ kind: fc.constant('deleteUser'), user }) },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('addBroker'), rack }) },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('duplicate'), withData: fc.boolean() }) },
-  { weight: 4, arbitrary: fc.record({ kind: fc.constantFrom('checkpoint', 'restore', 'removeBroker') }) },
+  {
+    weight: 4,
+    arbitrary: fc.record({ kind: fc.constantFrom('checkpoint', 'restore', 'restore', 'restore', 'removeBroker') }),
+  },
   { weight: 3, arbitrary: fc.record({ kind: fc.constantFrom('restart', 'failedStart', 'export', 'reset') }) },
 );
 
