@@ -375,6 +375,15 @@ test('the result states the gap between two acknowledgements and the usual inter
   );
 });
 
+test('a short gap with a failed request is an upper bound, and not a pause of zero', () => {
+  const script = new Script();
+  script.inject({ ...failProduce, code: 'NOT_ENOUGH_REPLICAS' });
+  const gap = gapOf(1000, 1390, { usualIntervalMs: 100, requests: { fromMs: 1100, toMs: 1100 } });
+  script.pauses = [{ clientId: 'web-shop', gap }];
+  script.wait(1000);
+  expect(script.results[0]?.clients).toMatchObject([{ name: 'web-shop', pauseMs: upTo(390) }]);
+});
+
 test('a producer that dies of an error has not written since, and its pause has no upper bound', () => {
   const script = new Script();
   script.cut('fault.added', 'clients');

@@ -67,7 +67,7 @@ function isWorthStating(gap: Gap): boolean {
   // Even a gap of the usual length can hide a wait, if it is long.
   const isLong = lengthOf(gap) >= announcedPauseMsMin;
   if (!gap.hasEnded) return isLong && !wasIdle(gap);
-  return isLong || measurePause(gap).least > 0 || isUnusual(gap);
+  return isLong || gap.requests !== null || isUnusual(gap);
 }
 
 /** Whether the producer should have written again by now, and certainly got no acknowledgement. */
