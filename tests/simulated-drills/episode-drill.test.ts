@@ -1,7 +1,7 @@
 // Tests the drill of a live failure with unusual names, ids and quorums.
 
 import { expect, test } from 'vitest';
-import type { LaunchOptions } from '../../main/cluster/supervisor/launch.ts';
+import type { LaunchOptions } from '../../main/cluster/supervisor/launch-options.ts';
 import type { ProducerView } from '../../main/contract/views.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
