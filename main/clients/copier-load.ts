@@ -7,6 +7,8 @@ import type { Clock } from '../runtime/runtime.ts';
 import { parseRecordIdPrefix } from '../delivery-checks/history.ts';
 import type { CopierPlan } from './client-plans.ts';
 import { Copier, parseSourcePartitionAndOffset, type CopierOptions } from './copier.ts';
+import { CopierProgress } from './copier-progress.ts';
+import type { CopierSample } from '../contract/drill-views.ts';
 
 /**
  * The numbers of copied, lost and duplicated records. They cover only the input records written by the drill's
@@ -25,12 +27,20 @@ export type InputRecordWithOutputOffsets = {
   readonly copies: readonly number[];
 };
 
+type CopierWorkloadOptions = Omit<
+  CopierOptions,
+  'name' | 'copied' | 'beganTurn' | 'finishedTurn' | 'fenced' | 'worked'
+>;
+
 const readLimit = 1000;
 const scanMax = 100_000;
 const valueBytes = 200;
 
 export class CopierWorkload {
-  readonly #options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>;
+  readonly progress = new CopierProgress();
+  /** The times of the samples at which no process was running. */
+  readonly downAtMs: number[] = [];
+  readonly #options: CopierWorkloadOptions;
   readonly #processes: Copier[] = [];
   #number = 0;
   #copied = 0;
@@ -51,7 +61,7 @@ export class CopierWorkload {
    */
   copiesByInput: readonly InputRecordWithOutputOffsets[] = [];
 
-  constructor(options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>) {
+  constructor(options: CopierWorkloadOptions) {
     this.#options = options;
   }
 
@@ -76,6 +86,15 @@ export class CopierWorkload {
     return this.#reprocessedCount;
   }
 
+  sample(nowMs: number): CopierSample {
+    if (this.activeProcess === null) this.downAtMs.push(nowMs);
+    return { copied: this.#copied, lag: this.progress.lag };
+  }
+
+  get #nowMs(): number {
+    return this.#options.runtime.clock.monotonicMs();
+  }
+
   startProcess(): string {
     this.#number += 1;
     const name = `${this.plan.name}-${this.#number}`;
@@ -83,6 +102,8 @@ export class CopierWorkload {
       ...this.#options,
       name,
       copied: (count) => (this.#copied += count),
+      beganTurn: (partition) => this.progress.beginTurn(partition, this.#nowMs),
+      finishedTurn: (partition, nextOffset) => this.progress.finishTurn(partition, nextOffset, this.#nowMs),
       fenced: () => this.#onFenced(process),
       worked: (partition, offsets) => {
         for (const offset of offsets) {
@@ -145,6 +166,7 @@ export class CopierWorkload {
 
   async stop(): Promise<void> {
     this.#isStopped = true;
+    this.progress.pauses.stop(this.#nowMs);
     await Promise.all(this.#processes.map((process) => process.stop()));
   }
 

@@ -21,6 +21,8 @@ import { RecordCursor } from '../wire/records/record.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Random, Runtime } from '../runtime/runtime.ts';
 import { describeCopierFaultPoint, type CopierPlan } from './client-plans.ts';
+import { javaConsumerDefaults } from './consumer-settings.ts';
+import { javaClientOptions } from '../cluster/client/java-client-options.ts';
 
 export type CopierOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -35,6 +37,10 @@ export type CopierOptions = {
   readonly name: string;
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   copied(count: number): void;
+  /** Reports that the process is about to read a partition. The turn lasts until `finishedTurn`, despite any errors. */
+  beganTurn(partition: number): void;
+  /** Reports that a batch of the partition is written and committed, or that there was nothing to copy. */
+  finishedTurn(partition: number, nextOffset: number): void;
   /**
    * Reports the input records that were processed. The call represents an external side effect, such as charging a
    * card.
@@ -43,7 +49,6 @@ export type CopierOptions = {
   fenced(): void;
 };
 
-const requestTimeoutMs = 3000;
 const retryMs = 50;
 const idleMs = 20;
 /** How long a failing request is still retried after `stop`, so that a run always ends. */
@@ -77,6 +82,7 @@ export class Copier {
   #transactions: TransactionalProducer;
   #state: 'running' | 'stopping' | 'ended' = 'running';
   #retryUntilMs = Infinity;
+  #metadataExpiryMs = 0;
   #isCrashRequested = false;
   #hasCrashed = false;
   #isFreezeRequested = false;
@@ -88,13 +94,12 @@ export class Copier {
 
   constructor(options: CopierOptions) {
     this.#options = options;
-    const { runtime, random, bootstrap, name } = options;
+    const { runtime, random, bootstrap, name, plan } = options;
     this.#client = new ClusterClient({
       runtime: { ...runtime, random },
       bootstrap,
       clientId: name,
-      connectTimeoutMs: 1000,
-      requestTimeoutMs,
+      ...javaClientOptions(plan.requestTimeoutMs),
     });
     this.#transactions = this.#createProducer(2);
   }
@@ -184,11 +189,16 @@ export class Copier {
     this.#client.close();
   }
 
+  async #refreshMetadata(): Promise<void> {
+    const { from, to, runtime } = this.#options;
+    await this.#client.refresh([from, to]);
+    this.#metadataExpiryMs = runtime.clock.monotonicMs() + javaConsumerDefaults.metadataMaxAgeMs;
+  }
+
   /** Initializes the producer id, if transactional, and fetches the committed offsets. */
   async #begin(): Promise<void> {
-    const { from, to, plan } = this.#options;
-    await this.#client.refresh([from, to]);
-    if (plan.mode === 'exactly-once') {
+    await this.#refreshMetadata();
+    if (this.#options.plan.mode === 'exactly-once') {
       this.#transactions = this.#createProducer(await this.#fetchTransactionVersion());
       await this.#transactions.init();
     }
@@ -223,7 +233,7 @@ export class Copier {
         transactionalId: identity,
         version: protocolVersion,
         transactionTimeoutMs: plan.transactionTimeoutMs,
-        produceTimeoutMs: requestTimeoutMs,
+        produceTimeoutMs: plan.requestTimeoutMs,
       },
     );
   }
@@ -249,18 +259,23 @@ export class Copier {
 
   /** Copies one batch from each partition. Returns false if there was nothing to read. */
   async #copyOneRound(): Promise<boolean> {
+    // An isolated leader returns no error, so only the age of the metadata leads the copier to its successor.
+    if (this.#options.runtime.clock.monotonicMs() >= this.#metadataExpiryMs) await this.#refreshMetadata();
     let any = false;
-    for (const partition of [...this.#positions.keys()]) {
+    for (const [partition, position] of [...this.#positions]) {
       if (this.#state !== 'running') return any;
+      this.#options.beganTurn(partition);
       const copyBatch = await this.#read(partition);
       if (copyBatch === null) {
         this.#drainedPartitions.add(partition);
+        this.#options.finishedTurn(partition, position);
         continue;
       }
       any = true;
       if (copyBatch.offsets.length > 0) await this.#copy(copyBatch);
       this.#positions.set(partition, copyBatch.next);
       this.#options.copied(copyBatch.offsets.length);
+      this.#options.finishedTurn(partition, copyBatch.next);
     }
     return any;
   }
@@ -355,12 +370,12 @@ export class Copier {
   }
 
   async #produceOnce(copyBatch: CopyBatch): Promise<number | null> {
-    const { to } = this.#options;
+    const { to, plan } = this.#options;
     const { index, values, timestamp } = this.#copiesOf(copyBatch);
     const rows = values.map((value) => ({ key: null, value, timestamp }));
     const partitionData = [{ index, records: buildBatch({}, rows) }];
     const topicData = [{ name: to, topicId: this.#client.topic(to)?.topicId ?? '', partitionData }];
-    const request = { transactionalId: null, acks: -1, timeoutMs: requestTimeoutMs, topicData };
+    const request = { transactionalId: null, acks: -1, timeoutMs: plan.requestTimeoutMs, topicData };
     return getProduceErrorCode(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
   }
 

@@ -1,7 +1,6 @@
 // A consumer group in a drill or lab: manages its members and tracks partition ownership, consumed records and lag.
 
-import type { ClientOutage, GroupSample } from '../contract/drill-views.ts';
-import { stallMsMin } from '../core/pauses.ts';
+import type { GroupSample } from '../contract/drill-views.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { OffsetSet } from './offset-set.ts';
@@ -9,6 +8,7 @@ import { ReadProgress } from './read-progress.ts';
 import { GroupMember } from './group-member.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 import { GroupObservations, type StallReason } from './group-observations.ts';
+import { PauseMeters } from './pause-meter.ts';
 
 export type ConsumerGroupWorkloadOptions = Omit<
   GroupMemberOptions,
@@ -20,7 +20,8 @@ export type ConsumerGroupWorkloadOptions = Omit<
   | 'working'
   | 'sawBounds'
   | 'observed'
-  | 'fetchTimedOut'
+  | 'awaitsFetch'
+  | 'wasServed'
   | 'waitedForCoordinator'
   | 'workPerRecordMs'
   | 'firstUnhandled'
@@ -45,13 +46,6 @@ type PartitionProgress = {
   acknowledgedEnd: number;
   /** The first offset of the oldest open transaction in the latest fetch response, or null if there was none. */
   openTransactionOffset: number | null;
-  /**
-   * When the current backlog on this partition was first seen, or null if no backlog has been seen since the last read.
-   */
-  behindSinceMs: number | null;
-  lastReadMs: number;
-  /** The time since `behindSinceMs` that the partition's owner has spent processing records, or is about to spend. */
-  busyMs: number;
   owner: string | null;
   unownedSinceMs: number | null;
   lastOwner: string | null;
@@ -69,16 +63,12 @@ export class ConsumerGroupWorkload {
   readonly #options: ConsumerGroupWorkloadOptions;
   readonly #members: GroupMember[] = [];
   readonly #partitions = new Map<number, PartitionProgress>();
-  /** The end of each member's latest processing of records. */
-  readonly #busyUntilMs = new Map<string, number>();
   readonly #generations = new Set<number>();
-  readonly gaps: ClientOutage[] = [];
+  readonly pauses = new PauseMeters();
   readonly observations = new GroupObservations();
   /** The bytes of record batches that the members have received, by broker id. */
   readonly fetchedBytes = new Map<number, number>();
   #number = 0;
-  /** The end of the start-up, before which no wait is a stall. It is infinite until then. */
-  #startedMs = Infinity;
   #workPerRecordMs: number;
   /**
    * The position of the poison record, which no consumer can process. 'next' means that the next record that any member
@@ -124,7 +114,7 @@ export class ConsumerGroupWorkload {
 
   /** Whether the group is still waiting for its first complete assignment, and nothing has disturbed it. */
   get isStarting(): boolean {
-    return this.#startedMs === Infinity;
+    return this.pauses.isStarting;
   }
 
   get consumed(): number {
@@ -154,7 +144,7 @@ export class ConsumerGroupWorkload {
    */
   markFormed(): void {
     if (this.#generationsAtFormation !== null) return;
-    this.#startedMs = Math.min(this.#startedMs, this.#nowMs);
+    this.pauses.start(this.#nowMs);
     this.#generationsAtFormation = Math.max(1, this.#generations.size);
     this.#partitionsMoved = 0;
     this.#unownedMs = 0;
@@ -197,13 +187,11 @@ export class ConsumerGroupWorkload {
         if (kind === 'startedAtEnd' && this.isStarting) this.observations.skippedAtStart += skipped;
         else this.observations.incidents.push({ kind, atMs: this.#nowMs });
       },
-      fetchTimedOut: (partitions, sinceMs) => {
-        this.observations.incidents.push({ kind: 'fetchTimeout', atMs: this.#nowMs });
-        // The producers may be waiting for the same broker, so that no backlog reveals this stall.
-        for (const partition of partitions) this.#addGap(partition, sinceMs, this.#nowMs);
-      },
+      awaitsFetch: (partition, dueMs) => this.pauses.of(partition).beginWait('response', dueMs),
+      wasServed: (partition, sinceMs) => this.pauses.of(partition).endWait('response', sinceMs),
       waitedForCoordinator: (sinceMs) => {
-        if (!this.isStarting) this.observations.addCoordinatorWait(Math.max(sinceMs, this.#startedMs), this.#nowMs);
+        if (!this.isStarting)
+          this.observations.addCoordinatorWait(Math.max(sinceMs, this.pauses.active.fromMs), this.#nowMs);
       },
       working: (durationMs) => this.#onWork(name, durationMs),
       workPerRecordMs: () => this.#workPerRecordMs,
@@ -307,10 +295,10 @@ export class ConsumerGroupWorkload {
   /** Takes a position that was reached without reading. The log may be shorter than before, so its end is forgotten. */
   seek(partition: number, offset: number): void {
     const progress = this.#progress(partition);
-    this.#endGap(partition, progress, this.#nowMs);
     progress.nextOffset = offset;
     progress.highWatermark = offset;
     progress.acknowledgedEnd = 0;
+    this.#updateBacklog(partition);
   }
 
   /** Removes and returns the oldest member, or null if there is none. */
@@ -329,14 +317,13 @@ export class ConsumerGroupWorkload {
     this.#markStopped();
     await this.#replacements;
     await Promise.all(this.#members.splice(0).map((member) => member.stop()));
-    for (const [partition, progress] of this.#partitions) this.#endGap(partition, progress, this.#nowMs);
   }
 
   /** Updates a partition's high watermark from the cluster view. */
   noteLogEnd(partition: number, highWatermark: number): void {
     const progress = this.#progress(partition);
     progress.highWatermark = Math.max(progress.highWatermark, highWatermark);
-    if (isBehind(progress)) this.#beginGap(progress);
+    this.#updateBacklog(partition);
   }
 
   /** Updates the end of a partition's acknowledged records. It decreases when a new leader lacks some of them. */
@@ -344,9 +331,8 @@ export class ConsumerGroupWorkload {
     const progress = this.#progress(partition);
     progress.acknowledgedEnd = offset;
     this.observations.addAcknowledgedEnd(partition, offset, this.#nowMs);
-    if (!isBehind(progress)) return this.#endGap(partition, progress, this.#nowMs);
-    this.#beginGap(progress);
-    this.observations.addStallReason(partition, this.#findStallReason(progress), this.#nowMs);
+    this.#updateBacklog(partition);
+    if (isBehind(progress)) this.observations.addStallReason(partition, this.#findStallReason(progress), this.#nowMs);
   }
 
   #findStallReason({ owner, nextOffset, highWatermark, openTransactionOffset }: PartitionProgress): StallReason {
@@ -391,9 +377,6 @@ export class ConsumerGroupWorkload {
       highWatermark: 0,
       acknowledgedEnd: 0,
       openTransactionOffset: null,
-      behindSinceMs: null,
-      lastReadMs: this.#nowMs,
-      busyMs: 0,
       owner: null,
       unownedSinceMs: null,
       lastOwner: null,
@@ -416,10 +399,11 @@ export class ConsumerGroupWorkload {
     for (const [partition, progress] of this.#partitions) {
       if (progress.owner !== member.name || partitions.includes(partition)) continue;
       progress.owner = null;
-      if (progress.behindSinceMs !== null) progress.busyMs = Math.min(progress.busyMs, nowMs - progress.behindSinceMs);
+      this.pauses.of(partition).release(nowMs);
       if (!this.#isStopped) progress.unownedSinceMs = nowMs;
     }
-    if (this.isStarting && [...this.#partitions.values()].every(({ owner }) => owner !== null)) this.#startedMs = nowMs;
+    if (this.isStarting && [...this.#partitions.values()].every(({ owner }) => owner !== null))
+      this.pauses.start(nowMs);
   }
 
   /**
@@ -428,8 +412,7 @@ export class ConsumerGroupWorkload {
    */
   #markStopped(): void {
     this.#isStopped = true;
-    // A group that never started has been stalled all along.
-    if (this.isStarting) this.#startedMs = 0;
+    this.pauses.stop(this.#nowMs);
     for (const [partition, progress] of this.#partitions) this.#endUnownedPeriod(partition, progress, this.#nowMs);
   }
 
@@ -451,35 +434,21 @@ export class ConsumerGroupWorkload {
       this.#processedOffsets.set(partition, done);
       for (const offset of offsets) done.add(offset);
       this.#consumed += offsets.length;
-      this.#endGap(partition, progress, nowMs);
-      progress.lastReadMs = nowMs;
+      this.pauses.of(partition).progressMs.push(nowMs);
     }
-    if (isBehind(progress)) this.#beginGap(progress);
-    else progress.behindSinceMs = null;
+    this.#updateBacklog(partition);
   }
 
   #onWork(member: string, durationMs: number): void {
-    this.#busyUntilMs.set(member, this.#nowMs + durationMs);
-    for (const progress of this.#partitions.values()) if (progress.owner === member) progress.busyMs += durationMs;
+    const work = { fromMs: this.#nowMs, toMs: this.#nowMs + durationMs };
+    for (const [partition, { owner }] of this.#partitions) {
+      if (owner === member) this.pauses.of(partition).work.push(work);
+    }
   }
 
-  #beginGap(progress: PartitionProgress): void {
-    if (progress.behindSinceMs !== null) return;
-    progress.behindSinceMs = this.#nowMs;
-    progress.busyMs = Math.max(0, (this.#busyUntilMs.get(progress.owner ?? '') ?? 0) - this.#nowMs);
-  }
-
-  #endGap(partition: number, progress: PartitionProgress, nowMs: number): void {
-    const fromMs = progress.behindSinceMs;
-    if (fromMs === null) return;
-    const beganMs = Math.max(fromMs, progress.lastReadMs, this.#startedMs);
-    // A consumer that is busy with other records is slow, which shows as lag. Only the time without work is a stall.
-    if (nowMs - beganMs - progress.busyMs >= stallMsMin) this.#addGap(partition, beganMs, nowMs);
-    progress.behindSinceMs = null;
-  }
-
-  #addGap(partition: number, fromMs: number, toMs: number): void {
-    const { plan, topic } = this.#options;
-    this.gaps.push({ client: plan.name, kind: 'reads', partition: `${topic}-${partition}`, fromMs, toMs });
+  #updateBacklog(partition: number): void {
+    const meter = this.pauses.of(partition);
+    if (isBehind(this.#progress(partition))) meter.beginWait('backlog', this.#nowMs);
+    else meter.endWait('backlog', this.#nowMs);
   }
 }

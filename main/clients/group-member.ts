@@ -109,6 +109,7 @@ export class GroupMember {
     this.#state = 'ended';
     this.#reader.abandon();
     this.#close();
+    this.#options.observed('crash');
     this.#addMark('crashed', 'crashed without leaving the group');
     this.#assignment.drop();
   }

@@ -336,8 +336,8 @@ export class PacedProducer {
     }
     this.sendErrorCounts.set(event.error, (this.sendErrorCounts.get(event.error) ?? 0) + 1);
     if (event.type === 'retry')
-      addMark({ ...base, kind: 'error', text: `${event.error} from ${partitionName}: retrying` });
-    else addMark({ ...base, kind: 'failed', text: `gave up on ${partitionName}: ${event.error}` });
+      addMark({ ...base, kind: 'error', error: event.error, text: `${event.error} from ${partitionName}: retrying` });
+    else addMark({ ...base, kind: 'failed', error: event.error, text: `gave up on ${partitionName}: ${event.error}` });
   }
 }
 

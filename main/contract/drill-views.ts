@@ -66,6 +66,8 @@ export type DrillStepRecord = {
   readonly outcome: 'running' | 'done' | 'failed';
   /** Details of the step, such as the broker that it targeted, what it observed, or why it failed. */
   readonly detail: string;
+  /** Set if the step did not achieve its purpose, and the file allows the run to continue. */
+  readonly miss?: StepMiss;
   /** The broker that the step acted on. */
   readonly brokerId: number | null;
 };
@@ -76,14 +78,11 @@ export type DrillStepRecord = {
  */
 export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
 
-/** The detail of a wait with `orAfter` starts with this text if its condition never held. */
-export const unmetWaitDetail = 'this did not happen';
-
-/** The detail of an unmet `clientsWork` ends with this text if its only obstacle is an offline partition. */
-export const offlinePartitionDetail = 'has no leader';
-
-/** The detail of a step with `optional` starts with this text if its action failed. */
-export const failedActionDetail = 'this did not succeed';
+export type StepMiss =
+  /** The action of a step with `optional` failed. */
+  | { readonly kind: 'failedAction'; readonly reason: string }
+  /** A wait reached its `orAfter`. `hasOnlyOfflinePartition` is set if nothing else kept `clientsWork` from holding. */
+  | { readonly kind: 'unmetWait'; readonly lastSeen: string; readonly hasOnlyOfflinePartition?: true };
 
 export function isWaitStep({ kind }: DrillStepRecord): boolean {
   return kind === 'wait' || kind === 'hold';
@@ -94,6 +93,8 @@ export type DrillSample = {
   readonly atMs: number;
   readonly producers: Readonly<Record<string, ProducerSample>>;
   readonly groups: Readonly<Record<string, GroupSample>>;
+  /** Absent if the drill has no copier, and in runs saved by earlier versions. */
+  readonly copiers?: Readonly<Record<string, CopierSample>>;
   /** The progress of each program under test. Absent if there is none, and in runs saved by earlier versions. */
   readonly programs?: Readonly<Record<string, ProgramSample>>;
   /**
@@ -107,6 +108,9 @@ export type DrillSample = {
    */
   readonly links?: Readonly<Record<string, BrokerBandwidthSample>>;
 };
+
+/** `lag` is the number of input offsets that the copier has not passed yet. */
+export type CopierSample = { readonly copied: number; readonly lag: number };
 
 /** The number of input records that have a result so far. */
 export type ProgramSample = { readonly handled: number };
@@ -189,6 +193,8 @@ export type ClientTimelineEvent = {
   readonly partition?: string;
   /** The broker that a `leader` event names, or that took the write of a `recovered` event. Absent in earlier runs. */
   readonly brokerId?: number;
+  /** The name of the error that a producer retried or gave up on. */
+  readonly error?: string;
   readonly text: string;
   /** Number of identical events between `atMs` and `untilMs`. */
   readonly count: number;
@@ -196,8 +202,8 @@ export type ClientTimelineEvent = {
 };
 
 /**
- * An interval in which a producer's writes to a partition failed or were slow, a group's partition was offline or
- * its backlog unread, or a program had input but produced no new result. `partition` is empty if a whole program paused.
+ * An interval in which a client was paused on a partition, or a producer's writes to it were slow. Copiers and programs
+ * have the kind `results`, and the partition of their input. `partition` is empty if a whole program paused.
  */
 export type ClientOutage = {
   readonly client: string;
@@ -380,6 +386,8 @@ export type Ledger = LedgerCounts & { readonly records: readonly LedgerRecord[] 
 export type ExpectationResult = {
   readonly measure: string;
   readonly expected: string;
+  /** Set if the expectation has an upper bound and no lower one. */
+  readonly isUpperBound?: true;
   readonly actual: number | null;
   readonly passed: boolean;
 };
@@ -439,6 +447,10 @@ export type DrillVerdict = {
   readonly causes?: Readonly<Record<string, string>>;
   /** How long each outage had lasted that was still in progress after the last step, by the name of its measure. */
   readonly unresolvedMs?: Readonly<Record<string, number>>;
+  /** The keys of `unresolvedMs` whose measure is the length of an earlier outage, which was longer and did end. */
+  readonly hadLongerOutage?: readonly string[];
+  /** The repairs with which the drill cleaned up, such as `start broker 1`. Absent if there were none. */
+  readonly repairs?: readonly string[];
   /** Sentences about the assumptions and limits of the drill that bear on this result. */
   readonly assumptions?: readonly string[];
   readonly producers: readonly ProducerVerdict[];
@@ -550,7 +562,7 @@ export type DrillReplayData = Pick<
 > & {
   readonly verdict:
     | (Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers' | 'watch' | 'unresolvedMs'> &
-        Partial<Pick<DrillVerdict, 'measures'>>)
+        Partial<Pick<DrillVerdict, 'measures' | 'repairs'>>)
     | null;
 };
 

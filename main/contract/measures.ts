@@ -23,7 +23,7 @@ const rows = {
   deleted: ['producer', 'sum', 'Deleted with their topic', 'acknowledged records that `recreateTopic` removed; unknown without that step'],
   duplicated: ['producer', 'sum', 'Duplicated', 'extra copies in the log'],
   reordered: ['producer', 'sum', 'Stored out of send order', 'records stored after one that was sent later; it also counts a program’s results, but beside a producer only as `reordered.NAME`'],
-  writesUnavailableMs: ['producer', 'max', 'Longest time with a partition’s writes blocked or slow', 'after the first fault, the longest period in which a partition’s records failed or waited over 250 ms for a response'],
+  writesUnavailableMs: ['producer', 'max', 'Longest time with a partition’s writes blocked or slow', 'after the first fault, the longest pause on a partition, in which records failed or waited over 250 ms and none was acknowledged, or the longest period in which acknowledgements kept arriving that late'],
   latencyP99Ms: ['producer', 'max', 'Latency, p99', 'the 99th percentile of the time to an acknowledgement'],
   refusedAttempts: ['producer', 'sum', 'Rejected attempts', 'failed attempts to write, including retried ones'],
   hottestPartitionShare: ['producer', 'max', 'Share of the hottest partition', 'the fraction of records sent to one partition'],
@@ -34,7 +34,7 @@ const rows = {
   crashes: ['group', 'sum', 'Crashes caused by a record', 'members that crashed on a record'],
   maxLag: ['group', 'max', 'Highest lag', 'the highest lag after the first fault, sampled ten times per second'],
   drainMs: ['group', 'max', 'Lag drained in', 'the time from the highest lag until the lag was near zero again'],
-  readsUnavailableMs: ['group', 'max', 'Longest time with a partition’s reads stalled', 'after the first fault, the longest period (over 500 ms) in which a partition was offline, its fetch timed out, or it had unread records and the group read none of them although its consumer was not busy, including acknowledged records that the broker held back'],
+  readsUnavailableMs: ['group', 'max', 'Longest time with a partition’s reads stalled', 'after the first fault, the longest period (over 500 ms) in which the group read nothing from a partition and was not busy, while its fetches failed or were overdue or records waited, including acknowledged records that the broker held back'],
   commitsUnavailableMs: ['group', 'max', 'Longest time without a working coordinator', 'the longest period (over 500 ms) in which a member’s heartbeats or commits failed or waited'],
   readDelayMs: ['group', 'max', 'Longest time from acknowledgement to read', 'for records acknowledged after the first fault'],
   rebalances: ['group', 'sum', 'Rebalances', 'as seen by the members, from the first disturbance'],
@@ -45,6 +45,7 @@ const rows = {
   copies: ['copier', 'sum', 'Copies written', 'its output, read with read_committed'],
   copiesLost: ['copier', 'sum', 'Records without a copy', 'input records without a copy; unknown instead of 0 if the input has records that no producer or copier of the drill wrote'],
   copiesDuplicated: ['copier', 'sum', 'Extra copies', 'repeated copies; unknown in the same case'],
+  copiesUnavailableMs: ['copier', 'max', 'Longest pause of a copier', 'after the first fault, the longest period (over 500 ms) in which it copied nothing from a partition, while its requests failed or were overdue or records waited'],
   workedAgain: ['copier', 'sum', 'Records processed again (charged, mailed, stored twice)', 'records whose side effect outside Kafka it repeated'],
   fenced: ['copier', 'sum', 'Times it was fenced', 'the times that a newer instance fenced it'],
   handled: ['program', 'sum', 'Records handled', 'records with all the results of its undisturbed run'],
@@ -86,20 +87,75 @@ const rows = {
 
 export type MeasureName = keyof typeof rows;
 
+export type MeasureUnit = 'count' | 'milliseconds' | 'share';
+
+/** A name ends with its unit, as all names in this project do. */
+function findUnit(name: string): MeasureUnit {
+  if (name.endsWith('Ms')) return 'milliseconds';
+  return name.endsWith('Share') ? 'share' : 'count';
+}
+
 export const measureTable = new Map(
   Object.entries<MeasureRow>(rows).map(([name, [scope, aggregation, label, meaning]]) => {
     const clientKind = clientKinds.find((kind) => kind === scope);
-    return [name, { name, scope, clientKind, aggregation, label, meaning }];
+    return [name, { name, scope, clientKind, aggregation, unit: findUnit(name), label, meaning }];
   }),
 );
+
+/** The measures of the longest pause, one for each thing that a client does. */
+export const pauseMeasures = [
+  'writesUnavailableMs',
+  'readsUnavailableMs',
+  'commitsUnavailableMs',
+  'copiesUnavailableMs',
+  'resultsUnavailableMs',
+  'registryUnavailableMs',
+] as const satisfies readonly MeasureName[];
+
+/** The parts of a key such as `lost` or `lost.checkout`, under which drill files and verdicts store a measure. */
+export type MeasureKey = {
+  /** The measure's name as written, which can be misspelled in a drill file. */
+  readonly name: string;
+  readonly unit: MeasureUnit;
+  /** Null for the total of all clients, and for a measure of the whole run. */
+  readonly client: string | null;
+};
+
+export function parseMeasureKey(key: string): MeasureKey {
+  const [name = '', ...rest] = key.split('.');
+  return { name, unit: findUnit(name), client: rest.length === 0 ? null : rest.join('.') };
+}
+
+export function formatMeasureKey(measure: MeasureName, client: string | null): string {
+  return client === null ? measure : `${measure}.${client}`;
+}
+
+/** Whether a key belongs to one of these measures, as its total or for any client. */
+export function isKeyOf(key: string, ...measures: readonly MeasureName[]): boolean {
+  const { name } = parseMeasureKey(key);
+  return measures.some((measure) => measure === name);
+}
+
+export const isDurationKey = (key: string): boolean => parseMeasureKey(key).unit === 'milliseconds';
+
+/** Returns each client's value of a measure. A null value was not measured. */
+export function listClientValues(
+  values: Readonly<Record<string, number | null>>,
+  measure: MeasureName,
+): { readonly client: string; readonly value: number | null }[] {
+  return Object.entries(values).flatMap(([key, value]) => {
+    const { name, client } = parseMeasureKey(key);
+    return name === measure && client !== null ? { client, value } : [];
+  });
+}
 
 /** The measures that a drill file can use in its `expect` and `predict` sections. */
 export const drillMeasures = [...measureTable.values()].filter(({ scope }) => scope !== 'watch');
 
 /** Whether `name` is a drill's measure (`lost`), or a client's measure followed by one of `clients` (`lost.checkout`). */
 export function isDrillMeasure(name: string, clients: readonly string[]): boolean {
-  const [base, client, extra] = name.split('.');
+  const { name: base, client } = parseMeasureKey(name);
   const measure = drillMeasures.find((each) => each.name === base);
-  if (measure === undefined || extra !== undefined) return false;
-  return client === undefined || (measure.clientKind !== undefined && clients.includes(client));
+  if (measure === undefined) return false;
+  return client === null || (measure.clientKind !== undefined && clients.includes(client));
 }

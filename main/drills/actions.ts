@@ -17,8 +17,9 @@ import { removeLeftoverDrillTopic } from './earlier-run.ts';
 import type { DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import { listNodesInState, roleText, type BrokerRole } from './roles.ts';
 import { injectFaultWhenProgramSends, noteOffsetBlock } from './disturb-step.ts';
+import type { StepMiss } from '../contract/drill-views.ts';
 
-export type DrillActionResult = { readonly detail: string; readonly brokerId: number | null };
+export type DrillActionResult = { readonly detail: string; readonly brokerId: number | null; readonly miss?: StepMiss };
 
 /** The actions that `performDrillAction` handles. */
 export type ClusterOrClientAction = Exclude<

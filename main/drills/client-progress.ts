@@ -1,6 +1,5 @@
 // Decides the condition `clientsWork`: whether every producer, group and copier of a drill has made progress since some time.
 
-import { offlinePartitionDetail } from '../contract/drill-views.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillEnvironment } from './drill-environment.ts';
 
@@ -60,9 +59,16 @@ export class ClientProgress {
     for (const [work, isDone] of this.#work) if (!isDone) return work;
     for (const [name, { copied }] of copiers)
       if (copied === this.#copiedBefore.get(name)) return `${name} has not copied`;
+    return null;
+  }
+
+  /** Like `findIdleClient`, but also reports a partition without a leader, which a keyless producer would avoid. */
+  findObstacle(): string | null {
+    const idleClient = this.findIdleClient();
+    if (idleClient !== null) return idleClient;
     const offline = this.#view().partitions.find(
       ({ topic, leader }) => leader < 0 && topic.startsWith(this.#prefix) && !topic.startsWith('__'),
     );
-    return offline ? `${offline.topic}-${offline.partition} ${offlinePartitionDetail}` : null;
+    return offline ? `${offline.topic}-${offline.partition} has no leader` : null;
   }
 }

@@ -183,11 +183,12 @@ export class DrillClients {
   }
 
   /**
-   * Starts counting each group's rebalances. Earlier rebalances are treated as part of the group's startup and are not
-   * counted. Repeated calls have no further effect on a group.
+   * Ends the start-up of the groups and copiers, whose rebalances and pauses count from now on. Repeated calls have no
+   * further effect on a client.
    */
-  countRebalances(): void {
+  endStartUp(): void {
     for (const group of this.groups.values()) group.markFormed();
+    for (const { progress } of this.copiers.values()) progress.pauses.start(this.#world.runtime.clock.monotonicMs());
   }
 
   async restart(name: string): Promise<void> {
@@ -240,6 +241,13 @@ export class DrillClients {
         group.noteAcknowledgedEnd(partition, Math.min(logEndOffset, Math.max(0, ...ends)));
       }
     }
+    for (const { plan, progress } of this.copiers.values()) {
+      const input = view.partitions.filter(({ topic }) => topic === this.#world.prefix + plan.from);
+      for (const { partition, highWatermark } of input) {
+        if (highWatermark !== null) progress.noteHighWatermark(partition, highWatermark, nowMs);
+      }
+    }
+    const copiers = [...this.copiers].map(([name, copier]) => [name, copier.sample(nowMs)] as const);
     for (const program of this.programs.values()) program.observe();
     const programs = [...this.programs].flatMap(([name, { outputCollector, ignoresIds }]) =>
       ignoresIds ? [] : [[name, { handled: outputCollector.copies.size }] as const],
@@ -257,6 +265,7 @@ export class DrillClients {
     return {
       atMs: Math.round(nowMs - this.#originMs),
       ...(programs.length === 0 ? {} : { programs: Object.fromEntries(programs) }),
+      ...(copiers.length === 0 ? {} : { copiers: Object.fromEntries(copiers) }),
       producers: Object.fromEntries([...this.producers].map(([name, each]) => [name, sampleProducer(name, each)])),
       groups: Object.fromEntries([...this.groups].map(([name, each]) => [name, each.sample(nowMs)])),
       topics: Object.fromEntries(

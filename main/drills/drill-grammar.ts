@@ -2,7 +2,7 @@
 // each value from the words that form-words.ts attaches to it.
 
 import type { DrillField, DrillGrammar, DrillMeasureForm, DrillShape } from '../contract/drill-grammar.ts';
-import { drillMeasures, type MeasureName } from '../contract/measures.ts';
+import { drillMeasures, type MeasureName, type MeasureUnit } from '../contract/measures.ts';
 import { drillFileSchema } from './drill-file.ts';
 import { formGroups, type FormWords } from './form-words.ts';
 
@@ -57,20 +57,22 @@ export function buildDrillGrammar(): DrillGrammar {
   return {
     file: shapeOf(drillFileSchema as Schema),
     groups: formGroups,
-    measures: [...new Set([...common, ...drillMeasures])].map(({ name, scope, clientKind }): DrillMeasureForm => ({
-      name,
-      section: clientKind ? `${clientKind}s` : null,
-      requires: scope === 'incident' ? 'incident' : scope === 'bandwidth' ? 'groups' : null,
-      group: commonMeasures.includes(name) ? 'Common' : measureGroups[scope],
-      isDuration: name.endsWith('Ms'),
-      initial: initialLimit(name),
-    })),
+    measures: [...new Set([...common, ...drillMeasures])].map(
+      ({ name, scope, clientKind, unit }): DrillMeasureForm => ({
+        name,
+        section: clientKind ? `${clientKind}s` : null,
+        requires: scope === 'incident' ? 'incident' : scope === 'bandwidth' ? 'groups' : null,
+        group: commonMeasures.includes(name) ? 'Common' : measureGroups[scope],
+        isDuration: unit === 'milliseconds',
+        initial: initialLimit(name, unit),
+      }),
+    ),
   };
 }
 
-function initialLimit(measure: string): unknown {
-  if (measure.endsWith('Ms')) return { atMost: '10s' };
-  if (measure.endsWith('Share')) return { atMost: 0.5 };
+function initialLimit(measure: string, unit: MeasureUnit): unknown {
+  if (unit === 'milliseconds') return { atMost: '10s' };
+  if (unit === 'share') return { atMost: 0.5 };
   if (measure === 'maxLag') return { atMost: 1000 };
   return progressMeasures.includes(measure) ? { atLeast: 1 } : 0;
 }

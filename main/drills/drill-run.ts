@@ -3,13 +3,7 @@
 
 import { listNodes } from '../core/nodes.ts';
 import { errorMessage } from '../core/error-message.ts';
-import {
-  failedActionDetail,
-  type DrillProgress,
-  type DrillRunRecord,
-  type DrillVerdict,
-  type DrillRunState,
-} from '../contract/drill-views.ts';
+import type { DrillProgress, DrillRunRecord, DrillVerdict, DrillRunState } from '../contract/drill-views.ts';
 import { incidentCauses } from '../contract/incident-views.ts';
 import type { ClusterDelta, ClusterView } from '../contract/views.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
@@ -130,6 +124,7 @@ export class DrillRun {
   #isEnding = false;
   #nextSampleMs = 0;
   #stepsEndMs = 0;
+  #repairs: readonly string[] = [];
   #reachedLimit: string | null = null;
 
   constructor(options: DrillRunOptions) {
@@ -247,6 +242,7 @@ export class DrillRun {
   async #cleanUp(): Promise<FinalLog[]> {
     const { plan, world } = this.#options;
     const repairs = [...world.changeTracker.listRepairs(), ...this.#clients.listRepairs()];
+    this.#repairs = repairs;
     const step = {
       text: `Clean up: ${formatList(repairs)}`,
       kind: 'repair',
@@ -339,14 +335,21 @@ export class DrillRun {
       position,
     );
     if (kind !== 'wait' && this.onCall === null) this.#announce(text, index);
-    if (isDisturbance(action)) this.#clients.countRebalances();
+    if (isDisturbance(action)) this.#clients.endStartUp();
     try {
       const done = await this.#steps.act(step, (role, node) => (resolved.roles ??= []).push([role, node]));
       this.#progress.endStep(index, { ...done, ...resolved, outcome: 'done', endMs: this.#clock.elapsedMs });
     } catch (error) {
       const [detail, end] = [errorMessage(error), { ...resolved, brokerId: null, endMs: this.#clock.elapsedMs }];
-      if (step.mayFail === true && !(error instanceof Aborted))
-        return this.#progress.endStep(index, { ...end, detail: `${failedActionDetail}: ${detail}`, outcome: 'done' });
+      if (step.mayFail === true && !(error instanceof Aborted)) {
+        const miss = { kind: 'failedAction', reason: detail } as const;
+        return this.#progress.endStep(index, {
+          ...end,
+          detail: `this did not succeed: ${detail}`,
+          outcome: 'done',
+          miss,
+        });
+      }
       this.#progress.endStep(index, { ...end, detail, outcome: 'failed' });
       throw error instanceof Aborted
         ? error
@@ -469,6 +472,7 @@ export class DrillRun {
       clients: this.#clients,
       steps: this.#progress.steps,
       stepsEndMs: this.#stepsEndMs,
+      repairs: this.#repairs,
       samples: this.#progress.samples,
       events: this.#recording.events,
       isSimulated: world.isSimulated === true,

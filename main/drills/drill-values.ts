@@ -34,7 +34,7 @@ export const brokerRoleSchema = v.pipe(
   v.minLength(1),
   v.description(
     'A broker or controller: "leader of TOPIC-N", "follower of TOPIC-N", "other follower of TOPIC-N", "follower in ISR of TOPIC-N", ' +
-      '"plain follower of TOPIC-N" (not the controller), "active controller", "other voter" or "standby controller", "frozen broker", "stopped broker", "coordinator of GROUP" or "coordinator of PROGRAM", "transaction coordinator of PROGRAM", "broker N", "controller N" (a dedicated one), or a name given with `as`. Most steps also take "rack NAME"',
+      '"plain follower of TOPIC-N" (not the controller), "active controller", "other voter" or "standby controller", "frozen broker", "stopped broker", "coordinator of" a group, copier or program, "transaction coordinator of" a copier or program, "broker N", "controller N" (a dedicated one), or a name given with `as`. Most steps also take "rack NAME"',
   ),
 );
 

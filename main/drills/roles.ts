@@ -63,7 +63,7 @@ export function parseBrokerRole(text: string): BrokerRole | string {
   if (near !== null) return `"${text}" is not a role; did you mean "${near}"?`;
   return (
     `"${text}" is not a role; use leader of TOPIC-N, follower of TOPIC-N, other follower of TOPIC-N, ` +
-    'plain follower of TOPIC-N, follower in ISR of TOPIC-N, active controller, other voter, frozen broker, stopped broker, coordinator of GROUP or PROGRAM, transaction coordinator of PROGRAM, broker N, controller N, rack NAME, or a name given with `as`'
+    'plain follower of TOPIC-N, follower in ISR of TOPIC-N, active controller, other voter, frozen broker, stopped broker, coordinator of GROUP, COPIER or PROGRAM, transaction coordinator of COPIER or PROGRAM, broker N, controller N, rack NAME, or a name given with `as`'
   );
 }
 

@@ -6,6 +6,7 @@ import type { DrillRunRecord, DrillRunSummary } from '../contract/drill-views.ts
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { classifyPass } from '../wording/harms.ts';
 import type { RunFormat } from './run-store.ts';
+import { upgradeSavedRun } from './upgrade-run.ts';
 
 export const savedRunFileExtension = '.hwrun.jsonl';
 const format = 'highwater-run/1';
@@ -70,7 +71,12 @@ export function parseSavedRun(text: string, sourceName: string): DrillRunRecord 
   }
   const { format: _, ...known } = facts;
   const { step: steps, sample: samples, mark: marks, delta: deltas, event: events } = lists;
-  return { ...known, snapshot, steps, samples, marks, deltas, events, verdict } as unknown as DrillRunRecord;
+  const run = { ...known, snapshot, steps, samples, marks, deltas, events, verdict } as unknown as DrillRunRecord;
+  try {
+    return upgradeSavedRun(run);
+  } catch (error) {
+    throw new ClusterError('BAD_RUN', `${sourceName} has a malformed verdict`, null, error);
+  }
 }
 
 function parseLine(line: string, sourceName: string, number: number): { type: string; [name: string]: unknown } {

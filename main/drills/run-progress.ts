@@ -58,7 +58,10 @@ export class RunProgress {
     return index;
   }
 
-  endStep(index: number, end: Pick<DrillStepRecord, 'endMs' | 'outcome' | 'detail' | 'brokerId' | 'roles'>): void {
+  endStep(
+    index: number,
+    end: Pick<DrillStepRecord, 'endMs' | 'outcome' | 'detail' | 'miss' | 'brokerId' | 'roles'>,
+  ): void {
     const step = this.#steps[index];
     if (step === undefined) return;
     this.#steps[index] = { ...step, ...end };

@@ -127,10 +127,12 @@ async function drainCopiers({ clients, clock }: FinishRunOptions): Promise<void>
   // its input while the upstream copier is still writing. The pause between rounds leaves time for the last transaction
   // markers to be written.
   const chained = copiers.filter(({ plan }) => copiers.some((upstream) => upstream.plan.to === plan.from));
+  // A request to a broker that was silent until the clean-up must first expire.
+  const withinMs = drainMs + Math.max(0, ...copiers.map(({ plan }) => plan.requestTimeoutMs));
   for (let round = 0; round <= chained.length; round++) {
     if (round > 0) await clock.pause(chainedDrainDelayMs);
     for (const copier of copiers) copier.beginDrain();
-    const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), drainMs);
+    const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), withinMs);
     if (isDone) continue;
     const stuck = copiers.filter(({ isDrained }) => !isDrained).map(({ plan }) => plan.name);
     const error = clients.marks.findLast(

@@ -4,7 +4,7 @@
 import { controllerIdsOf, nameControllers } from '../core/nodes.ts';
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { unmetWaitDetail, type DrillStepKind } from '../contract/drill-views.ts';
+import type { DrillStepKind } from '../contract/drill-views.ts';
 import type { Random } from '../runtime/runtime.ts';
 import { performDrillAction, type DrillActionResult } from './actions.ts';
 import { ClientProgress } from './client-progress.ts';
@@ -91,7 +91,7 @@ export class StepRunner {
     const { world, client, clients, clock, topicName, controllerRacks } = this.#options;
     switch (action.kind) {
       case 'wait':
-        return { detail: await this.#wait(action), brokerId: null };
+        return this.#wait(action);
       case 'pause':
         await clock.pause(action.forMs);
         return { detail: '', brokerId: null };
@@ -145,7 +145,7 @@ export class StepRunner {
   }
 
   /** Resolves with a description of the observed state. Throws on timeout, unless the wait is optional. */
-  async #wait({ wait, withinMs, isOptional }: WaitConditionWithTimeout): Promise<string> {
+  async #wait({ wait, withinMs, isOptional }: WaitConditionWithTimeout): Promise<DrillActionResult> {
     const baseline = captureClientCounters(wait, this.#clientFacts);
     const { clients, world, clock } = this.#options;
     const progress = wait.kind === 'clientsWork' ? new ClientProgress(clients, world, clock.nowMs) : undefined;
@@ -155,9 +155,14 @@ export class StepRunner {
       seen = now.seen;
       return now.isMet;
     };
-    if (await clock.until(isMet, withinMs)) return seen;
-    if (isOptional === true) return `${unmetWaitDetail}; last seen: ${seen}`;
-    throw new Error(`timed out after ${withinMs / 1000} s; last seen: ${seen}`);
+    if (await clock.until(isMet, withinMs)) return { detail: seen, brokerId: null };
+    if (isOptional !== true) throw new Error(`timed out after ${withinMs / 1000} s; last seen: ${seen}`);
+    const hasOnlyOfflinePartition = progress?.findIdleClient() === null;
+    return {
+      detail: `this did not happen; last seen: ${seen}`,
+      brokerId: null,
+      miss: { kind: 'unmetWait', lastSeen: seen, ...(hasOnlyOfflinePartition && { hasOnlyOfflinePartition }) },
+    };
   }
 
   /** Throws ClusterError if no broker currently has the role. */
@@ -178,7 +183,10 @@ export class StepRunner {
         const program = clients.programs.get(name);
         return program === undefined ? world.prefix + name : (program.groupIds[0] ?? null);
       },
-      transactionalId: (name) => clients.programs.get(name)?.requestLog.transactionalId ?? null,
+      transactionalId: (name) => {
+        if (clients.copiers.has(name)) return world.prefix + name;
+        return clients.programs.get(name)?.requestLog.transactionalId ?? null;
+      },
     };
   }
 
@@ -201,7 +209,7 @@ export class StepRunner {
       nowMs: clock.nowMs,
       lastFault,
       baseline,
-      findIdleClient: () => (progress ?? new ClientProgress(clients, world, lastFault.atMs)).findIdleClient(),
+      findIdleClient: () => (progress ?? new ClientProgress(clients, world, lastFault.atMs)).findObstacle(),
       get view() {
         return getRoles().view;
       },

@@ -6,6 +6,7 @@ import { printDrill } from '../what-if/print-drill.ts';
 import { describeFailures, waitFor, writeFailureSteps } from './failures.ts';
 import type { Schedule } from './schedules.ts';
 import type { Subject } from './subject.ts';
+import { parseMeasureKey, isDurationKey } from '../contract/measures.ts';
 
 /** Held fetches represent a lasting fault, so a follower must not give up on one. */
 const stalledFetcherConfigs = { 'replica.socket.timeout.ms': 600_000 };
@@ -13,9 +14,9 @@ const stalledFetcherConfigs = { 'replica.socket.timeout.ms': 600_000 };
 /** Adds a limit on `measure` unless the subject has one, so that a saved case is a regression test. */
 export function writeCaseDrill(subject: Subject, schedule: Schedule, measure?: string): string {
   const { name, file, patience } = subject;
-  const isLimited = measure === undefined || measure.replace(/\..*/, '') in subject.limits;
+  const isLimited = measure === undefined || parseMeasureKey(measure).name in subject.limits;
   const limits = {
-    ...(!isLimited && { [measure]: measure.includes('Ms.') ? patience.recoveryMs / 2 : 0 }),
+    ...(!isLimited && { [measure]: isDurationKey(measure) ? patience.recoveryMs / 2 : 0 }),
     ...subject.limits,
   };
   const waitForClients = (withinMs: number) => waitFor({ clientsWork: true }, withinMs);

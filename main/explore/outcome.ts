@@ -1,21 +1,17 @@
 // Reduces the run of one schedule to the harms that the table shows.
 
+import type { DrillRunRecord, DrillStepRecord, DrillVerdict } from '../contract/drill-views.ts';
 import {
-  offlinePartitionDetail,
-  unmetWaitDetail,
-  type DrillRunRecord,
-  type DrillVerdict,
-} from '../contract/drill-views.ts';
+  formatMeasureKey,
+  isDurationKey,
+  listClientValues,
+  parseMeasureKey,
+  type MeasureName,
+} from '../contract/measures.ts';
+import { assertDefined } from '../core/assert.ts';
 import { plural } from '../core/format.ts';
+import { listHarms, type Harm } from '../results/timeline/rank-harms.ts';
 import type { HarmKind } from './subject.ts';
-
-export type Harm = {
-  readonly kind: HarmKind;
-  /** The measure and its client, such as `lost.checkout`. */
-  readonly measure: string;
-  /** A clause such as "“checkout” loses 3 acknowledged records". */
-  readonly clause: string;
-};
 
 export type Outcome = {
   readonly harms: readonly Harm[];
@@ -25,61 +21,104 @@ export type Outcome = {
   readonly problem: string | null;
 };
 
-const counts: Readonly<Record<string, readonly [HarmKind, (count: number, noun: string) => string]>> = {
-  lost: ['lost', (count, noun) => `loses ${plural(count, noun)}`],
-  copiesLost: ['lost', (count) => `never copies ${plural(count, 'record')}`],
-  duplicated: ['duplicated', (count) => `writes ${plural(count, 'duplicate')}`],
-  copiesDuplicated: ['duplicated', (count) => `writes ${plural(count, 'duplicate')}`],
-};
-const stops: Readonly<Record<string, readonly [HarmKind, string]>> = {
-  writesUnavailableMs: ['writes', 'cannot write to'],
-  readsUnavailableMs: ['reads', 'cannot read'],
-  commitsUnavailableMs: ['reads', 'cannot commit'],
-};
+/** The measures that the table reports, each with its row and the predicate of its sentence. */
+const reportedMeasures = new Map<MeasureName, { readonly kind: HarmKind; readonly describe: (harm: Harm) => string }>([
+  [
+    'lost',
+    {
+      kind: 'lost',
+      describe: ({ value, acks }) => `loses ${plural(value, acks === '0' ? 'record' : 'acknowledged record')}`,
+    },
+  ],
+  ['copiesLost', { kind: 'lost', describe: ({ value }) => `never copies ${plural(value, 'record')}` }],
+  ['duplicated', { kind: 'duplicated', describe: ({ value }) => `writes ${plural(value, 'duplicate')}` }],
+  ['copiesDuplicated', { kind: 'duplicated', describe: ({ value }) => `writes ${plural(value, 'duplicate')}` }],
+  ['writesUnavailableMs', { kind: 'writes', describe: () => 'cannot write to a partition' }],
+  ['copiesUnavailableMs', { kind: 'writes', describe: () => 'cannot copy its records' }],
+  ['readsUnavailableMs', { kind: 'reads', describe: () => 'cannot read a partition' }],
+  ['commitsUnavailableMs', { kind: 'reads', describe: () => 'cannot commit its offsets' }],
+]);
+
+const rowOf = ({ measure }: Harm) => assertDefined(reportedMeasures.get(measure), `the row of ${measure}`);
+
+export const classifyHarm = (harm: Harm): HarmKind => rowOf(harm).kind;
+
+/** Returns a clause such as "“checkout” loses 3 acknowledged records". */
+export const describeConsequence = (harm: Harm): string => `“${harm.client}” ${rowOf(harm).describe(harm)}`;
 
 export const toFailedOutcome = (problem: string): Outcome => ({ harms: [], measures: {}, problem });
 
 /** The run's last step before its clean-up must be the wait for its clients. */
 export function judgeRun({ verdict, steps }: Pick<DrillRunRecord, 'verdict' | 'steps'>): Outcome {
-  const wait = steps.findLast(({ isCleanUp }) => !isCleanUp);
-  if (verdict === null || wait === undefined || verdict.failure !== null || verdict.disturbance !== undefined)
-    return toFailedOutcome(verdict?.failure ?? verdict?.disturbance ?? 'the run has no verdict');
-  const isStuck = wait.detail.startsWith(unmetWaitDetail);
-  const halfMs = ((wait.endMs ?? wait.startMs) - wait.startMs) / 2;
-  const lasting = Object.entries(verdict.unresolvedMs ?? {}).flatMap(([measure, durationMs]) =>
-    isStuck && durationMs >= halfMs ? measure : [],
+  if (verdict === null) return toFailedOutcome('the run has no verdict');
+  if (verdict.failure !== null) return toFailedOutcome(verdict.failure);
+  if (verdict.disturbance !== undefined) return toFailedOutcome(verdict.disturbance);
+  const wait = assertDefined(
+    steps.findLast(({ isCleanUp }) => !isCleanUp),
+    'the wait for the clients',
   );
-  // A producer that stays with an isolated leader loses records until the repair, and leaves its groups nothing to read.
-  for (const { producer, lostByTime } of isStuck ? verdict.producers : [])
-    if ((lostByTime?.at(-1)?.[0] ?? 0) > wait.startMs + halfMs) lasting.push(`lost.${producer}`);
-  const harms: Harm[] = [];
-  let problem: string | null = null;
-  for (const [measure, value] of Object.entries(verdict.measures)) {
-    const [name = '', client] = measure.split('.');
-    const [count, stop] = [counts[name], stops[name]];
-    if (client === undefined) continue;
-    if (count && value === null) problem = `${measure} could not be counted`;
-    const noun = verdict.producers.some(({ producer, acks }) => producer === client && acks === '0')
-      ? 'record'
-      : 'acknowledged record';
-    if (count && value) harms.push({ kind: count[0], measure, clause: `“${client}” ${count[1](value, noun)}` });
-    if (!stop || !lasting.includes(measure)) continue;
-    const object = name === 'commitsUnavailableMs' ? 'its offsets' : 'a partition';
-    harms.push({ kind: stop[0], measure, clause: `“${client}” ${stop[1]} ${object}` });
-  }
-  if (
-    isStuck &&
-    !wait.detail.endsWith(offlinePartitionDetail) &&
-    !harms.some(({ measure }) => lasting.includes(measure))
-  )
-    problem ??= `the clients neither recovered nor stopped (${wait.detail.split('last seen: ').at(-1)})`;
-  // A blocked producer gives up on its records when their delivery timeout expires, however long that is.
-  const endless = lasting
-    .flatMap((measure) => [measure, measure.replace('writesUnavailableMs', 'failed')])
-    .flatMap((measure) => [measure, measure.replace(/\..*/, '')]);
+
+  const lastingKeys = findLastingKeys(verdict, wait);
+  const isLastingPause = ({ kind, name }: Harm): boolean => kind === 'unresolved' && lastingKeys.has(name);
+  const harms = listHarms(verdict)
+    .filter(({ measure }) => reportedMeasures.has(measure))
+    .filter((harm) => harm.kind === 'records' || isLastingPause(harm));
+  const hasLastingHarm = harms.some(({ name }) => lastingKeys.has(name));
   return {
     harms,
-    measures: { ...verdict.measures, ...Object.fromEntries(endless.map((measure) => [measure, Infinity])) },
-    problem,
+    measures: markEndless(verdict, lastingKeys),
+    problem: findUncounted(verdict) ?? findUnexplainedWait(wait, hasLastingHarm),
   };
+}
+
+/**
+ * Returns the keys of the measures that would have kept growing without the repair. An outage must fill the second half
+ * of the wait, because one that began just before the end might have passed by itself.
+ */
+function findLastingKeys(verdict: DrillVerdict, wait: DrillStepRecord): ReadonlySet<string> {
+  const keys = new Set<string>();
+  if (wait.miss === undefined || wait.endMs === null) return keys;
+  const halfMs = (wait.endMs - wait.startMs) / 2;
+  for (const [key, lastedMs] of Object.entries(verdict.unresolvedMs ?? {})) {
+    if (lastedMs >= halfMs) keys.add(key);
+  }
+  // A producer that stays with an isolated leader loses records until the repair, and leaves its groups nothing to read.
+  for (const { producer, lostByTime = [] } of verdict.producers) {
+    const isStillLosing = lostByTime.some(([atMs]) => atMs > wait.startMs + halfMs);
+    if (isStillLosing) keys.add(formatMeasureKey('lost', producer));
+  }
+  return keys;
+}
+
+/** Replaces the values that only the time of the repair limited, so that no expectation passes because of that time. */
+function markEndless(verdict: DrillVerdict, lastingKeys: ReadonlySet<string>): Outcome['measures'] {
+  const endlessKeys = [...lastingKeys];
+  // A paused producer gives up on its records when their delivery timeout expires, however long that is.
+  for (const { producer } of verdict.producers) {
+    const isPaused = lastingKeys.has(formatMeasureKey('writesUnavailableMs', producer));
+    if (isPaused) endlessKeys.push(formatMeasureKey('failed', producer));
+  }
+  const measures = { ...verdict.measures };
+  for (const key of endlessKeys) {
+    const totalKey = parseMeasureKey(key).name;
+    measures[key] = Infinity;
+    measures[totalKey] = Infinity;
+  }
+  return measures;
+}
+
+function findUncounted({ measures }: DrillVerdict): string | null {
+  for (const measure of reportedMeasures.keys()) {
+    if (isDurationKey(measure)) continue;
+    const unknown = listClientValues(measures, measure).find(({ value }) => value === null);
+    if (unknown !== undefined) return `${formatMeasureKey(measure, unknown.client)} could not be counted`;
+  }
+  return null;
+}
+
+/** Clients that did not recover must not count as unharmed merely because no measure shows what they lack. */
+function findUnexplainedWait({ miss }: DrillStepRecord, hasLastingHarm: boolean): string | null {
+  if (miss?.kind !== 'unmetWait') return null;
+  if (hasLastingHarm || miss.hasOnlyOfflinePartition) return null;
+  return `the clients neither recovered nor stopped (${miss.lastSeen})`;
 }

@@ -4,6 +4,7 @@ import { listSchedules } from './schedules.ts';
 import { runSearch, type Search, type SearchSimulator } from './search.ts';
 import type { Subject } from './subject.ts';
 import { checkLimits, describeFixEffects, listCells, listSearchNotes } from './table.ts';
+import { listHarms } from '../results/timeline/rank-harms.ts';
 
 const subject: Subject = {
   name: 'design',
@@ -23,7 +24,7 @@ const subject: Subject = {
 };
 const never = /$never/;
 const loss: Outcome = {
-  harms: [{ kind: 'lost', measure: 'lost.app', clause: 'it loses' }],
+  harms: listHarms({ measures: { 'lost.app': 1 }, producers: [] }),
   measures: { lost: 1 },
   problem: null,
 };
@@ -58,7 +59,9 @@ test('a cell without a harm counts its schedules, and one without a test gives t
 
 test('a pair is no case if one of its failures suffices, even one that was skipped as symmetric', async () => {
   const result = await search(/kill: broker 3/);
-  expect(cellOf(result, 'one')?.cases).toMatchObject([{ sentence: 'If broker 3 is killed, it loses.' }]);
+  expect(cellOf(result, 'one')?.cases).toMatchObject([
+    { sentence: 'If broker 3 is killed, “app” loses 1 acknowledged record.' },
+  ]);
   expect(cellOf(result, 'two')).toMatchObject({ cases: [], needsFewer: true });
   expect(checkLimits(result)).toMatchObject([{ state: 'broken', schedule: [{ kind: 'kill', target: 3 }] }]);
 });

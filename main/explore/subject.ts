@@ -1,6 +1,7 @@
 // The cluster and the clients that a search tries to harm.
 
 import type { YamlMap } from '../serde/yaml/edit-yaml.ts';
+import { isKeyOf } from '../contract/measures.ts';
 
 /** A case opens as a simulated drill with this seed, and so repeats what the search saw. */
 export const searchSeed = 1;
@@ -56,4 +57,14 @@ export type Subject = {
 /** Whether a limit holds or breaks regardless of the load, the timeouts and the length of an outage. */
 export const isQualitativeLimit = (measure: string, atMost: number): boolean =>
   atMost === 0 &&
-  /^(lost|duplicated|reordered|overtaken|copiesLost|copiesDuplicated|violations|uncleanElections)\b/.test(measure);
+  isKeyOf(
+    measure,
+    'lost',
+    'duplicated',
+    'reordered',
+    'overtaken',
+    'copiesLost',
+    'copiesDuplicated',
+    'violations',
+    'uncleanElections',
+  );

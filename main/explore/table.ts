@@ -14,6 +14,8 @@ import {
 } from './schedules.ts';
 import { schedulesPerColumnMax, type Search, type Trial } from './search.ts';
 import { harmKinds, isQualitativeLimit, type HarmKind, type Subject } from './subject.ts';
+import { isKeyOf, pauseMeasures } from '../contract/measures.ts';
+import { classifyHarm, describeConsequence } from './outcome.ts';
 
 export const harmLabels: Readonly<Record<HarmKind, string>> = {
   lost: 'Records lost',
@@ -63,11 +65,11 @@ function buildCell(search: Search, harm: HarmKind, column: Column): Cell {
   const isTested = subject.testedHarms.includes(harm);
   const trials = search.trials.filter(({ schedule }) => isTested && columnOf(schedule) === column);
   const outcomes = new Map(search.trials.map(({ schedule, outcome }) => [keyOf(schedule), outcome]));
-  const harmsOf = ({ outcome }: Trial) => outcome?.harms.filter(({ kind }) => kind === harm) ?? [];
+  const harmsOf = ({ outcome }: Trial) => outcome?.harms.filter((each) => classifyHarm(each) === harm) ?? [];
   const candidates = trials.flatMap((trial) => {
     const shorter = listShorterSchedules(trial.schedule).map((each) => outcomes.get(keyOf(each)));
-    const known = shorter.flatMap((outcome) => outcome?.harms ?? []).map(({ measure }) => measure);
-    const own = harmsOf(trial).find(({ measure }) => !known.includes(measure));
+    const known = shorter.flatMap((outcome) => outcome?.harms ?? []).map(({ name }) => name);
+    const own = harmsOf(trial).find(({ name }) => !known.includes(name));
     return own ? { ...trial, own, isProven: shorter.every((outcome) => outcome?.problem === null) } : [];
   });
   const others = trials.filter((trial) => harmsOf(trial).length === 0);
@@ -85,7 +87,11 @@ function buildCell(search: Search, harm: HarmKind, column: Column): Cell {
     ...counts,
     cases: candidates.flatMap(({ schedule, own, isProven }) =>
       isProven
-        ? { schedule, measure: own.measure, sentence: `If ${describeFailures(subject, schedule)}, ${own.clause}.` }
+        ? {
+            schedule,
+            measure: own.name,
+            sentence: `If ${describeFailures(subject, schedule)}, ${describeConsequence(own)}.`,
+          }
         : [],
     ),
     needsFewer: counts.harmful > 0 && candidates.length === 0,
@@ -162,7 +168,7 @@ export function checkLimits({ subject, trials, omitted }: Search): LimitResult[]
         schedule: null,
       };
     // Most measures keep growing while a client is stopped, so the time of the repair would decide them.
-    const isFinal = isQualitativeLimit(measure, atMost) || /^(\w+UnavailableMs|offlineMs|failed)\b/.test(measure);
+    const isFinal = isQualitativeLimit(measure, atMost) || isKeyOf(measure, ...pauseMeasures, 'offlineMs', 'failed');
     const kept = trials.filter(
       (trial) => valueOf(trial) !== null && trial.outcome?.problem === null && (isFinal || !hasStop(trial)),
     ).length;
@@ -187,7 +193,7 @@ export function describeFixEffects(before: Search, after: Search): { gains: stri
       if (other.harmful + other.failed + other.pending === 0) return { harm, column, words: all };
       const isSpared = ({ schedule }: Case) => {
         const outcome = sparedOutcomes.get(keyOf(schedule));
-        return outcome?.problem === null && outcome.harms.every(({ kind }) => kind !== harm);
+        return outcome?.problem === null && outcome.harms.every((each) => classifyHarm(each) !== harm);
       };
       return cases.some(isSpared) ? { harm, column, words: some } : [];
     });

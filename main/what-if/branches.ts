@@ -2,13 +2,7 @@
 // differs from it. The module does no I/O.
 
 import type { ErrorResponse } from '../contract/contract.ts';
-import {
-  failedActionDetail,
-  isWaitStep,
-  type DrillRunRecord,
-  type DrillStepRecord,
-  type DrillVerdict,
-} from '../contract/drill-views.ts';
+import { isWaitStep, type DrillRunRecord, type DrillStepRecord, type DrillVerdict } from '../contract/drill-views.ts';
 import { resolveTopicSize } from '../contract/drill-defaults.ts';
 import type { ProducerPresetView } from '../contract/producer-views.ts';
 import { capitalize, formatDuration, formatList } from '../core/format.ts';
@@ -86,7 +80,7 @@ export function listActions(steps: readonly DrillStepRecord[]): readonly Recorde
     .map((step) => {
       const { index, startMs, detail, outcome, isSkipped, isCleanUp } = step;
       const text = nameStepBrokers(step);
-      const hasFailed = outcome === 'failed' || detail.startsWith(failedActionDetail);
+      const hasFailed = outcome === 'failed' || step.miss?.kind === 'failedAction';
       const state = isCleanUp ? 'clean-up' : isSkipped ? 'skipped' : hasFailed ? 'impossible' : 'done';
       return { index, startMs, text, state, detail: text.includes(detail) ? '' : detail };
     });
@@ -140,8 +134,7 @@ export const quoteStep = (text: string): string => `step “${text.replace(/“(
 /** States in one sentence what a branch gains and loses against the run from which it parted. */
 export function describeTrade(parent: Future, { run, fork }: Future): string {
   const added = run.steps.find((step) => positionOf(step) === fork?.position);
-  if (added?.detail.startsWith(failedActionDetail) === true)
-    return `The ${quoteStep(added.text)} failed${added.detail.slice(failedActionDetail.length)}.`;
+  if (added?.miss?.kind === 'failedAction') return `The ${quoteStep(added.text)} failed: ${added.miss.reason}.`;
   return describeRunDifference(parent.run.verdict, run.verdict, fork?.opening);
 }
 

@@ -5,6 +5,7 @@ import { capitalize, formatDuration, formatList } from '../core/format.ts';
 import { listHarms } from '../wording/harms.ts';
 import { formatMeasureLabel, formatMeasureValue } from '../wording/measure-words.ts';
 import { buildDrillResultHeadline, splitRunFailure } from '../wording/verdict-headline.ts';
+import { parseMeasureKey, isDurationKey } from '../contract/measures.ts';
 
 type NamedMeasure = readonly [measure: string, noun: string];
 
@@ -29,6 +30,7 @@ const consumerMeasures: readonly NamedMeasure[] = [
   ['deliveredAgain', 'records read again'],
   ['unownedMs', 'the longest time without a consumer'],
   ['readsUnavailableMs', 'the longest stall of reads'],
+  ['copiesUnavailableMs', 'the longest pause of a copier'],
   ['maxLag', 'the highest lag'],
   ['drainMs', 'the time to drain the lag'],
 ];
@@ -38,19 +40,19 @@ const rowsMax = 4;
 /** The value is infinite for an outage that only the drill's clean-up ended, and null if it was not measured. */
 type Figure = { readonly value: number | null; readonly text: string };
 
-const toMeasure = (name: string): string => name.replace(/\..*/, '');
+const toMeasure = (name: string): string => parseMeasureKey(name).name;
 
 function readFigure({ measures, unresolvedMs = {} }: DrillVerdict, name: string): Figure {
   const value = measures[name] ?? null;
   const measure = toMeasure(name);
-  if (!measure.endsWith('Ms')) return { value, text: formatMeasureValue(name, value) };
+  if (!isDurationKey(measure)) return { value, text: formatMeasureValue(name, value) };
   const lasted = Object.entries(unresolvedMs).flatMap(([key, ms]) =>
     key === name || toMeasure(key) === name ? ms : [],
   );
   if (lasted.length === 0) return { value, text: value === null ? 'not measured' : formatDuration(value) };
   return {
     value: Infinity,
-    text: measure === 'drainMs' ? 'never' : `still going after ${formatDuration(Math.max(...lasted))}`,
+    text: measure === 'drainMs' ? 'not by the last step' : `still going after ${formatDuration(Math.max(...lasted))}`,
   };
 }
 
@@ -78,7 +80,7 @@ function rankFigures(verdicts: readonly DrillVerdict[]) {
       most < Infinity &&
       (measure === 'drainMs' ||
         (measure === 'deleted' && most - least < most / 100) ||
-        (measure.endsWith('Ms') && most - least < Math.max(ms, share * most)));
+        (isDurationKey(measure) && most - least < Math.max(ms, share * most)));
     const noun =
       measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or blocked writes' : nouns.get(measure);
     const label = noun === undefined ? formatMeasureLabel(measure) : capitalize(noun.replace(/^the /, ''));

@@ -10,6 +10,8 @@ import { formatInterval, isUnknown, type Interval } from '../core/interval.ts';
 import { largestOf } from '../results/episodes/periods.ts';
 import { formatWaitCaveat } from './measure-words.ts';
 import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
+import { findUnresolvedLengthMs } from './harms.ts';
+import { formatMeasureKey, type MeasureName } from '../contract/measures.ts';
 
 type Bound = 'exact' | 'minimum' | 'maximum';
 type Pause = { readonly fromMs: number; readonly durationMs: number; readonly bound: Bound };
@@ -113,6 +115,7 @@ function describeResultLane(client: ClientResult, isFinal: boolean, hasStarts: b
 const lossMeasures = ['lost', 'recordsLost', 'copiesLost'];
 const effectMeasures = Object.entries({
   skipped: 'never processed',
+  deleted: 'deleted',
   failed: 'failed',
   duplicated: 'duplicated',
   copiesDuplicated: 'duplicated',
@@ -144,16 +147,21 @@ export function buildDrillClientLanes(verdict: DrillVerdict): ClientLanes {
 }
 
 function describeDrillLane(
-  { measures, producers }: DrillVerdict,
+  verdict: DrillVerdict,
   name: string,
   activity: ClientActivity,
   costs: readonly ClientCost[],
 ): LaneContent {
+  const { measures, producers } = verdict;
   const measureOf = (measure: string): number | null | undefined => measures[`${measure}.${name}`];
   const lost = lossMeasures.map(measureOf).find((count) => count !== undefined);
   const pauseMs = largestOf(costs.flatMap((cost) => cost.pauseMs ?? []));
   const producer = activity === 'writes' ? producers.find((each) => each.producer === name) : undefined;
-  const isOpen = costs.some((cost) => cost.pauseMs === pauseMs && cost.longestPause?.toMs === null);
+  const pauseMeasure: MeasureName =
+    measureOf('copies') === undefined ? `${activity}UnavailableMs` : 'copiesUnavailableMs';
+  const lastedMs = findUnresolvedLengthMs(verdict, formatMeasureKey(pauseMeasure, name));
+  const isOpen =
+    lastedMs !== null || costs.some((cost) => cost.pauseMs === pauseMs && cost.longestPause?.toMs === null);
   const isSlow = producer !== undefined && classifyWriteOutage(producer) === 'slow';
   return {
     label: activity === 'reads' ? `Group ${name}` : name,
@@ -162,7 +170,7 @@ function describeDrillLane(
         ? [{ fromMs: longestPause.fromMs, durationMs, bound: longestPause.toMs === null ? 'minimum' : 'exact' }]
         : [],
     ),
-    paused: formatPause(pauseMs, `${isSlow ? 'slow for ' : ''}${isOpen ? boundMarks.minimum : ''}`),
+    paused: formatPause(lastedMs ?? pauseMs, `${isSlow ? 'slow for ' : ''}${isOpen ? boundMarks.minimum : ''}`),
     loss: lost === undefined ? '' : formatLoss(lost),
     hasLoss: (lost ?? 0) > 0,
     effects: effectMeasures.flatMap(([measure, effect]) => formatEffect(measureOf(measure), effect)),

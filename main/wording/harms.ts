@@ -3,6 +3,7 @@
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { capitalize } from '../core/format.ts';
 import { type HarmEvidence, listHarms } from '../results/timeline/rank-harms.ts';
+import { isKeyOf } from '../contract/measures.ts';
 
 export * from '../results/timeline/rank-harms.ts';
 
@@ -22,10 +23,10 @@ export function classifyPass(
   const harms = listHarms(verdict);
   // An outage's drill demands a harm, whereas its remedy only sets limits.
   const demandsHarm = verdict.expectations.some(
-    ({ measure, expected, actual }) =>
+    ({ measure, isUpperBound, actual }) =>
       (actual ?? 0) > 0 &&
-      !expected.startsWith('at most') &&
-      (/^(maxLag|latencyP99Ms)\b/.test(measure) || harms.some((harm) => [harm.measure, harm.name].includes(measure))),
+      isUpperBound !== true &&
+      (isKeyOf(measure, 'maxLag', 'latencyP99Ms') || harms.some((harm) => [harm.measure, harm.name].includes(measure))),
   );
   if (verdict.isOutage && demandsHarm) return 'Reproduced';
   const losses = harms.filter(({ tone }) => tone === 'lost');

@@ -2,7 +2,7 @@
 // command line.
 
 import type { DrillVerdict, ProducerVerdict, ShortenedTimeout } from '../contract/drill-views.ts';
-import { measureTable, type MeasureName } from '../contract/measures.ts';
+import { measureTable, type MeasureName, parseMeasureKey, listClientValues } from '../contract/measures.ts';
 import { formatCount, formatPeriod, formatList, plural } from '../core/format.ts';
 
 /** Formatters for the measures that count processing failures in consuming clients, such as skipped records. */
@@ -21,10 +21,8 @@ const failureFormatters: Readonly<Record<string, (count: number) => string>> = {
 export function describeConsumerFailures(measures: Readonly<Record<string, number | null>>): readonly string[] {
   return Object.entries(failureFormatters).flatMap(([harm, text]) =>
     Object.entries(measures).flatMap(([name, count]) => {
-      const [measure, client] = name.split('.', 2);
-      return measure === harm && client !== undefined && count !== null && count > 0
-        ? [`${client}: ${text(count)}`]
-        : [];
+      const { name: measure, client } = parseMeasureKey(name);
+      return measure === harm && client !== null && count !== null && count > 0 ? [`${client}: ${text(count)}`] : [];
     }),
   );
 }
@@ -34,7 +32,7 @@ export function describeConsumerFailures(measures: Readonly<Record<string, numbe
  * writes each record to another.
  */
 export function extractCopierMeasures(measures: Readonly<Record<string, number | null>>) {
-  const clients = Object.keys(measures).flatMap((name) => /^copies\.(.+)$/.exec(name)?.[1] ?? []);
+  const clients = listClientValues(measures, 'copies').map(({ client }) => client);
   const measureOf = (measure: MeasureName, client: string): number | null => measures[`${measure}.${client}`] ?? null;
   return clients.map((client) => ({
     client,
@@ -43,6 +41,7 @@ export function extractCopierMeasures(measures: Readonly<Record<string, number |
     copiesDuplicated: measureOf('copiesDuplicated', client),
     workedAgain: measureOf('workedAgain', client),
     fenced: measureOf('fenced', client),
+    pauseMs: measureOf('copiesUnavailableMs', client),
   }));
 }
 
@@ -114,17 +113,17 @@ export function listCaveats({ assumptions = [], shortTimeouts }: DrillVerdict): 
  * appended after a comma.
  */
 export function formatMeasureLabel(name: string): string {
-  const [measure = '', client] = name.split('.', 2);
+  const { name: measure, client } = parseMeasureKey(name);
   const label = measureTable.get(measure)?.label ?? measure;
-  return client === undefined ? label : `${label}, ${client}`;
+  return client === null ? label : `${label}, ${client}`;
 }
 
 /** Formats a drill measure's value with its unit, such as `412 ms` or `35 %`. */
 export function formatMeasureValue(name: string, value: number | null): string {
   if (value === null) return 'not measured';
-  const [measure = ''] = name.split('.', 1);
-  if (measure.endsWith('Ms')) return `${formatCount(Math.round(value))} ms`;
-  if (measure.endsWith('Share')) return `${Math.round(value * 100)} %`;
+  const { unit } = parseMeasureKey(name);
+  if (unit === 'milliseconds') return `${formatCount(Math.round(value))} ms`;
+  if (unit === 'share') return `${Math.round(value * 100)} %`;
   return formatCount(value);
 }
 

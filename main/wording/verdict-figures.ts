@@ -6,7 +6,7 @@ import { areClientsHealthy, type IncidentReport } from '../contract/incident-vie
 import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
 import { formatCount, formatDuration, unknownValueText } from '../core/format.ts';
 import { pauseMsMin } from '../core/pauses.ts';
-import { listHarms } from './harms.ts';
+import { listHarms, findUnresolvedLengthMs } from './harms.ts';
 import { formatMeasureLabel } from './measure-words.ts';
 
 export type SummaryStatistic = {
@@ -32,6 +32,8 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
     };
   };
   const duration = (name: string): string => {
+    const lastedMs = findUnresolvedLengthMs(verdict, name);
+    if (lastedMs !== null) return `≥ ${formatDuration(lastedMs)}`;
     const value = measure(name);
     return value === null ? unknownValueText : formatDuration(value);
   };
@@ -85,7 +87,7 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
           {
             label: 'Reads stalled for',
             value: duration('readsUnavailableMs'),
-            tip: 'Longest time after the fault in which a partition had new records and its group read none',
+            tip: 'Longest time after the fault in which a group waited for a partition and read nothing from it',
           },
           {
             label: 'Highest lag',

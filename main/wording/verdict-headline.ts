@@ -23,6 +23,7 @@ import type { StatusColor } from '../results/timeline/lane-types.ts';
 import { formatMeasureLabel, formatMeasureValue, formatWaitCaveat } from './measure-words.ts';
 import { describeRehearsalOutcome } from './rehearsal-words.ts';
 import { describeWatchOutcome } from './watch-words.ts';
+import { isKeyOf, parseMeasureKey, listClientValues, formatMeasureKey } from '../contract/measures.ts';
 
 type Clause = {
   readonly text: string;
@@ -72,9 +73,9 @@ export function buildDrillResultHeadline(verdict: DrillVerdict): DrillResultHead
   const unmet = expectations
     // Leave out `diagnosisMs` and `repairMs`: the headline's status already shows whether the fault was found and
     // fixed.
-    .filter((each) => !each.passed && !(incident && /^(diagnosisMs|repairMs)$/.test(each.measure)))
+    .filter((each) => !each.passed && !(incident && isKeyOf(each.measure, 'diagnosisMs', 'repairMs')))
     .map(describeUnmet);
-  const harms = describeFailures(verdict);
+  const harms = describeRecordHarms(verdict);
   if (incident) {
     return {
       status: describeIncidentOutcome(incident),
@@ -126,7 +127,7 @@ function leadWithExpectations(
   failed: readonly ExpectationResult[],
 ): Pick<DrillResultHeadline, 'parts' | 'unmet'> {
   const isReportedBy = ({ figure }: Clause, { measure, actual }: ExpectationResult): boolean =>
-    figure?.value === actual && (figure.measure === measure || figure.measure.startsWith(`${measure}.`));
+    figure?.value === actual && (figure.measure === measure || parseMeasureKey(figure.measure).name === measure);
   const reported = clauses.map((clause) => failed.find((each) => isReportedBy(clause, each)));
   const merged = clauses.map((clause, index): Clause => {
     const expectation = reported[index];
@@ -172,7 +173,7 @@ function toClause({ subject, predicate, tone, client, name, value }: Harm): Clau
   };
 }
 
-function describeFailures(verdict: DrillVerdict): readonly Clause[] {
+function describeRecordHarms(verdict: DrillVerdict): readonly Clause[] {
   return listHarms(verdict)
     .filter(({ kind }) => kind === 'records')
     .slice(0, failuresMax)
@@ -194,11 +195,10 @@ function describeSafety({ measures, producers }: DrillVerdict): Clause {
 /** Describes the longest pause of the user's programs. */
 function describeResultPause({ measures, episodes }: DrillVerdict): Clause[] {
   const pauseMs = measures['resultsUnavailableMs'] ?? 0;
-  const prefix = 'resultsUnavailableMs.';
-  const name = Object.keys(measures).find((each) => each.startsWith(prefix) && measures[each] === pauseMs);
   if (pauseMs === 0) return [];
-  const subject = name === undefined ? 'the program' : `“${name.slice(prefix.length)}”`;
-  const figure = { measure: name ?? 'resultsUnavailableMs', value: pauseMs };
+  const program = listClientValues(measures, 'resultsUnavailableMs').find(({ value }) => value === pauseMs);
+  const subject = program === undefined ? 'the program' : `“${program.client}”`;
+  const figure = { measure: formatMeasureKey('resultsUnavailableMs', program?.client ?? null), value: pauseMs };
   return [{ text: `${subject} produced ${describeLongestResultPause(pauseMs, episodes)}`, tone: 'degraded', figure }];
 }
 
@@ -238,12 +238,9 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
     });
   }
   const blockedMs = value('writesUnavailableMs');
-  if (
-    verdict.groups.some(({ group }) => group === worst?.client) &&
-    worst &&
-    worst.value > 2 * Math.max(blockedMs, value('offlineMs'))
-  )
-    return [toClause(worst)];
+  const isOfReader =
+    worst?.measure === 'copiesUnavailableMs' || verdict.groups.some(({ group }) => group === worst?.client);
+  if (worst && isOfReader && worst.value > 2 * Math.max(blockedMs, value('offlineMs'))) return [toClause(worst)];
   const wait = findLongestRepairWait(episodes);
   const offlineMs = value('offlineMs');
   // A short outage appears as blocked writes. Name it separately only if no producer felt it.

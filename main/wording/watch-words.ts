@@ -20,6 +20,7 @@ import { formatBrokers } from '../results/episodes/episode-words.ts';
 import type { StatusColor } from '../results/timeline/lane-types.ts';
 import { formatMeasureValue } from './measure-words.ts';
 import type { SummaryStatistic } from './verdict-figures.ts';
+import { isDurationKey, isKeyOf } from '../contract/measures.ts';
 
 type Sentence = { readonly text: string; readonly tone: StatusColor };
 
@@ -221,9 +222,9 @@ export function describeWatchOutcome(
   );
   const limit = canaryTopic === null ? ' Without a canary, pauses were not measured and losses can be missed.' : '';
   const exceeded = expectations
-    .filter(({ measure, passed }) => !passed && measure.endsWith('Ms'))
+    .filter(({ measure, passed }) => !passed && isDurationKey(measure))
     .map((each) => {
-      const label = each.measure.startsWith('writes') ? 'Longest write pause' : 'Longest read pause';
+      const label = isKeyOf(each.measure, 'writesUnavailableMs') ? 'Longest write pause' : 'Longest read pause';
       return `${label}: ${formatMeasureValue(each.measure, each.actual)}, expected ${each.expected}.`;
     });
   return {
@@ -236,8 +237,8 @@ export function describeWatchOutcome(
 export function buildWatchStatistics({ measures }: Pick<DrillVerdict, 'measures'>): readonly SummaryStatistic[] {
   const figure = (name: string, label: string, tone?: 'degraded' | 'lost'): SummaryStatistic => {
     const value = measures[name] ?? null;
-    const text = value === null ? unknownValueText : name.endsWith('Ms') ? formatDuration(value) : formatCount(value);
-    const isNotable = (value ?? 0) >= (name.endsWith('Ms') ? stallMsMin : 1);
+    const text = value === null ? unknownValueText : isDurationKey(name) ? formatDuration(value) : formatCount(value);
+    const isNotable = (value ?? 0) >= (isDurationKey(name) ? stallMsMin : 1);
     return { label, value: text, tone: isNotable ? tone : undefined };
   };
   return [

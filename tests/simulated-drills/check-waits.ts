@@ -4,6 +4,7 @@ import { findLongestElectionOutage } from '../../main/results/timeline/election-
 import { buildDrillTimelineLanes, timelineInputFromRun } from '../../main/results/timeline/run-lanes.ts';
 import { partitions } from './generate-drill.ts';
 import type { Judge, WitnessedDrill } from './witnessed-drill.ts';
+import { pauseMsMin } from '../../main/core/pauses.ts';
 
 /** Covers rounding, a round trip, and the waits that are too short for a producer to record. */
 const toleranceMs = 60;
@@ -37,11 +38,11 @@ export function checkOutageLabels({ run, writes, deliveries }: WitnessedDrill, j
           silenceMs(received.flatMap(({ passedMs }) => passedMs ?? [])),
         );
       });
-      // Blocked writes have no acknowledgement for at least half of their outage. A label rounds by up to a tenth.
+      // A paused client makes no progress at all. A label rounds by up to a tenth.
       const confirmed = silencesMs.filter((ms) =>
         state === 'writes slow'
-          ? ms < claimedMs / 2 + toleranceMs
-          : ms >= claimedMs * (state === 'reads stalled' ? 0.9 : 0.45) - toleranceMs,
+          ? ms < Math.max(pauseMsMin, claimedMs / 2) + toleranceMs
+          : ms >= claimedMs * 0.9 - toleranceMs,
       );
       judge(
         state,

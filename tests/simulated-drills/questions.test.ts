@@ -54,7 +54,7 @@ describe('the consumer', () => {
 
   test('has not caught up if only the clean-up drains its lag', async () => {
     const { text } = await ask('work: { of: g, perRecord: 500ms }, wait: 5s', { group: '' });
-    expect(text).toMatch(/had not caught up when the drill ended.*not drained by the end/s);
+    expect(text).toMatch(/had not caught up when the producers stopped.*not drained by the end/s);
   });
 
   test('counts the records that it skipped before it first joined', async () => {
@@ -133,7 +133,7 @@ describe('realistic failures', () => {
       topic: 'replicationFactor: 4, leadBy: rack east',
     });
     expect(text).toContain(phrase);
-    expect(text.includes('still offline when the drill ended')).toBe(isOffline);
+    expect(/offline for [\d.]+ s, until the clean-up/.test(text)).toBe(isOffline);
   });
 
   test.each([1, 2, 3])('a planned restart loses acks=1 records over links with a delay (seed %i)', async (seed) => {
@@ -152,7 +152,7 @@ describe('the answer', () => {
       cluster: 'configs: { offsets.topic.replication.factor: 1 }',
       group: '',
     });
-    expect(text).toMatch(/still without a working coordinator when the drill ended.*has only one replica/);
+    expect(text).toMatch(/without a working coordinator for [\d.]+ s, until the clean-up.*has only one replica/);
   });
 
   test('names records that failed but were written, and counts their outage as one', async () => {
@@ -208,7 +208,7 @@ describe('the machinery of a drill', () => {
       topic: 'replicationFactor: 1, leadBy: broker 2',
     });
     expect(steps.at(-1)).toMatchObject({ text: 'Clean up: start broker 2', isCleanUp: true });
-    expect(summary).toMatch(/No expectations: .*still offline when the drill ended/);
+    expect(summary).toMatch(/No expectations: .*offline for [\d.]+ s, until the clean-up \(start broker/);
   });
 
   test('calls a run disturbed if the computer slept', async () => {

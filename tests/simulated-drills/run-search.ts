@@ -11,7 +11,7 @@ import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-
 import type { PlannedStep } from '../../main/drills/drill-plan.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { writeCaseDrill } from '../../main/explore/case-drill.ts';
-import { judgeRun, type Outcome } from '../../main/explore/outcome.ts';
+import { judgeRun, type Outcome, describeConsequence } from '../../main/explore/outcome.ts';
 import { searchSeed } from '../../main/explore/subject.ts';
 import { runDrillOnFreshCluster } from '../../main/host/run-drill.ts';
 import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
@@ -62,9 +62,9 @@ async function runKnownCases(engine: string): Promise<void> {
       brokerScript,
     });
     const real = judgeRun(run);
-    const agrees = real.harms.some((each) => each.measure === measure);
+    const agrees = real.harms.some((each) => each.name === measure);
     const describe = ({ harms, problem }: Outcome) =>
-      [...harms.map(({ clause }) => clause), problem ?? []].flat().join('; ');
+      [...harms.map(describeConsequence), problem ?? []].flat().join('; ');
     console.log(
       `${agrees ? 'agrees ' : 'differs'} ${name}\n  simulated: ${describe(await trySchedule(found))}\n  real: ${describe(real)}`,
     );

@@ -10,6 +10,7 @@ import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-s
 import { toClusterBeforeOutage } from '../../main/predictions/from-shape.ts';
 import { predictOutage } from '../../main/predictions/predict-outage.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
+import { classifyHarm } from '../../main/explore/outcome.ts';
 
 export function generateShape(seed: number): ClusterShape {
   const { below } = seededRandom('search', seed);
@@ -59,7 +60,7 @@ export async function compareSearchWithCheck(seed: number) {
       typeof target === 'number' ? { kind: 'broker', id: target } : { kind: 'rack', name: target },
     ]);
     const isPredicted = [...offline, ...writesRefused].some((partition) => partition.startsWith('orders-'));
-    const isFound = harms.some(({ kind }) => kind === 'writes');
+    const isFound = harms.some((harm) => classifyHarm(harm) === 'writes');
     if (isFound) stops.push({ kind: failure.kind, isListed: listed.includes(keyOf([failure])) });
     if (problem !== null || isFound !== isPredicted)
       differences.push(

@@ -16,7 +16,7 @@ import { compareSearchWithCheck } from './search-clusters.ts';
 async function listHarms(source: string, schedule: Schedule) {
   const { harms, problem } = await trySchedule(writeCaseDrill(await prepareSearch(source), schedule));
   expect(problem).toBeNull();
-  return harms.map(({ measure }) => measure);
+  return harms.map(({ name }) => name);
 }
 
 test.each(knownCases)(

@@ -16,13 +16,7 @@ import { formatRunEngine } from '../../../main/wording/run-engine.ts';
 import { isDrillFile } from '../../../main/contract/drill-source.ts';
 import { buildDrillTemplate } from '../../../main/snippets/drill-template.ts';
 import { formatCommand, listProgramCommands } from '../../../main/drills/program-directory.ts';
-import {
-  failedActionDetail,
-  unmetWaitDetail,
-  type DrillProgress,
-  type DrillRunRecord,
-  type DrillStepRecord,
-} from '../../../main/contract/drill-views.ts';
+import type { DrillProgress, DrillRunRecord, DrillStepRecord } from '../../../main/contract/drill-views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { stripTerminalCodes } from '../../../main/core/terminal-codes.ts';
@@ -287,9 +281,9 @@ class StepPrinter {
   }
 }
 
-function stepLine({ startMs, endMs, text: description, outcome, detail }: DrillStepRecord): string {
+function stepLine({ startMs, endMs, text: description, outcome, miss, detail }: DrillStepRecord): string {
   const at = `${(startMs / 1000).toFixed(2)} s`.padStart(9);
   const took = endMs === null ? '' : `  ${Math.round(endMs - startMs)} ms`;
-  const isMissed = [unmetWaitDetail, failedActionDetail].some((start) => detail.startsWith(start));
+  const isMissed = miss !== undefined;
   return `${at}  ${outcome === 'failed' ? '✗' : isMissed ? '!' : '✓'} ${description}${detail === '' ? '' : ` → ${detail}`}${took}`;
 }

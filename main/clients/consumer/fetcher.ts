@@ -17,6 +17,7 @@ import { readRecordIds } from '../read-topic.ts';
 import type { AssignmentState, FetchPosition } from './assignment.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import { errorReason, type TimelineEventCallback } from './member-marks.ts';
+import { pauseMsMin } from '../../core/pauses.ts';
 
 export type FetcherOptions = Omit<GroupMemberOptions, 'addMark'> & {
   /** The client for fetches, which block in long polls. */
@@ -89,7 +90,10 @@ export class Fetcher {
       const hasRecords = this.buffer.some((fetched) => all.some(({ partition }) => partition === fetched.partition));
       if (leader < 0) {
         this.expireMetadata();
-        for (const { partition } of all) this.#validatedFor.delete(partition);
+        for (const { partition } of all) {
+          this.#validatedFor.delete(partition);
+          this.#options.awaitsFetch(partition, this.#nowMs);
+        }
       } else if (due.length > 0 && !hasRecords && !this.#busyLeaders.has(leader)) void this.#request(leader, due);
     }
     if (client.topic(topic) === null) this.expireMetadata();
@@ -112,6 +116,9 @@ export class Fetcher {
   async #request(leader: number, requests: readonly PartitionRequest[]): Promise<void> {
     this.#busyLeaders.add(leader);
     const startMs = this.#nowMs;
+    // A broker without new records holds a fetch, so the response is overdue only after that time.
+    const dueMs = startMs + this.#options.plan.settings.fetchMaxWaitMs;
+    for (const { partition } of requests) this.#options.awaitsFetch(partition, dueMs);
     for (const each of requests)
       if (each.position.leaderEpoch < 0) this.#validatedFor.set(each.partition, formatLeader(each));
     const isValidated = (each: PartitionRequest) => this.#validatedFor.get(each.partition) === formatLeader(each);
@@ -125,13 +132,8 @@ export class Fetcher {
       if (ready.length > 0) await this.#fetch(leader, ready);
     } catch (error) {
       const hasExpired = this.#nowMs - startMs >= this.#options.plan.settings.requestTimeoutMs - 1;
-      const waiting = requests.flatMap((each) =>
-        each.leader === this.#options.client.leaderOf(this.#options.topic, each.partition) && this.#isCurrent(each)
-          ? each.partition
-          : [],
-      );
-      if (error instanceof NetworkError && hasExpired && waiting.length > 0)
-        this.#options.fetchTimedOut(waiting, startMs);
+      if (error instanceof NetworkError && hasExpired && requests.some((each) => this.#isAwaited(each)))
+        this.#options.observed('fetchTimeout');
       this.#backOff(requests, errorReason(error));
     }
     this.#busyLeaders.delete(leader);
@@ -141,7 +143,16 @@ export class Fetcher {
   #backOff(requests: readonly PartitionRequest[], reason: string): void {
     if (requests.some((request) => this.#isCurrent(request))) this.#options.addMark('error', reason);
     for (const { partition } of requests) this.#retryAtMs.set(partition, this.#nowMs + kafkaDefaults.retryBackoffMs);
+    for (const request of requests) {
+      if (this.#isAwaited(request)) this.#options.awaitsFetch(request.partition, this.#nowMs);
+    }
     this.expireMetadata();
+  }
+
+  /** Whether the member still depends on a request. It does not if it has since turned to another leader. */
+  #isAwaited(request: PartitionRequest): boolean {
+    const { client, topic } = this.#options;
+    return this.#isCurrent(request) && request.leader === client.leaderOf(topic, request.partition);
   }
 
   #isCurrent({ partition, position }: PartitionRequest): boolean {
@@ -176,11 +187,12 @@ export class Fetcher {
   }
 
   async #fetch(leader: number, requests: readonly PartitionRequest[]): Promise<void> {
-    const { client, topic, plan, fetched } = this.#options;
+    const { client, topic, plan, fetched, wasServed } = this.#options;
     const { fetchMaxWaitMs: maxWaitMs, maxPartitionFetchBytes: partitionMaxBytes } = plan.settings;
     const partitions = requests.map(({ partition, currentLeaderEpoch, position }) => {
       return { partition, currentLeaderEpoch, fetchOffset: position.offset, partitionMaxBytes };
     });
+    const sentMs = this.#nowMs;
     const response = await client.send(leader, fetchApi, {
       maxWaitMs,
       minBytes: 1,
@@ -189,8 +201,11 @@ export class Fetcher {
       topics: [{ topic, topicId: client.topic(topic)?.topicId ?? '', partitions }],
     });
     if (response.errorCode !== ErrorCode.NONE) throw new Error(errorName(response.errorCode));
+    const isInTime = this.#nowMs - sentMs < maxWaitMs + pauseMsMin;
+    const servedMs = isInTime ? sentMs : this.#nowMs;
     for (const part of response.responses[0]?.partitions ?? []) {
       fetched(leader, part.records?.length ?? 0);
+      if (part.errorCode === ErrorCode.NONE) wasServed(part.partitionIndex, servedMs);
       const request = requests.find(({ partition }) => partition === part.partitionIndex);
       if (request !== undefined && this.#isCurrent(request)) await this.#receive(request, part);
     }

@@ -8,7 +8,7 @@ import type { HistoryEvent, SentRecordId } from '../../delivery-checks/history.t
 import type { ConsumerGroupPlan } from '../client-plans.ts';
 
 /** The events in a consumer that explain why records were skipped, repeated or late. */
-export type ConsumerIncident = 'startedAtEnd' | 'outOfRange' | 'truncated' | 'fetchTimeout' | 'pollTimeout';
+export type ConsumerIncident = 'startedAtEnd' | 'outOfRange' | 'truncated' | 'fetchTimeout' | 'pollTimeout' | 'crash';
 
 export type GroupMemberOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -42,8 +42,10 @@ export type GroupMemberOptions = {
   /** Reports the bounds of a partition in a fetch response, as soon as it arrives. */
   sawBounds(partition: number, highWatermark: number, lastStableOffset: number): void;
   observed(incident: ConsumerIncident, skipped?: number): void;
-  /** Reports that a request for these partitions has reached request.timeout.ms. */
-  fetchTimedOut(partitions: readonly number[], sinceMs: number): void;
+  /** Reports that the member waits for a partition from `dueMs` on, until the next call of `wasServed`. */
+  awaitsFetch(partition: number, dueMs: number): void;
+  /** Reports a successful fetch, and the time from which the broker was serving it. */
+  wasServed(partition: number, sinceMs: number): void;
   /** Reports that a wait for the group coordinator has ended. */
   waitedForCoordinator(sinceMs: number): void;
   /** Reports that the member is about to spend this long on processing records. */

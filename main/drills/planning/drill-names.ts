@@ -5,7 +5,7 @@ import { findClosestName, suggestName } from '../../core/closest-name.ts';
 import type { DrillFile, DrillFileValuePath } from '../drill-file.ts';
 import type { DrillTopicPartition } from '../drill-plan.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
-import { drillMeasures, isDrillMeasure } from '../../contract/measures.ts';
+import { drillMeasures, isDrillMeasure, parseMeasureKey } from '../../contract/measures.ts';
 import { findClosestRole, parseBrokerRole, type BrokerRole } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
@@ -130,9 +130,15 @@ export class DrillReferenceValidator {
     }
     if (role.kind === 'id' && (role.id < 1 || role.id > brokers))
       this.#problem(path, `there is no broker ${role.id}: this drill's cluster has brokers 1 to ${brokers}`);
-    if (role.kind === 'transactionCoordinator') this.checkClient('program', role.program, path);
+    if (role.kind === 'transactionCoordinator') {
+      const copier = this.#file.copiers[role.program];
+      if (copier === undefined) this.checkClient('program', role.program, path);
+      else if (copier.mode !== 'exactly-once')
+        this.#problem(path, `the copier "${role.program}" uses no transactions: set its mode to exactly-once`);
+    }
     if (role.kind === 'coordinator') {
-      const known = [...Object.keys(this.#file.groups), ...Object.keys(this.#file.programs)];
+      const { groups, copiers, programs } = this.#file;
+      const known = [groups, copiers, programs].flatMap((clients) => Object.keys(clients));
       const noun = Object.keys(this.#file.programs).length === 0 ? 'group' : 'group or program';
       if (!known.includes(role.group)) this.#reportMissing(noun, role.group, known, path);
     }
@@ -161,10 +167,10 @@ export class DrillReferenceValidator {
   checkMeasure(measure: string, path: DrillFileValuePath): boolean {
     const clients = this.#clientNames;
     if (isDrillMeasure(measure, clients)) return true;
-    const [name = '', client] = measure.split('.');
+    const { name, client } = parseMeasureKey(measure);
     const known = drillMeasures.map((each) => each.name);
     const advice =
-      known.includes(name) && client !== undefined && clients.length > 0 && !clients.includes(client)
+      known.includes(name) && client !== null && clients.length > 0 && !clients.includes(client)
         ? `there is no client "${client}" (known: ${clients.join(', ')})`
         : suggestName(name, known);
     this.#problem(path, `there is no measure "${measure}"; ${advice}`);

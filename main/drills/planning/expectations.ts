@@ -1,7 +1,13 @@
 // Converts a drill file's `expect` section, and rejects expectations that no run of the drill could measure. An unknown
 // value never meets an expectation, so such a drill would run to its end and then fail for no visible reason.
 
-import { clientKinds, measureTable, type MeasureName } from '../../contract/measures.ts';
+import {
+  clientKinds,
+  measureTable,
+  type MeasureName,
+  isDurationKey,
+  parseMeasureKey,
+} from '../../contract/measures.ts';
 import { countsIds, createProgramPlan } from '../program/program-plan.ts';
 import type { DrillFile } from '../drill-file.ts';
 import type { DrillPlan, ExpectedValueOrRange } from '../drill-plan.ts';
@@ -13,7 +19,7 @@ const counterparts: readonly (readonly MeasureName[])[] = [
   ['lost', 'skipped', 'copiesLost', 'recordsLost', 'schemasLost'],
   ['duplicated', 'deliveredAgain', 'copiesDuplicated', 'recordsTwice'],
   ['acknowledged', 'consumed', 'copies', 'handled', 'registered'],
-  ['writesUnavailableMs', 'readsUnavailableMs', 'resultsUnavailableMs', 'registryUnavailableMs'],
+  ['writesUnavailableMs', 'readsUnavailableMs', 'copiesUnavailableMs', 'resultsUnavailableMs', 'registryUnavailableMs'],
   ['reordered', 'overtaken'],
   ['crashes', 'standstills', 'exits'],
 ];
@@ -39,7 +45,7 @@ export function planExpectations({ file, names, problem }: DrillPlanningContext)
     const toNumber = (value: number | string): number => {
       const number = parseLimit(measure, value);
       if (number === null) {
-        const wanted = isDuration(measure) ? 'a number of milliseconds or a duration like 5s' : 'a number';
+        const wanted = isDurationKey(measure) ? 'a number of milliseconds or a duration like 5s' : 'a number';
         problem(path, `must be ${wanted}, not "${value}"`);
       }
       return number ?? NaN;
@@ -64,16 +70,14 @@ function listImpliedMeasures({ programs, expect }: DrillFile): readonly string[]
     .filter((measure) => !(measure in expect));
 }
 
-const isDuration = (measure: string): boolean => /Ms($|\.)/.test(measure);
-
 /** Accepts a number, also in quotes, and a duration for a measure in milliseconds. Returns null for anything else. */
 function parseLimit(measure: string, value: number | string): number | null {
   if (typeof value === 'number' || /^\d+(\.\d+)?$/.test(value)) return Number(value);
-  return isDuration(measure) && /^\d+(\.\d+)?(ms|s|m)$/.test(value) ? parseDurationMs(value) : null;
+  return isDurationKey(measure) && /^\d+(\.\d+)?(ms|s|m)$/.test(value) ? parseDurationMs(value) : null;
 }
 
 function explainWhyUnmeasurable(name: string, file: DrillFile): string | null {
-  const [measure = '', client] = name.split('.');
+  const { name: measure, client } = parseMeasureKey(name);
   const { scope, clientKind: needed } = measureTable.get(measure) ?? {};
   if (scope === 'incident' && file.incident === undefined) {
     return `"${measure}" is measured only in a drill with an \`incident\` section`;
@@ -82,10 +86,10 @@ function explainWhyUnmeasurable(name: string, file: DrillFile): string | null {
     return `"${measure}" is measured only in a drill with a group and a \`bandwidth\` step`;
   }
   const present = clientKinds.filter((kind) =>
-    Object.keys(file[`${kind}s`]).some((each) => client === undefined || each === client),
+    Object.keys(file[`${kind}s`]).some((each) => client === null || each === client),
   );
   const programs = Object.entries(file.programs).flatMap(([each, settings]) =>
-    client === undefined || each === client ? [createProgramPlan(each, settings)] : [],
+    client === null || each === client ? [createProgramPlan(each, settings)] : [],
   );
   if (programs.length > 0 && measure === 'verifyFailures' && programs.every(({ verify }) => verify === null)) {
     return '"verifyFailures" is measured only for a program with `verify`';
@@ -97,8 +101,8 @@ function explainWhyUnmeasurable(name: string, file: DrillFile): string | null {
   if (measure === 'reordered' && present.includes('program')) return null;
   const suggestions = (counterparts.find((row) => row.some((each) => each === measure)) ?? [])
     .filter((each) => present.some((kind) => kind === measureTable.get(each)?.clientKind))
-    .map((each) => `"${client === undefined ? each : `${each}.${client}`}"`);
-  const cause = client === undefined ? `this drill has no ${needed}s` : `${client} is a ${present.join(' and a ')}`;
+    .map((each) => `"${client === null ? each : `${each}.${client}`}"`);
+  const cause = client === null ? `this drill has no ${needed}s` : `${client} is a ${present.join(' and a ')}`;
   const advice = suggestions.length > 0 ? `did you mean ${suggestions.join(' or ')}?` : `add one under \`${needed}s\``;
   return `"${measure}" is measured for ${needed}s, and ${cause}; ${advice}`;
 }

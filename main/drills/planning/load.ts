@@ -18,6 +18,7 @@ import type { CopierPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { parseDurationMs } from '../drill-values.ts';
 import { stringifyConfigValues, type DrillPlanningContext } from './planning.ts';
 import { readPositiveSetting, shortenMetadataAge } from './groups.ts';
+import { javaConsumerDefaults } from '../../clients/consumer-settings.ts';
 
 /**
  * Default producer timeouts, unless the drill file sets `cluster.profile: kafka` or `timeouts: preset`.
@@ -114,12 +115,15 @@ export function planProducers({ file, names, problem }: DrillPlanningContext): P
   });
 }
 
+const copierRequestTimeoutsMs = { laptop: 3000, kafka: javaConsumerDefaults.requestTimeoutMs } as const;
+
 export function buildCopierPlans({ file, names, problem }: DrillPlanningContext): CopierPlan[] {
+  const requestTimeoutMs = copierRequestTimeoutsMs[file.cluster.profile ?? 'laptop'];
   return Object.entries(file.copiers).map(([name, copier]) => {
     names.checkTopic(copier.from, ['copiers', name, 'from']);
     names.checkTopic(copier.to, ['copiers', name, 'to']);
     if (copier.from === copier.to) problem(['copiers', name, 'to'], 'a topic can’t be copied into itself');
-    return { ...copier, name, transactionTimeoutMs: parseDurationMs(copier.transactionTimeout) };
+    return { ...copier, name, requestTimeoutMs, transactionTimeoutMs: parseDurationMs(copier.transactionTimeout) };
   });
 }
 

@@ -140,7 +140,7 @@ function verdictHtml(verdict: DrillVerdict): string {
   );
   const copiers = extractCopierMeasures(verdict.measures).map(
     (each) =>
-      `<tr>${cells([each.client, each.copies, each.copiesLost, each.copiesDuplicated, each.workedAgain, each.fenced])}</tr>`,
+      `<tr>${cells([each.client, each.copies, each.copiesLost, each.copiesDuplicated, each.workedAgain, each.fenced, each.pauseMs])}</tr>`,
   );
   const elections = verdict.elections.map(
     (each) =>
@@ -164,7 +164,7 @@ function verdictHtml(verdict: DrillVerdict): string {
 ${questions.length === 0 ? '' : `<h2>Predictions</h2>${table(['question', { words: 'predicted' }, { words: 'happened' }, { words: 'because' }], questions)}`}
 ${producers.length === 0 ? '' : `<h2>Producers</h2>${table(['producer', 'preset', 'acks', 'sent', 'acknowledged', 'failed', 'lost', 'duplicated', 'reordered', 'longest wait, ms', 'p99, ms'], producers)}`}
 ${groups.length === 0 ? '' : `<h2>Groups</h2>${table(['group', 'assignor', 'read', 'again', 'highest lag', 'drained, ms', 'reads stalled, ms', 'rebalances', 'unassigned, ms'], groups)}`}
-${copiers.length === 0 ? '' : `<h2>Copy programs</h2>${table(['program', 'copies', 'not copied', 'extra copies', 'processed again', 'fenced'], copiers)}`}
+${copiers.length === 0 ? '' : `<h2>Copy programs</h2>${table(['program', 'copies', 'not copied', 'extra copies', 'processed again', 'fenced', 'paused, ms'], copiers)}`}
 ${elections.length === 0 ? '' : `<h2>Elections</h2>${table(['of', 'epoch', 'leader', 'kind', 'detection, ms', 'vote, ms', 'metadata, ms', 'clients, ms', 'refused, ms', 'total, ms'], elections)}`}
 ${replicasHtml(verdict)}
 ${verdict.violations.length === 0 ? '' : `<h2>Violated guarantees</h2><pre>${text(verdict.violations.join('\n'))}</pre>`}`;

@@ -63,6 +63,7 @@ function toReplayRecord(run: DrillRunRecord): DrillReplayData {
       failure: run.verdict.failure,
       producers: run.verdict.producers,
       measures: run.verdict.measures,
+      ...(run.verdict.repairs && { repairs: run.verdict.repairs }),
       ...(run.verdict.unresolvedMs && { unresolvedMs: run.verdict.unresolvedMs }),
       lostRecords: run.verdict.lostRecords,
       ...(run.verdict.ledgers && { ledgers: run.verdict.ledgers.map((ledger) => ({ ...ledger, records: [] })) }),

@@ -7,7 +7,7 @@ import { describeEpisodes } from '../../results/episodes/episode-words.ts';
 import { durationOf } from '../../results/episodes/periods.ts';
 import { splitRunFailure } from '../../wording/verdict-headline.ts';
 import { compareWithOriginal } from '../../wording/original-result.ts';
-import { plural } from '../../core/format.ts';
+import { plural, formatCount } from '../../core/format.ts';
 import {
   formatMeasureValue,
   formatWaitCaveat,
@@ -16,6 +16,7 @@ import {
   simulationNote,
   sumRecordCounts,
   unverifiedText,
+  extractCopierMeasures,
 } from '../../wording/measure-words.ts';
 import { formatIncidentReport } from '../../incidents/incident-text.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
@@ -65,6 +66,12 @@ export function verdictText(verdict: DrillVerdict): string {
       `group ${each.group} (${each.assignor}): ${each.consumed} read, ${each.deliveredAgain} delivered again; ` +
         `highest lag ${each.maxLag}${each.maxLag === 0 ? '' : `, ${drained}`}; reads stalled for ${ms(each.unavailableMs)}; ` +
         `${plural(each.rebalances, 'rebalance')}, ${plural(each.partitionsMoved, 'partition')} moved, unassigned for ${ms(each.unownedMs)}`,
+    );
+  }
+  for (const { client, copies, copiesLost, copiesDuplicated, pauseMs } of extractCopierMeasures(verdict.measures)) {
+    lines.push(
+      `copier ${client}: ${formatCount(copies)} copied, ${formatCount(copiesLost)} not copied, ` +
+        `${formatCount(copiesDuplicated)} duplicated; paused for ${ms(pauseMs)}`,
     );
   }
   for (const each of verdict.elections) lines.push(electionText(each));

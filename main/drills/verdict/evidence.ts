@@ -36,6 +36,7 @@ export type DrillVerdictInput = {
   readonly steps: readonly DrillStepRecord[];
   /** The time at which the file's steps ended and the clean-up began. */
   readonly stepsEndMs?: number;
+  readonly repairs?: readonly string[];
   readonly samples: readonly DrillSample[];
   readonly events: readonly JournalEvent[];
   /** False if the run had more events than it could record. */

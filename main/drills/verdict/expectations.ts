@@ -22,7 +22,8 @@ export function checkExpectation(
   ];
   const passed =
     actual !== null && (atLeast === undefined || actual >= atLeast) && (atMost === undefined || actual <= atMost);
-  return { measure, expected: texts.join(', ') || 'anything', actual, passed };
+  const isUpperBound = atLeast === undefined && atMost !== undefined;
+  return { measure, expected: texts.join(', ') || 'anything', ...(isUpperBound && { isUpperBound }), actual, passed };
 }
 
 /**

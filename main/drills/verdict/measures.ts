@@ -4,7 +4,7 @@
 import type { GroupVerdict, ProducerVerdict } from '../../contract/drill-views.ts';
 import type { ElectionRecord, Episode } from '../../contract/episode-views.ts';
 import type { IncidentReport } from '../../contract/incident-views.ts';
-import { measureTable, type MeasureName } from '../../contract/measures.ts';
+import { measureTable, type MeasureName, parseMeasureKey } from '../../contract/measures.ts';
 import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 import type { HistoryEventOfType } from '../../delivery-checks/history.ts';
@@ -38,7 +38,7 @@ export function withoutPartitionLogMeasures(measures: DrillMeasures): DrillMeasu
   return Object.fromEntries(
     Object.entries(measures).map(([name, value]) => [
       name,
-      logDerivedMeasures.has(name.split('.', 1)[0] ?? '') ? null : value,
+      logDerivedMeasures.has(parseMeasureKey(name).name) ? null : value,
     ]),
   );
 }
@@ -123,7 +123,8 @@ export function computeClientMeasures(
   }
   for (const [name, { count, reprocessedCount: workedAgain, fenced }] of clients.copiers) {
     const { copies = null, lost: copiesLost = null, duplicated: copiesDuplicated = null } = count ?? {};
-    add(name, { copies, copiesLost, copiesDuplicated, workedAgain, fenced });
+    const copiesUnavailableMs = findLongestPauseMs(episodes, 'results', name) ?? 0;
+    add(name, { copies, copiesLost, copiesDuplicated, copiesUnavailableMs, workedAgain, fenced });
   }
   return Object.fromEntries(Object.entries(measures).filter(([name, sum]) => !unknownSums.has(name) || sum !== 0));
 }

@@ -5,7 +5,7 @@ import type { DrillStepRecord } from '../../contract/drill-views.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import type { DrillAction } from '../drill-plan.ts';
 import { planDrill } from '../plan-drill.ts';
-import { clipOutage, firstFaultAtMs, findReadOutages, findWriteOutages } from './outages.ts';
+import { clipOutage, firstFaultAtMs, findWriteOutages } from './outages.ts';
 
 const sentRecord = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] = 'acknowledged'): SentRecord => {
   return {
@@ -26,7 +26,7 @@ const step = (index: number, kind: DrillStepRecord['kind'], startMs: number): Dr
   return { index, kind, startMs, text: '', endMs: null, outcome: 'done', detail: '', brokerId: null };
 };
 
-test('merges overlapping slow writes into one outage, and treats even a fast failed write as an outage', () => {
+test('ends a pause at the first acknowledgement, and treats even a fast failed write as an outage', () => {
   const sentRecords = [
     sentRecord(1000, 1010),
     sentRecord(1100, 1900),
@@ -36,7 +36,7 @@ test('merges overlapping slow writes into one outage, and treats even a fast fai
   ];
   const gaps = findWriteOutages('checkout', 'payments', sentRecords, 1000);
   expect(gaps.map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual([
-    [100, 950],
+    [100, 900],
     [2000, 2005],
   ]);
 });
@@ -84,14 +84,11 @@ test.each<DrillAction>([
   expect(firstFaultAtMs({ steps, plan: { steps: [{ action, as: null, text: '' }] } })).toBe(300);
 });
 
-test('reads stall while a partition is offline, and until the group reads the backlog that follows', () => {
-  const period = (partition: number, fromMs: number, toMs: number) => ({ partition: `a-${partition}`, fromMs, toMs });
-  const offline = [period(0, 17_000, 27_000), period(1, 17_000, 27_000), period(2, 17_000, 17_200)];
-  const backlogs = [period(0, 28_000, 29_000), period(1, 28_000, 29_000)];
-  expect(findReadOutages('billing', backlogs, offline, [{ partition: 'a-1', atMs: 27_500 }])).toMatchObject([
-    period(0, 17_000, 29_000),
-    period(1, 17_000, 27_000),
-    period(1, 28_000, 29_000),
+test('reports the backlog after a pause as slow writes', () => {
+  const records = Array.from({ length: 21 }, (_, index) => sentRecord(index * 200, 4000 + index * 100));
+  expect(findWriteOutages('checkout', 'payments', records, 0)).toMatchObject([
+    { fromMs: 0, toMs: 4000, isSlow: false },
+    { fromMs: 4000, toMs: 6000, isSlow: true },
   ]);
 });
 

@@ -1,12 +1,14 @@
 // Computes the periods in which clients could not write, read or produce results.
 
 import type { ClientOutage } from '../../contract/drill-views.ts';
-import { aftermathMs, pauseMsMin, stallMsMin } from '../../core/pauses.ts';
+import { pauseMsMin, stallMsMin } from '../../core/pauses.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import type { ProducerWaitTracker } from '../../clients/producer/wait-tracker.ts';
 import { clipPeriods } from '../../results/episodes/periods.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
+import { lengthOf, splitAtProgress, type FinishedPeriod, type PauseMeters } from '../../clients/pause-meter.ts';
+import { groupBy } from '../../core/group-by.ts';
 
 export type PartitionPeriod = Pick<ClientOutage, 'partition' | 'fromMs' | 'toMs'>;
 
@@ -14,27 +16,17 @@ export type PartitionPeriod = Pick<ClientOutage, 'partition' | 'fromMs' | 'toMs'
  * Returns the client outages in chronological order. They are clipped to start no earlier than the first fault
  * (`brokenMs`), which cannot have caused anything before it.
  */
-export function findClientOutages(
-  { clients, originMs, startedWallMs = 0, prefix }: DrillVerdictInput,
-  brokenMs: number,
-  offlinePeriods: readonly PartitionPeriod[],
-): ClientOutage[] {
+export function findClientOutages(evidence: DrillVerdictInput, brokenMs: number): ClientOutage[] {
+  const { clients, originMs, startedWallMs = 0, prefix } = evidence;
   const gaps: ClientOutage[] = [];
   for (const { plan, sentRecords, waits } of clients.producers.values()) {
     gaps.push(...findWriteOutages(plan.name, prefix + plan.topic, sentRecords, originMs, waits));
   }
-  for (const [client, { plan, gaps: backlogs }] of clients.groups) {
-    const topic = prefix + plan.topic;
-    const unread = backlogs.map(({ partition, fromMs, toMs }) => {
-      return { partition, fromMs: Math.round(fromMs - originMs), toMs: Math.round(toMs - originMs) };
-    });
-    const offline = offlinePeriods.filter(({ partition }) => partition.replace(/-\d+$/, '') === topic);
-    const reads = clients.history.flatMap((event) =>
-      event.type === 'read' && event.group === prefix + client && event.records.length > 0
-        ? { partition: `${topic}-${event.partition}`, atMs: event.atMs - originMs }
-        : [],
-    );
-    gaps.push(...findReadOutages(client, unread, offline, reads));
+  for (const { client, kind, topic, pauses } of listReaders(evidence)) {
+    for (const [partition, meter] of pauses.byPartition) {
+      for (const pause of meter.listPauses(pauses.active))
+        gaps.push({ client, kind, partition: `${topic}-${partition}`, ...toRunTime(pause, originMs) });
+    }
   }
   for (const [client, program] of clients.programs) {
     for (const { partition, fromMs, toMs } of program.resultTimer.pauses() ?? []) {
@@ -43,6 +35,22 @@ export function findClientOutages(
     }
   }
   return gaps.sort((a, b) => a.fromMs - b.fromMs).flatMap((gap) => clipOutage(brokenMs, gap));
+}
+
+export type Reader = Pick<ClientOutage, 'client' | 'kind'> & { readonly topic: string; readonly pauses: PauseMeters };
+
+/** Returns the drill's groups and copiers, each with the topic that it reads. */
+export function listReaders({ clients, prefix }: DrillVerdictInput): readonly Reader[] {
+  const readers: Reader[] = [];
+  for (const [client, { plan, pauses }] of clients.groups)
+    readers.push({ client, kind: 'reads', topic: prefix + plan.topic, pauses });
+  for (const [client, { plan, progress }] of clients.copiers)
+    readers.push({ client, kind: 'results', topic: prefix + plan.from, pauses: progress.pauses });
+  return readers;
+}
+
+function toRunTime({ fromMs, toMs }: FinishedPeriod, originMs: number): FinishedPeriod {
+  return { fromMs: Math.round(fromMs - originMs), toMs: Math.round(toMs - originMs) };
 }
 
 const clientFailureActions: ReadonlySet<string> = new Set([
@@ -61,17 +69,23 @@ const clientFailureActions: ReadonlySet<string> = new Set([
 
 type PlannedAndRecordedSteps = Pick<DrillVerdictInput, 'steps'> & { readonly plan: Pick<DrillPlan, 'steps'> };
 
-/** Returns the steps that make a client fail, such as a consumer crash. */
-export function listClientFailures({ steps, plan }: PlannedAndRecordedSteps): DrillVerdictInput['steps'] {
+function listStepsWith(
+  actions: ReadonlySet<string>,
+  { steps, plan }: PlannedAndRecordedSteps,
+): DrillVerdictInput['steps'] {
   return steps.filter(
-    ({ index, position = index, isCleanUp }) =>
-      !isCleanUp && clientFailureActions.has(plan.steps[position]?.action.kind ?? ''),
+    ({ index, position = index, isCleanUp }) => !isCleanUp && actions.has(plan.steps[position]?.action.kind ?? ''),
   );
+}
+
+/** Returns the steps that can pause a client while the cluster is healthy, such as a consumer's crash or restart. */
+export function listClientDisruptions(run: PlannedAndRecordedSteps): DrillVerdictInput['steps'] {
+  return listStepsWith(new Set([...clientFailureActions, 'restartClient', 'addMember']), run);
 }
 
 /** Returns the start time of the first step that injects a fault or makes a client fail, or 0 if there is none. */
 export function firstFaultAtMs(run: PlannedAndRecordedSteps): number {
-  const clientFailures = listClientFailures(run);
+  const clientFailures = listStepsWith(clientFailureActions, run);
   return run.steps.find((step) => step.kind === 'fault' || clientFailures.includes(step))?.startMs ?? 0;
 }
 
@@ -82,92 +96,78 @@ export function clipOutage(atMs: number, gap: ClientOutage): readonly ClientOuta
   return isTooShort ? [] : [{ ...gap, fromMs: Math.floor(atMs) }];
 }
 
-/**
- * Returns the periods in which a group left a partition's backlog unread, or in which the partition was offline. An
- * offline partition accepts no writes and so builds no backlog, but it cannot be read either.
- *
- * A backlog that appears soon after the partition's return continues the outage, unless the group read in between.
- */
-export function findReadOutages(
-  client: string,
-  unreadBacklogs: readonly PartitionPeriod[],
-  offlinePeriods: readonly PartitionPeriod[],
-  reads: readonly { readonly partition: string; readonly atMs: number }[],
-): ClientOutage[] {
-  const outages: { partition: string; fromMs: number; toMs: number; isOffline: boolean }[] = [];
-  for (const period of [...unreadBacklogs, ...offlinePeriods].sort((one, other) => one.fromMs - other.fromMs)) {
-    const { partition, fromMs, toMs } = period;
-    const isOffline = offlinePeriods.includes(period);
-    const last = outages.findLast((each) => each.partition === partition);
-    const isContinued =
-      last !== undefined &&
-      (fromMs < last.toMs ||
-        (last.isOffline &&
-          !isOffline &&
-          fromMs - last.toMs <= aftermathMs &&
-          !reads.some((read) => read.partition === partition && read.atMs >= last.toMs && read.atMs <= fromMs + 1)));
-    if (!isContinued) outages.push({ partition, fromMs, toMs, isOffline });
-    else if (toMs > last.toMs) Object.assign(last, { toMs, isOffline });
-  }
-  return outages
-    .filter(({ fromMs, toMs }) => toMs - fromMs >= stallMsMin)
-    .map(({ partition, fromMs, toMs }) => ({ client, kind: 'reads', partition, fromMs, toMs }));
-}
-
-/**
- * Returns the write outages of each partition: the merged periods in which records waited too long or failed.
- * Consecutive failures form one outage, even if each record was rejected immediately.
- */
+/** Returns a producer's pauses on each partition, and the periods in which its writes were slow. */
 export function findWriteOutages(
   client: string,
   topic: string,
   sentRecords: readonly SentRecord[],
   originMs: number,
-  waits?: ProducerWaitTracker,
+  waitTracker?: ProducerWaitTracker,
 ): ClientOutage[] {
-  const byPartition = new Map<number, { fromMs: number; toMs: number; isFailing: boolean; ends: number[] }[]>();
-  for (const { sentMs, endMs, outcome, partition } of sentRecords) {
-    if (endMs === null) continue;
-    const spans = byPartition.get(partition) ?? [];
-    byPartition.set(partition, spans);
-    const last = spans.at(-1);
-    const isFailing = outcome === 'failed';
-    if (!isFailing && endMs - sentMs < pauseMsMin) {
-      if (last !== undefined) last.isFailing = false;
-      continue;
-    }
-    // The records are in send order, so only the most recent outage can be extended.
-    if (last !== undefined && (sentMs <= last.toMs || last.isFailing)) {
-      last.toMs = Math.max(last.toMs, endMs);
-      last.isFailing = isFailing;
-    } else spans.push({ fromMs: sentMs, toMs: endMs, isFailing, ends: [] });
-    if (!isFailing) spans.at(-1)?.ends.push(endMs);
-  }
-  const toRunTime = ({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }) => ({
-    fromMs: Math.round(fromMs - originMs),
-    toMs: Math.round(toMs - originMs),
-  });
-  return [...byPartition].flatMap(([partition, spans]) => {
-    const allWaits = waits?.waitsOf(partition).map((wait) => ({ ...wait, ...toRunTime(wait) }));
-    return spans.map((span): ClientOutage => {
-      const period = toRunTime(span);
-      const own =
-        allWaits && clipPeriods(allWaits, period).map((wait) => ({ ...wait, toMs: wait.toMs ?? period.toMs }));
-      const isSlow = findLongestSilenceMs(span.fromMs, [...span.ends, span.toMs]) < (span.toMs - span.fromMs) / 2;
-      return {
+  const outages: ClientOutage[] = [];
+  for (const [partition, records] of groupBy(sentRecords, (record) => record.partition)) {
+    const progressMs = listAcknowledgementTimes(records);
+    const batchWaits = waitTracker?.waitsOf(partition).map((wait) => ({ ...wait, ...toRunTime(wait, originMs) }));
+    for (const part of mergeRecordWaits(records).flatMap((wait) => separatePauses(wait, progressMs))) {
+      const period = toRunTime(part, originMs);
+      const waits = batchWaits && clipPeriods(batchWaits, period);
+      outages.push({
         client,
         kind: 'writes',
         partition: `${topic}-${partition}`,
         ...period,
-        isSlow,
-        ...(own && { waits: own }),
-      };
-    });
-  });
+        isSlow: part.isSlow,
+        ...(waits && { waits }),
+      });
+    }
+  }
+  return outages;
 }
 
-/** Returns the longest time without an acknowledgement. Writes count as blocked if it is most of their outage. */
-function findLongestSilenceMs(fromMs: number, acknowledgedMs: readonly number[]): number {
-  const times = [fromMs, ...acknowledgedMs].sort((one, other) => one - other);
-  return times.reduce((longestMs, atMs, index) => Math.max(longestMs, atMs - (times[index - 1] ?? atMs)), 0);
+/** Returns the times in ascending order. */
+export function listAcknowledgementTimes(records: readonly SentRecord[]): readonly number[] {
+  const timesMs = records.flatMap(({ outcome, endMs }) => (outcome === 'acknowledged' ? (endMs ?? []) : []));
+  return timesMs.sort((one, other) => one - other);
+}
+
+/**
+ * Returns the periods in which a partition's records failed or waited too long. Consecutive failures form one period,
+ * even if each record was rejected immediately.
+ */
+function mergeRecordWaits(records: readonly SentRecord[]): readonly FinishedPeriod[] {
+  const waits: { fromMs: number; toMs: number }[] = [];
+  let hasPreviousFailed = false;
+  for (const { sentMs, endMs, outcome } of records) {
+    if (endMs === null) continue;
+    const hasFailed = outcome === 'failed';
+    if (hasFailed || endMs - sentMs >= pauseMsMin) {
+      // The records are in send order, so only the most recent period can be extended.
+      const last = waits.at(-1);
+      if (last !== undefined && (sentMs <= last.toMs || hasPreviousFailed)) last.toMs = Math.max(last.toMs, endMs);
+      else waits.push({ fromMs: sentMs, toMs: endMs });
+    }
+    hasPreviousFailed = hasFailed;
+  }
+  return waits;
+}
+
+type WritePeriod = FinishedPeriod & { readonly isSlow: boolean };
+
+/**
+ * Separates a pause from the backlog that follows it. Late acknowledgements always have silences between them, so a
+ * silence counts as a pause only if it is at least half of the wait. Otherwise the writes were slow throughout.
+ */
+function separatePauses(wait: FinishedPeriod, progressMs: readonly number[]): readonly WritePeriod[] {
+  const silences = splitAtProgress(wait, progressMs);
+  if (silences.length === 1) return [{ ...wait, isSlow: false }];
+  const longest = silences.reduce((best, each) => (lengthOf(each) > lengthOf(best) ? each : best));
+  if (lengthOf(longest) < Math.max(pauseMsMin, lengthOf(wait) / 2)) return [{ ...wait, isSlow: true }];
+
+  const separateRest = (fromMs: number, toMs: number): readonly WritePeriod[] =>
+    toMs - fromMs < pauseMsMin ? [] : separatePauses({ fromMs, toMs }, progressMs);
+  return [
+    ...separateRest(wait.fromMs, longest.fromMs),
+    { ...longest, isSlow: false },
+    ...separateRest(longest.toMs, wait.toMs),
+  ];
 }

@@ -1,7 +1,7 @@
 // Collects the observations of a drill's clients, and derives the run's episodes from them and from the journal.
 
 import { ReadProgress } from '../../clients/read-progress.ts';
-import { failedActionDetail, type ClientOutage } from '../../contract/drill-views.ts';
+import type { ClientOutage } from '../../contract/drill-views.ts';
 import type { ClientActivity, Episode } from '../../contract/episode-views.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
 import { formatProgramExit } from '../program/program-instances.ts';
@@ -17,7 +17,7 @@ import { reportsKafkaError } from '../../results/timeline/waterfall.ts';
 import type { UnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { OffsetsByRecord } from './ledger.ts';
-import { listClientFailures, type PartitionPeriod } from './outages.ts';
+import { listClientDisruptions, type PartitionPeriod } from './outages.ts';
 
 /** Returns the observations of the cluster, without those of the drill's clients. */
 function observeCluster(evidence: DrillVerdictInput): EpisodeInput {
@@ -77,12 +77,12 @@ export function findRunEpisodes(
         repeated: redeliveredRecords(prefix + name, evidence),
       })),
       ...[...clients.copiers.keys()].map((client): ClientEvidence => {
-        return { client, activity: 'results', pauses: null, ...copierRecords(client, evidence) };
+        return { ...pausesOf(client, 'results'), ...copierRecords(client, evidence) };
       }),
     ],
     clientFailures: [
-      ...listClientFailures(evidence).map(({ text, detail, startMs, endMs }) => ({
-        text: detail.startsWith(failedActionDetail) ? `The step “${text}” did not succeed` : text,
+      ...listClientDisruptions(evidence).map(({ text, miss, startMs, endMs }) => ({
+        text: miss?.kind === 'failedAction' ? `The step “${text}” did not succeed` : text,
         fromMs: startMs,
         toMs: endMs,
       })),

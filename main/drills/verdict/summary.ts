@@ -16,6 +16,7 @@ import {
 import { splitRunFailure } from '../../wording/verdict-headline.ts';
 import type { DrillMeasures } from './measures.ts';
 import { classifyPass, listHarms } from '../../wording/harms.ts';
+import { isKeyOf } from '../../contract/measures.ts';
 
 /** The summary names this many failed expectations and counts the rest. Every report lists them all below it. */
 const namedExpectationsMax = 2;
@@ -31,14 +32,14 @@ export function summarizeVerdict(
   incident: IncidentReport | null,
   measures: DrillMeasures,
   episodes: readonly Episode[] = [],
-  facts: Pick<DrillVerdict, 'unresolvedMs' | 'isOutage'> = {},
+  facts: Pick<DrillVerdict, 'unresolvedMs' | 'repairs' | 'isOutage'> = {},
 ): string {
   if (failure !== null) return `The run failed: ${splitRunFailure(failure).reason}.`;
   const pauseMs = measures['resultsUnavailableMs'] ?? 0;
   const broken = expectations.filter((each) => !each.passed);
   const named = broken.slice(0, namedExpectationsMax);
   const isPauseNamed = named.some(
-    ({ measure, actual }) => measure.startsWith('resultsUnavailableMs') && actual === pauseMs,
+    ({ measure, actual }) => isKeyOf(measure, 'resultsUnavailableMs') && actual === pauseMs,
   );
   const pass = classifyPass({ measures, producers, expectations, ...facts });
   const harms = listHarms({ measures, producers, ...facts });

@@ -1,63 +1,106 @@
 // Finds the outages that were still in progress after a drill's last step. Their end shows only when the drill cleaned
 // up or stopped its clients, so it must not read as Kafka's recovery.
 
-import type { ClientOutage } from '../../contract/drill-views.ts';
+import type { ClientOutage, DrillVerdict } from '../../contract/drill-views.ts';
 import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { PartitionPeriod } from './outages.ts';
+import { formatMeasureKey } from '../../contract/measures.ts';
+import { type FinishedPeriod, lengthOf } from '../../clients/pause-meter.ts';
 
-/** Writes that resumed earlier than this before the end, and are still late, have been blocked again. */
-const resumedMsMax = 1000;
+/** A group is behind once its lag exceeds what its producers send in this time. */
+const backlogMsMin = 2000;
 
-/** Returns how long each had lasted by then, by the name of its measure. */
+/** An outage with the key of its measure. It never ends if only the producers' stop at the last step ended it. */
+type Outage = FinishedPeriod & { readonly key: string };
+
 export function findUnresolvedOutages(
-  { steps, stepsEndMs, clients, originMs, samples }: DrillVerdictInput,
+  evidence: DrillVerdictInput,
   gaps: readonly ClientOutage[],
   offline: readonly PartitionPeriod[],
-): Record<string, number> {
-  const found: Record<string, number> = {};
-  if (stepsEndMs === undefined) return found;
+): Pick<DrillVerdict, 'unresolvedMs' | 'hadLongerOutage' | 'repairs'> {
+  const { stepsEndMs, repairs = [] } = evidence;
+  const unresolvedMs: Record<string, number> = {};
+  if (stepsEndMs === undefined) return { unresolvedMs };
+  const outages = [
+    ...offline.map(({ fromMs, toMs }) => ({ key: 'offlineMs', fromMs, toMs })),
+    ...listPauses(evidence, gaps, stepsEndMs),
+    ...listCoordinatorWaits(evidence),
+    ...listBacklogs(evidence, stepsEndMs),
+  ];
   // Without a clean-up, a client that recovers a moment later has done so by itself.
-  const recoveredByMs = steps.at(-1)?.isCleanUp ? Math.floor(stepsEndMs) : stepsEndMs + aftermathMs;
-  const add = (measure: string, fromMs: number, toMs: number): void => {
-    if (toMs >= recoveredByMs && stepsEndMs - fromMs >= pauseMsMin)
-      found[measure] = Math.max(found[measure] ?? 0, Math.round(stepsEndMs - fromMs));
+  const recoveredByMs = repairs.length > 0 ? Math.floor(stepsEndMs) : stepsEndMs + aftermathMs;
+  for (const { key, fromMs, toMs } of outages) {
+    const lastedMs = Math.round(stepsEndMs - fromMs);
+    if (toMs >= recoveredByMs && lastedMs >= pauseMsMin) unresolvedMs[key] = Math.max(unresolvedMs[key] ?? 0, lastedMs);
+  }
+  const hadLongerOutage = Object.keys(unresolvedMs).filter((key) => {
+    const own = outages.filter((outage) => outage.key === key);
+    const longest = own.reduce((best, each) => (lengthOf(each) > lengthOf(best) ? each : best));
+    return longest.toMs < recoveredByMs;
+  });
+  return {
+    unresolvedMs,
+    ...(hadLongerOutage.length > 0 && { hadLongerOutage }),
+    ...(repairs.length > 0 && { repairs }),
   };
-  for (const { fromMs, toMs } of offline) add('offlineMs', fromMs, toMs);
-  // A producer whose writes had resumed needs a moment for the rest of its backlog.
-  const hadResumed = ({ client, kind, partition, fromMs, toMs, isSlow }: ClientOutage): boolean =>
-    kind === 'writes' &&
-    isSlow !== true &&
-    toMs >= recoveredByMs &&
-    toMs < stepsEndMs + aftermathMs &&
-    (clients.producers.get(client)?.sentRecords ?? []).some(
-      (each) =>
-        each.outcome === 'acknowledged' &&
-        partition.endsWith(`-${each.partition}`) &&
-        each.sentMs - originMs >= fromMs &&
-        (each.endMs ?? 0) - originMs >= stepsEndMs - resumedMsMax &&
-        (each.endMs ?? Infinity) - originMs <= stepsEndMs,
-    );
-  for (const gap of gaps) if (!hadResumed(gap)) add(`${gap.kind}UnavailableMs.${gap.client}`, gap.fromMs, gap.toMs);
-  for (const [name, { sentRecords }] of clients.producers) {
-    // Rejections end when the producer stops sending.
-    for (const last of new Map(sentRecords.map((each) => [each.partition, each])).values()) {
-      if (last.outcome !== 'failed' || last.sentMs - originMs < stepsEndMs - aftermathMs) continue;
-      const gap = gaps.findLast(({ client, partition }) => client === name && partition.endsWith(`-${last.partition}`));
-      if (gap !== undefined) add(`writesUnavailableMs.${name}`, gap.fromMs, Infinity);
+}
+
+function listPauses(evidence: DrillVerdictInput, gaps: readonly ClientOutage[], stepsEndMs: number): Outage[] {
+  const rejections = findLastingRejections(evidence, gaps, stepsEndMs);
+  // A producer whose writes had just resumed needs a moment for the rest of its backlog.
+  const isBrieflySlow = (gap: ClientOutage): boolean =>
+    gap.isSlow === true && lengthOf(gap) < backlogMsMin && !rejections.has(gap);
+  return gaps
+    .filter((gap) => !isBrieflySlow(gap))
+    .map((gap) => {
+      const isCopier = evidence.clients.copiers.has(gap.client);
+      const key = formatMeasureKey(isCopier ? 'copiesUnavailableMs' : `${gap.kind}UnavailableMs`, gap.client);
+      return { key, fromMs: gap.fromMs, toMs: rejections.has(gap) ? Infinity : gap.toMs };
+    });
+}
+
+/** Returns the outages of the partitions whose last record failed. They end only because the producer stops sending. */
+function findLastingRejections(
+  { clients, originMs, prefix }: DrillVerdictInput,
+  gaps: readonly ClientOutage[],
+  stepsEndMs: number,
+): ReadonlySet<ClientOutage> {
+  const found = new Set<ClientOutage>();
+  for (const [name, { plan, sentRecords }] of clients.producers) {
+    const lastRecords = new Map(sentRecords.map((record) => [record.partition, record]));
+    for (const { outcome, sentMs, partition } of lastRecords.values()) {
+      if (outcome !== 'failed' || sentMs - originMs < stepsEndMs - aftermathMs) continue;
+      const gap = gaps.findLast(
+        (each) => each.client === name && each.partition === `${prefix}${plan.topic}-${partition}`,
+      );
+      if (gap !== undefined) found.add(gap);
     }
   }
-  for (const [name, { observations }] of clients.groups)
-    for (const { fromMs, toMs } of observations.coordinatorWaits)
-      add(`commitsUnavailableMs.${name}`, fromMs - originMs, toMs - originMs);
-  for (const [name, { plan }] of clients.groups) {
-    // A backlog drains once the producers stop. It counts if it exceeds what they send in two seconds.
-    const rate = [...clients.producers.values()].reduce(
-      (sum, each) => sum + (each.plan.topic === plan.topic ? each.plan.rate : 0),
-      0,
-    );
-    const caughtUp = samples.findLast(({ atMs, groups }) => atMs <= stepsEndMs && (groups[name]?.lag ?? 0) <= 2 * rate);
-    if (rate > 0 && caughtUp !== undefined) add(`drainMs.${name}`, caughtUp.atMs, Infinity);
-  }
   return found;
+}
+
+function listCoordinatorWaits({ clients, originMs }: DrillVerdictInput): Outage[] {
+  return [...clients.groups].flatMap(([name, { observations }]) =>
+    observations.coordinatorWaits.map(({ fromMs, toMs }) => ({
+      key: formatMeasureKey('commitsUnavailableMs', name),
+      fromMs: fromMs - originMs,
+      toMs: toMs - originMs,
+    })),
+  );
+}
+
+/** Any backlog drains once the producers stop. One that came and went within a moment would have drained anyway. */
+function listBacklogs({ clients, samples }: DrillVerdictInput, stepsEndMs: number): Outage[] {
+  const backlogs: Outage[] = [];
+  for (const [name, group] of clients.groups) {
+    const producers = [...clients.producers.values()].filter(({ plan }) => plan.topic === group.plan.topic);
+    const rate = producers.reduce((sum, { plan }) => sum + plan.rate, 0);
+    const caughtUp = samples.filter(({ groups }) => (groups[name]?.lag ?? 0) <= (rate * backlogMsMin) / 1000);
+    const fromMs = caughtUp.findLast(({ atMs }) => atMs <= stepsEndMs)?.atMs;
+    const drainedMs = caughtUp.find(({ atMs }) => atMs > stepsEndMs)?.atMs ?? Infinity;
+    if (rate === 0 || fromMs === undefined || drainedMs - fromMs < backlogMsMin) continue;
+    backlogs.push({ key: formatMeasureKey('drainMs', name), fromMs, toMs: Infinity });
+  }
+  return backlogs;
 }

@@ -7,6 +7,7 @@ import type { DrillVerdictInput } from './evidence.ts';
 import { computeVerdict } from './verdict.ts';
 import { javaConsumerDefaults } from '../../clients/consumer-settings.ts';
 import { GroupObservations } from '../../clients/group-observations.ts';
+import { PauseMeters } from '../../clients/pause-meter.ts';
 
 /** Returns the verdict of a run that has no real clients. `logs` are the partition logs at the end of the run. */
 function verdictWithoutClients(
@@ -66,7 +67,7 @@ test('the violations measure counts every violation, although only the first 100
   expect(verdict.measures['violations']).toBe(150);
 });
 
-test('readsUnavailableMs counts the time in which a partition was offline, although it had no backlog', () => {
+test('an offline partition creates no pause that the group did not measure', () => {
   const at = (monotonicMs: number, entry: JournalEntry): JournalEvent => {
     return { id: String(monotonicMs), source: 'supervisor', sequence: 1, wallMs: 0, monotonicMs, cause: null, entry };
   };
@@ -76,10 +77,20 @@ test('readsUnavailableMs counts the time in which a partition was offline, altho
     at(11_200, { kind: 'process.resumed', brokerId: 1, pid: 1 }),
   ];
   const plan = { name: 'billing', topic: 'orders', settings: javaConsumerDefaults };
-  const group = { plan, gaps: [], observations: new GroupObservations(), lag: () => 0 };
+  const group = { plan, pauses: new PauseMeters(), observations: new GroupObservations(), lag: () => 0 };
   const groups = new Map([['billing', group]]);
   const { measures } = verdictWithoutClients('{ orders: {} }', [], { groups }, { events });
-  expect(measures).toMatchObject({ offlineMs: 10_200, readsUnavailableMs: 10_200 });
+  expect(measures).toMatchObject({ offlineMs: 10_200, readsUnavailableMs: 0 });
+});
+
+test('refuses a verdict in which a group stood still with a lag but has no pause', () => {
+  const plan = { name: 'billing', topic: 'orders', settings: javaConsumerDefaults };
+  const groups = new Map([['billing', { plan, pauses: new PauseMeters(), observations: new GroupObservations() }]]);
+  const billing = { consumed: 5, consumedPerSecond: 0, lag: 3, members: 1 };
+  const samples = Array.from({ length: 30 }, (_, index) => ({ atMs: index * 100, producers: {}, groups: { billing } }));
+  expect(() => verdictWithoutClients('{ orders: {} }', [], { groups }, { samples })).toThrow(
+    'billing had work and made no progress',
+  );
 });
 
 test('the verdict reports that a program exited on its own', () => {

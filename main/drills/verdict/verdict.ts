@@ -26,6 +26,7 @@ import { summarizeVerdict } from './summary.ts';
 import { listAssumptions } from './assumptions.ts';
 import { explainHarms } from './causes.ts';
 import { findUnresolvedOutages } from './unresolved.ts';
+import { assertPauseInvariants } from './pause-invariants.ts';
 
 const lostRecordsMax = 100;
 const gapsMax = 500;
@@ -49,9 +50,9 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     [...clients.producers].map(([name, producer]) => [name, findUnverifiedRecords(producer, evidence, stored)]),
   );
   const brokenMs = firstFaultAtMs(evidence);
-  const offline = findOfflinePeriods(evidence);
-  const gaps = findClientOutages(evidence, brokenMs, offline);
+  const gaps = findClientOutages(evidence, brokenMs);
   const episodes = findRunEpisodes(evidence, gaps, isRead ? { stored, unverified } : null);
+  assertPauseInvariants(evidence, gaps, episodes, brokenMs);
   const lostRecords: LostRecord[] = [];
   const producers = [...clients.producers].map(([name, producer]) =>
     computeProducerVerdict(producer, evidence, {
@@ -76,10 +77,10 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   if (!plan.expectations.some(({ measure }) => measure === 'violations')) {
     expectations.push(checkExpectation('violations', 0, measures));
   }
-  const unresolvedMs = findUnresolvedOutages(evidence, gaps, offline);
+  const unresolved = findUnresolvedOutages(evidence, gaps, findOfflinePeriods(evidence));
   const outage = plan.outage && ({ isOutage: true } as const);
   const outcome = summarizeVerdict(failure, producers, expectations, incident, measures, episodes, {
-    unresolvedMs,
+    ...unresolved,
     ...outage,
   });
   const summary = evidence.isSimulated === true ? `Simulated. ${outcome}` : outcome;
@@ -98,7 +99,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     expectations,
     measures,
     causes: explainHarms({ ...evidence, measures, gaps, episodes, lostRecords }),
-    unresolvedMs,
+    ...unresolved,
     assumptions: listAssumptions(evidence, measures),
     producers,
     groups,

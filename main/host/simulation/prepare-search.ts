@@ -14,7 +14,7 @@ import { listVoterIds } from '../../drills/drill-quorum.ts';
 import { planDrill } from '../../drills/plan-drill.ts';
 import { writeCaseDrill } from '../../explore/case-drill.ts';
 import { choosePartitions } from '../../explore/choose-partitions.ts';
-import { judgeRun, type Outcome } from '../../explore/outcome.ts';
+import { judgeRun, type Outcome, describeConsequence } from '../../explore/outcome.ts';
 import { harmKinds, searchSeed, type Subject, type SubjectNode } from '../../explore/subject.ts';
 import { formatBrokers } from '../../results/episodes/episode-words.ts';
 import { asYamlMap, readYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
@@ -86,8 +86,8 @@ export async function prepareSearch(source: string): Promise<Subject> {
     ),
   };
   const { harms, problem } = await trySchedule(writeCaseDrill(subject, []));
-  if (harms[0] || problem !== null)
-    throw refuse(`even without a failure, ${harms[0]?.clause ?? problem}; run the drill to see why`);
+  const obstacle = harms[0] === undefined ? problem : describeConsequence(harms[0]);
+  if (obstacle !== null) throw refuse(`even without a failure, ${obstacle}; run the drill to see why`);
   return subject;
 }
 

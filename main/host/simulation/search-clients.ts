@@ -6,6 +6,7 @@ import type { DrillPlan } from '../../drills/drill-plan.ts';
 import { isQualitativeLimit, type Patience, type Subject } from '../../explore/subject.ts';
 import { asYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
 import { omit } from '../../what-if/drill-variants.ts';
+import { isKeyOf, pauseMeasures, type MeasureName } from '../../contract/measures.ts';
 
 const shortRequestTimeoutMs = 1500;
 const shortMetadataAgeMs = 2000;
@@ -16,15 +17,26 @@ const denseRatePerPartition = 20;
 /** This many keys reach every partition. */
 export const evenKeyCount = 1000;
 
-const timeoutMeasure = /^(\w+UnavailableMs|offlineMs|electionMs|detectionMs|voteMs|discoveryMs|\w*[eE]lections)\b/;
+/** The measures that depend on the timeouts, but hardly on the load. */
+const timeoutMeasures: readonly MeasureName[] = [
+  ...pauseMeasures,
+  'offlineMs',
+  'electionMs',
+  'detectionMs',
+  'voteMs',
+  'discoveryMs',
+  'elections',
+  'uncleanElections',
+  'controllerElections',
+];
 
 /** Returns the measures whose limits need the drill's own timeouts, and those that also need its load. */
 export function listDemandingLimits(limits: Subject['limits']): { timeouts: string[]; load: string[] } {
   const timeouts = Object.entries(limits).flatMap(([measure, atMost]) =>
-    isQualitativeLimit(measure, atMost) || measure.startsWith('latency') ? [] : measure,
+    isQualitativeLimit(measure, atMost) || isKeyOf(measure, 'latencyP99Ms') ? [] : measure,
   );
   const load = timeouts.filter(
-    (measure) => !timeoutMeasure.test(measure) && !(/^failed\b/.test(measure) && limits[measure] === 0),
+    (measure) => !isKeyOf(measure, ...timeoutMeasures) && !(isKeyOf(measure, 'failed') && limits[measure] === 0),
   );
   return { timeouts, load };
 }
@@ -39,8 +51,8 @@ export function findDoubts({ topics, producers, groups }: DrillPlan, limits: Sub
   const [demanding] = listDemandingLimits(limits).load;
   const sparse = producers.find(({ topic, rate }) => rate < denseRatePerPartition * partitionsOf(topic));
   const explain = (measure: string, atMost: number): string | undefined => {
-    if (measure.startsWith('latency')) return 'a simulation does not measure latency';
-    if (/^(skipped|maxLag|drainMs|readDelayMs)\b/.test(measure))
+    if (isKeyOf(measure, 'latencyP99Ms')) return 'a simulation does not measure latency';
+    if (isKeyOf(measure, 'skipped', 'maxLag', 'drainMs', 'readDelayMs'))
       return slow && `“${slow.name}” is slower than its producers, and its lag grows even without a failure`;
     if (demanding === undefined || !isQualitativeLimit(measure, atMost)) return undefined;
     return sparse && `“${sparse.name}” sends too rarely to meet every race; search without the limit on ${demanding}`;
@@ -97,7 +109,9 @@ export function shortenTimeouts(file: YamlMap, plan: DrillPlan): YamlMap {
  * minutes. That is a pause and no stop, so the age is shortened. It stays long enough to break a limit on reads.
  */
 export function shortenMetadataAge(file: YamlMap, plan: DrillPlan, limits: Subject['limits']): YamlMap {
-  const readLimitsMs = Object.entries(limits).flatMap(([measure, limit]) => (/^read\w+Ms/.test(measure) ? limit : []));
+  const readLimitsMs = Object.entries(limits).flatMap(([measure, limit]) =>
+    isKeyOf(measure, 'readsUnavailableMs', 'readDelayMs') ? limit : [],
+  );
   const ageMs = Math.ceil(
     Math.max(shortMetadataAgeMs, ...readLimitsMs.map((ms) => 2 * ms), findPatience(plan).requestMs),
   );

@@ -169,9 +169,9 @@ function sampleReadGaps(name: string, samples: readonly DrillSample[]): readonly
   return gaps;
 }
 
-/** Returns the names of the producers, groups, programs or topics that appear in any sample. */
+/** Returns the names of the producers, groups, copiers, programs or topics that appear in any sample. */
 export function listNamesInSamples(
-  kind: 'producers' | 'groups' | 'programs' | 'topics',
+  kind: 'producers' | 'groups' | 'copiers' | 'programs' | 'topics',
   samples: readonly DrillSample[],
 ): string[] {
   return [...new Set(samples.flatMap((sample) => Object.keys(sample[kind] ?? {})))];

@@ -1,8 +1,8 @@
 // Lists what a run did to its clients, worst first, each with its cause.
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
-import type { MeasureName } from '../../contract/measures.ts';
-import { formatDuration, plural } from '../../core/format.ts';
+import { type MeasureName, formatMeasureKey, listClientValues } from '../../contract/measures.ts';
+import { formatDuration, plural, formatList } from '../../core/format.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import { classifyWriteOutage } from './client-gaps.ts';
 import type { StatusColor } from './lane-types.ts';
@@ -14,6 +14,10 @@ export type Harm = {
   /** The key in the verdict's measures, such as `lost.checkout`. */
   readonly name: string;
   readonly value: number;
+  /** How long an `unresolved` outage had lasted at the last step. `value` also includes the clean-up. */
+  readonly lastedMs?: number;
+  /** The `acks` of the client, if it is a producer. */
+  readonly acks?: string;
   /** Harm to records, an outage that outlasted the drill's steps, or a pause that ended. */
   readonly kind: 'records' | 'unresolved' | 'pause';
   readonly tone: StatusColor;
@@ -23,7 +27,11 @@ export type Harm = {
   readonly cause: string | null;
 };
 
-export type HarmEvidence = Pick<DrillVerdict, 'measures' | 'producers' | 'causes' | 'unresolvedMs'>;
+export type HarmEvidence = Pick<
+  DrillVerdict,
+  'measures' | 'producers' | 'causes' | 'unresolvedMs' | 'hadLongerOutage' | 'repairs'
+> &
+  Partial<Pick<DrillVerdict, 'gaps'>>;
 
 /**
  * The measures that count harm to clients, most severe first. Each `text` returns the rest of a clause that starts with
@@ -61,84 +69,141 @@ const failureMeasures: readonly (readonly [
   ['workedAgain', 'degraded', (count) => `repeated its work for ${plural(count, 'record')}`],
 ];
 
-/** The state during each kind of outage, which follows "was" or "was still". */
+/** The state during each kind of outage, which follows "was". */
 const outageMeasures: readonly (readonly [measure: MeasureName, state: string])[] = [
   ['offlineMs', 'offline'],
   ['resultsUnavailableMs', 'without results'],
   ['writesUnavailableMs', 'blocked'],
   ['readsUnavailableMs', 'stalled'],
+  ['copiesUnavailableMs', 'paused'],
   ['commitsUnavailableMs', 'without a working coordinator'],
 ];
 
 /** A shorter wait for the coordinator only delays a commit, which a consumer does not notice. */
 const coordinatorWaitMsMin = 3000;
 
-export function listHarms({ measures, producers, causes = {}, unresolvedMs = {} }: HarmEvidence): readonly Harm[] {
-  const find = (measure: MeasureName) =>
-    Object.entries(measures).flatMap(([name, value]) => {
-      const [prefix, client = null] = name.split('.', 2);
-      if (prefix !== measure || (client === null) !== (measure === 'offlineMs') || value === null || value <= 0)
-        return [];
-      const acks = producers.find(({ producer }) => producer === client)?.acks;
-      const named =
-        acks === undefined ? `“${client}”` : `producer “${client}”${measure === 'lost' ? ` (acks=${acks})` : ''}`;
-      return {
-        measure,
-        client,
-        name,
-        value,
-        subject: client === null ? 'a partition' : named,
-        cause: causes[name] ?? null,
-      };
-    });
-  const records = failureMeasures.flatMap(([measure, tone, text]) =>
-    find(measure).map((each): Harm => ({ ...each, kind: 'records', tone, predicate: text(each.value) })),
+export function listHarms(evidence: HarmEvidence): readonly Harm[] {
+  const outages = listOutages(evidence);
+  const unresolved = outages.filter(({ kind }) => kind === 'unresolved');
+  const pauses = [...outages.filter(({ kind }) => kind === 'pause'), ...listReadDelays(evidence)];
+  pauses.sort((one, other) => other.value - one.value);
+  return [
+    ...listRecordHarms(evidence),
+    ...unresolved,
+    ...listBacklogs(evidence),
+    ...pauses.filter((pause) => isNotable(pause, pauses)),
+  ];
+}
+
+type Measured = Omit<Harm, 'kind' | 'tone' | 'predicate'>;
+
+/** Returns an entry for each client whose value of a measure is above zero. */
+function listMeasured({ measures, producers, causes = {} }: HarmEvidence, measure: MeasureName): Measured[] {
+  const values =
+    measure === 'offlineMs'
+      ? [{ client: null, value: measures[measure] ?? null }]
+      : listClientValues(measures, measure);
+  return values.flatMap(({ client, value }): Measured[] => {
+    if (value === null || value <= 0) return [];
+    const name = formatMeasureKey(measure, client);
+    const facts = { measure, client, name, value, cause: causes[name] ?? null };
+    if (client === null) return [{ ...facts, subject: 'a partition' }];
+    const acks = producers.find(({ producer }) => producer === client)?.acks;
+    if (acks === undefined) return [{ ...facts, subject: `“${client}”` }];
+    const setting = measure === 'lost' ? ` (acks=${acks})` : '';
+    return [{ ...facts, acks, subject: `producer “${client}”${setting}` }];
+  });
+}
+
+function listRecordHarms(evidence: HarmEvidence): Harm[] {
+  return failureMeasures.flatMap(([measure, tone, text]) =>
+    listMeasured(evidence, measure).map((each): Harm => ({
+      ...each,
+      kind: 'records',
+      tone,
+      predicate: text(each.value),
+    })),
   );
-  const outages = outageMeasures.flatMap(([measure, usual]) =>
-    find(measure).map((each): Harm => {
-      const producer = producers.find(({ producer }) => measure === 'writesUnavailableMs' && producer === each.client);
-      const pace = producer !== undefined && classifyWriteOutage(producer) === 'slow' ? 'slowed down' : usual;
-      const state = (producer?.failed ?? 0) > 0 ? 'unable to write' : pace;
+}
+
+function listOutages(evidence: HarmEvidence): Harm[] {
+  const { unresolvedMs = {}, hadLongerOutage = [], repairs } = evidence;
+  const end = repairs === undefined ? 'the drill ended' : `the clean-up (${formatList(repairs)})`;
+  const harms: Harm[] = [];
+  for (const [measure, usualState] of outageMeasures) {
+    for (const each of listMeasured(evidence, measure)) {
+      const state = describeWriteState(each, evidence) ?? usualState;
       const lastedMs = unresolvedMs[each.name];
-      const predicate =
-        lastedMs === undefined
-          ? `was ${state} for ${formatDuration(each.value)}`
-          : `was still ${state} when the drill ended (after ${formatDuration(lastedMs)})`;
-      return { ...each, kind: lastedMs === undefined ? 'pause' : 'unresolved', tone: 'degraded', predicate };
-    }),
-  );
-  // Every stall delays reads too, so a delay is a harm of its own only if replication caused it.
-  const delays = find('readDelayMs')
-    .filter(
-      ({ cause, value, client }) =>
-        cause !== null && value >= pauseMsMin && !causes[`readsUnavailableMs.${client}`]?.includes(cause),
-    )
-    .map((each): Harm => ({
+      if (lastedMs !== undefined) {
+        const predicate = `was ${state} for ${formatDuration(lastedMs)}, until ${end}`;
+        harms.push({ ...each, kind: 'unresolved', tone: 'degraded', lastedMs, predicate });
+      }
+      if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {
+        const predicate = `was ${state} for ${formatDuration(each.value)}`;
+        harms.push({ ...each, kind: 'pause', tone: 'degraded', predicate });
+      }
+    }
+  }
+  return harms;
+}
+
+/** Returns the state of a producer that was only slow or that gave up on records, and null for any other client. */
+function describeWriteState(
+  { measure, client, value }: Measured,
+  { producers, gaps = [] }: HarmEvidence,
+): string | null {
+  const producer = producers.find((each) => each.producer === client);
+  if (measure !== 'writesUnavailableMs' || producer === undefined) return null;
+  if (classifyWriteOutage(producer) === 'slow') return 'slowed down';
+  if (producer.failed === 0) return null;
+  // The producer may have kept writing to its other partitions.
+  const longGaps = gaps.filter((gap) => gap.client === client && gap.toMs - gap.fromMs >= value / 2);
+  const partitions = [...new Set(longGaps.map(({ partition }) => partition))];
+  if (partitions.length > 1) return `unable to write to ${plural(partitions.length, 'partition')}`;
+  return `unable to write to ${partitions[0] ?? 'a partition'}`;
+}
+
+/** Every pause delays reads too, so a delay is a harm only if it has a cause of its own. */
+function listReadDelays(evidence: HarmEvidence): Harm[] {
+  return listMeasured(evidence, 'readDelayMs')
+    .filter(({ cause, value }) => cause !== null && value >= pauseMsMin)
+    .map((each) => ({
       ...each,
       kind: 'pause',
       tone: 'degraded',
       predicate: `received records up to ${formatDuration(each.value)} after their acknowledgement`,
     }));
-  const pauses = [...outages.filter(({ kind }) => kind === 'pause'), ...delays].sort(
-    (one, other) => other.value - one.value,
-  );
-  const backlogs = find('maxLag')
-    .filter(({ client }) => `drainMs.${client}` in unresolvedMs && !(`readsUnavailableMs.${client}` in unresolvedMs))
-    .map((each): Harm => ({
+}
+
+/** Lists the groups that were still behind at the last step, although they were reading. */
+function listBacklogs(evidence: HarmEvidence): Harm[] {
+  const isUnresolved = (measure: MeasureName, client: string | null): boolean =>
+    evidence.unresolvedMs?.[formatMeasureKey(measure, client)] !== undefined;
+  return listMeasured(evidence, 'maxLag')
+    .filter(({ client }) => isUnresolved('drainMs', client) && !isUnresolved('readsUnavailableMs', client))
+    .map((each) => ({
       ...each,
       kind: 'unresolved',
       tone: 'degraded',
-      predicate: `fell ${plural(each.value, 'record')} behind, and had not caught up when the drill ended`,
+      predicate: `fell ${plural(each.value, 'record')} behind, and had not caught up when the producers stopped`,
     }));
+}
+
+function isNotable({ measure, value }: Harm, pauses: readonly Harm[]): boolean {
+  if (measure === 'commitsUnavailableMs') return value >= coordinatorWaitMsMin;
+  if (measure !== 'offlineMs') return true;
   // An offline partition that a client felt appears as that client's pause.
-  const isFelt = ({ client, value }: Harm) =>
-    client === null && (value < pauseMsMin || pauses.some((each) => each.client !== null && each.value >= value / 2));
-  return [
-    ...records,
-    ...outages.filter(({ kind }) => kind === 'unresolved'),
-    ...backlogs,
-    ...pauses.filter(
-      (each) => !isFelt(each) && (each.measure !== 'commitsUnavailableMs' || each.value >= coordinatorWaitMsMin),
-    ),
-  ];
+  const isFelt = pauses.some((pause) => pause.client !== null && pause.value >= value / 2);
+  return value >= pauseMsMin && !isFelt;
+}
+
+/**
+ * Returns how long the outage behind a measure had lasted at the last step, or null if it ended by itself. The measure
+ * includes the clean-up, so screens show this length in its place, as the sentences do.
+ */
+export function findUnresolvedLengthMs(evidence: HarmEvidence, key: string): number | null {
+  const outages = listOutages(evidence).filter(({ measure, name }) => key === measure || key === name);
+  const lengthOf = ({ lastedMs, value }: Harm): number => lastedMs ?? value;
+  outages.sort((one, other) => lengthOf(other) - lengthOf(one));
+  return outages[0]?.lastedMs ?? null;
 }

@@ -12,6 +12,7 @@ import {
 } from './client-gaps.ts';
 import { formatCount } from '../../core/format.ts';
 import { computeLinkLoads } from './link-load.ts';
+import { isKeyOf, type MeasureName } from '../../contract/measures.ts';
 
 export type DrillChartLine = {
   readonly label: string;
@@ -219,7 +220,16 @@ const incidentCharts: Readonly<Partial<Record<IncidentCauseKind, DrillChartKind>
 /**
  * If a drill asserts on one of these consumer metrics, `chooseMainChart` prefers the lag chart to the default chart.
  */
-const consumerMeasures = /^(maxLag|drainMs|crashes|rebalances|partitionsMoved|unownedMs|overtaken|skipped)\b/;
+const consumerMeasures: readonly MeasureName[] = [
+  'maxLag',
+  'drainMs',
+  'crashes',
+  'rebalances',
+  'partitionsMoved',
+  'unownedMs',
+  'overtaken',
+  'skipped',
+];
 
 /**
  * Chooses the chart to show first: the one set in the drill's definition, or else the one that best shows the outcome.
@@ -230,15 +240,16 @@ export function chooseMainChart(verdict: DrillVerdict | null, charts: readonly D
   if (verdict === null) return available[0] ?? null;
   const { chart, incident, expectations, measures, ledgers = [] } = verdict;
   if (ledgers.length > 0) available.push('records');
-  const expects = (pattern: RegExp): boolean => expectations.some(({ measure }) => pattern.test(measure));
+  const expects = (...names: readonly MeasureName[]): boolean =>
+    expectations.some(({ measure }) => isKeyOf(measure, ...names));
   const wanted: (DrillChartKind | undefined | false)[] = [
     chart,
     incident ? (incidentCharts[incident.cause] ?? 'writes') : false,
     'results',
     ledgers.length > 1 && ledgers.some(({ twice, lostAcknowledged }) => twice + lostAcknowledged > 0) && 'records',
     (measures['lost'] ?? 0) > 0 && 'offsets',
-    expects(/^latencyP99Ms\b/) && 'latency',
-    expects(consumerMeasures) && 'lag',
+    expects('latencyP99Ms') && 'latency',
+    expects(...consumerMeasures) && 'lag',
     ...available,
   ];
   return wanted.flatMap((kind) => available.filter((each) => each === kind))[0] ?? null;

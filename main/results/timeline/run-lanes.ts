@@ -38,6 +38,7 @@ export function buildDrillTimelineLanes(input: TimelineInput): readonly Timeline
     ...partitions,
     ...producers.map((name) => producerLane(name, input)),
     ...groups.map((name) => groupLane(name, input)),
+    ...listNamesInSamples('copiers', input.samples).map((name) => programLane(name, input)),
     ...listNamesInSamples('programs', input.samples).map((name) => programLane(name, input)),
     ...marked.sort(byNumber).map((name) => ({ ...clientLane(name, input), spans: [] })),
     ...buildTransactionLanes(input),

@@ -72,8 +72,8 @@ export function reconstructOutages(
  * Whether a client's event reports an error whose name starts with `name`. The client may have retried after the error,
  * or given up.
  */
-export function reportsKafkaError({ kind, text }: Pick<ClientTimelineEvent, 'kind' | 'text'>, name: string): boolean {
-  return kind === 'failed' ? text.includes(`: ${name}`) : kind === 'error' && text.startsWith(name);
+export function reportsKafkaError({ error }: Pick<ClientTimelineEvent, 'error'>, name: string): boolean {
+  return error?.startsWith(name) === true;
 }
 
 /** `previousRecoveryMs` is the end of the same client's previous outage on this partition, if it had one. */

@@ -44,6 +44,7 @@
     'Extra copies': 'Additional copies of the same record',
     'Processed again': 'Records whose side effect outside Kafka happened more than once',
     Fenced: 'Processes that were fenced because another one had taken over',
+    Paused: 'Longest time in which it waited for a partition and copied nothing from it',
   };
   const electionHeaders = {
     Epoch: 'Leader epoch, or the quorum epoch for a controller election',
@@ -139,6 +140,7 @@
             <td class="end" class:degraded={(each.copiesDuplicated ?? 0) > 0}>{formatCount(each.copiesDuplicated)}</td>
             <td class="end" class:degraded={(each.workedAgain ?? 0) > 0}>{formatCount(each.workedAgain)}</td>
             <td class="end">{formatCount(each.fenced)}</td>
+            <td class="end">{ms(each.pauseMs)}</td>
           </tr>
         {/each}
       </tbody>

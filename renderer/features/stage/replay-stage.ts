@@ -67,7 +67,10 @@ export class ReplayStageBuilder {
       const producerResult = verdict?.producers.find(({ producer }) => producer === name);
       if (producerResult === undefined) return undefined;
       // Retention may have deleted the evidence of a loss.
-      const isKnown = isCounted && (producerResult.lost > 0 || producerResult.unverified === undefined);
+      const isVerified = producerResult.unverified === undefined;
+      // "None lost" would mislead beside records that were deleted with their topic.
+      const hasDeleted = (verdict?.measures?.[`deleted.${name}`] ?? 0) > 0;
+      const isKnown = isCounted && (producerResult.lost > 0 || (isVerified && !hasDeleted));
       return {
         acks: producerResult.acks,
         // Show no count before a producer's loss, because "none lost" would contradict the verdict.

@@ -87,6 +87,7 @@ export function findDrillClients({
     .map(([name, sample]): StageProducer => {
       const verdict = verdictOf?.(name);
       const lost = verdict?.lost ?? null;
+      const deleted = measures?.[`deleted.${name}`];
       const acks = sample.acks ?? verdict?.acks;
       const wasStalled = sample.unansweredMs >= pauseMsMin;
       // Whether the producer has recovered since the last sample. If so, its stall is over, but its new rate is not
@@ -109,7 +110,7 @@ export function findDrillClients({
         // The samples show a write to a replaced leader only a moment after the election.
         staleLeaders:
           sample.staleLeaders ?? samples.find((each) => each.atMs >= atMs + 300)?.producers[name]?.staleLeaders,
-        harm: findHarmSoFar(samples, latest, name),
+        harm: deleted ? { label: `${formatCount(deleted)} deleted` } : findHarmSoFar(samples, latest, name),
       };
     });
   const groups = Object.entries(latest?.groups ?? {}).flatMap(([name, { members, lag }]): StageConsumerGroup[] => {

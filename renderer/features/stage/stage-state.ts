@@ -53,7 +53,7 @@ export type StageProducer = {
    */
   readonly isAggregate?: true;
   readonly isWorkload?: true;
-  readonly harm?: HarmSoFar | undefined;
+  readonly harm?: Pick<HarmSoFar, 'label'> | HarmSoFar | undefined;
   /** A short description, such as `acks=all`. */
   readonly detail: string;
   readonly perSecond: number | null;

@@ -75,6 +75,7 @@ async function run(random: Random): Promise<number> {
     from: 'orders',
     to: 'copies',
     batch: 20,
+    requestTimeoutMs: 3000,
     transactionTimeoutMs: 5000,
     atStart: true,
     mode: 'exactly-once',

@@ -4,6 +4,7 @@ import type { DrillField, DrillShape } from '../../../../main/contract/drill-gra
 import { formatMeasureLabel, formatMeasureValue } from '../../../../main/wording/measure-words.ts';
 import { asYamlMap, formatYamlValue, isYamlMap, type YamlMap } from '../../../../main/serde/yaml/edit-yaml.ts';
 import { listAliases, listValues, memberShape, type DrillScope } from './drill-names.ts';
+import { isDurationKey, parseMeasureKey } from '../../../../main/contract/measures.ts';
 
 export type FormOption = {
   readonly value: string;
@@ -13,7 +14,7 @@ export type FormOption = {
 };
 
 const findMeasure = ({ grammar }: DrillScope, name: string) =>
-  grammar.measures.find((each) => each.name === name.split('.')[0]);
+  grammar.measures.find((each) => each.name === parseMeasureKey(name).name);
 
 export function describeOption(scope: DrillScope, shape: DrillShape, value: string): FormOption {
   if (shape.kind === 'text' && shape.refersTo?.includes('measures'))
@@ -72,7 +73,7 @@ export function describeLimit(measure: string, limit: unknown): string {
     return bounds.join(', ');
   }
   if (typeof limit !== 'number') return formatYamlValue(limit).replace(/(?<=^[\d.]+)(ms|s|m)$/, ' $1');
-  return /^\w+Ms\b/.test(measure) && limit >= 1000 ? `${limit / 1000} s` : formatMeasureValue(measure, limit);
+  return isDurationKey(measure) && limit >= 1000 ? `${limit / 1000} s` : formatMeasureValue(measure, limit);
 }
 
 /** Returns the alternatives to offer, such as the actions of a step. A former name is offered only if it is `current`. */

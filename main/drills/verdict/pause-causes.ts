@@ -1,0 +1,314 @@
+// Explains the pauses that a drill's clients measured, from their observations and the state of the cluster.
+
+import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
+import type { PacedProducer } from '../../clients/paced-producer.ts';
+import type { ClientOutage, LostRecord, ProducerWait } from '../../contract/drill-views.ts';
+import type { Episode, RepairWait, EpisodeFailure } from '../../contract/episode-views.ts';
+import { capitalize, formatPeriod } from '../../core/format.ts';
+import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
+import { pauseMsMin } from '../../core/pauses.ts';
+import { formatBrokers, repairWaitReasons } from '../../results/episodes/episode-words.ts';
+import { clipPeriods, durationOf } from '../../results/episodes/periods.ts';
+import type { DrillVerdictInput } from './evidence.ts';
+import type { DrillMeasures } from './measures.ts';
+import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
+import { describeFault } from '../../core/fault-text.ts';
+import type { CopierWorkload } from '../../clients/copier-load.ts';
+import { listTimesWithin, lengthOf } from '../../clients/pause-meter.ts';
+import type { PartitionView } from '../../contract/views.ts';
+
+export type Findings = DrillVerdictInput & {
+  readonly measures: DrillMeasures;
+  readonly gaps: readonly ClientOutage[];
+  readonly episodes: readonly Episode[];
+  readonly lostRecords: readonly LostRecord[];
+};
+
+type Pause = Pick<ClientOutage, 'fromMs' | 'toMs'>;
+
+export const describeRepairWait = (reason: RepairWait['reason']): string =>
+  `No replica could take over, because ${repairWaitReasons[reason]}.`;
+
+function findLongestGap({ gaps }: Findings, client: string, kind: ClientOutage['kind']): ClientOutage | undefined {
+  const own = gaps.filter((gap) => gap.client === client && gap.kind === kind);
+  return own.sort((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs))[0];
+}
+
+/** Whether some periods cover at least a third of a pause, and so are a main part of it. */
+function isMainPart(periods: Parameters<typeof clipPeriods>[0], gap: Pause): boolean {
+  return (
+    clipPeriods(periods, gap).reduce((sum, each) => sum + durationOf(each, gap.toMs), 0) >= (gap.toMs - gap.fromMs) / 3
+  );
+}
+
+const noQuorumCause = 'The quorum had no majority, so no leader or ISR could change.';
+const lacksQuorum = (episodes: readonly Episode[], pause: Pause): boolean =>
+  isMainPart(
+    episodes.flatMap(({ quorumLosses }) => quorumLosses ?? []),
+    pause,
+  );
+
+const downKinds: ReadonlySet<EpisodeFailure['kind']> = new Set(['killed', 'stopped', 'powerLost', 'crashed']);
+
+/** Returns the sentences, or if there is none, names the faults that were active during the pause. */
+function orActiveFaults(sentences: (string | false)[], pause: Pause, { episodes }: Findings): (string | false)[] {
+  if (sentences.some((sentence) => sentence !== false)) return sentences;
+  const isActive = ({ atMs, repairedAtMs }: EpisodeFailure): boolean =>
+    isMainPart([{ fromMs: atMs, toMs: repairedAtMs }], pause);
+  const active = episodes.flatMap(({ failures }) => failures).filter(isActive);
+  const downIds = active.flatMap(({ kind, brokerId }) => (downKinds.has(kind) ? (brokerId ?? []) : []));
+  // A fault of a broker that is down affects no client.
+  const faults = active.flatMap((each) =>
+    each.kind === 'fault' && !downIds.includes(each.fault.brokerId) ? each.fault : [],
+  );
+  const [first, ...others] = faults;
+  if (first === undefined) return sentences;
+  if (downIds.length > 0 && faults.every(({ kind }) => kind === 'bandwidth')) {
+    const survivors = formatBrokers(faults.map(({ brokerId }) => brokerId));
+    return [
+      `${capitalize(survivors)} had limited bandwidth, and also carried the traffic of ${formatBrokers(downIds)}.`,
+    ];
+  }
+  const more = others.length === 0 ? '' : ` and ${others.length} more`;
+  return [`This was during the fault “${describeFault(first)}”${more}.`];
+}
+
+function explainOfflinePartition(gap: ClientOutage, { episodes }: Findings): string | false {
+  const outages = episodes.flatMap((each) => each.outages).filter(({ partition }) => partition === gap.partition);
+  const wait = outages.flatMap(({ waits }) => waits).find((each) => isMainPart([each], gap));
+  if (wait !== undefined) return describeRepairWait(wait.reason);
+  if (lacksQuorum(episodes, gap)) return noQuorumCause;
+  const [outage] = clipPeriods(outages, gap).filter((each) => durationOf(each, gap.toMs) >= pauseMsMin);
+  if (outage === undefined) {
+    const election = episodes
+      .flatMap(({ elections }) => elections)
+      .find(
+        ({ of, leader, decidedAtMs }) =>
+          of === gap.partition && leader >= 0 && decidedAtMs >= gap.fromMs && decidedAtMs <= gap.toMs,
+      );
+    return (
+      election !== undefined &&
+      gap.isSlow !== true &&
+      `The leadership of ${gap.partition} moved to broker ${election.leader}.`
+    );
+  }
+  return `Partition ${gap.partition} had no working leader${outage.leader === null ? '' : ` until broker ${outage.leader} ${outage.leader === outage.previousLeader ? 'returned' : 'took over'}`}.`;
+}
+
+export function explainWritePause(
+  { plan, expiredTimeouts, failureCounts }: PacedProducer,
+  findings: Findings,
+): (string | false)[] {
+  const gap = findLongestGap(findings, plan.name, 'writes');
+  if (gap === undefined) return [];
+  const { requestTimeoutMs, acks } = plan.settings;
+  const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];
+  const offline = explainOfflinePartition(gap, findings);
+  const hasTimedOut = expiredTimeouts.has('request.timeout.ms') && gap.isSlow !== true;
+  const timedOut = hasTimedOut
+    ? waitsFor('response').find(({ fromMs, toMs }) => toMs - fromMs >= requestTimeoutMs * 0.9)
+    : undefined;
+  const hasShrunk = findings.events.some(
+    ({ entry, monotonicMs }) =>
+      entry.kind === 'partition.isrShrunk' &&
+      `${entry.topic}-${entry.partition}` === gap.partition &&
+      monotonicMs - findings.originMs >= gap.fromMs + pauseMsMin &&
+      monotonicMs - findings.originMs <= gap.toMs + pauseMsMin,
+  );
+  const hasQuota = findings.plan.steps.some(({ action }) => action.kind === 'quota' && action.producer === plan.name);
+  const moved = findings.deltas
+    .flatMap(({ atMs, delta }) => (atMs >= gap.fromMs && atMs <= gap.toMs ? (delta.partitions ?? []) : []))
+    .find(({ move }) => move !== undefined);
+  const sentences = orActiveFaults(
+    [
+      offline,
+      offline === false && hasQuota && 'It had a quota, which makes brokers delay it.',
+      offline === false && failureCounts.has('rejected') && 'The broker rejected its records.',
+      offline === false &&
+        acks === 'all' &&
+        hasShrunk &&
+        isMainPart(waitsFor('response'), gap) &&
+        'With acks=all, the leader waited for a follower until that left the ISR.',
+      waitsFor('refused').length > 0 &&
+        'No write could succeed while fewer replicas were in sync than min.insync.replicas requires.',
+      timedOut !== undefined &&
+        `The producer waited for broker ${timedOut.brokerId} until its request.timeout.ms of ${formatPeriod(requestTimeoutMs)} expired.`,
+    ],
+    gap,
+    findings,
+  );
+  return [
+    ...sentences,
+    offline === false && moved !== undefined && `Meanwhile, a reassignment was copying ${moved.topic}.`,
+  ];
+}
+
+const replicationCause =
+  'Consumers see a record only when every in-sync replica has it, even with acks=1, and a follower was behind.';
+
+const hasEarlyAcknowledgements = (topic: string, { plan }: Findings): boolean =>
+  plan.producers.some((each) => each.topic === topic && each.settings.acks === 1);
+
+export const describePollTimeout = ({ settings }: ConsumerGroupWorkload['plan']): string =>
+  `A consumer exceeded its max.poll.interval.ms of ${formatPeriod(settings.maxPollIntervalMs)}`;
+
+export function explainReadStall(
+  { plan, observations }: ConsumerGroupWorkload,
+  findings: Findings,
+): (string | false)[] {
+  const gap = findLongestGap(findings, plan.name, 'reads');
+  if (gap === undefined) return [];
+  const period = toMonotonic(gap, findings);
+  const partition = partitionIndexOf(gap);
+  const isAdded = findings.plan.topics.some(({ name, partitions }) => name === plan.topic && partition >= partitions);
+  const reason = observations.findStallReason(partition, period);
+  const offline = explainOfflinePartition(gap, findings);
+  const hasCrash = observations.incidents.some(({ kind, atMs }) => kind === 'crash' && atMs <= period.toMs);
+  const sessionMs =
+    plan.protocol === 'classic'
+      ? plan.settings.sessionTimeoutMs
+      : findings.timeoutsMs?.['group.consumer.session.timeout.ms'];
+  return orActiveFaults(
+    [
+      offline,
+      reason === 'transaction' &&
+        'With read_committed, it cannot read past an open transaction until that is committed, aborted or reaches its transaction.timeout.ms.',
+      reason === 'replication' &&
+        offline === false &&
+        hasEarlyAcknowledgements(plan.topic, findings) &&
+        replicationCause,
+      reason === 'hung' && 'A consumer stopped processing, but kept its partitions.',
+      reason === 'unowned' &&
+        (hasCrash && sessionMs !== undefined
+          ? `A crashed consumer keeps its partitions until its session timeout of ${formatPeriod(sessionMs)} expires.`
+          : isAdded
+            ? `The group had not yet taken on the new partition ${gap.partition}.`
+            : `No consumer was assigned ${gap.partition}.`),
+      observations.incidents.some(
+        ({ kind, atMs }) =>
+          kind === 'pollTimeout' && atMs <= period.toMs && (reason === 'unowned' || atMs >= period.fromMs),
+      ) && `${describePollTimeout(plan)}, and left the group.`,
+      observations.incidents.some(
+        ({ kind, atMs }) => kind === 'fetchTimeout' && atMs >= period.fromMs && atMs <= period.toMs + 1,
+      ) &&
+        `A consumer waited for a silent broker until its request.timeout.ms of ${formatPeriod(plan.settings.requestTimeoutMs)} expired.`,
+    ],
+    gap,
+    findings,
+  );
+}
+
+/** Replication is the cause of a delay only if it is not already given as the cause of the group's longest pause. */
+export function explainReadDelay({ plan, observations }: ConsumerGroupWorkload, findings: Findings): string | false {
+  if (!hasEarlyAcknowledgements(plan.topic, findings)) return false;
+  const delayMs = findings.measures[`readDelayMs.${plan.name}`] ?? 0;
+  if (observations.unreplicatedMs < Math.max(pauseMsMin, delayMs) / 4) return false;
+  const gap = findLongestGap(findings, plan.name, 'reads');
+  if (gap === undefined || explainOfflinePartition(gap, findings) !== false) return replicationCause;
+  const reason = observations.findStallReason(partitionIndexOf(gap), toMonotonic(gap, findings));
+  return reason !== 'replication' && replicationCause;
+}
+
+const partitionIndexOf = ({ partition }: ClientOutage): number => Number(partition.split('-').at(-1));
+
+function toMonotonic({ fromMs, toMs }: Pause, { originMs }: Findings): Pause {
+  return { fromMs: originMs + fromMs, toMs: originMs + toMs };
+}
+
+export function explainCoordinatorWait(
+  { plan, observations }: ConsumerGroupWorkload,
+  findings: Findings,
+): (string | false)[] {
+  const { originMs, episodes } = findings;
+  const [wait] = observations.coordinatorWaits.toSorted((one, other) => lengthOf(other) - lengthOf(one));
+  if (wait === undefined) return [];
+  const pause = { fromMs: wait.fromMs - originMs, toMs: wait.toMs - originMs };
+  if (lacksQuorum(episodes, pause)) return [noQuorumCause];
+  const client = { name: plan.name, requestTimeoutMs: plan.settings.requestTimeoutMs };
+  return orActiveFaults([explainCoordinator(offsetsTopic, client, pause, findings)], pause, findings);
+}
+
+export function explainCopierPause({ plan, downAtMs }: CopierWorkload, findings: Findings): (string | false)[] {
+  const gap = findLongestGap(findings, plan.name, 'results');
+  if (gap === undefined) return [];
+  const wasDown = listTimesWithin(downAtMs, toMonotonic(gap, findings)).length > 0;
+  // A copier serves its partitions in turn, so any partition of its input or output can hold up the others.
+  const partitions = [plan.from, plan.to].flatMap((topic) => [
+    ...findPartitionsAt(findings.prefix + topic, (gap.fromMs + gap.toMs) / 2, findings).values(),
+  ]);
+  const offline = partitions
+    .map(({ topic, partition }) => explainOfflinePartition({ ...gap, partition: `${topic}-${partition}` }, findings))
+    .find((cause) => cause !== false);
+  const coordinators =
+    plan.mode === 'exactly-once' ? ([transactionsTopic, offsetsTopic] as const) : ([offsetsTopic] as const);
+  const ofCoordinators = coordinators.map((topic) => explainCoordinator(topic, plan, gap, findings));
+  const ofOutput = partitions.find((each) => each.topic === findings.prefix + plan.to && lacksReplicas(each));
+  return orActiveFaults(
+    [
+      wasDown && 'Its process had crashed or was frozen.',
+      ...ofCoordinators,
+      ofOutput !== undefined &&
+        `Partition ${ofOutput.topic}-${ofOutput.partition} had fewer in-sync replicas than min.insync.replicas requires.`,
+      offline ?? false,
+    ],
+    gap,
+    findings,
+  );
+}
+
+function findPartitionsAt(
+  topic: string,
+  atMs: number,
+  { snapshot, deltas }: Findings,
+): ReadonlyMap<number, PartitionView> {
+  const updates = deltas.filter((each) => each.atMs <= atMs).flatMap(({ delta }) => delta.partitions ?? []);
+  const states = [...(snapshot?.partitions ?? []), ...updates].filter((each) => each.topic === topic);
+  return new Map(states.map((each) => [each.partition, each]));
+}
+
+const lacksReplicas = ({ leader, inSyncReplicas, inSyncMin }: PartitionView): boolean =>
+  leader >= 0 && inSyncReplicas.length < (inSyncMin ?? 1);
+
+const coordinatorTerms = {
+  [offsetsTopic]: { role: 'coordinator', factor: 'offsets.topic.replication.factor', minimum: 'min.insync.replicas' },
+  [transactionsTopic]: {
+    role: 'transaction coordinator',
+    factor: 'transaction.state.log.replication.factor',
+    minimum: 'transaction.state.log.min.isr',
+  },
+} as const;
+
+/** Explains a pause from the partition of an internal topic in which the client's coordinator keeps its state. */
+function explainCoordinator(
+  topic: keyof typeof coordinatorTerms,
+  client: { readonly name: string; readonly requestTimeoutMs: number },
+  pause: Pause,
+  findings: Findings,
+): string | false {
+  const stateAt = (atMs: number): PartitionView | undefined => {
+    const partitions = findPartitionsAt(topic, atMs, findings);
+    if (partitions.size === 0) return undefined;
+    return partitions.get(coordinatorPartition(findings.prefix + client.name, partitions.size));
+  };
+  const during = stateAt((pause.fromMs + pause.toMs) / 2);
+  if (during === undefined) return false;
+  const { role, factor, minimum } = coordinatorTerms[topic];
+  const subject = `Its partition of ${topic}`;
+  if (during.leader < 0 && during.replicas.length === 1)
+    return `${subject} was offline, and has only one replica (${factor}).`;
+  if (during.leader < 0) return `${subject} was offline.`;
+  if (lacksReplicas(during)) return `${subject} had fewer in-sync replicas than ${minimum} requires.`;
+
+  const before = stateAt(pause.fromMs - pauseMsMin);
+  const after = stateAt(pause.toMs + pauseMsMin);
+  if (before === undefined || after === undefined || before.leader < 0 || after.leader < 0) return false;
+  if (before.leader !== after.leader) {
+    const move = `Its ${role} moved from broker ${before.leader} to broker ${after.leader}`;
+    if (lengthOf(pause) < client.requestTimeoutMs) return `${move}.`;
+    return `${move}, and a silent broker holds a request for its request.timeout.ms of ${formatPeriod(client.requestTimeoutMs)}.`;
+  }
+  return (
+    after.inSyncReplicas.length < before.inSyncReplicas.length &&
+    `${subject} waited for a follower until that left the ISR.`
+  );
+}
