@@ -177,7 +177,7 @@ export const clientCommands = {
       'value-column': valueOption('NAME', 'the column or JSON member that holds the value'),
       compression: valueOption(
         'none|gzip|snappy|lz4|zstd',
-        'the codec (default: lz4, or gzip if a record is too large)',
+        'the codec (default: none; gzip or else lz4 if a record is too large)',
       ),
       subject: valueOption('NAME', 'the subject whose schema encodes the values (default TOPIC-value)'),
       'no-schema': flagOption('writes the bytes unchanged even if the topic has a schema'),

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { eventually, TestCluster } from '../support/cluster.ts';
 import { createCommandRunner, type CommandRunner } from '../support/terminal-commands.ts';
+import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 let cluster: TestCluster;
 let run: CommandRunner;
@@ -57,7 +58,27 @@ test('produce warns about a tombstone if the key schema has changed, and its adv
   expect(JSON.parse((await succeed('consume keyed --json --last 1')).stdout).key).toEqual(stored.key);
 });
 
-test('a record that is too large with lz4 is written with gzip, unless --compression names a codec', async () => {
+test('kafkajs reads the records of produce and generate without a codec package', async () => {
+  await succeed('topic create plain --partitions 1');
+  await succeed('produce plain --value {"id":1}');
+  await succeed('schema register plain-value -', { stdin: schemaOf('plain') });
+  await succeed('generate plain --count 2');
+  expect(await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'plain')).toHaveLength(3);
+});
+
+test('a record that fits only with lz4 is still written', async () => {
+  await succeed('topic create distant --partitions 1 --config max.message.bytes=38000');
+  const random = seededRandom('distant', 1);
+  const value = Array.from({ length: 33_000 }, () => random.below(36).toString(36))
+    .join('')
+    .repeat(2);
+  expect((await run(['produce', 'distant', '--compression', 'gzip'], { stdin: value })).stderr).toContain(
+    'MESSAGE_TOO_LARGE',
+  );
+  await succeed('produce distant', { stdin: value });
+});
+
+test('a record that is too large without compression is written with gzip, unless --compression names a codec', async () => {
   await succeed('topic create large --partitions 1 --config max.message.bytes=60000');
   const random = seededRandom('large', 1);
   const value = Array.from({ length: 100_000 }, () => random.below(10)).join('');

@@ -274,7 +274,7 @@ test('a record that remote storage never returns is reported as timed out, not a
   expect(await read()).toMatchObject({ atEnd: false, problems: [{ message }] });
 });
 
-test('importing or copying records falls back to no compression if the cluster rejects lz4', async () => {
+test('imports and copies are uncompressed, and a large record falls back to that if the cluster rejects every codec', async () => {
   const { client, handlers, settle } = await setUp({ batches: 1 });
   const codecs: string[] = [];
   client.intercept = (api, request, send) => {
@@ -290,7 +290,11 @@ test('importing or copying records falls back to no compression if the cluster r
   expect(await settle(imported)).toMatchObject({ written: 1, refused: 0 });
   const copied = await settle(handlers['messages.copy']({ ...copy, places: [{ partition: 0, offset: 0 }] }));
   expect(copied.results).toEqual([{ partition: 0, offset: 16 }]);
-  expect(codecs).toEqual(['lz4', 'none', 'none']);
+  expect(codecs.splice(0)).toEqual(['none', 'none']);
+  packer.add({ key: null, value: Buffer.alloc(950_000), headers: [], timestamp: null, partition: 0 });
+  const large = handlers['messages.import']({ topic, records: encodeBase64(packer.take()), firstTold: 0 });
+  expect(await settle(large)).toMatchObject({ written: 1, refused: 0 });
+  expect(codecs).toEqual(['gzip', 'lz4', 'none']);
 });
 
 test('a scan for the latest value of each key reports throttling and deleted offset ranges', async () => {

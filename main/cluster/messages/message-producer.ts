@@ -30,6 +30,7 @@ import { chooseTopicIdOrName } from '../client/topic-address.ts';
 import { TrackedRequestBody } from '../client/send-tracking-body.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ProducerIdentityPool, type ProducerIdentity } from './producer-identities.ts';
+import { writeWithReadableCodec } from './readable-codec.ts';
 
 const timeoutMs = 10_000;
 const retryMs = 100;
@@ -46,22 +47,9 @@ const batchBytesMax = 900_000;
 /** Enough for the lengths, offset and timestamp of a typical record. A batch's buffer grows if it needs more. */
 const recordOverheadBytes = 20;
 
-/**
- * Error codes with which a cluster may reject a compression codec. Azure Event Hubs uses
- * UNSUPPORTED_FOR_MESSAGE_FORMAT.
- */
-const codecErrors: ReadonlySet<number> = new Set([
-  ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT,
-  ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
-  ErrorCode.CORRUPT_MESSAGE,
-]);
-
 type ProduceInput = InputOf<'messages.produce'>;
 type ProduceOptions = Pick<ProduceInput, 'topic' | 'acks'> & {
-  /**
-   * The compression codec. `auto` uses lz4, no compression if the cluster rejects lz4, and gzip for a record that is
-   * too large with lz4.
-   */
+  /** `auto` lets `writeWithReadableCodec` choose. */
   readonly compression: ProduceInput['compression'] | 'auto';
 };
 type Destination = ProduceOptions & { readonly partition: number; readonly identity: ProducerIdentity | null };
@@ -99,11 +87,6 @@ export class MessageProducer {
   readonly #client: ClusterClient;
   readonly #runtime: Runtime;
   readonly #producerIdPool: ProducerIdentityPool;
-  /**
-   * The codec that `auto` compression uses. It changes to `none` once the cluster has rejected a batch with lz4 and
-   * accepted the same batch uncompressed.
-   */
-  #autoCompression: 'lz4' | 'none' = 'lz4';
 
   constructor(client: ClusterClient, runtime: Runtime) {
     this.#client = client;
@@ -186,7 +169,11 @@ export class MessageProducer {
     const { results } = write;
     try {
       const build = (options: BatchOptions): Buffer => buildPlannedBatch(options, batch, write);
-      const baseOffset = await this.#send(destination, { count: indexes.length, build });
+      const send = (compression: ProduceInput['compression']) =>
+        this.#send({ ...destination, compression }, { count: indexes.length, build });
+      const baseOffset = await (destination.compression === 'auto'
+        ? writeWithReadableCodec({ count: indexes.length, isOversized: batch.bytes > batchBytesMax }, send)
+        : send(destination.compression));
       indexes.forEach((index, at) => {
         results[index] = { partition, offset: baseOffset === null ? -1 : baseOffset + at };
       });
@@ -209,9 +196,11 @@ export class MessageProducer {
   }
 
   /** Sends one batch, with retries. Returns its base offset, or null with acks=0. */
-  async #send(destination: Destination, contents: BatchContents): Promise<number | null> {
-    const { topic, acks, partition } = destination;
-    const compression = destination.compression === 'auto' ? this.#autoCompression : destination.compression;
+  async #send(
+    destination: Destination & Pick<ProduceInput, 'compression'>,
+    contents: BatchContents,
+  ): Promise<number | null> {
+    const { topic, acks, partition, compression } = destination;
     const { clock } = this.#runtime;
     const identity = destination.identity?.isRetired === false ? destination.identity : null;
     const log = `${this.#client.topic(topic)?.topicId ?? topic}-${partition}`;
@@ -249,14 +238,6 @@ export class MessageProducer {
         // The broker rejected the producer id or sequence number and did not append this batch, so resend it without a
         // producer id.
         if (isProducerIdUnknown) return this.#send({ ...destination, identity: null }, contents);
-        if (destination.compression === 'auto' && compression !== 'none' && codecErrors.has(code)) {
-          const baseOffset = await this.#send({ ...destination, compression: 'none' }, contents);
-          this.#autoCompression = 'none';
-          return baseOffset;
-        }
-        const isRecordTooLarge = code === ErrorCode.MESSAGE_TOO_LARGE && contents.count === 1;
-        if (destination.compression === 'auto' && compression === 'lz4' && isRecordTooLarge)
-          return this.#send({ ...destination, compression: 'gzip' }, contents);
         const recordErrors = (result?.recordErrors ?? []).map(
           (each) => [each.batchIndex, each.batchIndexErrorMessage] as const,
         );
