@@ -119,6 +119,10 @@ export const campaigns = {
     summary: 'Java, librdkafka and kafkajs clients through restarts of both engines',
   },
   screenshots: { file: 'tests/campaigns/screenshots/run.ts', summary: 'a screenshot of every screen' },
+  snippets: {
+    file: 'tests/campaigns/snippets/run.ts',
+    summary: 'every client snippet, and the safe ones through a failover',
+  },
   statements: {
     file: 'tests/simulation/statements/run.ts',
     summary: "the results of failures against the simulation's truth",

@@ -99,6 +99,7 @@
 {#if secured?.tls?.clientAuth === 'required' && secured.tls.files === null}
   <p class="caption">This connection uses a client certificate. Add your certificate and key to the code below.</p>
 {/if}
+{#if role === 'producer' && preset?.isSafe === false}<p class="caption">{preset.summary}</p>{/if}
 {#if presets.refusal}<RefusalBox refusal={presets.refusal} />{/if}
 <div class="code">
   <header>

@@ -293,3 +293,11 @@ it('the Go snippets use the registry variable, because Go rejects unused variabl
   for (const generate of [generateProducerSnippet, generateConsumerSnippet])
     expect(generate('go', { ...subject, registry })).toMatch(/^_ = registry\b/m);
 });
+
+it('gives librdkafka only settings and values that version 2.0 accepts, and says what it left out', () => {
+  const unusual = { ...subject, preset: preset({ ...settings, 'batch.size': '0', 'retry.backoff.max.ms': '5000' }) };
+  const code = generateProducerSnippet('kcat', unusual);
+  expect(code).toContain('-X batch.size=1 ');
+  expect(code).not.toContain('-X retry.backoff.max.ms');
+  expect(code).toMatch(/^# .*batch\.size=0.*\n# .*retry\.backoff\.max\.ms=5000/m);
+});

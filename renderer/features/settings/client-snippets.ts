@@ -20,6 +20,7 @@ import {
   javaRegistrySettings,
   type RegistrySnippetOptions,
 } from './registry-snippets.ts';
+import { buildKafkajsProducerCode } from './kafkajs-producer.ts';
 
 export type SnippetLanguage = 'java' | 'node' | 'python' | 'go' | 'kcat' | 'properties';
 
@@ -171,45 +172,55 @@ export function buildKafkajsClientCode({ bootstrap, security }: Connection, impo
 }
 
 function node({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
-  const acks = valueOf(preset, 'acks');
-  const compression = valueOf(preset, 'compression.type');
-  const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
-  const retries = Number(valueOf(preset, 'retries'));
-  const codec: Readonly<Record<string, string>> = { none: 'None', gzip: 'GZIP' };
-  const known = codec[compression];
   return [
     ...buildKafkajsClientCode({ bootstrap, security }, 'CompressionTypes, Kafka, Partitioners'),
     ...topicNote(preset, '//'),
-    '// kafkajs has no linger.ms and no batch.size: a batch is what one send() is given.',
-    'const producer = kafka.producer({',
-    '  createPartitioner: Partitioners.DefaultPartitioner,',
-    `  idempotent: ${String(idempotent)},`,
-    `  maxInFlightRequests: ${valueOf(preset, 'max.in.flight.requests.per.connection')},`,
-    `  retry: { retries: ${retries > 1000 ? 'Number.MAX_SAFE_INTEGER' : String(retries)} },`,
-    '});',
-    'await producer.connect();',
-    ...(known === undefined ? [`// ${compression} needs a codec package in kafkajs; GZIP is built in.`] : []),
-    `${acks === '0' ? '' : 'const written = '}await producer.send({`,
-    `  topic: '${topic}',`,
-    `  acks: ${acks === 'all' ? '-1' : acks},`,
-    `  compression: CompressionTypes.${known ?? 'GZIP'},`,
-    "  messages: [{ key: 'key', value: 'value' }],",
-    '});',
-    acks === '0'
-      ? "console.log('Sent. With acks=0, the broker does not respond.');"
-      : "for (const { topicName, partition, baseOffset } of written) console.log(topicName + '-' + partition + '@' + baseOffset);",
-    'await producer.disconnect();',
+    ...buildKafkajsProducerCode(topic, (name) => valueOf(preset, name)),
     ...buildRegistrySnippetSection(registry, kafkajsRegistrySnippet),
   ].join('\n');
 }
 
-/** The preset settings that librdkafka does not accept. */
-const unknownToLibrdkafka: ReadonlySet<string> = new Set(['buffer.memory']);
+/** librdkafka has no buffer.memory, and rejects retry.backoff.max.ms before version 2.3. Debian 12 has version 2.0. */
+const omittedForLibrdkafka: ReadonlySet<string> = new Set(['buffer.memory', 'retry.backoff.max.ms']);
+const librdkafkaBackoffMaxMs = '1000';
+
+/** The settings for which librdkafka accepts fewer values than Java does. */
+const librdkafkaRanges: Readonly<Record<string, readonly [least: number, most: number]>> = {
+  'batch.size': [1, Infinity],
+  'linger.ms': [0, 900_000],
+  'max.in.flight.requests.per.connection': [1, 1_000_000],
+  'request.timeout.ms': [1, 900_000],
+  'retry.backoff.ms': [1, 300_000],
+};
+
+function toLibrdkafkaValue(name: string, value: string): string {
+  const range = librdkafkaRanges[name];
+  if (range === undefined) return value;
+  const [least, most] = range;
+  return String(Math.min(most, Math.max(least, Number(value))));
+}
+
+/** Returns a comment line for each way in which librdkafka departs from the preset. */
+function librdkafkaNotes(preset: ProducerPresetView): readonly string[] {
+  const notes = [partitionerNote];
+  for (const { name, value } of preset.settings) {
+    const nearest = toLibrdkafkaValue(name, value);
+    if (nearest !== value)
+      notes.push(`# librdkafka does not accept ${name}=${value}. Its nearest value is ${nearest}.`);
+    if (name === 'retry.backoff.max.ms' && value !== librdkafkaBackoffMaxMs)
+      notes.push(`# With librdkafka 2.3 or later, also set retry.backoff.max.ms=${value}.`);
+  }
+  if (valueOf(preset, 'enable.idempotence') === 'true')
+    notes.push(
+      '# If an outage outlasts delivery.timeout.ms, records fail, and librdkafka can duplicate the ones after them.',
+    );
+  return notes;
+}
 
 function librdkafka({ preset, security }: SnippetOptions): readonly (readonly [string, string])[] {
   const settings = preset.settings
-    .filter((setting) => !unknownToLibrdkafka.has(setting.name))
-    .map((setting) => [setting.name, setting.value] as const);
+    .filter(({ name }) => !omittedForLibrdkafka.has(name))
+    .map(({ name, value }) => [name, toLibrdkafkaValue(name, value)] as const);
   return [
     ...(security === null ? [] : librdkafkaSecuritySettings(security)),
     ...settings,
@@ -230,7 +241,7 @@ function python(subject: SnippetOptions): string {
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
     ...buildSaslPrerequisiteComments(subject, 'librdkafka', '#'),
-    partitionerNote,
+    ...librdkafkaNotes(preset),
     'producer = Producer({',
     `    "bootstrap.servers": "${bootstrap}",`,
     ...librdkafka(subject).map(([name, value]) => `    "${name}": ${literal(value)},`),
@@ -240,6 +251,7 @@ function python(subject: SnippetOptions): string {
     '    print(error or f"{message.topic()}-{message.partition()}@{message.offset()}")',
     '',
     `producer.produce("${topic}", key="key", value="value", on_delivery=on_delivery)`,
+    '# A service calls producer.poll(0) after each record, or it never learns of a failure.',
     'producer.flush()',
     ...buildRegistrySnippetSection(registry, pythonRegistrySnippet),
   ].join('\n');
@@ -268,6 +280,9 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     lz4: 'kgo.Lz4Compression()',
     zstd: 'kgo.ZstdCompression()',
   };
+  // franz-go rejects a linger above a minute, and a delivery timeout below a second.
+  const lingerMs = Math.min(60_000, Number(valueOf(preset, 'linger.ms')));
+  const deliveryTimeoutMs = Math.max(1000, Number(valueOf(preset, 'delivery.timeout.ms')));
   const inFlight = valueOf(preset, 'max.in.flight.requests.per.connection');
   return [
     ...(security === null ? [] : franzGoSecuritySettings(security).before),
@@ -280,10 +295,10 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
       ? []
       : ['\tkgo.DisableIdempotentWrite(),', `\tkgo.MaxProduceRequestsInflightPerBroker(${inFlight}),`]),
     ...(retries > 1000 ? [] : [`\tkgo.RecordRetries(${retries}),`]),
-    `\tkgo.ProducerLinger(${valueOf(preset, 'linger.ms')}*time.Millisecond),`,
+    `\tkgo.ProducerLinger(${lingerMs}*time.Millisecond),`,
     '\t// franz-go has no batch.size. ProducerBatchMaxBytes is a hard limit that rejects larger records.',
     `\tkgo.ProducerBatchCompression(${codecs[valueOf(preset, 'compression.type')] ?? 'kgo.NoCompression()'}),`,
-    `\tkgo.RecordDeliveryTimeout(${valueOf(preset, 'delivery.timeout.ms')}*time.Millisecond),`,
+    `\tkgo.RecordDeliveryTimeout(${deliveryTimeoutMs}*time.Millisecond),`,
     ')',
     'if err != nil {',
     '\tpanic(err)',
@@ -318,7 +333,7 @@ function kcat(subject: SnippetOptions): string {
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
     ...buildSaslPrerequisiteComments(subject, 'librdkafka', '#'),
-    partitionerNote,
+    ...librdkafkaNotes(preset),
     '# Produce: one record per line, key and value separated by a colon',
     `kcat -b ${bootstrap} -t ${topic} -P -K : \\`,
     ...options(librdkafka(subject)),

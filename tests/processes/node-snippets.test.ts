@@ -1,0 +1,48 @@
+// Runs the Node producer snippet of every preset. `npm run campaign -- snippets` covers the other libraries.
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { RunningCluster } from '../../main/host/embed.ts';
+import { generateProducerSnippet } from '../../renderer/features/settings/client-snippets.ts';
+import { auditLog, presetViews, sendThroughFailover, startSnippetCluster } from '../campaigns/snippets/failover.ts';
+import { startNodeSnippet, withOverlappingSends } from '../campaigns/snippets/programs.ts';
+import { eventually } from '../support/cluster.ts';
+import { createKafkaJsClient, createTopic, readAllRecords } from '../support/kafkajs.ts';
+
+let cluster: RunningCluster;
+beforeAll(async () => {
+  cluster = await startSnippetCluster();
+});
+afterAll(() => cluster.stop());
+
+const generate = (preset: (typeof presetViews)[number], topic: string) =>
+  generateProducerSnippet('node', { bootstrap: cluster.bootstrap, topic, preset, security: null, registry: null });
+
+test('the snippet of every preset writes its example record', async () => {
+  const kafka = createKafkaJsClient(cluster.bootstrap);
+  await createTopic(kafka, 'examples', 1);
+  for (const preset of presetViews) {
+    const program = startNodeSnippet(generate(preset, 'examples'));
+    await program.closed;
+    expect(program.child.exitCode, program.output).toBe(0);
+  }
+  await eventually(
+    'all are stored',
+    async () => (await readAllRecords(kafka, 'examples')).length === presetViews.length,
+  );
+});
+
+test.each(presetViews.filter(({ isSafe }) => isSafe))(
+  'overlapping sends of $name are stored once and in order, despite a lost response and a killed leader',
+  async (preset) => {
+    const kafka = createKafkaJsClient(cluster.bootstrap);
+    await createTopic(kafka, preset.name, 3);
+    const program = startNodeSnippet(withOverlappingSends('node', generate(preset, preset.name)));
+    const sent = await sendThroughFailover(cluster, preset.name, program);
+    expect(program.child.exitCode, program.output).toBe(0);
+    expect(auditLog(sent, await readAllRecords(kafka, preset.name))).toEqual({
+      missing: 0,
+      duplicated: 0,
+      reordered: 0,
+    });
+  },
+);
