@@ -22,6 +22,7 @@ export type DemoWorkloadOptions = {
   readonly bootstrap: string;
   readonly resolveAddress: AddressResolver;
   readonly replicationFactor: number;
+  readonly topicIdOf?: (topic: string) => string | undefined;
   /** Chooses the topic and group names on the first start. If omitted, the default names are used. */
   readonly names?: () => Promise<DemoNames>;
   /**
@@ -63,6 +64,8 @@ export class DemoWorkload {
   #consumer: DemoConsumer | null = null;
   #timers: Timer[] = [];
   #names: DemoNames | null = null;
+  /** The id of the demo's topic when the demo last stopped. A topic that was created since may be the user's. */
+  #ownTopicId: string | undefined;
   #running = false;
   #isSlow = false;
   #pause: WorkloadPause | null = null;
@@ -104,7 +107,8 @@ export class DemoWorkload {
         socketFactory: this.#sockets.connect,
         onRetriedError: (message) => (this.#lastError = message),
       });
-      this.#names ??= (await this.#options.names?.()) ?? defaultDemoNames;
+      const hasOwnTopic = this.#ownTopicId !== undefined && this.#ownTopicId === this.#options.topicIdOf?.(this.topic);
+      if (!hasOwnTopic) this.#names = (await this.#options.names?.()) ?? defaultDemoNames;
       await createTopic(client.kafka, this.topic, this.#options.replicationFactor);
       await this.#options.untilTopicPropagated?.(this.topic);
       if (stops !== this.#stops) return;
@@ -141,6 +145,7 @@ export class DemoWorkload {
   async stop(pauseReason: WorkloadPause['reason'] | null = null): Promise<void> {
     const sinceWallMs = this.#options.clock.wallMs();
     this.#pause = pauseReason === null ? null : { reason: pauseReason, sinceWallMs, untilWallMs: null };
+    if (this.#producer !== null) this.#ownTopicId = this.#options.topicIdOf?.(this.topic);
     this.#running = false;
     this.#stops += 1;
     for (const timer of this.#timers) timer.cancel();

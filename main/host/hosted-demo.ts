@@ -30,7 +30,10 @@ export class HostedDemo {
       clock: runtime.clock,
       bootstrap: plaintextBootstrapServers(topology),
       resolveAddress: socketAddressResolver(socketDirectory),
-      replicationFactor: Math.min(3, topology.brokers.length),
+      get replicationFactor() {
+        return Math.min(3, supervisor.topology.brokers.length);
+      },
+      topicIdOf: (name) => view.view().topics.find(({ topic }) => topic === name)?.topicId,
       names: () => chooseDemoNames(runtime, endpoints(), view.view().groups),
       untilTopicPropagated: (topic) => waitForDemoTopicPropagation(runtime, endpoints(), topic),
       onChange: (changed) => {

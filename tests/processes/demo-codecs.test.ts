@@ -85,3 +85,16 @@ test('the Node consumer snippet reads the codec of every producer preset', async
   await eventually('the consumer has finished', () => listUnread().length === 0 || consumer.exitCode !== null);
   expect(listUnread(), output).toEqual([]);
 });
+
+test('a restarted demo avoids a topic that the user has created under its former name', async () => {
+  const { handlers } = engine.api();
+  const findOrders = () => engine.view().topics.find(({ topic }) => topic === 'orders');
+  await engine.startWorkload(100);
+  await eventually('the demo has its topic', () => findOrders() !== undefined);
+  await handlers['workload.stop']({});
+  await handlers['topics.delete']({ topics: ['orders'] });
+  await eventually('the topic is gone', () => findOrders() === undefined);
+  await handlers['topic.create']({ topic: 'orders', partitions: 1, replicationFactor: 1, configs: {} });
+  await engine.startWorkload(100);
+  expect(engine.view().workload.topic).toBe('demo-orders');
+});
