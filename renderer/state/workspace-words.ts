@@ -123,7 +123,6 @@ export function workspaceActionDisabledReason(
   if (verb === 'start') return runs ? 'already running' : state === 'starting' ? 'is starting' : null;
   if (verb === 'stop') return !isActive ? 'not running' : state === 'stopping' ? 'is stopping' : null;
   if (verb === 'duplicate') return null;
-  if (isActive) return 'stop it first';
-  if (verb === 'delete' && isAdopted) return 'given on the command line';
-  return null;
+  if (verb === 'delete') return isAdopted ? 'given on the command line' : null;
+  return isActive ? 'stop it first' : null;
 }

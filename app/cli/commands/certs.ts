@@ -33,6 +33,7 @@ export async function run(args: string[]): Promise<number> {
   const hosts = [...validateHostNames(parsed.values.host ?? [], '--host'), ...localCertificateHostNames()];
   const options = { disk, clock, directory, hosts, clients };
   const isNew = parsed.values.force === true || !directory.hasAuthority(disk);
+  const replacesAuthority = isNew && directory.hasAuthority(disk);
   let issuedClients: readonly string[];
   if (isNew) {
     // Unless --force is given, do not overwrite existing files, such as a ca.pem that another tool created.
@@ -50,6 +51,10 @@ export async function run(args: string[]): Promise<number> {
     clients: Object.fromEntries(issuedClients.map((name) => [name, directory.clientFile(name)])),
   };
   console.log(parsed.values.json === true ? JSON.stringify(files) : formatResult(directory, issuedClients, isNew));
+  if (replacesAuthority)
+    console.error(
+      'Warning: Running brokers keep their old certificate, which the new ca.pem rejects. Restart the cluster.',
+    );
   return 0;
 }
 

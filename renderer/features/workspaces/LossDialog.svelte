@@ -6,6 +6,7 @@
   import { formatBytes, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
+  import { workspaceActionDisabledReason } from '../../state/workspace-words.ts';
 
   const { workspace, verb }: { workspace: WorkspaceView; verb: 'stop' | 'reset' | 'delete' } = $props();
   const { workspaceActions, router } = getPage();
@@ -14,6 +15,8 @@
     void size.load(workspaceActions.request('workspaces.dataSize', { id: workspace.id }));
   });
 
+  const stopsFirst = $derived(verb === 'delete' && workspaceActionDisabledReason('stop', workspace) === null);
+  const noun = $derived(workspace.settings.kind === 'external' ? 'connection' : 'cluster');
   const verbLabels = { stop: 'Stop', reset: 'Reset', delete: 'Delete' } as const;
   const actionsByVerb = {
     stop: (each: WorkspaceView) => workspaceActions.stopAndDeleteData(each),
@@ -37,6 +40,7 @@
         'ACLs and whatever else was added at run time are removed. A project file’s topics and ACLs return when the file is next applied.',
       ],
       delete: [
+        ...(stopsFirst ? ['The cluster is running. It is stopped first, which disconnects its clients.'] : []),
         data,
         'Settings, checkpoints and drill runs are deleted, too. Export the cluster first to keep its settings.',
       ],
@@ -45,6 +49,7 @@
   });
 
   async function runAction(): Promise<void> {
+    if (stopsFirst) await workspaceActions.request('workspaces.stop', { id: workspace.id });
     await actionsByVerb[verb](workspace);
     if (verb === 'delete') router.setQuery({ selected: null });
     workspaceActions.close();
@@ -55,7 +60,7 @@
   <DialogForm
     onsubmit={runAction}
     onclose={() => workspaceActions.close()}
-    submit="{verbLabels[verb]} {workspace.settings.kind === 'external' ? 'connection' : 'cluster'}"
+    submit={stopsFirst ? 'Stop and delete' : `${verbLabels[verb]} ${noun}`}
     close="Keep it"
     danger
   >
