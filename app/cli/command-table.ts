@@ -158,6 +158,10 @@ export const commands = {
         'Adds a broker and moves some replicas to it, or removes an added one after moving its replicas.',
       ],
       [
+        'replicate',
+        'Gives a cluster that has grown to three brokers three voters, three replicas of every topic, and matching defaults.',
+      ],
+      [
         'start|stop|restart|kill|freeze|resume ID',
         'ID is a broker or a dedicated controller. stop = controlled shutdown, kill = SIGKILL, freeze (or pause) = SIGSTOP, resume = SIGCONT. ' +
           'start accepts several ids. Without a quorum, it names the missing voters and leaves the brokers running.',

@@ -175,6 +175,8 @@ const effects: Readonly<Record<ClusterEndpoint, ImpactOnCluster>> = {
   'broker.wipe': 'change',
   'broker.add': 'change',
   'broker.remove': 'change',
+  'broker.replicationPlan': 'none',
+  'broker.replicate': 'change',
   'broker.cancelMoves': 'change',
   'groups.setQuickRejoin': 'change',
   'cluster.enableRegistry': 'change',

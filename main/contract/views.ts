@@ -463,6 +463,8 @@ export const maxRetainedJournalEvents = 2000;
 
 /** Progress of the reassignments for adding or removing a broker. */
 export type ClusterResizeProgress = {
+  /** Set while the cluster is being replicated. `brokerId` is then the node that the stage works on, if it has one. */
+  readonly replicationStage?: 'replicas' | 'voters' | 'restart';
   readonly brokerId: number;
   readonly isLeaving: boolean;
   /**

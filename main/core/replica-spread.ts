@@ -148,6 +148,26 @@ export function planBrokerAddition(
   return moves;
 }
 
+/** Adds replicas to the partitions that have fewer than `factor`. The existing replicas and leaders stay. */
+export function planAddedReplicas(
+  partitions: readonly PartitionPlacement[],
+  factor: number,
+  brokers: readonly BrokerWithRack[],
+): readonly PartitionPlacement[] {
+  const loads = new BrokerReplicaCounts(partitions);
+  const short = partitions.filter(({ replicas }) => replicas.length < factor);
+  return short.map((partition) => {
+    const replicas = [...partition.replicas];
+    while (replicas.length < factor) {
+      const broker = chooseBrokerForReplica(replicas, replicas.length, brokers, loads);
+      if (broker === undefined) break;
+      loads.add(broker.id, replicas.length);
+      replicas.push(broker.id);
+    }
+    return { ...partition, replicas };
+  });
+}
+
 /**
  * Picks a replica to move to the new broker, taking it from the most loaded broker. The replica is a preferred leader
  * if `isFirst` is true, and a follower otherwise.

@@ -87,10 +87,20 @@ export function predictChange(
       return [...stranded, ...effects.map(([effect, loss]) => ({ effect, loss, partition: name }))];
     });
   });
-  return describeFindings([
+  const sentences = describeFindings([
     ...findings,
     ...[...unseen].map((partition): Finding => ({ effect: 'unknown', loss: '', partition })),
   ]);
+  return removedBroker === undefined ? sentences : [...sentences, ...describeUnreachableDefault(cluster)];
+}
+
+function describeUnreachableDefault({ brokers }: Cluster): readonly string[] {
+  const factors = brokers.map(({ settings }) => Number(settings?.['default.replication.factor'] ?? 0));
+  const factor = Math.max(0, ...factors);
+  if (factor < brokers.length) return [];
+  return [
+    `default.replication.factor is ${factor}, which exceeds the remaining brokers. New topics must then name a lower factor.`,
+  ];
 }
 
 const finalReplicasOf = ({ replicas, move }: ClusterShapePartition): readonly number[] =>

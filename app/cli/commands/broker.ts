@@ -2,7 +2,7 @@
 // in the data directory. The verbs are the words of the app's broker menu.
 
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { formatList } from '../../../main/core/format.ts';
+import { formatList, plural } from '../../../main/core/format.ts';
 import { menuFaults, toCommandWord } from '../../../main/core/menu-faults.ts';
 import { listNodes } from '../../../main/core/nodes.ts';
 import { listBrokerIdsInRack, spreadFault } from '../../../main/core/racks.ts';
@@ -13,6 +13,8 @@ import { parseArguments } from '../parse-options.ts';
 import { startBrokers } from '../start-brokers.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
 import { warnAboutChange } from '../../../main/predictions/predict-change.ts';
+import { describeMissingReplication, describeReplicationSteps } from '../../../main/wording/replication-words.ts';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 
 const resultTextByVerb = {
   start: 'started',
@@ -36,12 +38,12 @@ const verbs = Object.keys(resultTextByVerb) as readonly Verb[];
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.broker);
   const [verbName, idText] = parsed.positionals;
-  if (verbName === 'add') {
-    if (idText !== undefined) throw new UsageError(`broker add takes options only, not "${idText}"`);
-    return add(parsed);
+  if (verbName === 'add' || verbName === 'replicate') {
+    if (idText !== undefined) throw new UsageError(`broker ${verbName} takes options only, not "${idText}"`);
+    return verbName === 'add' ? add(parsed) : replicate(parsed);
   }
   const verb = verbs.find((each) => each === toCommandWord(verbName ?? ''));
-  if (verb === undefined) throw unknownSubcommandError('broker', verbName, ['add', ...verbs]);
+  if (verb === undefined) throw unknownSubcommandError('broker', verbName, ['add', 'replicate', ...verbs]);
   const ids = await selectBrokers(verb, parsed);
   if (verb === 'start') return start(ids, parsed);
   await actOnBrokers(verb, ids, selectLocalDataDir(parsed), parsed.values.json === true);
@@ -140,8 +142,47 @@ async function start(ids: readonly number[], parsed: ArgumentsOf<'broker'>): Pro
 async function add(parsed: ArgumentsOf<'broker'>): Promise<number> {
   const receivesReplicas = parsed.values.empty !== true;
   const input = { rack: parsed.values.rack ?? null, takesShare: receivesReplicas, waitsForMoves: true };
-  const { brokerId } = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'broker.add', input);
-  const share = receivesReplicas ? 'was added; replicas were moved to it' : 'was added without replicas';
+  const dataDir = selectLocalDataDir(parsed);
+  const { brokerId, replicaCount } = await sendRequestToRunningCluster(dataDir, 'broker.add', input);
+  const share = replicaCount === 0 ? 'was added without replicas' : 'was added; replicas were moved to it';
   console.log(parsed.values.json === true ? JSON.stringify({ broker: brokerId }) : `broker ${brokerId} ${share}`);
+  const { brokers } = await fetchRunningClusterView(dataDir);
+  if (receivesReplicas && replicaCount === 0 && input.rack === null && brokers.some(({ rack }) => rack !== null))
+    console.error(
+      'Warning: It has no rack, and no move may leave a partition in fewer racks. Add brokers with --rack.',
+    );
+  try {
+    const plan = await sendRequestToRunningCluster(dataDir, 'broker.replicationPlan', {});
+    if (plan === null) return 0;
+    console.error(`${describeMissingReplication(plan)} "highwater broker replicate" changes that:`);
+    for (const line of describeReplicationSteps(plan)) console.error(`  ${line}`);
+  } catch (error) {
+    console.error(`Warning: The cluster's replication could not be checked: ${errorMessage(error)}`);
+  }
+  return 0;
+}
+
+async function replicate(parsed: ArgumentsOf<'broker'>): Promise<number> {
+  const dataDir = selectLocalDataDir(parsed);
+  const { brokers } = await fetchRunningClusterView(dataDir);
+  if (brokers.length < 3)
+    throw new ClusterError(
+      'TOO_FEW_BROKERS',
+      `the cluster has ${plural(brokers.length, 'broker')}, and needs 3`,
+      'run "highwater broker add" first',
+    );
+  const plan = await sendRequestToRunningCluster(dataDir, 'broker.replicationPlan', {});
+  if (plan !== null) {
+    for (const line of describeReplicationSteps(plan)) console.error(line);
+    const topicIds = plan.topics.map(({ topicId }) => topicId);
+    await sendRequestToRunningCluster(dataDir, 'broker.replicate', { topicIds, waitsForMoves: true });
+  }
+  const outcome =
+    plan === null ? 'nothing is left over from a smaller cluster' : 'the brokers report all of these changes';
+  console.log(
+    parsed.values.json === true
+      ? JSON.stringify({ applied: plan })
+      : `${outcome}; "highwater check" shows what a failure would stop`,
+  );
   return 0;
 }

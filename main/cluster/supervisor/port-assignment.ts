@@ -165,8 +165,18 @@ export function withClientPorts(
 }
 
 /** Removes a broker's stored ports, so that they can all be reassigned. */
-function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rack' | 'isObserver'>) {
-  return { id, rack, ...(isObserver === undefined ? {} : { isObserver }) };
+function withoutPorts({
+  id,
+  rack,
+  isObserver,
+  countsForDefaults,
+}: Pick<TopologyBroker, 'id' | 'rack' | 'isObserver' | 'countsForDefaults'>) {
+  return {
+    id,
+    rack,
+    ...(isObserver === undefined ? {} : { isObserver }),
+    ...(countsForDefaults && { countsForDefaults }),
+  };
 }
 
 /**

@@ -163,7 +163,7 @@ export class Supervisor implements ClusterControlOperations {
     await this.#faults.releaseMessages();
     const isDataKept = isRestart || !this.#options.ephemeral;
     if (isDataKept) this.stopWarning ??= await this.#writes.beforeStop(() => void this.#faults.healReplication());
-    const voterIds = initialVoters(this.#topology).map(({ id }) => id);
+    const voterIds = this.view.view().quorum.voterIds ?? initialVoters(this.#topology).map(({ id }) => id);
     const stops = await stopNodes(this.#options.runtime.clock, [...this.#brokers.values()], { voterIds, isDataKept });
     if (!isRestart) await this.#options.freePorts.close();
     await Promise.all(stops);

@@ -27,6 +27,7 @@ export const topologySchema = v.object({
         securedPort: v.optional(port),
         externalPort: v.optional(port),
         rack: v.nullable(v.string()),
+        countsForDefaults: v.optional(v.boolean()),
         isObserver: v.optional(v.boolean()),
         isVoter: v.optional(v.boolean()),
         engine: v.optional(v.string()),

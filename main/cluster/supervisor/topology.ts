@@ -27,6 +27,8 @@ export type TopologyBroker = {
    * other brokers are the initial quorum voters.
    */
   readonly isObserver?: boolean | undefined;
+  /** True for an added broker that counts towards the replication defaults, as the initial brokers do. */
+  readonly countsForDefaults?: boolean | undefined;
   /** True for a broker that is a voter alongside dedicated controllers, as in a clone of such a cluster. */
   readonly isVoter?: boolean | undefined;
   /** The broker's engine, if it differs from the cluster's during a rolling upgrade. */
@@ -121,7 +123,7 @@ export function buildBrokerProperties(
   tlsFiles: TlsFiles,
 ): Record<string, string> {
   const quorumVoters = initialVoters(topology);
-  const count = topology.brokers.filter(({ isObserver }) => isObserver !== true).length;
+  const count = topology.brokers.filter((each) => each.isObserver !== true || each.countsForDefaults === true).length;
   const voters = quorumVoters.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
   // A dedicated controller gets the first broker's settings and then loses the client listeners. It needs the rest,
   // because the active controller applies the topic defaults and authorizes forwarded requests.

@@ -37,6 +37,10 @@ export const clusterEndpointInputs = {
    * quorum voter, or was one when the cluster was created.
    */
   'broker.remove': v.object({ ...brokerInput.entries, waitsForMoves }),
+  /** Reads what a cluster that has grown to three brokers still keeps on fewer. Null if it has not grown, or nothing is left. */
+  'broker.replicationPlan': emptyInput,
+  /** Carries out that plan. Of the user's topics, it changes only those with the given ids. */
+  'broker.replicate': v.object({ topicIds: v.array(v.string()), waitsForMoves }),
   /** Cancels the reassignments that were started for adding or removing a broker. */
   'broker.cancelMoves': emptyInput,
   /**
@@ -73,8 +77,11 @@ export type ClusterEndpointOutputs = {
   'broker.pause': null;
   'broker.resume': null;
   'broker.restart': null;
-  'broker.add': { readonly brokerId: number };
+  /** `replicaCount` is read back after the moves, and so is absent without `waitsForMoves`. */
+  'broker.add': { readonly brokerId: number; readonly replicaCount?: number };
   'broker.remove': null;
+  'broker.replicationPlan': ReplicationPlan | null;
+  'broker.replicate': null;
   'broker.cancelMoves': null;
   'cluster.enableRegistry': null;
   'topic.create': { readonly topicId: string };
@@ -86,4 +93,16 @@ export type ClusterEndpointOutputs = {
   'workload.start': null;
   'workload.stop': null;
   'assistant.record': null;
+};
+
+/** The changes that give a grown cluster the voters, defaults and replicas of one that was created with three brokers. */
+export type ReplicationPlan = {
+  readonly voterIds: readonly number[];
+  /** The brokers that become voters. Empty if the cluster has dedicated controllers, whose number is fixed. */
+  readonly newVoterIds: readonly number[];
+  readonly defaults: readonly { readonly name: string; readonly from: number; readonly to: number }[];
+  /** The low values that the user has chosen, which stay. */
+  readonly keptSettings: readonly { readonly name: string; readonly value: number }[];
+  /** The topics that have fewer than three replicas of some partition. */
+  readonly topics: readonly { readonly name: string; readonly topicId: string; readonly isInternal: boolean }[];
 };

@@ -17,7 +17,6 @@ import type { EngineOptions } from '../engine-options.ts';
 import {
   compareExistingTopics,
   describeOverriddenSetting,
-  fetchBrokerSettings,
   findOverriddenSettings,
   minIsrSetting,
   type OverriddenSetting,
@@ -25,6 +24,7 @@ import {
 import { describeRetentionCut } from './retention-plan.ts';
 import { planStart, type StartPlan } from './start-plan.ts';
 import { describeUserStep, type UserStep } from './user-plan.ts';
+import { fetchBrokerSettings } from '../../cluster/admin/broker-settings.ts';
 
 const writesPassword = ({ action }: UserStep): boolean => action === 'create' || action === 'set-password';
 

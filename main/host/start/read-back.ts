@@ -6,14 +6,12 @@ import {
   listSynonymNames,
 } from '../../broker/metadata/configs/config-schema.ts';
 import { normalizeConfigValue } from '../../broker/metadata/configs/normalized-value.ts';
-import { configResourceType, toConfigView } from '../../cluster/admin/config-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { requireOkResult } from '../../cluster/cluster-error.ts';
 import type { Topology } from '../../cluster/supervisor/topology.ts';
 import type { FirstTopic } from '../../cluster/topics/first-topic.ts';
 import type { ConfigView } from '../../contract/endpoints/topics.ts';
 import { plural } from '../../core/format.ts';
-import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
+import { fetchBrokerSettings } from '../../cluster/admin/broker-settings.ts';
 
 export const minIsrSetting = 'min.insync.replicas';
 const metadataTimeoutMs = 10_000;
@@ -24,21 +22,6 @@ export type OverriddenSetting = {
   readonly brokerId: number;
   readonly winner: ConfigView['synonyms'][number];
 };
-
-export async function fetchBrokerSettings(
-  client: ClusterClient,
-  brokerId: number,
-  names: readonly string[],
-): Promise<ConfigView[]> {
-  if (!client.nodeIds.includes(brokerId)) await client.refresh([]);
-  const resource = {
-    resourceType: configResourceType.broker,
-    resourceName: String(brokerId),
-    configurationKeys: [...names],
-  };
-  const response = await client.send(brokerId, describeConfigsApi, { resources: [resource], includeSynonyms: true });
-  return requireOkResult(response.results).configs.map(toConfigView);
-}
 
 export async function findOverriddenSettings(
   client: ClusterClient,

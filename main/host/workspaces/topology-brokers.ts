@@ -64,11 +64,12 @@ function buildTopologyBrokers(
 }
 
 /** Returns the id, quorum role and engine of a broker, which its stored data depends on. */
-export function identityOf({ id, isObserver, isVoter, engine }: TopologyBroker) {
+export function identityOf({ id, isObserver, isVoter, countsForDefaults, engine }: TopologyBroker) {
   return {
     id,
     ...(isObserver === undefined ? {} : { isObserver }),
     ...(isVoter === undefined ? {} : { isVoter }),
+    ...(countsForDefaults && { countsForDefaults }),
     ...(engine === undefined ? {} : { engine }),
   };
 }

@@ -58,7 +58,7 @@ export function requireSameNodes(name: string, known: Topology, settings: LocalC
     throw new ClusterError(
       'WORKSPACE_HAS_DATA',
       `${name} holds the data of ${known.brokers.length} brokers, not ${settings.brokers}`,
-      'reset it first, or duplicate it without its data',
+      'to keep its data, start it and use Add broker or Remove broker; otherwise reset it first',
     );
   }
   const controllers = known.controllers?.length ?? 0;

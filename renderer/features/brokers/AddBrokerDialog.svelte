@@ -9,6 +9,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import Switch from '../../ui/Switch.svelte';
+  import { planBrokerAddition } from '../../../main/core/replica-spread.ts';
 
   const { screen, actions } = getPage();
   const model = getModel();
@@ -17,9 +18,23 @@
 
   const brokers = $derived(model.current.brokers);
   const racks = $derived([...new Set(brokers.flatMap((broker) => broker.rack ?? []))].sort());
-  const replicasPerBroker = $derived(
-    Math.floor(brokers.reduce((sum, broker) => sum + broker.replicaCount, 0) / (brokers.length + 1)),
-  );
+  const moveCount = $derived.by(() => {
+    const placements = [...model.current.partitions.values()]
+      .flat()
+      .map(({ topic, partition, replicas }) => ({
+        topic,
+        partition,
+        replicas: replicas.map(({ brokerId }) => brokerId),
+      }));
+    return planBrokerAddition(placements, { id: -1, rack: rack.trim() || null }, brokers).length;
+  });
+  const note = $derived.by(() => {
+    if (shouldMoveReplicas && moveCount > 0)
+      return `About ${plural(moveCount, 'replica moves', 'replicas move')} to it from the others, and its share of the leaders. Clients are not interrupted.`;
+    if (shouldMoveReplicas && racks.length > 0 && rack.trim() === '')
+      return 'Without a rack it gets no replicas, because no move may leave a partition in fewer racks.';
+    return 'It stays empty until topics are created or replicas are moved to it.';
+  });
 
   $effect(() => {
     if (!screen.addBrokerOpen) return;
@@ -35,7 +50,7 @@
 
 <Dialog bind:open={screen.addBrokerOpen} title="Add a broker" width={420}>
   <DialogForm onsubmit={add} onclose={() => (screen.addBrokerOpen = false)} submit="Add broker" submitting="Starting…">
-    <Field label="Rack" hint="optional">
+    <Field label="Rack" hint={racks.length === 0 ? 'optional' : `the others are in ${racks.join(', ')}`}>
       {#snippet control(props)}
         <input {...props} type="text" bind:value={rack} list="racks" maxlength="100" spellcheck="false" />
       {/snippet}
@@ -49,9 +64,7 @@
       onchange={(checked) => (shouldMoveReplicas = checked)}
     />
     <p class="note">
-      {shouldMoveReplicas
-        ? `About ${plural(replicasPerBroker, 'replica moves', 'replicas move')} to it from the others, and its share of the leaders. Clients are not interrupted.`
-        : 'It stays empty until topics are created or replicas are moved to it.'}
+      {note}
       It has no vote in the metadata quorum.
     </p>
   </DialogForm>

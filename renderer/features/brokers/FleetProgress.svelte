@@ -8,15 +8,28 @@
   import Button from '../../ui/Button.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import ReplicateNotice from './ReplicateNotice.svelte';
 
   const { actions } = getPage();
   const model = getModel();
   const change = $derived(model.current.facts.fleet ?? null);
   const text = $derived.by(() => {
     if (change === null) return '';
-    const { brokerId, isLeaving, done, of } = change;
-    const label = isLeaving ? `Moving replicas off broker ${brokerId}` : `Moving replicas to broker ${brokerId}`;
+    const { brokerId, isLeaving, replicationStage, done, of } = change;
+    if (replicationStage === 'voters') return `Making broker ${brokerId} a voter`;
+    if (replicationStage === 'restart') return `Restarting node ${brokerId} with the new defaults`;
+    const move = isLeaving ? `Moving replicas off broker ${brokerId}` : `Moving replicas to broker ${brokerId}`;
+    const label = replicationStage === 'replicas' ? 'Adding replicas' : move;
     return of === 0 ? label : `${label}: ${formatCount(done)} of ${plural(of, 'partition')}`;
+  });
+  const failure = $derived.by(() => {
+    if (change?.replicationStage !== undefined) return 'The cluster is only partly replicated';
+    return `Broker ${change?.brokerId} ${change?.isLeaving ? 'was not removed' : 'did not receive its replicas'}`;
+  });
+  const isGrownAndRunning = $derived.by(() => {
+    const { brokers, facts } = model.current;
+    const isWhole = brokers.every(({ process, registration }) => process === 'running' && registration === 'active');
+    return isWhole && facts.faults.length === 0 && brokers.some(({ isAdded }) => isAdded);
   });
 </script>
 
@@ -32,19 +45,21 @@
       />
     {:else}
       <StateGlyph shape="triangle" tone="lost" />
-      <span role="status"
-        >{change.isLeaving
-          ? `Broker ${change.brokerId} was not removed`
-          : `Broker ${change.brokerId} did not receive its replicas`}:
-        {change.problem}</span
-      >
+      <span role="status">{failure}: {change.problem}</span>
       <Button size="small" onclick={() => void actions.cancelMoves()}>Dismiss</Button>
     {/if}
   </div>
+{:else if isGrownAndRunning}
+  <div class="notice"><ReplicateNotice /></div>
 {/if}
 
 <style>
-  .fleet {
+  .notice {
+    display: contents;
+  }
+
+  .fleet,
+  .notice :global(.fleet) {
     display: flex;
     align-items: center;
     gap: 8px;

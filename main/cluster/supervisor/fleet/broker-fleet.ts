@@ -3,7 +3,7 @@
 // directories and UnregisterBroker.
 
 import { errorMessage } from '../../../core/error-message.ts';
-import type { ClusterEndpointOutputs } from '../../../contract/endpoints/cluster.ts';
+import type { ClusterEndpointOutputs, ReplicationPlan } from '../../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../../contract/host.ts';
 import type { ClusterResizeProgress } from '../../../contract/views.ts';
 import type { BrokerWithRack } from '../../../core/replica-spread.ts';
@@ -23,8 +23,13 @@ import {
   brokerDrainAttemptsMax,
   type ReplicaMoveCallbacks,
 } from './broker-replica-mover.ts';
+import { replicateCluster, requireConfirmedPlan } from './replicate-cluster.ts';
+import { readReplicationPlan } from './replication-plan.ts';
 
-export type BrokerScalingEndpoint = Extract<keyof ClusterEndpointOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
+export type BrokerScalingEndpoint = Extract<
+  keyof ClusterEndpointOutputs,
+  `broker.${'add' | 'remove' | 'replicationPlan' | 'replicate' | 'cancelMoves'}`
+>;
 
 const timeoutMs = 10_000;
 /**
@@ -34,7 +39,7 @@ const timeoutMs = 10_000;
 const fencingTimeoutMs = 20_000;
 
 /** A move of replicas onto a joining broker or off a leaving broker. Only one broker is added or removed at a time. */
-type Move = { readonly brokerId: number; readonly isLeaving: boolean; isCancelled: boolean };
+type Move = Pick<ClusterResizeProgress, 'brokerId' | 'isLeaving' | 'replicationStage'> & { isCancelled: boolean };
 
 export type BrokerFleetOptions = {
   readonly runtime: Runtime;
@@ -88,13 +93,23 @@ export class BrokerFleet {
         const brokerId = await this.#addBroker(rack);
         if (takesShare && waitsForMoves) await this.#rebalanceOnto(brokerId);
         else if (takesShare) this.#rebalanceOnto(brokerId).catch(() => undefined);
-        return { brokerId };
+        if (!waitsForMoves) return { brokerId };
+        return { brokerId, replicaCount: await this.#replicaMover.countReplicas(brokerId) };
       },
       'broker.remove': async ({ brokerId, waitsForMoves = false }) => {
         if (waitsForMoves) return this.#remove(brokerId).then(() => null);
         this.#requireRemovable(brokerId);
         await this.#requireNonVoter(brokerId);
         this.#remove(brokerId).catch(() => undefined);
+        return null;
+      },
+      'broker.replicationPlan': () => readReplicationPlan(this.#client, this.#supervisor.topology),
+      'broker.replicate': async ({ topicIds, waitsForMoves = false }) => {
+        const plan = await requireConfirmedPlan(this.#client, this.#supervisor, topicIds);
+        if (plan === null) return null;
+        this.#requireIdle();
+        if (waitsForMoves) await this.#replicate(plan);
+        else this.#replicate(plan).catch(() => undefined);
         return null;
       },
       'broker.cancelMoves': () => {
@@ -122,6 +137,23 @@ export class BrokerFleet {
     } finally {
       this.#isJoining = false;
     }
+  }
+
+  #replicate(plan: ReplicationPlan): Promise<void> {
+    const { runtime, supervisor, onProcessChange } = this.#options;
+    return this.#runExclusively(
+      { brokerId: -1, isLeaving: false, replicationStage: 'replicas', isCancelled: false },
+      (move) =>
+        replicateCluster(plan, {
+          client: this.#client,
+          clock: runtime.clock,
+          supervisor,
+          mover: this.#replicaMover,
+          isCancelled: () => move.isCancelled,
+          onProgress: (progress) => this.#reportProgress(move, { done: 0, of: 0, ...progress }),
+          onProcessChange,
+        }),
+    );
   }
 
   async #drop(brokerId: number): Promise<void> {
@@ -191,7 +223,7 @@ export class BrokerFleet {
     let isUnregistered = false;
     try {
       await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: false });
-      if (await this.#replicaMover.hasReplicas(brokerId)) return false;
+      if ((await this.#replicaMover.countReplicas(brokerId)) > 0) return false;
       await this.#unregister(brokerId);
       isUnregistered = true;
       return true;
@@ -276,7 +308,9 @@ export class BrokerFleet {
     if (this.#isJoining)
       throw new ClusterError('BROKER_JOINING', 'a broker is being added', 'wait until it has joined');
     if (this.#move === null) return;
-    const { brokerId } = this.#move;
+    const { brokerId, replicationStage } = this.#move;
+    if (replicationStage !== undefined)
+      throw new ClusterError('REPLICAS_MOVING', 'the cluster is being replicated', 'wait until that has finished');
     const advice = 'wait until the replicas have moved, or cancel the moves';
     throw new ClusterError('REPLICAS_MOVING', `replicas are still moving because of broker ${brokerId}`, advice);
   }
@@ -305,11 +339,17 @@ export class BrokerFleet {
   }
 
   #reportProgress(
-    { brokerId, isLeaving }: Move,
+    { brokerId, isLeaving, replicationStage }: Move,
     progress: Pick<ClusterResizeProgress, 'done' | 'of'>,
     error?: unknown,
   ): void {
     const problem = error === undefined ? null : errorMessage(error);
-    this.#options.onChange({ brokerId, isLeaving, ...progress, problem });
+    this.#options.onChange({
+      brokerId,
+      isLeaving,
+      ...(replicationStage && { replicationStage }),
+      ...progress,
+      problem,
+    });
   }
 }

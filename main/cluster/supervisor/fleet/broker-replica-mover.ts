@@ -8,6 +8,7 @@ import {
   planBrokerRemoval,
   type PartitionPlacement,
   type BrokerWithRack,
+  planAddedReplicas,
 } from '../../../core/replica-spread.ts';
 import { pause } from '../../../runtime/pause.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
@@ -102,14 +103,33 @@ export class BrokerReplicaMover {
     throw brokerNotEmptyError(brokerId);
   }
 
-  async hasReplicas(brokerId: number): Promise<boolean> {
-    return (await this.#fetchPlacements()).some(({ replicas }) => replicas.includes(brokerId));
+  /** Raises the replication factor of topics, skipping partitions that are being reassigned. Throws ClusterError. */
+  async addReplicas(
+    topics: readonly string[],
+    factor: number,
+    brokers: readonly BrokerWithRack[],
+    callbacks: ReplicaMoveCallbacks,
+  ): Promise<void> {
+    const moving = await this.#listActiveReassignments();
+    const placements = await this.#fetchPlacements();
+    const chosen = placements.filter((each) => topics.includes(each.topic) && !moving.has(nameOf(each)));
+    await this.#executeMoves(planAddedReplicas(chosen, factor, brokers), callbacks, {
+      allowReplicationFactorChange: true,
+    });
   }
 
-  async #executeMoves(moves: readonly PartitionPlacement[], callbacks: ReplicaMoveCallbacks): Promise<void> {
+  async countReplicas(brokerId: number): Promise<number> {
+    return (await this.#fetchPlacements()).filter(({ replicas }) => replicas.includes(brokerId)).length;
+  }
+
+  async #executeMoves(
+    moves: readonly PartitionPlacement[],
+    callbacks: ReplicaMoveCallbacks,
+    options = { allowReplicationFactorChange: false },
+  ): Promise<void> {
     for (let start = 0; start < moves.length; start += concurrentMovesMax) {
       const chunk = moves.slice(start, start + concurrentMovesMax);
-      const started = await this.#reassign(chunk);
+      const started = await this.#reassign(chunk, options);
       try {
         await this.#waitForMoves(started, callbacks, (done) => ({ done: start + done, of: moves.length }));
       } finally {

@@ -1,0 +1,66 @@
+// Grows a cluster from one broker to three while kafkajs writes to it, and then kills its first broker.
+
+import { expect, onTestFinished, test } from 'vitest';
+import { createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createKafkaJsClient, readAllRecords, startRetryingProducer } from '../support/kafkajs.ts';
+import { createCommandRunner } from '../support/terminal-commands.ts';
+
+test(
+  'a replicated cluster survives the loss of its first broker, also after a restart',
+  { timeout: 300_000 },
+  async () => {
+    const directory = createTemporaryDirectory();
+    const options = ['--data', directory.path, '--topic', 'orders:3', '--config', 'offsets.topic.num.partitions=3'];
+    let cluster = await TestCluster.up('--brokers', '1', ...options);
+    onTestFinished(() =>
+      cluster
+        .down()
+        .finally(directory.remove)
+        .then(() => undefined),
+    );
+    const run = createCommandRunner('--data', directory.path);
+    const written: string[] = [];
+    async function writeDuring<Result>(action: Promise<Result>) {
+      const producer = await startRetryingProducer(createKafkaJsClient(cluster.ready.bootstrap));
+      const state = { isDone: false };
+      const result = action.finally(() => (state.isDone = true));
+      do {
+        const value = String(written.length);
+        await producer.send({ topic: 'orders', messages: [{ key: value, value }] });
+        written.push(value);
+      } while (!state.isDone);
+      await producer.disconnect();
+      return result;
+    }
+
+    expect(await writeDuring(run('broker replicate'))).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('needs 3'),
+    });
+    await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'orders');
+    await run('broker add');
+    expect((await run('broker add')).stderr).toContain('it has 1 voter, 2 topics have fewer than 3 replicas');
+    const replicated = await writeDuring(run('broker replicate'));
+    expect(replicated.code, replicated.stderr).toBe(0);
+
+    await cluster.down();
+    cluster = await TestCluster.up(...options);
+    expect((await run('broker replicate')).stdout).toContain('nothing is left over');
+    await cluster.until('every ISR is complete', ({ partitions }) => partitions.every(({ isr }) => isr.length === 3));
+    await cluster.broker('kill', 1);
+    await writeDuring(
+      cluster.until('broker 1 is replaced', ({ partitions }) => partitions.every(({ leader }) => leader > 1)),
+    );
+    const records = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'orders');
+    expect(records.map(({ value }) => value).sort()).toEqual(written.sort());
+  },
+);
+
+test('broker add reports that no replica moved to a broker without a rack', async () => {
+  const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--racks', 'a', '--topic', 'orders:4');
+  onTestFinished(async () => void (await cluster.down()));
+  expect(await createCommandRunner('--data', cluster.ready.dataDir)('broker add')).toMatchObject({
+    stdout: 'broker 2 was added without replicas\n',
+    stderr: expect.stringContaining('It has no rack'),
+  });
+});
