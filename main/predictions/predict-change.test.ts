@@ -73,3 +73,11 @@ test.each(['orders', null])(
     expect(warning).toContain('which replicas can lead orders-1, so only an unclean election');
   },
 );
+});
+
+test('warns if a removal leaves fewer brokers than the default replication factor', () => {
+  const { brokers } = clusterWith();
+  const settings = { 'default.replication.factor': '4' };
+  const cluster = { brokers: brokers.map((broker) => ({ ...broker, settings })), topics: [] };
+  expect(predictChange(cluster, { removedBroker: 4 })).toEqual([expect.stringContaining('factor is 4')]);
+});

@@ -3,7 +3,7 @@
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../contract/incident-views.ts';
-import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
+import { classifyWriteOutage, findWorstProducer } from '../results/timeline/client-gaps.ts';
 import { formatCount, formatDuration, unknownValueText } from '../core/format.ts';
 import { pauseMsMin } from '../core/pauses.ts';
 import { listHarms, findUnresolvedLengthMs } from './harms.ts';
@@ -31,13 +31,12 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
       tone: value !== null && value > 0 ? (lossMeasures.has(name) ? 'lost' : 'degraded') : undefined,
     };
   };
-  const duration = (name: string): string => {
+  const duration = (name: string, value = measure(name)): string => {
     const lastedMs = findUnresolvedLengthMs(verdict, name);
     if (lastedMs !== null) return `≥ ${formatDuration(lastedMs)}`;
-    const value = measure(name);
     return value === null ? unknownValueText : formatDuration(value);
   };
-  const worst = verdict.producers.find(({ unavailableMs }) => unavailableMs === measure('writesUnavailableMs'));
+  const worst = findWorstProducer(verdict.producers);
   const areWritesSlow = worst !== undefined && classifyWriteOutage(worst) === 'slow';
   const ofProducers = (): readonly SummaryStatistic[] => [
     {
@@ -51,7 +50,7 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
     count('reordered', 'Out of send order', 'Stored in a partition after a record that was sent later'),
     {
       label: areWritesSlow ? 'Writes slow for' : 'Longest wait',
-      value: duration('writesUnavailableMs'),
+      value: duration('writesUnavailableMs', worst?.unavailableMs),
       tip: `Longest period after the fault in which a partition’s records failed or waited over ${formatDuration(pauseMsMin)}`,
     },
   ];

@@ -11,7 +11,7 @@ import {
   type IncidentReport,
 } from '../contract/incident-views.ts';
 import { classifyPass, listHarms, type Harm } from './harms.ts';
-import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
+import { classifyWriteOutage, findWorstProducer } from '../results/timeline/client-gaps.ts';
 import { formatDuration, plural, capitalize } from '../core/format.ts';
 import {
   describeLongestResultPause,
@@ -207,8 +207,8 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
   const { measures, expectations, gaps, elections, producers, chart, episodes = [] } = verdict;
   const value = (name: string): number => measures[name] ?? 0;
   const isExpected = (name: string): boolean => value(name) > 0 && expectations.some(({ measure }) => measure === name);
-  const degraded = (measure: string, text: string): Clause[] => [
-    { text, tone: 'degraded', figure: { measure, value: value(measure) } },
+  const degraded = (measure: string, text: string, stated = value(measure)): Clause[] => [
+    { text, tone: 'degraded', figure: { measure, value: stated } },
   ];
   const [worst] = listHarms(verdict).filter(({ kind }) => kind !== 'records');
   const lag = isExpected('maxLag') ? degraded('maxLag', `the lag peaked at ${plural(value('maxLag'), 'record')}`) : [];
@@ -234,10 +234,11 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
       return degraded(
         `writesUnavailableMs.${each.producer}`,
         `${writes} ${classifyWriteOutage(each)} for ${formatDuration(each.unavailableMs)}${formatWaitCaveat(each)}`,
+        each.unavailableMs,
       );
     });
   }
-  const blockedMs = value('writesUnavailableMs');
+  const blockedMs = findWorstProducer(producers)?.unavailableMs ?? value('writesUnavailableMs');
   const isOfReader =
     worst?.measure === 'copiesUnavailableMs' || verdict.groups.some(({ group }) => group === worst?.client);
   if (worst && isOfReader && worst.value > 2 * Math.max(blockedMs, value('offlineMs'))) return [toClause(worst)];
@@ -275,6 +276,7 @@ function describeAvailability(verdict: DrillVerdict): Clause[] {
     return degraded(
       'writesUnavailableMs',
       `${writes} were ${state} for ${count > 1 ? 'up to ' : ''}${formatDuration(blockedMs)}${failover}${caveat}`,
+      blockedMs,
     );
   }
   const unreadMs = value('readsUnavailableMs');

@@ -1,9 +1,8 @@
 // Grows a cluster from one broker to three while kafkajs writes to it, and then kills its first broker.
 
 import { expect, onTestFinished, test } from 'vitest';
-import { createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createTemporaryDirectory, TestCluster, runHighwaterCli } from '../support/cluster.ts';
 import { createKafkaJsClient, readAllRecords, startRetryingProducer } from '../support/kafkajs.ts';
-import { createCommandRunner } from '../support/terminal-commands.ts';
 
 test(
   'a replicated cluster survives the loss of its first broker, also after a restart',
@@ -18,7 +17,7 @@ test(
         .finally(directory.remove)
         .then(() => undefined),
     );
-    const run = createCommandRunner('--data', directory.path);
+    const run = (command: string) => runHighwaterCli(...command.split(' '), '--data', directory.path);
     const written: string[] = [];
     async function writeDuring<Result>(action: Promise<Result>) {
       const producer = await startRetryingProducer(createKafkaJsClient(cluster.ready.bootstrap));
@@ -59,7 +58,7 @@ test(
 test('broker add reports that no replica moved to a broker without a rack', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--racks', 'a', '--topic', 'orders:4');
   onTestFinished(async () => void (await cluster.down()));
-  expect(await createCommandRunner('--data', cluster.ready.dataDir)('broker add')).toMatchObject({
+  expect(await runHighwaterCli('broker', 'add', '--data', cluster.ready.dataDir)).toMatchObject({
     stdout: 'broker 2 was added without replicas\n',
     stderr: expect.stringContaining('It has no rack'),
   });

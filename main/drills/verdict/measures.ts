@@ -1,7 +1,7 @@
 // Computes the measures of a drill run. A plain name such as `lost` covers all clients, while `lost.checkout` covers
 // only the client named checkout. All names are listed in contract/measures.ts.
 
-import type { GroupVerdict, ProducerVerdict } from '../../contract/drill-views.ts';
+import type { GroupVerdict, ProducerVerdict, ClientOutage } from '../../contract/drill-views.ts';
 import type { ElectionRecord, Episode } from '../../contract/episode-views.ts';
 import type { IncidentReport } from '../../contract/incident-views.ts';
 import { measureTable, type MeasureName, parseMeasureKey } from '../../contract/measures.ts';
@@ -9,13 +9,14 @@ import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 import type { HistoryEventOfType } from '../../delivery-checks/history.ts';
 import { findLongestPauseMs } from '../../results/episodes/episodes.ts';
-import { durationOf, largestOf } from '../../results/episodes/periods.ts';
+import { durationOf, largestOf, mergePeriods } from '../../results/episodes/periods.ts';
 import { hasInput } from '../program/program-plan.ts';
 import { summarizeLinkLoads } from '../../results/timeline/link-load.ts';
 import { countSkippedRecords, type UnverifiedRecords } from './deleted-records.ts';
 import { hasUnreadDeletion } from './deleted-topics.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { countKeyOrderViolations } from './key-order.ts';
+import { groupBy } from '../../core/group-by.ts';
 
 /** Measure values by name. Null means not measured. */
 export type DrillMeasures = Readonly<Record<string, number | null>>;
@@ -57,7 +58,9 @@ export function computeClientMeasures(
     brokenMs,
     episodes,
     unverified,
+    gaps = [],
   }: {
+    readonly gaps?: readonly ClientOutage[];
     readonly brokenMs: number;
     readonly episodes: readonly Episode[];
     readonly unverified?: ReadonlyMap<string, UnverifiedRecords>;
@@ -77,7 +80,10 @@ export function computeClientMeasures(
     }
   };
   for (const each of producers)
-    add(each.producer, producerMeasures(each, clients.producers.get(each.producer), unverified?.get(each.producer)));
+    add(
+      each.producer,
+      producerMeasures(each, clients.producers.get(each.producer), unverified?.get(each.producer), gaps),
+    );
   for (const [name, { plan }] of evidence.deletedWrites === undefined ? [] : clients.producers) {
     const count = evidence.deletedWrites?.filter(({ producer }) => producer === name).length ?? 0;
     add(name, { deleted: hasUnreadDeletion(evidence, evidence.prefix + plan.topic) ? null : count });
@@ -133,6 +139,7 @@ function producerMeasures(
   verdict: ProducerVerdict,
   producer: PacedProducer | undefined,
   unverified: UnverifiedRecords | undefined,
+  gaps: readonly ClientOutage[],
 ): MeasureValues {
   const { sent, acknowledged, failed, reordered } = verdict;
   const countOrUnknown = (name: keyof UnverifiedRecords): number | null =>
@@ -149,10 +156,17 @@ function producerMeasures(
     duplicated: countOrUnknown('duplicated'),
     reordered,
     refusedAttempts,
-    writesUnavailableMs: verdict.unavailableMs,
+    writesUnavailableMs: findLongestWriteOutageMs(verdict.producer, gaps),
     latencyP99Ms: verdict.latencyP99Ms,
     hottestPartitionShare: hottestShare(producer?.sentRecords ?? []),
   };
+}
+
+/** An expectation covers a pause together with the slow writes around it, because a record can wait through both. */
+function findLongestWriteOutageMs(producer: string, gaps: readonly ClientOutage[]): number {
+  const own = gaps.filter(({ client, kind }) => client === producer && kind === 'writes');
+  const outages = [...groupBy(own, ({ partition }) => partition).values()].flatMap(mergePeriods);
+  return largestOf(outages.map((outage) => durationOf(outage, outage.fromMs))) ?? 0;
 }
 
 /** Returns the fraction of records sent to the busiest partition. */

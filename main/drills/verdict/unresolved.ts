@@ -2,7 +2,7 @@
 // up or stopped its clients, so it must not read as Kafka's recovery.
 
 import type { ClientOutage, DrillVerdict } from '../../contract/drill-views.ts';
-import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
+import { aftermathMs, pauseMsMin, announcedPauseMsMin } from '../../core/pauses.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { PartitionPeriod } from './outages.ts';
 import { formatMeasureKey } from '../../contract/measures.ts';
@@ -37,7 +37,7 @@ export function findUnresolvedOutages(
   const hadLongerOutage = Object.keys(unresolvedMs).filter((key) => {
     const own = outages.filter((outage) => outage.key === key);
     const longest = own.reduce((best, each) => (lengthOf(each) > lengthOf(best) ? each : best));
-    return longest.toMs < recoveredByMs;
+    return longest.toMs < recoveredByMs && lengthOf(longest) >= (unresolvedMs[key] ?? 0) + announcedPauseMsMin;
   });
   return {
     unresolvedMs,

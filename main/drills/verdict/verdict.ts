@@ -67,7 +67,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   const groups = computeGroupVerdicts(evidence, episodes, brokenMs);
   const violations = isRead ? findGuaranteeViolations(evidence) : { count: 0, messages: [] };
   const measured: DrillMeasures = {
-    ...computeClientMeasures(producers, groups, evidence, { brokenMs, episodes, unverified }),
+    ...computeClientMeasures(producers, groups, evidence, { brokenMs, episodes, unverified, gaps }),
     ...computeClusterMeasures(episodes, evidence),
     violations: violations.count,
     ...(incident === null ? {} : computeIncidentMeasures(incident)),

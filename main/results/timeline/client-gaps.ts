@@ -188,3 +188,8 @@ export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocke
     (failed === 0 && unavailableMs >= slowWriteThresholdMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2);
   return isSlow ? 'slow' : 'blocked';
 }
+
+/** Returns the producer with the longest pause or period of slow writes. */
+export function findWorstProducer(producers: readonly ProducerVerdict[]): ProducerVerdict | undefined {
+  return producers.toSorted((one, other) => other.unavailableMs - one.unavailableMs)[0];
+}

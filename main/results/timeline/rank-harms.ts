@@ -139,12 +139,22 @@ function listOutages(evidence: HarmEvidence): Harm[] {
         harms.push({ ...each, kind: 'unresolved', tone: 'degraded', lastedMs, predicate });
       }
       if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {
-        const predicate = `was ${state} for ${formatDuration(each.value)}`;
+        const predicate = `${lastedMs === undefined ? 'was' : 'had earlier been'} ${state} for ${describeLength(each, evidence)}`;
         harms.push({ ...each, kind: 'pause', tone: 'degraded', predicate });
       }
     }
   }
   return harms;
+}
+
+/** A producer's measure also includes the slow writes around its pause. */
+function describeLength({ measure, client, value }: Measured, { producers }: HarmEvidence): string {
+  const producer = producers.find((each) => each.producer === client);
+  if (measure !== 'writesUnavailableMs' || producer === undefined) return formatDuration(value);
+  const pause = formatDuration(producer.unavailableMs);
+  return value - producer.unavailableMs < pauseMsMin
+    ? pause
+    : `${pause} (paused or slow for ${formatDuration(value)} in all)`;
 }
 
 /** Returns the state of a producer that was only slow or that gave up on records, and null for any other client. */

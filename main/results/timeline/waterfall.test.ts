@@ -59,7 +59,11 @@ it("reconstructOutages measures an outage up to the next acknowledgement and lin
 });
 
 it('NOT_ENOUGH_REPLICAS errors get a separate "refused" phase of the outage, with or without a leader change', () => {
-  const refusal = { ...mark(2000, 'error', 'NOT_ENOUGH_REPLICAS for orders-0', 40), untilMs: 9000 };
+  const refusal = {
+    ...mark(2000, 'error', 'NOT_ENOUGH_REPLICAS for orders-0', 40),
+    error: 'NOT_ENOUGH_REPLICAS',
+    untilMs: 9000,
+  };
   const [afterDeath] = reconstructOutages(
     [mark(1050, 'error'), mark(1950, 'leader'), refusal, mark(9100, 'recovered')],
     [election()],
@@ -80,7 +84,11 @@ it('NOT_ENOUGH_REPLICAS errors get a separate "refused" phase of the outage, wit
 });
 
 it('NOT_ENOUGH_REPLICAS errors count as refusals even if the producer does not retry', () => {
-  const refusal = { ...mark(2000, 'failed', 'gave up on orders-0: NOT_ENOUGH_REPLICAS'), untilMs: 9000 };
+  const refusal = {
+    ...mark(2000, 'failed', 'gave up on orders-0: NOT_ENOUGH_REPLICAS'),
+    error: 'NOT_ENOUGH_REPLICAS',
+    untilMs: 9000,
+  };
   expect(reconstructOutages([refusal], [])[0]?.refused).toMatchObject({ fromMs: 2000, toMs: 9000 });
 });
 
