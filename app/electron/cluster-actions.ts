@@ -2,7 +2,7 @@
 // opening its directories.
 
 import { join } from 'node:path';
-import { clipboard, dialog, shell } from 'electron';
+import { BrowserWindow, clipboard, dialog, shell } from 'electron';
 import type { AppApi } from '../../main/contract/host.ts';
 import { losesDataOnStop, type WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
@@ -36,6 +36,7 @@ export function createClusterMenuActions(
     if (verb === 'stop' && !(await confirmStop(workspace))) return;
     try {
       await handlers[`workspaces.${verb}`]({ id });
+      if (verb === 'start') await announceWaitingStart(handlers, id);
     } catch (error) {
       const { advice = null } = error as { advice?: string | null };
       const detail = [errorMessage(error), advice ?? []].flat().join('\n\n');
@@ -57,6 +58,18 @@ export function createClusterMenuActions(
     openDataDirectory: () => open('.'),
     openBrokerLogs: () => open('highwater/logs'),
   };
+}
+
+/** The page asks before a start shortens a retention, but a start from the tray may have no window to ask in. */
+async function announceWaitingStart(handlers: AppApi['handlers'], id: string): Promise<void> {
+  const { workspaces } = await handlers['workspaces.list']({});
+  const workspace = workspaces.find((each) => each.id === id);
+  if (workspace?.retentionQuestion === undefined || BrowserWindow.getFocusedWindow() !== null) return;
+  await showMessage({
+    type: 'warning',
+    message: `Starting ${workspace.name} can delete records`,
+    detail: `${workspace.retentionQuestion}\n\nOpen Highwater’s window to confirm the start.`,
+  });
 }
 
 async function confirmStop(workspace: WorkspaceView): Promise<boolean> {

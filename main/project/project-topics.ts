@@ -102,7 +102,10 @@ async function applyLayout(
 }
 
 /** Resolves with the names of the settings that were left out to protect existing records. */
-async function applyConfigs(context: ProjectTopicUpdateContext, { name, configs }: ProjectTopic): Promise<string[]> {
+export async function applyConfigs(
+  context: Omit<ProjectTopicUpdateContext, 'runtime' | 'bootstrap' | 'client'>,
+  { name, configs }: ProjectTopic,
+): Promise<string[]> {
   const { handlers, project, claim, report } = context;
   const described = await handlers['topic.configs']({ topic: name });
   const overrides = new Map(
@@ -155,7 +158,7 @@ async function applyConfigs(context: ProjectTopicUpdateContext, { name, configs 
  * of the setting in the project file.
  */
 async function attemptChange(
-  { project, report }: ProjectTopicUpdateContext,
+  { project, report }: Pick<ProjectTopicUpdateContext, 'project' | 'report'>,
   [name, key]: readonly [topic: string, key: string],
   change: string,
   apply: () => Promise<void>,

@@ -88,7 +88,15 @@ test(
   'a directory of 0.7.0 keeps its effective values, and the start reports the differences',
   async () => {
     const home = createHome();
-    const first = await home.launch('old', '--user', 'alice:new', '--topic', 't:1');
+    const first = await home.launch(
+      'old',
+      '--user',
+      'alice:new',
+      '--config',
+      'metadata.log.max.record.bytes.between.snapshots=1',
+      '--topic',
+      't:1',
+    );
     await first.quit();
     const stored = JSON.parse(home.read('old/highwater/cluster.json')) as Topology;
     const outdated = {

@@ -114,3 +114,16 @@ test('deleting an ephemeral cluster keeps the certificates that were in its dire
     rmSync(home, { recursive: true });
   }
 });
+
+test.each([
+  { inForm: 'a.example', advertise: 'a.example', saved: 'a.example' },
+  { inForm: undefined, advertise: 'a.example', saved: null },
+  { inForm: 'a.example', advertise: undefined, saved: undefined },
+])(
+  'a directory of 0.7.0 with $inForm in the form that last advertised $advertise has the saved address $saved',
+  ({ inForm, advertise, saved }) => {
+    const directory = directoryWith('workspace.json', JSON.stringify({ settings: { advertise: inForm } }));
+    directory.writeTopology({ ...topology, advertise });
+    expect(directory.readTopology()?.savedAddress).toBe(saved);
+  },
+);

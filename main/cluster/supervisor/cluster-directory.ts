@@ -300,7 +300,7 @@ export class ClusterDirectory {
   }
 
   /**
-   * Stores settings that the next start has yet to apply. Those of the last successful start stay in last-start.json
+   * Stores settings that the next start has yet to apply. last-start.json keeps the last successful start's settings
    * until then, so that the difference survives further edits, a failed start and a crash.
    */
   stageTopology(next: Topology, stored: Topology | null): void {
