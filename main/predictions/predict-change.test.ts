@@ -73,7 +73,6 @@ test.each(['orders', null])(
     expect(warning).toContain('which replicas can lead orders-1, so only an unclean election');
   },
 );
-});
 
 test('warns if a removal leaves fewer brokers than the default replication factor', () => {
   const { brokers } = clusterWith();
