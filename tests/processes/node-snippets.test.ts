@@ -3,8 +3,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunningCluster } from '../../main/host/embed.ts';
 import { generateProducerSnippet } from '../../renderer/features/settings/client-snippets.ts';
-import { auditLog, presetViews, sendThroughFailover, startSnippetCluster } from '../campaigns/snippets/failover.ts';
-import { startNodeSnippet, withOverlappingSends } from '../campaigns/snippets/programs.ts';
+import { auditLog, sendThroughFailover, startSnippetCluster } from '../campaigns/snippets/failover.ts';
+import { startNodeSnippet, withOverlappingSends, presetViews } from '../campaigns/snippets/programs.ts';
 import { eventually } from '../support/cluster.ts';
 import { createKafkaJsClient, createTopic, readAllRecords } from '../support/kafkajs.ts';
 

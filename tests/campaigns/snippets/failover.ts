@@ -2,12 +2,8 @@
 
 import type * as embed from '../../../main/host/embed.ts';
 import { assertDefined } from '../../../main/core/assert.ts';
-import { toPresetView } from '../../../main/presets/preset-catalog.ts';
-import { presets } from '../../../main/presets/producer-presets.ts';
 import { eventually } from '../../support/cluster.ts';
 import type { SnippetProgram } from './programs.ts';
-
-export const presetViews = presets.map((preset) => toPresetView({ ...preset, origin: 'built-in' }));
 
 export async function startSnippetCluster(): Promise<embed.RunningCluster> {
   const { startCluster } = (await import(new URL('../../../dist/embed.js', import.meta.url).href)) as typeof embed;

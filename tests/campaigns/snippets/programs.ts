@@ -4,8 +4,13 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert } from '../../../main/core/assert.ts';
-import type { SnippetLanguage } from '../../../renderer/features/settings/client-snippets.ts';
+import { assert, assertDefined } from '../../../main/core/assert.ts';
+import { type SnippetLanguage, generateProducerSnippet } from '../../../renderer/features/settings/client-snippets.ts';
+import { generateConsumerSnippet } from '../../../renderer/features/settings/consumer-snippets.ts';
+import { toPresetView } from '../../../main/presets/preset-catalog.ts';
+import { presets } from '../../../main/presets/producer-presets.ts';
+
+export const presetViews = presets.map((preset) => toPresetView({ ...preset, origin: 'built-in' }));
 
 export type Tools = { readonly directory: string; readonly kafkaLibs: string; readonly python: string };
 
@@ -65,7 +70,7 @@ client.Flush(context.Background())`,
   ],
 };
 
-/** kcat and Kafka's console producer read their standard input anyway. */
+/** kcat and the program that loads the properties read their standard input anyway. */
 export function withOverlappingSends(language: SnippetLanguage, code: string): string {
   const replacement = sendLoops[language];
   if (replacement === undefined) return code;
@@ -85,10 +90,17 @@ export type Snippet = {
   readonly code: string;
 };
 
-export function startSnippet({ language, role, bootstrap, topic, code }: Snippet, tools: Tools): SnippetProgram {
+export function startSnippet(snippet: Snippet, tools: Tools): SnippetProgram {
+  const { language, role, topic, code } = snippet;
   const path = join(tools.directory, `${topic}-${role}.${language}`);
-  const startJava = (...args: string[]) =>
-    new SnippetProgram('java', ['-XX:TieredStopAtLevel=1', '-cp', join(tools.kafkaLibs, '*'), ...args]);
+  const startJava = (body: string): SnippetProgram => {
+    const opened = body.replace(
+      '\n\n',
+      '\nclass Snippet { public static void main(String[] args) throws Exception {\n',
+    );
+    writeFileSync(`${path}.java`, `${opened}\n}}`);
+    return new SnippetProgram('java', ['-XX:TieredStopAtLevel=1', '-cp', join(tools.kafkaLibs, '*'), `${path}.java`]);
+  };
   switch (language) {
     case 'node':
       return startNodeSnippet(code);
@@ -100,19 +112,27 @@ export function startSnippet({ language, role, bootstrap, topic, code }: Snippet
     case 'go':
       return new SnippetProgram(compileGo(path, code, tools.directory), []);
     case 'java':
-      writeFileSync(
-        path,
-        `${code.replace('\n\n', '\nclass Snippet { public static void main(String[] args) {\n')}\n}}`,
-      );
-      return startJava(path);
-    case 'properties': {
+      return startJava(code);
+    case 'properties':
       writeFileSync(path, code);
-      const options = ['--bootstrap-server', bootstrap, '--topic', topic, '--command-config', path];
-      if (role === 'consumer') return startJava('org.apache.kafka.tools.consumer.ConsoleConsumer', ...options);
-      const reader = ['--reader-property', 'parse.key=true', '--reader-property', 'key.separator=:'];
-      return startJava('org.apache.kafka.tools.ConsoleProducer', ...options, ...reader);
-    }
+      return startJava(loadProperties(snippet, path));
   }
+}
+
+/** Returns the Java snippet, with a properties file in place of its settings. A producer reads its standard input. */
+function loadProperties({ role, bootstrap, topic }: Snippet, path: string): string {
+  const options = {
+    bootstrap,
+    topic,
+    security: null,
+    registry: null,
+    preset: assertDefined(presetViews[0], 'a preset'),
+  };
+  const code =
+    role === 'consumer'
+      ? generateConsumerSnippet('java', options)
+      : withOverlappingSends('java', generateProducerSnippet('java', options));
+  return code.replace(/(^settings\.put.*\n)+/m, `settings.load(new java.io.FileReader(${JSON.stringify(path)}));\n`);
 }
 
 function compileGo(path: string, code: string, directory: string): string {

@@ -18,8 +18,8 @@ import {
 import { generateConsumerSnippet } from '../../../renderer/features/settings/consumer-snippets.ts';
 import { createTemporaryDirectory, eventually } from '../../support/cluster.ts';
 import { createKafkaJsClient, createTopic } from '../../support/kafkajs.ts';
-import { auditLog, presetViews, sendThroughFailover, startSnippetCluster } from './failover.ts';
-import { startSnippet, withOverlappingSends, type SnippetProgram } from './programs.ts';
+import { auditLog, sendThroughFailover, startSnippetCluster } from './failover.ts';
+import { startSnippet, withOverlappingSends, type SnippetProgram, presetViews } from './programs.ts';
 
 const { values } = parseArgs({
   options: {
