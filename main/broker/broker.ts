@@ -187,6 +187,7 @@ class BrokerNode implements RunningBroker {
       listeners: this.#listeners,
       nodeId: this.#nodeId,
       directory: this.#logs.main,
+      controllerAddresses: this.#config.controllerAddresses,
       firstProducerId: this.#config.firstProducerId ?? 0,
       loader: this.#loader,
       journal: this.#journal,

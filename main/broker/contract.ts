@@ -45,6 +45,10 @@ export type BrokerProcessConfig = {
   readonly restoredWallMs?: number | undefined;
   /** The first producer id of a new metadata log. After a reset, running producers may still hold the lower ones. */
   readonly firstProducerId?: number | undefined;
+  /** The controller listeners of all nodes, including those that became voters after the cluster was created. */
+  readonly controllerAddresses?:
+    | readonly { readonly id: number; readonly host: string; readonly port: number }[]
+    | undefined;
   /** The state of quick rejoin when the process starts. If absent, it is off. */
   readonly quickRejoin?: QuickRejoinState | undefined;
 };

@@ -24,6 +24,7 @@ import { createControllerChannel } from './registration/controller-channel.ts';
 import { MetadataCatchUpListener } from './registration/metadata-catch-up.ts';
 import { createMetadataSnapshotListener } from './registration/metadata-snapshots.ts';
 import { createRaftTransport } from './registration/raft-transport.ts';
+import type { RaftNodeOptions } from './raft/contract.ts';
 
 export type QuorumMemberOptions = {
   readonly runtime: Runtime;
@@ -34,6 +35,7 @@ export type QuorumMemberOptions = {
   readonly directory: LogDirectory;
   /** The first producer id if the metadata log is new. */
   readonly firstProducerId: number;
+  readonly controllerAddresses: RaftNodeOptions<never>['controllerAddresses'];
   /** Builds the metadata image from the log. */
   readonly loader: MetadataLoader;
   readonly journal: Journal;
@@ -79,6 +81,7 @@ export class QuorumMember {
       listenerName: listeners.controller.name,
       endpoint: listeners.controllerEndpoint,
       bootstrapServers: parseBootstrapServers(settings),
+      controllerAddresses: options.controllerAddresses,
       autoJoins: settings.boolean('controller.quorum.auto.join.enable'),
       config,
       transport: this.#transport,

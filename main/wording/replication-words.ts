@@ -29,9 +29,7 @@ export function describeReplicationSteps(plan: ReplicationPlan): string[] {
         : `Brokers ${formatList(newVoterIds)} become voters`;
     lines.push(`${subject}. That needs a dynamic quorum (kraft.version 1), which cannot be undone.`);
   } else if (voterIds.length < 3) {
-    lines.push(
-      `The cluster keeps ${plural(voterIds.length, 'dedicated controller')}, and elects no leaders while one is down.`,
-    );
+    lines.push(`The cluster keeps ${plural(voterIds.length, 'voter')}, and elects no leaders while one is down.`);
   }
   if (defaults.length > 0) {
     const changes = defaults.map(({ name, to }) => `${name}=${to}`);

@@ -197,6 +197,13 @@ export type RaftNodeOptions<R> = {
    * leader.
    */
   readonly bootstrapServers?: readonly { readonly host: string; readonly port: number }[];
+  /**
+   * The present addresses of nodes that may have become voters. The log holds the addresses that they had then, so
+   * without these, a cluster that moved to other ports could never reach a majority.
+   */
+  readonly controllerAddresses?:
+    | readonly { readonly id: number; readonly host: string; readonly port: number }[]
+    | undefined;
   /** `controller.quorum.auto.join.enable`: the node adds itself as a voter once it has caught up. */
   readonly autoJoins?: boolean;
   readonly config: RaftConfig;

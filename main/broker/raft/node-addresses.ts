@@ -17,7 +17,7 @@ export const supportedKraftVersions = { min: 0, max: 1 };
 
 type AddressOptions = Pick<
   RaftNodeOptions<never>,
-  'nodeId' | 'directoryId' | 'voters' | 'listenerName' | 'endpoint' | 'bootstrapServers'
+  'nodeId' | 'directoryId' | 'voters' | 'listenerName' | 'endpoint' | 'bootstrapServers' | 'controllerAddresses'
 >;
 
 export class NodeAddresses {
@@ -25,7 +25,7 @@ export class NodeAddresses {
   readonly own: Voter | null;
   /** Placeholder ids for the bootstrap servers: -2, -3 and so on, as in Kafka. */
   readonly bootstrapIds: readonly number[];
-  readonly #configured: ReadonlyMap<number, Voter>;
+  readonly #configured: ReadonlyMap<number, Pick<Voter, 'host' | 'port'>>;
   readonly #history: VoterHistory;
   readonly #bootstrap: ReadonlyMap<number, Voter>;
   readonly #learned = new Map<number, Voter>();
@@ -33,7 +33,9 @@ export class NodeAddresses {
   constructor(options: AddressOptions, history: VoterHistory) {
     const { nodeId: id, directoryId, listenerName: name, endpoint } = options;
     this.#history = history;
-    this.#configured = new Map(options.voters.map((voter) => [voter.id, voter]));
+    this.#configured = new Map(
+      [...(options.controllerAddresses ?? []), ...options.voters].map((node) => [node.id, node]),
+    );
     const address = endpoint ?? this.#configured.get(id) ?? null;
     this.own = address && {
       id,

@@ -3,7 +3,13 @@
 import type { BrokerProcessConfig } from '../../broker/contract.ts';
 import { readIssuedIds } from './issued-ids-file.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
-import { buildBrokerProperties, otherBrokerPorts, isBrokerNode, type TopologyNode } from './topology.ts';
+import {
+  buildBrokerProperties,
+  otherBrokerPorts,
+  isBrokerNode,
+  type TopologyNode,
+  hasControllerListener,
+} from './topology.ts';
 import type { SupervisorOptions } from './supervisor-options.ts';
 
 const telemetryIntervalMs = 100;
@@ -34,6 +40,9 @@ export function buildProcessConfig(
       ? { privateSockets: { directory: socketDirectory, ports: plaintextPorts } }
       : {}),
     neighbours: otherBrokerPorts(topology, node.id),
+    controllerAddresses: topology.brokers
+      .filter((broker) => hasControllerListener(topology, broker))
+      .map(({ id, controllerPort }) => ({ id, host: topology.host, port: controllerPort })),
     ...state,
     restoredWallMs: directory.readRestoredWallMs(),
     firstProducerId: readIssuedIds(directory, topology.clusterId).nextProducerId,

@@ -98,7 +98,7 @@ export type ClusterEndpointOutputs = {
 /** The changes that give a grown cluster the voters, defaults and replicas of one that was created with three brokers. */
 export type ReplicationPlan = {
   readonly voterIds: readonly number[];
-  /** The brokers that become voters. Empty if the cluster has dedicated controllers, whose number is fixed. */
+  /** The brokers that become voters. Empty with dedicated controllers and on Apache Kafka, where the voters are fixed. */
   readonly newVoterIds: readonly number[];
   readonly defaults: readonly { readonly name: string; readonly from: number; readonly to: number }[];
   /** The low values that the user has chosen, which stay. */

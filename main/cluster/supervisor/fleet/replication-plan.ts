@@ -14,13 +14,15 @@ const timeoutMs = 10_000;
 
 /** Returns null if the cluster has not grown, or if only topics of the user's have few replicas, which may be intended. */
 export async function readReplicationPlan(client: ClusterClient, topology: Topology): Promise<ReplicationPlan | null> {
-  const { brokers, controllers } = topology;
+  const { brokers, controllers, engine } = topology;
   const initialCount = brokers.filter(({ isObserver }) => isObserver !== true).length;
   if (initialCount >= resilientCount || brokers.length < resilientCount) return null;
 
   const { replicas } = await describeQuorum(client);
   const voterIds = replicas.filter(({ isVoter }) => isVoter).map(({ id }) => id);
-  const candidates = controllers === undefined ? brokers.filter(({ id }) => !voterIds.includes(id)) : [];
+  // An added broker has no controller role beside dedicated controllers, or on Apache Kafka.
+  const candidates =
+    controllers === undefined && engine === undefined ? brokers.filter(({ id }) => !voterIds.includes(id)) : [];
   const newVoterIds = candidates.slice(0, Math.max(0, resilientCount - voterIds.length)).map(({ id }) => id);
   const topics = await listShortTopics(client);
   const { defaults, keptSettings } = await readLowDefaults(client, topology);
