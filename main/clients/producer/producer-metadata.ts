@@ -96,12 +96,16 @@ export class ProducerMetadata {
     return this.#nextMs;
   }
 
+  /** The time after which the metadata is older than metadata.max.age.ms. */
+  get expiryMs(): number {
+    return this.#refreshedMs + (this.#options.maxAgeMs ?? metadataMaxAgeMs);
+  }
+
   /** Requests a producer id or fresh metadata if needed, unless a backoff is pending. */
   run(nowMs: number): void {
     if (nowMs < this.#nextMs) return;
     if (!this.isReady && !this.#isInitializing) void this.#initProducerId();
-    const { maxAgeMs = metadataMaxAgeMs } = this.#options;
-    if ((this.#isStale || nowMs - this.#refreshedMs > maxAgeMs) && !this.#isRefreshing) void this.#refresh();
+    if ((this.#isStale || nowMs > this.expiryMs) && !this.#isRefreshing) void this.#refresh();
   }
 
   async #initProducerId(): Promise<void> {

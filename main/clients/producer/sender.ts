@@ -271,6 +271,8 @@ export class Sender {
       const dueMs = this.#dueMs(queue, first);
       if (dueMs > nowMs) next = Math.min(next, dueMs);
       else if (!this.#nodes.isReady(leader)) next = Math.min(next, Math.max(this.#nodes.retryAtMs(leader), nowMs + 1));
+      // A silent leader causes no wake-up, but Java still refreshes metadata that has reached its maximum age.
+      else if (!this.#metadata.isRefreshing) next = Math.min(next, Math.max(this.#metadata.expiryMs + 1, upkeepMs));
     }
     return next;
   }
