@@ -1,6 +1,7 @@
 // Compares the simulation's measures with those that Java clients counted on Apache Kafka.
 
 import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
+import { findKnownDifference } from './known-differences.ts';
 import { readObservations } from './observations.ts';
 import { findRace } from './races.ts';
 import type { Scenario } from './scenarios.ts';
@@ -14,11 +15,6 @@ export type Comparison = {
   readonly librdkafka: readonly number[];
   readonly race: string | null;
   readonly agrees: boolean;
-};
-
-/** The report explains these disagreements, and counts them as such. */
-const knownDifferences: Readonly<Record<string, readonly string[]>> = {
-  'leader-isolated-quiet': ['writesUnavailableMs.idempotent', 'writesUnavailableMs.no-retries'],
 };
 
 const toleranceShare = 0.25;
@@ -59,5 +55,5 @@ export function compareScenario(scenario: Scenario, verdicts: readonly DrillVerd
 export const listNewDisagreements = (comparisons: readonly Comparison[]): string[] =>
   comparisons
     .filter(({ agrees, race }) => !agrees && race === null)
-    .filter(({ scenario, measure }) => knownDifferences[scenario]?.includes(measure) !== true)
+    .filter(({ scenario, measure }) => findKnownDifference(scenario, measure) === null)
     .map(({ measure, simulated, java }) => `${measure}: simulated ${simulated.join()}, Java ${java.join()}`);

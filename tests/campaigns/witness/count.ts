@@ -37,7 +37,13 @@ export function countSamples(scenario: Scenario, evidence: Evidence, library: st
   for (const topic of evidence.topics.filter((name) => name.startsWith(library))) {
     for (const name of Object.keys(scenario.producers))
       add(name, countWrites(evidence, `${topic}.${name}`, partitionOf));
-    for (const name of Object.keys(scenario.groups)) add(name, countReads(evidence, topic, `${topic}.${name}`));
+    for (const name of Object.keys(scenario.groups)) {
+      const { readsUnavailableMs, ...counts } = countReads(evidence, topic, `${topic}.${name}`);
+      add(name, counts);
+      // A group that reads a copier's output has nothing to read while the copier pauses.
+      if (scenario.isCopied) add('job', { copiesUnavailableMs: readsUnavailableMs });
+      else add(name, { readsUnavailableMs });
+    }
     if (evidence.moveMs !== null) add('topic', { moveMs: evidence.moveMs });
   }
   return samples;

@@ -1,11 +1,13 @@
 // Formats the comparisons as the tables of docs/reports/witness.md.
 
 import { isPause, toleranceMs, type Comparison } from './compare.ts';
+import { findKnownDifference } from './known-differences.ts';
 import { readObservations } from './observations.ts';
 
 const labels: Readonly<Record<string, string>> = {
   writesUnavailableMs: 'writes wait',
   readsUnavailableMs: 'reads wait',
+  copiesUnavailableMs: 'copies wait',
   moveMs: 'wait for the move',
   deliveredAgain: 'read again',
 };
@@ -21,6 +23,7 @@ function formatMeasure(measure: string): string {
 }
 
 function formatRange(measure: string, values: readonly number[]): string {
+  if (values.length === 0) return 'not run';
   const ends = [Math.min(...values), Math.max(...values)].map((end) =>
     isPause(measure) ? Math.round(end / 1000) : end,
   );
@@ -31,7 +34,9 @@ function formatRange(measure: string, values: readonly number[]): string {
 function isNotable(comparison: Comparison): boolean {
   const { measure, agrees } = comparison;
   const most = Math.max(...sidesOf(comparison).flat());
-  return !agrees || (isPause(measure) ? most > toleranceMs && /^reads|^move|idempotent$/.test(measure) : most > 0);
+  return (
+    !agrees || (isPause(measure) ? most > toleranceMs && /^reads|^copies|^move|idempotent$/.test(measure) : most > 0)
+  );
 }
 
 export function formatComparisons(comparisons: readonly Comparison[]): string {
@@ -41,7 +46,10 @@ export function formatComparisons(comparisons: readonly Comparison[]): string {
   const rows = names.map((name) => {
     const notable = firm.filter((each) => each.scenario === name && isNotable(each));
     const hasRace = comparisons.some(({ scenario, race }) => scenario === name && race !== null);
-    const titles = notable.map(({ measure, agrees }) => formatMeasure(measure) + (agrees ? '' : ' **differs**'));
+    const titles = notable.map(
+      ({ measure, agrees }) =>
+        formatMeasure(measure) + (agrees ? '' : ` **differs: ${findKnownDifference(name, measure) ?? 'unexplained'}**`),
+    );
     const sides = (['simulated', 'java', 'librdkafka'] as const).map((side) =>
       notable.map((each) => formatRange(each.measure, each[side])).join('<br>'),
     );

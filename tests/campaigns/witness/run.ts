@@ -4,7 +4,7 @@
 //   --only NAMES       runs only these scenarios, separated by commas
 //   --seeds RANGE      the seeds of the simulation (default: 1..3)
 //   --observe          first runs the scenarios on Apache Kafka, and adds the figures to observed.jsonl. It takes about
-//                      40 minutes, and needs a JDK and a Python with confluent-kafka.
+//                      75 minutes, and needs a JDK and a Python with confluent-kafka.
 //   --python PATH      the Python that has confluent-kafka (default: python3)
 //   --kafka-libs DIR   Kafka's jars (default: those of the apache-kafka engine)
 //   --keep             keeps the logs of the brokers and clients, as a failed observation does

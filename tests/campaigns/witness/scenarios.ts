@@ -312,7 +312,7 @@ export const scenarios: readonly Scenario[] = [
     'only-replica-wiped',
     { ...onlyWriter, replicas: [[1]], topicConfigs: minIsrOne },
     ['wipe', 1],
-    ['wait', 45],
+    ['wait', 80],
     ['electUnclean'],
     ['wait', 5],
   ),
