@@ -79,8 +79,7 @@
       ? { first: 'Simulated', parent: 'Previous change', latest: 'Changed' }
       : { first: 'Original', parent: 'Previous branch', latest: 'This branch' };
     const sides = futures.path.flatMap((future, index) => {
-      const name =
-        index === 0 ? names.first : future === latest ? names.latest : future === parent && names.parent;
+      const name = index === 0 ? names.first : future === latest ? names.latest : future === parent && names.parent;
       return name ? { name, run: future.run, isShown: future === shown } : [];
     });
     const sideEffects = describeSideEffects(parent.run.steps, latest.run.steps);
