@@ -108,9 +108,9 @@ module.exports = {
     ),
     rule(
       'broker-internals-are-private',
-      'Code outside the broker uses only broker/contract.ts and the Kafka protocol, like any client.',
+      'Code outside the broker uses only broker/contract.ts, the config definitions and the Kafka protocol.',
       { path: mainPathPattern('contract', 'cluster', 'registry', 'connect', ...drillFolders), pathNot: tests },
-      { path: '^main/broker/', pathNot: brokerContract },
+      { path: '^main/broker/', pathNot: [brokerContract, '^main/broker/config-definitions\\.ts$'] },
     ),
     rule(
       'inspection-reads-bytes',
@@ -177,7 +177,7 @@ module.exports = {
           // These two files use only the pure functions of node:path.
           '^main/cluster/supervisor/(cluster-directory|checkpoint-store)\\.ts$',
           '^main/host/apache-kafka/',
-          '^main/host/(engine|embed)\\.ts$',
+          '^main/host/(engine|embed|temporary-cluster)\\.ts$',
           // read-project.ts is exempt because it only uses node:path to resolve the paths in a project file.
           '^main/project/read-project\\.ts$',
           // project-origin.ts follows symbolic links, which the simulated disk does not have.

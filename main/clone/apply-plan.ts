@@ -4,7 +4,7 @@
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { requireOk } from '../cluster/cluster-error.ts';
 import { GroupCoordinatorClient, requireGroupOk } from '../cluster/groups/group-coordinator.ts';
-import { setEligibleLeaderReplicas } from '../cluster/quorum/eligible-leaders.ts';
+import { setEligibleLeaderReplicas } from '../cluster/admin/eligible-leaders.ts';
 import type { LaunchOptions } from '../cluster/supervisor/launch-options.ts';
 import { createStartupTopics, waitUntilAvailable } from '../cluster/topics/first-topics.ts';
 import { alterReassignments } from '../cluster/topics/reassignments.ts';

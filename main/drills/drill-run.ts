@@ -7,7 +7,7 @@ import type { DrillProgress, DrillRunRecord, DrillVerdict, DrillRunState } from 
 import { incidentCauses } from '../contract/incident-views.ts';
 import type { ClusterDelta, ClusterView } from '../contract/views.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
-import { setEligibleLeaderReplicas } from '../cluster/quorum/eligible-leaders.ts';
+import { setEligibleLeaderReplicas } from '../cluster/admin/eligible-leaders.ts';
 import { seededRandom } from '../runtime/simulated/seeded-random.ts';
 import { DrillCommentaryGenerator } from '../wording/drill-commentary-generator.ts';
 import type { Random, Timer } from '../runtime/runtime.ts';

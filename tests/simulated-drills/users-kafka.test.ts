@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { copyElectionRules } from '../../main/clone/apply-plan.ts';
 import { planClone } from '../../main/clone/plan-clone.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
-import { hasEligibleLeaderReplicas } from '../../main/cluster/quorum/eligible-leaders.ts';
+import { hasEligibleLeaderReplicas } from '../../main/cluster/admin/eligible-leaders.ts';
 import { buildTestClusterShape } from '../../main/contract/cluster-shape.test-kit.ts';
 import { chooseEligibleLeaderReplicas } from '../../main/drills/drill-engine.ts';
 import { explainTemporaryCluster } from '../../main/drills/fresh-cluster.ts';

@@ -20,7 +20,7 @@ import { requireOk, requireOkResult } from '../cluster-error.ts';
 import { buildDescribeAllConfigsRequest, toConfigView, configResourceType } from './config-views.ts';
 import { pollUntil } from '../client/poll-until.ts';
 import { fetchBrokerLoggers, setLogLevel } from './logger-levels.ts';
-import { hasEligibleLeaderReplicas } from '../quorum/eligible-leaders.ts';
+import { hasEligibleLeaderReplicas } from './eligible-leaders.ts';
 
 type BrokerHandlers = Pick<EndpointHandlers, keyof BrokerEndpointOutputs>;
 

@@ -1,9 +1,7 @@
 // Checks broker configs without a running broker. Reports invalid values, names that Kafka does not define, and configs
 // that Highwater manages itself.
 
-import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
-import { brokerConfigs } from '../../broker/metadata/configs/config-schema.ts';
-import { parseListenerSetting } from '../../broker/metadata/configs/listener-settings.ts';
+import { brokerConfigs, findConfigValueError, parseListenerSetting } from '../../broker/config-definitions.ts';
 import { managedSettingReasons } from './managed-settings.ts';
 import { findClosestName } from '../../core/closest-name.ts';
 
