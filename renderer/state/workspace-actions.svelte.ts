@@ -83,7 +83,7 @@ export class WorkspaceActions {
         label: 'Reconnect',
         run: retry,
       });
-    } else this.#notices.done(`${name} has stopped.`, { label: 'Start it', run: retry });
+    } else this.#notices.done(`${name} has stopped.`, { label: 'Start it', run: retry }, `start of ${id}`);
   }
 
   async export({ id, name }: WorkspaceView, withSecrets = false): Promise<void> {
@@ -93,9 +93,19 @@ export class WorkspaceActions {
     this.reportOmissions(file.omitted);
   }
 
+  warnOfOpenNetwork(address: string): void {
+    const detail = `Once it is started, every machine that reaches this one can connect to it, as ${address}. To prevent that, clear the address in Edit settings.`;
+    this.#notices.warn('The imported cluster has an address for other machines', detail, null, 'import');
+  }
+
   reportOmissions(omitted: readonly string[]): void {
     if (omitted.length > 0)
-      this.#notices.warn('The file has only settings', `It leaves out ${omitted.join('; ')}.`, null, 'export');
+      this.#notices.warn(
+        'The file is not a full copy of the cluster',
+        `It leaves out ${omitted.join('; ')}.`,
+        null,
+        'export',
+      );
   }
 
   async saveCheckpoint({ id }: WorkspaceView, name: string, replace: boolean): Promise<void> {

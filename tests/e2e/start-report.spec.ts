@@ -30,7 +30,9 @@ test('asks before a start shortens a retention, and then shows the report', asyn
     await clusters.open(app.uiUrl);
     for (const answer of ['Keep it stopped', 'Apply and start']) {
       await clusters.choose('shop', 'Start');
-      await expect(clusters.dialog()).toContainText('retention.ms of orders changes from 604800000 to 3600000');
+      await expect(clusters.dialog()).toContainText(
+        /retention.ms of orders changes from 604800000 \(7 d.* to 3600000 \(1 h/,
+      );
       await page.getByRole('button', { name: answer }).click();
       await expect(clusters.dialog()).toBeHidden();
     }

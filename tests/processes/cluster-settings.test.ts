@@ -161,12 +161,12 @@ test(
     await app.request('workspaces.stop', { id });
     await app.request('workspaces.start', { id });
     const confirmed = (await app.home()).retentionQuestion;
-    expect(confirmed).toBe('retention.ms of orders changes from unlimited to 7200000');
+    expect(confirmed).toBe('retention.ms of orders changes from unlimited to 7200000 (2 h)');
     home.write('highwater.yaml', `cluster: { configs: { log.retention.ms: 1 } }\n${topics(1)}`);
     await app.request('workspaces.start', { id, confirmed });
     expect(await app.home()).toMatchObject({
       state: 'stopped',
-      retentionQuestion: expect.stringMatching(/unlimited to 1$/m),
+      retentionQuestion: expect.stringMatching(/unlimited to 1 \(/),
     });
     home.write('highwater.yaml', 'topics: [');
     await expect(app.request('workspaces.start', { id })).rejects.toThrow('highwater.yaml');
@@ -211,3 +211,15 @@ acls: [{ principal: 'User:alice', topic: orders, operations: [All] }]`;
   },
   timeoutMs,
 );
+
+test('a misspelled setting from the form is reported as ignored, and not as set', { timeout: timeoutMs }, async () => {
+  const id = 'shop';
+  const app = await createHome().launch(id);
+  await app.request('workspaces.stop', { id });
+  const { name, settings } = await app.home();
+  if (settings.kind !== 'local') expect.fail('the cluster is local');
+  await app.request('workspaces.update', { id, name, settings: { ...settings, configs: { 'log.retension.ms': '5' } } });
+  await app.request('workspaces.start', { id });
+  await eventually('the start has a report', async () => (await app.home()).report !== undefined);
+  expect((await app.home()).report).toEqual({ changes: [], warnings: [expect.stringContaining('and ignores it')] });
+});

@@ -20,6 +20,7 @@ import {
   createShutdownSignal,
   withJsonErrorReporting,
 } from './up.ts';
+import { printLaterStartReports } from '../output/start-reports.ts';
 
 export function run(args: string[]): Promise<number> {
   return withJsonErrorReporting(args, () => runApp(parseArguments(args, commands.app)));
@@ -48,6 +49,7 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
     parsed.values['no-open'] === true ? () => undefined : openInBrowser(`${ui.oneTimeUrl()}${route}`);
   let removeRedirectFile: () => void = () => undefined;
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
+  const endReports = asJson ? null : printLaterStartReports(workspaces, (report) => report === engine.report);
   try {
     const { startsCluster, startsDemo, question } = decideLaunch(parsed.values, workspaces, engine);
     if (!startsCluster) {
@@ -92,6 +94,7 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
     if (!asJson) console.log('Shutting down…');
     return 0;
   } finally {
+    endReports?.();
     removeRedirectFile();
     await ui.close();
     await workspaces.close();

@@ -127,9 +127,10 @@ function plainMechanism({ settings, listener, image }: SaslSetupOptions, session
     // The listed passwords still apply to the nodes' own login, and until a new cluster has its first credential. An
     // image shares the empty image's map only until then, so deleting the last user does not bring them back.
     if (user === optionsByName.get('username') || scram === emptyMetadataImage.scram) return null;
-    return scramMechanisms.some((mechanism) =>
-      matchesScramCredential(mechanism, password, scram.get(scramCredentialMapKey(mechanism.type, user))),
-    );
+    // A client can give each SCRAM mechanism its own password. PLAIN must still accept only one, so the strongest decides.
+    const credentialOf = ({ type }: ScramMechanism) => scram.get(scramCredentialMapKey(type, user));
+    const strongest = scramMechanisms.findLast((mechanism) => credentialOf(mechanism) !== undefined);
+    return strongest !== undefined && matchesScramCredential(strongest, password, credentialOf(strongest));
   };
   return createPlainSaslMechanism({ users, verify, sessionMsMax });
 }

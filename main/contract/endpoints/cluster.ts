@@ -39,7 +39,7 @@ export const clusterEndpointInputs = {
   'broker.remove': v.object({ ...brokerInput.entries, waitsForMoves }),
   /** Reads what a cluster that has grown to three brokers still keeps on fewer. Null if it has not grown, or nothing is left. */
   'broker.replicationPlan': emptyInput,
-  /** Carries out that plan. Of the user's topics, it changes only those with the given ids. */
+  /** Carries out that plan. It is refused if the plan now has a topic of the user's that `topicIds` lacks. */
   'broker.replicate': v.object({ topicIds: v.array(v.string()), waitsForMoves }),
   /** Cancels the reassignments that were started for adding or removing a broker. */
   'broker.cancelMoves': emptyInput,

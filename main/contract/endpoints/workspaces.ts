@@ -194,7 +194,7 @@ export type WorkspaceEndpointOutputs = {
   'workspaces.reset': { readonly freedBytes: number };
   'workspaces.delete': null;
   'workspaces.export': { readonly fileName: string; readonly text: string; readonly omitted: readonly string[] };
-  'workspaces.import': { readonly id: string; readonly omitted: readonly string[] };
+  'workspaces.import': { readonly id: string; readonly omitted: readonly string[]; readonly advertise?: string };
   'workspaces.checkProject': ProjectSummary;
   'workspaces.createFromProject': { readonly id: string; readonly warnings: readonly string[] };
   'workspaces.dataSize': { readonly bytes: number };

@@ -25,6 +25,7 @@ import { describeRetentionCut } from './retention-plan.ts';
 import { planStart, type StartPlan } from './start-plan.ts';
 import { describeUserStep, type UserStep } from './user-plan.ts';
 import { fetchBrokerSettings } from '../../cluster/admin/broker-settings.ts';
+import { checkBrokerConfigs } from '../../cluster/supervisor/check-broker-configs.ts';
 
 const writesPassword = ({ action }: UserStep): boolean => action === 'create' || action === 'set-password';
 
@@ -99,7 +100,13 @@ export class ClusterStart {
 
   #report(overridden: readonly OverriddenSetting[], ofTopics: StartReport): StartReport {
     const { isNew, changes, replacedEdits, users } = this.#plan;
-    const ineffective = new Set(overridden.map(({ name }) => configSubject(name)));
+    const { configs } = this.#prepared.supervisor.topology;
+    const unknown = checkBrokerConfigs(configs).filter(({ severity }) => severity === 'warning');
+    // A name in the options or the project file has had its warning when that source was read.
+    const given = { ...this.#options.project?.project.cluster.configs, ...this.#options.configs };
+    const isChanged = (name: string): boolean => changes.some(({ subject }) => subject === configSubject(name));
+    const unknownEdits = unknown.filter(({ name }) => !(name in given) && isChanged(name));
+    const ineffective = new Set([...overridden, ...unknown].map(({ name }) => configSubject(name)));
     const source = this.#options.project === undefined ? 'an option' : 'the project file or an option';
     return {
       changes: [
@@ -112,6 +119,7 @@ export class ClusterStart {
         ...replacedEdits.map(
           ({ subject }) => `the saved change to ${subject} is not in effect: ${source} sets it too; change it there`,
         ),
+        ...unknownEdits.map(({ message }) => message),
         ...new Set(overridden.map(describeOverriddenSetting)),
         ...listOverriddenSettingWarnings(this.#options.configs ?? {}, this.#prepared.supervisor.topology),
         ...users.filter((step) => !writesPassword(step)).map(describeUserStep),

@@ -5,6 +5,7 @@ import { configResourceType } from '../../cluster/admin/config-views.ts';
 import type { Topology } from '../../cluster/supervisor/topology.ts';
 import { canDeleteRecords } from '../../project/project-ownership.ts';
 import type { StoredMetadata } from './stored-metadata.ts';
+import { formatBytes, formatPeriod } from '../../core/format.ts';
 
 export type RetentionCut = {
   readonly topic: string;
@@ -56,5 +57,13 @@ function listCutsOnBroker(input: RetentionPlanInput, topic: string, brokerId: nu
 }
 
 export function describeRetentionCut({ topic, setting, before, after }: RetentionCut): string {
-  return `${setting} of ${topic} changes from ${Number(before) < 0 ? 'unlimited' : before} to ${after}`;
+  return `${setting} of ${topic} changes from ${formatValue(setting, before)} to ${formatValue(setting, after)}`;
+}
+
+/** The exact number stays in the text, because a confirmation applies to exactly this text. */
+function formatValue(setting: string, value: string): string {
+  if (setting === 'cleanup.policy') return value;
+  const amount = Number(value);
+  if (amount < 0) return 'unlimited';
+  return `${value} (${setting === 'retention.ms' ? formatPeriod(amount) : formatBytes(amount)})`;
 }

@@ -320,7 +320,8 @@ export class WorkspaceManager implements AppApi {
         const file = parseWorkspaceFile(text, 'the file');
         this.#requireValid(file.settings);
         const id = await importWorkspace(stores, { ...file, name: name ?? file.name });
-        return notifyChanged({ id, omitted: file.omitted ?? [] });
+        const advertise = file.settings.kind === 'local' ? file.settings.advertise : undefined;
+        return notifyChanged({ id, omitted: file.omitted ?? [], ...(advertise ? { advertise } : {}) });
       },
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
       'workspaces.createFromProject': async ({ name, upload }) => {

@@ -19,13 +19,11 @@
   const brokers = $derived(model.current.brokers);
   const racks = $derived([...new Set(brokers.flatMap((broker) => broker.rack ?? []))].sort());
   const moveCount = $derived.by(() => {
-    const placements = [...model.current.partitions.values()]
-      .flat()
-      .map(({ topic, partition, replicas }) => ({
-        topic,
-        partition,
-        replicas: replicas.map(({ brokerId }) => brokerId),
-      }));
+    const placements = [...model.current.partitions.values()].flat().map(({ topic, partition, replicas }) => ({
+      topic,
+      partition,
+      replicas: replicas.map(({ brokerId }) => brokerId),
+    }));
     return planBrokerAddition(placements, { id: -1, rack: rack.trim() || null }, brokers).length;
   });
   const note = $derived.by(() => {

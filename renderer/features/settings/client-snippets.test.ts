@@ -294,7 +294,7 @@ it('the Go snippets use the registry variable, because Go rejects unused variabl
     expect(generate('go', { ...subject, registry })).toMatch(/^_ = registry\b/m);
 });
 
-it('gives librdkafka only settings and values that version 2.0 accepts, and says what it left out', () => {
+it('gives librdkafka only settings and values that version 2.0 accepts, and lists the omissions', () => {
   const unusual = { ...subject, preset: preset({ ...settings, 'batch.size': '0', 'retry.backoff.max.ms': '5000' }) };
   const code = generateProducerSnippet('kcat', unusual);
   expect(code).toContain('-X batch.size=1 ');

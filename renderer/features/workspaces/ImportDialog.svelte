@@ -18,8 +18,12 @@
   }
 
   async function add(): Promise<void> {
-    const { id, omitted } = await workspaceActions.request('workspaces.import', { text, name: name.trim() || null });
+    const { id, omitted, advertise } = await workspaceActions.request('workspaces.import', {
+      text,
+      name: name.trim() || null,
+    });
     workspaceActions.reportOmissions(omitted);
+    if (advertise !== undefined) workspaceActions.warnOfOpenNetwork(advertise);
     router.setQuery({ selected: id });
     workspaceActions.close();
   }

@@ -362,7 +362,9 @@
         <p class="note">Apache Kafka has no quick rejoin: a restarted consumer waits for its old session to expire.</p>
       {/if}
     {/if}
-    {#each warnings as warning (warning.name)}<p class="note warning">{warning.message}.</p>{/each}
+    {#each warnings as warning (warning.name)}<p class="note warning">
+        {warning.message.replace(/[^?]$/, '$&.')}
+      </p>{/each}
     {#if replicationWarning}<p class="note warning">{replicationWarning}</p>{/if}
     {#if createdId !== null && refusal !== null}
       <p class="note warning">The cluster was created, but did not start.</p>
