@@ -10,7 +10,6 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import { highwaterVersion } from '../../../main/core/version.ts';
 import type { UiServer } from '../../browser/server.ts';
 import { prepareApp } from '../../../main/host/app.ts';
-import { checkBrokerConfigs } from '../../../main/cluster/supervisor/check-broker-configs.ts';
 import { externalBootstrapServers } from '../../../main/cluster/supervisor/topology.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { describeStrayLogs } from '../../../main/core/stray-logs.ts';
@@ -30,7 +29,6 @@ import { commands, type ArgumentsOf } from '../command-table.ts';
 import {
   brokerScript,
   integerOption,
-  parseConfigOptions,
   resolveDataDir,
   rendererDir,
   resolveWorkspacesDir,
@@ -115,10 +113,6 @@ export async function prepareClusters(
   // A program that reads the JSON line may have passed on its terminal, but it cannot answer a question.
   const confirm = parsed.values.json === true ? () => Promise.resolve(false) : confirmOnTerminal(createStdioConsole());
   const engine = { ...(await parseEngineOptions(parsed, resolveDataDir(parsed), confirm)), ...defaults, brokerScript };
-  for (const { message, severity } of checkBrokerConfigs(parseConfigOptions(parsed))) {
-    // Print only warnings here. An invalid value or a managed setting is reported when the cluster starts.
-    if (severity === 'warning') console.error(`highwater: ${message}`);
-  }
   const isRootEphemeral = engine.ephemeral === true;
   // With --ephemeral, clusters that the user adds in the app are saved in a temporary directory. It is not created
   // until the first one is added, so that a killed process does not leave an empty directory behind.

@@ -102,10 +102,9 @@ export class ClusterStart {
     const { isNew, changes, replacedEdits, users } = this.#plan;
     const { configs } = this.#prepared.supervisor.topology;
     const unknown = checkBrokerConfigs(configs).filter(({ severity }) => severity === 'warning');
-    // A name in the options or the project file has had its warning when that source was read.
-    const given = { ...this.#options.project?.project.cluster.configs, ...this.#options.configs };
-    const isChanged = (name: string): boolean => changes.some(({ subject }) => subject === configSubject(name));
-    const unknownEdits = unknown.filter(({ name }) => !(name in given) && isChanged(name));
+    // A name in the project file has its warning among those of that file.
+    const inProject = this.#options.project?.project.cluster.configs ?? {};
+    const ignored = unknown.filter(({ name }) => !(name in inProject));
     const ineffective = new Set([...overridden, ...unknown].map(({ name }) => configSubject(name)));
     const source = this.#options.project === undefined ? 'an option' : 'the project file or an option';
     return {
@@ -119,7 +118,7 @@ export class ClusterStart {
         ...replacedEdits.map(
           ({ subject }) => `the saved change to ${subject} is not in effect: ${source} sets it too; change it there`,
         ),
-        ...unknownEdits.map(({ message }) => message),
+        ...ignored.map(({ message }) => `${message} (it is stored until you remove it in Edit settings)`),
         ...new Set(overridden.map(describeOverriddenSetting)),
         ...listOverriddenSettingWarnings(this.#options.configs ?? {}, this.#prepared.supervisor.topology),
         ...users.filter((step) => !writesPassword(step)).map(describeUserStep),

@@ -110,9 +110,7 @@
         mono: true,
       },
       ...racks,
-      ...(settings.advertise === undefined
-        ? []
-        : [{ key: 'Advertised address', value: settings.advertise, mono: true }]),
+      ...(settings.advertise === undefined ? [] : [{ key: 'Saved address', value: settings.advertise, mono: true }]),
       ...(dataDir === null ? [] : [{ key: 'Directory', value: dataDir, mono: true }]),
     ];
   });

@@ -90,7 +90,7 @@ export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceA
           {
             kind: 'action' as const,
             label: 'Export with secrets',
-            hint: 'passwords and keys are in it',
+            hint: workspace.settings.kind === 'local' ? 'secret settings are in it' : 'passwords and keys are in it',
             icon: KeyRound,
             run: () => void actions.export(workspace, true),
           },

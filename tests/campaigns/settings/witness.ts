@@ -138,7 +138,11 @@ async function compareTopics(admin: Admin, model: Model): Promise<string[]> {
 }
 
 async function compareOffset(admin: Admin, { data }: Model): Promise<string[]> {
-  const [offsets] = await admin.fetchOffsets({ groupId: group.groupId, topics: [group.topic] });
+  const fetchOffsets = () => admin.fetchOffsets({ groupId: group.groupId, topics: [group.topic] });
+  // A coordinator that is still loading returns a retriable error, which kafkajs does not retry here.
+  const isFinal = (error: unknown): boolean => (error as { retriable?: boolean }).retriable !== true;
+  await eventually('the coordinator has loaded', () => fetchOffsets().then(() => true, isFinal));
+  const [offsets] = await fetchOffsets();
   const expected = data.records.length === 0 ? -1 : data.records.length;
   return compare('committed offset', offsets?.partitions[0]?.offset, String(expected));
 }
