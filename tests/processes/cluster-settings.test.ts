@@ -218,7 +218,11 @@ test('a misspelled setting from the form is reported as ignored, and not as set'
   await app.request('workspaces.stop', { id });
   const { name, settings } = await app.home();
   if (settings.kind !== 'local') expect.fail('the cluster is local');
-  await app.request('workspaces.update', { id, name, settings: { ...settings, configs: { 'log.retension.ms': '5' } } });
+  await app.request('workspaces.update', {
+    id,
+    name,
+    settings: { ...settings, racks: [], configs: { 'log.retension.ms': '5' } },
+  });
   await app.request('workspaces.start', { id });
   await eventually('the start has a report', async () => (await app.home()).report !== undefined);
   expect((await app.home()).report).toEqual({ changes: [], warnings: [expect.stringContaining('and ignores it')] });

@@ -24,20 +24,23 @@ const copier = 'copiers: { job: { from: orders, to: invoices, mode: exactly-once
 const awaitCopies = 'wait: { copied: { by: job, more: 10 } }';
 
 test('a group that keeps reading is not paused by an isolated controller', async () => {
-  const { measures } = await simulate(`cluster: { controllers: 1 }
+  const { run, measures } = await simulate(`cluster: { controllers: 1 }
 ${group}
 steps: [wait: 1s, cutOff: controller 101, wait: 15s]`);
   expect(measures['readsUnavailableMs']).toBeLessThan(1000);
+  const offline = run.verdict?.episodes?.flatMap(({ outages }) => outages.map(({ partition }) => partition));
+  expect(offline).not.toContain('orders-0');
   expect(measures['consumed']).toBe(measures['acknowledged']);
 });
 
 test.each(['kill', 'freeze'])(
   'a group measures the %s of its only broker, although no backlog builds up',
   async (step) => {
-    const { measures } = await simulate(`cluster: { brokers: 1 }
+    const { measures, text } = await simulate(`cluster: { brokers: 1 }
 ${group}
 steps: [wait: 1s, ${step}: broker 1, wait: 8s]`);
     expect(measures['readsUnavailableMs']).toBeGreaterThan(7700);
+    expect(text).toContain('orders-0 has only one replica');
   },
 );
 

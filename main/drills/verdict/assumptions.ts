@@ -16,7 +16,7 @@ const largeValueBytes = 1000;
 
 export function listAssumptions(evidence: DrillVerdictInput, measures: DrillMeasures): string[] {
   const sentences = [
-    ...listBrokerConfigWarnings(evidence.plan),
+    ...listBrokerConfigWarnings(evidence.plan).map((warning) => `Warning: ${warning}`),
     ...(evidence.plan.original?.leftOut ?? []),
     ...describeClients(evidence, measures),
     ...describeKafkaDifferences(evidence, measures),

@@ -73,9 +73,18 @@ function orActiveFaults(sentences: (string | false)[], pause: Pause, { episodes 
   return [`This was during the fault “${describeFault(first)}”${more}.`];
 }
 
-function explainOfflinePartition(gap: ClientOutage, { episodes }: Findings): string | false {
+function hasOneReplica({ partition, fromMs }: ClientOutage, findings: Findings): boolean {
+  const dash = partition.lastIndexOf('-');
+  const state = findPartitionsAt(partition.slice(0, dash), fromMs, findings).get(Number(partition.slice(dash + 1)));
+  return state?.replicas.length === 1;
+}
+
+function explainOfflinePartition(gap: ClientOutage, findings: Findings): string | false {
+  const { episodes } = findings;
   const outages = episodes.flatMap((each) => each.outages).filter(({ partition }) => partition === gap.partition);
   const wait = outages.flatMap(({ waits }) => waits).find((each) => isMainPart([each], gap));
+  if (wait?.reason === 'noQuorum' && hasOneReplica(gap, findings))
+    return `Partition ${gap.partition} has only one replica, so no other could take over.`;
   if (wait !== undefined) return describeRepairWait(wait.reason);
   if (lacksQuorum(episodes, gap)) return noQuorumCause;
   const [outage] = clipPeriods(outages, gap).filter((each) => durationOf(each, gap.toMs) >= pauseMsMin);

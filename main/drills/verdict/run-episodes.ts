@@ -18,8 +18,9 @@ import type { UnverifiedRecords } from './deleted-records.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { OffsetsByRecord } from './ledger.ts';
 import { listClientDisruptions, type PartitionPeriod } from './outages.ts';
+import { groupBy } from '../../core/group-by.ts';
 
-/** Returns the observations of the cluster, without those of the drill's clients. */
+/** Returns the observations of the cluster, including its responses to the drill's producers. */
 function observeCluster(evidence: DrillVerdictInput): EpisodeInput {
   const { plan, prefix, originMs, events, samples, clients, snapshot, deltas } = evidence;
   const topics = new Set(plan.topics.map((topic) => prefix + topic.name));
@@ -32,6 +33,7 @@ function observeCluster(evidence: DrillVerdictInput): EpisodeInput {
     nowMs: Math.max(samples.at(-1)?.atMs ?? 0, lastEventMs),
     samples: toClusterSamples(snapshot, deltas),
     topics,
+    writes: collectWriteEvidence(evidence),
   };
 }
 
@@ -91,7 +93,6 @@ export function findRunEpisodes(
     electionRequestsMs: steps
       .filter(({ index, position = index, isCleanUp }) => !isCleanUp && plan.steps[position]?.action.kind === 'elect')
       .map(({ startMs }) => startMs),
-    writes: collectWriteEvidence(evidence),
   });
 }
 
@@ -183,10 +184,15 @@ function copierRecords(name: string, { clients, prefix }: DrillVerdictInput): Af
 
 function collectWriteEvidence({ prefix, originMs, clients }: DrillVerdictInput): WriteEvidence {
   const acknowledgements: WriteEvidence['acknowledgements'][number][] = [];
+  const replicated: PartitionPeriod[] = [];
   for (const [client, { plan: producer, sentRecords }] of clients.producers) {
-    for (const { outcome, endMs, partition } of sentRecords) {
+    for (const { outcome, sentMs, endMs, partition: index } of sentRecords) {
       if (outcome !== 'acknowledged' || endMs === null) continue;
-      acknowledgements.push({ client, partition: `${prefix}${producer.topic}-${partition}`, atMs: endMs - originMs });
+      const partition = `${prefix}${producer.topic}-${index}`;
+      const atMs = endMs - originMs;
+      acknowledgements.push({ client, partition, atMs });
+      if (producer.settings.acks === 'all')
+        replicated.push({ partition, fromMs: sentMs - originMs, toMs: Math.round(atMs) });
     }
   }
   for (const [client, { acknowledged }] of clients.registrars) {
@@ -200,5 +206,5 @@ function collectWriteEvidence({ prefix, originMs, clients }: DrillVerdictInput):
   const notLeaderErrors = clients.marks
     .filter((mark) => reportsKafkaError(mark, 'NOT_LEADER_OR_FOLLOWER'))
     .map(({ client, partition = '', untilMs }) => ({ client, partition, untilMs }));
-  return { acknowledgements, refusals, notLeaderErrors };
+  return { acknowledgements, replicated: groupBy(replicated, ({ partition }) => partition), refusals, notLeaderErrors };
 }

@@ -1,7 +1,7 @@
 // Attributes the clients' pauses and their lost and repeated records to episodes.
 
 import type { ClientCost, ClientPause, Period, RecordList } from '../../contract/episode-views.ts';
-import { aftermathMs } from '../../core/pauses.ts';
+import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import { entriesOfKind, type AffectedRecord, type ClientEvidence, type TimedEntry } from './episode-input.ts';
 import { clipPeriods, durationOf, endOf } from './periods.ts';
 
@@ -61,6 +61,8 @@ export function attributeCosts(
     for (const [index, episode] of episodes.entries()) {
       const share = { fromMs: episode.fromMs, toMs: index > owner ? null : episode.toMs };
       for (const part of index === owner ? [] : clipPeriods([pause], share)) {
+        // A pause that ends just as the next failure begins is no cost of that failure.
+        if (index > owner && part.toMs !== null && durationOf(part, nowMs) < pauseMsMin) continue;
         if (index > owner) continued.add(part);
         offer(index, part);
       }

@@ -87,6 +87,8 @@ export type ClientEvidence = {
 export type WriteEvidence = {
   /** Oldest first. */
   readonly acknowledgements: readonly { readonly client: string; readonly partition: string; readonly atMs: number }[];
+  /** The writes with acks=all that succeeded, from their send to their acknowledgement, by partition. */
+  readonly replicated?: ReadonlyMap<string, readonly { readonly fromMs: number; readonly toMs: number }[]>;
   /** The periods in which a leader rejected writes with NOT_ENOUGH_REPLICAS. */
   readonly refusals: readonly { readonly partition: string; readonly fromMs: number; readonly toMs: number }[];
   /** Runs of NOT_LEADER_OR_FOLLOWER errors. `untilMs` is the time of the last error in the run. */

@@ -9,6 +9,7 @@ import { assertEpisodeInvariants } from './episode-invariants.ts';
 import { describeEpisodes } from './episode-words.ts';
 import { findEpisodes, findLongestPauseMs } from './episodes.ts';
 import { periodBetween } from './periods.ts';
+import { attributeCosts } from './client-costs.ts';
 
 const at = (monotonicMs: number, entry: JournalEntry, source: JournalEvent['source'] = 'broker-3'): JournalEvent => {
   return { id: `${source}:${monotonicMs}`, source, sequence: 1, wallMs: 0, monotonicMs, cause: null, entry };
@@ -520,4 +521,14 @@ test('the invariants reject episodes that overlap, hide a failure or end before 
   expect(check([{ ...episode, failures: [] }], 1)).toThrow('0 of 1 failures');
   const outages = episode.outages.map((outage) => ({ ...outage, toMs: null }));
   expect(check([{ ...episode, outages }], 1)).toThrow('the outages include');
+});
+
+test('a pause that ends just after the next failure began is no cost of that failure', () => {
+  const periods = [
+    { fromMs: 0, toMs: 9000 },
+    { fromMs: 9010, toMs: 20_000 },
+  ];
+  const pauses = [{ partition: 'orders-0', fromMs: 100, toMs: 9040 }];
+  const costs = attributeCosts(periods, { client: 'shop', activity: 'writes', pauses, lost: [], repeated: [] }, 20_000);
+  expect(costs.map(({ pauseMs }) => pauseMs)).toEqual([8940, 0]);
 });

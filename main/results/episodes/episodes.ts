@@ -39,7 +39,7 @@ export function findEpisodes(given: EpisodeInput): readonly Episode[] {
   const electionFinder = new PartitionElectionFinder(context);
   const failedBrokerIds = new Set(failures.map(({ subject }) => subject.brokerId));
   const partitions = buildPartitionHistories(journal, input, failedBrokerIds).map((history) => {
-    const outages = finder.outagesOf(history);
+    const outages = finder.outagesOf(history, input.writes?.replicated?.get(history.name));
     return { ...history, outages, elections: electionFinder.electionsOf(history, outages) };
   });
   // The first election of a cluster is part of its startup.

@@ -3,7 +3,8 @@
 import type { PartitionOutage, Period, RepairWait } from '../../contract/episode-views.ts';
 import { cutsLink, findUnavailability, type Failure } from './failures.ts';
 import type { LeaderTerm, PartitionHistory } from './partition-history.ts';
-import { clipPeriods, endOf, largestOf, mergePeriods, periodBetween, subtractPeriods } from './periods.ts';
+import { clipPeriods, endOf, largestOf, mergePeriods, periodBetween, subtractPeriods, durationOf } from './periods.ts';
+import { recentMs, stallMsMin } from '../../core/pauses.ts';
 
 /** A planned handover that takes no longer than this is not an outage. Clients retry and barely notice it. */
 const handoverMsMax = 1000;
@@ -23,7 +24,8 @@ export class OutageFinder {
     this.#nowMs = nowMs;
   }
 
-  outagesOf(history: PartitionHistory): readonly PartitionOutage[] {
+  /** `replicatedWrites` are the partition's successful writes with acks=all, if they are known. */
+  outagesOf(history: PartitionHistory, replicatedWrites: readonly Period[] = []): readonly PartitionOutage[] {
     const { name: partition, terms, createdAtMs } = history;
     const offline: Period[] = [];
     const areTakeoversObserved = terms.some(({ leadingAtMs }) => leadingAtMs !== null);
@@ -37,13 +39,27 @@ export class OutageFinder {
       const takeover = wasOffline || isSlow ? [periodBetween(fromMs, servingAtMs)] : [];
       offline.push(...clipPeriods(leader < 0 ? [term] : [...takeover, ...this.#unavailabilityOf(leader)], term));
     }
-    return mergePeriods(offline).map((period) => ({
+    const unrefuted = mergePeriods(offline).flatMap((period) => this.#withoutServedTime(period, replicatedWrites));
+    return unrefuted.map((period) => ({
       ...period,
       partition,
       previousLeader: terms.findLast(({ leader, fromMs }) => leader >= 0 && fromMs <= period.fromMs)?.leader ?? null,
       leader: period.toMs === null ? null : (terms.findLast(({ fromMs }) => fromMs <= endOf(period))?.leader ?? null),
       waits: this.waitsDuring(period, terms),
     }));
+  }
+
+  /**
+   * An isolated controller can take a partition offline in its metadata while the brokers keep serving it. A replicated
+   * write proves that, unless it is so close to an end of the period that the journal's times could be to blame.
+   */
+  #withoutServedTime(period: Period, writes: readonly Period[]): readonly Period[] {
+    const proofs = writes.filter(
+      (write) => write.fromMs >= period.fromMs + stallMsMin && endOf(write) <= endOf(period) - stallMsMin,
+    );
+    if (proofs.length === 0) return [period];
+    const instants = proofs.map((write) => periodBetween(endOf(write) - 1, endOf(write)));
+    return subtractPeriods(period, instants).filter((rest) => durationOf(rest, this.#nowMs) >= recentMs);
   }
 
   /** Returns the waits for a repair within `period`, in time order and without overlaps. */
