@@ -28,6 +28,7 @@ import {
   weakInternalTopicCheck,
 } from './replication-checks.ts';
 import { lagSkewCheck, leaderSkewCheck } from './skew-checks.ts';
+import { listDedicatedControllers } from '../contract/controller-racks.ts';
 
 export const allChecks: Readonly<Record<CheckId, Check>> = {
   'unsafe-to-stop': unsafeToStopCheck,
@@ -76,6 +77,7 @@ function createFindingHelpers(shape: ClusterShape): FindingHelpers {
   const planner = new ReplicationFixPlanner(shape);
   const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
   return {
+    hasDedicatedControllers: listDedicatedControllers(shape).length > 0,
     affectedBy: (located) => findAffectedResources(shape, located),
     brokersHolding: (located) =>
       located.flatMap(

@@ -143,6 +143,7 @@ export type PartitionWithTopic<Needs extends DataKind = never> = {
 
 /** Completes a finding from whatever is known about the cluster. A check must not base its decision on these results. */
 export type FindingHelpers = {
+  readonly hasDedicatedControllers: boolean;
   /** Returns the names of these partitions, of their topics, and of the groups that depend on them. */
   affectedBy(located: readonly PartitionWithTopic[]): Omit<AffectedResources, 'brokers'>;
   /** Returns the brokers that have a replica of these partitions. */

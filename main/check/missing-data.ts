@@ -5,6 +5,7 @@ import type { CheckDataGap } from '../contract/findings.ts';
 import { listDedicatedControllers } from '../contract/controller-racks.ts';
 import type { DataKind } from './define-check.ts';
 import { retentionOf, type CheckInput } from './evidence.ts';
+import { hasObservers } from './observers.ts';
 
 /** The display name of each kind of data, and the severity of the worst problem that its absence can hide. */
 export const dataKinds: Readonly<Record<DataKind, Pick<CheckDataGap, 'what' | 'level'>>> = {
@@ -111,6 +112,11 @@ function listUnreportedFacts(shape: ClusterShape): Gap[] {
       part: 'replicas',
       reason: 'the service reports only the leader of each partition',
       subjects: topicNames(shape, ({ replicationRule }) => replicationRule === 'unreported'),
+    },
+    {
+      part: 'replication-rules',
+      reason: 'the cluster does not report which replicas are observers, or whether it would promote them',
+      subjects: topicNames(shape, hasObservers),
     },
     {
       part: 'replication-rules',

@@ -240,3 +240,26 @@ describe('dedicated controllers', () => {
     expect(plan).toMatchObject({ stoppedIds: [1, 101, 102], prediction: { quorumLost: true } });
   });
 });
+
+describe('unclean elections', () => {
+  const topics = [{ ...orders, settings: { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'true' } }];
+
+  test('are not expected of a KRaft cluster that ignores the setting', async () => {
+    expect((await check({ ...withVersions(9, 9, 9), topics })).ids).toEqual(['single-copy-acks']);
+    expect((await check({ ...healthy, topics })).ids).toEqual(['single-copy-acks:unclean']);
+  });
+
+  test('are only assumed if dedicated controllers may have another default', async () => {
+    const { report } = await check({ ...healthy, voters: [101, 102, 103], topics });
+    expect(report.findings[0]?.consequence).toContain('This assumes that the controllers have the same');
+  });
+});
+
+test('a topic with observers does not pass the check of racks', async () => {
+  const settings = {
+    'confluent.placement.constraints': '{"version":1,"replicas":[{"count":2}],"observers":[{"count":1}]}',
+  };
+  const { report, gaps } = await check({ ...healthy, topics: [{ ...orders, settings }] });
+  expect(gaps).toEqual(['replication-rules']);
+  expect(report.passed).not.toContain('rack-loss');
+});

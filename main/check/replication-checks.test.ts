@@ -112,9 +112,19 @@ describe('brokers that are not safe to stop', () => {
   test.each([
     [[1, 2], 'unsafe-to-stop:at-minimum', [1, 2]],
     [[1], 'unsafe-to-stop:below-minimum', [1, 2, 3]],
-    [[], 'unsafe-to-stop:offline', [1, 2, 3]],
+    [[], 'unsafe-to-stop:offline:no-candidate', [1, 2, 3]],
   ])('with three replicas and the ISR %j, the check reports %s for brokers %j', (inSyncReplicas, id, brokers) => {
     expect(runChecks(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
+  });
+
+  test('an offline partition needs an unclean election only if no replica is eligible', () => {
+    const adviceFor = (eligibleLeaderReplicas: number[]) => {
+      const topic = buildTestTopic('orders', [{ replicas: [1, 2, 3], inSyncReplicas: [], eligibleLeaderReplicas }]);
+      return JSON.stringify(runChecks(withTopics(topic)).findings);
+    };
+    expect(adviceFor([])).toContain('Only an unclean election helps');
+    expect(adviceFor([1])).toContain('"unsafe-to-stop:offline"');
+    expect(adviceFor([1])).not.toContain('unclean');
   });
 
   test('a broker that is still receiving its replica in a reassignment counts as safe to stop', () => {

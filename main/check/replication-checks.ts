@@ -25,6 +25,8 @@ import {
   topicsOf,
 } from './finding.ts';
 import { replicasBeforeReassignment } from './replica-repair.ts';
+import { hasObservers } from './observers.ts';
+import { listStrandedPartitions, reportStrandedPartitions } from './stranded-partitions.ts';
 
 /** The reassignments distinguish a replica that is still being copied from a complete one. */
 const placementData = ['topics', 'replicas', 'moves'] as const;
@@ -62,7 +64,8 @@ function listPartitions({ topics }: ShapeWith<MinimumData>): PartitionWithReplic
 const hasOneBroker = ({ brokers }: ShapeWith<never>): boolean => brokers.length === 1;
 
 function listPlacedPartitions(shape: ShapeWith<MinimumData>): PartitionWithReplicas[] {
-  return hasOneBroker(shape) ? [] : listPartitions(shape).filter(({ topic }) => isStoredOnReplicas(topic));
+  if (hasOneBroker(shape)) return [];
+  return listPartitions(shape).filter(({ topic }) => isStoredOnReplicas(topic) && !hasObservers(topic));
 }
 
 /**
@@ -269,7 +272,10 @@ function checkWeakInternalDefaults({ brokers, topics, gaps }: ShapeWith<'topics'
  * Reports partitions that are offline or have fewer in-sync replicas than the effective `min.insync.replicas`, which is
  * capped at the replica count. Also reports under-replicated partitions whose ISR size equals that minimum.
  */
-function checkCurrentState(shape: ShapeWith<MinimumData>, helpers: FindingHelpers): CheckFinding[] {
+function checkCurrentState(
+  shape: ShapeWith<MinimumData | 'eligible-leaders'>,
+  helpers: FindingHelpers,
+): CheckFinding[] {
   const all = listPartitions(shape);
   const inSync = ({ partition }: PartitionWithReplicas) => partition.inSyncReplicas;
   const missing = (each: PartitionWithReplicas) => each.replicas.filter((id) => !inSync(each).includes(id));
@@ -277,7 +283,9 @@ function checkCurrentState(shape: ShapeWith<MinimumData>, helpers: FindingHelper
   // including those that a reassignment is adding.
   const margin = ({ topic, partition }: PartitionWithReplicas): number =>
     partition.inSyncReplicas.length - Math.min(topic.minInSyncReplicas ?? 1, partition.replicas.length);
-  const offline = all.filter(({ partition }) => partition.leader < 0);
+  const stranded = listStrandedPartitions(shape);
+  const strandedPartitions = new Set<unknown>(stranded.map(({ partition }) => partition));
+  const offline = all.filter(({ partition }) => partition.leader < 0 && !strandedPartitions.has(partition));
   const led = all.filter(({ topic, partition }) => partition.leader >= 0 && isStoredOnReplicas(topic));
   const online = led.filter((each) => !hasUnreachableMinimum(each));
   const below = online.filter((each) => margin(each) < 0);
@@ -288,6 +296,8 @@ function checkCurrentState(shape: ShapeWith<MinimumData>, helpers: FindingHelper
     const down = absent.filter((id) => fenced.has(id));
     if (down.length > 0) return `Start ${brokersText(down)}, and wait until all replicas are in sync.`;
     if (absent.length === 0) return 'Wait until the reassignment has finished.';
+    if (placed.some(({ topic }) => hasObservers(topic)))
+      return `Check whether the replicas on ${brokersText(absent)} are observers, which stay outside the ISR by design. Wait only for the others.`;
     return `Wait until the replicas on ${brokersText(absent)} are in sync. If they stay behind, check disks, network and replication throttles there.`;
   };
   const stateText = (each: PartitionWithReplicas): string =>
@@ -304,6 +314,7 @@ function checkCurrentState(shape: ShapeWith<MinimumData>, helpers: FindingHelper
       details: formatPartitionLines(offline, ({ replicas }) => `no leader, replicas on ${brokersText(replicas)}`),
       fix: `${recovery(offline)} Do not remove these brokers or their disks: they hold the only copies.`,
     }),
+    ...reportStrandedPartitions(stranded, helpers),
     ...checkUnreachableMinimum(shape, helpers, led.filter(hasUnreachableMinimum)),
     ...buildFindingsFromDraft('unsafe-to-stop:below-minimum', {
       level: 'critical',
@@ -444,18 +455,25 @@ function checkSingleCopyAcks(shape: ShapeWith<MinimumData>, helpers: FindingHelp
       affectedPartitions,
     ),
   });
+  const inheritsUnclean = ({ topic }: PartitionWithReplicas): boolean =>
+    topic.explicitSettings?.['unclean.leader.election.enable'] === undefined;
+  // With KRaft, the controller applies its own default, which the brokers do not report.
+  const assumption = (placed: readonly PartitionWithReplicas[]): string =>
+    helpers.hasDedicatedControllers && placed.some(inheritsUnclean)
+      ? ' This assumes that the controllers have the same unclean.leader.election.enable as the brokers.'
+      : '';
   const shrinks = 'The ISR can shrink to the leader alone, and acks=all then means one disk.';
   return [
     ...buildFindingsFromDraft('single-copy-acks:unclean', {
       level: 'critical',
       title: `${plural(topicsOf(unclean).length, 'topic')} can discard acknowledged records`,
-      consequence: `${shrinks} If that leader stops, an unclean election picks a replica that lacks those records.`,
+      consequence: `${shrinks} If that leader stops, an unclean election picks a replica that lacks those records.${assumption(unclean)}`,
       ...fields(unclean),
     }),
     ...buildFindingsFromDraft('single-copy-acks', {
       level: 'warning',
       title: `${plural(topicsOf(clean).length, 'topic')} can acknowledge records that have only one copy`,
-      consequence: `${shrinks} If that disk fails, acknowledged records are lost.`,
+      consequence: `${shrinks} If that disk fails, acknowledged records are lost.${assumption(clean)}`,
       ...fields(clean),
     }),
   ];

@@ -49,7 +49,7 @@ export async function readClusterSnapshot(client: ClusterClient, clock: Clock): 
   const quorum = await readQuorum(client, metadata, gaps);
   const brokers = await readBrokers(client, metadata, gaps);
   const [topics, isElrEnabled] = await Promise.all([
-    readTopics(client, metadata, quorum.isQuorumUnreachable !== true, gaps),
+    readTopics(client, metadata, quorum, gaps),
     checkElrEnabled(client, gaps),
     detectGroupsHiddenByAcls(client, gaps),
   ]);

@@ -1,7 +1,7 @@
 // Reads the topics of a cluster: replica placement, eligible leader replicas, reassignments and settings.
 
 import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
-import type { ClusterShapePartition, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShapePartition, ClusterShapeTopic, ClusterShape } from '../../contract/cluster-shape.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { partitionName } from '../../core/ids.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
@@ -17,7 +17,7 @@ import { configResourceType, toConfigView, toConfigValuesByName } from '../admin
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { replicasOf } from '../client/service-differences.ts';
 import { listReassignments } from '../topics/reassignments.ts';
-import { chooseTopicReplicationRule, readClusterReplicationRule } from './replication-rule.ts';
+import { chooseTopicReplicationRule, readClusterRules } from './replication-rule.ts';
 import type { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const timeoutMs = 30_000;
@@ -43,15 +43,16 @@ type TopicSettings = Pick<ClusterShapeTopic, 'explicitSettings' | 'effectiveSett
 type Move = NonNullable<ClusterShapePartition['move']>;
 
 /**
- * Returns the topics sorted by name, without offsets and sizes. Pass false for `canListMoves` if no controller
- * responds, so that reassignments are not requested.
+ * Returns the topics sorted by name, without offsets and sizes. Reassignments are not requested if no controller
+ * responds.
  */
 export async function readTopics(
   client: ClusterClient,
   metadata: MetadataResponse,
-  canListMoves: boolean,
+  { quorum, isQuorumUnreachable }: Pick<ClusterShape, 'quorum' | 'isQuorumUnreachable'>,
   gaps: MissingClusterDataCollector,
 ): Promise<readonly ClusterShapeTopic[]> {
+  const canListMoves = isQuorumUnreachable !== true;
   const listed = metadata.topics
     .flatMap(({ name, topicId, errorCode, isInternal, partitions }) =>
       name !== null && gaps.checkErrorCode('topics', errorCode, name)
@@ -64,13 +65,14 @@ export async function readTopics(
   const moves = canListMoves ? await gaps.attempt('moves', [], readMoves(client)) : null;
   const names = listed.map(({ name }) => name);
   const settings = await readSettings(client, names, gaps);
-  const clusterRule = await readClusterReplicationRule(client);
+  const rules = await readClusterRules(client);
+  const ignoresUncleanSetting = quorum !== null && rules.predatesKafka39;
   return listed.map(({ name, topicId, isInternal, partitions }): ClusterShapeTopic => {
     const { explicitSettings = null, effectiveSettings = null } = settings.get(name) ?? {};
-    const replicationRule = chooseTopicReplicationRule(clusterRule, partitions, effectiveSettings);
+    const replicationRule = chooseTopicReplicationRule(rules.replication, partitions, effectiveSettings);
     const hasMinimum = replicationRule !== 'majority' && replicationRule !== 'unreported';
     const minimum = hasMinimum ? Number(effectiveSettings?.['min.insync.replicas']) : NaN;
-    const unclean = effectiveSettings?.['unclean.leader.election.enable'];
+    const unclean = ignoresUncleanSetting ? 'false' : effectiveSettings?.['unclean.leader.election.enable'];
     if (hasMinimum && effectiveSettings !== null && !(minimum > 0)) {
       gaps.add('topic-settings', 'the cluster does not report min.insync.replicas', [name]);
     }

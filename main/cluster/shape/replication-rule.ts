@@ -6,6 +6,7 @@ import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { isRedpanda } from '../client/service-differences.ts';
+import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 
 /**
  * Brokers do not report their release. Kafka 3.7.0 both introduced this version of Produce and began to cap
@@ -13,23 +14,38 @@ import { isRedpanda } from '../client/service-differences.ts';
  */
 const cappedMinimumProduceVersion = 10;
 
-/**
- * Returns the cluster's rule, or undefined for Kafka 3.7 and later. Every broker is queried, because each leader applies
- * the rule of its own version, and versions differ during an upgrade.
- */
-export async function readClusterReplicationRule(client: ClusterClient): Promise<ReplicationRule | undefined> {
-  if (isRedpanda(client.clusterId)) return 'majority';
+/** Kafka 3.9.0 introduced this version of Fetch. Before it, KRaft ignored `unclean.leader.election.enable`. */
+const uncleanElectionFetchVersion = 17;
+
+export type ClusterRules = {
+  /** Undefined for Kafka 3.7 and later. */
+  readonly replication: ReplicationRule | undefined;
+  /** Whether every broker is known to be older than Kafka 3.9. */
+  readonly predatesKafka39: boolean;
+};
+
+/** Every broker is queried, because each leader applies the rule of its own version, and versions differ during an upgrade. */
+export async function readClusterRules(client: ClusterClient): Promise<ClusterRules> {
+  if (isRedpanda(client.clusterId)) return { replication: 'majority', predatesKafka39: false };
   const request = { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' };
   // Skip a broker that does not respond. The snapshot already lists it as unreachable.
   const responses = await Promise.all(
     client.nodeIds.map((id) => client.send(id, apiVersionsApi, request).catch(() => null)),
   );
-  const versions = responses.flatMap(
-    (response) => response?.apiKeys.find(({ apiKey }) => apiKey === produceApi.key)?.maxVersion ?? [],
-  );
-  const olderCount = versions.filter((version) => version < cappedMinimumProduceVersion).length;
-  if (versions.length === 0 || (olderCount > 0 && olderCount < versions.length)) return 'unknown-version';
-  return olderCount === 0 ? undefined : 'before-3.7';
+  const versionsOf = (key: number): readonly number[] =>
+    responses.flatMap((response) => response?.apiKeys.find(({ apiKey }) => apiKey === key)?.maxVersion ?? []);
+  const replication = chooseClusterRule(versionsOf(produceApi.key));
+  const fetchVersions = versionsOf(fetchApi.key);
+  const hasOldFetch =
+    fetchVersions.length > 0 && fetchVersions.every((version) => version < uncleanElectionFetchVersion);
+  return { replication, predatesKafka39: replication === 'before-3.7' || hasOldFetch };
+}
+
+function chooseClusterRule(produceVersions: readonly number[]): ReplicationRule | undefined {
+  if (produceVersions.length === 0) return 'unknown-version';
+  const olderCount = produceVersions.filter((version) => version < cappedMinimumProduceVersion).length;
+  if (olderCount === 0) return undefined;
+  return olderCount === produceVersions.length ? 'before-3.7' : 'unknown-version';
 }
 
 export function chooseTopicReplicationRule(

@@ -5,6 +5,8 @@ import { ClusterClient } from '../client/cluster-client.ts';
 import { ReassignmentThrottle, type SavedReassignmentThrottles } from './move-throttle.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
+import { alterBrokerConfig } from '../admin/alter-broker-config.ts';
+import { fetchBrokerSettings } from '../admin/broker-settings.ts';
 
 const planFor = (topic: string, follower = '0:3') => ({
   topics: new Map([[topic, ['0:1,0:2', follower] as const]]),
@@ -130,3 +132,13 @@ test.each([
     expect(await fetchRates()).toEqual([undefined, value]);
   },
 );
+
+test('a lower cluster-wide rate is not overridden', async () => {
+  const { client, throttle, settle } = await setUp();
+  const name = 'leader.replication.throttled.rate';
+  await settle(alterBrokerConfig(client, null, { name, value: '1000' }));
+  expect([...(await settle(throttle.set(planFor('orders'), 5000))).values()]).toEqual([1000, 1000, 1000]);
+  const settings = await settle(fetchBrokerSettings(client, 1, [name, 'follower.replication.throttled.rate']));
+  const own = settings.filter(({ source }) => source === 'broker');
+  expect(own).toMatchObject([{ name: 'follower.replication.throttled.rate', value: '5000' }]);
+});

@@ -37,6 +37,8 @@ type Resource = { readonly type: number; readonly name: string };
 /** Values by config name. Null means that the config is not set on this resource itself. */
 type Values = Readonly<Record<string, string | null>>;
 
+const clusterDefault: Resource = { type: configResourceType.broker, name: '' };
+const clusterDefaultSource = 3;
 const timeoutMs = 10_000;
 const dynamicSourceByResourceType: Readonly<Record<number, number>> = {
   [configResourceType.topic]: 1,
@@ -67,7 +69,7 @@ export class ReassignmentThrottle {
   }
 
   /**
-   * Throttles the replicas of the plan. A broker that already has a lower rate from another tool keeps that rate.
+   * Throttles the replicas of the plan. A broker that already has a lower rate, of its own or by default, keeps it.
    * Returns those existing rates by broker id. Throws ClusterError.
    */
   set(plan: ThrottlePlan, bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
@@ -100,17 +102,22 @@ export class ReassignmentThrottle {
     const rates: Record<string, string> = { ...this.#record.rates };
     const previousRates = { ...this.#record.previousRates };
     const limited = new Map<number, Values>();
+    // A broker's own rate overrides the cluster's default, and so must not exceed it.
+    const defaults = await this.#fetchConfigValues(clusterDefault, throttleRateConfigs);
     for (const id of brokerIds) {
       const now = await this.#fetchConfigValues(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
       const previous = throttleRateConfigs.map(
         (name, index) => (now[name] === rates[id] ? previousRates[id]?.[index] : now[name]) ?? null,
       );
-      const wanted = previous.map((value) => (value !== null && Number(value) < bytesPerSecond ? value : rate));
-      if (wanted.some((value) => value !== rate)) others.set(id, Math.min(...wanted.map(Number)));
+      const existing = throttleRateConfigs.map((name, index) => previous[index] ?? defaults[name] ?? null);
+      const isLower = (value: string | null | undefined): boolean =>
+        typeof value === 'string' && Number(value) < bytesPerSecond;
+      const wanted = previous.map((value, index) => (isLower(existing[index]) ? value : rate));
+      if (existing.some(isLower)) others.set(id, Math.min(...existing.filter(isLower).map(Number)));
       if (previous.some((value) => value !== null) || id in previousRates) previousRates[id] = previous;
       rates[id] = rate;
-      limited.set(id, Object.fromEntries(throttleRateConfigs.map((name, index) => [name, wanted[index] ?? rate])));
+      limited.set(id, Object.fromEntries(throttleRateConfigs.map((name, index) => [name, wanted[index] ?? null])));
     }
     const before = new Map(Object.entries(this.#record.topics));
     const lists = new Map(Object.entries(this.#record.lists ?? {}));
@@ -211,16 +218,16 @@ export class ReassignmentThrottle {
   async #fetchConfigValues({ type, name }: Resource, names: readonly string[]): Promise<Values> {
     const resources = [{ resourceType: type, resourceName: name, configurationKeys: [...names] }];
     const body = { resources, includeSynonyms: false };
-    const response = await (type === configResourceType.broker
+    const isDefault = name === clusterDefault.name;
+    const source = isDefault ? clusterDefaultSource : dynamicSourceByResourceType[type];
+    const response = await (type === configResourceType.broker && !isDefault
       ? this.#client.send(Number(name), describeConfigsApi, body, { timeoutMs })
       : this.#client.sendToAny(describeConfigsApi, body, timeoutMs));
     const result = response.results[0];
     const unset = Object.fromEntries(names.map((each) => [each, null]));
     if (result === undefined || result.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) return unset;
     requireOk(result.errorCode, result.errorMessage);
-    const overrides = result.configs.filter(
-      ({ configSource, value }) => configSource === dynamicSourceByResourceType[type] && value !== '',
-    );
+    const overrides = result.configs.filter(({ configSource, value }) => configSource === source && value !== '');
     return { ...unset, ...Object.fromEntries(overrides.map((config) => [config.name, config.value])) };
   }
 
