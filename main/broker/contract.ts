@@ -477,6 +477,8 @@ export type WriteOutcome = {
   readonly isStored?: true;
   /** Set if a `rejected` or `abandoned` batch has a response that the client may or may not have read. */
   readonly mayBeUnread?: true;
+  /** Set if the connection of a `waiting` batch is not being read, so that its close would go unnoticed. */
+  readonly mayBeClosed?: true;
   /** A hash of each record, or null if the records were not read. */
   readonly ids: readonly number[] | null;
 };

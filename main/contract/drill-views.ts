@@ -252,6 +252,8 @@ export type OriginalHarm = {
   readonly measure: string;
   /** The drill's copies of the harmed client. Empty if it was left out, and absent for a total. */
   readonly clients?: readonly string[] | undefined;
+  /** The id of a client that was left out. */
+  readonly liveName?: string | undefined;
   readonly least: number;
   readonly most: number | null;
 };

@@ -183,6 +183,13 @@ export type GapStart = {
   readonly usualIntervalMs: number | null;
 };
 
+/** A gap that no acknowledgement has ended. */
+export type Silence = GapStart & {
+  /** Set if the statement covers several partitions, but not the whole topic. `partition` is one of them. */
+  readonly partitions?: readonly number[] | undefined;
+  readonly lastError: string | null;
+};
+
 /** One row of a result: the effect of the episode on one client. A figure that does not apply to its role is null. */
 export type ClientResult = {
   /** The demo workload, a producer's client id, or a group id. */
@@ -197,7 +204,7 @@ export type ClientResult = {
   /** The gap between two acknowledgements that a producer's pause was measured from. */
   readonly gap?: (GapStart & { readonly durationMs: number }) | undefined;
   /** Set if a producer has not written to a partition again, although its next write is overdue. */
-  readonly silence?: (GapStart & { readonly lastError: string | null }) | undefined;
+  readonly silence?: Silence | undefined;
   /** The longest time that a request of a producer spent at a broker. Absent if none was slow. */
   readonly slowestRequestMs?: number | undefined;
   /** The workload's failed records, or a producer's requests to which a broker responded with an error. Null if unknown. */

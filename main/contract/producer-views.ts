@@ -52,6 +52,8 @@ export type Gap = Span & {
   readonly obstacle: { readonly atMs: number; readonly wasWriting: boolean } | null;
   /** The time from the first to the last request that failed or was overdue. */
   readonly requests: Span | null;
+  /** The last time at which one of those requests proved that the producer was still there, or −Infinity. */
+  readonly presentMs: number;
   readonly slowestRequestMs: number;
   readonly lastError: string | null;
 };
@@ -62,6 +64,8 @@ export type WriteGap = WritePath & {
   /** The timeout in the producer's requests, if it is known. */
   readonly timeoutMs: number | undefined;
   readonly gap: Gap;
+  /** The time since the latest acknowledgement on any partition. Set for an open gap of a producer that uses several. */
+  readonly topicGap?: Gap;
 };
 
 /** The records that were first rejected with one error at about the same time. */
@@ -115,6 +119,8 @@ export type HarmCounts = Pick<ClientHarm, 'lost' | 'duplicated'> & {
   readonly clients: readonly (ClientHarm & { readonly clientId: string; readonly topic: string })[];
   /** The limits that have left a figure without an upper bound. */
   readonly limits: readonly ('bytes' | 'receipts')[];
+  /** Set if a stored record has never been acknowledged, so that its retry would still add a duplicate. */
+  readonly awaitsRetry?: boolean;
 };
 
 /** The account of the responses to each producer, as far as the result of a failure needs it. */

@@ -309,6 +309,10 @@ export type ProducerView = {
   readonly software?: string;
   /** The records per second that the brokers accepted. Null until the client has been observed long enough. */
   readonly recordsPerSecond: number | null;
+  /** The average rate of a connected client that rests between two of its usual writes, while `recordsPerSecond` is 0. */
+  readonly averagePerSecond?: number;
+  /** Whether the latest batch had a producer id. Absent if that is unknown. */
+  readonly isIdempotent?: boolean;
   /** The number of Produce requests that returned an error. A request that never reaches a broker is not counted. */
   readonly failedRequests: number;
   /** The records that were rejected and have not been accepted since. Absent in older recordings. */

@@ -32,7 +32,9 @@ export const wasIdle = ({ obstacle, requests }: Gap): boolean => obstacle?.wasWr
  */
 export function measurePause(gap: Gap): Interval {
   const certain = intersect(gap.certain, gap);
-  const troubledMs = gap.requests === null ? 0 : lengthOf(intersect(gap.requests, certain));
+  // A request can outlast a producer that never returns.
+  const witnessed = gap.hasEnded ? certain : intersect(certain, { fromMs: gap.fromMs, toMs: gap.presentMs });
+  const troubledMs = gap.requests === null ? 0 : lengthOf(intersect(gap.requests, witnessed));
   const isInterruption = gap.hasEnded && gap.obstacle?.wasWriting !== false && isUnusual(gap);
   const excessMs = isInterruption ? lengthOf(certain) - (gap.usualIntervalMs ?? 0) : 0;
   const leastMs = dropShort(Math.max(troubledMs, excessMs));

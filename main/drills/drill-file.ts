@@ -510,6 +510,7 @@ const original = v.strictObject({
       v.strictObject({
         measure: v.string(),
         clients: v.optional(v.array(drillIdentifierSchema)),
+        liveName: v.optional(v.string()),
         least: v.number(),
         most: v.nullable(v.number()),
       }),

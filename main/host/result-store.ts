@@ -18,7 +18,9 @@ const rowSchema = v.object({
   pauseMs: figure,
   pauseStartMs: v.optional(v.number()),
   gap: v.optional(v.object({ ...gapStart, durationMs: v.number() })),
-  silence: v.optional(v.object({ ...gapStart, lastError: v.nullable(v.string()) })),
+  silence: v.optional(
+    v.object({ ...gapStart, partitions: v.optional(v.array(v.number())), lastError: v.nullable(v.string()) }),
+  ),
   slowestRequestMs: v.optional(v.number()),
   isPauseMinimum: v.boolean(),
   isPauseMaximum: v.boolean(),

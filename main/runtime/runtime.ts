@@ -182,6 +182,8 @@ export type Connection = {
   write(chunks: readonly Uint8Array[]): boolean;
   /** Bytes that `write` has accepted but the operating system has not yet taken. */
   readonly bufferedBytes: number;
+  /** True while an injected fault holds back incoming data, and with it the peer's close. */
+  readonly isInputHeld?: boolean;
   pause(): void;
   resume(): void;
   /** Flushes what was written, then closes. */

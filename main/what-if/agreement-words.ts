@@ -50,7 +50,7 @@ export function describeFinding(finding: Finding): string | null {
 }
 
 function describeFigure({ kind, real, simulated }: FigureComparison): string | null {
-  if (real.clients?.length === 0) return 'a harmed client was left out';
+  if (real.clients?.length === 0) return `${real.liveName ? `“${real.liveName}”` : 'a harmed client'} was left out`;
   const isDuration = isDurationKey(real.measure);
   if (simulated === null || isUnknown(real))
     return isDuration ? `it is unknown how long ${describeOutage(real)}` : uncountedClause;

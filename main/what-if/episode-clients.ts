@@ -10,7 +10,7 @@ import type { DrillCluster } from './drill-cluster.ts';
 export type ObservedClients = Pick<ClusterView, 'producers' | 'workload' | 'groups' | 'partitions'>;
 type ObservedProducer = Pick<
   ProducerView,
-  'clientId' | 'topic' | 'acks' | 'recordsPerSecond' | 'timeoutMs' | 'software' | 'partitions'
+  'clientId' | 'topic' | 'acks' | 'recordsPerSecond' | 'timeoutMs' | 'software' | 'isIdempotent' | 'partitions'
 >;
 /** `liveName` is the name of the client's row in the result of the failure. */
 export type ImitatedClient = { readonly name: string; readonly liveName: string; readonly values: YamlMap };
@@ -36,7 +36,10 @@ const workloadProducer = { clientId: 'Workload', acks: -1, timeoutMs: 5000, part
 
 export function listActiveProducers({ producers = [], workload }: ObservedClients): readonly ObservedProducer[] {
   const demo = { ...workloadProducer, topic: workload.topic, recordsPerSecond: workload.targetPerSecond };
-  return [...producers.filter(({ recordsPerSecond }) => recordsPerSecond !== 0), ...(workload.running ? [demo] : [])];
+  const active = producers
+    .map((each) => ({ ...each, recordsPerSecond: each.averagePerSecond ?? each.recordsPerSecond }))
+    .filter(({ recordsPerSecond }) => recordsPerSecond !== 0);
+  return [...active, ...(workload.running ? [demo] : [])];
 }
 
 export function imitateClients(
@@ -90,9 +93,15 @@ export function imitateClients(
         };
   });
   const kept = new Set([...writers, ...readers]);
-  const omitted = [...allProducers, ...allGroups].flatMap((each) =>
-    kept.has(each) ? [] : `“${each.liveName}” on ${each.topic}`,
-  );
+  const surplus = [...allProducers, ...allGroups].filter((each) => !kept.has(each));
+  const inactive = result.clients.filter(({ name, role }) => {
+    const active = role === 'group' ? allGroups : allProducers;
+    return active.every(({ liveName }) => liveName !== name);
+  });
+  const omitted = [
+    ...inactive.map(({ name }) => `“${name}”`),
+    ...surplus.map(({ liveName, topic }) => `“${liveName}” on ${topic}`),
+  ];
   return {
     producers,
     groups,
@@ -105,7 +114,7 @@ export function imitateClients(
     leftOut: [
       omitted.length > 0 && `These clients are left out: ${formatFirstNames(omitted)}.`,
       producers.length > 0 &&
-        'The producers have the observed acks, rates and request timeouts. Their other settings are assumed.',
+        'The producers have the observed acks, idempotence, rates and request timeouts. Their other settings are assumed.',
       producers.some(({ values }) => values.rate === rateLimit) &&
         `Rates are limited to ${formatCount(rateLimit)} records per second.`,
       groups.length > 0 && 'The groups have default settings, and their coordinators may be other brokers.',
@@ -134,21 +143,23 @@ function createNamer(): (text: string) => string {
 }
 
 function imitateSettings(
-  { clientId, acks, software, timeoutMs }: ObservedProducer,
+  { clientId, acks, software, timeoutMs, isIdempotent }: ObservedProducer,
   { clients }: FailureResultView,
 ): YamlMap {
   const requestMs = timeoutMs || kafkaTimeoutsMs.request;
+  const hasDuplicates = clients.some(({ name, duplicated }) => name === clientId && (duplicated?.least ?? 0) > 0);
+  // An older recording shows the lack of idempotence only through duplicates.
+  const lacksIdempotence = isIdempotent === undefined ? hasDuplicates : !isIdempotent;
   // Every request that waits at a frozen leader can be acknowledged and lost, so this limit decides the size of the
   // loss. It cannot be observed. librdkafka has none by default, nor has KafkaJS, which reports no name.
-  const isUnlimited = acks !== -1 && /rdkafka|confluent-kafka|^$/.test(software ?? '');
-  const hasDuplicates = clients.some(({ name, duplicated }) => name === clientId && (duplicated?.least ?? 0) > 0);
+  const isUnlimited = (acks !== -1 || isIdempotent === false) && /rdkafka|confluent-kafka|^$/.test(software ?? '');
   return {
     preset: ['fire-and-forget', 'leader-only'][acks] ?? 'durable',
     settings: {
       'request.timeout.ms': requestMs,
       'delivery.timeout.ms': Math.max(kafkaTimeoutsMs.delivery, 2 * requestMs),
       ...(isUnlimited && { 'max.in.flight.requests.per.connection': 1_000_000 }),
-      ...(hasDuplicates && { 'enable.idempotence': false }),
+      ...(acks === -1 && lacksIdempotence && { 'enable.idempotence': false }),
     },
   };
 }

@@ -7,9 +7,15 @@ import { exactly, isExact, none, sumIntervals, unknown, type Interval } from '..
 import { durationOf } from '../results/episodes/periods.ts';
 import type { ImitatedClient, ImitatedClients } from './episode-clients.ts';
 
-const toHarm = (measure: string, { least, most }: Interval, clients?: readonly string[]): OriginalHarm => ({
+const toHarm = (
+  measure: string,
+  { least, most }: Interval,
+  clients?: readonly string[],
+  liveName?: string,
+): OriginalHarm => ({
   measure,
   ...(clients && { clients }),
+  ...(clients?.length === 0 && liveName !== undefined && { liveName }),
   least: Math.round(least),
   most: most === null ? null : Math.round(most),
 });
@@ -34,11 +40,13 @@ export function buildOriginal(result: FailureResultView, imitated: ImitatedClien
     toHarm('duplicated', totals?.duplicated ?? unknown),
     toHarm('failed', sumIntervals(clients.map(({ rejected }) => rejected ?? none))),
     ...writers.flatMap(({ row, names }) => [
-      ...(hasOwnLosses && writers.length > 1 ? [toHarm('lost', row?.lost ?? none, names)] : []),
-      toHarm('writesUnavailableMs', row?.pauseMs ?? none, names),
+      ...(hasOwnLosses && writers.length > 1 ? [toHarm('lost', row?.lost ?? none, names, row?.name)] : []),
+      toHarm('writesUnavailableMs', row?.pauseMs ?? none, names, row?.name),
     ]),
     toHarm('offlineMs', episode.offlineMs === null ? unknown : exactly(offlineMs)),
-    ...pair(imitated.groups, true).map(({ row, names }) => toHarm('readsUnavailableMs', row?.pauseMs ?? none, names)),
+    ...pair(imitated.groups, true).map(({ row, names }) =>
+      toHarm('readsUnavailableMs', row?.pauseMs ?? none, names, row?.name),
+    ),
   ];
   const producers = writers.flatMap(({ row, names: [name, second] }) => {
     if (row === undefined || name === undefined || second !== undefined) return [];

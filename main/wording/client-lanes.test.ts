@@ -37,7 +37,7 @@ test('the lanes keep the bounds of their figures, and place each pause relative 
     { left: 0, width: 20, bound: 'maximum' },
     { left: 50, width: 50, bound: 'minimum' },
   ]);
-  expect(timeline).toMatchObject({ failures: [10], axis: ['failure', '+9.0 s'], note: '' });
+  expect(timeline).toMatchObject({ failures: [10], origin: 10, axis: ['failure', '+9.0 s'], note: '' });
 });
 
 test('unknown figures are marked in their lanes, and explained once', () => {

@@ -12,6 +12,7 @@ import { formatWaitCaveat } from './measure-words.ts';
 import { classifyWriteOutage } from '../results/timeline/client-gaps.ts';
 import { findUnresolvedLengthMs } from './harms.ts';
 import { formatMeasureKey, type MeasureName } from '../contract/measures.ts';
+import { formatTarget } from '../results/episodes/gap-sentences.ts';
 
 type Bound = 'exact' | 'minimum' | 'maximum';
 type Pause = { readonly fromMs: number; readonly durationMs: number; readonly bound: Bound };
@@ -36,7 +37,9 @@ export type ClientLanes = {
     readonly bars: readonly { readonly left: number; readonly width: number; readonly bound: Bound }[];
   })[];
   readonly failures: readonly number[];
-  /** The labels at both ends of the axis. They are empty if no pause is drawn. */
+  /** The position of the first failure, or 0 if there is none. */
+  readonly origin: number;
+  /** The labels at the origin and at the end of the axis. They are empty if no pause is drawn. */
   readonly axis: readonly [start: string, end: string];
   /** Explains the unknown figures and the caveats of all lanes. It is empty if there are none. */
   readonly note: string;
@@ -77,7 +80,7 @@ export function buildResultClientLanes(
 
 /** A slow request is named only if the pause does not cover it, as when many requests are in flight. */
 function listObservations({ silence, pauseMs, slowestRequestMs = 0 }: ClientResult): readonly string[] {
-  if (silence !== undefined) return [`no write to ${silence.topic}-${silence.partition} since`];
+  if (silence !== undefined) return [`no write to ${formatTarget(silence)} since`];
   return slowestRequestMs > (pauseMs.most ?? Infinity) ? [`slowest request ${formatDuration(slowestRequestMs)}`] : [];
 }
 
@@ -198,6 +201,7 @@ function layOutLanes(contents: readonly LaneContent[], failuresMs: readonly numb
       })),
     })),
     failures: all.length === 0 ? [] : [...new Set(failuresMs)].map((atMs) => toPercent(atMs - startMs)),
+    origin: all.length === 0 ? 0 : toPercent(originMs - startMs),
     axis: all.length === 0 ? ['', ''] : [failuresMs.length === 0 ? '' : 'failure', end],
     note: reasons === '' ? '' : `${explanation}.`,
   };

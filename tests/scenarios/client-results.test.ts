@@ -50,6 +50,7 @@ function gapOf(fromMs: number, toMs: number, changes: Partial<Gap> = {}): Gap {
     usualIntervalMs: 0,
     obstacle,
     requests: null,
+    presentMs: toMs,
     slowestRequestMs: 0,
     lastError: null,
     ...changes,

@@ -26,7 +26,7 @@ function setUp(acks: number) {
     () => null,
     () => undefined,
   );
-  const path = { isOpen: true, writtenBytes: 0, unsentBytes: 0 };
+  const path = { isOpen: true, isReading: true, writtenBytes: 0, unsentBytes: 0 };
   const elect = (logEndOffset: number): void => {
     log.length = logEndOffset;
     const entry = {

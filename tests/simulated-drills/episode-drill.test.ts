@@ -8,6 +8,7 @@ import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
 import { SimulatedCluster } from '../../main/host/simulation/simulated-cluster.ts';
 import { writeEpisodeDrill, type LiveFailure } from '../../main/what-if/episode-drill.ts';
 import { expectValidChanges } from './offered-changes.ts';
+import { none, upTo } from '../../main/core/interval.ts';
 
 async function killNodes(
   ids: readonly number[],
@@ -73,4 +74,22 @@ test('the copy keeps the only voter and the lack of eligible leader replicas', a
   expect(plan).toMatchObject({ voters: [1], eligibleLeaderReplicas: false });
   const { verdict } = await simulateDrill({ plan, seed: 1 });
   expect(verdict?.measures['offlineMs']).toBeGreaterThan(3500);
+});
+
+test('a rare producer is copied with its idempotence, and an affected client without a copy is named', async () => {
+  const live = await killNodes([1]);
+  const observed: Partial<ProducerView>[] = [
+    { clientId: 'rare', recordsPerSecond: 0, averagePerSecond: 6, isIdempotent: false, software: 'librdkafka' },
+    { clientId: 'safe', recordsPerSecond: 9, isIdempotent: true, software: 'librdkafka' },
+  ];
+  const producers = observed.map((each) => ({ topic: 'orders', partitions: [0], acks: -1, ...each }) as ProducerView);
+  const counts = { failed: 0, retried: 0, rejected: none, lost: none, duplicated: none };
+  const clients = [{ name: 'newcomer', role: 'producer', pauseMs: upTo(3000), ...counts } as const];
+  const plan = planWhatIf({ ...live, result: { ...live.result, clients }, view: { ...live.view, producers } });
+  expect(plan.producers).toMatchObject([
+    { name: 'rare', rate: 6, settings: { acks: 'all', enableIdempotence: false } },
+    { name: 'safe', rate: 9, settings: { enableIdempotence: true, maxInFlightRequestsPerConnection: 5 } },
+  ]);
+  expect(plan.original?.leftOut).toContain('These clients are left out: “newcomer”.');
+  expect(plan.original?.harms).toContainEqual(expect.objectContaining({ clients: [], liveName: 'newcomer' }));
 });

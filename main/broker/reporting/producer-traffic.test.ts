@@ -12,7 +12,7 @@ function setUp(software = 'librdkafka') {
     () => 'orders',
     () => undefined,
   );
-  const path = { isOpen: true, writtenBytes: 0, unsentBytes: 0 };
+  const path = { isOpen: true, isReading: true, writtenBytes: 0, unsentBytes: 0 };
   const contextOf = (apiKey: number, clientId = 'checkout') => ({
     apiKey,
     clientId,
@@ -146,4 +146,11 @@ test.each([
   const { produce, reportAfter } = setUp(software);
   produce({ partitions: 2 })(ErrorCode.NONE, ErrorCode.NOT_LEADER_OR_FOLLOWER);
   expect(reportAfter(10)).toMatchObject([{ receipts: [{ state }, { state: 'failed' }] }]);
+});
+
+test('a waiting request does not prove that its client is there while the connection is not read', () => {
+  const { path, produce, reportAfter } = setUp();
+  produce({ acks: -1 });
+  path.isReading = false;
+  expect(reportAfter(300)).toMatchObject([{ outcomes: [{ kind: 'waiting', mayBeClosed: true }] }]);
 });

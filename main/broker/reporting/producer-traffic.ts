@@ -295,14 +295,16 @@ export class ProducerTraffic implements ResponseObserver {
 
   #check(exchange: Exchange, nowMs: number, isLast: boolean): void {
     const { path, receivedMs, writes } = exchange;
+    const hasLeft = path.writtenBytes - path.unsentBytes >= exchange.endBytes;
     if (!path.isOpen) {
       // A client reads responses in order. If it may have missed one, it may have missed all later ones too.
       const isInDoubt = exchange.leftMs === null || exchange.checksLeft > 0;
       if (isInDoubt) this.#heldPaths.add(path);
+      // The client may have read the response and closed the connection since the previous report.
+      if (hasLeft) exchange.leftMs ??= nowMs;
       return this.#finish(exchange, exchange.leftMs ?? nowMs, !isInDoubt && !this.#heldPaths.has(path));
     }
-    if (exchange.leftMs === null && path.writtenBytes - path.unsentBytes >= exchange.endBytes)
-      this.#noteLeft(exchange, nowMs);
+    if (exchange.leftMs === null && hasLeft) this.#noteLeft(exchange, nowMs);
     const { leftMs } = exchange;
     if (leftMs !== null) exchange.checksLeft -= 1;
     if (isLast || (leftMs !== null && exchange.checksLeft <= 0 && !this.#heldPaths.has(path)))
@@ -388,7 +390,7 @@ export class ProducerTraffic implements ResponseObserver {
 
   #add(
     write: Write,
-    { receivedMs }: Exchange,
+    { receivedMs, path }: Exchange,
     kind: WriteOutcome['kind'],
     atMs: number,
     flags: Pick<WriteOutcome, 'isFirstError' | 'mayBeUnread'> = { isFirstError: false },
@@ -412,7 +414,8 @@ export class ProducerTraffic implements ResponseObserver {
     }
     const isError = kind === 'retriable' || kind === 'rejected';
     const error = !isError ? null : errorCode === null ? 'connection closed' : errorName(errorCode);
-    const details = { error, ...flags, ids };
+    const mayBeClosed = kind === 'waiting' && !path.isReading;
+    const details = { error, ...flags, ...(mayBeClosed && { mayBeClosed }), ids };
     const stored = kind === 'abandoned' && errorCode === ErrorCode.NONE ? ({ isStored: true } as const) : {};
     state.latest = { kind, partition, records, receivedMs, atMs, ...details, ...stored };
     traffic.outcomes.push(state.latest);

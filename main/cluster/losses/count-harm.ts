@@ -47,6 +47,7 @@ export type TopicHarm = {
   /** A record that no receipt names is in the `most` of each of its suspects, but counts once in these totals. */
   readonly lost: Interval;
   readonly duplicated: Interval;
+  readonly awaitsRetry: boolean;
 };
 
 export function countHarm(all: readonly Copies[]): TopicHarm {
@@ -104,7 +105,18 @@ export function countHarm(all: readonly Copies[]): TopicHarm {
     const duplicated = sumIntervals([countOwn(tally, 'duplicated'), upTo(suspected.duplicated)]);
     if (clientId !== null) clients.set(clientId, { lost, duplicated, storedWithError, storedOnlyWithError });
   }
-  return { clients, lost: sumOf('lost'), duplicated: sumOf('duplicated') };
+  const awaitsRetry = [...records.values()].some(mayStillBeDuplicated);
+  return { clients, lost: sumOf('lost'), duplicated: sumOf('duplicated'), awaitsRetry };
+}
+
+/** Whether a record is in the log, although its client may have got no response and would then append it again. */
+function mayStillBeDuplicated(copies: readonly Copies[]): boolean {
+  if (copies.some(({ state }) => state === 'acknowledged' || state === 'late')) return false;
+  return copies.some(({ clientId, suspects, state, isInLog, isNew, isIdempotent }) => {
+    const mayLackResponse = state === 'uncertain' || state === 'unanswered';
+    const hasResender = clientId === null ? suspects.length > 0 : suspects.includes(clientId);
+    return isInLog && isNew && mayLackResponse && hasResender && !isIdempotent;
+  });
 }
 
 /** Returns all copies of each record that was removed or left in doubt, and fills in each client's sample. */

@@ -195,6 +195,7 @@ export class WriteLedger {
       clients: topics.flatMap(({ clients }) => clients),
       lost: sumIntervals(topics.map(({ lost }) => lost)),
       duplicated: sumIntervals(topics.map(({ duplicated }) => duplicated)),
+      awaitsRetry: topics.some(({ awaitsRetry }) => awaitsRetry),
       limits: [...new Set(topics.flatMap(({ limits }) => limits))],
     };
     const work = entries.reduce((sum, { ledger }) => sum + 1 + ledger.size, this.#scannedBytes / 256);
@@ -260,6 +261,7 @@ export class WriteLedger {
       }),
       lost: widen(counted.lost, unchecked.length > 0),
       duplicated: widen(counted.duplicated, resenders.length > 0),
+      awaitsRetry: counted.awaitsRetry,
       limits: [
         ...(isOverflowed && unchecked.length > 0 ? (['receipts'] as const) : []),
         ...(isAtLimit && resenders.length > 0 ? (['bytes'] as const) : []),

@@ -7,16 +7,23 @@ import type { WriteOutcome } from '../../broker/contract.ts';
 import type { Gap, Span } from '../../contract/producer-views.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import { UsualInterval } from './usual-interval.ts';
+import { provesPresence } from './client-presence.ts';
 
 type MutableGap = { -readonly [Name in keyof Gap]: Gap[Name] };
 
 /** The observations since the latest acknowledgement. */
-type OpenGap = Pick<MutableGap, 'obstacle' | 'requests' | 'slowestRequestMs' | 'lastError'>;
+type OpenGap = Pick<MutableGap, 'obstacle' | 'requests' | 'presentMs' | 'slowestRequestMs' | 'lastError'>;
 
 const correctableGapsMax = 20;
 const doubtfulTimesMax = 200;
 
-const createOpenGap = (): OpenGap => ({ obstacle: null, requests: null, slowestRequestMs: 0, lastError: null });
+const createOpenGap = (): OpenGap => ({
+  obstacle: null,
+  requests: null,
+  presentMs: -Infinity,
+  slowestRequestMs: 0,
+  lastError: null,
+});
 
 export class AcknowledgementSeries {
   readonly usualInterval = new UsualInterval();
@@ -52,11 +59,13 @@ export class AcknowledgementSeries {
   }
 
   /** Takes a request that has failed or is overdue. It proves that the producer had something to write. */
-  addTroubledRequest({ receivedMs, atMs, error }: WriteOutcome): void {
+  addTroubledRequest(outcome: WriteOutcome): void {
+    const { receivedMs, atMs, error } = outcome;
     const open = this.#open;
     this.#obstructedUntilMs = Math.max(this.#obstructedUntilMs, atMs);
     const fromMs = open.requests?.fromMs ?? Math.max(receivedMs, this.#latestMs);
     open.requests = { fromMs, toMs: Math.max(atMs, open.requests?.toMs ?? fromMs) };
+    if (provesPresence(outcome)) open.presentMs = Math.max(open.presentMs, atMs);
     open.slowestRequestMs = Math.max(open.slowestRequestMs, atMs - receivedMs);
     open.lastError = error ?? open.lastError;
   }

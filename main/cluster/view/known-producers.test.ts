@@ -358,3 +358,25 @@ test('a block is only an upper bound once no broker has seen the producer wait f
   down.add(1);
   expect([at(2000)?.isBlockAssumed, at(30_000)?.isBlockAssumed]).toEqual([undefined, true]);
 });
+
+test('a request that is served after its producer has exited does not extend the pause', () => {
+  const { report, writeSteadily, costs } = setUp();
+  writeSteadily();
+  report(4100, 1, { sent: [{ kind: 'waiting', receivedMs: 1100 }] });
+  report(4200, 1, { sent: [{ kind: 'abandoned', receivedMs: 1100 }], isConnected: false });
+  report(18_000, 1, { sent: [{ kind: 'abandoned', receivedMs: 3000 }], isConnected: false });
+  expect(costs().pauses).toMatchObject([{ durationMs: atLeast(3000) }]);
+});
+
+test('a rare producer has an average rate between its writes, until its next write is overdue', () => {
+  const { report, at } = setUp();
+  for (const nowMs of [0, 5000, 10_000]) report(nowMs, 1, { sent: [{ records: 30 }] });
+  expect(at(14_000)).toMatchObject({ recordsPerSecond: 0, averagePerSecond: 6 });
+  expect(at(20_000)?.averagePerSecond).toBeUndefined();
+});
+
+test.each([true, false])('the batches of a producer show whether it is idempotent (%s)', (isIdempotent) => {
+  const range = { partition: 0, from: 0, to: 1, lastFrom: 0, firstMs: 0, lastMs: 0 };
+  const receipts = [{ ...range, state: 'acknowledged', ids: null, isIdempotent } as const];
+  expect(setUp().report(0, 1, { sent: [{}], receipts })).toMatchObject({ isIdempotent });
+});

@@ -37,6 +37,8 @@ type KnownProducer = {
   /** The partitions of `__transaction_state` whose leaders coordinate the producer's transactions. */
   readonly transactionPartitions: Set<number>;
   latest: Pick<ProducerReport, 'clientId' | 'topic' | 'acks' | 'timeoutMs' | 'software'>;
+  isIdempotent: boolean | undefined;
+  readonly firstSeenMs: number;
   seenMs: number;
   records: number;
   failedRequests: number;
@@ -127,13 +129,17 @@ export class KnownProducers implements ProducerAccount {
       const blockedMs = block?.most ?? 0;
       const [lastPause] = producer.lastPauses.filter(({ toMs }) => nowMs - toMs < listedMs).sort(longestFirst);
       const lastBlocked = lastPause && toPublicPause(lastPause.durationMs);
+      const recordsPerSecond = rates.isKnown ? rates.perSecond('records') : null;
+      const averagePerSecond = recordsPerSecond === 0 ? findAverageRate(producer, nowMs) : null;
       views.push({
         clientId: latest.clientId,
         topic: latest.topic,
         acks: latest.acks,
         ...(latest.timeoutMs === undefined ? {} : { timeoutMs: latest.timeoutMs }),
         ...(latest.software === undefined ? {} : { software: latest.software }),
-        recordsPerSecond: rates.isKnown ? rates.perSecond('records') : null,
+        recordsPerSecond,
+        ...(averagePerSecond === null ? {} : { averagePerSecond }),
+        ...(producer.isIdempotent === undefined ? {} : { isIdempotent: producer.isIdempotent }),
         failedRequests,
         rejectedRecords,
         lastError,
@@ -205,6 +211,7 @@ export class KnownProducers implements ProducerAccount {
     }
     if (producer === null) return;
     this.#addTransactions(producer, report);
+    producer.isIdempotent = report.receipts.at(-1)?.isIdempotent ?? producer.isIdempotent;
     producer.failedRequests += report.failedRequests;
     const { isReachable } = this.#surroundings;
     if (report.isConnected) producer.brokerIds.add(brokerId);
@@ -303,6 +310,8 @@ export class KnownProducers implements ProducerAccount {
       gaps,
       transactionPartitions: new Set(),
       latest: report,
+      isIdempotent: undefined,
+      firstSeenMs,
       seenMs: 0,
       records: 0,
       failedRequests: 0,
@@ -317,6 +326,17 @@ export class KnownProducers implements ProducerAccount {
     }
     return producer;
   }
+}
+
+/** Returns null if the producer has exited, or is not expected to write again. */
+function findAverageRate(
+  { brokerIds, gaps, records, firstSeenMs, seenMs }: KnownProducer,
+  nowMs: number,
+): number | null {
+  const intervalMs = brokerIds.size === 0 ? null : gaps.findCurrentIntervalMs(nowMs);
+  if (intervalMs === null) return null;
+  const observedMs = seenMs - firstSeenMs + intervalMs;
+  return (records * 1000) / observedMs;
 }
 
 const longestFirst = (one: Wait, other: Wait): number => other.toMs - other.fromMs - (one.toMs - one.fromMs);

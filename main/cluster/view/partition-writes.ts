@@ -9,6 +9,7 @@ import type { WriteOutcome } from '../../broker/contract.ts';
 import { exactly, upTo, type Interval } from '../../core/interval.ts';
 import { recentMs } from '../../core/pauses.ts';
 import { errorRetryMs, RejectedRecords } from './rejected-records.ts';
+import { provesPresence } from './client-presence.ts';
 
 /** A dead broker refuses connections at once. A frozen or disconnected one leaves requests without a response. */
 export type LeaderState = 'reachable' | 'refusing' | 'unresponsive';
@@ -51,11 +52,12 @@ export class PartitionWrites {
   }
 
   /** Takes a retriable error, an overdue request, or a request that the client has abandoned. */
-  wait({ receivedMs, atMs }: WriteOutcome): void {
+  wait(outcome: WriteOutcome): void {
+    const { receivedMs, atMs } = outcome;
     // A former leader can report after its successor.
     if (atMs < this.#settledMs) return;
-    this.#block ??= { fromMs: Math.max(receivedMs, this.#settledMs), deadlineMs: atMs, requestMs: atMs };
-    this.#block.requestMs = Math.max(this.#block.requestMs, atMs);
+    this.#block ??= { fromMs: Math.max(receivedMs, this.#settledMs), deadlineMs: atMs, requestMs: -Infinity };
+    if (provesPresence(outcome)) this.#block.requestMs = Math.max(this.#block.requestMs, atMs);
     this.#block.deadlineMs = Math.max(this.#block.deadlineMs, atMs + errorRetryMs);
   }
 

@@ -71,12 +71,21 @@ export class ProducerGaps {
     return isNearFailure || isUnusual(ofTopic) ? this.#locate(ofTopic, partition, 'topic') : null;
   }
 
+  /** Returns the usual interval of a producer whose next write is not overdue, and otherwise null. */
+  findCurrentIntervalMs(nowMs: number): number | null {
+    const intervalMs = this.#ofTopic.usualInterval.find();
+    return nowMs - this.#ofTopic.latestMs <= findOverdueMs(intervalMs) ? intervalMs : null;
+  }
+
   /** Returns the obstructed gaps that no acknowledgement has ended. */
   listOpen(nowMs: number): readonly WriteGap[] {
     const open: WriteGap[] = [];
+    let topicGap: Gap | null = null;
     for (const [partition, series] of this.#ofPartitions) {
       if (!series.isObstructed) continue;
-      open.push(this.#locate(series.describeOpenGap(nowMs), partition, 'partition'));
+      const located = this.#locate(series.describeOpenGap(nowMs), partition, 'partition');
+      if (this.#ofPartitions.size > 1) topicGap ??= this.#ofTopic.describeOpenGap(nowMs);
+      open.push(topicGap === null ? located : { ...located, topicGap });
     }
     return open;
   }

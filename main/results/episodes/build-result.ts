@@ -71,6 +71,14 @@ export function buildFailureResult(
   return { ...description, episode, startWallMs, clients, totals, isFinal };
 }
 
+/** Whether a retry can still change the counts, because a record has got an error or no response and no acknowledgement since. */
+export function awaitsRetry(episode: Episode, sources: ResultSources): boolean {
+  const { rejections } = sources.account.findCosts(episode.startMs, sources.nowMs);
+  if (rejections.some(({ unconfirmed }) => unconfirmed > 0)) return true;
+  const scope = findEpisodeScope(episode, sources);
+  return scope !== null && compareWithLogs(scope, sources, false).awaitsRetry === true;
+}
+
 /** Counts the lost and duplicated records of the user's topics. The demo is the only built-in client listed. */
 function compareWithLogs(scope: EpisodeScope, { account, state, nowMs }: ResultSources, isFinal: boolean): HarmCounts {
   const { failures, uncleanElections } = scope.episode;

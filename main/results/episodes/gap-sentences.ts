@@ -1,6 +1,6 @@
 // States what the brokers saw of each producer's writes.
 
-import type { ClientResult, GapStart } from '../../contract/episode-views.ts';
+import type { ClientResult, GapStart, Silence } from '../../contract/episode-views.ts';
 import { capitalize, formatDuration } from '../../core/format.ts';
 import { partitionName } from '../../core/ids.ts';
 import { burstMs } from '../../core/pauses.ts';
@@ -31,8 +31,10 @@ function describeSilence(client: ClientResult): string | null {
   return `${capitalize(formatClient(client))} has not written to ${formatTarget(silence)} since ${since}${detail}.`;
 }
 
-const formatTarget = ({ topic, partition }: GapStart): string =>
-  partition === null ? topic : partitionName(topic, partition);
+export function formatTarget({ topic, partition, partitions }: Omit<Silence, 'lastError'>): string {
+  if (partitions !== undefined) return `${partitions.length} partitions of ${topic}`;
+  return partition === null ? topic : partitionName(topic, partition);
+}
 
 function formatRhythm({ usualIntervalMs }: GapStart): string {
   if (usualIntervalMs === null) return '';

@@ -1,6 +1,6 @@
 // Selects the gaps between a producer's acknowledgements that belong to an episode, and derives its pause from them.
 
-import type { ClientResult, Period } from '../../contract/episode-views.ts';
+import type { ClientResult, Period, Silence } from '../../contract/episode-views.ts';
 import type { Gap, Wait, WriteGap } from '../../contract/producer-views.ts';
 import { findOverdueMs, intersect, isUnusual, lengthOf, measurePause, wasIdle } from '../../contract/write-gaps.ts';
 import { atLeast } from '../../core/interval.ts';
@@ -39,11 +39,26 @@ export function findProducerPauses(
     pauses: counted.map(({ pause }) => pause).filter(({ durationMs }) => durationMs.most !== 0),
     observations: {
       ...(longest && { gap: { ...locate(longest, startMs), durationMs: lengthOf(longest.gap.certain) } }),
-      ...(silent && { silence: { ...locate(silent, startMs), lastError: silent.gap.lastError } }),
+      ...(silent && { silence: locateSilence(silent, unended, startMs) }),
       ...(slowestRequestMs >= pauseMsMin && { slowestRequestMs: Math.round(slowestRequestMs) }),
     },
     exceedsTimeout: counted.some(({ pause, timeoutMs = Infinity }) => pause.durationMs.least > timeoutMs),
   };
+}
+
+/** Extends the silence on one partition to all the silent ones of its topic. It starts when the last of them fell silent. */
+function locateSilence(silent: WriteGap, unended: readonly WriteGap[], startMs: number): Silence {
+  const { topic, topicGap } = silent;
+  const { lastError } = silent.gap;
+  if (topicGap !== undefined && isOverdue(topicGap)) {
+    const gap = startAtFailure(topicGap, startMs);
+    return { ...locate({ ...silent, scope: 'topic', gap }, startMs), lastError };
+  }
+  const ofTopic = unended.filter((each) => each.topic === topic);
+  const partitions = [...new Set(ofTopic.map(({ partition }) => partition))].sort((one, other) => one - other);
+  if (partitions.length === 1) return { ...locate(silent, startMs), lastError };
+  const last = ofTopic.reduce((one, other) => (other.gap.certain.fromMs > one.gap.certain.fromMs ? other : one));
+  return { ...locate(last, startMs), partitions, lastError };
 }
 
 /** A silence that was already overdue at the failure has another cause, so only its remainder counts. */

@@ -14,15 +14,16 @@ import { LatestDeliveries } from '../../core/deliveries.ts';
 import { partitionName } from '../../core/ids.ts';
 import { none, unknown } from '../../core/interval.ts';
 import { aftermathMs } from '../../core/pauses.ts';
-import { buildFailureResult } from './build-result.ts';
+import { buildFailureResult, awaitsRetry } from './build-result.ts';
 import { isRelevantToEpisodes } from './episode-input.ts';
 import { advanceState, EpisodeJournal, nodesOf, type ClusterState } from './episode-journal.ts';
 import { findOpenBlocks } from './episode-result.ts';
 import { GroupStalls } from './group-stalls.ts';
 import { Suspensions } from './suspensions.ts';
+import type { ResultSources } from './episode-scope.ts';
 
 const drillStepsMax = 500;
-/** With its default retries, KafkaJS can wait this long before it sends a rejected record again. */
+/** With its default retries, KafkaJS can wait this long before it sends a record again. */
 const backoffMsMax = 12_000;
 /** A large cluster is analyzed less often: each millisecond between two analyses pays for this many observations. */
 const observationsPerMs = 10;
@@ -168,10 +169,9 @@ export class FailureResultTracker {
     const { endMs } = episode;
     if (endMs === null || this.#nowMs <= endMs + aftermathMs) return false;
     const hasNextFailure = this.#journal.baselines.some(({ failureMs }) => failureMs > endMs);
-    const isBackingOff =
-      this.#nowMs <= endMs + backoffMsMax &&
-      this.#account.findCosts(episode.startMs, this.#nowMs).rejections.some(({ unconfirmed }) => unconfirmed > 0);
-    return hasNextFailure || (!isBackingOff && findOpenBlocks(episode, this.#state.facts).blocks.size === 0);
+    if (hasNextFailure) return true;
+    const isBackingOff = this.#nowMs <= endMs + backoffMsMax && awaitsRetry(episode, this.#sourcesOf(episode));
+    return !isBackingOff && findOpenBlocks(episode, this.#state.facts).blocks.size === 0;
   }
 
   /** Stores the results of the oldest episodes, and drops the observations that only they needed. */
@@ -197,7 +197,11 @@ export class FailureResultTracker {
   }
 
   #describe(episode: Episode, isFinal: boolean): FailureResultView | null {
-    const sources = {
+    return buildFailureResult(episode, this.#sourcesOf(episode), isFinal);
+  }
+
+  #sourcesOf(episode: Episode): ResultSources {
+    return {
       journal: this.#journal,
       account: this.#account,
       stalls: this.#stalls,
@@ -207,7 +211,6 @@ export class FailureResultTracker {
       nowMs: this.#nowMs,
       nextEpisodeMs: this.#episodes.find(({ startMs }) => startMs > episode.startMs)?.startMs ?? Infinity,
     };
-    return buildFailureResult(episode, sources, isFinal);
   }
 }
 

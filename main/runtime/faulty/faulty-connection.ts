@@ -80,7 +80,11 @@ export class FaultyConnection implements Connection {
   }
 
   get bufferedBytes(): number {
-    return this.#base.bufferedBytes + (this.#out?.heldBytes ?? 0);
+    return this.#base.bufferedBytes + (this.#out?.undeliveredBytes ?? 0);
+  }
+
+  get isInputHeld(): boolean {
+    return this.#in?.isOpen === false || this.#base.isInputHeld === true;
   }
 
   pause(): void {

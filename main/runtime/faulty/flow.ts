@@ -21,6 +21,7 @@ export class InFlightDataQueue {
   #inFlight: InFlight[] = [];
   #timer: Timer | null = null;
   #heldBytes = 0;
+  #discardedBytes = 0;
   #isHeld = false;
   #isStopped = false;
 
@@ -44,6 +45,11 @@ export class InFlightDataQueue {
     return this.#heldBytes;
   }
 
+  /** The bytes that are in flight or were discarded. */
+  get undeliveredBytes(): number {
+    return this.#heldBytes + this.#discardedBytes;
+  }
+
   /** Queues a copy of the chunks for delivery. */
   sendData(chunks: readonly Uint8Array[]): void {
     const bytes = Buffer.concat(chunks);
@@ -59,6 +65,7 @@ export class InFlightDataQueue {
   /** Discards everything that is still in flight. */
   clear(): void {
     this.#inFlight = [];
+    this.#discardedBytes += this.#heldBytes;
     this.#heldBytes = 0;
     this.#schedule();
   }

@@ -37,6 +37,7 @@ export class InterceptingConnection implements Connection {
    */
   #heldResponse: string | null = null;
   #unsent: Buffer[] = [];
+  #discardedBytes = 0;
   #awaitedRequests: RequestHeaderFields[] = [];
   #isPaused = false;
   #mustEnd = false;
@@ -85,7 +86,11 @@ export class InterceptingConnection implements Connection {
   }
 
   get bufferedBytes(): number {
-    return this.#base.bufferedBytes + bytesOf(this.#unsent);
+    return this.#base.bufferedBytes + bytesOf(this.#unsent) + this.#discardedBytes;
+  }
+
+  get isInputHeld(): boolean {
+    return this.#heldRequest !== null || this.#base.isInputHeld === true;
   }
 
   pause(): void {
@@ -105,6 +110,7 @@ export class InterceptingConnection implements Connection {
 
   destroy(): void {
     this.#unread = [];
+    this.#discardedBytes += bytesOf(this.#unsent);
     this.#unsent = [];
     this.#heldRequest = null;
     this.#heldResponse = null;

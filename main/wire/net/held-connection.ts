@@ -64,6 +64,10 @@ export class UnadmittedConnection implements Connection {
     return this.#connection.bufferedBytes;
   }
 
+  get isInputHeld(): boolean {
+    return this.#connection.isInputHeld === true;
+  }
+
   pause(): void {
     this.#connection.pause();
   }

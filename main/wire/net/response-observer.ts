@@ -7,6 +7,8 @@ import type { DecodedRequest } from './router.ts';
 export type ResponsePath = {
   /** False once either side has closed the connection. */
   readonly isOpen: boolean;
+  /** False while incoming data is not read. The connection then appears open even if the client has closed it. */
+  readonly isReading: boolean;
   /** The total size of the responses that were written to the connection. */
   readonly writtenBytes: number;
   /** The written bytes that have not left yet, for example because a network fault holds them back. */

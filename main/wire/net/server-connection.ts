@@ -178,6 +178,10 @@ export class ServerConnection implements RequestSource, ResponsePath {
     return this.#isOpen && !this.#isPeerClosed;
   }
 
+  get isReading(): boolean {
+    return !this.#isPaused && this.#connection.isInputHeld !== true;
+  }
+
   get unsentBytes(): number {
     return this.#connection.bufferedBytes;
   }

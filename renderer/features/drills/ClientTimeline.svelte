@@ -3,7 +3,7 @@
   import type { ClientLanes } from '../../../main/wording/client-lanes.ts';
 
   const { timeline }: { timeline: ClientLanes } = $props();
-  const { lanes, failures, axis, note } = $derived(timeline);
+  const { lanes, failures, origin, axis, note } = $derived(timeline);
 </script>
 
 {#if lanes.length > 0}
@@ -12,7 +12,7 @@
       <thead>
         <tr>
           <th scope="col">Client</th>
-          <td class="axis"><span>{axis[0]}</span>{axis[1]}</td>
+          <td class="axis" style:--origin="{origin}%"><span>{axis[0]}</span>{axis[1]}</td>
           <th scope="col" class="paused" data-tip="The longest period in which the client waited">Paused</th>
           <th scope="col" data-tip="Lost records were acknowledged, and are not in the log">Records</th>
         </tr>
@@ -69,7 +69,16 @@
   }
   .axis {
     display: flex;
-    justify-content: space-between;
+    white-space: nowrap;
+  }
+  /* This spacer shrinks if the two labels would overlap. */
+  .axis::before {
+    content: '';
+    flex: 0 1 var(--origin);
+  }
+  .axis span {
+    margin-right: auto;
+    padding-right: 4px;
   }
   .track {
     position: relative;

@@ -22,7 +22,9 @@ const listRows = (results: readonly FailureResultView[], name: string) =>
   );
 
 export function checkWriterPauses(truth: Truth, results: readonly FailureResultView[], findings: Findings): void {
-  const { plan, writes, acknowledgements, partitions, untilMs } = truth;
+  const { plan, writes, acknowledgements, partitions } = truth;
+  // A producer that has exited is not paused.
+  const untilMs = Math.min(truth.untilMs, truth.exitedMs);
   const report = (text: string): void => void findings.problems.push(`pause of ${plan.clientId}: ${text}`);
   const rows = listRows(results, plan.clientId);
   for (const { gap, silence, pauseMs, episode } of rows) {
@@ -40,7 +42,10 @@ export function checkWriterPauses(truth: Truth, results: readonly FailureResultV
         report(`it writes every ${plan.intervalMs} ms, not every ${intervalMs} ms`);
     };
     if (gap !== undefined) checkSilent(gap, episode.startMs + gap.startMs + gap.durationMs);
-    if (silence !== undefined) checkSilent(silence, (episode.endMs ?? NaN) + coveredMs);
+    if (silence !== undefined) {
+      for (const partition of silence.partitions ?? [silence.partition])
+        checkSilent({ ...silence, partition }, (episode.endMs ?? NaN) + coveredMs);
+    }
     const longestMs = Math.max(
       ...partitions.map((each) => findLongestGap(timesOf(acknowledgements, each), truth.sinceMs, untilMs)),
     );

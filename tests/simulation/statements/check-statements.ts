@@ -14,6 +14,8 @@ export type Truth = {
   readonly writes: readonly (Write & { readonly isStored: boolean })[];
   readonly hasRetried: boolean;
   readonly acknowledgements: readonly Progress[];
+  /** Infinity if the producer is still running. */
+  readonly exitedMs: number;
   /** The partitions that the producer writes to. */
   readonly partitions: readonly number[];
   /** The period of the act. */

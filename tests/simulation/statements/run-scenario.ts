@@ -168,12 +168,13 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     const { copies, stocks } = await takeStock();
     // A change of leaders that no failure preceded gets its result only now.
     await recover(cluster);
-    const truths = writers.map(({ plan, writes, hasRetried, acknowledgements }, index): Truth => {
+    const truths = writers.map(({ plan, writes, hasRetried, acknowledgements, exitedMs }, index): Truth => {
       const [before, after] = [start.stocks[index], stocks[index]];
       return {
         plan,
         hasRetried,
         acknowledgements,
+        exitedMs,
         partitions: plan.partition === null ? [...(topics[0]?.replicaAssignment?.keys() ?? [])] : [plan.partition],
         sinceMs,
         untilMs: runtime.clock.monotonicMs(),

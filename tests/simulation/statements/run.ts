@@ -38,7 +38,7 @@ for (const seed of seeds) {
   totals.waits += outcome.waits;
   totals.rows += outcome.rows;
   totals.needlessRows += outcome.needlessRows;
-  if (totals.seeds % 100 === 0) console.log(`${totals.seeds} seeds have run.`);
+  if (totals.seeds % 25 === 0) console.log(`${totals.seeds} seeds have run.`);
   if (values.show) {
     for (const each of [...scenario.topics, ...(scenario.readers ?? []), ...scenario.acts])
       console.log(JSON.stringify(each));

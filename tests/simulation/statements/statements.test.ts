@@ -154,3 +154,24 @@ test('the records of aborted transactions do not count as lost', async () => {
   expect(rows[0]?.lost?.least).toBeGreaterThanOrEqual(lost - 1);
   expect(rows[0]?.lost?.most).toBeLessThanOrEqual(lost + 1);
 });
+
+const killFollowers: Failure = { kind: 'kill', brokerIds: [2, 3], afterMs: 0, forMs: 8000 };
+const cutRequests: Failure = {
+  kind: 'faults',
+  afterMs: 1000,
+  forMs: 6000,
+  faults: [{ kind: 'cut', brokerId: 1, peer: 'clients', direction: 'in' }],
+};
+
+test('a producer is not paused after its exit, although a cut link hides the exit', async () => {
+  const { rows } = await run([killFollowers, cutRequests], { library: 'librdkafka', endsAfterMs: 1500 });
+  expect(rows[0]?.pauseMs.least).toBeGreaterThan(500);
+  expect(rows[0]?.pauseMs.least).toBeLessThan(3600);
+});
+
+test.each([
+  [973_061, 'a stored record is sent again more than five seconds after the recovery'],
+  [973_086, 'a producer reads its delayed acknowledgements and exits between two reports'],
+])('the results of seed %i are true, in which %s', async (seed) => {
+  expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
+});

@@ -36,6 +36,8 @@ export class Writer {
   /** Whether a request has failed since this was last reset, even if its retry succeeded. */
   hasRetried = false;
   readonly acknowledgements: Progress[] = [];
+  /** When the application closed its connections, or Infinity while it runs. */
+  exitedMs = Infinity;
   #hasEnded = false;
   readonly #runtime: Runtime;
   readonly #client: ClusterClient;
@@ -90,6 +92,7 @@ export class Writer {
     await this.#producer?.close(closeTimeoutMs);
     while (this.writes.some(({ outcome }) => outcome === 'pending')) await pause(this.#runtime.clock, 100);
     this.#client.close();
+    this.exitedMs = this.#runtime.clock.monotonicMs();
   }
 
   readonly #acknowledge = (partition: number): void => {

@@ -124,6 +124,11 @@ export class ProxiedConnection implements ResponsePath {
     return !this.#isClientClosed;
   }
 
+  get isReading(): boolean {
+    const isPaused = this.#isKafkaCongested || this.#awaited.length >= inFlightMax;
+    return !isPaused && this.#client.isInputHeld !== true;
+  }
+
   get unsentBytes(): number {
     return this.#client.bufferedBytes;
   }
