@@ -27,7 +27,7 @@
   import ScreenFrame from './views/ScreenFrame.svelte';
   import StatusBar from './features/shell/StatusBar.svelte';
   import type { ClusterModel } from './state/cluster-model.ts';
-  import { linkForWorkspace } from './engine/scoped-link.ts';
+  import { linkForWorkspace, linkForCluster } from './engine/scoped-link.ts';
   import StoppedScreen from './views/StoppedScreen.svelte';
   import { controllerIdsOf } from '../main/core/nodes.ts';
   import { ClusterActions } from './state/actions.ts';
@@ -75,7 +75,8 @@
       // read-only connection needs no confirmation, because it rejects those requests anyway.
       return shown.settings.environment === 'production' && !shown.settings.readOnly ? shown.name : null;
     });
-    const link = production.guard(linkForWorkspace(owners.link, workspace));
+    const shownClusterId = (): string | undefined => untrack(() => ownCluster.model?.facts.clusterId) || undefined;
+    const link = linkForCluster(production.guard(linkForWorkspace(owners.link, workspace)), shownClusterId);
     const ownCluster = new ClusterState(
       link,
       getFailureRecorder(`${all.keyOf(workspace)} ${all.restartsOf(workspace)}`),

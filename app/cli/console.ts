@@ -6,6 +6,7 @@ import { escapeControlCharacters } from './output/terminal.ts';
 import type { OptionValues, ParsedArguments } from './parse-options.ts';
 import type { confirmationOptions } from './shared-options.ts';
 import { UsageError } from './usage.ts';
+import type { Previewed } from '../../main/contract/previewed.ts';
 
 export type CommandConsole = {
   /** Prints a line of data to standard output, with control characters escaped. */
@@ -123,4 +124,12 @@ export async function confirmChange(
   if (answer === null) throw new UsageError('nothing was changed: add --yes to confirm without a terminal');
   if (isProduction ? answer.trim() === name.trim() : /^y(?:es)?$/i.test(answer.trim())) return true;
   throw new UsageError(`nothing was changed: the answer was not "${isProduction ? name : 'yes'}"`);
+}
+
+/** Returns the facts that the user confirmed at a prompt. `--yes` confirms the command itself, and not a preview. */
+export function bindToPrompt(
+  parsed: ParsedArguments<OptionValues<typeof confirmationOptions>>,
+  previewed: Previewed,
+): Previewed | undefined {
+  return parsed.values.yes === true ? undefined : previewed;
 }

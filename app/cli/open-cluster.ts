@@ -10,10 +10,11 @@ import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { SocketRoute } from '../../main/runtime/node/socket-route.ts';
 import { connectInProcess } from './in-process.ts';
 import { sendRequestToRunningCluster } from './running.ts';
-import { resolveTargetConnection, type ClusterTarget } from './target/select-target.ts';
+import { resolveTargetConnection, type ClusterTarget, guardSavedConnection } from './target/select-target.ts';
+import { escapeToOneLine } from './output/terminal.ts';
 
 export type CliClusterConnection = {
-  readonly cluster: Pick<ExternalCluster, 'checkGroup' | 'refresh' | 'stop'>;
+  readonly cluster: Pick<ExternalCluster, 'checkGroup' | 'clusterId' | 'refresh' | 'stop'>;
   readonly client: EngineTransport;
   readonly target: ClusterTarget;
   readonly bootstrap: string;
@@ -33,6 +34,8 @@ type OpenOptions = {
   readonly needsView?: boolean;
   /** The target's route, if the caller keeps it open for several connections. */
   readonly route?: SocketRoute | undefined;
+  /** For a server, which must not change a cluster that has replaced the one it knows. A command only warns. */
+  readonly writableClusterId?: () => string | null;
 };
 
 /**
@@ -59,14 +62,20 @@ export async function withCluster<Result>(
 /** Connects to a cluster. The caller must close the connection with `cluster.stop()`. */
 export async function connectToCluster(
   target: ClusterTarget,
-  { readOnly, needsView, route }: OpenOptions,
+  { readOnly, needsView, route, writableClusterId }: OpenOptions,
 ): Promise<CliClusterConnection> {
   const { settings, secrets, privateSockets } = await resolveTargetConnection(target);
   // If a local cluster's plaintext port is closed to outside clients (`--plaintext closed`), its schema registry
   // rejects anonymous requests too. In that case, send schema requests through the process that runs the cluster, which
   // already has access.
   const isClosed = privateSockets !== undefined && settings.registry !== undefined && target.registryUrl === undefined;
+  const saved = guardSavedConnection(target);
+  const knownId = saved?.readClusterId() ?? null;
   const cluster = await ExternalCluster.open({
+    saved,
+    writableClusterId,
+    onWatchRevoked: () =>
+      console.error(`highwater: the watch ends early, because ${target.name} was edited or deleted`),
     needsView,
     route,
     schemas: isClosed && target.kind === 'local' ? schemasOfRunningCluster(target.dataDir) : undefined,
@@ -78,6 +87,10 @@ export async function connectToCluster(
   }).catch((error: unknown) => {
     throw withCliAdvice(error, target);
   });
+  if (knownId !== null && cluster.clusterId !== null && knownId !== cluster.clusterId) {
+    const warning = `${target.name} now leads to a different cluster (id ${cluster.clusterId} instead of ${knownId})`;
+    console.error(`highwater: warning: ${escapeToOneLine(warning)}; connect to it in the app to accept it`);
+  }
   const client = connectInProcess(cluster.api());
   return { cluster, client, target, bootstrap: settings.bootstrap, registryUrl: settings.registry?.url ?? null };
 }

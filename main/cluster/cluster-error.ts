@@ -15,6 +15,25 @@ export class ClusterError extends Error {
   }
 }
 
+export class DifferentClusterError extends ClusterError {
+  readonly ids: { readonly knownId: string; readonly reportedId: string };
+  constructor(knownId: string, reportedId: string, nextStep = 'disconnect and connect again to use it') {
+    super(
+      'DIFFERENT_CLUSTER',
+      `a different cluster is running at this address (id ${reportedId} instead of ${knownId}): ${nextStep}`,
+    );
+    this.ids = { knownId, reportedId };
+  }
+}
+
+export function outdatedPreviewError(difference: string): ClusterError {
+  return new ClusterError(
+    'PREVIEW_OUTDATED',
+    `${difference}: nothing was changed`,
+    'review the change, and confirm it again',
+  );
+}
+
 export const errorResponseToClusterError = ({ code, message, advice }: ErrorResponse) =>
   new ClusterError(code, message, advice);
 

@@ -11,6 +11,8 @@ import type { ConnectHandlers, ConnectEndpoint } from './open-connect.ts';
 export function createConnectHandlers(
   readAccess: () => ConnectSettingsWithSecrets | null,
   environment: Pick<ConnectClientOptions, 'clock' | 'clusterTls' | 'route'>,
+  /** Throws if the cluster's connection does not permit a change. */
+  requireWritable?: () => void,
 ): ConnectHandlers {
   let opened: { readonly key: string; readonly handlers: Promise<ConnectHandlers> } | null = null;
   const serve =
@@ -21,7 +23,9 @@ export function createConnectHandlers(
         const advice = 'add it on the Clusters screen, with “Kafka Connect…” in the cluster’s menu';
         throw new ClusterError('NO_CONNECT', 'this cluster has no Kafka Connect address', advice);
       }
-      if (access.settings.readOnly && classifyImpactOnCluster(endpoint, input) !== 'none') {
+      const isChange = classifyImpactOnCluster(endpoint, input) !== 'none';
+      if (isChange) requireWritable?.();
+      if (access.settings.readOnly && isChange) {
         const advice = 'allow changes in the Kafka Connect settings';
         throw new ClusterError('READ_ONLY', 'these connectors are read-only: nothing was changed', advice);
       }

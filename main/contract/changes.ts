@@ -17,7 +17,7 @@ export type ImpactOnCluster = 'none' | 'change' | 'loss';
  * How each endpoint affects the cluster. The type requires an entry for every cluster endpoint, so that a new one
  * cannot be forgotten.
  */
-const effects: Readonly<Record<ClusterEndpoint, ImpactOnCluster>> = {
+const effects = {
   'cluster.snapshot': 'none',
   'check.shape': 'none',
   'check.run': 'none',
@@ -207,7 +207,11 @@ const effects: Readonly<Record<ClusterEndpoint, ImpactOnCluster>> = {
   'producers.cancel': 'change',
   'producers.prove': 'change',
   'producers.proof': 'none',
-};
+} as const satisfies Record<ClusterEndpoint, ImpactOnCluster>;
+
+export type ChangingEndpoint = {
+  [Name in ClusterEndpoint]: (typeof effects)[Name] extends 'none' ? never : Name;
+}[ClusterEndpoint];
 
 /**
  * Returns whether a request is read-only (`none`), modifies the cluster (`change`) or is potentially destructive

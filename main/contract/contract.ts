@@ -46,6 +46,7 @@ import type { GroupAlert } from './lag-views.ts';
 import type { ClusterMetricsSample } from './sample-views.ts';
 import type { ClusterDelta } from './views.ts';
 import type { WorkspaceList } from './workspace-views.ts';
+import type { Previewed } from './previewed.ts';
 
 /** Input schemas of all endpoints. */
 export const endpointInputSchemas = {
@@ -114,7 +115,13 @@ export type Endpoint = keyof typeof endpointInputSchemas & keyof EndpointOutputs
 export type AppEndpoint = keyof WorkspaceEndpointOutputs | keyof PreferenceEndpointOutputs | keyof CloneEndpointOutputs;
 /** Endpoints that address one cluster. */
 export type ClusterEndpoint = Exclude<Endpoint, AppEndpoint>;
-export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof endpointInputSchemas)[Name]>;
+type EndpointInputs = {
+  [Name in Endpoint]: v.InferOutput<(typeof endpointInputSchemas)[Name]> & {
+    /** Only the endpoints in `bindings.ts` accept this field. */
+    readonly previewed?: Previewed | undefined;
+  };
+};
+export type InputOf<Name extends Endpoint> = EndpointInputs[Name];
 export type OutputOf<Name extends Endpoint> = EndpointOutputs[Name];
 
 /** The payload type of each push channel. */

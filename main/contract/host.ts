@@ -25,6 +25,8 @@ import { cloneEndpointInputs } from './endpoints/clone.ts';
 import { preferenceEndpointInputs } from './endpoints/preferences.ts';
 import { workspaceEndpointInputs } from './endpoints/workspaces.ts';
 import { PushPacer } from './push-pacer.ts';
+import { findUnboundFact } from './bindings.ts';
+import { previewedSchema } from './previewed.ts';
 
 /** One handler per cluster endpoint. A missing handler is a compile error. */
 export type EndpointHandlers = {
@@ -170,23 +172,32 @@ async function handleRequest(
       refusal: { code: 'UNKNOWN_ENDPOINT', message: `there is no endpoint ${endpoint}`, advice },
     };
   }
-  const parsed = v.safeParse<v.GenericSchema>(endpointInputSchemas[endpoint], input);
-  if (!parsed.success) {
-    const issue = parsed.issues[0];
-    const field = v.getDotPath(issue) ?? 'the input';
-    const message =
-      issue.expected === null
-        ? `${field}: ${issue.message} (${endpoint})`
-        : `${field} must be ${issue.expected}, but is ${issue.received} (${endpoint})`;
-    return { type: 'refusal', refusal: { code: 'BAD_INPUT', message, advice: null } };
-  }
+  const parsed = v.safeParse<v.GenericSchema<unknown, object>>(endpointInputSchemas[endpoint], input);
+  if (!parsed.success) return refuseInput(endpoint, describeIssue(parsed.issues[0]));
+  const binding = v.safeParse(bindingSchema, input);
+  if (!binding.success) return refuseInput(endpoint, describeIssue(binding.issues[0]));
+  const unboundFact = findUnboundFact(endpoint, binding.output.previewed ?? {});
+  if (unboundFact !== undefined) return refuseInput(endpoint, `previewed.${unboundFact} does not apply`);
   try {
     const handlers = isAppEndpoint(endpoint) ? app.handlers : app.cluster(workspace ?? null).handlers;
     const handler = (handlers as Record<string, (value: unknown) => unknown>)[endpoint];
-    return { type: 'answer', output: (await handler?.(parsed.output)) ?? null };
+    return { type: 'answer', output: (await handler?.({ ...parsed.output, ...binding.output })) ?? null };
   } catch (error) {
     return { type: 'refusal', refusal: toErrorResponse(error) };
   }
+}
+
+const bindingSchema = v.object({ previewed: v.optional(previewedSchema) });
+
+function describeIssue(issue: v.BaseIssue<unknown>): string {
+  const field = v.getDotPath(issue) ?? 'the input';
+  return issue.expected === null
+    ? `${field}: ${issue.message}`
+    : `${field} must be ${issue.expected}, but is ${issue.received}`;
+}
+
+function refuseInput(endpoint: string, problem: string): { type: 'refusal'; refusal: ErrorResponse } {
+  return { type: 'refusal', refusal: { code: 'BAD_INPUT', message: `${problem} (${endpoint})`, advice: null } };
 }
 
 function isAppEndpoint(name: Endpoint): name is AppEndpoint {

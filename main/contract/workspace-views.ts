@@ -73,6 +73,8 @@ export type WorkspaceView = {
    * lists the changes, one per line. `workspaces.start` accepts them, and `workspaces.stop` declines.
    */
   readonly retentionQuestion?: string | undefined;
+  /** Present if connecting failed because another cluster responded. `workspaces.start` can accept that cluster. */
+  readonly replacement?: { readonly knownId: string; readonly reportedId: string } | undefined;
   /** Incremented on every start, so that clients can discard state from an earlier run. */
   readonly run: number;
   /** True for the workspace that the app was started with. */

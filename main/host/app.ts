@@ -8,6 +8,7 @@ import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { WorkspaceManager } from './workspaces/workspace-manager.ts';
 import { readStartSources, withDroppedProject } from './start/start-sources.ts';
+import { SavedConnectionGuard } from './saved-connection.ts';
 
 export type AppOptions = {
   readonly engine: EngineOptions;
@@ -42,17 +43,21 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
       cluster: engine,
       reopen,
     },
-    open: async ({ path, settings }, secrets, onEngineProgress) =>
-      settings.kind === 'external'
-        ? ExternalCluster.open({
-            runtime: nodeRuntime(),
-            settings,
-            secrets,
-            path,
-            keepsLagHistory: true,
-            rehearsals: Engine.rehearsalServices(brokerScript),
-          })
-        : Engine.prepare({ ...(await readStartSources(disk, { dataDir: path, brokerScript })), onEngineProgress }),
+    open: async ({ path, settings }, secrets, onEngineProgress) => {
+      if (settings.kind === 'local')
+        return Engine.prepare({ ...(await readStartSources(disk, { dataDir: path, brokerScript })), onEngineProgress });
+      const saved = new SavedConnectionGuard(disk, path);
+      return ExternalCluster.open({
+        runtime: nodeRuntime(),
+        settings,
+        secrets,
+        path,
+        saved,
+        expectedClusterId: saved.readClusterId(),
+        keepsLagHistory: true,
+        rehearsals: Engine.rehearsalServices(brokerScript),
+      });
+    },
     checkConfigs: checkBrokerConfigs,
   });
   return { workspaces, engine };

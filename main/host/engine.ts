@@ -389,7 +389,7 @@ export class Engine implements LocalOrExternalCluster {
     const services = this.#services.handlers();
     const done = (work: Promise<unknown>) => work.then(() => null);
     return {
-      handlers: {
+      handlers: this.#services.bindToPreviews({
         ...services,
         ...createUserHandlers(supervisor, services),
         ...this.#fleet.handlers(),
@@ -415,7 +415,7 @@ export class Engine implements LocalOrExternalCluster {
         },
         ...createFaultEndpointHandlers(supervisor, (id) => this.#finishStartup(supervisor.start(id))),
         'fault.clearAll': () => this.#clearVisibleFaults(),
-      },
+      }),
       subscribe: (channel, receive) => this.#subscribe(channel, receive),
     };
   }

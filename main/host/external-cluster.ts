@@ -3,10 +3,9 @@
 
 import { errorMessage } from '../core/error-message.ts';
 import { JobRunner } from '../cluster/job-runner.ts';
-import { classifyImpactOnCluster } from '../contract/changes.ts';
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
-import { endpointInputSchemas, type ClusterPushChannel, type PushChannelPayloads } from '../contract/contract.ts';
+import type { ClusterPushChannel, PushChannelPayloads } from '../contract/contract.ts';
 import type { EndpointHandlers, ClusterApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
@@ -29,14 +28,14 @@ import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { ClusterWatcher } from '../cluster/external/cluster-watch.ts';
 import { localCredentialSources, resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
-import { adviseOnRoute, createRoute } from '../cluster/external/routes.ts';
+import { createRoute } from '../cluster/external/routes.ts';
 import type { SocketRoute } from '../runtime/node/socket-route.ts';
 import { wrapNetwork } from '../cluster/external/tls-handshake.ts';
 import { readConnectSettingsFile } from '../connect/connect-file.ts';
 import { createConnectHandlers } from '../connect/connect-handlers.ts';
 import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
-import type { Runtime } from '../runtime/runtime.ts';
+import { DiskError, type Runtime } from '../runtime/runtime.ts';
 import { LinkMonitor } from '../wire/net/link-monitor.ts';
 import { LoginGate } from '../wire/net/login-gate.ts';
 import { PresetCatalog } from '../presets/preset-catalog.ts';
@@ -47,10 +46,14 @@ import {
 } from '../check/rehearse/outage-rehearsal-service.ts';
 import { WatchService } from '../check/watch/watch-service.ts';
 import type { LocalOrExternalCluster } from './workspaces/hosted-cluster.ts';
+import { explainBrokenRoute, guardHandlers, type ConnectionPermissions } from './external-guards.ts';
 
-export type ExternalClusterOptions = {
+export type ExternalClusterOptions = ConnectionPermissions & {
   readonly runtime: Runtime;
-  readonly settings: ExternalSettings;
+  /** If given, `open` throws DifferentClusterError when another cluster responds. */
+  readonly expectedClusterId?: string | null;
+  /** Called when a running watch is ended because the saved connection no longer permits its writes. */
+  readonly onWatchRevoked?: () => void;
   readonly secrets: ConnectionSecrets;
   /** The workspace directory. If null, nothing is persisted. */
   readonly path: string | null;
@@ -108,6 +111,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
   /** False until `refresh()` if the cluster was opened without its view. */
   #needsView: boolean;
   #readyMs = 0;
+  #isEndingWatch = false;
 
   private constructor(options: ExternalClusterOptions, schemas: SchemaHandlers | null, route: SocketRoute | undefined) {
     const { runtime, settings, secrets, path, keepsLagHistory = false } = options;
@@ -133,6 +137,8 @@ export class ExternalCluster implements LocalOrExternalCluster {
         loginGate,
         link,
         closesBootstrap: true,
+        // Clients connect on first use, by which time another cluster may have taken over the address.
+        expectedClusterId: () => this.clusterId ?? options.expectedClusterId ?? null,
         connectTimeoutMs,
         ...overrides,
       });
@@ -152,7 +158,10 @@ export class ExternalCluster implements LocalOrExternalCluster {
       routeProblem: () => route?.problem ?? null,
       isLinkBusy: (sinceMs) => route?.isLoggingIn === true || link.mayBeQueued(sinceMs),
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
-      onPoll: () => this.#publish(),
+      onPoll: () => {
+        this.#endRevokedWatch(options);
+        this.#publish();
+      },
     });
     // This directory records Highwater's reassignment throttles and offset changes, so that a later session can revert
     // them. A read-only connection cannot revert anything, so it does not use the directory.
@@ -211,8 +220,9 @@ export class ExternalCluster implements LocalOrExternalCluster {
     const readConnect = () => (path === null ? null : readConnectSettingsFile(runtime.disk, path));
     const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls, route });
     const presets = new PresetCatalog(path === null ? null : new ClusterDirectory(path, runtime.disk)).handlers();
-    this.#handlers = guardHandlers({ ...this.#ownHandlers(), ...connect, ...presets }, settings, route, () =>
-      this.#watcher.pollNow(),
+    this.#handlers = guardHandlers(
+      { ...this.#ownHandlers(), ...connect, ...presets },
+      { ...options, client: this.#client, route, refreshView: () => this.#watcher.pollNow() },
     );
   }
 
@@ -229,12 +239,17 @@ export class ExternalCluster implements LocalOrExternalCluster {
     try {
       await route?.connect();
       await (options.needsView === false ? cluster.#client.refresh([]) : cluster.#watcher.start());
+      if (cluster.clusterId !== null) options.saved?.rememberFirstClusterId(cluster.clusterId);
     } catch (error) {
       await cluster.stop();
       throw explainBrokenRoute(options.settings, route, error) ?? explainUnreachable(error);
     }
     cluster.#readyMs = clock.monotonicMs() - startedMs;
     return cluster;
+  }
+
+  get clusterId(): string | null {
+    return this.#client.clusterId;
   }
 
   start(): Promise<{ readyMs: number }> {
@@ -363,6 +378,19 @@ export class ExternalCluster implements LocalOrExternalCluster {
     };
   }
 
+  /** A watch writes its canary records without further requests, so its permission is checked after every poll. */
+  #endRevokedWatch({ settings, saved, onWatchRevoked }: ExternalClusterOptions): void {
+    if (settings.readOnly || this.#isEndingWatch || !this.jobs.isRunning('watch')) return;
+    try {
+      saved?.requireWritable();
+    } catch (error) {
+      if (!(error instanceof ClusterError || error instanceof DiskError)) throw error;
+      this.#isEndingWatch = true;
+      onWatchRevoked?.();
+      void this.jobs.stop('watch').then(() => (this.#isEndingWatch = false));
+    }
+  }
+
   #publish(): void {
     // A watch in the terminal polls for hours, and never reads the screens' histories of every group and partition.
     if (!this.#needsView) return;
@@ -418,75 +446,4 @@ function explainUnreachable(error: unknown): unknown {
     'test the connection in its settings to find the cause',
     error,
   );
-}
-
-/**
- * Matches the endpoints for topics, partitions and groups. When such an endpoint makes a change, the cluster's state is
- * polled again at once.
- */
-const viewChangingEndpoint = /^(topics?|partitions?|groups)\./;
-
-/**
- * Wraps the given handlers with the checks for an external cluster. Endpoints without a handler are rejected because
- * they need a local cluster, and changes are rejected on a read-only connection. After a change to topics or groups,
- * `refreshView` is called so that the UI shows it at once.
- */
-function guardHandlers(
-  implementedHandlers: Partial<EndpointHandlers>,
-  settings: ExternalSettings,
-  route: SocketRoute | undefined,
-  refreshView: () => Promise<void>,
-): EndpointHandlers {
-  type Handler = (input: unknown) => unknown;
-  const served = implementedHandlers as Readonly<Record<string, Handler | undefined>>;
-  const blameRoute = (result: unknown): unknown =>
-    route === undefined || !(result instanceof Promise)
-      ? result
-      : result.catch((error: unknown) => {
-          const isUnreachable = error instanceof ClusterError && error.code === 'CLUSTER_UNREACHABLE';
-          throw (isUnreachable ? explainBrokenRoute(settings, route, error) : null) ?? error;
-        });
-  const handlers = Object.keys(endpointInputSchemas).map((endpoint): [string, Handler] => [
-    endpoint,
-    (input) => {
-      const handler = served[endpoint];
-      if (handler === undefined) {
-        throw new ClusterError(
-          'NEEDS_LOCAL_CLUSTER',
-          'this needs a local cluster, whose processes, disks and links Highwater controls',
-          'create one on the Clusters screen',
-        );
-      }
-      const isReadOnly = settings.readOnly || (endpoint.startsWith('schemas.') && settings.registry?.readOnly === true);
-      const isChange = classifyImpactOnCluster(endpoint, input) !== 'none';
-      if (isReadOnly && isChange) {
-        throw new ClusterError(
-          'READ_ONLY',
-          'this connection is read-only: nothing was changed',
-          'disconnect and change its settings to allow it',
-        );
-      }
-      const result = blameRoute(handler(input));
-      if (!isChange || !viewChangingEndpoint.test(endpoint)) return result;
-      return Promise.resolve(result).then(
-        (response) => refreshView().then(() => response),
-        (error: unknown) => {
-          // Refresh the view after a failure too, because the request may have been partly applied.
-          void refreshView();
-          throw error;
-        },
-      );
-    },
-  ]);
-  return Object.fromEntries(handlers) as unknown as EndpointHandlers;
-}
-
-/** Returns null if the connection has no route or its route works. */
-function explainBrokenRoute(
-  settings: ExternalSettings,
-  route: SocketRoute | undefined,
-  cause: unknown,
-): ClusterError | null {
-  if (!route?.problem || settings.route === undefined) return null;
-  return new ClusterError('ROUTE_DOWN', route.problem, adviseOnRoute(settings.route), cause);
 }

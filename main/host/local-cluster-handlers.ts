@@ -37,6 +37,7 @@ import { PresetCatalog } from '../presets/preset-catalog.ts';
 import { ProducerBenchmarkService } from '../preset-trials/producer-benchmark-service.ts';
 import { CheckEndpointHandlers } from '../check/check-endpoint-handlers.ts';
 import { ClientProblemRecorder } from './client-problem-recorder.ts';
+import { bindToPreviews } from '../cluster/admin/previewed-facts.ts';
 
 export type LocalClusterHandlersOptions = {
   readonly runtime: Runtime;
@@ -187,6 +188,11 @@ export class LocalClusterHandlers {
       'samples.broker': ({ brokerId }) => this.#samples.brokerHistory(brokerId),
       'samples.group': ({ groupId }) => this.#samples.groupHistory(groupId),
     } satisfies Partial<EndpointHandlers>;
+  }
+
+  bindToPreviews(handlers: EndpointHandlers): EndpointHandlers {
+    const currentClusterId = () => this.#options.supervisor.topology.clusterId;
+    return bindToPreviews({ handlers, client: this.#client, currentClusterId });
   }
 
   start(): void {

@@ -1,6 +1,7 @@
 // Scopes an `EngineLink` to one workspace, so that screens need not pass the workspace with every request.
 
 import type { EngineLink } from './engine-link.ts';
+import { isBoundEndpoint } from '../../main/contract/bindings.ts';
 
 /**
  * Wraps `link` so that it addresses one workspace. A null `workspace` means the workspace that the app was started
@@ -13,6 +14,21 @@ export function linkForWorkspace(link: EngineLink, workspace: string | null): En
     bridge: {
       request: (endpoint, input) => link.bridge.request(endpoint, input, workspace),
       subscribe: (channel, receive) => link.bridge.subscribe(channel, receive, workspace),
+    },
+  };
+}
+
+/** Binds every change to the cluster that the page shows, unless the request already names a cluster. */
+export function linkForCluster(link: EngineLink, shownClusterId: () => string | undefined): EngineLink {
+  return {
+    ...link,
+    bridge: {
+      ...link.bridge,
+      request: (endpoint, input) => {
+        if (!isBoundEndpoint(endpoint)) return link.bridge.request(endpoint, input);
+        const previewed = { clusterId: shownClusterId(), ...input.previewed };
+        return link.bridge.request(endpoint, { ...input, previewed });
+      },
     },
   };
 }

@@ -11,6 +11,7 @@ import { plural } from '../text/format.ts';
 import type { DiskLoss } from './data-loss-prompts.ts';
 import { brokerStatus } from './matrix-rows.ts';
 import { withErrorNotices, type Notifier } from './notices.svelte.ts';
+import type { Previewed } from '../../main/contract/previewed.ts';
 
 type ActionText = { readonly label: string; readonly hint: string; readonly done: string; readonly failed: string };
 
@@ -206,10 +207,15 @@ export class ClusterActions {
     );
   }
 
-  async electLeaders(topic: string, partitions: number[] | null, unclean: boolean): Promise<void> {
+  async electLeaders(
+    topic: string,
+    partitions: number[] | null,
+    unclean: boolean,
+    previewed?: Previewed,
+  ): Promise<void> {
     const response = await this.#requestOrNotify(
       'topic.electLeaders',
-      { topic, partitions, unclean },
+      { topic, partitions, unclean, previewed },
       `No election for ${topic}`,
     );
     if (response === undefined) return;
@@ -253,11 +259,11 @@ export class ClusterActions {
     } else if (elected === 0) this.#notices.done('No election was needed.');
   }
 
-  async deleteTopics(topics: readonly string[]): Promise<void> {
+  async deleteTopics(topics: readonly string[], previewed?: Previewed): Promise<void> {
     const topicsLabel = topics.length === 1 ? `Topic ${topics[0]}` : plural(topics.length, 'topic');
     const response = await this.#requestOrNotify(
       'topics.delete',
-      { topics: [...topics] },
+      { topics: [...topics], previewed },
       `${topicsLabel} could not be deleted`,
     );
     if (response === undefined) return;

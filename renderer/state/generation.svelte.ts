@@ -5,10 +5,13 @@
 import type { EngineTransport, InputOf, ErrorResponse } from '../../main/contract/contract.ts';
 import { type GeneratedMessageBatch, runMessageGenerator } from '../../main/serde/generator/generation-run.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
+import { endsJob, type Previewed } from '../../main/contract/previewed.ts';
 
 export type MessageGeneratorOptions = {
   readonly topic: string;
   readonly plan: InputOf<'messages.generate'>['plan'];
+  /** The cluster and the topic on which the run began. */
+  readonly previewed?: Previewed;
   readonly perSecond: number;
   /** Duration of the run, or null to run until stopped. */
   readonly forMs: number | null;
@@ -69,16 +72,17 @@ export class MessageGeneratorRun {
   }
 
   async #writeBatch(batch: GeneratedMessageBatch): Promise<void> {
-    const { topic, plan } = this.choices;
-    const response = await this.#bridge.request('messages.generate', { topic, plan, ...batch });
+    const { topic, plan, previewed } = this.choices;
+    const response = await this.#bridge.request('messages.generate', { topic, plan, previewed, ...batch });
     this.written += response.written;
     this.failed += response.failed;
     this.problem = response.problem ?? (response.written === 0 ? this.problem : null);
   }
 
-  #recordFailure(count: number, { message }: ErrorResponse): void {
+  #recordFailure(count: number, { code, message }: ErrorResponse): void {
     this.failed += count;
     this.problem = message;
+    if (endsJob(code)) this.stop();
   }
 
   #measure(): void {

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { EngineTransport } from '../../main/contract/contract.ts';
+import { RequestRefused } from '../engine/engine-link.ts';
 import { MessageGeneratorManager, type MessageGeneratorOptions } from './generation.svelte.ts';
 
 const plan: MessageGeneratorOptions['plan'] = {
@@ -56,3 +57,16 @@ test('a message generator fails to start if its first request is rejected, but c
   await vi.advanceTimersByTimeAsync(1000);
   expect(run?.isRunning).toBe(false);
 });
+
+test.each(['WORKSPACE_STOPPED', 'PREVIEW_OUTDATED', 'READ_ONLY'])(
+  'a generator does not retry after %s',
+  async (code) => {
+    const request = vi.fn().mockResolvedValueOnce({ written: 1, failed: 0, bytes: 1, problem: null });
+    request.mockRejectedValue(new RequestRefused({ code, message: 'refused', advice: null }));
+    const generations = new MessageGeneratorManager({ request } as unknown as EngineTransport);
+    await generations.start({ topic: 'orders', plan, perSecond: 100, forMs: null });
+    await vi.advanceTimersByTimeAsync(5000);
+    expect(request).toHaveBeenCalledTimes(2);
+    expect(generations.runs[0]?.problem).toBe('refused');
+  },
+);

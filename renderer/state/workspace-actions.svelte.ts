@@ -64,8 +64,8 @@ export class WorkspaceActions {
    * Connects to an external cluster. Takes an id instead of a `WorkspaceView`, because a connection that was just saved
    * may not have one yet.
    */
-  async startById(id: string, name: string): Promise<void> {
-    await this.#requestOrNotify('workspaces.start', { id }, `No connection to ${name}`);
+  async startById(id: string, name: string, confirmed?: string): Promise<void> {
+    await this.#requestOrNotify('workspaces.start', { id, confirmed }, `No connection to ${name}`);
   }
 
   /**

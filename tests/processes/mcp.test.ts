@@ -2,8 +2,11 @@
 
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { fetchRunningClusterView } from '../../app/cli/running.ts';
+import { plaintextConnection } from '../../app/cli/target/login-options.ts';
+import { prepareApp } from '../../main/host/app.ts';
 import { cliPath, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
@@ -88,4 +91,42 @@ test('the MCP tools report the current topics, even after the cluster in the dat
   } finally {
     directory.remove();
   }
+});
+
+test('a running MCP server follows its saved connection, and changes a replaced cluster only after the app accepts it', async () => {
+  const directory = createTemporaryDirectory();
+  const start = (...options: string[]) =>
+    TestCluster.up('--ephemeral', '--brokers', '1', '--topic', 'orders:1', ...options);
+  cluster = await start();
+  const { bootstrap } = cluster.ready;
+  const engine = { dataDir: join(directory.path, 'default'), brokerScript: 'unused.js', brokers: 1, port: 0 };
+  const { workspaces } = await prepareApp({ engine, root: directory.path, isRootEphemeral: false });
+  onTestFinished(() => workspaces.close().then(() => directory.remove()));
+  const { handlers } = workspaces;
+  const settings = { ...plaintextConnection(bootstrap).settings, kind: 'external', readOnly: false } as const;
+  const { id } = await handlers['workspaces.create']({ name: 'saved', settings });
+  const args = [cliPath, 'mcp', '--cluster', 'saved', '--allow-changes'];
+  const env = { HIGHWATER_HOME: directory.path };
+  await client.connect(new StdioClientTransport({ command: process.execPath, args, env, stderr: 'ignore' }));
+  const send = () => call('send_message', { topic: 'orders', value: 'a' });
+
+  expect(await send()).toMatchObject({ baseOffset: 0 });
+  await handlers['workspaces.update']({ id, name: 'saved', settings: { ...settings, readOnly: true } });
+  await expect(send()).rejects.toThrow('read-only');
+  await handlers['workspaces.update']({ id, name: 'saved', settings });
+  expect(await send()).toMatchObject({ baseOffset: 1 });
+
+  await cluster.down();
+  cluster = await start('--port', bootstrap.replace(/.*:/, ''));
+  await expect(send()).rejects.toThrow('a different cluster');
+  const findSaved = () => workspaces.list().workspaces.find((each) => each.id === id);
+  await handlers['workspaces.start']({ id });
+  expect(findSaved()?.state).toBe('failed');
+  await handlers['workspaces.start']({ id, confirmed: findSaved()?.replacement?.reportedId });
+  await expect.poll(() => findSaved()?.state).toBe('running');
+  expect(await send()).toMatchObject({ baseOffset: 0 });
+
+  await handlers['workspaces.stop']({ id });
+  await handlers['workspaces.delete']({ id });
+  await expect(send()).rejects.toThrow('there is no saved cluster');
 });

@@ -2,7 +2,7 @@
 
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
 import { findRecordLoss, type SettingChange } from '../../../main/core/config-losses.ts';
-import { confirmChange, printResult, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, type CommandConsole, bindToPrompt } from '../console.ts';
 import type { CliClusterConnection } from '../open-cluster.ts';
 import { parseConfigOptions, positiveIntegerOption } from '../options.ts';
 import type { ArgumentsOf } from '../command-table.ts';
@@ -10,6 +10,7 @@ import { UsageError } from '../usage.ts';
 import { requireTopic } from './describe-topic.ts';
 import { formatCell } from './view-gaps.ts';
 import { minInSyncConfig, toMinInSyncChange, warnAboutChange } from '../../../main/predictions/predict-change.ts';
+import { identifyTopics, type Previewed } from '../../../main/contract/previewed.ts';
 
 export async function alterTopic(
   { client, target }: CliClusterConnection,
@@ -27,10 +28,15 @@ export async function alterTopic(
   // As in Kafka, new partitions get as many replicas as the first one has now, including those of a reassignment.
   const first = view.partitions.find((each) => each.topic === topic && each.partition === 0);
   const partitions = count === undefined || count === partitionCount ? null : { before: partitionCount, after: count };
-  const apply = async (validateOnly: boolean): Promise<void> => {
-    if (names.length > 0) await client.request('topic.alterConfigs', { topic, set, unset, validateOnly });
+  const apply = async (validateOnly: boolean, previewed?: Previewed): Promise<void> => {
+    if (names.length > 0) await client.request('topic.alterConfigs', { topic, set, unset, validateOnly, previewed });
     if (partitions !== null)
-      await client.request('topic.addPartitions', { topic, count: partitions.after, validateOnly });
+      await client.request('topic.addPartitions', {
+        topic,
+        count: partitions.after,
+        validateOnly,
+        previewed: previewed && { topics: previewed.topics },
+      });
   };
   // Validate the config change and the partition increase before applying either, so that an error in one does not
   // leave the other applied.
@@ -60,11 +66,14 @@ export async function alterTopic(
   // A warning asks for no confirmation, because existing scripts make this change without `--yes`.
   for (const warning of warnings ?? []) io.note(`Warning: ${warning}`);
   const json = { cluster: target.name, topic, configs: changes, partitions, warnings };
+  let previewed: Previewed | undefined;
   if (partitions !== null || changes.some(findRecordLoss) || parsed.values['dry-run'] !== undefined) {
     const text = [`This changes ${topic} on ${target.name}:`, ...lines].join('\n');
     if (!(await confirmChange(io, parsed, target, { text, json, question: `Change ${topic}?` }))) return 0;
+    const oldValues = changes.map(({ name, before }) => ({ topic, name, value: before }));
+    previewed = bindToPrompt(parsed, { topics: identifyTopics(view, [topic]), configs: oldValues });
   }
-  await apply(false);
+  await apply(false, previewed);
   const heading =
     lines.length === 0 ? `${topic} already has ${partitionCount} partitions.` : `Changed ${topic} on ${target.name}:`;
   printResult(io, parsed, json, [heading, ...lines].join('\n'));

@@ -24,6 +24,8 @@ import { parseArguments, type ValueOptionName } from '../parse-options.ts';
 import { listSubjects } from '../../../main/records/record-schema-id-validator.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
+import { endsJob } from '../../../main/contract/previewed.ts';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 
 type Plan = InputOf<'messages.generate'>['plan'];
 type Result = { written: number; failed: number; problem: string | null; tookMs: number };
@@ -179,6 +181,7 @@ async function write(
         if (result.written === 0) throw error;
         result.failed += count;
         result.problem = errorMessage(error);
+        if (error instanceof ClusterError && endsJob(error.code)) isRunning = false;
       },
       onBatchSettled: (tookMs) => {
         result.tookMs = Math.round(tookMs);

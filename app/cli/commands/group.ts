@@ -16,7 +16,7 @@ import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { waitForGroup } from '../admin/wait-for-group.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
-import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createStdioConsole, type CommandConsole, bindToPrompt } from '../console.ts';
 import { durationOption } from '../duration-option.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { partitionsOption, positiveIntegerOption, rejectCombinedOptions } from '../options.ts';
@@ -26,6 +26,7 @@ import { parsePositionOption, rejectTimeGivenAsOffset } from '../records/log-pos
 import { fetchRunningClusterView } from '../running.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { isClusterError, UsageError } from '../usage.ts';
+import { identifyTopics } from '../../../main/contract/previewed.ts';
 
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('group', commands.group, args);
@@ -255,7 +256,12 @@ async function reset(opened: CliClusterConnection, parsed: ArgumentsOf<'group'>,
     question: `Reset ${groupId}?`,
   };
   if (!(await confirmChange(io, parsed, target, preview))) return 0;
-  const { rows } = await client.request('groups.reset', input);
+  const topics = identifyTopics(
+    view,
+    plan.rows.map((row) => row.topic),
+  );
+  const previewed = bindToPrompt(parsed, { topics, offsets: plan.rows });
+  const { rows } = await client.request('groups.reset', { ...input, previewed });
   for (const { topic: name, partition, error } of rows) {
     if (error !== null) io.note(`highwater: ${name}-${partition} was not reset: ${error}`);
   }

@@ -3,6 +3,7 @@
 // --allow-programs.
 
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
+import { isDeepStrictEqual } from 'node:util';
 import { highwaterVersion } from '../../../main/core/version.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { createMcpServer, type McpClusterConnection } from '../mcp/assistant-server.ts';
@@ -12,7 +13,13 @@ import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
 import { sendRequestToRunningCluster } from '../running.ts';
 import { summarizeSavedCluster, listSavedClusters } from '../target/saved-clusters.ts';
-import { selectSavedClusterTarget, selectTarget, type ClusterTarget } from '../target/select-target.ts';
+import {
+  selectSavedClusterTarget,
+  selectTarget,
+  type ClusterTarget,
+  guardSavedConnection,
+} from '../target/select-target.ts';
+import { isClusterError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.mcp);
@@ -22,7 +29,7 @@ export async function run(args: string[]): Promise<number> {
     const select = (): ClusterTarget => (name === undefined ? selectTarget(parsed) : selectSavedClusterTarget(name));
     // Validate the name now, so that an unknown cluster is never added to the cache.
     if (name !== undefined) select();
-    const cluster = clusters.get(name) ?? new ReconnectingClusterConnection(async () => open(select(), !mayChange));
+    const cluster = clusters.get(name) ?? new ReconnectingClusterConnection(createOpener(select, !mayChange));
     clusters.set(name, cluster);
     return cluster;
   };
@@ -50,16 +57,35 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-async function open(target: ClusterTarget, readOnly: boolean): Promise<McpClusterConnection> {
-  const { cluster, client, bootstrap } = await connectToCluster(target, { readOnly });
-  return {
-    bootstrap,
-    request: client.request,
-    refresh: () => cluster.refresh(),
-    recordToolCall: async (tool, subject) => {
-      if (target.kind === 'local')
-        await sendRequestToRunningCluster(target.dataDir, 'assistant.record', { tool, subject });
-    },
-    stop: () => cluster.stop(),
+/** Returns a function that connects to the selected cluster with the settings that are saved at that time. */
+function createOpener(select: () => ClusterTarget, readOnly: boolean): () => Promise<McpClusterConnection> {
+  let firstClusterId: string | null = null;
+  return async () => {
+    const target = select();
+    const saved = guardSavedConnection(target);
+    // A local cluster is identified by its directory, so it stays writable after a reset.
+    const writableClusterId = () => (target.kind === 'local' ? null : (saved?.readClusterId() ?? firstClusterId));
+    const { cluster, client, bootstrap } = await connectToCluster(target, { readOnly, writableClusterId });
+    firstClusterId ??= cluster.clusterId;
+    return {
+      bootstrap,
+      request: client.request,
+      refresh: async () => (saved === undefined || isStillSelected(target, select)) && cluster.refresh(),
+      recordToolCall: async (tool, subject) => {
+        if (target.kind === 'local')
+          await sendRequestToRunningCluster(target.dataDir, 'assistant.record', { tool, subject });
+      },
+      stop: () => cluster.stop(),
+    };
   };
+}
+
+function isStillSelected(target: ClusterTarget, select: () => ClusterTarget): boolean {
+  try {
+    return isDeepStrictEqual(target, select());
+  } catch (error) {
+    // The old connection is closed first, and the attempt to open the next one reports this error.
+    if (isClusterError(error)) return false;
+    throw error;
+  }
 }

@@ -13,12 +13,13 @@ import { describeTopic, requireTopic } from '../admin/describe-topic.ts';
 import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
-import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createStdioConsole, type CommandConsole, bindToPrompt } from '../console.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { parseConfigOptions, positiveIntegerOption } from '../options.ts';
 import { formatTable } from '../output/table.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
+import { identifyTopics } from '../../../main/contract/previewed.ts';
 
 /** How long `create` waits for the new topic's leaders, so that the next command of a script can use the topic. */
 const leadersTimeoutMs = 10_000;
@@ -198,7 +199,8 @@ async function remove(opened: CliClusterConnection, parsed: ArgumentsOf<'topic'>
   };
   if (!(await confirmChange(io, parsed, target, preview))) return 0;
   const topics = chosen.map(({ topic }) => topic);
-  const { refused } = await client.request('topics.delete', { topics });
+  const previewed = bindToPrompt(parsed, { topics: identifyTopics(view, topics) });
+  const { refused } = await client.request('topics.delete', { topics, previewed });
   for (const { topic, code, message } of refused) io.note(`highwater: ${topic} was not deleted: ${message ?? code}`);
   const deleted = topics.filter((name) => !refused.some(({ topic }) => topic === name));
   const text = `Deleted ${plural(deleted.length, 'topic')} on ${target.name}.`;

@@ -1,6 +1,6 @@
 // Holds the MCP server's cluster connection. It is opened on first use, because the cluster may start later than the
 // server. Each use checks it, and reconnects if the cluster has stopped responding or a different cluster now runs at
-// the address.
+// the address, or if the saved connection has changed.
 
 import type { McpClusterConnection } from './assistant-server.ts';
 

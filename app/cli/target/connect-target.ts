@@ -2,6 +2,7 @@
 // cluster. The command never connects to Kafka, so it also works while the brokers are down.
 
 import { readFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { createRoute } from '../../../main/cluster/external/routes.ts';
 import type { SocketRoute } from '../../../main/runtime/node/socket-route.ts';
@@ -16,7 +17,7 @@ import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import type { ArgumentsOf } from '../command-table.ts';
 import { UsageError } from '../usage.ts';
 import { parseLoginOptions, parseRouteOptions } from './login-options.ts';
-import { selectTarget } from './select-target.ts';
+import { selectTarget, guardSavedConnection } from './select-target.ts';
 
 export type KafkaConnectTarget = {
   /**
@@ -48,19 +49,27 @@ export function selectKafkaConnectTarget(parsed: ArgumentsOf<'connector'>): Kafk
   if (login !== undefined) throw new UsageError(`--${login} needs --connect URL`);
   const target = selectTarget(parsed);
   const connection = target.kind === 'external' ? target.connection : null;
-  const access = target.dataDir === undefined ? null : readConnectSettingsFile(disk, target.dataDir);
+  const readAccess = () => (target.dataDir === undefined ? null : readConnectSettingsFile(disk, target.dataDir));
+  const access = readAccess();
   if (access === null) {
     const advice = 'pass --connect URL, or add the address in the app with “Kafka Connect…” in the cluster’s menu';
     throw new ClusterError('NO_CONNECT', `${target.name} has no Kafka Connect address`, advice);
   }
   const clusterTls = connection && toHttpTlsSettings(connection.settings, connection.secrets);
   const route = createRoute(connection?.settings.route);
+  const saved = guardSavedConnection(target);
+  const requireWritable = (): void => {
+    saved?.requireWritable();
+    if (isDeepStrictEqual(readAccess(), access)) return;
+    const message = `the Kafka Connect settings of ${target.name} were edited: nothing was changed`;
+    throw new ClusterError('CONNECTION_CHANGED', message, 'run the command again');
+  };
   return {
     route,
     name: target.name,
     isReadOnly: access.settings.readOnly || connection?.settings.readOnly === true,
     isProduction: connection?.settings.environment === 'production',
-    handlers: createConnectHandlers(() => access, { clock, clusterTls, route }),
+    handlers: createConnectHandlers(() => access, { clock, clusterTls, route }, requireWritable),
   };
 }
 

@@ -15,6 +15,7 @@ import { UsageError } from '../usage.ts';
 import { readConfigFile } from './config-file.ts';
 import { parseLoginOptions, parseRouteOptions, plaintextConnection } from './login-options.ts';
 import { findSavedCluster, readSavedCluster, type SavedCluster } from './saved-clusters.ts';
+import { SavedConnectionGuard } from '../../../main/host/saved-connection.ts';
 
 export type ClusterTarget = {
   /** The cluster's saved name, address or directory, for previews and results. */
@@ -119,6 +120,13 @@ export function selectLocalDataDir(parsed: ClusterSelectionArguments): string {
 /** Selects a cluster or connection that is saved in the app. Throws ClusterError. */
 export function selectSavedClusterTarget(name: string): ClusterTarget {
   return targetOf(findSavedCluster(name), `--cluster ${/^[\w.-]+$/.test(name) ? name : JSON.stringify(name)}`);
+}
+
+/** Returns undefined unless the target is a connection that is saved in the app. */
+export function guardSavedConnection({ kind, dataDir }: ClusterTarget): SavedConnectionGuard | undefined {
+  return kind === 'external' && dataDir !== undefined
+    ? new SavedConnectionGuard(nodeRuntime().disk, dataDir)
+    : undefined;
 }
 
 function targetOf(saved: SavedCluster, selector: string): ClusterTarget {

@@ -16,7 +16,7 @@ import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
 import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
-import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
+import { ClusterError, clusterErrorFromCode, DifferentClusterError } from '../cluster-error.ts';
 import { BrokerRotation, suggestsIsolation } from './broker-rotation.ts';
 import { TrackedRequestBody } from './send-tracking-body.ts';
 
@@ -24,6 +24,8 @@ export type ClusterClientOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly clientId: string;
+  /** Returns the id that the first Metadata response must have, or null if any cluster is accepted. */
+  readonly expectedClusterId?: () => string | null;
   /** The name and version in ApiVersions requests. Defaults to Highwater's. */
   readonly software?: ClientSoftware;
   readonly credentials?: SaslCredentials | null;
@@ -499,9 +501,9 @@ export class ClusterClient {
 
   #applyMetadata(response: MetadataResponse, names: readonly string[] | null): boolean {
     let hasNewLeaderEpoch = false;
-    const [known, reported] = [this.#clusterId, response.clusterId];
+    const [known, reported] = [this.#clusterId ?? this.#options.expectedClusterId?.() ?? null, response.clusterId];
     this.#clusterIdMismatch =
-      known === null || reported === null || known === reported ? null : differentClusterError(known, reported);
+      known === null || reported === null || known === reported ? null : new DifferentClusterError(known, reported);
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;
     this.#clusterId = reported ?? known;
     this.#controllerId = response.controllerId;
@@ -551,13 +553,6 @@ function loginFailedError(error: LoginError): ClusterError {
   }
   const advice = 'check user, password and mechanism; the login is retried after a minute';
   return new ClusterError('LOGIN_REFUSED', error.message, advice, error);
-}
-
-function differentClusterError(known: string, reported: string): ClusterError {
-  return new ClusterError(
-    'DIFFERENT_CLUSTER',
-    `a different cluster is running at this address (id ${reported} instead of ${known}): disconnect and connect again to use it`,
-  );
 }
 
 function controllerUnreachableError(cause: unknown): ClusterError {

@@ -12,9 +12,10 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { GroupCoordinatorClient, requireGroupOk, type CommittedOffsets } from './group-coordinator.ts';
 import { describeGroup } from './group-description.ts';
-import { planOffsetReset, type PartitionOffsetsForReset } from './offset-reset.ts';
+import { planOffsetReset, type PartitionOffsetsForReset, planPreviewedReset } from './offset-reset.ts';
 import { OffsetUndoHistory, type OffsetChangeStore } from './offset-undo-history.ts';
 import { listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
+import type { Previewed } from '../../contract/previewed.ts';
 
 type GroupHandlers = Pick<
   EndpointHandlers,
@@ -50,7 +51,7 @@ export class GroupAdmin {
     return {
       'groups.describe': ({ groupId }) => this.#describe(groupId),
       'groups.previewReset': (input) => this.previewReset(input),
-      'groups.reset': (input) => this.reset(input),
+      'groups.reset': (input) => this.reset(input, input.previewed?.offsets),
       'groups.delete': ({ groupId }) => this.delete(groupId).then(() => null),
       'groups.deleteOffsets': ({ groupId, topic }) => this.deleteOffsets(groupId, topic).then(() => null),
       'groups.lastOffsetChange': ({ groupId }) => this.#undo.describeLastChange(groupId),
@@ -59,10 +60,7 @@ export class GroupAdmin {
   }
 
   async previewReset(input: OffsetResetInput): Promise<OffsetResetPlan> {
-    return this.#plan(input, await this.#coordinator.fetchCommittedOffsets(input.groupId));
-  }
-
-  async #plan(input: OffsetResetInput, committed: CommittedOffsets): Promise<OffsetResetPlan> {
+    const committed = await this.#coordinator.fetchCommittedOffsets(input.groupId);
     const [partitions, blocked] = [
       await this.#fetchOffsetsForReset(input, committed),
       await this.#findResetBlocker(input.groupId),
@@ -70,22 +68,27 @@ export class GroupAdmin {
     return planOffsetReset(partitions, input.target, blocked);
   }
 
-  async reset(input: OffsetResetInput): Promise<OffsetResetResult> {
+  async reset(input: OffsetResetInput, previewed?: Previewed['offsets']): Promise<OffsetResetResult> {
     const { groupId } = input;
     const committed = await this.#coordinator.fetchCommittedOffsets(groupId);
-    const plan = await this.#plan(input, committed);
-    if (plan.blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', plan.blocked, 'stop its members first');
-    if (plan.rows.length === 0) throw new ClusterError('NOTHING_TO_RESET', 'no partition matches the selection');
-    const change = this.#undo.recordChange(groupId, 'reset', committed, plan.rows);
+    const partitions = await this.#fetchOffsetsForReset(input, committed);
+    const blocked = await this.#findResetBlocker(groupId);
+    if (blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', blocked, 'stop its members first');
+    const rows =
+      previewed === undefined
+        ? planOffsetReset(partitions, input.target, null).rows
+        : planPreviewedReset(partitions, previewed);
+    if (rows.length === 0) throw new ClusterError('NOTHING_TO_RESET', 'no partition matches the selection');
+    const change = this.#undo.recordChange(groupId, 'reset', committed, rows);
     const errors = await this.#coordinator.commit(
       groupId,
-      plan.rows.map(({ topic, partition, after }) => {
+      rows.map(({ topic, partition, after }) => {
         return { topic, partition, committedOffset: after, committedLeaderEpoch: -1, metadata: '' };
       }),
     );
     this.#undo.removeRejectedOffsets(change, errors);
     const nameOf = (errorCode = -1): string | null => (errorCode === ErrorCode.NONE ? null : errorName(errorCode));
-    return { rows: plan.rows.map((row, index) => ({ ...row, error: nameOf(errors[index]) })) };
+    return { rows: rows.map((row, index) => ({ ...row, error: nameOf(errors[index]) })) };
   }
 
   async delete(groupId: string): Promise<void> {

@@ -4,7 +4,8 @@
 import type { OffsetResetTarget } from '../../contract/endpoints/groups.ts';
 import type { OffsetResetPlan, OffsetResetRow } from '../../contract/group-views.ts';
 import { partitionName } from '../../core/ids.ts';
-import { ClusterError } from '../cluster-error.ts';
+import { ClusterError, outdatedPreviewError } from '../cluster-error.ts';
+import type { Previewed } from '../../contract/previewed.ts';
 
 export type PartitionOffsetsForReset = {
   readonly topic: string;
@@ -34,6 +35,26 @@ export function planOffsetReset(
     readAgain: rows.reduce((sum, row) => sum + row.readAgain, 0),
     blocked,
   };
+}
+
+/**
+ * Returns the rows that commit exactly the previewed offsets. Throws ClusterError if the group has committed since, or
+ * if an offset has left the log, where a consumer would fall back to its `auto.offset.reset`.
+ */
+export function planPreviewedReset(
+  partitions: readonly PartitionOffsetsForReset[],
+  previewed: NonNullable<Previewed['offsets']>,
+): readonly OffsetResetRow[] {
+  const byName = new Map(partitions.map((each) => [partitionName(each.topic, each.partition), each]));
+  return previewed.map(({ topic, partition, before, after }) => {
+    const name = partitionName(topic, partition);
+    const current = byName.get(name);
+    if (current === undefined) throw outdatedPreviewError(`${name} or its committed offset was deleted`);
+    if (current.committed !== before) throw outdatedPreviewError(`the committed offset of ${name} has changed`);
+    const row = planRow(current, { to: 'offset', offset: after });
+    if (row.after !== after) throw outdatedPreviewError(`offset ${after} is no longer in the log of ${name}`);
+    return row;
+  });
 }
 
 function planRow(offsets: PartitionOffsetsForReset, target: OffsetResetTarget): OffsetResetRow {

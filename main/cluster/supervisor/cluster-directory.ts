@@ -72,6 +72,7 @@ type DocumentName =
   | 'restored.json'
   | 'issued-ids.json'
   | 'results.json'
+  | 'known-cluster.json'
   | 'sent-letters.json'
   | 'presets.json'
   | 'unfinished-clone.json'

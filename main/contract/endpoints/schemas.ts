@@ -57,7 +57,11 @@ export const schemaEndpointInputs = {
    * Looks up the schema of one message by id or GUID. Ids are unique only within a registry context, so `subject` (such
    * as `orders-value`) selects the context.
    */
-  'schemas.resolve': v.object({ subject, reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]) }),
+  'schemas.resolve': v.object({
+    subject,
+    reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]),
+    bypassesCache: v.optional(v.boolean()),
+  }),
   /** Returns the latest version of a subject, for encoding messages. */
   'schemas.forWriting': v.object({ subject }),
   /**

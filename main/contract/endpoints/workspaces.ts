@@ -124,7 +124,15 @@ export const workspaceEndpointInputs = {
   'workspaces.list': v.object({}),
   'workspaces.create': v.object({ name, settings: workspaceSettingsSchema, secrets: changedSecrets }),
   /** Changes a stopped workspace's name and settings. The broker count cannot change once the cluster has data. */
-  'workspaces.update': v.object({ id, name, settings: workspaceSettingsSchema, secrets: changedSecrets, withoutTls }),
+  'workspaces.update': v.object({
+    id,
+    name,
+    settings: workspaceSettingsSchema,
+    secrets: changedSecrets,
+    withoutTls,
+    /** The connection as the form first showed it. If given, changes that were saved since are never overwritten. */
+    opened: v.optional(v.object({ name, settings: externalSchema })),
+  }),
   /**
    * Sets or removes the Kafka Connect settings, even while the cluster runs. An omitted secret keeps its saved value,
    * but must be entered again if the address, login method or token URL has changed.
@@ -132,7 +140,7 @@ export const workspaceEndpointInputs = {
   'workspaces.setConnect': v.object({ id, settings: v.nullable(connectSettings), secrets: v.partial(connectSecrets) }),
   /** Tests unsaved Kafka Connect settings. */
   'workspaces.testConnect': v.object({ id, settings: connectSettings, secrets: v.partial(connectSecrets) }),
-  /** `confirmed` repeats the workspace's `retentionQuestion`, so that it covers only the changes that the user saw. */
+  /** `confirmed` repeats `retentionQuestion` or `replacement.reportedId`, so that it covers only what the user saw. */
   'workspaces.start': v.object({ id, confirmed: v.optional(v.string()) }),
   'workspaces.stop': v.object({ id }),
   'workspaces.duplicate': v.object({ id, name, withData: v.boolean() }),

@@ -39,7 +39,7 @@ export class SharedSchemaRegistrySettings {
 
   /**
    * Copies a connection's registry settings and secrets to the other connections that share the registry. An open
-   * connection keeps the old settings until it is closed and opened again.
+   * connection reads with the old settings until it is opened again, but its changes consult the new ones.
    */
   async propagate(id: string): Promise<void> {
     const { settings } = this.#store.get(id);

@@ -2,7 +2,7 @@
 // restart of the cluster.
 
 import { errorMessage } from '../../core/error-message.ts';
-import { ClusterError } from '../../cluster/cluster-error.ts';
+import { ClusterError, DifferentClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterApi } from '../../contract/host.ts';
 import type { WorkspaceState, WorkspaceView } from '../../contract/workspace-views.ts';
 import { joinProgressLines } from '../progress-lines.ts';
@@ -24,6 +24,7 @@ export class WorkspaceLifecycle {
   #problem: string | null = null;
   #progress: string | undefined;
   #question: string | undefined;
+  #replacement: WorkspaceView['replacement'];
   #run = 0;
   #cluster: LocalOrExternalCluster | null = null;
   #isDrilling = false;
@@ -52,7 +53,7 @@ export class WorkspaceLifecycle {
 
   get view(): Pick<
     WorkspaceView,
-    'state' | 'problem' | 'progress' | 'report' | 'retentionQuestion' | 'run' | 'drilling' | 'figures'
+    'state' | 'problem' | 'progress' | 'report' | 'retentionQuestion' | 'replacement' | 'run' | 'drilling' | 'figures'
   > {
     const figures = this.#cluster?.figures() ?? null;
     const progress = this.#state === 'starting' ? { progress: this.#progress } : {};
@@ -61,6 +62,7 @@ export class WorkspaceLifecycle {
       problem: this.#problem,
       ...progress,
       retentionQuestion: this.#question,
+      replacement: this.#replacement,
       report: this.#cluster?.report,
       run: this.#run,
       drilling: this.#isDrilling,
@@ -109,6 +111,11 @@ export class WorkspaceLifecycle {
       cluster = await open();
     } catch (error) {
       if (this.#opening !== opening) return;
+      if (error instanceof DifferentClusterError) {
+        this.#setState('failed', 'a different cluster is running at this address');
+        this.#replacement = error.ids;
+        return;
+      }
       this.#setState('failed', problemText(error));
       throw withUiAdvice(error);
     }
@@ -225,6 +232,7 @@ export class WorkspaceLifecycle {
     this.#state = state;
     this.#problem = problem;
     this.#question = undefined;
+    this.#replacement = undefined;
     this.#options.onChange();
   }
 }

@@ -549,3 +549,30 @@ test('the workspace list is published again after the root directory was tempora
   await world.runFor(2000);
   expect(receive).toHaveBeenCalled();
 });
+
+test('a connection form does not undo settings that were saved while it was open', async () => {
+  const { handlers, store } = createManager();
+  const { id } = await handlers['workspaces.create']({
+    name: 'theirs',
+    settings: secured,
+    secrets: { password: 'saved' },
+  });
+  const { name, settings } = store.get(id);
+  if (settings.kind !== 'external') throw new Error('expected a connection');
+  const rename = async () =>
+    handlers['workspaces.update']({ id, name: 'renamed', settings, opened: { name, settings } });
+  await handlers['workspaces.update']({
+    id,
+    name,
+    settings: { ...settings, environment: 'production', readOnly: true },
+  });
+  await rename();
+  expect(store.get(id)).toMatchObject({ name: 'renamed', settings: { environment: 'production', readOnly: true } });
+  await handlers['workspaces.update']({
+    id,
+    name,
+    settings: { ...settings, user: 'bob' },
+    secrets: { password: 'his' },
+  });
+  await expect(rename()).rejects.toMatchObject({ code: 'PREVIEW_OUTDATED' });
+});

@@ -35,6 +35,8 @@ import { parseWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
 import { exportWorkspace, importWorkspace } from './workspace-export.ts';
 import { runningElsewhereError, WorkspaceGuards } from './workspace-guards.ts';
+import { SavedConnectionGuard } from '../saved-connection.ts';
+import { mergeConnectionEdit } from './connection-edit.ts';
 
 export type WorkspaceManagerOptions = {
   readonly runtime: Runtime;
@@ -258,13 +260,14 @@ export class WorkspaceManager implements AppApi {
         await this.#registries.propagate(id);
         return notifyChanged({ id });
       },
-      'workspaces.update': async ({ id, name, secrets: given = {}, withoutTls = false, ...changed }) => {
+      'workspaces.update': async ({ id, secrets: given = {}, withoutTls = false, opened, ...edited }) => {
         this.#guards.requireIdle(id, 'change it');
         this.#guards.requireFinishedClone(id);
+        const changed = opened === undefined ? edited : mergeConnectionEdit(opened, edited, store.get(id));
         const settings = restoreSecretValues(changed.settings, store.get(id).settings);
         this.#requireValid(settings);
         const secrets = settings.kind === 'external' ? this.#secretsFor(id, settings, given, withoutTls) : undefined;
-        await store.update(id, { name, settings, secrets });
+        await store.update(id, { name: changed.name, settings, secrets });
         await this.#registries.propagate(id);
         return notifyChanged(null);
       },
@@ -403,6 +406,8 @@ export class WorkspaceManager implements AppApi {
     if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
     this.#guards.requireNotBeingCopied(workspace);
     this.#guards.requireFinishedClone(id);
+    if (confirmed !== undefined && confirmed === hosted.view.replacement?.reportedId)
+      new SavedConnectionGuard(this.#options.runtime.disk, workspace.path).rememberClusterId(confirmed);
     await hosted.start(
       (onProgress) =>
         id === this.homeId

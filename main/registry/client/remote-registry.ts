@@ -99,7 +99,8 @@ export class RemoteRegistry {
         });
         return found.filter((each) => each !== null);
       },
-      'schemas.resolve': async ({ subject, reference }) => {
+      'schemas.resolve': async ({ subject, reference, bypassesCache }) => {
+        if (bypassesCache === true) this.#clearCaches();
         if (typeof reference === 'string') return this.#fetchByGuid(reference);
         // If the id is not found under the subject, retry with the id alone. Some registries do not find an id that is
         // registered under a different subject, which is common for records in a dead-letter topic.

@@ -18,6 +18,7 @@
   import InternalTopicConsent from '../messages/InternalTopicConsent.svelte';
   import { keySkewChoices, keySkewDescriptions } from './generate-words.ts';
   import { MessageGeneratorForm } from './message-generator-form.svelte.ts';
+  import { identifyTopics } from '../../../main/contract/previewed.ts';
 
   const { topic, workspace }: { topic: string; workspace: string | null } = $props();
   const { cluster, generations, screen, workspaces, clusterPreferences } = getPage();
@@ -59,7 +60,8 @@
     const parts = form.plan;
     if (parts === null || perSecond === null) return;
     const plan: MessageGenerationPlan = { ...parts, keyCount: keyCount ?? 1, skew, seed };
-    await generations.start({ topic, plan, perSecond, forMs: seconds === null ? null : seconds * 1000 });
+    const previewed = { clusterId: model.current.facts.clusterId, topics: identifyTopics(model.current, [topic]) };
+    await generations.start({ topic, plan, previewed, perSecond, forMs: seconds === null ? null : seconds * 1000 });
     close();
   }
 </script>

@@ -17,6 +17,8 @@
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { identifyTopics, type Previewed } from '../../../main/contract/previewed.ts';
+  import { isPreviewOutdated } from '../../state/previewed-topics.svelte.ts';
 
   let { open = $bindable(), group }: { open: boolean; group: GroupView } = $props();
   const { actions, cluster } = getPage();
@@ -43,7 +45,7 @@
   let minutes = $state(10);
   let topic = $state('');
   let partitions = $state('');
-  const plan = new RequestState<OffsetResetPlan & { readonly request: Input }>();
+  const plan = new RequestState<OffsetResetPlan & { readonly request: Input; readonly previewed: Previewed }>();
 
   // Each cluster update creates a new `group` object. The preview depends on these derived strings instead, so that it
   // does not reload on every update.
@@ -95,20 +97,24 @@
     }
   }
 
+  async function fetchPreview(request: Input) {
+    const view = model.current;
+    const response = await cluster.bridge.request('groups.previewReset', request);
+    const names = response.rows.map((row) => row.topic);
+    return { ...response, request, previewed: { topics: identifyTopics(view, names), offsets: response.rows } };
+  }
+
+  // The offsets of an earlier preview must not be confirmed when the dialog opens again.
+  $effect(() => {
+    if (open) plan.value = null;
+  });
+
   // Reload the preview shortly after the last change to the form.
   $effect(() => {
     const requested = input;
     void groupState;
     if (!open || partitionsError !== null || requested === null) return;
-    const timer = setTimeout(
-      () =>
-        void plan.load(
-          cluster.bridge
-            .request('groups.previewReset', requested)
-            .then((response) => ({ ...response, request: requested })),
-        ),
-      previewDebounceMs,
-    );
+    const timer = setTimeout(() => void plan.load(fetchPreview(requested)), previewDebounceMs);
     return () => clearTimeout(timer);
   });
 
@@ -123,8 +129,12 @@
 
   async function apply(): Promise<void> {
     const requested = input;
-    if (requested === null) return;
-    const { rows } = await cluster.bridge.request('groups.reset', requested);
+    if (requested === null || plan.value === null) return;
+    const reset = cluster.bridge.request('groups.reset', { ...requested, previewed: plan.value.previewed });
+    const { rows } = await reset.catch(async (error: unknown) => {
+      if (isPreviewOutdated(error)) await plan.load(fetchPreview(requested), { forget: true });
+      throw error;
+    });
     const failed = rows.filter((row) => row.error !== null);
     if (failed.length > 0) {
       const others = failed.length === rows.length ? '' : ` ${plural(rows.length - failed.length, 'other')} reset.`;

@@ -48,6 +48,7 @@
   import { showRelatedRecords } from './search/show-related.ts';
   import { getTopicUiState } from './unfinished-work.ts';
   import TombstoneWarning from './TombstoneWarning.svelte';
+  import { identifySchema } from './produce/identify-schema.ts';
 
   type Props = { open: boolean; topic: string; partitionCount: number; draft: RecordDraft; onproduced: () => void };
   let { open = $bindable(), topic, partitionCount, draft, onproduced }: Props = $props();
@@ -269,7 +270,14 @@
   async function produce(): Promise<void> {
     resultText = null;
     const sent = content;
-    const response = await cluster.bridge.request('messages.produce', { ...encodeForm(), compression, acks, count });
+    const previewed = { schemas: [form.key, form.value].flatMap(identifySchema) };
+    const response = await cluster.bridge.request('messages.produce', {
+      ...encodeForm(),
+      compression,
+      acks,
+      count,
+      previewed,
+    });
     const { partition, baseOffset: offset } = response;
     written = offset === null ? null : { topic, partition, offset };
     resultText =

@@ -32,12 +32,16 @@
   import UnwrittenMessages from './UnwrittenMessages.svelte';
   import RetentionWarning from './RetentionWarning.svelte';
   import SchemaConsent from './SchemaConsent.svelte';
-  import { sendMessages } from './send-messages.ts';
+  import { sendMessages, identifyRecords } from './send-messages.ts';
+  import { isPreviewOutdated, PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
+  import { identifyTopics } from '../../../main/contract/previewed.ts';
 
   type Props = { open: boolean; topic: string; messages: readonly MessageView[] };
   let { open = $bindable(), topic, messages }: Props = $props();
   const { cluster, link, notices, router, workspaces } = getPage();
   const model = getModel();
+  // The messages were read before the dialog opened, so they belong to the topic for which the list was mounted.
+  const preview = new PreviewedTopics(() => [topic]);
 
   const currentWorkspaceId = $derived(workspaces.find(router.route.workspace)?.id);
   const otherWorkspaces = $derived(
@@ -110,6 +114,11 @@
       topic,
       otherCluster: otherCluster?.request ?? null,
       target,
+      previewedSource: { topics: preview.topics, records: identifyRecords(topic, all) },
+      previewedTarget: {
+        clusterId: otherCluster === null ? model.current.facts.clusterId : snapshot.value?.view.clusterId,
+        topics: identifyTopics({ topics: targets }, [target]),
+      },
       samePartition,
       sameTimestamp: keepTime,
       origin: addsOriginHeaders,
@@ -135,6 +144,9 @@
             run: showSent,
           },
         );
+    } catch (error) {
+      if (isPreviewOutdated(error) && otherCluster !== null) await loadOtherCluster();
+      throw error;
     } finally {
       abortController = null;
     }

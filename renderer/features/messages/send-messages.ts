@@ -15,6 +15,8 @@ import type { MaskPlan } from '../../../main/serde/masking/mask-plan.ts';
 import type { MaskingSettings } from '../../../main/serde/masking/mask-rules.ts';
 import { RecordPacker, unpackRecords, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { RequestRefused } from '../../engine/engine-link.ts';
+import type { Previewed } from '../../../main/contract/previewed.ts';
+import { groupBy } from '../../../main/core/group-by.ts';
 
 export type SendOptions = {
   readonly source: EngineTransport['request'];
@@ -22,6 +24,9 @@ export type SendOptions = {
   /** Sends requests to the target cluster. Null if the target topic is in the source cluster. */
   readonly otherCluster: EngineTransport['request'] | null;
   readonly target: string;
+  /** The topic and the records that the user selected. */
+  readonly previewedSource?: Previewed;
+  readonly previewedTarget?: Previewed;
   readonly samePartition: boolean;
   readonly sameTimestamp: boolean;
   /** Whether to add `original-*` headers with each message's source topic, partition, offset and timestamp. */
@@ -45,9 +50,12 @@ export async function* sendMessages(
   options: SendOptions,
 ): AsyncGenerator<readonly PerRecordProduceResult[]> {
   const { source, topic, otherCluster, target, samePartition, sameTimestamp, origin, masking } = options;
+  const { previewedSource, previewedTarget } = options;
   const batches = splitIntoBatches(messages);
   if (otherCluster === null && masking === null) {
-    const sendOptions = { topic, target, samePartition, sameTimestamp, origin };
+    const topics = [...(previewedSource?.topics ?? []), ...(previewedTarget?.topics ?? [])];
+    const previewed = previewedSource && { ...previewedSource, topics };
+    const sendOptions = { topic, target, samePartition, sameTimestamp, origin, previewed };
     for (const positions of batches)
       yield (await source('messages.copy', { ...sendOptions, places: positions })).results;
     return;
@@ -62,11 +70,27 @@ export async function* sendMessages(
     });
   for (const positions of batches) {
     yield await writeBatch(
-      await source('copy.readSelected', { topic, places: positions, masking, plan }),
+      await source('copy.readSelected', { topic, places: positions, masking, plan, previewed: previewedSource }),
       translator,
       options,
     );
   }
+}
+
+/**
+ * Returns the first and the last message of each partition and leader epoch. A truncation removes the end of a log, so
+ * if the last one is unchanged, so are those before it. The first one reveals a log that has not grown back that far.
+ */
+export function identifyRecords(topic: string, messages: readonly MessageView[]): NonNullable<Previewed['records']> {
+  const records = messages.map(({ partition, offset, batch }) => ({
+    topic,
+    partition,
+    offset,
+    leaderEpoch: batch.leaderEpoch,
+  }));
+  records.sort((a, b) => a.offset - b.offset);
+  const runs = groupBy(records, ({ partition, leaderEpoch }) => `${partition} ${leaderEpoch}`);
+  return [...runs.values()].flatMap((run) => run.filter((_, index) => index === 0 || index === run.length - 1));
 }
 
 export function splitIntoBatches(messages: readonly SizedMessagePosition[]): PartitionOffset[][] {
@@ -134,6 +158,7 @@ async function writeBatch(
     topic: options.target,
     records: encodeBase64(packer.take()),
     firstTold: recordCount,
+    previewed: options.previewedTarget,
   });
   return [...results, ...told.map(({ result }) => result)];
 }

@@ -52,7 +52,8 @@
   let isDeleting = $state(false);
 
   async function remove(): Promise<void> {
-    await cluster.bridge.request('schemas.delete', { subject });
+    const latestVersions = versions.slice(0, 1).map(({ version, id }) => ({ subject, version, id }));
+    await cluster.bridge.request('schemas.delete', { subject, previewed: { latestVersions } });
     notices.done(`${subject} was deleted. Messages that use its schemas can still be read.`);
     router.go('schemas');
   }

@@ -12,10 +12,12 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import NumberField from '../../ui/NumberField.svelte';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   type Props = { open: boolean; topic: string; count: number };
   let { open = $bindable(), topic, count }: Props = $props();
   const { cluster, notices } = getPage();
+  const preview = new PreviewedTopics(() => (open ? [topic] : []));
   let newCount = $state(0);
   let refusal = $state.raw<ErrorResponse | null>(null);
   $effect(() => {
@@ -37,7 +39,8 @@
   });
 
   async function add(): Promise<void> {
-    await cluster.bridge.request('topic.addPartitions', { topic, count: newCount, validateOnly: false });
+    const input = { topic, count: newCount, validateOnly: false, previewed: { topics: preview.topics } };
+    await preview.renewIfOutdated(cluster.bridge.request('topic.addPartitions', input));
     notices.done(`Topic ${topic} has ${plural(newCount, 'partition')}.`);
     open = false;
   }

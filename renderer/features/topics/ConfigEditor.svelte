@@ -16,10 +16,13 @@
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import { findInheritedConfig, configSourceLabels } from '../../text/config-source.ts';
+  import type { Previewed } from '../../../main/contract/previewed.ts';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   type Props = { topic: string; config: ConfigView; onsaved: () => Promise<void>; onclose: () => void };
   const { topic, config, onsaved, onclose }: Props = $props();
   const { cluster, notices, screen } = getPage();
+  const preview = new PreviewedTopics(() => [topic]);
 
   const checkDebounceMs = 250;
   let text = $state(untrack(() => config.value ?? ''));
@@ -38,8 +41,12 @@
   const inherited = $derived(findInheritedConfig(config));
   const changed = $derived(text !== (config.value ?? ''));
   const readable = $derived(readableConfigValue(config.name, text));
-  const request = (validateOnly: boolean, set: Record<string, string>, unset: string[]): Promise<null> =>
-    cluster.bridge.request('topic.alterConfigs', { topic, set, unset, validateOnly });
+  const request = (
+    validateOnly: boolean,
+    set: Record<string, string>,
+    unset: string[],
+    previewed?: Previewed,
+  ): Promise<null> => cluster.bridge.request('topic.alterConfigs', { topic, set, unset, validateOnly, previewed });
 
   $effect(() => {
     const value = text;
@@ -82,7 +89,8 @@
     saving = true;
     saveError = null;
     try {
-      await request(false, set, unset);
+      const configs = [{ topic, name: change.name, value: change.before }];
+      await preview.renewIfOutdated(request(false, set, unset, { topics: preview.topics, configs }));
       await onsaved();
       notices.done(isClosed ? `${configLabel} was changed.` : `${configLabel} is ${outcome()}.`);
       return !isClosed;

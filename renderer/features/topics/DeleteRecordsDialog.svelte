@@ -22,16 +22,20 @@
     timestampLookupToDeletionOffsets,
     countRecordsToDelete,
   } from './delete-cuts.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   type Props = { open: boolean; topic: string; partitions: readonly PartitionView[]; only?: number | null };
   let { open = $bindable(), topic, partitions, only = null }: Props = $props();
   const { cluster, notices } = getPage();
+  const preview = new PreviewedTopics(() => (open ? [topic] : []));
 
   type DeleteMode = 'all' | 'time' | 'offset';
   let mode = $state<DeleteMode>('time');
   let partition = $state<number | null>(null);
   let time = $state('');
   let offset = $state(0);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   /** The offsets for the selected time. They are requested once per time value, not on every partition update. */
   const offsetLookup = new RequestState<readonly DeletionOffset[]>();
   $effect(() => {
@@ -39,6 +43,7 @@
     partition = only;
     time = formatForDateTimeInput(Date.now() - 3_600_000).slice(0, 'YYYY-MM-DDThh:mm'.length);
     offsetLookup.refusal = null;
+    refusal = null;
   });
   const cleanupPolicy = new RequestState<string | null>();
   $effect(() => {
@@ -56,6 +61,7 @@
   const wallMs = $derived(mode === 'time' ? parseDateTimeInput(time) : NaN);
   $effect(() => {
     if (!open || Number.isNaN(wallMs)) return;
+    void preview.topics;
     const requested = untrack(() => partitions);
     const offsets = cluster.bridge.request('topic.offsetsAt', { topic, wallMs });
     void offsetLookup.load(
@@ -75,10 +81,12 @@
     if (deletionOffsets === null) return;
     // Capture the count now, because it drops to zero once the records are deleted.
     const count = recordCount;
-    const { results } = await cluster.bridge.request('topic.deleteRecords', {
+    const deletion = cluster.bridge.request('topic.deleteRecords', {
       topic,
-      before: deletionOffsets.map((one) => ({ partition: one.partition, offset: mode === 'all' ? -1 : one.offset })),
+      before: [...deletionOffsets],
+      previewed: { topics: preview.topics },
     });
+    const { results } = await preview.renewIfOutdated(deletion);
     const refusals = results.filter((result) => result.code !== 'NONE');
     const [refused] = refusals;
     if (refused) {
@@ -105,7 +113,7 @@
     close="Keep them"
     danger
     disabled={isOnlyCompacted || deletionOffsets === null || recordCount === 0}
-    bind:refusal={offsetLookup.refusal}
+    bind:refusal={() => refusal ?? offsetLookup.refusal, (next) => (refusal = next)}
   >
     <Field label="Partition">
       {#snippet control(props)}

@@ -5,11 +5,13 @@
   import { formatList, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   const { screen, actions } = getPage();
   const model = getModel();
   const namesMax = 12;
   const topics = $derived(screen.topicsToDelete);
+  const preview = new PreviewedTopics(() => topics);
   const partitions = $derived(topics.flatMap((topic) => model.current.partitions.get(topic) ?? []));
   const replicas = $derived(partitions.flatMap((partition) => partition.replicas));
   const groups = $derived.by(() => {
@@ -37,7 +39,7 @@
 >
   <DialogForm
     onsubmit={() => {
-      void actions.deleteTopics(topics);
+      void actions.deleteTopics(topics, { topics: preview.topics });
       close();
     }}
     onclose={close}

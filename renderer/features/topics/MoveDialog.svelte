@@ -29,6 +29,7 @@
   } from './move-plan.ts';
   import ChangeWarnings from './ChangeWarnings.svelte';
   import RackName from './RackName.svelte';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   const { cluster, screen } = getPage();
   const model = getModel();
@@ -41,6 +42,7 @@
     if ('topics' in moveTarget) return moveTarget.topics.flatMap((topic) => partitions.get(topic) ?? []);
     return [...partitions.values()].flat().filter((each) => replicaBrokerIds(each).includes(moveTarget.offBroker));
   });
+  const preview = new PreviewedTopics(() => [...new Set(rows.map(({ topic }) => topic))]);
   const title = $derived.by(() => {
     if (moveTarget === null) return '';
     if ('offBroker' in moveTarget) return `Move all replicas off broker ${moveTarget.offBroker}`;
@@ -115,7 +117,10 @@
     refusal = null;
     const bytesPerSecond = throttle > 0 && moves.some(({ replicas }) => replicas !== null) ? throttle * megabyte : null;
     try {
-      const { refused, limitedBefore } = await cluster.bridge.request('partitions.move', { moves, bytesPerSecond });
+      const input = { moves, bytesPerSecond, previewed: { topics: preview.topics } };
+      const { refused, limitedBefore } = await preview.renewIfOutdated(
+        cluster.bridge.request('partitions.move', input),
+      );
       const [first] = refused;
       if (first) {
         const others = refused.length === 1 ? '' : ` (and ${refused.length - 1} more)`;
@@ -263,7 +268,8 @@
     </p>
     {#if moves.length > 0}<ChangeWarnings change={{ moves }} />{/if}
     {#snippet before()}
-      {#if moving.length > 0}
+      <!-- The throttle applies to the plan, so it must be visible whenever there is one. -->
+      {#if moving.length > 0 && plan.size === 0}
         <ProgressBar
           label="Replicas copied"
           done={progress.share ?? 0}
@@ -274,7 +280,11 @@
       {:else}
         <NumberField label="Throttle, MB/s" hint="0: none" inline min={0} max={10_000} required bind:value={throttle} />
         <span class="ok" role="status"
-          >{isMoveComplete ? 'All replicas have moved.' : submittedPlan.size > 0 ? 'Starting…' : ''}</span
+          >{isMoveComplete
+            ? 'All replicas have moved.'
+            : submittedPlan.size > 0 && moving.length === 0
+              ? 'Starting…'
+              : ''}</span
         >
       {/if}
     {/snippet}

@@ -10,6 +10,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   type Props = {
     open: boolean;
@@ -19,6 +20,7 @@
   };
   let { open = $bindable(), topic, only = null }: Props = $props();
   const { cluster, actions } = getPage();
+  const preview = new PreviewedTopics(() => (open ? [topic] : []));
   const response = new RequestState<{ readonly losses: readonly UncleanElectionPrediction[] }>();
   let excludedPartitions = $state.raw<ReadonlySet<number>>(new Set());
   $effect(() => {
@@ -39,8 +41,10 @@
 
   async function elect(): Promise<void> {
     const partitions = chosen.map(({ partition }) => partition);
+    const candidates = chosen.map(({ partition, brokerId }) => ({ topic, partition, brokerId }));
+    const previewed = { topics: preview.topics, candidates };
     open = false;
-    await actions.electLeaders(topic, partitions, true);
+    await actions.electLeaders(topic, partitions, true, previewed);
   }
 
   const columns: readonly Column<UncleanElectionPrediction>[] = [

@@ -124,7 +124,16 @@
   async function save(): Promise<void> {
     const { name } = draft;
     if (workspace !== null) {
-      await workspaceActions.request('workspaces.update', { id: workspace.id, name, settings, secrets, withoutTls });
+      const opened =
+        workspace.settings.kind === 'external' ? { name: workspace.name, settings: workspace.settings } : undefined;
+      await workspaceActions.request('workspaces.update', {
+        id: workspace.id,
+        name,
+        settings,
+        secrets,
+        withoutTls,
+        opened,
+      });
       workspaceActions.notify(`${name} was changed.`);
     } else {
       const { id } = await workspaceActions.request('workspaces.create', { name, settings, secrets });

@@ -98,6 +98,9 @@
       {/snippet}
     </Field>
   {:else}
-    <p class="note wide">Changes to this registry apply to {formatList(sharedRegistry.usedBy)}, too.</p>
+    <p class="note wide">
+      Changes to this registry apply to {formatList(sharedRegistry.usedBy)}, too. An open connection needs to reconnect
+      for a new address or login.
+    </p>
   {/if}
 {/if}

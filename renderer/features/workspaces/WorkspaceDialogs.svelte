@@ -12,6 +12,7 @@
   import KafkaConnectDialog from './KafkaConnectDialog.svelte';
   import LossDialog from './LossDialog.svelte';
   import ProjectDialog from './ProjectDialog.svelte';
+  import ReplacedClusterDialog from './ReplacedClusterDialog.svelte';
   import RestoreDialog from './RestoreDialog.svelte';
   import RetentionDialog from './RetentionDialog.svelte';
   import WorkspaceForm from './WorkspaceForm.svelte';
@@ -19,6 +20,7 @@
   const { workspaceActions, workspaces } = getPage();
   const dialog = $derived(workspaceActions.dialog);
   const waiting = $derived(workspaces.list?.workspaces.find((each) => each.retentionQuestion !== undefined));
+  const replaced = $derived(workspaces.list?.workspaces.find((each) => each.replacement !== undefined));
 </script>
 
 {#if dialog?.kind === 'create'}
@@ -55,4 +57,6 @@
   <LossDialog workspace={dialog.workspace} verb={dialog.kind} />
 {:else if waiting !== undefined}
   <RetentionDialog workspace={waiting} />
+{:else if replaced !== undefined}
+  <ReplacedClusterDialog workspace={replaced} />
 {/if}

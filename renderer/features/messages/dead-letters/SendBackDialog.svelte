@@ -21,9 +21,10 @@
   import Switch from '../../../ui/Switch.svelte';
   import { cellText } from '../message-parts.ts';
   import ProductionConsent from '../ProductionConsent.svelte';
-  import { splitIntoBatches } from '../send-messages.ts';
+  import { splitIntoBatches, identifyRecords } from '../send-messages.ts';
   import UnwrittenMessages from '../UnwrittenMessages.svelte';
   import { describeDestination, describeRisk, describeStatus } from './send-back-text.ts';
+  import { PreviewedTopics } from '../../../state/previewed-topics.svelte.ts';
 
   type Props = { topic: string; messages: readonly MessageView[]; onclose: () => void };
   const props: Props = $props();
@@ -49,6 +50,7 @@
   let acceptedRisks = $state.raw<SendBackRisk[]>([]);
   const planned = $derived(plan?.returns ?? []);
   const returns = $derived(planned.filter(({ risks }) => risks.every((risk) => acceptedRisks.includes(risk))));
+  const preview = new PreviewedTopics(() => [topic, ...new Set(planned.map(({ target }) => target))]);
   const mergedCount = $derived(planned.reduce((sum, { letterCount }) => sum + letterCount - 1, 0));
   const targets = $derived(formatList([...new Set(returns.map(({ target }) => target))]));
   const isReadOnly = $derived(model.current.facts.external?.isReadOnly === true);
@@ -60,7 +62,8 @@
   const writtenCount = $derived(results.filter((result) => 'offset' in result).length);
 
   async function send(): Promise<void> {
-    const options = { topic, removesHeaders, acceptedRisks };
+    const previewed = { topics: preview.topics, records: identifyRecords(topic, messages) };
+    const options = { topic, removesHeaders, acceptedRisks, previewed };
     const total = returns.length;
     const batches = splitIntoBatches(returns.map((each) => ({ ...each, keyBytes: 0, valueBytes: each.sizeBytes })));
     let all: readonly PerRecordProduceResult[] = [];
