@@ -154,6 +154,11 @@ test('every endpoint is refused if a fact that it is bound to has changed', asyn
   for (const [endpoint, facts] of Object.entries(bindings)) {
     for (const fact of facts) {
       const code = codeOf(endpoint, { ...reset, previewed: { [fact]: outdated[fact] } });
+      if (fact === 'configs') {
+        // The broker imports the documentation of configs on demand, and simulated time must not run out meanwhile.
+        await world.runFor(1000);
+        await import('../core/setting-texts/index.ts');
+      }
       const usesRealNetwork = fact === 'schemas' || fact === 'latestVersions';
       expect(await (usesRealNetwork ? code : world.settle(code)), `${endpoint} ${fact}`).toBe('PREVIEW_OUTDATED');
     }

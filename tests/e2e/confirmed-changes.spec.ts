@@ -1,0 +1,73 @@
+// Changes a cluster while a dialog is open, and checks with kafkajs that confirming does only what was previewed.
+
+import { expect, test } from '@playwright/test';
+import type { Admin } from 'kafkajs';
+import { TestCluster } from '../support/cluster.ts';
+import { WebSocketApiClient } from '../support/contract-client.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
+
+let cluster: TestCluster;
+let client: WebSocketApiClient;
+let admin: Admin;
+
+test.beforeAll(async () => {
+  cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--topic', 'orders:1');
+  client = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
+  admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
+  await admin.connect();
+});
+test.afterAll(async () => {
+  await admin.disconnect();
+  client.close();
+  await cluster.down();
+});
+
+const topic = 'orders';
+const groupId = 'billing';
+const produce = (count: number) =>
+  client.request('messages.produce', {
+    topic,
+    partition: 0,
+    key: null,
+    value: '',
+    headers: [],
+    compression: 'none',
+    acks: -1,
+    count,
+  });
+const commit = (offset: number) =>
+  client.request('groups.reset', { groupId, topic, partitions: null, target: { to: 'offset', offset } });
+
+test('a reset shows a new preview after a commit, and keeps its offsets while the log grows', async ({ page }) => {
+  await produce(10);
+  await commit(2);
+  await page.goto(`${cluster.ready.uiUrl ?? ''}#/groups/billing`);
+  await page.getByRole('button', { name: 'Reset offsets…' }).click();
+  const dialog = page.getByRole('dialog');
+  const reset = dialog.getByRole('button', { name: 'Reset 1 partition' });
+  await dialog.getByLabel('Position').selectOption('latest');
+  await expect(dialog).toContainText('skip 8');
+  await commit(4);
+  await reset.click();
+  await expect(dialog).toContainText('committed offset of orders-0 has changed');
+  await expect(dialog).toContainText('skip 6');
+  await produce(90);
+  await reset.click();
+  await expect(dialog).toBeHidden();
+  expect(await admin.fetchOffsets({ groupId })).toMatchObject([{ partitions: [{ offset: '10' }] }]);
+});
+
+test('Delete topic does not delete a later topic of the same name', async ({ page }) => {
+  const create = () => client.request('topic.create', { topic: 'again', partitions: 1, configs: {} });
+  await create();
+  await page.goto(`${cluster.ready.uiUrl ?? ''}#/topics/again`);
+  await page.getByRole('button', { name: 'Actions for topic again' }).click();
+  await page.getByRole('menuitem', { name: 'Delete topic' }).click();
+  const confirm = page.getByRole('dialog').getByRole('button', { name: 'Delete topic' });
+  await expect(confirm).toBeVisible();
+  await admin.deleteTopics({ topics: ['again'] });
+  await create();
+  await confirm.click();
+  await expect(page.getByText('was deleted and created again: nothing was changed').first()).toBeVisible();
+  expect(await admin.listTopics()).toContain('again');
+});
