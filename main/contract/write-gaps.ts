@@ -18,7 +18,7 @@ export const intersect = (one: Span, other: Span): Span => ({
 
 /** Returns the silence after which a producer no longer counts as writing. */
 export const findOverdueMs = (usualIntervalMs: number | null): number =>
-  usualIntervalMs === null ? recentMs : jitterFactor * usualIntervalMs + noticeMsMax;
+  usualIntervalMs === null ? recentMs : Math.max(jitterFactor * usualIntervalMs, usualIntervalMs + noticeMsMax);
 
 export const isUnusual = ({ certain, usualIntervalMs }: Gap): boolean =>
   usualIntervalMs !== null && lengthOf(certain) >= jitterFactor * usualIntervalMs + pauseMsMin;

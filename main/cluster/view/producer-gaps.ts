@@ -6,7 +6,7 @@
 
 import type { WriteOutcome } from '../../broker/contract.ts';
 import type { Gap, WriteGap } from '../../contract/producer-views.ts';
-import { findOverdueMs, isUnusual } from '../../contract/write-gaps.ts';
+import { findOverdueMs, isUnusual, wasIdle } from '../../contract/write-gaps.ts';
 import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import { AcknowledgementSeries } from './acknowledgement-series.ts';
 
@@ -36,8 +36,8 @@ export class ProducerGaps {
     });
   }
 
-  /** Returns the gap that a response ends, if any. `failureMs` is the time of the cluster's latest failure or repair. */
-  add(brokerId: number, outcome: WriteOutcome, failureMs: number): WriteGap | null {
+  /** Returns the gaps that a response ends. `failureMs` is the time of the cluster's latest failure or repair. */
+  add(brokerId: number, outcome: WriteOutcome, failureMs: number): readonly WriteGap[] {
     const { kind, partition, receivedMs, atMs } = outcome;
     const series = this.#seriesOf(partition);
     const isDoubtful = kind === 'sent' || (outcome.isStored === true && outcome.mayBeUnread === true);
@@ -51,7 +51,7 @@ export class ProducerGaps {
       this.obstruct(partition, receivedMs);
       series.addTroubledRequest(outcome);
     }
-    if (kind !== 'accepted') return null;
+    if (kind !== 'accepted') return [];
 
     // The producer had to find this leader, which no broker sees. That began at the latest failure, if there was one.
     const hasFailedSince = failureMs >= series.latestMs;
@@ -64,11 +64,14 @@ export class ProducerGaps {
     const isUndisturbed = !series.isObstructed;
     const ofPartition = series.acknowledge(brokerId, outcome, isUndisturbed);
     const ofTopic = this.#ofTopic.acknowledge(brokerId, outcome, isUndisturbed);
-    // A gap of the topic lies within that of the partition, so it adds nothing to an obstructed one.
-    if (ofPartition?.obstacle) return this.#locate(ofPartition, partition, 'partition');
-    if (ofTopic === null) return null;
+    const obstructed = ofPartition?.obstacle ? [this.#locate(ofPartition, partition, 'partition')] : [];
+    // A gap of the topic lies within that of the partition, so it adds nothing if the obstacle explains that one. An
+    // obstacle that arose late does not, because the producer may already have been waiting for its coordinator.
+    const isExplained = obstructed.some(({ gap }) => !wasIdle(gap));
+    if (isExplained || ofTopic === null) return obstructed;
     const isNearFailure = ofTopic.fromMs <= failureMs + aftermathMs;
-    return isNearFailure || isUnusual(ofTopic) ? this.#locate(ofTopic, partition, 'topic') : null;
+    if (!isNearFailure && !isUnusual(ofTopic)) return obstructed;
+    return [...obstructed, this.#locate(ofTopic, partition, 'topic')];
   }
 
   /** Returns the usual interval of a producer whose next write is not overdue, and otherwise null. */

@@ -172,6 +172,8 @@ test('a producer is not paused after its exit, although a cut link hides the exi
 test.each([
   [973_061, 'a stored record is sent again more than five seconds after the recovery'],
   [973_086, 'a producer reads its delayed acknowledgements and exits between two reports'],
+[973_114, 'a producer waits for its coordinator long before it loses its leader'],
+[973_194, 'a rare producer has skipped a write before the failure'],
 ])('the results of seed %i are true, in which %s', async (seed) => {
   expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
 });
