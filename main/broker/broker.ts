@@ -563,7 +563,12 @@ class BrokerNode implements RunningBroker {
       message,
       advice: adviceForFailure(error) ?? `see the log of broker ${this.#nodeId}`,
     });
-    this.#runtime.fatal(error ?? new Error(message));
+    try {
+      // Without this report, the latest acknowledgements would be missing from the result of the failure.
+      this.sendLastReport();
+    } finally {
+      this.#runtime.fatal(error ?? new Error(message));
+    }
   }
 }
 

@@ -233,10 +233,10 @@ export class KnownProducers implements ProducerAccount {
 
   #addToGaps(brokerId: number, producer: KnownProducer, outcome: WriteOutcome): void {
     producer.gaps.timeoutMs = producer.latest.timeoutMs;
-for (const ended of producer.gaps.add(brokerId, outcome, this.ledger.failureMs)) {
-    if (this.#endedGaps.push(ended) > gapsMax) this.#endedGaps.shift();
-    if (ended.scope === 'partition') addToLastFailure(producer, ended);
-}
+    for (const ended of producer.gaps.add(brokerId, outcome, this.ledger.failureMs)) {
+      if (this.#endedGaps.push(ended) > gapsMax) this.#endedGaps.shift();
+      if (ended.scope === 'partition') addToLastFailure(producer, ended);
+    }
   }
 
   #addOutcome(brokerId: number, producer: KnownProducer, writes: PartitionWrites, outcome: WriteOutcome): void {

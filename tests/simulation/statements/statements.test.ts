@@ -172,8 +172,9 @@ test('a producer is not paused after its exit, although a cut link hides the exi
 test.each([
   [973_061, 'a stored record is sent again more than five seconds after the recovery'],
   [973_086, 'a producer reads its delayed acknowledgements and exits between two reports'],
-[973_114, 'a producer waits for its coordinator long before it loses its leader'],
-[973_194, 'a rare producer has skipped a write before the failure'],
+  [973_114, 'a producer waits for its coordinator long before it loses its leader'],
+  [973_194, 'a rare producer has skipped a write before the failure'],
+  [973_220, 'a disk error ends a broker just after an acknowledgement'],
 ])('the results of seed %i are true, in which %s', async (seed) => {
   expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
 });
