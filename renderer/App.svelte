@@ -7,6 +7,7 @@
   import type { AppState } from './state/context.ts';
   import { rememberRoute } from './state/reopen-route.svelte.ts';
   import WorkspaceShell from './WorkspaceShell.svelte';
+  import ErrorBoundary from './ui/ErrorBoundary.svelte';
 
   const { owners }: { owners: AppState } = $props();
   const { appPreferences, kept, preferences, router, workspaces } = untrack(() => owners);
@@ -29,5 +30,5 @@
 </script>
 
 {#key `${workspace ?? ''} ${workspaces.restartsOf(workspace)}`}
-  <WorkspaceShell {owners} {workspace} />
+  <ErrorBoundary resetKey={router.route}><WorkspaceShell {owners} {workspace} /></ErrorBoundary>
 {/key}

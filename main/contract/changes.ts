@@ -64,6 +64,7 @@ const effects = {
   'messages.lines': 'none',
   'messages.latest': 'none',
   'messages.one': 'none',
+  'messages.epochEnds': 'none',
   'messages.checkExpression': 'none',
   'messages.produce': 'change',
   'messages.produceMany': 'change',

@@ -1,6 +1,7 @@
 // Types for consumer lag measured as a duration and for lag history, and helpers that interpret a group's lag. The UI,
 // the CLI and the MCP server share them.
 
+import { formatCount, formatList } from '../core/format.ts';
 import type { GroupPartitionView, GroupStatus, GroupView } from './views.ts';
 
 export type PartitionLagTimes = {
@@ -123,8 +124,36 @@ export function summarizeLagTimes(group: GroupView, partitions: readonly Partiti
 
 const namesMax = 3;
 
+type GroupAssignment = Pick<GroupView, 'state' | 'partitions' | 'unassignedTopics'>;
+
+/**
+ * Returns the topics for which a group has offsets, although its members read only other topics. The list is empty
+ * during a rebalance, when any partition can be unassigned.
+ */
+export function listAbandonedTopics({ state, partitions, unassignedTopics = [] }: GroupAssignment): readonly string[] {
+  const assigned = new Set(partitions.filter(({ memberId }) => memberId !== null).map(({ topic }) => topic));
+  if (state !== 'Stable' || assigned.size === 0) return [];
+  return listGroupTopics({ partitions }).filter((topic) => !assigned.has(topic) && !unassignedTopics.includes(topic));
+}
+
+function describeAbandonedTopics(group: GroupAssignment): string | null {
+  const topics = listAbandonedTopics(group);
+  if (topics.length === 0) return null;
+  const others = topics.length > namesMax ? [`${topics.length - namesMax} more`] : [];
+  const names = formatList([...topics.slice(0, namesMax), ...others]);
+  const lag = sumKnownLag({ partitions: group.partitions.filter(({ topic }) => topics.includes(topic)) });
+  const effect = lag === null || lag === 0 ? 'still count toward its lag' : `add ${formatCount(lag)} to its lag`;
+  return `No member reads ${names} any more, but the group's old offsets ${effect}.`;
+}
+
 /** Returns one warning for each reason why the group's reported lag is incomplete or misleading. */
-export function listLagWarnings(group: Pick<GroupView, 'partitions' | 'uncommittedPartitions'>): readonly string[] {
+export function listLagWarnings(group: GroupAssignment & Pick<GroupView, 'uncommittedPartitions'>): readonly string[] {
+  const abandoned = describeAbandonedTopics(group);
+  return [...(abandoned === null ? [] : [abandoned]), ...listOffsetWarnings(group)];
+}
+
+/** Returns the warnings about offsets that are missing or outside the log. */
+export function listOffsetWarnings(group: Pick<GroupView, 'partitions' | 'uncommittedPartitions'>): readonly string[] {
   const { partitions, uncommittedPartitions = 0 } = group;
   const warnings: string[] = [];
   const warn = (applies: (partition: GroupPartitionView) => boolean, sentence: (names: string) => string): void => {

@@ -47,7 +47,10 @@ export class ClusterState {
     this.recorder = recorder;
     this.#link = link;
     this.bridge = link.bridge;
-    this.responses = new ResponseCache(link.bridge);
+    this.responses = new ResponseCache(
+      link.bridge,
+      (name) => this.#latest?.topics.find(({ topic }) => topic === name)?.topicId,
+    );
   }
 
   /** Subscribes to the engine's updates. Returns an unsubscribe function. */

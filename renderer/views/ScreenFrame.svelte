@@ -9,6 +9,7 @@
   import { findCurrentTab } from '../state/sidebar.ts';
   import { screenByName, screenEntries } from './screens.ts';
   import WhatIfScreen from './WhatIfScreen.svelte';
+  import ErrorBoundary from '../ui/ErrorBoundary.svelte';
 
   const { cluster, router, workspaces } = getPage();
   let loaded = $state.raw<ReadonlyMap<string, Component>>(new Map());
@@ -82,24 +83,26 @@
 {/snippet}
 
 <div class="frame" class:old={cluster.freshness === 'disconnected' || cluster.freshness === 'unreachable'}>
-  {#if problem !== null}
-    <main class="problem" role="alert">
-      <h1>The {entry.label} screen could not be loaded</h1>
-      <p>{problem}. Reload the page to try again.</p>
-    </main>
-  {:else if needsLocal && entry.name === 'drills' && router.route.path[0] === 'what-if'}
-    <main><WhatIfScreen hasCluster={false} /></main>
-  {:else if needsLocal}
-    <main>
-      {@render heading()}
-      <NeedsLocal title="{entry.label} need a local cluster">{needsLocal}</NeedsLocal>
-    </main>
-  {:else if View}<View />{:else}
-    <main aria-busy="true">
-      {@render heading()}
-      <p class="waiting caption">Loading {entry.label}…</p>
-    </main>
-  {/if}
+  <ErrorBoundary resetKey={router.route}>
+    {#if problem !== null}
+      <main class="problem" role="alert">
+        <h1>The {entry.label} screen could not be loaded</h1>
+        <p>{problem}. Reload the page to try again.</p>
+      </main>
+    {:else if needsLocal && entry.name === 'drills' && router.route.path[0] === 'what-if'}
+      <main><WhatIfScreen hasCluster={false} /></main>
+    {:else if needsLocal}
+      <main>
+        {@render heading()}
+        <NeedsLocal title="{entry.label} need a local cluster">{needsLocal}</NeedsLocal>
+      </main>
+    {:else if View}<View />{:else}
+      <main aria-busy="true">
+        {@render heading()}
+        <p class="waiting caption">Loading {entry.label}…</p>
+      </main>
+    {/if}
+  </ErrorBoundary>
 </div>
 
 <style>

@@ -6,13 +6,15 @@
   import PartitionPage from '../features/partition/PartitionPage.svelte';
   import TopicList from '../features/topics/TopicList.svelte';
   import TopicPage from '../features/topics/TopicPage.svelte';
-  import { getPage } from '../state/context.ts';
+  import { getModel, getPage } from '../state/context.ts';
   import MessagesScreen from './MessagesScreen.svelte';
 
   const { router } = getPage();
   const isMessages = $derived(router.route.screen === 'messages');
   const topic = $derived(router.route.path[0]);
   const partition = $derived(isMessages ? undefined : router.route.path[1]);
+  const model = getModel();
+  const topicId = $derived(model.current.topics.find((each) => each.topic === topic)?.topicId);
 </script>
 
 <main>
@@ -21,6 +23,6 @@
   {:else if partition === undefined || !/^\d+$/.test(partition)}
     {#key topic}<TopicPage {topic} />{/key}
   {:else}
-    {#key `${topic}/${partition}`}<PartitionPage {topic} partition={Number(partition)} />{/key}
+    {#key `${topic}/${topicId}/${partition}`}<PartitionPage {topic} partition={Number(partition)} />{/key}
   {/if}
 </main>

@@ -107,7 +107,6 @@ test('reports decoding and encoding failures during a schema registry outage, an
   await page.getByRole('dialog').getByRole('button', { name: 'Produce', exact: true }).click();
   await expect(page.getByText('Nothing was written. Check the box to confirm.')).toBeVisible();
   await registryProxy.open();
-  await refusal.getByRole('button', { name: 'Try again' }).click();
   await expect(refusal).toBeHidden();
   await expect(page.getByLabel('Value as')).toHaveValue('schema:orders-value');
   // Close the proxy in front of the registry. The schema is already loaded, so producing must still work.

@@ -19,8 +19,9 @@ import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics
 import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { createExportEncoder } from '../../renderer/features/messages/export-messages.ts';
 import { exportRange } from '../../renderer/features/messages/export-run.ts';
-import { type MessageFeedQuery, MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
+import { MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
 import { ResponseCache } from '../../renderer/state/response-cache.ts';
+import type { MessageFeedQuery } from '../../renderer/features/messages/feed-query.ts';
 
 const identity = <Value>(value: Value): Value => value;
 

@@ -2,7 +2,7 @@
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
-import { listLagWarnings } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings, listOffsetWarnings } from '../../../main/contract/lag-views.ts';
 import { describeReader, findReader } from '../../../main/wording/reader-words.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -72,7 +72,7 @@ export async function measureLag(request: EngineTransport['request'], polled: Gr
   const hasReadAll =
     times !== undefined &&
     partitions.length > 0 &&
-    listLagWarnings(group).length === 0 &&
+    listOffsetWarnings(group).length === 0 &&
     times.partitions.every((each) => each.oldestUnread === null && each.problem === null);
   return {
     status: hasReadAll && (group.totalLag ?? 0) > 0 ? 'caught-up' : status,

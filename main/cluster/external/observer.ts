@@ -82,7 +82,7 @@ export class ExternalClusterPoller {
     const metadata = await this.#client.metadata(timeoutMs);
     const gaps = new MissingDataReasons();
     const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic, this.#topics)));
-    const hasNewTopic = [...topics.keys()].some((name) => !this.#topics.has(name));
+    const hasNewTopic = [...topics].some(([name, { topicId }]) => this.#topics.get(name)?.topicId !== topicId);
     this.#topics = topics;
     const isFullPoll = this.#pollCount++ % pollsPerFullPoll === 0 || hasNewTopic;
     const quorum = this.#describeQuorum(metadata, gaps);

@@ -6,6 +6,7 @@ import {
   bytesPerReadResponseMax,
   type MessageEndpointOutputs,
   type PartitionBounds,
+  type PartitionEpoch,
   type PartitionOffset,
   type RawMessageView,
   type RemovedOffsetRange,
@@ -41,6 +42,7 @@ export type MessageReadOptions = {
   readonly waitMs: number;
   readonly control: boolean;
   readonly previewBytes: number;
+  readonly reportsEpochs?: boolean | undefined;
 };
 
 type ReadResult = Omit<MessageEndpointOutputs['messages.read'], 'messages' | 'failed' | 'undecoded'> & {
@@ -115,6 +117,8 @@ type ReadState = {
   readonly until: ReadonlyMap<number, number>;
   readonly bounds: Map<number, PartitionBounds>;
   readonly problems: Map<number, string>;
+  /** The leader epoch of the last batch that was read in each partition. */
+  readonly batchEpochs: Map<number, number>;
   readonly run: FetchState;
   readonly gaps: RemovedOffsetRange[];
   /**
@@ -185,6 +189,7 @@ export class MessageReader {
       throttledMs: 0,
       bounds: new Map(),
       problems: new Map(),
+      batchEpochs: new Map(),
       collect,
       collected: 0,
       scanned: 0,
@@ -218,10 +223,22 @@ export class MessageReader {
       }
       const isOutOfTime = elapsedMs > readBudgetMs && !waiting && (hasMoved || stalled.length === 0);
       const hasEnough = readState.collected >= input.limit || isFull(readState);
+      // A caller that validates its positions must learn of a truncation before more records are read.
+      if (input.reportsEpochs === true && readState.gaps.length > 0) break;
       if (isOutOfTime || hasEnough || (readState.problems.size > 0 && !waiting)) break;
       if (readState.problems.size > 0) await pause(this.#clock, fetchWaitMs);
     }
-    return toScanResult(readState);
+    const result = toScanResult(readState);
+    return input.reportsEpochs === true ? { ...result, leaderEpochs: this.#listLeaderEpochs(readState) } : result;
+  }
+
+  #listLeaderEpochs({ input, batchEpochs }: ReadState): readonly PartitionEpoch[] {
+    return input.positions.flatMap(({ partition }) => {
+      // The cached metadata misses a new epoch of the same leader, because no fetch fails.
+      const cachedEpoch = this.#client.leaderEpochOf(input.topic, partition);
+      const leaderEpoch = Math.max(cachedEpoch, batchEpochs.get(partition) ?? -1);
+      return leaderEpoch < 0 ? [] : [{ partition, leaderEpoch }];
+    });
   }
 
   lookup(topic: string, lookupPositions: readonly PartitionOffset[]): RecordLookup {
@@ -295,6 +312,7 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
   let resumed = response.cursor;
   for (const batch of iterateBatches(response.records)) {
     if (batch.lastOffset < position) continue;
+    readState.batchEpochs.set(partition, batch.partitionLeaderEpoch);
     // Call `stateOf` for control batches too, because their markers end transactions.
     const state = transactions.stateOf(batch, batch.lastOffset);
     if (input.isolation === 'read_committed' && state === 'aborted' && !batch.isControl) {

@@ -17,6 +17,7 @@ import {
 import { compileFilter, FilterError } from './filter-expression.ts';
 import type { GeneratedMessageProducer } from './generated-messages.ts';
 import { importRecords } from './import-records.ts';
+import { fetchEpochEnds } from './epoch-ends.ts';
 import { readLatestValues } from './latest-values.ts';
 import { copyMessages } from './message-copy.ts';
 import { MessageProducer, decodeBase64RecordFields } from './message-producer.ts';
@@ -62,6 +63,7 @@ export class MessageEndpointHandlers {
       'messages.read': (input) => this.search.read(input).catch(rethrowAsInvalidFilter),
       'messages.lines': (input) => this.search.readLines(input).catch(rethrowAsInvalidFilter),
       'messages.latest': (input) => readLatestValues(input, this.reader, this.search).catch(rethrowAsInvalidFilter),
+      'messages.epochEnds': (input) => fetchEpochEnds(this.#client, input),
       'messages.one': (input) => this.#readOne(input),
       'messages.checkExpression': ({ expression }) => ({ problem: findExpressionProblem(expression) }),
       'messages.produce': async (input) =>

@@ -16,6 +16,7 @@ export type CompressionCodec = (typeof compressionCodecs)[number];
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const partition = v.pipe(v.number(), v.integer(), v.minValue(0));
 const offset = v.pipe(v.number(), v.integer());
+const leaderEpoch = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(0x7fff_ffff));
 const positions = v.array(v.object({ partition, offset }));
 /** A record timestamp: a number, or a decimal string for values beyond 2^53. See main/core/timestamp.ts. */
 const timestamp = v.union([
@@ -164,6 +165,8 @@ export const messageEndpointInputs = {
      * raw bytes are already in the response. This makes responses much smaller during an export.
      */
     omitVerbatim: v.optional(v.boolean()),
+    /** Adds `leaderEpochs` to the response. */
+    reportsEpochs: v.optional(v.boolean()),
     control: v.boolean(),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(previewBytesForWholeRecord)),
   }),
@@ -200,6 +203,8 @@ export const messageEndpointInputs = {
     decoders: v.optional(decoderChoices),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(previewBytesForWholeRecord)),
   }),
+  /** Returns where a leader epoch ends in each partition's current log (OffsetForLeaderEpoch). */
+  'messages.epochEnds': v.object({ topic, epochs: v.array(v.object({ partition, leaderEpoch })) }),
   /** Returns one untruncated record. */
   'messages.one': v.object({ topic, partition, offset, decoders: v.optional(decoderChoices) }),
   /** Validates a filter expression without reading any records. */
@@ -288,6 +293,14 @@ export const messageEndpointInputs = {
 } as const;
 
 export type PartitionOffset = { readonly partition: number; readonly offset: number };
+
+export type PartitionEpoch = { readonly partition: number; readonly leaderEpoch: number };
+
+export type EpochEnd = {
+  readonly partition: number;
+  /** The log's latest epoch up to the requested one, and the offset after it. Null if the leader does not report it. */
+  readonly end: { readonly leaderEpoch: number; readonly offset: number } | null;
+};
 
 export type PartitionBounds = {
   readonly partition: number;
@@ -480,7 +493,11 @@ export type MessageEndpointOutputs = {
     readonly gaps: readonly RemovedOffsetRange[];
     /** The longest time for which a broker withheld records because of a quota, or 0 if none did. */
     readonly throttledMs: number;
+    /** The highest leader epoch of each partition, in the metadata or in a batch that was read. */
+    readonly leaderEpochs?: readonly PartitionEpoch[];
   };
+  /** A partition is omitted if its leader could not be reached. */
+  'messages.epochEnds': readonly EpochEnd[];
   'messages.lines': Omit<MessageEndpointOutputs['messages.read'], 'messages'> & {
     /**
      * The formatted records, as a string with one character per byte. Each record is followed by a line feed. Records

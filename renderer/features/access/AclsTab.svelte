@@ -4,14 +4,14 @@
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { formatList, plural } from '../../text/format.ts';
@@ -23,9 +23,10 @@
   const external = $derived((cluster.model?.facts.external ?? null) !== null);
   const enableAclsCommand =
     'highwater up --sasl --user alice:secret --config authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
-  const list = new RequestState(cluster.responses.last('access.acls', {}));
-  const reload = (): Promise<void> => list.load(cluster.responses.request('access.acls', {}));
-  $effect(() => void reload());
+  const list = pollWhileVisible(() => cluster.responses.request('access.acls', {}), {
+    known: cluster.responses.last('access.acls', {}),
+  });
+  const { reload } = list;
   const text = $derived(router.query('q').toLowerCase());
   const keyOf = (acl: AclView): string => Object.values(acl).join(' ');
   type Kind = keyof typeof operationsByResource;
@@ -89,6 +90,7 @@
   >
 {/snippet}
 
+<PollNotice polled={list} />
 {#if list.value?.isOff}
   <EmptyState title="Everyone has full access">
     This cluster has no authorizer. With an authorizer, only operations that an entry allows are permitted{external
@@ -145,7 +147,6 @@
         >{plural(queriedAccess.length, 'entry', 'entries')} found, including wildcards and prefixes.</span
       >{/if}
   </Toolbar>
-  {#if list.refusal}<RefusalBox refusal={list.refusal} />{/if}
   <DataTable
     label="Access control lists"
     {rows}

@@ -3,20 +3,21 @@
   import Pencil from '@lucide/svelte/icons/pencil';
   import { quotaKeys, type QuotaView } from '../../../main/contract/endpoints/access.ts';
   import { getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import QuotaDialog from './QuotaDialog.svelte';
   import { quotaEntityText, formatQuotaValue, quotaLabels } from './quota-text.ts';
 
   const { cluster } = getPage();
-  const quotas = new RequestState(cluster.responses.last('access.quotas', {}));
-  const reload = (): Promise<void> => quotas.load(cluster.responses.request('access.quotas', {}));
-  $effect(() => void reload());
+  const quotas = pollWhileVisible(() => cluster.responses.request('access.quotas', {}), {
+    known: cluster.responses.last('access.quotas', {}),
+  });
+  const { reload } = quotas;
   let sort = $state<TableSortOrder | null>({ column: 'who', descending: false });
   let open = $state(false);
   let edited = $state.raw<QuotaView | null>(null);
@@ -37,7 +38,7 @@
   <span class="space"></span>
   <Button size="small" onclick={() => edit(null)}>Add quota…</Button>
 </Toolbar>
-{#if quotas.refusal}<RefusalBox refusal={quotas.refusal} />{/if}
+<PollNotice polled={quotas} />
 <DataTable
   label="Quotas"
   rows={quotas.value ?? []}

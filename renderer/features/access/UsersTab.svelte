@@ -4,7 +4,7 @@
   import Trash from '@lucide/svelte/icons/trash';
   import type { ScramUserView } from '../../../main/contract/endpoints/access.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
@@ -12,7 +12,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import PasswordDialog from './PasswordDialog.svelte';
 
@@ -20,9 +20,10 @@
   const model = getModel();
   const secured = $derived(model.current.facts.secured);
   const canLogIn = $derived(secured?.protocol.startsWith('SASL') === true);
-  const users = new RequestState(cluster.responses.last('access.users', {}));
-  const reload = (): Promise<void> => users.load(cluster.responses.request('access.users', {}));
-  $effect(() => void reload());
+  const users = pollWhileVisible(() => cluster.responses.request('access.users', {}), {
+    known: cluster.responses.last('access.users', {}),
+  });
+  const { reload } = users;
   let sort = $state<TableSortOrder | null>({ column: 'user', descending: false });
   let open = $state(false);
   /** The user whose password is being set, or null when adding a user. */
@@ -57,7 +58,7 @@
   <span class="space"></span>
   <Button size="small" onclick={() => setPassword(null)}>Add a user…</Button>
 </Toolbar>
-{#if users.refusal}<RefusalBox refusal={users.refusal} />{/if}
+<PollNotice polled={users} />
 <DataTable
   label="Users"
   rows={users.value ?? []}

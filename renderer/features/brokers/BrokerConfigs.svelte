@@ -8,7 +8,7 @@
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { promptForMinInSyncChange, promptForSettingChange } from '../../state/data-loss-prompts.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import { configSourceLabels, findInheritedConfig } from '../../text/config-source.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -18,7 +18,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Field from '../../ui/Field.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
@@ -28,11 +28,10 @@
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster, router, notices, screen } = getPage();
-  const configsRequest = new RequestState(untrack(() => cluster.responses.last('broker.configs', { brokerId })));
-  const reload = (): Promise<void> => configsRequest.load(cluster.responses.request('broker.configs', { brokerId }));
-  $effect(() => {
-    void reload();
+  const configsRequest = pollWhileVisible(() => cluster.responses.request('broker.configs', { brokerId }), {
+    known: untrack(() => cluster.responses.last('broker.configs', { brokerId })),
   });
+  const { reload } = configsRequest;
 
   type Scope = 'all' | 'changed' | 'dynamic';
   const scopes: readonly Scope[] = ['all', 'changed', 'dynamic'];
@@ -130,7 +129,7 @@
   />
   <Button size="small" onclick={() => (limitsOpen = true)}>Limit a listener…</Button>
 </Toolbar>
-{#if configsRequest.refusal}<RefusalBox refusal={configsRequest.refusal} />{/if}
+<PollNotice polled={configsRequest} />
 <DataTable
   label="Configs of broker {brokerId}"
   {rows}

@@ -2,30 +2,24 @@
 <script lang="ts">
   import type { LogDirView } from '../../../main/contract/endpoints/brokers.ts';
   import { getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import { formatBytes, formatCount, formatPercent, plural } from '../../text/format.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster } = getPage();
   const refreshMs = 5000;
-  const logDirsRequest = new RequestState<readonly LogDirView[]>();
-  $effect(() => {
-    const requestLogDirs = () => cluster.bridge.request('broker.logDirs', { brokerId });
-    void logDirsRequest.load(requestLogDirs());
-    const timer = setInterval(() => {
-      if (!cluster.paused && !document.hidden) logDirsRequest.poll(requestLogDirs);
-    }, refreshMs);
-    return () => clearInterval(timer);
+  const logDirsRequest = pollWhileVisible(() => cluster.bridge.request('broker.logDirs', { brokerId }), {
+    intervalMs: refreshMs,
   });
   type Row = LogDirView['replicas'][number];
   let sort = $state<TableSortOrder | null>({ column: 'size', descending: true });
 </script>
 
-{#if logDirsRequest.refusal}<RefusalBox refusal={logDirsRequest.refusal} />{/if}
+<PollNotice polled={logDirsRequest} />
 {#each logDirsRequest.value ?? [] as directory (directory.path)}
   {@const full =
     directory.totalBytes && directory.usableBytes !== null ? 1 - directory.usableBytes / directory.totalBytes : null}

@@ -5,19 +5,20 @@
   import { type LogLevel, logLevels } from '../../../main/core/loggers.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster, router, notices } = getPage();
-  const loggersRequest = new RequestState(untrack(() => cluster.responses.last('broker.loggers', { brokerId })));
-  const reload = (): Promise<void> => loggersRequest.load(cluster.responses.request('broker.loggers', { brokerId }));
-  $effect(() => void reload());
+  const loggersRequest = pollWhileVisible(() => cluster.responses.request('broker.loggers', { brokerId }), {
+    known: untrack(() => cluster.responses.last('broker.loggers', { brokerId })),
+  });
+  const { reload } = loggersRequest;
   const text = $derived(router.query('q').toLowerCase());
   const rows = $derived((loggersRequest.value ?? []).filter(({ name }) => name.toLowerCase().includes(text)));
   const isRoot = ({ name }: LoggerView): boolean => name.toLowerCase() === 'root';
@@ -59,7 +60,7 @@
   <SearchBox value={router.query('q')} label="Filter loggers" oninput={(q) => router.setQuery({ q })} />
   <span class="words">Changes apply immediately and last until the broker restarts.</span>
 </Toolbar>
-{#if loggersRequest.refusal}<RefusalBox refusal={loggersRequest.refusal} />{/if}
+<PollNotice polled={loggersRequest} />
 <DataTable
   label="Loggers of broker {brokerId}"
   {rows}

@@ -1,5 +1,6 @@
 <!-- Edits a listener's connection limit and connection creation rate (KIP-402, KIP-612). -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import Dialog from '../../ui/Dialog.svelte';
@@ -20,9 +21,12 @@
     configs: readonly ConfigView[];
     onsaved: () => Promise<void>;
   };
-  let { open = $bindable(), brokerId, configs, onsaved }: Props = $props();
+  let { open = $bindable(), brokerId, configs: polledConfigs, onsaved }: Props = $props();
   const { cluster, notices } = getPage();
 
+  const isReady = $derived(open && polledConfigs.length > 0);
+  /** The configs when the dialog opened. A later poll would otherwise reset the form. */
+  const configs = $derived(isReady ? untrack(() => polledConfigs) : polledConfigs);
   const listeners = $derived(nonControllerListenerNames(configs));
   let listener = $state('');
   let forAll = $state(false);

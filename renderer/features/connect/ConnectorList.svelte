@@ -20,14 +20,14 @@
   } from './connector-styles.ts';
   import ConnectorEditor from './ConnectorEditor.svelte';
   import ConnectorStateLabel from './ConnectorStateLabel.svelte';
-  import { PolledRequestState } from './polled.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import WorkerNotices from './WorkerNotices.svelte';
 
   const { onsettings }: { onsettings: () => void } = $props();
   const page = getPage();
   const { cluster, router } = page;
   const clusterModel = getModel();
-  const list = new PolledRequestState(() => cluster.bridge.request('connect.list', {}));
+  const list = pollWhileVisible(() => cluster.bridge.request('connect.list', {}));
 
   const model = $derived(findKafkaClusterOfWorkers(clusterModel.current, list.value));
   const connectors = $derived(
@@ -98,7 +98,7 @@
   <span class="space"></span>
   {@render createButton('plain', 'small')}
 </Toolbar>
-<WorkerNotices connect={list.value} refusal={list.refusal} onretry={list.refresh} />
+<WorkerNotices connect={list.value} polled={list} />
 <DataTable
   label="Connectors"
   {rows}

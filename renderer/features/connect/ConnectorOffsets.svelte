@@ -8,19 +8,19 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { findKafkaClusterOfWorkers } from './connector-figures.ts';
   import { listSinkOffsets } from './offset-plan.ts';
   import OffsetsDialog from './OffsetsDialog.svelte';
-  import { PolledRequestState } from './polled.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
 
   type Props = { details: ConnectorDetails; blocked: string | null; onstop: () => void };
   const { details, blocked, onstop }: Props = $props();
   const { cluster, notices } = getPage();
   const model = getModel();
   const { name, type, state: connectorState, topics } = $derived(details.connector);
-  const offsetsRequest = new PolledRequestState(() => cluster.bridge.request('connect.offsets', { name }));
+  const offsetsRequest = pollWhileVisible(() => cluster.bridge.request('connect.offsets', { name }));
 
   const offsets = $derived(offsetsRequest.value ?? []);
   const sinkRows = $derived(
@@ -68,7 +68,7 @@
     Remove offsets…
   </Button>
 </Toolbar>
-{#if offsetsRequest.refusal}<RefusalBox refusal={offsetsRequest.refusal} onretry={offsetsRequest.refresh} />{/if}
+<PollNotice polled={offsetsRequest} />
 {#if type === 'sink'}
   <DataTable
     label="Offsets"

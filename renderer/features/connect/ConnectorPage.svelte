@@ -19,13 +19,13 @@
   import ConnectorOverview from './ConnectorOverview.svelte';
   import ConnectorStateLabel from './ConnectorStateLabel.svelte';
   import DeleteConnectorDialog from './DeleteConnectorDialog.svelte';
-  import { PolledRequestState } from './polled.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import WorkerNotices from './WorkerNotices.svelte';
 
   const { name }: { name: string } = $props();
   const page = getPage();
   const { cluster, router } = page;
-  const polled = new PolledRequestState(() => cluster.bridge.request('connect.describe', { name }));
+  const polled = pollWhileVisible(() => cluster.bridge.request('connect.describe', { name }));
   const actions = new ConnectorActions(page, polled.refresh);
 
   const isMissing = $derived(polled.refusal?.code === 'UNKNOWN_CONNECTOR');
@@ -114,7 +114,7 @@
     {#snippet actions()}<Button onclick={() => router.go('connectors')}>All connectors</Button>{/snippet}
   </EmptyState>
 {:else}
-  <WorkerNotices connect={details} refusal={polled.refusal} onretry={polled.refresh} />
+  <WorkerNotices connect={details} {polled} />
 {/if}
 {#if details}
   <Tabs {tabs} current={tab} label="Connector" onchange={(id) => router.setQuery({ tab: id })}>

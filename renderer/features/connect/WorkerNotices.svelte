@@ -4,26 +4,27 @@
 -->
 <script lang="ts">
   import type { ConnectOverview } from '../../../main/contract/connect-views.ts';
-  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { getModel } from '../../state/context.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import { findKafkaClusterOfWorkers } from './connector-figures.ts';
+  import type { PolledRequestState } from '../../state/polled.svelte.ts';
 
   type Props = {
     connect: Omit<ConnectOverview, 'connectors'> | null;
-    refusal: ErrorResponse | null;
-    onretry: () => void;
+    polled: PolledRequestState<unknown>;
   };
-  const { connect, refusal, onretry }: Props = $props();
+  const { connect, polled }: Props = $props();
   const model = getModel();
-  const failingWorkers = $derived(refusal ? [] : (connect?.workers.filter(({ problem }) => problem !== null) ?? []));
+  const failingWorkers = $derived(
+    polled.refusal ? [] : (connect?.workers.filter(({ problem }) => problem !== null) ?? []),
+  );
   const isOtherCluster = $derived(findKafkaClusterOfWorkers(model.current, connect) === null);
 </script>
 
-{#if refusal || failingWorkers.length > 0 || isOtherCluster}
+{#if polled.refusal || polled.isOutdated || failingWorkers.length > 0 || isOtherCluster}
   <div>
-    {#if refusal}<RefusalBox {refusal} {onretry} />{/if}
+    <PollNotice {polled} />
     {#each failingWorkers as worker, index (index)}
       <FormWarning>Worker <span class="mono">{worker.url}</span> is {worker.health}: {worker.problem}</FormWarning>
     {/each}

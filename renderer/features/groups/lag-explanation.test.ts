@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { explainLag, findHotKey, planKeySample, queryForFirstUnread, withRecentPeak } from './lag-explanation.ts';
+import { listLagWarnings } from '../../../main/contract/lag-views.ts';
 
 const partitionOf = (lag: number | null, partition = 0, memberId: string | null = null) => {
   return { topic: 'parcels', partition, committedOffset: 5, logEndOffset: null, lag, memberId };
@@ -87,4 +88,17 @@ test('the peak lag includes the samples that are newer than the history', () => 
     { wallMs: 60_000, lag: 2660 },
     { wallMs: 120_000, lag: 5 },
   ]);
+});
+
+test('names a topic that no member reads any more, and does not claim that the lag stays low', () => {
+  const partitions = [partitionOf(4, 0, 'a'), { ...partitionOf(864), topic: 'orders-v1' }];
+  const group: GroupView = { ...groupOf([4], 'a'), partitions, totalLag: 868, status: 'caught-up' };
+  expect(listLagWarnings(group)).toEqual([
+    "No member reads orders-v1 any more, but the group's old offsets add 864 to its lag.",
+  ]);
+  expect(explainLag(group, null)).toBe('The group keeps up with the topics that its members read.');
+  expect(listLagWarnings({ ...group, state: 'Reconciling' })).toEqual([]);
+  expect(listLagWarnings({ ...group, unassignedTopics: ['orders-v1'] })).toEqual([]);
+  expect(listLagWarnings(groupOf([4, 5], 'a'))).toEqual([]);
+  expect(listLagWarnings(groupOf([4, 5]))).toEqual([]);
 });

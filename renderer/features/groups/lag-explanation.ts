@@ -4,6 +4,7 @@ import type { RawMessageView } from '../../../main/contract/endpoints/messages.t
 import {
   getGroupPosition,
   lagHistoryIntervalMs,
+  listAbandonedTopics,
   sumKnownLag,
   type LagHistoryView,
   type PartitionLagTimes,
@@ -85,6 +86,8 @@ export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: Grou
   const total = sumKnownLag(group);
   const isComplete = group.totalLag !== null;
   if (total === null || total === 0) return isComplete && total === 0 ? 'The group has no lag.' : null;
+  if (group.status === 'caught-up' && listAbandonedTopics(group).length > 0)
+    return 'The group keeps up with the topics that its members read.';
   if (group.status === 'caught-up') return 'The group keeps up with the writes, so its lag does not build up.';
   const sentences = [describeSlowReads(group, rates), describeSkew(group, total, hotKey)].filter(
     (each) => each !== null,

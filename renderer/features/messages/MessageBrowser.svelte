@@ -5,12 +5,8 @@
   import { toRawRecord } from '../../../main/records/decoded-parts.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import {
-    type MessageFeedStartPosition,
-    type MessageFeedQuery,
-    MessageFeed,
-    retainedMessagesMax,
-  } from './message-feed.svelte.ts';
+  import type { MessageFeedStartPosition, MessageFeedQuery } from './feed-query.ts';
+  import { MessageFeed, retainedMessagesMax } from './message-feed.svelte.ts';
   import { plural } from '../../text/format.ts';
   import { selectedTimeZoneName } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
@@ -41,8 +37,11 @@
   import ReadNotices from './ReadNotices.svelte';
   import { getTopicUiState } from './unfinished-work.ts';
   import { loadFullMessage } from './full-messages.ts';
+  import { identityOf, type ListedMessage } from './lost-records.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
 
-  const { topic }: { topic: string } = $props();
+  /** `isNewTopic` is true if the topic was created while its page was open. */
+  const { topic, isNewTopic }: { topic: string; isNewTopic: boolean } = $props();
   const { cluster, router, schemas, notices, screen, clusterPreferences } = getPage();
   const model = getModel();
   const lastCount = 200;
@@ -56,10 +55,16 @@
 
   const feed = new MessageFeed(cluster.bridge, cluster.responses);
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
+  pollWhileVisible(() => feed.followPartitions(partitions), { intervalMs: 500 });
 
   const startKind = $derived<StartPositionKind>(
     (['oldest', 'offset', 'time', 'live', 'latest'] as const).find((known) => known === router.query('from')) ?? 'last',
   );
+  /** A tail that was open before its topic existed shows all records, because they all arrived while it was open. */
+  let tailsFromOldest = $state(untrack(() => isNewTopic));
+  $effect(() => {
+    if (startKind !== 'live') tailsFromOldest = false;
+  });
   const offset = $derived(Number(router.query('offset')) || 0);
   /** The start time. The URL stores it in UTC, so that links work across time zones. It defaults to one hour ago. */
   const timeMs = $derived(new Date(router.query('time')).getTime() || openedMs - 3_600_000);
@@ -100,7 +105,7 @@
           : startKind === 'time'
             ? { kind: 'time', wallMs: timeMs }
             : startKind === 'live'
-              ? { kind: 'newest' }
+              ? { kind: tailsFromOldest ? 'oldest' : 'newest' }
               : { kind: 'last', count, ...(searching ? { back: searchDepth } : {}) };
     return {
       topic,
@@ -128,7 +133,9 @@
    * The scroll position saved when the user last left this list. A live view ignores it and shows the newest messages.
    */
   const savedScroll = untrack(() =>
-    startKind !== 'live' && topicUiState.scrolled?.query === serializedQuery ? topicUiState.scrolled : null,
+    startKind !== 'live' && !isNewTopic && topicUiState.scrolled?.query === serializedQuery
+      ? topicUiState.scrolled
+      : null,
   );
   let lastSeen: MessageView | undefined;
   let scrollAnchor: TableScrollAnchor | null = null;
@@ -197,7 +204,16 @@
     void [topic, keyDecoder, valueDecoder];
     marked = new Map();
   });
-  function toggleMark(message: MessageView): void {
+  // Actions address the selected records by offset, so a lost record must leave the selection.
+  const storedRows = $derived(rows.filter(({ isLost }) => !isLost));
+  $effect(() => {
+    const lost = new Set(rows.filter(({ isLost }) => isLost).map(identityOf));
+    if (lost.size === 0) return;
+    const kept = [...marked].filter(([, message]) => !lost.has(identityOf(message)));
+    if (kept.length < marked.size) marked = new Map(kept);
+  });
+  function toggleMark(message: ListedMessage): void {
+    if (message.isLost) return;
     const next = new Map(marked);
     if (!next.delete(keyOf(message))) next.set(keyOf(message), message);
     marked = next;
@@ -266,7 +282,7 @@
 
 {#snippet details()}
   {#if selected}
-    {#key `${selectedKey} ${keyDecoder.id} ${valueDecoder.id}`}
+    {#key `${identityOf(selected)} ${keyDecoder.id} ${valueDecoder.id}`}
       <MessageDetails
         {topic}
         message={selected}
@@ -294,7 +310,7 @@
       onclick={() => void compare()}>Compare</Button
     >
     <Button size="small" onclick={() => (exportOpen = true)}>Export…</Button>
-    <Button size="small" onclick={() => (marked = new Map(rows.map((row) => [keyOf(row), row])))}
+    <Button size="small" onclick={() => (marked = new Map(storedRows.map((row) => [keyOf(row), row])))}
       >Select all shown</Button
     >
     <Button size="small" look="quiet" onclick={() => (marked = new Map())}>Select none</Button>
@@ -381,7 +397,7 @@
 />
 <ColumnsDialog bind:this={columnsDialog} {topic} messages={rows} />
 <ImportDialog bind:open={importOpen} {topic} {partitions} onimported={reloadUnlessLive} />
-<ExportDialog bind:open={exportOpen} {feed} shown={rows} chosen={markedMessages} />
+<ExportDialog bind:open={exportOpen} {feed} shown={storedRows} chosen={markedMessages} />
 <SendToDialog bind:open={sendOpen} {topic} messages={markedMessages} />
 {#if sendBackOpen}<SendBackDialog {topic} messages={markedMessages} onclose={() => (sendBackOpen = false)} />{/if}
 {#if pair}<CompareDialog bind:open={compareOpen} messages={pair} />{/if}

@@ -22,10 +22,12 @@
   import { decodeHeaderValue, decodedDisplayText, timestampText, formatUtcTimestamp } from './message-parts.ts';
   import MessageActions from './MessageActions.svelte';
   import { loadFullMessage } from './full-messages.ts';
+  import type { ListedMessage } from './lost-records.ts';
+  import FormWarning from '../../ui/FormWarning.svelte';
 
   type Props = {
     topic: string;
-    message: MessageView;
+    message: ListedMessage;
     decoders: DecoderChoices;
     onclose: () => void;
     onagain?: (message: MessageView) => void;
@@ -133,13 +135,15 @@
       <Button
         size="small"
         tip="Show the record in its log segment"
+        disabled={message.isLost === true}
         onclick={() => router.go('topics', [topic, message.partition], { find: `${message.offset}` })}
         >In segment</Button
       >
       <CloseButton label="Close the message" onclick={onclose} />
     {/snippet}
   </PanelHead>
-  {#if message.control === null}<MessageActions {topic} {message} />{/if}
+  {#if message.isLost}<FormWarning>This record was truncated from the log, and no longer exists.</FormWarning>
+  {:else if message.control === null}<MessageActions {topic} {message} />{/if}
   <Tabs
     label="Message parts"
     current={tab}

@@ -7,6 +7,7 @@
   import { describeSearchedRange } from './searched-range.ts';
   import Button from '../../ui/Button.svelte';
   import SearchAllButton from './search/SearchAllButton.svelte';
+  import { formatTime } from '../../text/date-time.ts';
 
   type Props = {
     feed: MessageFeed;
@@ -46,6 +47,7 @@
    */
   const hasReadFailed = $derived(feed.refusal !== null && feed.messages.length === 0);
   const isPerKey = $derived(feed.query?.from.kind === 'latest');
+  const lostCount = $derived(feed.messages.filter(({ isLost }) => isLost).length);
 </script>
 
 <div class="foot">
@@ -58,6 +60,7 @@
           ? 'Not read'
           : plural(feed.messages.length, isPerKey ? 'key' : 'message')}</span
     >
+    {#if lostCount > 0}<span class="lost">{formatCount(lostCount)} lost</span>{/if}
     {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older messages dropped</span>{/if}
     {#if feed.bounds.length > 0 && !isAwaitingFirstResponse && !hasReadFailed}
       <span
@@ -79,7 +82,9 @@
     {#each feed.problems as problem (problem.partition)}<span class="lost"
         >partition {problem.partition}: {problem.message}</span
       >{/each}
-    {#if live}
+    {#if live && !feed.paused && feed.refusal !== null}
+      <span class="lost" data-tip={feed.refusal.message}>interrupted, retrying</span>
+    {:else if live}
       <span class={feed.paused ? 'degraded' : 'ok'}>{feed.paused ? `paused, ${formatCount(waiting)} new` : 'live'}</span
       >
     {:else if feed.loading && !isAwaitingFirstResponse}<span>reading…</span>{/if}
@@ -92,6 +97,9 @@
   {#if !live && !isPerKey && !feed.loading && !feed.atEnd && !hasReadFailed && feed.positions.length > 0}
     <Button size="small" onclick={() => void feed.more()}>{searching ? 'Continue search' : 'Next 200'}</Button>
   {/if}
+  {#if !live && !hasReadFailed && feed.startedWallMs !== null}<span class="age"
+      >as of {formatTime(feed.startedWallMs)}</span
+    >{/if}
   {#if !live}<Button size="small" look="quiet" onclick={onagain}
       >{waiting > 0 && !feed.loading ? `Refresh (${formatCount(waiting)} new)` : 'Refresh'}</Button
     >{/if}
@@ -128,5 +136,8 @@
   .ok {
     color: var(--ok-text);
     font-weight: 600;
+  }
+  .age {
+    white-space: nowrap;
   }
 </style>

@@ -1,8 +1,10 @@
 <!-- The message list and its columns. The selected message is stored in the URL. -->
 <script lang="ts" module>
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+  import { identityOf, type ListedMessage } from './lost-records.ts';
 
-  export const keyOf = (message: MessageView): string => `${message.partition}-${message.offset}`;
+  export const keyOf = (message: ListedMessage): string =>
+    message.isLost ? identityOf(message) : `${message.partition}-${message.offset}`;
 </script>
 
 <script lang="ts">
@@ -10,6 +12,7 @@
   import { getPage } from '../../state/context.ts';
   import { isToday } from '../../text/date-time.ts';
   import { formatTimeOfDayWithMillis, formatCount } from '../../text/format.ts';
+  import Badge from '../../ui/Badge.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
   import { BrowsingPreferences } from './browsing/browser-memory.ts';
@@ -71,14 +74,20 @@
   ]);
 </script>
 
-{#snippet markCell(row: MessageView)}
-  <input
-    type="checkbox"
-    tabindex="-1"
-    aria-label="Select partition {row.partition} offset {row.offset}"
-    checked={marked.has(keyOf(row))}
-    onchange={() => onmark(row)}
-  />
+{#snippet markCell(row: ListedMessage)}
+  {#if row.isLost}
+    <Badge tone="lost" tip="The log was truncated, so this record no longer exists and its offset can be reused"
+      >lost</Badge
+    >
+  {:else}
+    <input
+      type="checkbox"
+      tabindex="-1"
+      aria-label="Select partition {row.partition} offset {row.offset}"
+      checked={marked.has(keyOf(row))}
+      onchange={() => onmark(row)}
+    />
+  {/if}
 {/snippet}
 {#snippet fieldCell(row: MessageView, field: string)}<FieldCell
     message={row}
@@ -94,6 +103,7 @@
   {columns}
   rowHeight={26}
   {keyOf}
+  tone={(row: ListedMessage) => (row.isLost ? 'lost' : null)}
   label="Messages of {topic}"
   keepPlace={newestFirst}
   selectedKey={router.query('message') || null}

@@ -49,6 +49,7 @@
   import { getTopicUiState } from './unfinished-work.ts';
   import TombstoneWarning from './TombstoneWarning.svelte';
   import { identifySchema } from './produce/identify-schema.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
 
   type Props = { open: boolean; topic: string; partitionCount: number; draft: RecordDraft; onproduced: () => void };
   let { open = $bindable(), topic, partitionCount, draft, onproduced }: Props = $props();
@@ -73,7 +74,7 @@
     // Read the cluster model without tracking it. It changes constantly, and each change would reset the form.
     untrack(() => {
       baselineContent = content;
-      if (model.current.facts.schemaRegistryUrl) void findSchemas();
+      schemaProblem = null;
     });
   });
 
@@ -95,6 +96,11 @@
     if (open && content !== baselineContent) getTopicUiState(screen, topic).draft = form;
   });
 
+  const usesRegistry = $derived(open && Boolean(model.current.facts.schemaRegistryUrl));
+  $effect(() => {
+    if (usesRegistry) lookupState = 'running';
+  });
+  const registry = pollWhileVisible(findSchemas, { isActive: () => usesRegistry });
   let subjects = $state.raw<readonly SubjectView[]>([]);
   /** Why a schema is unavailable, and how to retry. */
   let schemaProblem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry?: () => unknown } | null>(null);
@@ -123,19 +129,55 @@
   );
 
   /**
-   * Loads the registry's subjects and preselects `<topic>-key` and `<topic>-value`. A key or value is left alone if it
-   * came from an existing record or file, or if the user has already chosen its format.
+   * The key and value if they use the latest version of a subject. A saved schema has version 0, and the copy of a
+   * record keeps the version with which it was written.
    */
+  const followedParts = $derived(
+    (['key', 'value'] as const).flatMap((part) => {
+      const { schema: codec, given } = form[part];
+      if (codec === null || codec.schema.version === 0 || codec === given?.schema) return [];
+      return [{ part, codec, listed: subjects.find(({ subject }) => subject === codec.schema.subject) }];
+    }),
+  );
+  const deletedSubject = $derived(
+    lookupState === 'done'
+      ? followedParts.find(({ part, listed }) => listed === undefined && !form[part].isNull)?.codec.schema.subject
+      : undefined,
+  );
+
+  /** Loads the registry's subjects, and brings the form's schemas up to date. The typed text never changes. */
   async function findSchemas(): Promise<void> {
-    schemaProblem = null;
-    lookupState = 'running';
     try {
       ({ subjects } = await cluster.bridge.request('schemas.list', {}));
+      await updateFollowedSchemas();
     } catch (error) {
-      schemaProblem = { refusal: toDisplayableError(error), onretry: findSchemas };
-      lookupState = 'unknown';
-      return;
+      if (lookupState === 'running') lookupState = 'unknown';
+      throw error;
     }
+    // A subject that appears later only adds a warning, so that the editor does not change while the user types.
+    if (lookupState !== 'done') await preselectSchemas();
+  }
+
+  async function updateFollowedSchemas(): Promise<void> {
+    for (const { part, codec, listed } of followedParts) {
+      const { subject, id, text } = codec.schema;
+      // Some registries reuse the id of a deleted schema, so the text is compared too when the dialog opens.
+      if (listed === undefined || (listed.latest?.id === id && lookupState === 'done')) continue;
+      const latest = await cluster.bridge.request('schemas.forWriting', { subject });
+      if (latest.id === id && latest.text === text) continue;
+      const updated = await SchemaCodec.load(latest);
+      if (form[part].schema !== codec) continue;
+      form[part].schema = updated;
+      if (!updated.messages.includes(form[part].message ?? '')) form[part].message = null;
+    }
+  }
+
+  /**
+   * Preselects `<topic>-key` and `<topic>-value`. A key or value is left alone if it came from an existing record or
+   * file, or if the user has already chosen its format.
+   */
+  async function preselectSchemas(): Promise<void> {
+    lookupState = 'running';
     for (const part of ['key', 'value'] as const) {
       const { topicSubject } = choices[part];
       const isWanted = (draft: KeyOrValueDraft): boolean =>
@@ -308,7 +350,8 @@
     submitting="Producing…"
     close="Close"
     disabled={readingFile ||
-      (lookupState === 'running' && defaultPlainParts.length > 0) ||
+      (lookupState === 'running' && defaultPlainParts.length + followedParts.length > 0) ||
+      deletedSubject !== undefined ||
       isMissingJson(form.key) ||
       isMissingJson(form.value) ||
       valueProblem !== null ||
@@ -410,6 +453,12 @@
       {/if}
       {#if valueProblem}<span class="problem">{valueProblem}</span>{/if}
     </div>
+    {#if deletedSubject !== undefined}
+      <span class="problem" role="alert"
+        >{deletedSubject} was deleted from the registry. Register it again, or choose another format.</span
+      >
+    {/if}
+    {#if registry.refusal}<RefusalBox refusal={registry.refusal} onretry={registry.reload} />{/if}
     {#if schemaProblem}<RefusalBox {...schemaProblem} />{/if}
     {#if partsWithoutSchema.length > 0}
       <FormConsent

@@ -14,7 +14,7 @@ import {
   type TopicReadWarnings,
 } from '../../../main/search/read-obstacles.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
-import type { MessageFeedQuery } from './message-feed.svelte.ts';
+import type { MessageFeedQuery } from './feed-query.ts';
 import type { ExportEncoder } from './export-messages.ts';
 import { mergeMessagesInLogOrder } from './log-order.ts';
 import { loadFullMessages, type MessageSource } from './full-messages.ts';

@@ -2,6 +2,7 @@
 
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { DecoderChoices, MessageView } from '../../../main/contract/endpoints/messages.ts';
+import type { ListedMessage } from './lost-records.ts';
 
 const concurrentRequestsMax = 4;
 
@@ -10,9 +11,11 @@ export type MessageSource = { readonly topic: string; readonly decoders: Decoder
 export function loadFullMessage(
   bridge: EngineTransport,
   { topic, decoders }: MessageSource,
-  message: MessageView,
+  message: ListedMessage,
 ): Promise<MessageView> {
   const { partition, offset } = message;
+  if (message.isLost && !message.isWhole)
+    return Promise.reject(new Error('the record was truncated from the log, and only its beginning had been read'));
   return message.isWhole
     ? Promise.resolve(message)
     : bridge.request('messages.one', { topic, partition, offset, decoders });

@@ -1,14 +1,8 @@
 // The messages of the Messages screen. Pages through a topic, or tails it in live mode while keeping a bounded number
 // of messages. A new query cancels the previous one.
 
-import type { EngineTransport, InputOf, ErrorResponse } from '../../../main/contract/contract.ts';
-import {
-  type DecoderChoices,
-  recordsPerReadMax,
-  type MessageView,
-  type PartitionBounds,
-  type PartitionOffset,
-} from '../../../main/contract/endpoints/messages.ts';
+import type { EngineTransport, InputOf, OutputOf, ErrorResponse } from '../../../main/contract/contract.ts';
+import type { MessageView, PartitionBounds, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { LatestPerKeyScan } from '../../../main/search/latest-scan.ts';
 import {
   accumulateTopicReadWarnings,
@@ -24,48 +18,36 @@ import {
   type NewestMessagesState,
 } from './newest-messages.ts';
 import type { ResponseCache } from '../../state/response-cache.ts';
-
-export type MessageFeedStartPosition =
-  | { readonly kind: 'oldest' }
-  /**
-   * Reads backwards from the log end to find the newest `count` matching messages. If `back` is set, the scan stops
-   * after about that many offsets, summed over all partitions.
-   */
-  | { readonly kind: 'last'; readonly count: number; readonly back?: number }
-  | { readonly kind: 'offset'; readonly offset: number }
-  | { readonly kind: 'time'; readonly wallMs: number }
-  | { readonly kind: 'newest' }
-  /** The latest value of each key. */
-  | { readonly kind: 'latest' };
-
-export type MessageFeedQuery = {
-  readonly topic: string;
-  readonly partitions: number[] | null;
-  readonly from: MessageFeedStartPosition;
-  readonly live: boolean;
-  readonly isolation: 'read_uncommitted' | 'read_committed';
-  readonly text: string;
-  readonly expression: string;
-  readonly control: boolean;
-  /** The time zone in which dates in the filter expression are interpreted. */
-  readonly timeZone?: string | undefined;
-  readonly decoders: DecoderChoices;
-};
+import { appendRows, type ListedMessage, ListValidator, markLostRows, validateTailRead } from './lost-records.ts';
+import type { PartitionView } from '../../../main/contract/views.ts';
+import {
+  buildPositionsRequest,
+  buildReadRequest,
+  endOf,
+  extendsSearch,
+  isCacheable,
+  limitOf,
+  type MessageFeedQuery,
+  type MessageFeedStartPosition,
+  pageSize,
+  previewBytes,
+  scanMax,
+} from './feed-query.ts';
 
 /**
  * The maximum number of messages in a live view. Older ones are dropped and counted in `dropped`. The "Newest" and "Per
  * key" views use the same limit.
  */
 export const retainedMessagesMax = 5_000;
-const pageSize = 200;
-const scanMax = 20_000;
 const liveWaitMs = 5_000;
-const previewBytes = 4_096;
 const retryMs = 1_000;
+const startRetryMs = 3_000;
 const noLatestScan = { unfinished: 0, keyless: 0, isLimited: false };
 
 export class MessageFeed {
-  messages = $state.raw<readonly MessageView[]>([]);
+  messages = $state.raw<readonly ListedMessage[]>([]);
+  /** When the current query began to read. Only a live view has records that were written later. */
+  startedWallMs = $state<number | null>(null);
   bounds = $state.raw<readonly PartitionBounds[]>([]);
   positions = $state.raw<readonly PartitionOffset[]>([]);
   /** The offset at which the scanned range starts in each partition. */
@@ -101,10 +83,16 @@ export class MessageFeed {
   #newestState: NewestMessagesState | null = null;
   /** Whether `messages` came from the cache and has yet to be replaced with a fresh result. */
   #isFromCache = false;
+  readonly #listValidator: ListValidator;
+  /** See `TailState.leaderEpochs`. */
+  readonly #tailEpochs = new Map<number, number>();
+  /** The partitions that were added to the topic during the tail. All their records are new. */
+  readonly #addedPartitions = new Set<number>();
 
   constructor(bridge: EngineTransport, responses: ResponseCache) {
     this.#bridge = bridge;
     this.#responses = responses;
+    this.#listValidator = new ListValidator(bridge);
   }
 
   /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
@@ -136,6 +124,10 @@ export class MessageFeed {
       return this.#readNewest(number, query, query.from, known);
     }
     this.restoreFromCache(query);
+    this.startedWallMs = Date.now();
+    this.#tailEpochs.clear();
+    this.#addedPartitions.clear();
+    if (query.live) this.positions = [];
     this.scanned = 0;
     this.scannedBytes = 0;
     this.failed = 0;
@@ -165,6 +157,7 @@ export class MessageFeed {
       this.messages = [];
       this.refusal = toDisplayableError(error);
       this.loading = false;
+      if (query.live) void this.#retryStart(number, query);
       return;
     }
     if (query.live) void this.#follow(number);
@@ -297,44 +290,105 @@ export class MessageFeed {
 
   togglePause(): void {
     this.paused = !this.paused;
-    if (!this.paused && this.query?.live) void this.#follow(++this.#generation);
+    if (this.paused || !this.query?.live) return;
+    if (this.#knownPartitions().size === 0) void this.runQuery(this.query);
+    else void this.#follow(++this.#generation);
   }
 
   /** Returns the number of unread offsets up to `ends`, summed over all partitions. */
   behind(ends: ReadonlyMap<number, number>): number {
-    return this.positions.reduce(
+    const added = this.#listUnknownPartitions([...ends.keys()]).map((partition) => ({ partition, offset: 0 }));
+    return [...this.positions, ...added].reduce(
       (sum, one) => sum + Math.max(0, (ends.get(one.partition) ?? one.offset) - one.offset),
       0,
     );
   }
 
+  /**
+   * Applies changes to the topic's partitions: a live view starts to read the added ones, and a list marks the records
+   * that an election removed. It sends no request if nothing has changed.
+   */
+  async followPartitions(
+    partitions: readonly Pick<PartitionView, 'partition' | 'leader' | 'leaderEpoch'>[],
+  ): Promise<void> {
+    const { query } = this;
+    if (query?.live) return this.#tailAddedPartitions(partitions.map(({ partition }) => partition));
+    const online = partitions.filter(({ leader }) => leader >= 0);
+    const epochs = new Map(online.map(({ partition, leaderEpoch }) => [partition, leaderEpoch]));
+    const rows = this.loading || query === null ? [] : this.messages;
+    const gaps = await this.#listValidator.findTruncations(query?.topic ?? '', rows, epochs);
+    if (gaps.length === 0 || this.loading || rows !== this.messages) return;
+    const resumeOffsets = new Map(gaps.map(({ partition, fromOffset }) => [partition, fromOffset]));
+    this.positions = this.positions.map((each) => ({
+      ...each,
+      offset: resumeOffsets.get(each.partition) ?? each.offset,
+    }));
+    this.messages = markLostRows(rows, gaps);
+    this.#newestState = null;
+  }
+
+  #tailAddedPartitions(partitions: readonly number[]): void {
+    const added = this.#listUnknownPartitions(partitions);
+    if (added.length === 0 || this.paused) return;
+    for (const partition of added) this.#addedPartitions.add(partition);
+    // Abandon the read in flight, which may wait several seconds for records in the other partitions.
+    this.unanswered = [...this.unanswered, ...added];
+    void this.#follow(++this.#generation);
+  }
+
+  #knownPartitions(): ReadonlySet<number> {
+    return new Set([...this.positions.map(({ partition }) => partition), ...this.unanswered]);
+  }
+
+  /** Returns those of `partitions` that the query covers, but that did not exist when it started. */
+  #listUnknownPartitions(partitions: readonly number[]): readonly number[] {
+    const known = this.#knownPartitions();
+    if (this.query?.partitions !== null || this.loading || known.size === 0) return [];
+    return partitions.filter((partition) => !known.has(partition));
+  }
+
+  async #retryStart(number: number, query: MessageFeedQuery): Promise<void> {
+    await sleep(startRetryMs);
+    if (number === this.#generation && !this.paused) await this.runQuery(query);
+  }
+
   async #follow(number: number): Promise<void> {
     this.loading = false;
-    while (number === this.#generation && !this.paused) {
-      if (this.unanswered.length > 0) await this.#retryLeaderlessPartitions(number);
-      const succeeded = await this.#read(number, pageSize, liveWaitMs);
-      if (!succeeded && number === this.#generation) await new Promise((resolve) => setTimeout(resolve, retryMs));
+    // The first read does not wait, so that the leader epochs of the positions are known before they can change.
+    for (let waitMs = 0; number === this.#generation && !this.paused; waitMs = liveWaitMs) {
+      const added = this.unanswered.filter((partition) => this.#addedPartitions.has(partition));
+      const others = this.unanswered.filter((partition) => !this.#addedPartitions.has(partition));
+      await this.#locatePartitions(number, added, { kind: 'oldest' });
+      await this.#locatePartitions(number, others, null);
+      const succeeded = await this.#read(
+        number,
+        pageSize,
+        this.unanswered.length > 0 ? Math.min(waitMs, retryMs) : waitMs,
+      );
+      if (!succeeded && number === this.#generation) await sleep(retryMs);
     }
   }
 
   /**
-   * Retries the start offset lookup for the partitions in `unanswered`. Each partition whose lookup now succeeds is
-   * added to the live view.
+   * Looks up the start offsets of partitions in `unanswered`, at `from` or else at the query's start position. Each
+   * partition whose lookup succeeds is added to the live view.
    */
-  async #retryLeaderlessPartitions(number: number): Promise<void> {
+  async #locatePartitions(number: number, partitions: number[], from: MessageFeedStartPosition | null): Promise<void> {
     const { query } = this;
-    if (query === null) return;
-    const input = { ...buildPositionsRequest(query), partitions: [...this.unanswered] };
+    if (query === null || partitions.length === 0) return;
+    const input = buildPositionsRequest({ ...query, partitions, from: from ?? query.from });
     const found = await this.#bridge.request('messages.positions', input).catch(() => null);
     if (found === null || number !== this.#generation) return;
-    this.positions = [...this.positions, ...found.positions];
+    this.positions = [...this.positions, ...found.positions].sort((a, b) => a.partition - b.partition);
+    this.started = [...this.started, ...found.positions];
     this.bounds = mergeBounds(this.bounds, found.bounds);
-    this.unanswered = found.unanswered;
+    const located = new Set(found.positions.map(({ partition }) => partition));
+    this.unanswered = this.unanswered.filter((partition) => !located.has(partition));
   }
 
   /**
    * Sends one read request and applies the response. Returns false if the request failed or made no progress. When
-   * tailing the topic, an empty response counts as success.
+   * tailing the topic, an empty response counts as success, unless a partition could not be read.
    */
   async #read(number: number, limit: number, waitMs: number): Promise<boolean> {
     const { query } = this;
@@ -346,7 +400,7 @@ export class MessageFeed {
       const isFirst = this.positions === this.started && isCacheable(query);
       const response = await (isFirst
         ? this.#responses.request('messages.read', input)
-        : this.#bridge.request('messages.read', input));
+        : this.#requestRecords(query, input));
       // Discard the response if the query was replaced or stopped, or the view is paused. No records are skipped by a
       // pause, because `positions` is not advanced.
       if (number !== this.#generation || this.paused) return true;
@@ -364,8 +418,12 @@ export class MessageFeed {
       this.refusal = null;
       if (this.#isFromCache) this.messages = [];
       this.#isFromCache = false;
+      for (const { partition, leaderEpoch } of response.leaderEpochs ?? [])
+        this.#tailEpochs.set(partition, Math.max(leaderEpoch, this.#tailEpochs.get(partition) ?? 0));
+      this.messages = markLostRows(this.messages, response.gaps);
       this.#add(response.messages);
-      return query.live || moved || response.atEnd;
+      const isTailing = response.positions.length > 0 && response.problems.length === 0;
+      return moved || (query.live ? isTailing : response.atEnd);
     } catch (error) {
       if (number !== this.#generation) return false;
       if (this.#isFromCache) this.messages = [];
@@ -374,57 +432,26 @@ export class MessageFeed {
     }
   }
 
+  async #requestRecords(
+    { live, topic }: MessageFeedQuery,
+    input: InputOf<'messages.read'>,
+  ): Promise<OutputOf<'messages.read'>> {
+    if (!live) return this.#bridge.request('messages.read', input);
+    const response = await this.#bridge.request('messages.read', { ...input, reportsEpochs: true });
+    const tail = { topic, rows: this.messages, positions: input.positions, leaderEpochs: this.#tailEpochs };
+    return validateTailRead(this.#bridge, tail, response);
+  }
+
   #add(messages: readonly MessageView[]): void {
     if (messages.length === 0) return;
-    const all = [...this.messages, ...messages];
+    const all = appendRows(this.messages, messages);
     const over = this.query?.live ? Math.max(0, all.length - retainedMessagesMax) : 0;
     this.dropped += over;
     this.messages = over > 0 ? all.slice(over) : all;
   }
 }
 
-/** Whether `now` is the same search as `before`, extended further back. */
-function extendsSearch(before: MessageFeedQuery, now: MessageFeedQuery): boolean {
-  if (before.from.kind !== 'last' || now.from.kind !== 'last' || before.from.count !== now.from.count) return false;
-  const isFurther = (now.from.back ?? Infinity) > (before.from.back ?? Infinity);
-  return isFurther && JSON.stringify({ ...before, from: now.from }) === JSON.stringify({ ...now, from: now.from });
-}
-
-const isCacheable = ({ live, from, text, expression }: MessageFeedQuery): boolean =>
-  !live && from.kind !== 'latest' && text === '' && expression === '';
-
-/**
- * Returns the maximum number of records per request. A query for the newest messages (`last`) has to read its whole
- * offset range, so it requests more than one page at a time.
- */
-const limitOf = ({ from }: MessageFeedQuery): number => (from.kind === 'last' ? recordsPerReadMax : pageSize);
-
-function buildPositionsRequest({
-  topic,
-  partitions,
-  from,
-  isolation,
-}: MessageFeedQuery): InputOf<'messages.positions'> {
-  if (from.kind === 'latest') return { topic, partitions, from: { kind: 'oldest' }, isolation };
-  return { topic, partitions, from: from.kind === 'last' ? { kind: 'last', count: from.count } : from, isolation };
-}
-
-/**
- * Returns the offsets at which a query stops: the partitions' end offsets when the query started. A live query does not
- * stop, so its list is empty.
- */
-function endOf(query: MessageFeedQuery, bounds: readonly PartitionBounds[]): readonly PartitionOffset[] {
-  return query.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
-}
-
-function buildReadRequest(
-  { topic, isolation, text, expression, timeZone, control, decoders }: MessageFeedQuery,
-  positions: readonly PartitionOffset[],
-  until: readonly PartitionOffset[],
-): Omit<InputOf<'messages.read'>, 'limit' | 'waitMs'> {
-  const range = { positions: [...positions], until: [...until] };
-  return { topic, ...range, isolation, text, expression, timeZone, decoders, control, scanMax, previewBytes };
-}
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 function mergeBounds(known: readonly PartitionBounds[], newer: readonly PartitionBounds[]): readonly PartitionBounds[] {
   const byPartition = new Map(known.map((one) => [one.partition, one]));

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { type MessageFeedQuery, MessageFeed } from './message-feed.svelte.ts';
+import type { MessageFeedQuery } from './feed-query.ts';
+import { MessageFeed } from './message-feed.svelte.ts';
 import { ResponseCache } from '../../state/response-cache.ts';
 
 const newest: MessageFeedQuery = {

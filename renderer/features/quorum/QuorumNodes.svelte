@@ -1,10 +1,9 @@
 <!-- The table of metadata quorum nodes: role, epoch, vote, log end offset and election timeout. -->
 <script lang="ts">
   import { controllerIdsOf } from '../../../main/core/nodes.ts';
-  import type { QuorumDescription } from '../../../main/contract/quorum-views.ts';
   import type { QuorumView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import { formatCount, formatDuration, unknownValueText } from '../../text/format.ts';
   import { quorumRoleStyle } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -16,14 +15,8 @@
 
   const quorum = $derived(model.current.facts.quorum);
   // Do not initialize this from the response cache, because the cached last-fetch times would be stale.
-  const description = new RequestState<QuorumDescription>();
-  $effect(() => {
-    const reload = (): void => {
-      if (!cluster.paused && !document.hidden) description.poll(() => cluster.responses.request('quorum.describe', {}));
-    };
-    reload();
-    const timer = setInterval(reload, refreshMs);
-    return () => clearInterval(timer);
+  const description = pollWhileVisible(() => cluster.responses.request('quorum.describe', {}), {
+    intervalMs: refreshMs,
   });
 
   type Node = QuorumView['nodes'][number];

@@ -2,17 +2,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
-  import type { SchemaVersionView, SubjectView } from '../../../main/contract/endpoints/schemas.ts';
+  import type { SchemaVersionView } from '../../../main/contract/endpoints/schemas.ts';
   import { getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
+  import { formatDateTimeWithoutMillis, formatTime } from '../../text/date-time.ts';
   import { schemaKindLabels } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import PageHead from '../../ui/PageHead.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import LevelSelect from './LevelSelect.svelte';
   import RegisterDialog from './RegisterDialog.svelte';
@@ -20,10 +20,27 @@
 
   const { subject }: { subject: string } = $props();
   const { cluster, router, notices } = getPage();
-  // Reading `subject` once is enough, because the component is recreated when it changes.
-  // svelte-ignore state_referenced_locally
-  const subjectRequest = new RequestState(cluster.responses.last('schemas.subject', { subject }));
-  const rowRequest = new RequestState<readonly SubjectView[]>();
+  const isRemote = (cluster.model?.facts.external ?? null) !== null;
+  /** The older version that was last selected, which a remote registry returns only on request. */
+  let olderVersion: number | undefined;
+  // The details take about ten requests to a remote registry. There, only the subject's row is polled, and the details
+  // are loaded again when it changes.
+  const subjectRequest = pollWhileVisible(
+    () => cluster.responses.request('schemas.subject', { subject, version: olderVersion }),
+    {
+      known: untrack(() => cluster.responses.last('schemas.subject', { subject })),
+      intervalMs: isRemote ? 'never' : undefined,
+    },
+  );
+  const rowRequest = pollWhileVisible(() => cluster.bridge.request('schemas.rows', { subjects: [subject] }));
+  let hasSeenRow = false;
+  $effect(() => {
+    if (rowRequest.value === null) return;
+    untrack(() => {
+      if (hasSeenRow || subjectRequest.refusal !== null) void subjectRequest.reload();
+    });
+    hasSeenRow = true;
+  });
   const versions = $derived(subjectRequest.value?.versions ?? []);
   const versionNumbers = $derived(subjectRequest.value?.numbers ?? []);
   const selectedNumber = $derived(
@@ -36,15 +53,13 @@
    */
   const unloadedVersion = $derived(selectedVersion === undefined ? selectedNumber : undefined);
 
-  const reload = async (): Promise<void> => {
-    void rowRequest.load(cluster.bridge.request('schemas.rows', { subjects: [subject] }));
-    await subjectRequest.load(cluster.responses.request('schemas.subject', { subject }));
-  };
-  $effect(() => void reload());
+  async function reload(): Promise<void> {
+    await Promise.all([rowRequest.reload(), subjectRequest.reload()]);
+  }
   $effect(() => {
-    const version = unloadedVersion;
-    if (version === undefined) return;
-    untrack(() => void subjectRequest.load(cluster.bridge.request('schemas.subject', { subject, version })));
+    if (unloadedVersion === undefined) return;
+    olderVersion = unloadedVersion;
+    untrack(() => void subjectRequest.reload());
   });
 
   const textOf = ({ kind, text }: SchemaVersionView): string => (kind === 'PROTOBUF' ? text : indentJson(text));
@@ -76,9 +91,15 @@
       own={rowRequest.value?.[0]}
       onchanged={() => void reload()}
     />
+    {#if isRemote && subjectRequest.readWallMs !== null}
+      <span class="caption"
+        >Older versions, references and the default level as of {formatTime(subjectRequest.readWallMs)}</span
+      >
+      <Button size="small" look="quiet" onclick={reload}>Refresh</Button>
+    {/if}
   </Toolbar>
 {/if}
-{#if subjectRequest.refusal}<RefusalBox refusal={subjectRequest.refusal} />{/if}
+<PollNotice polled={rowRequest.isOutdated ? rowRequest : subjectRequest} />
 {#if selectedNumber !== undefined}
   <div class="both">
     <nav aria-label="Versions">
@@ -128,7 +149,7 @@
     </section>
   </div>
 {/if}
-{#if isRegistering && selectedVersion}
+{#if isRegistering}
   <RegisterDialog
     {subject}
     latest={versions[0] ?? null}

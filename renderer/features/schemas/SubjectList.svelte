@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
+  import { formatDateTimeWithoutMillis, formatTime } from '../../text/date-time.ts';
   import { formatCount, plural, unknownValueText } from '../../text/format.ts';
   import { schemaKindLabels, compatibilityLevelText } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -11,7 +11,7 @@
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import LevelSelect from './LevelSelect.svelte';
@@ -21,12 +21,18 @@
   const { cluster, router } = getPage();
   const model = getModel();
   const url = $derived(model.current.facts.schemaRegistryUrl ?? '');
-  const list = new RequestState(cluster.responses.last('schemas.list', {}));
-  const reload = (): Promise<void> => {
+  const list = pollWhileVisible(() => cluster.responses.request('schemas.list', {}), {
+    known: cluster.responses.last('schemas.list', {}),
+  });
+  /** A remote registry needs requests for each row's details, which are too many to poll. Their age is shown instead. */
+  let detailsWallMs = $state(Date.now());
+  const hasUnpolledLevels = $derived(list.value?.subjects.some(({ level }) => level === undefined) ?? false);
+  const hasUnpolledVersions = $derived(list.value?.subjects.some(({ latest }) => latest === null) ?? false);
+  async function reload(): Promise<void> {
     details.forget();
-    return list.load(cluster.responses.request('schemas.list', {}));
-  };
-  $effect(() => void reload());
+    await list.reload();
+    if (list.refusal === null) detailsWallMs = Date.now();
+  }
 
   const text = $derived(router.query('q').toLowerCase());
   const details = new SubjectRows((subjects) => cluster.bridge.request('schemas.rows', { subjects }));
@@ -53,9 +59,15 @@
   <SearchBox value={router.query('q')} label="Filter subjects" oninput={(value) => router.setQuery({ q: value })} />
   {#if list.value}<LevelSelect subject={null} level={list.value.level} onchanged={reload} />{/if}
   <span class="space"></span>
+  {#if hasUnpolledLevels}
+    <span class="caption"
+      >{hasUnpolledVersions ? 'Versions and levels' : 'Levels'} as of {formatTime(detailsWallMs)}</span
+    >
+    <Button size="small" look="quiet" onclick={reload}>Refresh</Button>
+  {/if}
   <Button size="small" onclick={() => (isRegistering = true)}>Register a schema…</Button>
 </Toolbar>
-{#if list.refusal}<RefusalBox refusal={list.refusal} />{/if}
+<PollNotice polled={list} />
 <DataTable
   label="Subjects"
   {rows}

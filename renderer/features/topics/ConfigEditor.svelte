@@ -3,7 +3,7 @@
   (IncrementalAlterConfigs with validateOnly), so errors appear before saving.
 -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
@@ -11,7 +11,7 @@
   import { getPage } from '../../state/context.ts';
   import { promptForMinInSyncChange, promptForSettingChange } from '../../state/data-loss-prompts.ts';
   import { sendDebouncedRequest } from '../../state/debounced-request.ts';
-  import { readableConfigValue, topicConfigHints } from './topic-configs.ts';
+  import { type ConfigEdit, readableConfigValue, topicConfigHints } from './topic-configs.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -19,13 +19,23 @@
   import type { Previewed } from '../../../main/contract/previewed.ts';
   import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
-  type Props = { topic: string; config: ConfigView; onsaved: () => Promise<void>; onclose: () => void };
-  const { topic, config, onsaved, onclose }: Props = $props();
+  type Props = {
+    topic: string;
+    config: ConfigView;
+    edit: ConfigEdit | null;
+    onsaved: () => Promise<void>;
+    onclose: () => void;
+  };
+  let { topic, config, edit = $bindable(), onsaved, onclose }: Props = $props();
   const { cluster, notices, screen } = getPage();
   const preview = new PreviewedTopics(() => [topic]);
 
   const checkDebounceMs = 250;
-  let text = $state(untrack(() => config.value ?? ''));
+  /** The field follows the cluster's value until the user edits it. */
+  const text = $derived(edit?.name === config.name ? edit.text : (config.value ?? ''));
+  function setText(typed: string): void {
+    edit = { name: config.name, text: typed };
+  }
   /**
    * `validationError` is the error from validating while the user types. `saveError` is the error from the last attempt
    * to save.
@@ -106,14 +116,16 @@
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const value = text;
-    if (changed && !saving) await send({ [config.name]: value }, [], () => (value === '' ? 'empty' : value));
+    if (!changed || saving) return;
+    const isSaved = await send({ [config.name]: value }, [], () => (value === '' ? 'empty' : value));
+    if (isSaved && text === value) edit = null;
   }
 
   async function reset(): Promise<void> {
     // `outcome` is a function so that it reads the inherited value after the configs are reloaded. While an override
     // exists, Kafka does not always report the inherited value.
     const outcome = (): string => `back to ${config.source === 'topic' ? 'its default' : config.value || 'empty'}`;
-    if (await send({}, [config.name], outcome)) text = config.value ?? '';
+    if (await send({}, [config.name], outcome)) edit = null;
   }
 </script>
 
@@ -131,13 +143,20 @@
     >
       {#snippet control(props)}
         {#if options && !config.readOnly}
-          <select {...props} bind:value={text}>
+          <select {...props} bind:value={() => text, setText}>
             {#each options.includes(text) ? options : [...options, text] as option (option)}<option value={option}
                 >{option}</option
               >{/each}
           </select>
         {:else}
-          <input {...props} type="text" class="mono" bind:value={text} readonly={config.readOnly} spellcheck="false" />
+          <input
+            {...props}
+            type="text"
+            class="mono"
+            bind:value={() => text, setText}
+            readonly={config.readOnly}
+            spellcheck="false"
+          />
         {/if}
       {/snippet}
     </Field>

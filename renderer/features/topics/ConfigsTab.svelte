@@ -3,11 +3,12 @@
   import { untrack } from 'svelte';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
-  import { readableConfigValue } from './topic-configs.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
+  import { type ConfigEdit, readableConfigValue } from './topic-configs.ts';
   import Badge from '../../ui/Badge.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
@@ -16,11 +17,12 @@
   import ConfigEditor from './ConfigEditor.svelte';
   import { findInheritedConfig, configSourceLabels } from '../../text/config-source.ts';
 
-  const { topic }: { topic: string } = $props();
+  let { topic, edit = $bindable() }: { topic: string; edit: ConfigEdit | null } = $props();
   const { cluster, router } = getPage();
-  const response = new RequestState(untrack(() => cluster.responses.last('topic.configs', { topic })));
-  const load = (): Promise<void> => response.load(cluster.responses.request('topic.configs', { topic }));
-  $effect(() => void load());
+  const response = pollWhileVisible(() => cluster.responses.request('topic.configs', { topic }), {
+    known: untrack(() => cluster.responses.last('topic.configs', { topic })),
+  });
+  const { reload } = response;
 
   let filter = $state('');
   let size = $state(380);
@@ -84,8 +86,12 @@
     {#key selected.name}<ConfigEditor
         {topic}
         config={selected}
-        onsaved={load}
-        onclose={() => router.setQuery({ config: null })}
+        bind:edit
+        onsaved={reload}
+        onclose={() => {
+          edit = null;
+          router.setQuery({ config: null });
+        }}
       />{/key}
   {/if}
 {/snippet}
@@ -105,6 +111,7 @@
 {#if response.refusal && !response.value}
   <div class="refused"><RefusalBox refusal={response.refusal} /></div>
 {:else}
+  <PollNotice polled={response} />
   <SplitPane
     label="Config panel size"
     bind:size

@@ -2,6 +2,7 @@
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Send from '@lucide/svelte/icons/send';
+  import { untrack } from 'svelte';
   import { getModel, getPage } from '../../state/context.ts';
   import { hasNoLeaderInMetadata } from '../../state/matrix-rows.ts';
   import { formatRateSum } from '../../state/rate-sum.ts';
@@ -31,6 +32,9 @@
   import UncleanElectionDialog from './UncleanElectionDialog.svelte';
   import { schemasTopic } from '../../../main/core/internal-topics.ts';
   import { sizeLabelAndTooltip } from './size-label.ts';
+  import type { ConfigEdit } from './topic-configs.ts';
+  import FormWarning from '../../ui/FormWarning.svelte';
+  import { getTopicUiState } from '../messages/unfinished-work.ts';
 
   const { topic }: { topic: string } = $props();
   const { clusterPreferences, router, screen, actions } = getPage();
@@ -56,6 +60,7 @@
   });
   function showTab(id: string): void {
     if (id === tab) return;
+    knownTopicId = topicId;
     const query = id === 'messages' ? new BrowsingPreferences(clusterPreferences).visitOf(topic).query : { tab: id };
     router.reopen({ ...router.route, screen: id === 'messages' ? id : 'topics', query: {} });
     router.setQuery(query);
@@ -72,6 +77,29 @@
   let addOpen = $state(false);
   let truncateOpen = $state(false);
   let uncleanOpen = $state(false);
+
+  // The tabs and dialogs belong to the topic's id, because a recreated topic shares only its name with the old one.
+  // Typed input is kept outside of them.
+  const topicId = $derived(view?.topicId);
+  let configEdit = $state.raw<ConfigEdit | null>(null);
+  /** The topic's id when the user opened the current tab. */
+  let knownTopicId = $state(untrack(() => topicId));
+  const isNewTopic = $derived(topicId !== knownTopicId);
+  let shownTopicId = untrack(() => topicId);
+  $effect(() => {
+    if (topicId === shownTopicId) return;
+    untrack(() => {
+      if (shownTopicId !== undefined) closeOldTopic();
+      shownTopicId = topicId;
+      knownTopicId ??= topicId;
+    });
+  });
+  function closeOldTopic(): void {
+    addOpen = false;
+    truncateOpen = false;
+    uncleanOpen = false;
+    if (router.query('message') !== '') router.setQuery({ message: null });
+  }
 
   const tiles = $derived.by((): readonly MetricTile[] => {
     if (!row) return [];
@@ -200,32 +228,40 @@
   {/snippet}
 </PageHead>
 {#if view}
-  <Tabs
-    label="About {topic}"
-    current={tab}
-    tabs={[
-      { id: 'messages', label: 'Messages' },
-      { id: 'partitions', label: 'Partitions', count: view.partitionCount },
-      { id: 'configs', label: 'Configs' },
-      { id: 'clients', label: 'Groups and producers' },
-    ]}
-    onchange={showTab}
-  >
-    {#if tab === 'messages'}<MessageBrowser bind:this={browser} {topic} />
-    {:else if tab === 'configs'}<ConfigsTab {topic} />
-    {:else if tab === 'clients'}
-      <PanelHead title="Groups" />
-      <TopicGroupsTab {topic} {groups} />
-      <PanelHead title="Producers" edge />
-      <TopicProducersTab {topic} />
-    {:else}
-      <Tiles {tiles} label="Statistics for {topic}" />
-      <PartitionsTab {topic} {partitions} {groups} />
+  {#key topicId}
+    {#if isNewTopic && knownTopicId !== undefined}
+      <FormWarning>
+        This topic has a new id, so it was deleted and created again. The page shows the new topic.
+        {#if getTopicUiState(screen, topic).draft !== null}Produce still has your unsent message.{/if}
+      </FormWarning>
     {/if}
-  </Tabs>
-  <AddPartitionsDialog bind:open={addOpen} {topic} count={view.partitionCount} />
-  <DeleteRecordsDialog bind:open={truncateOpen} {topic} {partitions} />
-  <UncleanElectionDialog bind:open={uncleanOpen} {topic} />
+    <Tabs
+      label="About {topic}"
+      current={tab}
+      tabs={[
+        { id: 'messages', label: 'Messages' },
+        { id: 'partitions', label: 'Partitions', count: view.partitionCount },
+        { id: 'configs', label: 'Configs' },
+        { id: 'clients', label: 'Groups and producers' },
+      ]}
+      onchange={showTab}
+    >
+      {#if tab === 'messages'}<MessageBrowser bind:this={browser} {topic} {isNewTopic} />
+      {:else if tab === 'configs'}<ConfigsTab {topic} bind:edit={configEdit} />
+      {:else if tab === 'clients'}
+        <PanelHead title="Groups" />
+        <TopicGroupsTab {topic} {groups} />
+        <PanelHead title="Producers" edge />
+        <TopicProducersTab {topic} />
+      {:else}
+        <Tiles {tiles} label="Statistics for {topic}" />
+        <PartitionsTab {topic} {partitions} {groups} />
+      {/if}
+    </Tabs>
+    <AddPartitionsDialog bind:open={addOpen} {topic} count={view.partitionCount} />
+    <DeleteRecordsDialog bind:open={truncateOpen} {topic} {partitions} />
+    <UncleanElectionDialog bind:open={uncleanOpen} {topic} />
+  {/key}
 {:else}
   <EmptyState title="There is no topic {topic}">
     {missingTopicText(model.current.facts)}

@@ -63,3 +63,6 @@ export function describeOtherDefaults(configs: readonly Pick<ConfigView, 'source
   const overridden = configs.filter(({ source }) => source !== 'default' && source !== 'unknown').length;
   return overridden === 0 ? more : `${more}, ${overridden} of them set in the broker config`;
 }
+
+/** A value that the user has typed for a config, but has not saved. */
+export type ConfigEdit = { readonly name: string; readonly text: string };

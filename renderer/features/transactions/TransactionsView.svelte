@@ -7,12 +7,12 @@
   import { formatPartitionsByTopic } from '../../../main/results/timeline/partitions-text.ts';
   import { buildTransactionLanes, addOpenTransactionSpans } from '../../../main/results/timeline/transaction-lanes.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import { formatCount, formatDuration, formatPeriod, formatList, unknownValueText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import PollNotice from '../../ui/PollNotice.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
@@ -29,16 +29,11 @@
   const windowMs = 60_000;
   const lanesMax = 6;
 
-  const list = new RequestState(cluster.responses.last('transactions.list', {}));
-  const requestList = () => cluster.responses.request('transactions.list', {});
-  const reload = (): Promise<void> => list.load(requestList());
-  $effect(() => {
-    void reload();
-    const timer = setInterval(() => {
-      if (!cluster.paused && !document.hidden) list.poll(requestList);
-    }, refreshMs);
-    return () => clearInterval(timer);
+  const list = pollWhileVisible(() => cluster.responses.request('transactions.list', {}), {
+    known: cluster.responses.last('transactions.list', {}),
+    intervalMs: refreshMs,
   });
+  const { reload } = list;
 
   const stateFilter = $derived(router.query('show') === 'open' ? 'open' : 'all');
   const text = $derived(router.query('q').toLowerCase());
@@ -125,7 +120,7 @@
   <span class="space"></span>
   <Button size="small" onclick={() => (hangingOpen = true)}>Find hanging…</Button>
 </Toolbar>
-{#if list.refusal}<RefusalBox refusal={list.refusal} />{/if}
+<PollNotice polled={list} />
 {#if lanes.length > 0}
   <div class="lanes">
     <Lanes
