@@ -10,7 +10,8 @@ let cluster: TestCluster;
 let admin: Admin;
 
 test.beforeAll(async () => {
-  cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '2', '--controllers', '1', '--schema-registry');
+  const nodes = ['--brokers', '2', '--controllers', '1', '--config', 'auto.create.topics.enable=false'];
+  cluster = await TestCluster.up('--ui', '--ephemeral', '--schema-registry', ...nodes);
   admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
 });
@@ -19,6 +20,17 @@ test.afterAll(async () => {
   await cluster.down();
 });
 
+async function untilBrokersKnow(topic: string, partitionCount: number): Promise<void> {
+  for (const address of cluster.brokerAddresses) {
+    await expect(async () => {
+      const client = createKafkaJsClient(address).admin();
+      await client.connect();
+      const offsets = await client.fetchTopicOffsets(topic).finally(() => client.disconnect());
+      expect(offsets).toHaveLength(partitionCount);
+    }).toPass();
+  }
+}
+
 async function createTopic(topic: string): Promise<void> {
   const configEntries = [
     { name: 'unclean.leader.election.enable', value: 'true' },
@@ -26,7 +38,7 @@ async function createTopic(topic: string): Promise<void> {
   ];
   const replicaAssignment = [{ partition: 0, replicas: [1, 2] }];
   await admin.createTopics({ topics: [{ topic, replicaAssignment, configEntries }], waitForLeaders: false });
-  await cluster.untilMetadataPropagated();
+  await untilBrokersKnow(topic, 1);
 }
 
 async function produce(topic: string, prefix: string, count: number, partition = 0): Promise<void> {
@@ -50,7 +62,7 @@ test('a tail follows an added partition and a recreated topic', async ({ page })
   await createTopic('orders');
   await openTail(page, 'orders');
   await admin.createPartitions({ topicPartitions: [{ topic: 'orders', count: 2 }] });
-  await cluster.untilMetadataPropagated();
+  await untilBrokersKnow('orders', 2);
   await produce('orders', 'old', 3, 1);
   await expect(rows(page, 'old-')).toHaveCount(3);
 
