@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import type { SchemaVersionView } from '../../../main/contract/endpoints/schemas.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { pollWhileVisible } from '../../state/polled.svelte.ts';
   import { formatDateTimeWithoutMillis, formatTime } from '../../text/date-time.ts';
@@ -66,9 +67,22 @@
   let isRegistering = $state(false);
   let isDeleting = $state(false);
 
+  /** The latest version when the deletion dialog opened. A poll must not extend the deletion to a newer one. */
+  let latestVersions: { subject: string; version: number; id: number }[] = [];
+  function previewDeletion(): void {
+    latestVersions = versions.slice(0, 1).map(({ version, id }) => ({ subject, version, id }));
+  }
+  $effect(() => {
+    if (isDeleting) untrack(previewDeletion);
+  });
+
   async function remove(): Promise<void> {
-    const latestVersions = versions.slice(0, 1).map(({ version, id }) => ({ subject, version, id }));
-    await cluster.bridge.request('schemas.delete', { subject, previewed: { latestVersions } });
+    try {
+      await cluster.bridge.request('schemas.delete', { subject, previewed: { latestVersions } });
+    } catch (error) {
+      if (toDisplayableError(error).code === 'PREVIEW_OUTDATED') await reload().then(previewDeletion);
+      throw error;
+    }
     notices.done(`${subject} was deleted. Messages that use its schemas can still be read.`);
     router.go('schemas');
   }
