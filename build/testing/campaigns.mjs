@@ -89,6 +89,14 @@ export const campaigns = {
     file: 'tests/campaigns/producer-config/run.ts',
     summary: 'preset check against six client libraries',
   },
+  'open-screens': {
+    file: 'tests/campaigns/open-screens/run.ts',
+    summary: 'open screens while other clients change the cluster',
+  },
+  'idle-requests': {
+    file: 'tests/campaigns/open-screens/idle-requests.ts',
+    summary: 'the requests of an idle and a hidden page, beside an earlier release',
+  },
   probes: { file: 'tests/campaigns/probe/run.ts', summary: 'the probe on weak and sound services in four languages' },
   'protocol-table': {
     file: 'tests/campaigns/compatibility/write-protocol-table.ts',
