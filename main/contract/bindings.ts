@@ -6,7 +6,7 @@ import type { Previewed, PreviewedFact } from './previewed.ts';
 /** `copy.readSelected` changes nothing, but its records are written to another cluster, which cannot check them. */
 type BoundEndpoint = ChangingEndpoint | 'copy.readSelected';
 
-/** Every change is bound to `clusterId`, and to the facts listed here. The type requires an entry for a new endpoint. */
+/** Every change is bound to `clusterId`, and to the facts listed here. A new endpoint needs an entry. */
 export const bindings: Readonly<Record<BoundEndpoint, readonly Exclude<PreviewedFact, 'clusterId'>[]>> = {
   'topics.delete': ['topics'],
   'topic.alterConfigs': ['topics', 'configs'],

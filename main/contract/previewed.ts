@@ -1,5 +1,6 @@
-// The facts that a preview showed. A request for a change carries them as `previewed`, and the engine refuses the change
-// if one of them no longer holds. A fact that is omitted is not checked. `bindings.ts` lists the facts of each endpoint.
+// The facts that a preview showed. A request for a change carries them as `previewed`, and the engine refuses the
+// change if one of them no longer holds. A fact that is omitted is not checked.
+// `bindings.ts` lists the facts of each endpoint.
 
 import * as v from 'valibot';
 import type { TopicView } from './views.ts';

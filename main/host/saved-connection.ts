@@ -45,7 +45,7 @@ export class SavedConnectionGuard {
       throw editedError('this connection’s schema registry');
   }
 
-  /** Returns null until a cluster has responded at this address. A user who edits the address expects another cluster. */
+  /** Returns null until a cluster has responded at this address. An edited address may lead to any cluster. */
   readClusterId(): string | null {
     const known = this.#directory.readDocument('known-cluster.json', knownClusterSchema);
     return known?.address === this.#address ? known.clusterId : null;

@@ -13,7 +13,7 @@ export class PreviewedTopics {
   readonly #model = getModel();
   readonly #names: () => readonly string[];
 
-  /** `names` returns the dialog's topics, or none while it is closed. Each keeps the id that it had when it was added. */
+  /** `names` returns the dialog's topics, or none while it is closed. Each keeps its first id. */
   constructor(names: () => readonly string[]) {
     this.#names = names;
     const key = $derived(names().join());

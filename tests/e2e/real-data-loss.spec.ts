@@ -118,6 +118,9 @@ test('a lower replication factor drops the dead broker and keeps racks apart, an
   await dialog.getByRole('button', { name: 'Move', exact: true }).click();
   const reason = 'cannot finish while the replica on broker 1 is offline.';
   await expect(dialog).toContainText(`The move of orders-0 ${reason}`);
+  // A second plan needs its throttle field, although the first move is still in progress.
+  await replica(1, 4).check();
+  await expect(dialog.getByLabel('Throttle, MB/s')).toBeVisible();
   await expect.poll(() => highwater('topic list')).toContain('1 under-replicated, 1 moving (1 blocked');
   expect(await highwater('topic describe orders')).toContain(`to 3,1, and ${reason}`);
   await highwater('broker start 1');
