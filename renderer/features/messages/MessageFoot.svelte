@@ -48,6 +48,8 @@
   const hasReadFailed = $derived(feed.refusal !== null && feed.messages.length === 0);
   const isPerKey = $derived(feed.query?.from.kind === 'latest');
   const lostCount = $derived(feed.messages.filter(({ isLost }) => isLost).length);
+  const unreadCount = $derived(feed.problems.length + feed.unanswered.length);
+  const hasNoReadablePartition = $derived(unreadCount > 0 && feed.problems.length >= feed.positions.length);
 </script>
 
 <div class="foot">
@@ -82,8 +84,8 @@
     {#each feed.problems as problem (problem.partition)}<span class="lost"
         >partition {problem.partition}: {problem.message}</span
       >{/each}
-    {#if live && !feed.paused && feed.refusal !== null}
-      <span class="lost" data-tip={feed.refusal.message}>interrupted, retrying</span>
+    {#if live && !feed.paused && (feed.refusal !== null || hasNoReadablePartition)}
+      <span class="lost" data-tip={feed.refusal?.message}>interrupted, retrying</span>
     {:else if live}
       <span class={feed.paused ? 'degraded' : 'ok'}>{feed.paused ? `paused, ${formatCount(waiting)} new` : 'live'}</span
       >

@@ -70,7 +70,7 @@
   <EmptyState title={feed.paused ? 'Paused' : 'Waiting for new messages'}>
     {feed.paused ? '' : `Following the end of ${topic}${searching ? '; only matches are shown' : ''}.`}
   </EmptyState>
-{:else if !feed.loading}
+{:else if !feed.loading && feed.query !== null}
   <EmptyState title={searching ? noMatchTitle : 'No messages here'}>
     {searching
       ? `Searched ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${unsearchedText}.`

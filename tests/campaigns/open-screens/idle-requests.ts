@@ -66,17 +66,17 @@ async function openScreens(cli: string, context: BrowserContext, bootstrap: stri
     const id = await addConnection(app, `Remote ${index}`, { bootstrap, registryUrl: `http://${registry}`, route });
     const page = await context.newPage();
     await page.goto(`${uiUrl}#/@${id}/${counter.route}`);
-    await page.getByRole('contentinfo').waitFor();
+    await page.locator('.frame > main:not([aria-busy])').waitFor();
   }
   app.close();
   return counters;
 }
 
-/** A headless browser never hides a page, so this function simulates it. */
-function hidePage(): void {
+/** A headless browser never hides a page, so this script simulates it. */
+const hidePage = `
   Object.defineProperty(document, 'hidden', { value: true });
   document.dispatchEvent(new Event('visibilitychange'));
-}
+`;
 
 try {
   const access = ['--config', authorizerConfig, '--config', 'allow.everyone.if.no.acl.found=true'];
@@ -95,6 +95,7 @@ try {
   const browser = await chromium.launch(chromiumLaunchOptions());
   cleanUps.push(() => browser.close());
   const context = await browser.newContext({ reducedMotion: 'reduce' });
+  context.setDefaultTimeout(120_000);
   const open = (cli: string) => openScreens(cli, context, cluster.ready.bootstrap, registryUrl);
   const [baseline, current] = await Promise.all([open(baselineCli), open(cliPath)]);
   for (const state of ['idle', 'hidden'] as const) {

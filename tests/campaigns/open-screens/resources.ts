@@ -70,7 +70,7 @@ export function listResources(environment: Environment): readonly Resource[] {
       remove: () => sendHttp('DELETE', `${connectUrl}/connectors/archive`),
     },
     {
-      routes: [tailRoute, 'messages/orders', 'topics?q=orders', 'topics/orders?tab=configs&configs=overridden'],
+      routes: [tailRoute, 'messages/orders', 'topics?filter=orders', 'topics/orders?tab=configs&configs=overridden'],
       async write(isNew) {
         partitionCount = isNew ? 1 : partitionCount + 1;
         await run(isNew ? `create-topic orders ${replicas}` : `partitions orders ${partitionCount}`);

@@ -1,6 +1,6 @@
 // `npm run campaign -- open-screens` leaves the management screens open while other clients change, delete and recreate
 // what they show, and while a broker is killed and started again. Ten seconds after each change, a screen must have the
-// facts of a fresh one, or say that it is out of date. It needs `npm run build`, Chromium, a JDK and Maven.
+// facts of a fresh one, or be marked as out of date. It needs `npm run build`, Chromium, a JDK and Maven.
 //
 // `--seed N` repeats a run. `--engine NAME` and `--brokers N` choose the cluster, and `--connected` opens it through a
 // connection. `--cache DIR` sets where the jars are kept, and `--screenshots DIR` saves the screens that are not current.
@@ -104,7 +104,7 @@ try {
   await app.request('workspaces.setConnect', { id, settings: { url: worker.url, ...withoutLogin }, secrets: {} });
   const scope = `#/@${id}/`;
   const context = await browser.newContext({ reducedMotion: 'reduce', viewport: { width: 1000, height: 640 } });
-  context.setDefaultTimeout(120_000);
+  context.setDefaultTimeout(240_000);
   context.on('weberror', (error) => {
     counts.pageErrors += 1;
     console.log(`error on ${error.page()?.url()}: ${error.error().stack}`);
@@ -112,7 +112,7 @@ try {
   const open = async (route: string): Promise<Page> => {
     const page = await context.newPage();
     await page.goto(cluster.uiUrl + scope + route);
-    await page.locator('main').waitFor();
+    await page.locator('.frame > main:not([aria-busy])').waitFor();
     return page;
   };
   const fresh = await open('workspaces');

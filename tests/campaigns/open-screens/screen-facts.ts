@@ -14,13 +14,10 @@ const freshTimeoutMs = 8000;
 const readIntervalMs = 300;
 
 export async function readFacts(page: Page): Promise<ScreenFacts> {
-  const { texts, body } = await page.evaluate(
-    (selector) => ({
-      texts: [...document.querySelectorAll<HTMLElement>(selector)].map(({ innerText }) => innerText),
-      body: document.body.innerText,
-    }),
-    factElements,
-  );
+  const { texts, body } = await page.evaluate<{ texts: string[]; body: string }>(`({
+    texts: [...document.querySelectorAll('${factElements}')].map(({ innerText }) => innerText),
+    body: document.body.innerText,
+  })`);
   const lines = texts.map((text) => text.replaceAll(changingFigures, '').replaceAll(/\s+/g, ' ').trim());
   return { text: lines.sort().join(' | '), saysOutdated: outdatedNotice.test(body) };
 }
