@@ -26,6 +26,7 @@
   import GroupReaders from './GroupReaders.svelte';
   import UndoOffsets from './UndoOffsets.svelte';
   import WatchGroup from './WatchGroup.svelte';
+  import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   const { group }: { group: GroupView } = $props();
   const { actions, cluster, router } = getPage();
@@ -128,6 +129,8 @@
     return sum;
   });
 
+  const preview = new PreviewedTopics(() => (deletionOpen && deletion?.topic ? [deletion.topic] : []));
+
   function confirmDeletion(details: Deletion): void {
     deletion = details;
     deletionOpen = true;
@@ -139,7 +142,10 @@
     if (topic === null) {
       await cluster.bridge.request('groups.delete', { groupId });
       router.go('groups');
-    } else await cluster.bridge.request('groups.deleteOffsets', { groupId, topic });
+    } else {
+      const input = { groupId, topic, previewed: { topics: preview.topics } };
+      await preview.renewIfOutdated(cluster.bridge.request('groups.deleteOffsets', input));
+    }
     deletionOpen = false;
     const details =
       topic === null ? `Group ${groupId} was deleted.` : `Offsets of ${groupId} for ${topic} were deleted.`;
