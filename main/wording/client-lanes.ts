@@ -80,7 +80,7 @@ export function buildResultClientLanes(
 
 /** A slow request is named only if the pause does not cover it, as when many requests are in flight. */
 function listObservations({ silence, pauseMs, slowestRequestMs = 0 }: ClientResult): readonly string[] {
-  if (silence !== undefined) return [`no write to ${formatTarget(silence)} since`];
+  if (silence !== undefined) return [`has not resumed on ${formatTarget(silence)}`];
   return slowestRequestMs > (pauseMs.most ?? Infinity) ? [`slowest request ${formatDuration(slowestRequestMs)}`] : [];
 }
 

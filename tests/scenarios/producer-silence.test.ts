@@ -30,5 +30,7 @@ test.each([
   expect(describeGaps(clients)).toEqual([
     `“shop” has not written to ${target} since the failure; it usually writes every 200 ms.`,
   ]);
-  expect(buildResultClientLanes({ clients, isFinal: true }).lanes[0]?.effects).toEqual([`no write to ${target} since`]);
+  expect(buildResultClientLanes({ clients, isFinal: true }).lanes[0]?.effects).toEqual([
+    `has not resumed on ${target}`,
+  ]);
 });

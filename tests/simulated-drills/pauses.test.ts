@@ -23,15 +23,18 @@ const group = 'groups: { billing: { topic: orders, members: 2 } }';
 const copier = 'copiers: { job: { from: orders, to: invoices, mode: exactly-once } }';
 const awaitCopies = 'wait: { copied: { by: job, more: 10 } }';
 
-test('a group that keeps reading is not paused by an isolated controller', async () => {
-  const { run, measures } = await simulate(`cluster: { controllers: 1 }
+test.each(['1.5s', '15s'])(
+  'a group that keeps reading is not paused by a controller that is isolated for %s',
+  async (duration) => {
+    const { run, measures } = await simulate(`cluster: { controllers: 1 }
 ${group}
-steps: [wait: 1s, cutOff: controller 101, wait: 15s]`);
-  expect(measures['readsUnavailableMs']).toBeLessThan(1000);
-  const offline = run.verdict?.episodes?.flatMap(({ outages }) => outages.map(({ partition }) => partition));
-  expect(offline).not.toContain('orders-0');
-  expect(measures['consumed']).toBe(measures['acknowledged']);
-});
+steps: [wait: 1s, cutOff: controller 101, wait: ${duration}]`);
+    expect(measures['readsUnavailableMs']).toBeLessThan(1000);
+    const offline = run.verdict?.episodes?.flatMap(({ outages }) => outages.map(({ partition }) => partition));
+    expect(offline).not.toContain('orders-0');
+    expect(measures['consumed']).toBe(measures['acknowledged']);
+  },
+);
 
 test.each(['kill', 'freeze'])(
   'a group measures the %s of its only broker, although no backlog builds up',

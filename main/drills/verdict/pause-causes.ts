@@ -245,12 +245,17 @@ export function explainCopierPause({ plan, downAtMs }: CopierWorkload, findings:
   const partitions = [plan.from, plan.to].flatMap((topic) => [
     ...findPartitionsAt(findings.prefix + topic, (gap.fromMs + gap.toMs) / 2, findings).values(),
   ]);
+  const leaderless = partitions.find(({ leader }) => leader < 0);
+  if (leaderless !== undefined && !wasDown) {
+    const partition = `${leaderless.topic}-${leaderless.partition}`;
+    return [`Partition ${partition} was offline.`, explainOfflinePartition({ ...gap, partition }, findings)];
+  }
   const offline = partitions
     .map(({ topic, partition }) => explainOfflinePartition({ ...gap, partition: `${topic}-${partition}` }, findings))
     .find((cause) => cause !== false);
   const coordinators =
     plan.mode === 'exactly-once' ? ([transactionsTopic, offsetsTopic] as const) : ([offsetsTopic] as const);
-  const ofCoordinators = coordinators.map((topic) => explainCoordinator(topic, plan, gap, findings));
+  const ofCoordinators = coordinators.map((topic) => explainCoordinator(topic, { name: plan.name }, gap, findings));
   const ofOutput = partitions.find((each) => each.topic === findings.prefix + plan.to && lacksReplicas(each));
   return orActiveFaults(
     [
@@ -290,7 +295,7 @@ const coordinatorTerms = {
 /** Explains a pause from the partition of an internal topic in which the client's coordinator keeps its state. */
 function explainCoordinator(
   topic: keyof typeof coordinatorTerms,
-  client: { readonly name: string; readonly requestTimeoutMs: number },
+  client: { readonly name: string; readonly requestTimeoutMs?: number },
   pause: Pause,
   findings: Findings,
 ): string | false {
@@ -313,7 +318,7 @@ function explainCoordinator(
   if (before === undefined || after === undefined || before.leader < 0 || after.leader < 0) return false;
   if (before.leader !== after.leader) {
     const move = `Its ${role} moved from broker ${before.leader} to broker ${after.leader}`;
-    if (lengthOf(pause) < client.requestTimeoutMs) return `${move}.`;
+    if (client.requestTimeoutMs === undefined || lengthOf(pause) < client.requestTimeoutMs) return `${move}.`;
     return `${move}, and a silent broker holds a request for its request.timeout.ms of ${formatPeriod(client.requestTimeoutMs)}.`;
   }
   return (

@@ -137,7 +137,10 @@ export class PartitionElectionFinder {
         isUnclean: term.isUnclean,
         trigger: triggerOf(notice),
         faultAtMs,
-        waits: faultAtMs === null ? [] : this.#context.finder.waitsDuring(periodBetween(faultAtMs, endMs), terms),
+        waits:
+          faultAtMs === null
+            ? []
+            : this.#context.finder.waitsDuring(periodBetween(faultAtMs, endMs), outages.length > 0 ? terms : []),
         decidedAtMs: atMs,
         detectionMs: since(faultAtMs, Math.min(notice?.atMs ?? atMs, atMs)),
         voteMs: null,

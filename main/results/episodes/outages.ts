@@ -39,7 +39,9 @@ export class OutageFinder {
       const takeover = wasOffline || isSlow ? [periodBetween(fromMs, servingAtMs)] : [];
       offline.push(...clipPeriods(leader < 0 ? [term] : [...takeover, ...this.#unavailabilityOf(leader)], term));
     }
-    const unrefuted = mergePeriods(offline).flatMap((period) => this.#withoutServedTime(period, replicatedWrites));
+    const unrefuted = mergePeriods(offline).flatMap((period) =>
+      this.#withoutServedTime(period, terms, replicatedWrites),
+    );
     return unrefuted.map((period) => ({
       ...period,
       partition,
@@ -51,11 +53,15 @@ export class OutageFinder {
 
   /**
    * An isolated controller can take a partition offline in its metadata while the brokers keep serving it. A replicated
-   * write proves that, unless it is so close to an end of the period that the journal's times could be to blame.
+   * write proves that. If a leader did fail, a write near an end of the period proves nothing, because the journal
+   * records failures and repairs a moment late.
    */
-  #withoutServedTime(period: Period, writes: readonly Period[]): readonly Period[] {
+  #withoutServedTime(period: Period, terms: readonly LeaderTerm[], writes: readonly Period[]): readonly Period[] {
+    if (writes.length === 0) return [period];
+    const failures = terms.flatMap(({ leader }) => (leader < 0 ? [] : this.#unavailabilityOf(leader)));
+    const marginMs = clipPeriods(failures, period).length > 0 ? stallMsMin : 0;
     const proofs = writes.filter(
-      (write) => write.fromMs >= period.fromMs + stallMsMin && endOf(write) <= endOf(period) - stallMsMin,
+      (write) => write.fromMs >= period.fromMs + marginMs && endOf(write) < endOf(period) - marginMs,
     );
     if (proofs.length === 0) return [period];
     const instants = proofs.map((write) => periodBetween(endOf(write) - 1, endOf(write)));
