@@ -9,7 +9,7 @@ test.each([
   ['retention.ms', null, '-1', null],
   ['retention.ms', '7', null, 'retention'],
   ['retention.bytes', '-5', '1000', 'retention'],
-  ['delete.retention.ms', '86400000', '0', 'retention'],
+  ['delete.retention.ms', '86400000', '0', 'tombstones'],
   ['local.retention.ms', '-2', '1000', null],
   ['log.retention.hours', '168', '1', 'retention'],
   ['log.retention.ms', null, '1000', 'retention'],

@@ -7,6 +7,7 @@ export type SettingChange = { readonly name: string; readonly before: string | n
 /** The mechanisms through which a setting can delete records, each with an explanation for the user. */
 export const recordLossTexts = {
   retention: 'Records beyond the new limit can be deleted at once, even if no consumer has read them.',
+  tombstones: 'In a compacted topic, tombstones can be removed sooner, so a slow consumer can miss a deletion.',
   'cleanup-policy':
     'With delete, retention removes old records. With compact, only the latest record of each key stays.',
   compaction: 'Compaction can remove the older records of each key sooner.',
@@ -21,6 +22,7 @@ export function findRecordLoss({ name, before, after }: SettingChange): keyof ty
   if (name === 'remote.log.delete.on.disable') return 'remote-storage';
   if (name === 'unclean.leader.election.enable') return after === 'false' ? null : 'unclean-election';
   if (limitOf(after ?? '0') >= limitOf(before ?? '-1')) return null;
+  if (name.endsWith('delete.retention.ms')) return 'tombstones';
   // Local retention deletes only segments that tiered storage has already copied.
   if (/(?<!local\.)retention\.(?:ms|minutes|hours|bytes)$/.test(name)) return 'retention';
   return name.endsWith('compaction.lag.ms') ? 'compaction' : null;

@@ -36,7 +36,7 @@ const severities: Readonly<Record<PartitionOutageOutcome['state'], number | null
 };
 const sentences: Readonly<Record<Effect, (partitions: string, losses: string) => string>> = {
   stranded: (partitions) =>
-    `Kafka would forget which replicas can lead ${partitions}, so only an unclean election could end the outage. Start a replica first.`,
+    `Kafka would forget which replicas can lead ${partitions}, so only an unclean election could end the outage. First start a replica that was in sync when the outage began.`,
   now: (partitions) => `With the replicas that are down or out of sync now, this can stop writes to ${partitions}.`,
   offline: (partitions, losses) => `Losing ${losses} would then take ${partitions} offline.`,
   writes: (partitions, losses) => `Losing ${losses} would then stop writes to ${partitions}.`,
