@@ -81,7 +81,7 @@ export class Notices {
     this.#add({
       tone: 'refused',
       title: `${titlesByCode.get(refusal.code) ?? title}${code}`,
-      detail: refusal.advice === null ? refusal.message : `${refusal.message} ${refusal.advice}`,
+      detail: joinMessageAndAdvice(refusal),
       action: null,
       subject: null,
     });
@@ -164,4 +164,9 @@ export class ClusterNotices implements Notifier {
   #withClusterName(text: string): string {
     return this.#hasLeft ? `${this.#nameOf()}: ${text}` : text;
   }
+}
+
+function joinMessageAndAdvice({ message, advice }: ErrorResponse): string {
+  if (advice === null) return message;
+  return /[.!?]$/.test(message) ? `${message} ${advice}` : `${message}; ${advice}`;
 }

@@ -26,6 +26,12 @@ export class PreviewedTopics {
     });
   }
 
+  /** The names of the topics that were deleted or recreated while the dialog was open. */
+  get outdatedNames(): readonly string[] {
+    const currentIds = new Map(this.#identify().map(({ topic, topicId }) => [topic, topicId]));
+    return this.topics.filter(({ topic, topicId }) => currentIds.get(topic) !== topicId).map(({ topic }) => topic);
+  }
+
   /** Awaits a change. If it is refused as outdated, the user's next confirmation applies to the current topics. */
   async renewIfOutdated<Result>(change: Promise<Result>): Promise<Result> {
     try {

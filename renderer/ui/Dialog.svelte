@@ -35,11 +35,13 @@
       <Dialog.Overlay class="dialog-overlay" />
       <!--
         Turn off `preventOverflowTextSelection`, which restyles the whole page on every click. The overlay already
-        prevents selecting text behind the dialog.
+        prevents selecting text behind the dialog. Turn off `preventScroll` too: the body never scrolls, and the
+        lock, which blocks the pointer, is never released if the dialog is removed in the update that creates it.
       -->
       <Dialog.Content
         onOpenAutoFocus={focusFirst}
         preventOverflowTextSelection={false}
+        preventScroll={false}
         interactOutsideBehavior={isEdited ? 'ignore' : 'close'}
       >
         {#snippet child({ props })}

@@ -67,7 +67,29 @@ test('Delete topic does not delete a later topic of the same name', async ({ pag
   await expect(confirm).toBeVisible();
   await admin.deleteTopics({ topics: ['again'] });
   await create();
-  await confirm.click();
-  await expect(page.getByText('was deleted and created again: nothing was changed').first()).toBeVisible();
-  expect(await admin.listTopics()).toContain('again');
+  await expect(page.getByRole('dialog')).toContainText('Another client deleted or recreated again.');
+  await expect(confirm).toBeDisabled();
+});
+
+test('Send to does not write to a target that was recreated after it was chosen', async ({ page }) => {
+  const create = () => client.request('topic.create', { topic: 'target', partitions: 1, configs: {} });
+  await create();
+  await produce(1);
+  await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/orders`);
+  await page
+    .getByRole('grid', { name: /Messages of/ })
+    .getByRole('checkbox')
+    .first()
+    .check();
+  await page.getByRole('button', { name: 'Send to…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Topic', { exact: true }).selectOption('target');
+  const option = dialog.locator('option[value="target"]');
+  await admin.deleteTopics({ topics: ['target'] });
+  await expect(option).toHaveCount(0);
+  await create();
+  await expect(option).toHaveCount(1);
+  await dialog.getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(dialog).toContainText('was deleted and created again: nothing was changed');
+  expect(await admin.fetchTopicOffsets('target')).toMatchObject([{ high: '0' }]);
 });

@@ -74,6 +74,39 @@ test('a tail follows an added partition and a recreated topic', async ({ page })
   await expect(page.getByText('it was deleted and created again')).toBeVisible();
 });
 
+async function openTopicDialog(page: Page, topic: string, name: string): Promise<void> {
+  await page.getByRole('button', { name: `Actions for topic ${topic}` }).click();
+  await page.getByRole('menuitem', { name }).click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+}
+
+test('the page stays usable after a topic is recreated under an open dialog', async ({ page }) => {
+  await createTopic('covered');
+  await page.goto(`${cluster.uiUrl}#/messages/covered`);
+  await openTopicDialog(page, 'covered', 'Add partitions…');
+  await admin.deleteTopics({ topics: ['covered'] });
+  await createTopic('covered');
+  await expect(page.getByText('it was deleted and created again')).toBeVisible();
+  await openTopicDialog(page, 'covered', 'Delete topic');
+});
+
+test('deleting everything keeps the records that arrived after the preview', async ({ page }) => {
+  await createTopic('busy');
+  await produce('busy', 'old', 20);
+  await page.goto(`${cluster.uiUrl}#/messages/busy`);
+  await expect(rows(page, 'old-19')).toBeVisible();
+  await expect(page.getByText(/Records: \D*20/)).toBeVisible();
+  await openTopicDialog(page, 'busy', 'Delete records…');
+  await page.getByText('Everything', { exact: true }).click();
+  await produce('busy', 'new', 7);
+  await expect(page.getByText('Refresh (7 new)')).toBeVisible();
+  await page.getByRole('button', { name: 'Delete records' }).click();
+  await expect(page.getByText('20 since deleted')).toBeVisible();
+  expect(await admin.fetchTopicOffsets('busy')).toMatchObject([{ low: '20', high: '27' }]);
+  await admin.deleteTopicRecords({ topic: 'busy', partitions: [{ partition: 0, offset: '25' }] });
+  await expect(page.getByText('Refresh (2 new)')).toBeVisible();
+});
+
 test('the config editor follows the cluster until the user types, and then keeps the text', async ({ page }) => {
   await createTopic('configs');
   const setRetention = (value: string) =>

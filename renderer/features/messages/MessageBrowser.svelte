@@ -172,11 +172,15 @@
   const selected = $derived(feed.messages.find((message) => keyOf(message) === selectedKey) ?? null);
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
-  const highWatermarks = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
+  /** The number of listed records that were removed from the start of the log after they were read. */
+  const deletedCount = $derived.by(() => {
+    const starts = new Map(partitions.map(({ partition, logStartOffset }) => [partition, logStartOffset]));
+    return feed.messages.filter(({ partition, offset }) => offset < (starts.get(partition) ?? 0)).length;
+  });
   // The estimated number of newer messages that are not loaded yet. It is 0 until the list is paused or reaches its
   // end. With read_committed, it is computed only while paused, because offsets past the end of the list may belong to
   // open transactions.
-  const unloadedCount = $derived(feed.paused || (feed.atEnd && !isReadCommitted) ? feed.behind(highWatermarks) : 0);
+  const unloadedCount = $derived(feed.paused || (feed.atEnd && !isReadCommitted) ? feed.behind(partitions) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function reloadUnlessLive(): void {
     if (startKind !== 'live') reloadCount += 1;
@@ -337,7 +341,7 @@
     />
   {/each}
 </QueryBar>
-{#if startKind === 'latest'}<LatestNotice {feed} newer={feed.behind(highWatermarks)} />{/if}
+{#if startKind === 'latest'}<LatestNotice {feed} newer={feed.behind(partitions)} />{/if}
 <ReadNotices {feed} {searching} onagain={() => (reloadCount += 1)} />
 <SplitPane
   label="Message panel size"
@@ -378,6 +382,7 @@
       live={startKind === 'live'}
       {searching}
       waiting={unloadedCount}
+      {deletedCount}
       onagain={() => (reloadCount += 1)}
       older={startKind === 'last' ? olderOffsetCount + feed.older : null}
       onolder={rows.length < retainedMessagesMax && (feed.older > 0 || (olderOffsetCount > 0 && !searching))

@@ -14,6 +14,7 @@
     live: boolean;
     searching: boolean;
     waiting: number;
+    deletedCount: number;
     /** The approximate number of older records that the "Newest" view does not show. Null for other start positions. */
     older: number | null;
     onolder: (() => void) | undefined;
@@ -23,7 +24,8 @@
     /** Scrolls a live view to the newest messages. If undefined, the "Jump to newest" button is hidden. */
     onnewest: (() => void) | undefined;
   };
-  const { feed, live, searching, waiting, older, onolder, onagain, onfurther, onnewest }: Props = $props();
+  const { feed, live, searching, waiting, deletedCount, older, onolder, onagain, onfurther, onnewest }: Props =
+    $props();
   const formatPartitionList = (partitionIds: readonly number[]): string =>
     partitionIds.length > 6
       ? plural(partitionIds.length, 'partition')
@@ -63,6 +65,7 @@
           : plural(feed.messages.length, isPerKey ? 'key' : 'message')}</span
     >
     {#if lostCount > 0}<span class="lost">{formatCount(lostCount)} lost</span>{/if}
+    {#if deletedCount > 0}<span class="degraded">{formatCount(deletedCount)} since deleted</span>{/if}
     {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older messages dropped</span>{/if}
     {#if feed.bounds.length > 0 && !isAwaitingFirstResponse && !hasReadFailed}
       <span

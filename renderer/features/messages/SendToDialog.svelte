@@ -34,7 +34,7 @@
   import SchemaConsent from './SchemaConsent.svelte';
   import { sendMessages, identifyRecords } from './send-messages.ts';
   import { isPreviewOutdated, PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
-  import { identifyTopics } from '../../../main/contract/previewed.ts';
+  import { identifyTopics, type Previewed } from '../../../main/contract/previewed.ts';
 
   type Props = { open: boolean; topic: string; messages: readonly MessageView[] };
   let { open = $bindable(), topic, messages }: Props = $props();
@@ -69,6 +69,17 @@
   const targets = $derived(allTargets.filter((one) => !one.internal));
   /** The target topic. It has no default, so that nothing is sent to the wrong topic by accident. */
   let target = $state('');
+  /** The target as it was when the user chose it, or when a send was last refused as outdated. */
+  let previewedTarget: Previewed = {};
+  function bindToTarget(): void {
+    previewedTarget = {
+      clusterId: otherCluster === null ? model.current.facts.clusterId : snapshot.value?.view.clusterId,
+      topics: identifyTopics({ topics: targets }, [target]),
+    };
+  }
+  $effect(() => {
+    if (open && target !== '') untrack(bindToTarget);
+  });
   let samePartition = $state(false);
   let keepTime = $state(true);
   let addsOriginHeaders = $state(true);
@@ -115,10 +126,7 @@
       otherCluster: otherCluster?.request ?? null,
       target,
       previewedSource: { topics: preview.topics, records: identifyRecords(topic, all) },
-      previewedTarget: {
-        clusterId: otherCluster === null ? model.current.facts.clusterId : snapshot.value?.view.clusterId,
-        topics: identifyTopics({ topics: targets }, [target]),
-      },
+      previewedTarget,
       samePartition,
       sameTimestamp: keepTime,
       origin: addsOriginHeaders,
@@ -145,7 +153,10 @@
           },
         );
     } catch (error) {
-      if (isPreviewOutdated(error) && otherCluster !== null) await loadOtherCluster();
+      if (isPreviewOutdated(error)) {
+        if (otherCluster !== null) await loadOtherCluster();
+        bindToTarget();
+      }
       throw error;
     } finally {
       abortController = null;

@@ -295,13 +295,15 @@ export class MessageFeed {
     else void this.#follow(++this.#generation);
   }
 
-  /** Returns the number of unread offsets up to `ends`, summed over all partitions. */
-  behind(ends: ReadonlyMap<number, number>): number {
-    const added = this.#listUnknownPartitions([...ends.keys()]).map((partition) => ({ partition, offset: 0 }));
-    return [...this.positions, ...added].reduce(
-      (sum, one) => sum + Math.max(0, (ends.get(one.partition) ?? one.offset) - one.offset),
-      0,
-    );
+  /** Returns the number of unread offsets that are still in the log, summed over all partitions. */
+  behind(partitions: readonly PartitionView[]): number {
+    const logs = new Map(partitions.map((each) => [each.partition, each]));
+    const added = this.#listUnknownPartitions([...logs.keys()]).map((partition) => ({ partition, offset: 0 }));
+    return [...this.positions, ...added].reduce((sum, { partition, offset }) => {
+      const log = logs.get(partition);
+      const firstUnread = Math.max(offset, log?.logStartOffset ?? 0);
+      return sum + Math.max(0, (log?.highWatermark ?? 0) - firstUnread);
+    }, 0);
   }
 
   /**

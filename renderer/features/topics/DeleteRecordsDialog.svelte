@@ -69,9 +69,15 @@
       { forget: true },
     );
   });
+  /** The partitions as they were at the user's last choice, so that records which arrive later are not deleted. */
+  let previewedPartitions = $state.raw<readonly PartitionView[]>([]);
+  $effect.pre(() => {
+    void [preview.topics, mode, partition, offset];
+    previewedPartitions = untrack(() => chosenPartitions);
+  });
   /** The offset to delete up to in each partition, or null while it is unknown. */
   const deletionOffsets = $derived.by((): readonly DeletionOffset[] | null => {
-    if (mode !== 'time') return computeDeletionOffsets(chosenPartitions, mode === 'all' ? null : offset);
+    if (mode !== 'time') return computeDeletionOffsets(previewedPartitions, mode === 'all' ? null : offset);
     if (Number.isNaN(wallMs)) return null;
     return offsetLookup.value?.filter((cut) => partition === null || cut.partition === partition) ?? null;
   });
@@ -152,7 +158,7 @@
               : offsetLookup.loading
                 ? 'Looking up the offsets for that time…'
                 : 'The number of older records is unknown.'
-            : `${formatEstimatedCount(recordCount, 'record')} will be deleted from ${plural(chosenPartitions.length, 'partition')}.`}
+            : `${formatEstimatedCount(recordCount, 'record')} will be deleted from ${plural(deletionOffsets.length, 'partition')}.`}
       </li>
       <li>
         Groups with offsets before the new log start continue according to their auto.offset.reset. This can't be

@@ -5,6 +5,7 @@
   import { formatList, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
+  import FormWarning from '../../ui/FormWarning.svelte';
   import { PreviewedTopics } from '../../state/previewed-topics.svelte.ts';
 
   const { screen, actions } = getPage();
@@ -46,21 +47,29 @@
     submit={topics.length === 1 ? 'Delete topic' : 'Delete topics'}
     close={topics.length === 1 ? 'Keep it' : 'Keep them'}
     danger
+    disabled={preview.outdatedNames.length > 0}
   >
-    <ul class="consequences">
-      {#if topics.length > 1}<li>{formatShortList(topics)}.</li>{/if}
-      <li>
-        {plural(partitions.length, 'partition')} on {plural(
-          new Set(replicas.map(({ brokerId }) => brokerId)).size,
-          'broker',
-        )}, {totalRecordsText(partitions)}, {totalBytesText(replicas)} on the brokers’ disks with all replicas.
-      </li>
-      <li>
-        {groups.length === 0
-          ? `No group has offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}.`
-          : `Groups with offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}: ${formatShortList(groups)}.`}
-      </li>
-      <li>This can’t be undone.</li>
-    </ul>
+    {#if preview.outdatedNames.length > 0}
+      <FormWarning
+        >Another client deleted or recreated {formatShortList(preview.outdatedNames)}. Close this dialog, and review the
+        topics.</FormWarning
+      >
+    {:else}
+      <ul class="consequences">
+        {#if topics.length > 1}<li>{formatShortList(topics)}.</li>{/if}
+        <li>
+          {plural(partitions.length, 'partition')} on {plural(
+            new Set(replicas.map(({ brokerId }) => brokerId)).size,
+            'broker',
+          )}, {totalRecordsText(partitions)}, {totalBytesText(replicas)} on the brokers’ disks with all replicas.
+        </li>
+        <li>
+          {groups.length === 0
+            ? `No group has offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}.`
+            : `Groups with offsets or assignments in ${topics.length === 1 ? 'it' : 'them'}: ${formatShortList(groups)}.`}
+        </li>
+        <li>This can’t be undone.</li>
+      </ul>
+    {/if}
   </DialogForm>
 </Dialog>

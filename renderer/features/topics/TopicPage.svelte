@@ -86,7 +86,7 @@
   let knownTopicId = $state(untrack(() => topicId));
   const isNewTopic = $derived(topicId !== knownTopicId);
   let shownTopicId = untrack(() => topicId);
-  $effect(() => {
+  $effect.pre(() => {
     if (topicId === shownTopicId) return;
     untrack(() => {
       if (shownTopicId !== undefined) closeOldTopic();
