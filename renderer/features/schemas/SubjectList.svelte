@@ -21,8 +21,11 @@
   const { cluster, router } = getPage();
   const model = getModel();
   const url = $derived(model.current.facts.schemaRegistryUrl ?? '');
+  /** The list takes three requests to a remote registry, so it is polled less often than other data. */
+  const remoteIntervalMs = 7000;
   const list = pollWhileVisible(() => cluster.responses.request('schemas.list', {}), {
     known: cluster.responses.last('schemas.list', {}),
+    intervalMs: model.current.facts.external === null ? undefined : remoteIntervalMs,
   });
   /** A remote registry needs requests for each row's details, which are too many to poll. Their age is shown instead. */
   let detailsWallMs = $state(Date.now());
