@@ -82,9 +82,12 @@ export class ExternalClusterPoller {
     const metadata = await this.#client.metadata(timeoutMs);
     const gaps = new MissingDataReasons();
     const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic, this.#topics)));
-    const hasNewTopic = [...topics].some(([name, { topicId }]) => this.#topics.get(name)?.topicId !== topicId);
+    const hasNewLogs = [...topics].some(([name, { topicId, partitions }]) => {
+      const known = this.#topics.get(name);
+      return known === undefined || known.topicId !== topicId || known.partitions.length < partitions.length;
+    });
     this.#topics = topics;
-    const isFullPoll = this.#pollCount++ % pollsPerFullPoll === 0 || hasNewTopic;
+    const isFullPoll = this.#pollCount++ % pollsPerFullPoll === 0 || hasNewLogs;
     const quorum = this.#describeQuorum(metadata, gaps);
     const listsReassignments = this.#client.supportsApi(listPartitionReassignmentsApi as Api);
     const polledGroups = this.#groups.poll(this.#client, gaps);

@@ -36,6 +36,10 @@
   const freshness = $derived(cluster.freshness);
   /** Wall-clock time of the latest response from any broker that is now unresponsive, or 0 if unknown. */
   const lastSeenMs = $derived(Math.max(0, ...brokers.map(({ lastSeenWallMs }) => lastSeenWallMs ?? 0)));
+  /** A slow cluster is polled rarely. Its view is then on schedule, but old enough to show its age. */
+  const notableAgeMs = 9000;
+  const pollAgeMs = $derived(external?.lookedWallMs ? cluster.engineNowMs - external.lookedWallMs : 0);
+  const showsPollAge = $derived(freshness === 'live' && pollAgeMs > notableAgeMs);
 </script>
 
 <footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
@@ -74,6 +78,7 @@
   <span class="space"></span>
   {#if preferences.timeZone === 'utc'}<span class="item" data-tip="Times are shown in UTC (Settings)">UTC</span>{/if}
   {#if freshness === 'paused'}<span class="held">{formatCount(cluster.heldBack)} changes pending</span>{/if}
+  {#if showsPollAge}<span class="held">last update {formatAge(pollAgeMs)}</span>{/if}
   {#if freshness === 'stale'}<span class="held">last update {formatAge(cluster.ageMs)}</span>{/if}
   {#if freshness === 'unreachable' && lastSeenMs > 0}<span class="held">last seen {formatTime(lastSeenMs)}</span>{/if}
   <button
