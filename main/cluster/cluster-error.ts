@@ -29,7 +29,7 @@ export class DifferentClusterError extends ClusterError {
 export function outdatedPreviewError(difference: string): ClusterError {
   return new ClusterError(
     'PREVIEW_OUTDATED',
-    `${difference}: nothing was changed`,
+    `${difference}: this request changed nothing`,
     'review the change, and confirm it again',
   );
 }

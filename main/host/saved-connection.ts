@@ -26,7 +26,7 @@ export class SavedConnectionGuard {
   requireWritable(): void {
     const current = this.#readSettings();
     if (current === null)
-      throw new ClusterError('CONNECTION_CHANGED', 'this connection was deleted: nothing was changed');
+      throw new ClusterError('CONNECTION_CHANGED', 'this connection was deleted: this request changed nothing');
     if (current.readOnly) throw readOnlyError();
     const ignored = { readOnly: false, registry: undefined };
     if (!isSame({ ...current, ...ignored }, { ...this.#opened, ...ignored })) throw editedError('this connection');
@@ -84,10 +84,10 @@ const isSame = (a: object, b: object): boolean => JSON.stringify(a) === JSON.str
 
 export function readOnlyError(): ClusterError {
   const advice = 'disconnect and change its settings to allow it';
-  return new ClusterError('READ_ONLY', 'this connection is read-only: nothing was changed', advice);
+  return new ClusterError('READ_ONLY', 'this connection is read-only: this request changed nothing', advice);
 }
 
 function editedError(subject: string): ClusterError {
-  const message = `${subject} was edited after it was opened: nothing was changed`;
+  const message = `${subject} was edited after it was opened: this request changed nothing`;
   return new ClusterError('CONNECTION_CHANGED', message, 'connect again to use the new settings');
 }

@@ -1,6 +1,7 @@
 // Toast notifications for successful actions, warnings and errors.
 
 import type { EngineTransport, Endpoint, ErrorResponse, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import { capitalize } from '../../main/core/format.ts';
 import { toDisplayableError } from '../engine/engine-link.ts';
 import { stopNotSavedCode } from '../../main/contract/workspace-views.ts';
 
@@ -168,5 +169,5 @@ export class ClusterNotices implements Notifier {
 
 function joinMessageAndAdvice({ message, advice }: ErrorResponse): string {
   if (advice === null) return message;
-  return /[.!?]$/.test(message) ? `${message} ${advice}` : `${message}; ${advice}`;
+  return /[.!?]$/.test(message) ? `${message} ${capitalize(advice)}` : `${message}; ${advice}`;
 }

@@ -51,7 +51,12 @@
   let sending = $state(false);
   const reportLateRefusal = getFallbackErrorReporter();
   let isClosed = false;
-  onDestroy(() => (isClosed = true));
+  /** Repeats the refusal of an outdated preview, whose dialog closes by itself if its topic was replaced. */
+  let repeatRefusal: (() => void) | null = null;
+  onDestroy(() => {
+    isClosed = true;
+    if (repeatRefusal !== null) queueMicrotask(repeatRefusal);
+  });
 
   async function send(event: SubmitEvent & { readonly currentTarget: HTMLFormElement }): Promise<void> {
     event.preventDefault();
@@ -63,11 +68,15 @@
     const [form, submitLabel] = [event.currentTarget, submit ?? ''];
     sending = true;
     refusal = null;
+    repeatRefusal = null;
     try {
       await onsubmit?.();
     } catch (error) {
-      if (isClosed) reportLateRefusal(`“${submitLabel}” failed`, toDisplayableError(error));
-      else refusal = toDisplayableError(error);
+      const response = toDisplayableError(error);
+      const showNotice = (): void => reportLateRefusal(`“${submitLabel}” failed`, response);
+      if (isClosed) showNotice();
+      else refusal = response;
+      if (response.code === 'PREVIEW_OUTDATED') repeatRefusal = showNotice;
       // Scroll the error into view. In a long form, it could otherwise be hidden behind the footer.
       void tick().then(() => form.querySelector(':scope > .refusal')?.scrollIntoView({ block: 'center' }));
     } finally {

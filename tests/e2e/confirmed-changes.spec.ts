@@ -90,6 +90,9 @@ test('Send to does not write to a target that was recreated after it was chosen'
   await create();
   await expect(option).toHaveCount(1);
   await dialog.getByRole('button', { name: 'Send', exact: true }).click();
-  await expect(dialog).toContainText('was deleted and created again: nothing was changed');
+  await expect(dialog).toContainText('was deleted and created again: this request changed nothing');
   expect(await admin.fetchTopicOffsets('target')).toMatchObject([{ high: '0' }]);
+  // The refusal outlives a dialog that closes with its topic.
+  await admin.deleteTopics({ topics: [topic] });
+  await expect(page.getByRole('region', { name: 'Notices' })).toContainText('“Send” failed');
 });

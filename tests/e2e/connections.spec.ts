@@ -104,7 +104,7 @@ test('deleting a topic needs confirmation on a production connection, and is ref
   await page.getByRole('button', { name: 'Actions for topic invoices' }).click();
   await page.getByRole('menuitem', { name: 'Delete topic…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete topic' }).click();
-  await expect(page.getByText('this connection is read-only: nothing was changed')).toBeVisible();
+  await expect(page.getByText('this connection is read-only: this request changed nothing')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   // The Generate dialog names the target cluster. Starting the generator is refused, because the connection is
   // read-only.
@@ -113,7 +113,7 @@ test('deleting a topic needs confirmation on a production connection, and is ref
   const generate = page.getByRole('dialog', { name: 'Generate messages into invoices' });
   await expect(generate).toContainText(/This writes to the external cluster Shop at .*:\d+\./);
   await generate.getByRole('button', { name: 'Start' }).click();
-  await expect(generate).toContainText('this connection is read-only: nothing was changed');
+  await expect(generate).toContainText('this connection is read-only: this request changed nothing');
   const admin = createKafkaJsClient(externalCluster.ready.bootstrap).admin();
   await admin.connect();
   expect(await admin.listTopics()).toContain('invoices');

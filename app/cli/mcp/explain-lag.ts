@@ -86,7 +86,7 @@ function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBot
     );
   }
   const hottest = partitions.find(({ lag }) => (lag ?? 0) >= totalLag * hotPartitionLagFraction);
-  if (hottest !== undefined && partitions.length > 1) {
+  if (hottest !== undefined && hottest.member !== null && partitions.length > 1) {
     causes.push(
       `${hottest.partition} accounts for ${hottest.lag ?? 0} of the total lag of ${totalLag}: check its keys and its member.`,
     );

@@ -96,7 +96,9 @@ test('names a topic that no member reads any more, and does not claim that the l
   expect(listLagWarnings(group)).toEqual([
     "No member reads orders-v1 any more, but the group's old offsets add 864 to its lag.",
   ]);
-  expect(explainLag(group, null)).toBe('The group keeps up with the topics that its members read.');
+  expect(explainLag(group, null)).toBe(
+    'The group keeps up with the topics that its members read, but the lag of the others does not drain.',
+  );
   expect(listLagWarnings({ ...group, state: 'Reconciling' })).toEqual([]);
   expect(listLagWarnings({ ...group, unassignedTopics: ['orders-v1'] })).toEqual([]);
   expect(listLagWarnings(groupOf([4, 5], 'a'))).toEqual([]);

@@ -87,7 +87,7 @@ export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: Grou
   const isComplete = group.totalLag !== null;
   if (total === null || total === 0) return isComplete && total === 0 ? 'The group has no lag.' : null;
   if (group.status === 'caught-up' && listAbandonedTopics(group).length > 0)
-    return 'The group keeps up with the topics that its members read.';
+    return 'The group keeps up with the topics that its members read, but the lag of the others does not drain.';
   if (group.status === 'caught-up') return 'The group keeps up with the writes, so its lag does not build up.';
   const sentences = [describeSlowReads(group, rates), describeSkew(group, total, hotKey)].filter(
     (each) => each !== null,

@@ -61,7 +61,8 @@
           {plural(partitions.length, 'partition')} on {plural(
             new Set(replicas.map(({ brokerId }) => brokerId)).size,
             'broker',
-          )}, {totalRecordsText(partitions)}, {totalBytesText(replicas)} on the brokers’ disks with all replicas.
+          )}, {totalRecordsText(partitions)}, {totalBytesText(replicas)} on the brokers’ disks with all replicas, when last
+          sampled.
         </li>
         <li>
           {groups.length === 0
