@@ -102,16 +102,22 @@ test('reports decoding and encoding failures during a schema registry outage, an
 
   await registryProxy.close();
   await page.getByRole('button', { name: 'Produce' }).first().click();
-  const refusal = page.getByRole('dialog').getByRole('alert');
+  const refusal = page.getByRole('dialog').getByRole('alert').filter({ hasText: 'REGISTRY_UNREACHABLE' });
   await expect(refusal).toBeVisible();
   await page.getByRole('dialog').getByRole('button', { name: 'Produce', exact: true }).click();
   await expect(page.getByText('Nothing was written. Check the box to confirm.')).toBeVisible();
   await registryProxy.open();
   await expect(refusal).toBeHidden();
   await expect(page.getByLabel('Value as')).toHaveValue('schema:orders-value');
-  // Close the proxy in front of the registry. The schema is already loaded, so producing must still work.
+  // Without the registry, nobody can confirm that the id still belongs to the loaded schema, so nothing is sent.
+  await page.getByRole('dialog').getByRole('textbox', { name: 'Value' }).fill('{"city": "Bern"}');
   await registryProxy.close();
+  await page.getByRole('dialog').getByRole('button', { name: 'Produce', exact: true }).click();
+  await expect(refusal.filter({ hasNotText: 'Try again' })).toBeVisible();
+  await registryProxy.open();
+  await expect(refusal.filter({ hasText: 'Try again' })).toHaveCount(0);
   await produce(page, '{"city": "Rome"}');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('row', { name: '{"city":"Rome"}' })).toBeVisible();
+  await expect(page.getByRole('row', { name: '{"city":"Bern"}' })).toHaveCount(0);
 });
