@@ -89,11 +89,17 @@ function isWorthStating(gap: Gap): boolean {
 const isOverdue = ({ certain, toMs, usualIntervalMs }: Gap): boolean =>
   certain.toMs === toMs && lengthOf(certain) > findOverdueMs(usualIntervalMs);
 
+/** Whether a slow response ended the gap after a request had outlasted its timeout, so the producer may have ignored it. */
+const mayHaveMissedEnd = ({ gap, timeoutMs = Infinity }: WriteGap): boolean =>
+  gap.requests?.toMs === gap.toMs && gap.slowestRequestMs > timeoutMs;
+
 /** Returns the parts of a gap outside the suspensions. A part that was cut short has no upper bound. */
 function measure(located: WriteGap, unmeasured: readonly Period[]): readonly MeasuredGap[] {
   const { gap } = located;
   if (!overlapsAny(gap, unmeasured)) {
-    return [{ ...located, pause: { fromMs: gap.fromMs, toMs: gap.toMs, durationMs: measurePause(gap) } }];
+    const measuredMs = measurePause(gap);
+    const durationMs = mayHaveMissedEnd(located) ? atLeast(measuredMs.least) : measuredMs;
+    return [{ ...located, pause: { fromMs: gap.fromMs, toMs: gap.toMs, durationMs } }];
   }
   return subtractPeriods(gap, unmeasured)
     .map((part) => ({ ...part, certain: intersect(part.certain, part), slowestRequestMs: 0 }))

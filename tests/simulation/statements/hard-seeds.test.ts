@@ -17,3 +17,7 @@ test.each(hardSeeds.map((seed) => [seed.scenarioSeed, seed.situation, seed] as c
 test.each([657, 1142])('the results of seed %i are true', async (seed) => {
   expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
 });
+
+test('a pause has no upper bound if the response that ends it comes after the producer’s timeout', async () => {
+  expect((await runScenario(973_487, generateScenario(973_487))).problems).toEqual([]);
+});
