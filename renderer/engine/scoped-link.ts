@@ -25,7 +25,9 @@ export function linkForCluster(link: EngineLink, shownClusterId: () => string | 
     bridge: {
       ...link.bridge,
       request: (endpoint, input) => {
-        if (!isBoundEndpoint(endpoint)) return link.bridge.request(endpoint, input);
+        // Narrowing the generic `endpoint` itself would separate its type from that of `input`.
+        const name: string = endpoint;
+        if (!isBoundEndpoint(name)) return link.bridge.request(endpoint, input);
         const previewed = { clusterId: shownClusterId(), ...input.previewed };
         return link.bridge.request(endpoint, { ...input, previewed });
       },

@@ -3,13 +3,10 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Plus from '@lucide/svelte/icons/plus';
-  import X from '@lucide/svelte/icons/x';
   import { encodeBase64 } from '../../../main/core/bytes.ts';
   import { errorMessage } from '../../../main/core/error-message.ts';
   import { partitionOfKey } from '../../../main/labs/models/key-load.ts';
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
-  import type { EncoderName } from '../../../main/serde/decoders/decoders.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -21,13 +18,13 @@
   import Field from '../../ui/Field.svelte';
   import FormConsent from '../../ui/FormConsent.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import IconButton from '../../ui/IconButton.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Switch from '../../ui/Switch.svelte';
   import InternalTopicConsent from './InternalTopicConsent.svelte';
   import SchemasDialog from './SchemasDialog.svelte';
   import type { SavedSchema } from '../../../main/serde/decoders/schema-decoders.ts';
   import FormatSelect from './produce/FormatSelect.svelte';
+  import HeaderFields from './produce/HeaderFields.svelte';
   import SchemaEditor from './produce/SchemaEditor.svelte';
   import { type SchemaIdLocation, SchemaCodec } from './produce/schema-codec.ts';
   import { candidateSubjects } from './produce/subjects-for.ts';
@@ -36,7 +33,6 @@
     createKeyOrValueDraft,
     emptyDraft,
     emptyKeyOrValueDraft,
-    encoderChoices,
     buildRecordHeaders,
     isTooLargeToEdit,
     encodeKeyOrValue,
@@ -294,8 +290,6 @@
     form.key.naming = location;
     form.value.naming = location;
   }
-  const hasSchemaHeader = ({ isNull, schema, naming: schemaIdLocation }: KeyOrValueDraft): boolean =>
-    !isNull && schema !== null && schemaIdLocation === 'header';
 
   function encodeForm(): MessageContent {
     const encodedParts = { key: encodeKeyOrValue(form.key), value: encodeKeyOrValue(form.value) };
@@ -332,9 +326,6 @@
   }
 </script>
 
-{#snippet options()}
-  {#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}
-{/snippet}
 {#snippet kept(part: KeyOrValueDraft, name: string, replace: () => void)}
   <p class="kept">
     {formatBytes(part.given?.bytes.length ?? 0)}, sent unchanged.
@@ -468,48 +459,7 @@
         label="Send without a schema"
       />
     {/if}
-    <fieldset>
-      <legend>Headers</legend>
-      {#each form.headers as header, index (index)}
-        {#if header.names}
-          {#if hasSchemaHeader(form[header.names])}
-            <p class="header caption">
-              <span class="mono">{header.key}</span> identifies the schema of the {header.names}
-            </p>
-          {/if}
-        {:else}
-          <div class="header">
-            <input type="text" aria-label="Name of header {index + 1}" placeholder="name" bind:value={header.key} />
-            {#if isTooLargeToEdit(header.value)}
-              <span class="space">{formatBytes(header.value.given?.bytes.length ?? 0)}, sent unchanged</span>
-            {:else}
-              <input
-                type="text"
-                aria-label="Value of header {index + 1}"
-                placeholder={header.value.isNull ? 'null' : 'empty'}
-                bind:value={header.value.text}
-                oninput={() => (header.value.isNull = false)}
-              />
-            {/if}
-            <select
-              aria-label="Value of header {index + 1} as"
-              value={header.value.isNull ? 'null' : header.value.encoder}
-              onchange={({ currentTarget: { value } }) => {
-                header.value.isNull = value === 'null';
-                if (value !== 'null') header.value.encoder = value as EncoderName;
-              }}>{@render options()}<option value="null">null</option></select
-            >
-            <IconButton label="Remove header {index + 1}" onclick={() => form.headers.splice(index, 1)}
-              ><X size={14} /></IconButton
-            >
-          </div>
-        {/if}
-      {/each}
-      {#if headerProblem}<span class="problem">{headerProblem}</span>{/if}
-      <Button size="small" onclick={() => form.headers.push({ key: '', value: emptyKeyOrValueDraft(false) })}
-        ><Plus size={13} /> Header</Button
-      >
-    </fieldset>
+    <HeaderFields bind:form problem={headerProblem} />
     <div class="line even">
       <Field label="acks" hint={acks === -1 ? 'all in sync' : acks === 1 ? 'leader only' : 'no acknowledgement'}>
         {#snippet control(props)}
@@ -577,19 +527,13 @@
     gap: 4px;
     min-width: 0;
   }
-  .value-head,
-  .header {
+  .value-head {
     display: flex;
     align-items: center;
     gap: 8px;
   }
-  .label,
-  legend {
+  .label {
     font-weight: 500;
-    padding: 0;
-  }
-  legend {
-    margin-bottom: 4px;
   }
   .as {
     display: flex;
@@ -597,18 +541,6 @@
     gap: 6px;
     font-size: var(--size-table);
     color: var(--text-2);
-  }
-  .header {
-    margin-bottom: 4px;
-  }
-  .header input {
-    flex: 1;
-    min-width: 0;
-  }
-  fieldset {
-    border: 0;
-    margin: 0;
-    padding: 0;
   }
   .space {
     flex: 1;
