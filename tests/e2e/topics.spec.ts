@@ -252,7 +252,7 @@ test('a partition’s Forecast tab predicts what retention and compaction will r
 test('opens a message’s details, filters messages by expression, and exports them', async ({ page, open }) => {
   await open('#/messages/orders');
   const grid = page.getByRole('grid', { name: 'Messages of orders' });
-  await grid.getByRole('row').nth(2).click();
+  await grid.getByRole('row').filter({ hasText: 'customer' }).first().click();
   const details = page.getByRole('complementary', { name: 'Selected message' });
   await expect(details.getByRole('region', { name: 'Text of the value' })).toContainText('"customer"');
   await details.getByRole('tab', { name: 'Details' }).click();
