@@ -106,14 +106,15 @@ test.each([1, 2])('a producer without keys does not hide the offline partition o
   });
 });
 
-test('an idle topic can be offline without a harm, but a copier that writes to it leaves no result', async () => {
+test('an idle topic can be offline without a harm, but a copier that writes to it stops', async () => {
   const source = design({}).replace('topics: {', 'topics: { copies: { replicas: [[3]] },');
   expect(await restartBroker(source, 3)).toMatchObject({ harms: [], problem: null, measures: { offlineMs: Infinity } });
-  const { problem } = await restartBroker(
+  const { problem, harms } = await restartBroker(
     `${source}copiers: { c: { from: orders, to: copies, mode: at-least-once } }`,
     3,
   );
-  expect(problem).toContain('c has not copied');
+  expect(problem).toBeNull();
+  expect(harms).toMatchObject([{ client: 'c', measure: 'copiesUnavailableMs' }]);
 });
 
 test('lost responses pause a producer only for as long as they last', async () => {

@@ -109,8 +109,6 @@ function describeSearch(plan: DrillPlan, { recoveryMs }: Subject['patience']): N
       brokers > 1 &&
       'Stalled replication represents a lasting fault, such as a blocked port. A single stuck fetch would end after replica.socket.timeout.ms, so its cases raise that setting.',
     plan.groups.length > 0 && 'Duplicates are extra copies in the log, and not records that a group reads again.',
-    plan.copiers.length > 0 &&
-      'A copier’s stop cannot be measured, so such a schedule has no result unless another client stops too.',
   ];
 }
 
