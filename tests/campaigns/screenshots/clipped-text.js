@@ -6,7 +6,9 @@ globalThis.findLayoutProblems = (longName) => {
   const ignored = '.visually-hidden, .cm-editor, option, textarea, [aria-label=Notices], [role=tooltip]';
   const scrolls = (overflow) => overflow === 'auto' || overflow === 'scroll';
   const isData = (element, text) =>
-    text.includes(longName) || /\d/.test(text) || element.closest('[role=gridcell], [role=rowheader]') !== null;
+    text.includes(longName) ||
+    /\d/.test(text) ||
+    element.closest('[role=gridcell], [role=rowheader], .member') !== null;
   const problems = [];
 
   const canvas = document.createElement('canvas').getContext('2d');
