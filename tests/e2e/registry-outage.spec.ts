@@ -109,7 +109,7 @@ test('reports decoding and encoding failures during a schema registry outage, an
   await registryProxy.open();
   await expect(refusal).toBeHidden();
   await expect(page.getByLabel('Value as')).toHaveValue('schema:orders-value');
-  // Without the registry, nobody can confirm that the id still belongs to the loaded schema, so nothing is sent.
+  // The engine cannot confirm the id of the loaded schema without the registry, so it sends nothing.
   await page.getByRole('dialog').getByRole('textbox', { name: 'Value' }).fill('{"city": "Bern"}');
   await registryProxy.close();
   await page.getByRole('dialog').getByRole('button', { name: 'Produce', exact: true }).click();
