@@ -74,7 +74,14 @@ async function drawFrame(
   const { backgroundColor, color, fontFamily } = getComputedStyle(element);
   const filter = (node: Node): boolean =>
     !(node instanceof Element && node.matches('.visually-hidden, .legend button, label:has([type=checkbox])'));
-  const stage = await domToCanvas(element, { scale, backgroundColor, filter, font: { cssText } });
+  const includeStyleProperties = listDeclaredProperties(element);
+  const stage = await domToCanvas(element, {
+    scale,
+    backgroundColor,
+    filter,
+    includeStyleProperties,
+    font: { cssText },
+  });
   const canvas = document.createElement('canvas');
   const context = contextOf(canvas);
   const [font, width] = [`600 15px ${fontFamily}`, element.offsetWidth];
@@ -96,6 +103,21 @@ async function drawFrame(
   Object.assign(context, { font: `400 13px ${fontFamily}`, textAlign: 'right' });
   context.fillText(`${(atMs / 1000).toFixed(2)} s`, width - 12, 26);
   return canvas;
+}
+
+/**
+ * Returns the CSS properties that the page sets anywhere. By default, the library copies every property that the browser
+ * knows and every design token to each element, which takes most of the time of a frame.
+ */
+function listDeclaredProperties(element: HTMLElement): string[] {
+  const listDeclarations = (rule: CSSRule): CSSStyleDeclaration[] => {
+    if (rule instanceof CSSStyleRule) return [rule.style, ...[...rule.cssRules].flatMap(listDeclarations)];
+    return rule instanceof CSSGroupingRule ? [...rule.cssRules].flatMap(listDeclarations) : [];
+  };
+  const ofRules = [...document.styleSheets].flatMap(({ cssRules }) => [...cssRules].flatMap(listDeclarations));
+  const inline = [...element.querySelectorAll<HTMLElement>('[style]')].map(({ style }) => style);
+  const names = new Set([...ofRules, ...inline].flatMap((declaration) => [...declaration]));
+  return [...names].filter((name) => !name.startsWith('--'));
 }
 
 /**
