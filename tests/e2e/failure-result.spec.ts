@@ -16,7 +16,8 @@ const test = base.extend<{ cluster: TestCluster }>({
   },
 });
 
-test.setTimeout(400_000);
+// The animation has up to 41 frames, and takes minutes on a busy machine without a GPU.
+test.setTimeout(1_000_000);
 const eventually = { timeout: 60_000 };
 
 test('a kill by hand leaves a result that can be replayed, saved and run as a drill', async ({ cluster, page }) => {
@@ -56,7 +57,7 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   await dialog.getByRole('button', { name: 'Next event' }).click();
   await expect(dialog.getByRole('region', { name: 'Stage' })).toContainText(/killed/i);
   const save = async (name: string): Promise<Buffer> => {
-    const download = page.waitForEvent('download', { timeout: 200_000 });
+    const download = page.waitForEvent('download', { timeout: 600_000 });
     await dialog.getByRole('button', { name }).click();
     return readFileSync(await (await download).path());
   };
