@@ -23,6 +23,8 @@ export type Copies = {
   readonly isInLog: boolean;
   /** False if the records were written before the failure, so that an earlier result has counted their duplicates. */
   readonly isNew: boolean;
+  /** When the records arrived, and when their `state` became known. Absent unless they are stored and have a receipt. */
+  readonly times?: { readonly firstMs: number; readonly knownMs: number } | undefined;
 };
 
 type Range = { least: number; most: number };
@@ -176,13 +178,28 @@ function addEqualRecords(tally: Tally, copies: readonly Copies[]): void {
   const doubts = stored.filter(({ state }) => state !== 'acknowledged');
   // A broker recognizes the retry of an idempotent batch, and does not append it.
   const isDeduplicated = haveSameProducerEpoch(stored);
-  const resendable = doubts.filter(({ isIdempotent }) => !(isIdempotent && isDeduplicated)).length;
-  tally.duplicated.most += Math.max(
-    0,
-    Math.min(resendable, stored.length - 1, stored.filter(({ isNew }) => isNew).length),
-  );
+  const resendable = doubts.filter(({ isIdempotent }) => !(isIdempotent && isDeduplicated));
+  const earlier = stored.filter(({ isNew }) => !isNew);
+  const openDoubts = resendable.length - countPossibleRetries(resendable, earlier);
+  const newCopies = stored.length - earlier.length;
+  tally.duplicated.most += Math.max(0, Math.min(openDoubts, stored.length - 1, newCopies));
   tally.spare += doubts.length;
   for (const each of copies) if (!each.isInLog) addLoss(tally, each, 1);
+}
+
+/**
+ * Pairs writes in doubt with copies that arrived after them, and counts the pairs. Each doubt explains at most one
+ * duplicate, which belongs to the period of the first copy that can be its retry. Otherwise, every later failure would be
+ * blamed for it again.
+ */
+function countPossibleRetries(doubts: readonly Copies[], copies: readonly Copies[]): number {
+  const doubtsMs = doubts.flatMap(({ times }) => times?.knownMs ?? []).sort((one, other) => one - other);
+  const arrivalsMs = copies.flatMap(({ times }) => times?.firstMs ?? []).sort((one, other) => one - other);
+  let pairs = 0;
+  for (const arrivalMs of arrivalsMs) {
+    if (arrivalMs > (doubtsMs[pairs] ?? Infinity)) pairs += 1;
+  }
+  return pairs;
 }
 
 /** Counts removed records that cannot be matched with their other copies. */

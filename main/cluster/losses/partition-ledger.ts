@@ -12,6 +12,8 @@ import type { TransactionEnds } from './transaction-ends.ts';
 type Receipt = { -readonly [Name in keyof WriteReceipt]: WriteReceipt[Name] } & {
   readonly brokerId: number;
   readonly clientId: string;
+  /** When `state` became known. */
+  readonly knownMs: number;
 };
 
 /** A batch at the end of the log of a leader that has died or frozen. Its receipt may never be reported. */
@@ -73,7 +75,14 @@ export class PartitionLedger {
   }
 
   /** No receipt is extended across `failureMs`, because each belongs to the result of one failure. */
-  add(brokerId: number, clientId: string, acks: number, reported: WriteReceipt, failureMs: number): void {
+  add(
+    brokerId: number,
+    clientId: string,
+    acks: number,
+    reported: WriteReceipt,
+    failureMs: number,
+    nowMs: number,
+  ): void {
     const { state, partition, from, to, firstMs, lastMs, lastFrom, isIdempotent, ids, gaps, transactionalId } =
       reported;
     // Each retry of an idempotent batch must replace the receipt of its first attempt.
@@ -92,7 +101,7 @@ export class PartitionLedger {
           gaps: undefined,
           ids: null,
         };
-        this.add(brokerId, clientId, acks, run, failureMs);
+        this.add(brokerId, clientId, acks, run, failureMs, nowMs);
       });
     }
     this.#gapBoundaries += gaps?.length ?? 0;
@@ -104,7 +113,7 @@ export class PartitionLedger {
     // A leader responds to the retry of an idempotent batch with the offsets of the first attempt, if it has that.
     const term = isIdempotent && doubt?.isIdempotent ? this.terms.ofWrite(brokerId, lastMs) : undefined;
     if (doubt !== undefined && (isSameWrite || (term !== undefined && from < this.#findSharedEnd(doubt, term)))) {
-      Object.assign(doubt, reported, { brokerId });
+      Object.assign(doubt, reported, { brokerId, knownMs: nowMs });
       if (state === 'acknowledged') this.#doubts.delete(key);
     } else if (
       last?.to === from &&
@@ -133,6 +142,7 @@ export class PartitionLedger {
         transactionalId,
         brokerId,
         clientId,
+        knownMs: nowMs,
       };
       this.#receipts.push(receipt);
       if (state !== 'acknowledged') this.#doubts.set(key, receipt);
@@ -171,8 +181,10 @@ export class PartitionLedger {
   }
 
   /** Takes the end of a broker's process. The last acknowledgement to each client may not have been read. */
-  addExit(brokerId: number, atMs: number): void {
-    const recent = this.#receipts.filter((each) => each.brokerId === brokerId && each.lastMs >= atMs - responseReadMs);
+  addExit(brokerId: number, aliveMs: number, exitedMs: number): void {
+    const recent = this.#receipts.filter(
+      (each) => each.brokerId === brokerId && each.lastMs >= aliveMs - responseReadMs,
+    );
     for (const receipt of new Map(recent.map((each) => [each.clientId, each])).values()) {
       if (receipt.state !== 'acknowledged') continue;
       const { lastFrom: from, lastMs: firstMs } = receipt;
@@ -180,6 +192,7 @@ export class PartitionLedger {
       const doubt: Receipt = {
         ...receipt,
         state: 'uncertain',
+        knownMs: exitedMs,
         from,
         firstMs,
         gaps: undefined,
@@ -389,6 +402,7 @@ export class PartitionLedger {
         producer: { id: producerId, epoch: producerEpoch },
         isInLog: true,
         isNew: receipt === undefined ? from >= newFrom : receipt.firstMs >= fromMs,
+        times: receipt,
       }),
     );
   }

@@ -5,8 +5,8 @@ import { atLeast, exactly, none, unknown, upTo } from '../../core/interval.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import { WriteLedger } from './write-ledger.ts';
 
-/** Every batch of the one partition has one record, and every record is different. */
-function setUp({ batchBytes = 100 } = {}) {
+/** Every batch of the one partition has one record. By default, every record is different. */
+function setUp({ batchBytes = 100, hasEqualRecords = false } = {}) {
   const state = { nowMs: 0, leader: 1, leaderEpoch: 0, replicas: [1, 2, 3], endOffset: 0, unreported: 0 };
   const ledger = new WriteLedger({
     assignmentOf: () => state,
@@ -22,7 +22,7 @@ function setUp({ batchBytes = 100 } = {}) {
               isIdempotent: false,
               producerId: -1,
               producerEpoch: -1,
-              ids: [from * 8192],
+              ids: [hasEqualRecords ? 8192 : from * 8192],
             },
           ]
         : [],
@@ -143,3 +143,21 @@ test.each([
   write(10);
   expect(findHarm()).toMatchObject({ duplicated, limits });
 });
+
+test.each(['late', 'uncertain', 'failed', 'unanswered'] as const)(
+  'an earlier %s write of equal records counts for a failure only if it cannot have been retried before',
+  (doubt) => {
+    const countDuplicates = (writesBetween: number) => {
+      const { state, lead, write, findHarm } = setUp({ hasEqualRecords: true });
+      lead(1, 0, 0);
+      write(5);
+      write(1, { state: doubt });
+      write(1, { state: doubt, firstMs: state.nowMs });
+      if (writesBetween > 0) write(writesBetween);
+      const failureMs = (state.nowMs += 2000);
+      write(10);
+      return findHarm(failureMs).duplicated;
+    };
+    expect([0, 1, 2, 9].map(countDuplicates)).toEqual([upTo(2), upTo(1), none, none]);
+  },
+);

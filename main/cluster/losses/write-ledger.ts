@@ -103,7 +103,7 @@ export class WriteLedger {
       // The takeover is missing if it was reported before the deletion of an earlier topic with the same name.
       if (ledger.terms.first === undefined && assignment?.leader === brokerId && receipt.state === 'acknowledged')
         ledger.addTakeover({ brokerId, epoch: assignment.leaderEpoch, startOffset, sinceMs });
-      ledger.add(brokerId, clientId, acks, receipt, this.#failureMs);
+      ledger.add(brokerId, clientId, acks, receipt, this.#failureMs, nowMs);
     }
   }
 
@@ -127,7 +127,7 @@ export class WriteLedger {
           atMs,
           isAlone === true,
         );
-      if (hasExited) ledger.addExit(brokerId, this.#aliveMs.get(brokerId) ?? atMs);
+      if (hasExited) ledger.addExit(brokerId, this.#aliveMs.get(brokerId) ?? atMs, atMs);
     }
   }
 
