@@ -10,8 +10,8 @@ export const pauseMsMin = 250;
 export const announcedPauseMsMin = 1000;
 
 /**
- * A reader is stalled once it has made no progress on a partition for this long, although there is work for it or the
- * partition is offline. Acknowledged records are work even while the high watermark or an open transaction hides them.
+ * A reader is paused once it has waited this long without progress on a partition. A drill's clients measure their own
+ * waits (`PauseMeter`). Those of other groups are derived from the brokers' Fetch responses (`GroupStalls`).
  *
  * The watch applies this threshold to its canary's writes as well. A healthy but distant cluster can take longer than
  * `pauseMsMin` for every write, and would then never be seen to recover.

@@ -1,5 +1,5 @@
 // Holds the pauses of every verdict against the clients' own records. A violation is a bug in Highwater, and must not
-// reach the user as a statement about Kafka.
+// reach the user as a statement about Kafka. It fails the run instead of throwing, so that the run is still saved.
 //
 // - A paused client made no progress on that partition.
 // - A client that had work and made no progress has a row in the result.
@@ -7,7 +7,6 @@
 import { listTimesWithin, overlapOf, type FinishedPeriod } from '../../clients/pause-meter.ts';
 import type { ClientOutage, DrillSample } from '../../contract/drill-views.ts';
 import type { Episode } from '../../contract/episode-views.ts';
-import { assert } from '../../core/assert.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { announcedPauseMsMin } from '../../core/pauses.ts';
 import { findLongestPauseMs } from '../../results/episodes/episodes.ts';
@@ -26,13 +25,13 @@ type ClientAccount = Pick<ClientOutage, 'client' | 'kind'> & {
   readonly standstills: readonly FinishedPeriod[];
 };
 
-/** `brokenMs` is the time of the first fault, before which no pause is reported. */
-export function assertPauseInvariants(
+/** Returns the first violation, or null. `brokenMs` is the time of the first fault, before which no pause is reported. */
+export function findPauseViolation(
   evidence: DrillVerdictInput,
   gaps: readonly ClientOutage[],
   episodes: readonly Episode[],
   brokenMs: number,
-): void {
+): string | null {
   const { originMs } = evidence;
   const accounts = [
     ...listProducerAccounts(evidence),
@@ -44,14 +43,15 @@ export function assertPauseInvariants(
       .map((gap) => ({ ...gap, fromMs: originMs + gap.fromMs + roundingMs, toMs: originMs + gap.toMs - roundingMs }));
     for (const gap of ownGaps.filter(({ isSlow }) => isSlow !== true)) {
       const progress = listTimesWithin(progressMs.get(gap.partition) ?? [], gap);
-      assert(progress.length === 0, `${client} made progress on ${gap.partition} during its pause`);
+      if (progress.length > 0) return `${client} made progress on ${gap.partition} during its pause`;
     }
     const hasRow = (findLongestPauseMs(episodes, kind, client) ?? 0) > 0;
     for (const standstill of standstills.filter(({ fromMs }) => fromMs >= originMs + brokenMs)) {
       const isReported = hasRow && ownGaps.some((gap) => overlapOf(gap, standstill) > 0);
-      assert(isReported, `${client} had work and made no progress, but has no pause`);
+      if (!isReported) return `${client} had work and made no progress, but has no pause`;
     }
   }
+  return null;
 }
 
 function listProducerAccounts({ clients, prefix }: DrillVerdictInput): ClientAccount[] {

@@ -83,14 +83,18 @@ test('an offline partition creates no pause that the group did not measure', () 
   expect(measures).toMatchObject({ offlineMs: 10_200, readsUnavailableMs: 0 });
 });
 
-test('refuses a verdict in which a group stood still with a lag but has no pause', () => {
+test('a run fails but keeps its verdict if a group stood still with a lag and has no pause', () => {
   const plan = { name: 'billing', topic: 'orders', settings: javaConsumerDefaults };
-  const groups = new Map([['billing', { plan, pauses: new PauseMeters(), observations: new GroupObservations() }]]);
+  const group = { plan, pauses: new PauseMeters(), observations: new GroupObservations(), lag: () => 3 };
+  const groups = new Map([['billing', group]]);
   const billing = { consumed: 5, consumedPerSecond: 0, lag: 3, members: 1 };
   const samples = Array.from({ length: 30 }, (_, index) => ({ atMs: index * 100, producers: {}, groups: { billing } }));
-  expect(() => verdictWithoutClients('{ orders: {} }', [], { groups }, { samples })).toThrow(
-    'billing had work and made no progress',
-  );
+  const judge = (failure: string | null) =>
+    verdictWithoutClients('{ orders: {} }', [], { groups }, { samples, failure });
+  const bug =
+    'a bug in Highwater makes this run’s pauses unreliable (billing had work and made no progress, but has no pause)';
+  expect(judge(null)).toMatchObject({ passed: false, failure: bug, summary: `The run failed: ${bug}.` });
+  expect(judge('a step timed out').failure).toBe(`a step timed out\nIn addition, ${bug}.`);
 });
 
 test('the verdict reports that a program exited on its own', () => {

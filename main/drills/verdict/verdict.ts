@@ -26,7 +26,7 @@ import { summarizeVerdict } from './summary.ts';
 import { listAssumptions } from './assumptions.ts';
 import { explainHarms } from './causes.ts';
 import { findUnresolvedOutages } from './unresolved.ts';
-import { assertPauseInvariants } from './pause-invariants.ts';
+import { findPauseViolation } from './pause-invariants.ts';
 
 const lostRecordsMax = 100;
 const gapsMax = 500;
@@ -34,7 +34,7 @@ const episodesMax = 200;
 
 export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   const evidence = separateDeletedWrites({ ...all, logs: logsWithoutDeadLetters(all) });
-  const { plan, clients, failure, disturbance = null, incident, prefix, originMs } = evidence;
+  const { plan, clients, disturbance = null, incident, prefix, originMs } = evidence;
   // Count a record as stored once if retention or compaction removed it. If the log still holds other copies of that
   // record, count those instead.
   const stored = new Map([
@@ -52,7 +52,8 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   const brokenMs = firstFaultAtMs(evidence);
   const gaps = findClientOutages(evidence, brokenMs);
   const episodes = findRunEpisodes(evidence, gaps, isRead ? { stored, unverified } : null);
-  assertPauseInvariants(evidence, gaps, episodes, brokenMs);
+  const pauseViolation = findPauseViolation(evidence, gaps, episodes, brokenMs);
+  const failure = describeFailure(evidence.failure, pauseViolation);
   const lostRecords: LostRecord[] = [];
   const producers = [...clients.producers].map(([name, producer]) =>
     computeProducerVerdict(producer, evidence, {
@@ -121,4 +122,11 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     questions: gradePredictions(evidence, measures),
     incident,
   };
+}
+
+/** The run's own failure stays on the first line, which becomes the headline. */
+function describeFailure(runFailure: string | null, pauseViolation: string | null): string | null {
+  if (pauseViolation === null) return runFailure;
+  const bug = `a bug in Highwater makes this run’s pauses unreliable (${pauseViolation})`;
+  return runFailure === null ? bug : `${runFailure}\nIn addition, ${bug}.`;
 }
