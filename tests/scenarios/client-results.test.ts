@@ -322,6 +322,14 @@ test.each([
   expect(script.results[0]?.clients.map(({ name }) => name)).toEqual(names);
 });
 
+test('a short gap across a failover is an upper bound, although it is within the producer’s jitter', () => {
+  const script = new Script();
+  script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
+  script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 1545, { usualIntervalMs: 200 }) }];
+  script.wait(1000);
+  expect(script.results[0]?.clients.find(({ name }) => name === 'web-shop')?.pauseMs).toEqual(upTo(545));
+});
+
 test('a full disk is one failure, although the broker loses a log directory and exits', () => {
   const script = new Script();
   script.inject({ kind: 'disk-full', brokerId: 3, freeBytes: 0 });

@@ -77,12 +77,14 @@ function startAtFailure(gap: Gap, startMs: number): Gap {
   };
 }
 
+/** A gap that is left out is reported as a pause of zero. */
 function isWorthStating(gap: Gap): boolean {
   if (gap.slowestRequestMs >= pauseMsMin) return true;
-  // Even a gap of the usual length can hide a wait, if it is long.
+  // Even a gap of the usual length can hide a wait, if it is long or the producer met an obstacle.
   const isLong = lengthOf(gap) >= announcedPauseMsMin;
   if (!gap.hasEnded) return isLong && !wasIdle(gap);
-  return isLong || gap.requests !== null || isUnusual(gap);
+  const hasMetObstacle = gap.obstacle !== null && !wasIdle(gap);
+  return isLong || hasMetObstacle || isUnusual(gap);
 }
 
 /** Whether the producer should have written again by now, and certainly got no acknowledgement. */

@@ -4,6 +4,7 @@ import type { ClientResult, Episode, EpisodeResult } from '../../contract/episod
 import { toPublicPause } from '../../contract/waits.ts';
 import { capitalize, formatCount, formatDuration, formatList, plural } from '../../core/format.ts';
 import {
+  exactly,
   formatInterval,
   largestInterval,
   mayBePositive,
@@ -45,13 +46,13 @@ export function formatClients(clients: readonly Pick<ClientResult, 'name' | 'rol
   return clients.length > 2 ? plural(clients.length, 'producer') : formatList(clients.map(formatClient).sort());
 }
 
-export const formatPause = (pauseMs: Interval): string =>
-  formatInterval(
-    toPublicPause(pauseMs).isPauseMaximum || pauseMs.most === null
-      ? pauseMs
-      : { least: pauseMs.most, most: pauseMs.most },
-    formatDuration,
-  );
+/** Returns a pause as its row states it, which is one value if its bounds are close. */
+function toStatedPause(pauseMs: Interval): Interval {
+  if (pauseMs.most === null || toPublicPause(pauseMs).isPauseMaximum) return pauseMs;
+  return exactly(pauseMs.most);
+}
+
+export const formatPause = (pauseMs: Interval): string => formatInterval(toStatedPause(pauseMs), formatDuration);
 
 const formatRecords = (count: Interval, noun: string): string =>
   formatInterval(count, (value) => plural(value, noun), formatCount);
@@ -116,7 +117,7 @@ function describeRejections({ clients }: ResultFacts): string {
 /** A producer that writes rarely has a wide upper bound, which must not blur a pause that is certain. */
 function findLongestPause({ clients }: ResultFacts): Interval {
   const pauses = clients.flatMap((each) => (each.role === 'group' ? [] : each.pauseMs));
-  const certain = pauses.filter(({ least }) => least > 0);
+  const certain = pauses.filter(({ least }) => least > 0).map(toStatedPause);
   return largestInterval(certain.length > 0 ? certain : pauses);
 }
 

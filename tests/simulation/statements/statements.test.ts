@@ -1,6 +1,7 @@
 // Checks the results of failures against the simulation's truth, with generated scenarios and with known cases.
 
 import { expect, test } from 'vitest';
+import { formatDuration } from '../../../main/core/format.ts';
 import { runScenario } from './run-scenario.ts';
 import { generateScenario, quickSeeds, withWipes, type Failure, type WriterPlan } from './scenario.ts';
 
@@ -169,12 +170,23 @@ test('a producer is not paused after its exit, although a cut link hides the exi
   expect(rows[0]?.pauseMs.least).toBeLessThan(3600);
 });
 
+test('the headline states the pause of the longest row, although another producer never returned', async () => {
+  const { summary, rows } = await run(
+    [killFollowers, cutRequests],
+    { intervalMs: 200, isIdempotent: true },
+    { clientId: 'batch', library: 'librdkafka', endsAfterMs: 1500 },
+  );
+  const rowMs = rows.find(({ name }) => name === 'pay')?.pauseMs.most ?? NaN;
+  expect(summary).toContain(`paused for at least ${formatDuration(rowMs)} after`);
+});
+
 test.each([
   [973_061, 'a stored record is sent again more than five seconds after the recovery'],
   [973_086, 'a producer reads its delayed acknowledgements and exits between two reports'],
   [973_114, 'a producer waits for its coordinator long before it loses its leader'],
   [973_194, 'a rare producer has skipped a write before the failure'],
   [973_220, 'a disk error ends a broker just after an acknowledgement'],
+  [973_479, 'a relaunch delayed a bystander’s equal records before the failure'],
 ])('the results of seed %i are true, in which %s', async (seed) => {
   expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
 });
