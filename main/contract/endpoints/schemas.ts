@@ -60,6 +60,7 @@ export const schemaEndpointInputs = {
   'schemas.resolve': v.object({
     subject,
     reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]),
+    /** Requests the schema again. While the registry is down, returns the schema that it last reported for the id. */
     bypassesCache: v.optional(v.boolean()),
   }),
   /** Returns the latest version of a subject, for encoding messages. */

@@ -41,6 +41,12 @@ const responseBytesMax = 64 * 1024 * 1024;
  */
 const proxyUnavailableStatuses = [502, 503, 504];
 
+/** Whether an error means that the registry is down, as opposed to refusing a request. */
+export function isRegistryOutage(error: unknown): boolean {
+  if (error instanceof RemoteRegistryError) return proxyUnavailableStatuses.includes(error.errorCode);
+  return error instanceof ClusterError && error.code === 'REGISTRY_UNREACHABLE';
+}
+
 export class RegistryClient {
   readonly #endpoint: RegistryEndpoint;
   readonly #http: RateLimitedHttpClient;

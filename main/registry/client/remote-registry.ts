@@ -24,7 +24,8 @@ import {
   splitSubject,
 } from '../subjects.ts';
 import { ExpiringCache } from './expiring-cache.ts';
-import { isJsonObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
+import { LastKnownSchemas } from './last-known-schemas.ts';
+import { isJsonObject, isRegistryOutage, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
 import { exportRemoteSubjects } from './remote-export.ts';
 import { schemaRequestBody, checkCompatibilityOnRemoteRegistry, type SubmittedSchema } from './remote-verdict.ts';
@@ -56,6 +57,7 @@ export class RemoteRegistry {
   readonly #client: RegistryClient;
   readonly #byId: ExpiringCache<SchemaForDecoding>;
   readonly #byVersion: ExpiringCache<RemoteSchema>;
+  readonly #lastKnown = new LastKnownSchemas();
   #modes: Promise<boolean> | null = null;
 
   constructor(endpoint: RegistryEndpoint) {
@@ -68,6 +70,8 @@ export class RemoteRegistry {
     return {
       'schemas.list': async () => {
         const [level, subjects] = await Promise.all([this.#fetchDefaultLevel(), this.#listSubjects()]);
+        const listed = new Set(subjects.map(({ subject }) => subject));
+        this.#lastKnown.forgetSubjects((subject) => !listed.has(subject));
         return { level, subjects };
       },
       'schemas.rows': async ({ subjects }) => {
@@ -84,6 +88,7 @@ export class RemoteRegistry {
         return null;
       },
       'schemas.delete': async ({ subject }) => {
+        this.#lastKnown.forgetSubjects((each) => each === subject);
         // Clear the caches after a failure too, because a request without a response may have been applied.
         await this.#client.request('DELETE', pathOf(subject)).finally(() => this.#clearCaches());
         return null;
@@ -102,9 +107,15 @@ export class RemoteRegistry {
       'schemas.resolve': async ({ subject, reference, bypassesCache }) => {
         if (bypassesCache === true) this.#clearCaches();
         if (typeof reference === 'string') return this.#fetchByGuid(reference);
-        // If the id is not found under the subject, retry with the id alone. Some registries do not find an id that is
-        // registered under a different subject, which is common for records in a dead-letter topic.
-        return (await this.#fetchForDecoding(reference, subject)) ?? this.#fetchForDecoding(reference, '');
+        try {
+          // If the id is not found under the subject, retry with the id alone. Some registries do not find an id that is
+          // registered under a different subject, which is common for records in a dead-letter topic.
+          return (await this.#fetchForDecoding(reference, subject)) ?? (await this.#fetchForDecoding(reference, ''));
+        } catch (error) {
+          const lastKnown = this.#lastKnown.get(subject, reference);
+          if (bypassesCache === true && isRegistryOutage(error) && lastKnown !== undefined) return lastKnown;
+          throw error;
+        }
       },
       'schemas.forWriting': ({ subject }) => this.#fetchForEncoding(subject),
       'schemas.export': async ({ except }) => {
@@ -393,7 +404,9 @@ export class RemoteRegistry {
       throw new ClusterError('INVALID_SCHEMA', `the schema of ${subject} can’t be used: ${error.message}`, null, error);
     });
     const identity = { subject, version: schema.version ?? 0, id: schema.id ?? 0, guid: schema.guid };
-    return { ...identity, kind: schema.kind, text: parsed.standalone(), fields: listSchemaFields(parsed) };
+    const found = { ...identity, kind: schema.kind, text: parsed.standalone() };
+    this.#lastKnown.remember(found);
+    return { ...found, fields: listSchemaFields(parsed) };
   }
 
   /** Fetches a schema by GUID. Returns null if the GUID is unknown or the registry does not support GUIDs. */
@@ -420,6 +433,7 @@ export class RemoteRegistry {
     const schema = await this.#client
       .request('GET', `/schemas/ids/${id}${query}`)
       .then(parseRemoteSchema, nullIfNotFound);
+    this.#lastKnown.forget(subject, id);
     if (schema === null) return null;
     let subjectVersions = await this.#subjectVersionsOf(id, query);
     if (subjectVersions.length === 0 && schema.subject === null && query !== '')
@@ -441,6 +455,7 @@ export class RemoteRegistry {
     const original = isConcatenated ? { original: { text: schema.text, references: schema.references } } : {};
     const found = { id, kind: schema.kind, text, ...subjectVersion, ...original };
     this.#byId.set(`${id}${query}`, found);
+    this.#lastKnown.remember(found);
     return found;
   }
 
