@@ -160,6 +160,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
       onPoll: () => {
         this.#endRevokedWatch(options);
+        this.#updateReadOnlyStatus(options);
         this.#publish();
       },
     });
@@ -328,6 +329,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
       () => this.#schemas,
       this.#sentLetters,
     );
+    const messageHandlers = messages.handlers();
     const { 'broker.logTail': _, ...inspection } = new BrokerInspectionHandlers(
       client,
       this.#runtime,
@@ -336,7 +338,13 @@ export class ExternalCluster implements LocalOrExternalCluster {
     return {
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
-      ...messages.handlers(),
+      ...messageHandlers,
+      'messages.read': async (input) => {
+        const idBefore = this.#readingClient.topic(input.topic)?.topicId;
+        const response = await messageHandlers['messages.read'](input);
+        await this.#pollIfTopicChanged(input.topic, idBefore);
+        return response;
+      },
       ...createCopyHandlers(messages, () => this.#schemas),
       ...this.#groups.handlers(),
       ...this.#lag.handlers(),
@@ -378,6 +386,17 @@ export class ExternalCluster implements LocalOrExternalCluster {
     };
   }
 
+  /**
+   * A read can find that its topic was deleted or recreated long before the next poll of a slow cluster. The page must
+   * learn of that first, or its tail would append the records of the new topic to those of the old one.
+   */
+  async #pollIfTopicChanged(topic: string, idBefore: string | undefined): Promise<void> {
+    const currentId = this.#readingClient.topic(topic)?.topicId;
+    const isInView = this.#watcher.view.topicIdOf(topic) === (currentId ?? null);
+    if (currentId === idBefore || isInView || !this.#pushes.hasReceivers('cluster.delta')) return;
+    await this.#watcher.pollNow(refreshTimeoutMs);
+  }
+
   /** A watch writes its canary records without further requests, so its permission is checked after every poll. */
   #endRevokedWatch({ settings, saved, onWatchRevoked }: ExternalClusterOptions): void {
     if (settings.readOnly || this.#isEndingWatch || !this.jobs.isRunning('watch')) return;
@@ -389,6 +408,15 @@ export class ExternalCluster implements LocalOrExternalCluster {
       onWatchRevoked?.();
       void this.jobs.stop('watch').then(() => (this.#isEndingWatch = false));
     }
+  }
+
+  /** Another process can make the saved connection read-only while a page shows it. */
+  #updateReadOnlyStatus({ settings, saved }: ExternalClusterOptions): void {
+    const { view } = this.#watcher;
+    const { external } = view.facts;
+    const isReadOnly = settings.readOnly || saved?.isReadOnly() === true;
+    if (external !== null && external.isReadOnly !== isReadOnly)
+      view.setFacts({ external: { ...external, isReadOnly } });
   }
 
   #publish(): void {

@@ -1,5 +1,6 @@
 // Sends every changing endpoint through a connection whose permission or target has changed since it was opened.
 
+import * as v from 'valibot';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { SimulatedCluster } from '../broker/simulated/simulated-cluster.test-kit.ts';
 import { bindings } from '../contract/bindings.ts';
@@ -14,6 +15,7 @@ import {
   startTestRegistry,
   stopTestRegistries,
 } from '../registry/client/registry.test-kit.ts';
+import { loadCompressionCodec } from '../wire/records/compression/compression.ts';
 import { ExternalCluster, type ExternalClusterOptions } from './external-cluster.ts';
 import { SavedConnectionGuard } from './saved-connection.ts';
 import { serializeWorkspaceFile } from './workspaces/workspace-file.ts';
@@ -95,7 +97,7 @@ async function connect(overrides: Partial<ExternalClusterOptions> = {}) {
     await produce(name, 10);
     return topicId;
   };
-  return { world, connected, url, schemas, save, request, codeOf, produce, createTopic };
+  return { world, runtime, secrets, connected, url, schemas, save, request, codeOf, produce, createTopic };
 }
 
 test('every change is refused once the saved connection is read-only, edited or deleted, or its cluster is replaced', async () => {
@@ -207,4 +209,47 @@ test('a watch ends when its connection becomes read-only', async () => {
   save({ readOnly: true });
   await world.runFor(30_000);
   expect([connected.jobs.isRunning('watch'), revocations]).toEqual([false, 1]);
+});
+
+test('the view shows whether the saved connection is read-only now', async () => {
+  const { world, connected, save, request } = await connect();
+  connected.api().subscribe('cluster.delta', () => undefined);
+  for (const readOnly of [true, false]) {
+    save({ readOnly });
+    await world.runFor(3000);
+    const { view } = await request('cluster.snapshot', {});
+    expect(view.external?.isReadOnly).toBe(readOnly);
+  }
+});
+
+test('a read that finds its topic recreated updates the view before it returns', async () => {
+  const { world, runtime, secrets, request, createTopic } = await connect();
+  await createTopic(topic);
+  const reader = await world.settle(ExternalCluster.open({ runtime, settings, secrets, path: null }));
+  onTestFinished(() => reader.stop());
+  const api = reader.api();
+  const input = v.parse(endpointInputSchemas['messages.read'], {
+    topic,
+    positions: [{ partition: 0, offset: 5 }],
+    until: [],
+    isolation: 'read_uncommitted',
+    limit: 10,
+    scanMax: 10,
+    waitMs: 0,
+    previewBytes: 256,
+    control: false,
+    text: '',
+    expression: '',
+  });
+  const readTopicId = async () => {
+    await api.handlers['messages.read'](input);
+    const { view } = await api.handlers['cluster.snapshot']({});
+    return view.topics.find((each) => each.topic === topic)?.topicId;
+  };
+  await loadCompressionCodec();
+  await world.settle(readTopicId());
+  await request('topics.delete', { topics: [topic] });
+  const newId = await createTopic(topic);
+  api.subscribe('cluster.delta', () => undefined);
+  expect(await world.settle(readTopicId())).toBe(newId);
 });

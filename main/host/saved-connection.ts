@@ -32,6 +32,16 @@ export class SavedConnectionGuard {
     if (!isSame({ ...current, ...ignored }, { ...this.#opened, ...ignored })) throw editedError('this connection');
   }
 
+  /** Whether the connection is saved as read-only now. An unreadable file counts, because it permits no change. */
+  isReadOnly(): boolean {
+    try {
+      return this.#readSettings()?.readOnly === true;
+    } catch (error) {
+      if (error instanceof ClusterError || error instanceof DiskError) return true;
+      throw error;
+    }
+  }
+
   /** Throws ClusterError if the connection's registry has been edited or made read-only. */
   requireWritableRegistry(): void {
     if (this.#readSettings()?.registry?.readOnly === true) throw readOnlyError();

@@ -7,11 +7,17 @@ import { MissingDataReasons } from './missing-data-reasons.ts';
 import { GroupObserver } from './observed-groups.ts';
 
 /** Returns a client for a cluster in which broker 1 coordinates the group `billing`. */
-function clientOf({ nodeIds = [1, 2], listError = 0, describeError = 0, offsetsError = 0 }): ClusterClient {
+function clientOf({
+  nodeIds = [1, 2],
+  isListed = true,
+  listError = 0,
+  describeError = 0,
+  offsetsError = 0,
+}): ClusterClient {
   const group = { groupId: 'billing', groupType: 'classic', protocolType: 'consumer', groupState: 'Empty' };
   const respond = (nodeId: number, api: unknown) => {
     if (api === listGroupsApi)
-      return nodeId === 1 ? { errorCode: listError, groups: [group] } : { errorCode: 0, groups: [] };
+      return nodeId === 1 && isListed ? { errorCode: listError, groups: [group] } : { errorCode: 0, groups: [] };
     if (api === describeGroupsApi) return { groups: [{ ...group, errorCode: describeError, members: [] }] };
     return { groups: [{ groupId: 'billing', errorCode: offsetsError, topics: [] }] };
   };
@@ -24,6 +30,7 @@ test.each([
   ['refuses to list its groups', { listError: ErrorCode.UNKNOWN_SERVER_ERROR }],
   ['moves after listing the group', { describeError: ErrorCode.NOT_COORDINATOR }],
   ['is still loading the offsets', { offsetsError: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS }],
+  ['lists nothing after its restart', { isListed: false, offsetsError: ErrorCode.NOT_COORDINATOR }],
   ['has left the cluster', { nodeIds: [2] }],
 ])('if a coordinator %s, its group stays listed and is reported as missing data', async (_, failure) => {
   const observer = new GroupObserver();
@@ -35,4 +42,11 @@ test.each([
   expect(await poll(clientOf({}))).toEqual({ groups: ['billing'], gaps: [] });
   expect(await poll(clientOf(failure))).toEqual({ groups: ['billing'], gaps: ['groups of broker 1'] });
   expect(await poll(clientOf({}))).toEqual({ groups: ['billing'], gaps: [] });
+});
+
+test('a group is removed at once if its coordinator neither lists it nor has its offsets', async () => {
+  const observer = new GroupObserver();
+  await observer.poll(clientOf({}), new MissingDataReasons());
+  const groups = await observer.poll(clientOf({ isListed: false }), new MissingDataReasons());
+  expect(groups.size).toBe(0);
 });

@@ -2,6 +2,7 @@
 
 import type { GroupDetail } from '../../contract/group-views.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
+import { groupBy } from '../../core/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';
 import {
@@ -53,9 +54,15 @@ export class GroupObserver {
       const shownCoordinator = this.#last.get(groupId)?.coordinator ?? coordinator;
       gaps.set(groupsGapLabel(shownCoordinator), `the coordinator of group ${groupId} is loading or moving`);
     }
+    const unlisted = [...this.#last.values()].filter(
+      ({ coordinator, report: { groupId } }) =>
+        respondedCoordinators.has(coordinator) && !groups.has(groupId) && !loading.has(groupId),
+    );
+    const unconfirmed = await findUnconfirmedDeletions(client, unlisted);
     for (const [groupId, group] of this.#last) {
       const polls = (this.#orphanPolls.get(groupId) ?? 0) + 1;
-      const isDeleted = respondedCoordinators.has(group.coordinator) && !loading.has(groupId);
+      const isDeleted =
+        respondedCoordinators.has(group.coordinator) && !loading.has(groupId) && !unconfirmed.has(groupId);
       if (groups.has(groupId) || isDeleted || polls > orphanPollsMax) {
         this.#orphanPolls.delete(groupId);
         continue;
@@ -66,11 +73,37 @@ export class GroupObserver {
       if (!client.nodeIds.includes(group.coordinator)) {
         this.#orphanPolls.set(groupId, polls);
         gaps.set(groupsGapLabel(group.coordinator), 'the broker is no longer in the cluster metadata');
+      } else if (unconfirmed.has(groupId)) {
+        this.#orphanPolls.set(groupId, polls);
+        gaps.set(groupsGapLabel(group.coordinator), `the coordinator of group ${groupId} is loading or moving`);
       }
     }
     this.#last = groups;
     return groups;
   }
+}
+
+/**
+ * Returns the ids of the unlisted groups that may still exist. ListGroups omits, without an error, the groups that a
+ * broker does not coordinate at the moment, for example just after its restart. OffsetFetch reports an error for those.
+ */
+async function findUnconfirmedDeletions(
+  client: ClusterClient,
+  unlisted: readonly { readonly coordinator: number; readonly report: ObservedGroup }[],
+): Promise<ReadonlySet<string>> {
+  const unconfirmed = new Set<string>();
+  for (const [coordinator, groups] of groupBy(unlisted, (group) => group.coordinator)) {
+    const reports = groups.map(({ report }) => report);
+    for (const chunk of splitIntoChunks(reports, groupsPerRequest)) {
+      const responses = await fetchOffsetsOfListedGroups(client, coordinator, chunk).catch(() => null);
+      if (responses === null) for (const { groupId } of chunk) unconfirmed.add(groupId);
+      for (const [groupId, response] of responses ?? []) {
+        const { errorCode, offsets } = extractCommittedOffsets(response, (topicId) => topicId);
+        if (isTransientCoordinatorError(errorCode) || offsets.length > 0) unconfirmed.add(groupId);
+      }
+    }
+  }
+  return unconfirmed;
 }
 
 type ObservedGroups = Map<string, { coordinator: number; report: ObservedGroup }>;
@@ -169,7 +202,7 @@ export async function describeListedGroups(
 export async function fetchOffsetsOfListedGroups(
   client: ClusterClient,
   coordinator: number,
-  groups: readonly ListedGroup[],
+  groups: readonly Pick<ListedGroup, 'groupId' | 'protocolType'>[],
 ): Promise<ReadonlyMap<string, OffsetFetchGroupResponse>> {
   const [first, ...others] = groups.filter((each) => each.protocolType !== 'share').map(({ groupId }) => groupId);
   if (first === undefined) return new Map();
