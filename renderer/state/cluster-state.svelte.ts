@@ -99,6 +99,8 @@ export class ClusterState {
     if (!this.connected) return 'disconnected';
     if (this.paused) return 'paused';
     if (this.model !== null && isUnreachable(this.model)) return 'unreachable';
+    // The engine also sends updates while its polls fail, for example because another cluster has taken the address.
+    if (this.model?.facts.external && this.model.facts.problem !== null) return 'stale';
     // An external cluster is polled, so allow for the polling interval.
     const betweenMs = this.model?.facts.external?.everyMs ?? 0;
     return this.ageMs > staleAfterMs + betweenMs ? 'stale' : 'live';

@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { EngineTransport } from '../../main/contract/contract.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
+import { buildClusterModel } from './cluster-model.ts';
 import { ClusterState } from './cluster-state.svelte.ts';
+import { buildTestClusterView } from './fixtures.test-data.ts';
 
 beforeEach(() => void vi.useFakeTimers().stubGlobal('document', { hidden: false }));
 afterEach(() => void vi.useRealTimers().unstubAllGlobals());
@@ -34,4 +36,14 @@ test('stops retrying a failed snapshot request after unsubscribing', async () =>
   leave();
   await vi.advanceTimersByTimeAsync(10_000);
   expect(request).toHaveBeenCalledTimes(4);
+});
+
+test('a connected cluster is not live while its polls fail, although its brokers respond', () => {
+  const state = new ClusterState({ bridge: {} } as unknown as EngineLink);
+  const external = { environment: 'test', isReadOnly: false, everyMs: 60_000, lookedWallMs: 1, gaps: [] } as const;
+  state.connection = { phase: 'connected' };
+  state.model = buildClusterModel(buildTestClusterView({ external, problem: 'a different cluster is running' }));
+  expect(state.freshness).toBe('stale');
+  state.model = buildClusterModel(buildTestClusterView({ external, problem: null }));
+  expect(state.freshness).toBe('live');
 });

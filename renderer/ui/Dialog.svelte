@@ -6,6 +6,7 @@
   import X from '@lucide/svelte/icons/x';
   import { Dialog } from 'bits-ui';
   import type { Snippet } from 'svelte';
+  import { provideDialogDismissal } from './dialog-dismissal.ts';
   import IconButton from './IconButton.svelte';
 
   type Props = { open: boolean; title: string; description?: string; children: Snippet; width?: number };
@@ -19,6 +20,12 @@
     else isEdited = false;
   });
 
+  const dismissal = provideDialogDismissal();
+  function dismiss(): void {
+    dismissal.wasDismissed = true;
+    open = false;
+  }
+
   /** Focuses the form's first enabled control. In a plain confirmation dialog, that is the Cancel button. */
   function focusFirst(event: Event): void {
     const first = dialog?.querySelector<HTMLElement>('form :is(input, select, textarea, button):not(:disabled)');
@@ -30,7 +37,7 @@
   }
 </script>
 
-{#if wasOpened}<Dialog.Root bind:open>
+{#if wasOpened}<Dialog.Root bind:open onOpenChange={(isOpen) => (dismissal.wasDismissed = !isOpen)}>
     <Dialog.Portal>
       <Dialog.Overlay class="dialog-overlay" />
       <!--
@@ -55,7 +62,7 @@
           >
             <div class="top">
               <Dialog.Title class="dialog-title" level={2}>{title}</Dialog.Title>
-              <IconButton label="Close" onclick={() => (open = false)}><X size={16} /></IconButton>
+              <IconButton label="Close" onclick={dismiss}><X size={16} /></IconButton>
             </div>
             {#if description}<Dialog.Description class="dialog-description">{description}</Dialog.Description>{/if}
             {@render children()}

@@ -12,6 +12,7 @@
   import type { ErrorResponse } from '../../main/contract/contract.ts';
   import { toDisplayableError } from '../engine/engine-link.ts';
   import Button from './Button.svelte';
+  import { getDialogDismissal } from './dialog-dismissal.ts';
   import { getFallbackErrorReporter } from './late-refusal.ts';
   import RefusalBox from './RefusalBox.svelte';
 
@@ -50,13 +51,19 @@
   }: Props = $props();
   let sending = $state(false);
   const reportLateRefusal = getFallbackErrorReporter();
+  const dismissal = getDialogDismissal();
   let isClosed = false;
   /** Repeats the refusal of an outdated preview, whose dialog closes by itself if its topic was replaced. */
   let repeatRefusal: (() => void) | null = null;
   onDestroy(() => {
     isClosed = true;
-    if (repeatRefusal !== null) queueMicrotask(repeatRefusal);
+    if (repeatRefusal !== null && !dismissal.wasDismissed) queueMicrotask(repeatRefusal);
   });
+
+  function dismiss(): void {
+    dismissal.wasDismissed = true;
+    onclose();
+  }
 
   async function send(event: SubmitEvent & { readonly currentTarget: HTMLFormElement }): Promise<void> {
     event.preventDefault();
@@ -69,6 +76,7 @@
     sending = true;
     refusal = null;
     repeatRefusal = null;
+    dismissal.wasDismissed = false;
     try {
       await onsubmit?.();
     } catch (error) {
@@ -98,7 +106,7 @@
   {#if refusal && !shownByFields.includes(refusal.code)}<RefusalBox {refusal} />{/if}
   <div class="last">
     <div class="before">{@render before?.()}</div>
-    <Button look="quiet" onclick={onclose}>{close}</Button>
+    <Button look="quiet" onclick={dismiss}>{close}</Button>
     {#if submit !== undefined}
       <Button look={danger ? 'danger' : 'primary'} type="submit" disabled={disabled || sending}
         >{sending ? submitting : submit}</Button

@@ -57,6 +57,30 @@ test('a reset shows a new preview after a commit, and keeps its offsets while th
   expect(await admin.fetchOffsets({ groupId })).toMatchObject([{ partitions: [{ offset: '10' }] }]);
 });
 
+test('a refusal is not repeated as a notice after the user closes its dialog', async ({ page }) => {
+  await produce(10);
+  await commit(1);
+  await page.goto(`${cluster.uiUrl}#/groups/billing`);
+  const dialog = page.getByRole('dialog');
+  const closeActions = [
+    () => page.keyboard.press('Escape'),
+    () => dialog.getByRole('button', { name: 'Cancel' }).click(),
+    () => dialog.getByRole('button', { name: 'Close' }).click(),
+  ];
+  for (const [index, close] of closeActions.entries()) {
+    await page.getByRole('button', { name: 'Reset offsets…' }).click();
+    await dialog.getByLabel('Position').selectOption('latest');
+    const [log] = await admin.fetchTopicOffsets(topic);
+    await expect(dialog).toContainText(`skip ${Number(log?.high) - 1 - index}`);
+    await commit(2 + index);
+    await dialog.getByRole('button', { name: 'Reset 1 partition' }).click();
+    await expect(dialog).toContainText('committed offset of orders-0 has changed');
+    await close();
+    await expect(dialog).toHaveCount(0);
+    expect(await page.getByText('” failed').count()).toBe(0);
+  }
+});
+
 test('Delete topic does not delete a later topic of the same name', async ({ page }) => {
   const create = () => client.request('topic.create', { topic: 'again', partitions: 1, configs: {} });
   await create();

@@ -74,6 +74,18 @@ test('a tail follows an added partition and a recreated topic', async ({ page })
   await expect(page.getByText('it was deleted and created again')).toBeVisible();
 });
 
+test('a tail that was opened before its topic existed shows the first records', async ({ page }) => {
+  await page.goto(`${cluster.uiUrl}#/messages/awaited?from=live`);
+  await expect(page.getByText('There is no topic awaited')).toBeVisible();
+  // While the view is paused, the records are written before the page learns of their topic.
+  await page.getByRole('button', { name: 'Live', exact: true }).click();
+  await createTopic('awaited');
+  await produce('awaited', 'first', 3);
+  await page.getByRole('button', { name: 'Paused', exact: true }).click();
+  await expect(rows(page, 'first-')).toHaveCount(3);
+  await expect(page.getByText('it was deleted and created again')).toHaveCount(0);
+});
+
 async function openTopicDialog(page: Page, topic: string, name: string): Promise<void> {
   await page.getByRole('button', { name: `Actions for topic ${topic}` }).click();
   await page.getByRole('menuitem', { name }).click();
@@ -88,6 +100,26 @@ test('the page stays usable after a topic is recreated under an open dialog', as
   await createTopic('covered');
   await expect(page.getByText('it was deleted and created again')).toBeVisible();
   await openTopicDialog(page, 'covered', 'Delete topic');
+});
+
+test('the import dialog keeps its text when the topic is recreated, until it is imported', async ({ page }) => {
+  await createTopic('imported');
+  await page.goto(`${cluster.uiUrl}#/messages/imported`);
+  await openTopicDialog(page, 'imported', 'Import messages…');
+  const field = page.getByRole('dialog').getByRole('textbox', { name: 'Records', exact: true });
+  await field.fill('first\nsecond');
+  await admin.deleteTopics({ topics: ['imported'] });
+  await createTopic('imported');
+  await expect(page.getByText('Import messages still has your text.')).toBeVisible();
+  await openTopicDialog(page, 'imported', 'Import messages…');
+  await expect(field).toHaveValue('first\nsecond');
+  await page.getByRole('button', { name: 'Import 2' }).click();
+  await expect(rows(page, '0 @ 1')).toBeVisible();
+  expect(await admin.fetchTopicOffsets('imported')).toMatchObject([{ high: '2' }]);
+  await page.keyboard.press('Escape');
+  for (const name of ['Configs', 'Messages']) await page.getByRole('tab', { name }).click();
+  await openTopicDialog(page, 'imported', 'Import messages…');
+  await expect(field).toHaveValue('');
 });
 
 test('deleting everything keeps the records that arrived after the preview', async ({ page }) => {

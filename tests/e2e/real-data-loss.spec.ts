@@ -124,6 +124,7 @@ test('a lower replication factor drops the dead broker and keeps racks apart, an
   await expect.poll(() => highwater('topic list')).toContain('1 under-replicated, 1 moving (1 blocked');
   expect(await highwater('topic describe orders')).toContain(`to 3,1, and ${reason}`);
   await highwater('broker start 1');
+  await replica(1, 4).uncheck();
   await expect(dialog).toContainText('All replicas have moved.');
 });
 

@@ -191,6 +191,8 @@ test('a manual reassignment shows a preview, its progress and its completion', a
   await expect(dialog.getByText('1 partition moving')).toBeVisible();
   await expect(dialog.getByText('All replicas have moved.')).toBeVisible();
   await expect(leaders.getByRole('option')).toHaveCount(wanted);
+  await dialog.getByLabel('Partition 0 on broker 3').uncheck();
+  await expect(dialog.getByText('All replicas have moved.')).toBeHidden();
 });
 
 test('selected topics can be reassigned or deleted together', async ({ page, open }) => {

@@ -3,7 +3,7 @@
   clarify an ambiguous format. After writing, the preview shows offsets and errors.
 -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
@@ -26,10 +26,11 @@
   import RetentionWarning from './RetentionWarning.svelte';
   import SchemaConsent from './SchemaConsent.svelte';
   import TombstoneWarning from './TombstoneWarning.svelte';
+  import { getTopicUiState } from './unfinished-work.ts';
 
   type Props = { open: boolean; topic: string; partitions: readonly PartitionView[]; onimported: () => void };
   let { open = $bindable(), topic, partitions, onimported }: Props = $props();
-  const { cluster } = getPage();
+  const { cluster, screen } = getPage();
   const job = new FileImport();
   $effect(() => () => {
     clearTimeout(debounceTimer);
@@ -50,7 +51,17 @@
     return () => (isCurrent = false);
   });
 
-  let text = $state('');
+  // The text outlives this dialog, which is removed when its topic is recreated. The progress does not, so text that
+  // was partly written is dropped: importing it again would write duplicates.
+  const unfinished = untrack(() => getTopicUiState(screen, topic));
+  let text = $state(unfinished.importText);
+  $effect(() => {
+    unfinished.importText = job.written + job.unconfirmed === 0 ? text : '';
+  });
+  onMount(() => {
+    if (text !== '') handleInput(text);
+  });
+
   /** Records per second, or null for no limit. */
   let rate = $state<number | null>(null);
   let isCheckingSchema = $state(false);

@@ -9,6 +9,8 @@ import type { RecordDraft } from './record-draft.ts';
 type UnfinishedWork = {
   /** The record that was edited in the produce form but not sent. */
   draft: RecordDraft | null;
+  /** The text that was typed into the import dialog, as long as none of it has been written. */
+  importText: string;
   /**
    * The message list's saved scroll position and the query that it belongs to. Messages up to `lastShown` must be
    * loaded before the position can be restored.
@@ -24,7 +26,7 @@ const byPage = new WeakMap<ClusterUiState, Map<string, UnfinishedWork>>();
 
 export function getTopicUiState(screen: ClusterUiState, topic: string): UnfinishedWork {
   const byTopic = byPage.get(screen) ?? new Map<string, UnfinishedWork>();
-  const work = byTopic.get(topic) ?? { draft: null, scrolled: null };
+  const work = byTopic.get(topic) ?? { draft: null, importText: '', scrolled: null };
   byPage.set(screen, byTopic.set(topic, work));
   return work;
 }

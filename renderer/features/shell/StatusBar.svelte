@@ -40,6 +40,10 @@
   const notableAgeMs = 9000;
   const pollAgeMs = $derived(external?.lookedWallMs ? cluster.engineNowMs - external.lookedWallMs : 0);
   const showsPollAge = $derived(freshness === 'live' && pollAgeMs > notableAgeMs);
+  /** Failed polls cause updates too, so the age of the last update would understate the age of the data. */
+  const staleSince = $derived(
+    external?.lookedWallMs ? `at ${formatTime(external.lookedWallMs)}` : formatAge(cluster.ageMs),
+  );
 </script>
 
 <footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
@@ -79,7 +83,7 @@
   {#if preferences.timeZone === 'utc'}<span class="item" data-tip="Times are shown in UTC (Settings)">UTC</span>{/if}
   {#if freshness === 'paused'}<span class="held">{formatCount(cluster.heldBack)} changes pending</span>{/if}
   {#if showsPollAge}<span class="held">last update {formatAge(pollAgeMs)}</span>{/if}
-  {#if freshness === 'stale'}<span class="held">last update {formatAge(cluster.ageMs)}</span>{/if}
+  {#if freshness === 'stale'}<span class="held">last update {staleSince}</span>{/if}
   {#if freshness === 'unreachable' && lastSeenMs > 0}<span class="held">last seen {formatTime(lastSeenMs)}</span>{/if}
   <button
     type="button"

@@ -73,6 +73,11 @@
         return wanted === undefined || (each.move === undefined && replicaBrokerIds(each).join() === wanted.join());
       }),
   );
+  const submittedStatus = $derived.by(() => {
+    // Beside a new plan, the status of the submitted one would seem to describe the new one.
+    if (submittedPlan.size === 0 || plan.size > 0) return '';
+    return isMoveComplete ? 'All replicas have moved.' : 'Starting…';
+  });
   const moves = $derived(
     rows.flatMap((each) => {
       const replicas = plan.get(topicPartitionNameOf(each));
@@ -279,13 +284,7 @@
         />
       {:else}
         <NumberField label="Throttle, MB/s" hint="0: none" inline min={0} max={10_000} required bind:value={throttle} />
-        <span class="ok" role="status"
-          >{isMoveComplete
-            ? 'All replicas have moved.'
-            : submittedPlan.size > 0 && moving.length === 0
-              ? 'Starting…'
-              : ''}</span
-        >
+        <span class="ok" role="status">{submittedStatus}</span>
       {/if}
     {/snippet}
   </DialogForm>

@@ -60,7 +60,8 @@
   });
   function showTab(id: string): void {
     if (id === tab) return;
-    knownTopicId = topicId;
+    isNewTopic = false;
+    wasRecreated = false;
     const query = id === 'messages' ? new BrowsingPreferences(clusterPreferences).visitOf(topic).query : { tab: id };
     router.reopen({ ...router.route, screen: id === 'messages' ? id : 'topics', query: {} });
     router.setQuery(query);
@@ -82,16 +83,21 @@
   // Typed input is kept outside of them.
   const topicId = $derived(view?.topicId);
   let configEdit = $state.raw<ConfigEdit | null>(null);
-  /** The topic's id when the user opened the current tab. */
-  let knownTopicId = $state(untrack(() => topicId));
-  const isNewTopic = $derived(topicId !== knownTopicId);
+  /** Whether the topic was created after the user opened the current tab. */
+  let isNewTopic = $state(false);
+  /** Whether the new topic has replaced one that this page showed. */
+  let wasRecreated = $state(false);
   let shownTopicId = untrack(() => topicId);
+  let lastKnownTopicId = shownTopicId;
   $effect.pre(() => {
     if (topicId === shownTopicId) return;
     untrack(() => {
       if (shownTopicId !== undefined) closeOldTopic();
       shownTopicId = topicId;
-      knownTopicId ??= topicId;
+      if (topicId === undefined || topicId === lastKnownTopicId) return;
+      isNewTopic = true;
+      wasRecreated = lastKnownTopicId !== undefined;
+      lastKnownTopicId = topicId;
     });
   });
   function closeOldTopic(): void {
@@ -229,10 +235,11 @@
 </PageHead>
 {#if view}
   {#key topicId}
-    {#if isNewTopic && knownTopicId !== undefined}
+    {#if wasRecreated}
       <FormWarning>
         This topic has a new id, so it was deleted and created again. The page shows the new topic.
         {#if getTopicUiState(screen, topic).draft !== null}Produce still has your unsent message.{/if}
+        {#if getTopicUiState(screen, topic).importText !== ''}Import messages still has your text.{/if}
       </FormWarning>
     {/if}
     <Tabs
