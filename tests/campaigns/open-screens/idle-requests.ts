@@ -4,7 +4,6 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -16,6 +15,13 @@ import { authorizerConfig, cliPath, TestCluster } from '../../support/cluster.ts
 import { WebSocketApiClient } from '../../support/contract-client.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
 import { addConnection } from './add-connection.ts';
+import {
+  comparedPolls,
+  countRequests,
+  type RequestCounts,
+  type RequestKind,
+  startCountingProxy,
+} from './request-counts.ts';
 
 const { values } = parseArgs({ options: { baseline: { type: 'string' } } });
 const baselineCli = join(assertDefined(values.baseline, 'the option --baseline DIR'), 'dist/cli/main.js');
@@ -25,29 +31,8 @@ const measuredMs = 60_000;
 const ratiosMax = { idle: 1.2, hidden: 1 };
 const cleanUps: (() => unknown)[] = [];
 
-/** Starts a proxy to a local port that counts Kafka's frames or HTTP requests, and returns its address. */
-async function startCountingProxy(
-  port: number,
-  protocol: 'kafka' | 'http',
-  counter: { requests: number },
-): Promise<string> {
-  const server = createServer({ noDelay: true }, (client) => {
-    const target = connect({ port, host: '127.0.0.1', noDelay: true });
-    client.on('error', () => target.destroy()).pipe(target);
-    target.on('error', () => client.destroy()).pipe(client);
-    let pending = Buffer.alloc(0);
-    client.on('data', (chunk: Buffer) => {
-      if (protocol === 'http') counter.requests += chunk.toString().split(' HTTP/1.1\r\n').length - 1;
-      else pending = Buffer.concat([pending, chunk]);
-      while (pending.length >= 4 && pending.length >= 4 + pending.readInt32BE()) {
-        pending = pending.subarray(4 + pending.readInt32BE());
-        counter.requests += 1;
-      }
-    });
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  cleanUps.push(() => server.close());
-  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+function describeCounts({ polls, healthChecks, perCycle }: RequestCounts): string {
+  return `${polls} polls, ${healthChecks} health checks, ${perCycle ?? 'unknown'} requests per ${comparedPolls} polls`;
 }
 
 /** Starts an app, and opens each route on a connection of its own. Returns a counter for each route. */
@@ -58,12 +43,17 @@ async function openScreens(cli: string, context: BrowserContext, bootstrap: stri
   const [line] = (await once(createInterface({ input: child.stdout }), 'line')) as [string];
   const { uiUrl } = JSON.parse(line) as { uiUrl: string };
   const app = await WebSocketApiClient.connect(uiUrl);
-  const counters = routes.map((route) => ({ route, requests: 0 }));
+  const counters = routes.map((route) => ({ route, log: [] as RequestKind[] }));
   for (const [index, counter] of counters.entries()) {
-    const broker = await startCountingProxy(Number(bootstrap.split(':')[1]), 'kafka', counter);
-    const registry = await startCountingProxy(Number(new URL(registryUrl).port), 'http', counter);
-    const route = { kind: 'map', value: `${bootstrap}=${broker}` } as const;
-    const id = await addConnection(app, `Remote ${index}`, { bootstrap, registryUrl: `http://${registry}`, route });
+    const broker = await startCountingProxy(Number(bootstrap.split(':')[1]), 'kafka', counter.log);
+    const registry = await startCountingProxy(Number(new URL(registryUrl).port), 'http', counter.log);
+    cleanUps.push(broker.close, registry.close);
+    const route = { kind: 'map', value: `${bootstrap}=${broker.address}` } as const;
+    const id = await addConnection(app, `Remote ${index}`, {
+      bootstrap,
+      registryUrl: `http://${registry.address}`,
+      route,
+    });
     const page = await context.newPage();
     await page.goto(`${uiUrl}#/@${id}/${counter.route}`);
     await page.locator('.frame > main:not([aria-busy])').waitFor();
@@ -92,7 +82,7 @@ try {
   cleanUps.push(() => cluster.down());
   const registryUrl = assertDefined(cluster.ready.schemaRegistryUrl, 'the address of the registry');
   await registerSchema(registryUrl, 'orders-value', { schema: '"string"' });
-  const browser = await chromium.launch(chromiumLaunchOptions());
+  const browser = await chromium.launch(chromiumLaunchOptions('--process-per-site'));
   cleanUps.push(() => browser.close());
   const context = await browser.newContext({ reducedMotion: 'reduce' });
   context.setDefaultTimeout(120_000);
@@ -101,13 +91,17 @@ try {
   for (const state of ['idle', 'hidden'] as const) {
     if (state === 'hidden') await Promise.all(context.pages().map((page) => page.evaluate(hidePage)));
     await sleep(settleMs);
-    for (const counter of [...baseline, ...current]) counter.requests = 0;
+    for (const counter of [...baseline, ...current]) counter.log.length = 0;
     await sleep(measuredMs);
-    for (const [index, { route, requests }] of current.entries()) {
-      const before = assertDefined(baseline[index], 'the baseline').requests;
-      const isOver = requests > before * ratiosMax[state];
+    for (const [index, { route, log }] of current.entries()) {
+      const before = countRequests(assertDefined(baseline[index], 'the baseline').log);
+      const now = countRequests(log);
+      const isOver = now.total > before.total * ratiosMax[state];
       if (isOver) process.exitCode = 1;
-      console.log(`${state} ${route}: ${before} before, ${requests} now${isOver ? ', which is over the limit' : ''}`);
+      console.log(
+        `${state} ${route}: ${before.total} before, ${now.total} now${isOver ? ', which is over the limit' : ''}`,
+      );
+      console.log(`  before: ${describeCounts(before)}\n  now:    ${describeCounts(now)}`);
     }
   }
 } finally {

@@ -4,6 +4,7 @@
 //
 // `--seed N` repeats a run. `--engine NAME` and `--brokers N` choose the cluster, and `--connected` opens it through a
 // connection. `--cache DIR` sets where the jars are kept, and `--screenshots DIR` saves the screens that are not current.
+// `--only PATTERN` keeps the resources with a route that matches the regular expression, such as `messages|groups`.
 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,6 +30,7 @@ const { values } = parseArgs({
     brokers: { type: 'string', default: '3' },
     connected: { type: 'boolean', default: false },
     cache: { type: 'string', default: join(tmpdir(), 'highwater-clients') },
+    only: { type: 'string', default: '' },
     screenshots: { type: 'string' },
   },
 });
@@ -55,7 +57,30 @@ function planChanges(): readonly Change[] {
 
 async function readAtDeadline(routes: readonly string[], change: string): Promise<readonly Reading[]> {
   await sleep(allowedMs);
+  return readNow(routes, change);
+}
+
+/** A worker reassigns its connector some time after a broker's restart. The allowed time begins with that change. */
+async function untilConnectorDeadline(connectUrl: string): Promise<void> {
+  let lastStatus: string | null = null;
+  for (let changedMs = performance.now(); performance.now() - changedMs < allowedMs; await sleep(250)) {
+    const response = await fetch(`${connectUrl}/connectors/archive/status`).catch(() => null);
+    const status = (await response?.text()) ?? null;
+    if (status !== lastStatus) changedMs = performance.now();
+    lastStatus = status;
+  }
+}
+
+function readNow(routes: readonly string[], change: string): Promise<readonly Reading[]> {
   return Promise.all(routes.map(async (route) => ({ route, change, facts: await readFacts(pageOf(route)) })));
+}
+
+/** An open and a fresh screen can agree and both be wrong, because they share the engine or neither has loaded. */
+function contradictsWrites(route: string, text: string): boolean {
+  if (text === '') return true;
+  if (route.startsWith('messages/')) return listRecordValues(text).length !== storedValues.size;
+  const topicExists = storedValues.size > 0;
+  return route.startsWith('topics?') && text.startsWith('orders ') !== topicExists;
 }
 
 async function judge({ route, change, facts }: Reading, fresh: Page, scope: string): Promise<void> {
@@ -68,7 +93,8 @@ async function judge({ route, change, facts }: Reading, fresh: Page, scope: stri
     expected = await readFreshFacts(fresh, facts.text);
   }
   const hasDeletedRecords = shownValues.some((value) => !storedValues.has(value));
-  const isWrong = hasDeletedRecords || (!facts.saysOutdated && shown !== expected);
+  const differs = shown !== expected || contradictsWrites(route, facts.text);
+  const isWrong = hasDeletedRecords || (!facts.saysOutdated && differs);
   const outcome = isWrong ? 'wrong' : facts.saysOutdated ? 'outdated' : 'current';
   counts[outcome] += 1;
   console.log(`${outcome.padEnd(9)}${change.padEnd(9)}${route}: ${shown}${isWrong ? `\n  expected: ${expected}` : ''}`);
@@ -88,7 +114,8 @@ try {
   const registryUrl = assertDefined(cluster.ready.schemaRegistryUrl, 'the address of the registry');
   const [worker] = await ConnectWorker.pair({ classPath, bootstrap, directory: directory.path });
   const { run, stop } = startJavaClient(classPath, bootstrap);
-  const browser = await chromium.launch(chromiumLaunchOptions());
+  // The pages share a process, so that the app's code is compiled only once.
+  const browser = await chromium.launch(chromiumLaunchOptions('--process-per-site'));
   cleanUps.push(
     stop,
     () => worker.kill(),
@@ -130,10 +157,12 @@ try {
     connectUrl: worker.url,
     directory: directory.path,
     storedValues,
-  });
+  }).filter((resource) => resource.routes.some((route) => new RegExp(values.only).test(route)));
+  if (resources.length === 0) throw new Error(`no route matches --only ${values.only}`);
   const routes = resources.flatMap((resource) => resource.routes);
   const opened = routes.map(async (route) => pages.set(route, await open(route)));
-  await Promise.all([worker.start(), run('produce ledger 0 a b c d e f g h i j'), ...opened]);
+  const workerStarted = routes.includes('connectors') ? worker.start() : Promise.resolve();
+  await Promise.all([workerStarted, run('produce ledger 0 a b c d e f g h i j'), ...opened]);
 
   console.log(`${routes.length} screens are open.`);
   const plans = resources.map((resource) => ({ resource, changes: planChanges() }));
@@ -145,7 +174,13 @@ try {
       await judgeAll(await readAtDeadline(routes, 'kill'));
       await cluster.broker('start', brokerId);
       await cluster.until('the cluster is ready', ({ state }) => state === 'ready', 240_000);
-      await judgeAll(await readAtDeadline(routes, 'start'));
+      const connectorRoutes = routes.filter((route) => route.startsWith('connectors'));
+      const otherRoutes = routes.filter((route) => !connectorRoutes.includes(route));
+      const [others, connectors] = await Promise.all([
+        readAtDeadline(otherRoutes, 'start'),
+        untilConnectorDeadline(worker.url).then(() => readNow(connectorRoutes, 'start')),
+      ]);
+      await judgeAll([...connectors, ...others]);
     }
     const readings: Promise<readonly Reading[]>[] = [];
     for (const { resource, changes } of plans) {

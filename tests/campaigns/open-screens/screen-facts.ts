@@ -8,6 +8,11 @@ export type ScreenFacts = { readonly text: string; readonly saysOutdated: boolea
 const factElements = 'main :is([role=rowgroup] [role=row], h2, pre, nav[aria-label=Versions], [aria-label=State])';
 /** Ages and rates change by themselves between two readings. */
 const changingFigures = /(?:[\d.]+\s(?:ms|s|m|min|h|d)\b\s?)+|[\d.]+\/s/g;
+/**
+ * A group becomes "Stopped" once it has been seen without members for ten seconds, which is between the two readings.
+ * Until then its status is a dash, like an age that is still unknown. A dash in place of a number remains a difference.
+ */
+const changingGroupFigures = /Stopped|—/g;
 const outdatedNotice =
   /may be out of date|Refresh \([\d,]+ new\)|interrupted, retrying|not read: no leader|last seen \d|last update/;
 const freshTimeoutMs = 8000;
@@ -18,7 +23,9 @@ export async function readFacts(page: Page): Promise<ScreenFacts> {
     texts: [...document.querySelectorAll('${factElements}')].map(({ innerText }) => innerText),
     body: document.body.innerText,
   })`);
-  const lines = texts.map((text) => text.replaceAll(changingFigures, '').replaceAll(/\s+/g, ' ').trim());
+  const isGroupScreen = page.url().includes('/groups');
+  const stableTexts = isGroupScreen ? texts.map((text) => text.replaceAll(changingGroupFigures, '')) : texts;
+  const lines = stableTexts.map((text) => text.replaceAll(changingFigures, '').replaceAll(/\s+/g, ' ').trim());
   return { text: lines.sort().join(' | '), saysOutdated: outdatedNotice.test(body) };
 }
 
