@@ -112,6 +112,11 @@ export type ClientHarm = {
   /** The records that are in the logs although a response to them had an error, and those that got no other response. */
   readonly storedWithError: number;
   readonly storedOnlyWithError: number;
+  /**
+   * Whether a record was acknowledged twice. KafkaJS keeps its connection after a request has timed out, so only the retry
+   * shows that it ignored the response. A late acknowledgement then proves neither a loss nor the end of a pause.
+   */
+  readonly hasIgnoredAcknowledgements?: boolean;
 };
 
 /** The differences between the responses to the producers and the logs. */

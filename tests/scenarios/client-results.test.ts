@@ -68,6 +68,7 @@ class Script {
   rejections: WriteRejection[] = [];
   loss = { atMs: NaN, records: 0 };
   isComplete = true;
+  hasIgnoredAcknowledgements = false;
   #partition: PartitionView = {
     ...pay,
     leader: 3,
@@ -106,8 +107,13 @@ class Script {
       ledger: {
         findHarm: ({ fromMs, toMs }) => {
           const lost = this.loss.atMs >= fromMs && this.loss.atMs <= toMs ? exactly(this.loss.records) : none;
+          const { hasIgnoredAcknowledgements } = this;
           const harm = { lost, duplicated: none, storedWithError: 0, storedOnlyWithError: 0 };
-          return { ...harm, clients: [{ ...harm, clientId: 'web-shop', topic: 'pay' }], limits: [] };
+          return {
+            ...harm,
+            clients: [{ ...harm, clientId: 'web-shop', topic: 'pay', hasIgnoredAcknowledgements }],
+            limits: [],
+          };
         },
         release: () => undefined,
       },
@@ -328,6 +334,15 @@ test('a short gap across a failover is an upper bound, although it is within the
   script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 1545, { usualIntervalMs: 200 }) }];
   script.wait(1000);
   expect(script.results[0]?.clients.find(({ name }) => name === 'web-shop')?.pauseMs).toEqual(upTo(545));
+});
+
+test('the pause of a producer that ignored acknowledgements has no upper bound', () => {
+  const script = new Script();
+  script.hasIgnoredAcknowledgements = true;
+  script.record({ kind: 'process.killed', brokerId: 3, pid: 1 });
+  script.pauses = [{ clientId: 'web-shop', gap: gapOf(1000, 1700) }];
+  script.wait(1000);
+  expect(script.results[0]?.clients.find(({ name }) => name === 'web-shop')?.pauseMs).toEqual(atLeast(700));
 });
 
 test('a full disk is one failure, although the broker loses a log directory and exits', () => {

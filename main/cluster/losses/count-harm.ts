@@ -38,6 +38,9 @@ type Tally = {
   spare: number;
   storedWithError: number;
   storedOnlyWithError: number;
+  /** The removed records whose only acknowledgements were late. They are lost unless the client ignored those. */
+  lostIfRead: number;
+  hasIgnoredAcknowledgements: boolean;
 };
 
 const sampleMax = 5000;
@@ -62,6 +65,8 @@ export function countHarm(all: readonly Copies[]): TopicHarm {
       lost: { least: 0, most: 0 },
       duplicated: { least: 0, most: 0 },
       sample: new Set<number>(),
+      lostIfRead: 0,
+      hasIgnoredAcknowledgements: false,
       ...counts,
     };
     tallies.set(clientId, tally);
@@ -96,16 +101,20 @@ export function countHarm(all: readonly Copies[]): TopicHarm {
     if (copies.clientId === null) addUnowned(copies, 'lost', copies.records);
     else addLoss(tallyOf(copies.clientId), copies, copies.records);
   }
+  for (const tally of tallies.values()) {
+    if (!tally.hasIgnoredAcknowledgements) tally.lost.least += tally.lostIfRead;
+  }
   const countOwn = (tally: Tally, figure: 'lost' | 'duplicated'): Interval =>
     between(tally[figure].least, tally[figure].most);
   const sumOf = (figure: 'lost' | 'duplicated'): Interval =>
     sumIntervals([...tallies.values()].map((each) => countOwn(each, figure)));
   const clients = new Map<string, ClientHarm>();
   for (const [clientId, tally] of tallies) {
-    const { suspected, storedWithError, storedOnlyWithError } = tally;
+    const { suspected, storedWithError, storedOnlyWithError, hasIgnoredAcknowledgements } = tally;
     const lost = sumIntervals([countOwn(tally, 'lost'), upTo(suspected.lost)]);
     const duplicated = sumIntervals([countOwn(tally, 'duplicated'), upTo(suspected.duplicated)]);
-    if (clientId !== null) clients.set(clientId, { lost, duplicated, storedWithError, storedOnlyWithError });
+    if (clientId !== null)
+      clients.set(clientId, { lost, duplicated, storedWithError, storedOnlyWithError, hasIgnoredAcknowledgements });
   }
   const awaitsRetry = [...records.values()].some(mayStillBeDuplicated);
   return { clients, lost: sumOf('lost'), duplicated: sumOf('duplicated'), awaitsRetry };
@@ -157,10 +166,13 @@ function haveSameProducerEpoch(stored: readonly Copies[]): boolean {
 /** Counts the copies of one record. */
 function addRecord(tally: Tally, copies: readonly Copies[]): void {
   const stored = copies.filter(({ isInLog }) => isInLog);
-  const isAcknowledged = copies.some(({ state }) => state === 'acknowledged' || state === 'late');
+  const acknowledged = copies.filter(({ state }) => state === 'acknowledged' || state === 'late');
+  const isAcknowledged = acknowledged.length > 0;
+  if (acknowledged.length > 1 && acknowledged.some(({ isNew }) => isNew)) tally.hasIgnoredAcknowledgements = true;
   const extra = Math.min(stored.length - 1, stored.filter(({ isNew }) => isNew).length);
   if (stored.length === 0) {
-    tally.lost.least += Number(isAcknowledged);
+    if (acknowledged.some(({ state }) => state === 'acknowledged')) tally.lost.least += 1;
+    else if (isAcknowledged) tally.lostIfRead += 1;
     tally.lost.most += 1;
     return;
   }

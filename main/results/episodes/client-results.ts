@@ -60,6 +60,7 @@ export function buildWriterRow(episode: Episode, evidence: WriterEvidence): Clie
   const [longest] = pauses.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
   const measuredMs = largestInterval(pauses.map(({ durationMs }) => durationMs));
   const isUnknown = longest === undefined && evidence.isHidden;
+  const isUnbounded = isUnknown || harms.some((each) => each.hasIgnoredAcknowledgements);
   const storedRecords = harms.reduce((total, each) => total + each.storedOnlyWithError, 0);
   // The workload resends records after a sequence error, and also fails a batch when it is stopped.
   const rejectedMax = Math.max(
@@ -72,7 +73,7 @@ export function buildWriterRow(episode: Episode, evidence: WriterEvidence): Clie
   const row = {
     name: isWorkload ? 'Workload' : clientId,
     role: isWorkload ? 'workload' : 'producer',
-    pauseMs: between(evidence.awaitsResponses ? measuredMs.least : 0, isUnknown ? null : measuredMs.most),
+    pauseMs: between(evidence.awaitsResponses ? measuredMs.least : 0, isUnbounded ? null : measuredMs.most),
     ...startOf(longest, episode),
     ...evidence.observations,
     failed: failedRecords === undefined ? sum('requests') : failedRecords,

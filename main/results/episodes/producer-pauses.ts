@@ -83,8 +83,8 @@ function isWorthStating(gap: Gap): boolean {
   // Even a gap of the usual length can hide a wait, if it is long or the producer met an obstacle.
   const isLong = lengthOf(gap) >= announcedPauseMsMin;
   if (!gap.hasEnded) return isLong && !wasIdle(gap);
-  const hasMetObstacle = gap.obstacle !== null && !wasIdle(gap);
-  return isLong || hasMetObstacle || isUnusual(gap);
+  const hasMetObstacle = gap.obstacle !== null && !wasIdle(gap) && lengthOf(gap) >= pauseMsMin;
+  return isLong || hasMetObstacle || gap.requests !== null || isUnusual(gap);
 }
 
 /** Whether the producer should have written again by now, and certainly got no acknowledgement. */
