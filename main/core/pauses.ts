@@ -11,7 +11,7 @@ export const announcedPauseMsMin = 1000;
 
 /**
  * A reader is paused once it has waited this long without progress on a partition. A drill's clients measure their own
- * waits (`PauseMeter`). Those of other groups are derived from the brokers' Fetch responses (`GroupStalls`).
+ * waits (`PauseMeter`). The waits of other groups come from the brokers' Fetch responses (`GroupStalls`).
  *
  * The watch applies this threshold to its canary's writes as well. A healthy but distant cluster can take longer than
  * `pauseMsMin` for every write, and would then never be seen to recover.
