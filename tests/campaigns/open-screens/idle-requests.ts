@@ -19,7 +19,7 @@ import {
   comparedPolls,
   countRequests,
   type RequestCounts,
-  type RequestKind,
+  type LoggedRequest,
   startCountingProxy,
 } from './request-counts.ts';
 
@@ -28,6 +28,7 @@ const baselineCli = join(assertDefined(values.baseline, 'the option --baseline D
 const routes = ['messages/orders', 'topics/orders?tab=configs', 'access?tab=acls', 'schemas', 'schemas/orders-value'];
 const settleMs = 8000;
 const measuredMs = 60_000;
+const firstPollMsMax = 3000;
 const ratiosMax = { idle: 1.2, hidden: 1 };
 const cleanUps: (() => unknown)[] = [];
 
@@ -43,7 +44,7 @@ async function openScreens(cli: string, context: BrowserContext, bootstrap: stri
   const [line] = (await once(createInterface({ input: child.stdout }), 'line')) as [string];
   const { uiUrl } = JSON.parse(line) as { uiUrl: string };
   const app = await WebSocketApiClient.connect(uiUrl);
-  const counters = routes.map((route) => ({ route, log: [] as RequestKind[] }));
+  const counters = routes.map((route) => ({ route, log: [] as LoggedRequest[] }));
   for (const [index, counter] of counters.entries()) {
     const broker = await startCountingProxy(Number(bootstrap.split(':')[1]), 'kafka', counter.log);
     const registry = await startCountingProxy(Number(new URL(registryUrl).port), 'http', counter.log);
@@ -92,10 +93,10 @@ try {
     if (state === 'hidden') await Promise.all(context.pages().map((page) => page.evaluate(hidePage)));
     await sleep(settleMs);
     for (const counter of [...baseline, ...current]) counter.log.length = 0;
-    await sleep(measuredMs);
+    await sleep(firstPollMsMax + measuredMs);
     for (const [index, { route, log }] of current.entries()) {
-      const before = countRequests(assertDefined(baseline[index], 'the baseline').log);
-      const now = countRequests(log);
+      const before = countRequests(assertDefined(baseline[index], 'the baseline').log, measuredMs);
+      const now = countRequests(log, measuredMs);
       const isOver = now.total > before.total * ratiosMax[state];
       if (isOver) process.exitCode = 1;
       console.log(
