@@ -184,6 +184,8 @@ export type Connection = {
   readonly bufferedBytes: number;
   /** True while an injected fault holds back incoming data, and with it the peer's close. */
   readonly isInputHeld?: boolean;
+  /** The monotonic time at which a network fault last let delayed output leave. */
+  readonly releasedMs?: number | undefined;
   pause(): void;
   resume(): void;
   /** Flushes what was written, then closes. */

@@ -118,6 +118,7 @@ export class ProducerTraffic implements ResponseObserver {
   readonly #heldPaths = new Set<ResponsePath>();
   readonly #transactionEnds: TransactionEnd[] = [];
   #identified = { records: 0, bytes: 0 };
+  #checkedMs = 0;
   #unobserved: UnobservedWrite | null = null;
 
   /** `onChange` is called when there is something to report. */
@@ -171,6 +172,7 @@ export class ProducerTraffic implements ResponseObserver {
     const nowMs = this.#clock.monotonicMs();
     this.#heldPaths.clear();
     for (const exchange of this.#exchanges) this.#check(exchange, nowMs, isLast);
+    this.#checkedMs = nowMs;
     // A report, even an empty one, keeps the reporter at its short interval until the response has left.
     const pending = new Set([...this.#exchanges].flatMap(({ writes }) => writes.map(({ traffic }) => traffic)));
     const reports: ProducerObservation[] = [
@@ -296,15 +298,18 @@ export class ProducerTraffic implements ResponseObserver {
   #check(exchange: Exchange, nowMs: number, isLast: boolean): void {
     const { path, receivedMs, writes } = exchange;
     const hasLeft = path.writtenBytes - path.unsentBytes >= exchange.endBytes;
+    // A slow disk can delay this check by seconds, so its own time is only a fallback.
+    const { releasedMs = -Infinity } = path;
+    const sentMs = releasedMs > Math.max(this.#checkedMs, receivedMs) ? releasedMs : nowMs;
     if (!path.isOpen) {
       // A client reads responses in order. If it may have missed one, it may have missed all later ones too.
       const isInDoubt = exchange.leftMs === null || exchange.checksLeft > 0;
       if (isInDoubt) this.#heldPaths.add(path);
       // The client may have read the response and closed the connection since the previous report.
-      if (hasLeft) exchange.leftMs ??= nowMs;
+      if (hasLeft) exchange.leftMs ??= sentMs;
       return this.#finish(exchange, exchange.leftMs ?? nowMs, !isInDoubt && !this.#heldPaths.has(path));
     }
-    if (exchange.leftMs === null && hasLeft) this.#noteLeft(exchange, nowMs);
+    if (exchange.leftMs === null && hasLeft) this.#noteLeft(exchange, sentMs);
     const { leftMs } = exchange;
     if (leftMs !== null) exchange.checksLeft -= 1;
     if (isLast || (leftMs !== null && exchange.checksLeft <= 0 && !this.#heldPaths.has(path)))

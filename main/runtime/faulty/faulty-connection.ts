@@ -19,6 +19,7 @@ export const isRefused = (link: DuplexLink): boolean => link.out.isRefused || li
 export class FaultyConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
+  releasedMs: number | undefined;
   readonly #clock: Clock;
   readonly #base: Connection;
   readonly #classify: ((firstBytes: Buffer) => DuplexLink | null) | null;
@@ -162,6 +163,7 @@ export class FaultyConnection implements Connection {
   }
 
   #forwardToSocket(piece: InFlightTcpSegment): void {
+    this.releasedMs = this.#clock.monotonicMs();
     if (piece.kind === 'reset') this.#base.destroy();
     else if (piece.kind === 'end') this.#base.end();
     else if (piece.kind === 'data') this.#base.write([piece.bytes]);

@@ -89,6 +89,10 @@ export class InterceptingConnection implements Connection {
     return this.#base.bufferedBytes + bytesOf(this.#unsent) + this.#discardedBytes;
   }
 
+  get releasedMs(): number | undefined {
+    return this.#base.releasedMs;
+  }
+
   get isInputHeld(): boolean {
     return this.#heldRequest !== null || this.#base.isInputHeld === true;
   }

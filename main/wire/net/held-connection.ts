@@ -64,6 +64,10 @@ export class UnadmittedConnection implements Connection {
     return this.#connection.bufferedBytes;
   }
 
+  get releasedMs(): number | undefined {
+    return this.#connection.releasedMs;
+  }
+
   get isInputHeld(): boolean {
     return this.#connection.isInputHeld === true;
   }

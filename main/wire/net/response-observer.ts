@@ -13,6 +13,8 @@ export type ResponsePath = {
   readonly writtenBytes: number;
   /** The written bytes that have not left yet, for example because a network fault holds them back. */
   readonly unsentBytes: number;
+  /** The time at which a network fault last let delayed bytes leave. */
+  readonly releasedMs?: number | undefined;
 };
 
 /** Called once a response has been written to an open connection, or with null if the request has no response. */

@@ -182,6 +182,10 @@ export class ServerConnection implements RequestSource, ResponsePath {
     return !this.#isPaused && this.#connection.isInputHeld !== true;
   }
 
+  get releasedMs(): number | undefined {
+    return this.#connection.releasedMs;
+  }
+
   get unsentBytes(): number {
     return this.#connection.bufferedBytes;
   }

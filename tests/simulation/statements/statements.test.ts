@@ -187,6 +187,7 @@ test.each([
   [973_194, 'a rare producer has skipped a write before the failure'],
   [973_220, 'a disk error ends a broker just after an acknowledgement'],
   [973_479, 'a relaunch delayed a bystander’s equal records before the failure'],
+  [974_034, 'a slow disk delays the report of a response that a cut had held'],
 ])('the results of seed %i are true, in which %s', async (seed) => {
   expect((await runScenario(seed, generateScenario(seed))).problems).toEqual([]);
 });

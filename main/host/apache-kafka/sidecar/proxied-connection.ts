@@ -129,6 +129,10 @@ export class ProxiedConnection implements ResponsePath {
     return !isPaused && this.#client.isInputHeld !== true;
   }
 
+  get releasedMs(): number | undefined {
+    return this.#client.releasedMs;
+  }
+
   get unsentBytes(): number {
     return this.#client.bufferedBytes;
   }
