@@ -58,6 +58,7 @@ export type CopierPlan = {
   /** Maximum number of records per read-process-write cycle. */
   readonly batch: number;
   readonly transactionTimeoutMs: number;
+  readonly metadataMaxAgeMs: number;
   readonly requestTimeoutMs: number;
   readonly atStart: boolean;
 };

@@ -21,7 +21,6 @@ import { RecordCursor } from '../wire/records/record.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Random, Runtime } from '../runtime/runtime.ts';
 import { describeCopierFaultPoint, type CopierPlan } from './client-plans.ts';
-import { javaConsumerDefaults } from './consumer-settings.ts';
 import { javaClientOptions } from '../cluster/client/java-client-options.ts';
 
 export type CopierOptions = {
@@ -190,9 +189,9 @@ export class Copier {
   }
 
   async #refreshMetadata(): Promise<void> {
-    const { from, to, runtime } = this.#options;
+    const { from, to, runtime, plan } = this.#options;
     await this.#client.refresh([from, to]);
-    this.#metadataExpiryMs = runtime.clock.monotonicMs() + javaConsumerDefaults.metadataMaxAgeMs;
+    this.#metadataExpiryMs = runtime.clock.monotonicMs() + plan.metadataMaxAgeMs;
   }
 
   /** Initializes the producer id, if transactional, and fetches the committed offsets. */

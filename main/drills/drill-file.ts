@@ -184,6 +184,8 @@ const copier = v.strictObject({
   batch: advanced('Batch size', v.optional(v.pipe(positiveIntegerSchema, v.maxValue(500)), 50), { hint: 'records' }),
   /** `transaction.timeout.ms`: the coordinator aborts a transaction that is open for longer. */
   transactionTimeout: advanced('Transaction timeout', v.optional(durationSchema, '60s')),
+  /** `metadata.max.age.ms`: the copier stays with an isolated leader for up to this long. */
+  metadataMaxAge: advanced('Metadata refresh interval', v.optional(durationSchema, '5m')),
   /** If false, this client waits for a `startCopier` step instead of starting when the run begins. */
   atStart: advanced('Starts with the drill', v.optional(v.boolean(), true)),
 });
@@ -552,7 +554,10 @@ export const drillFileSchema = v.pipe(
     remedy: v.optional(
       v.strictObject({
         say: v.string(),
-        change: v.record(v.picklist(['cluster', 'topics', 'producers', 'groups', 'copiers', 'steps']), v.unknown()),
+        change: v.record(
+          v.picklist(['cluster', 'topics', 'presets', 'producers', 'groups', 'copiers', 'steps']),
+          v.unknown(),
+        ),
         expect: v.record(measureName, bound),
       }),
     ),

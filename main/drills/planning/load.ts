@@ -123,7 +123,13 @@ export function buildCopierPlans({ file, names, problem }: DrillPlanningContext)
     names.checkTopic(copier.from, ['copiers', name, 'from']);
     names.checkTopic(copier.to, ['copiers', name, 'to']);
     if (copier.from === copier.to) problem(['copiers', name, 'to'], 'a topic can’t be copied into itself');
-    return { ...copier, name, requestTimeoutMs, transactionTimeoutMs: parseDurationMs(copier.transactionTimeout) };
+    return {
+      ...copier,
+      name,
+      requestTimeoutMs,
+      transactionTimeoutMs: parseDurationMs(copier.transactionTimeout),
+      metadataMaxAgeMs: parseDurationMs(copier.metadataMaxAge),
+    };
   });
 }
 

@@ -77,6 +77,7 @@ async function run(random: Random): Promise<number> {
     batch: 20,
     requestTimeoutMs: 3000,
     transactionTimeoutMs: 5000,
+    metadataMaxAgeMs: 300_000,
     atStart: true,
     mode: 'exactly-once',
   };
