@@ -53,6 +53,10 @@ export const campaigns = {
     file: 'tests/campaigns/engines/run.ts',
     summary: 'the drill library on Highwater and on Apache Kafka, side by side',
   },
+  opponent: {
+    file: 'tests/simulated-drills/opponent/run.ts',
+    summary: 'random sequences of failures against Find what breaks it',
+  },
   explore: {
     file: 'tests/simulated-drills/run-search.ts',
     summary: 'the search for harmful failures against the check and real brokers',
