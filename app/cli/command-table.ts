@@ -364,7 +364,7 @@ export const commands = {
       ],
       [
         'explore NAME|FILE',
-        "Simulates many failures of a drill's cluster, and prints the shortest that harm its clients. Exit code 1 if one breaks an upper limit of the file, and 3 if undecided.",
+        "Simulates many failures of a drill's cluster, and prints a verdict and a fix. Exit code 1 if a sequence of failures breaks an expectation of the file, and 3 if undecided.",
       ],
       ['new [FILE]', 'Writes a short, commented drill file to start from (default: drill.yaml).'],
       [
@@ -380,8 +380,11 @@ export const commands = {
       ),
       controllers: controllersOption,
       seed: valueOption('N', 'repeats the random choices of an earlier run (default: a random seed)'),
-      failures: valueOption('N', 'explore: the most failures in one schedule, from 0 to 3 (default 3)'),
-      save: valueOption('DIR', 'explore: saves the cases and the fix as drills, in a new or empty directory'),
+      failures: valueOption('N', 'explore: the most failures in one sequence, from 0 to 3 (default 3)'),
+      save: valueOption(
+        'DIR',
+        'explore: saves the harmful sequences and the fix as drills, in a new or empty directory',
+      ),
       level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),
       incidents: flagOption('list: lists the incidents instead, including the answers'),
       report: valueOption('FILE.html', 'saves a report, replacing an existing file'),

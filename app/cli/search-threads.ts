@@ -1,11 +1,11 @@
-// Runs a search with the built simulator, in one thread per core.
+// Provides the built simulator to a search, in one thread per core.
 
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import { RemoteSimulator } from '../../main/explore/remote-simulator.ts';
-import { runSearch, simulatorsMax, type Search, type SearchOptions } from '../../main/explore/search.ts';
+import { simulatorsMax, type SearchOptions } from '../../main/explore/search.ts';
 import { simulatorFile } from '../../main/what-if/playable-page.ts';
 import { readBuiltFile } from '../../main/host/simulator-script.ts';
 
@@ -18,12 +18,8 @@ process.on('unhandledRejection', (error) => {
 });
 parentPort.on('message', async (request) => parentPort.postMessage(await respond(request)));`;
 
-/** Throws ClusterError if the drill cannot be searched. After an abort, it returns the trials so far. */
-export async function searchInThreads(
-  source: string,
-  catalogDirectory: string,
-  options: Omit<SearchOptions, 'simulators'> & { readonly signal?: AbortSignal } = {},
-): Promise<Search> {
+/** The threads end when `signal` is aborted. Searches should share them, because a new one must compile its code first. */
+export function startSearchThreads(catalogDirectory: string, signal: AbortSignal): SearchOptions['simulators'] {
   const workerData = readBuiltFile(catalogDirectory, simulatorFile);
   const create = () =>
     new RemoteSimulator(
@@ -35,7 +31,6 @@ export async function searchInThreads(
     );
   const length = Math.min(simulatorsMax, availableParallelism()) - 1;
   const simulators = [create(), ...Array.from({ length }, create)] as const;
-  const close = (): void => simulators.forEach((each) => each.close());
-  options.signal?.addEventListener('abort', close);
-  return runSearch(source, { ...options, simulators }).finally(close);
+  signal.addEventListener('abort', () => simulators.forEach((each) => each.close()));
+  return simulators;
 }

@@ -16,7 +16,11 @@ type Response = SimulationResponse | SearchResponse;
 
 export async function respond(request: Request): Promise<Response> {
   try {
-    if ('call' in request) return { result: await { prepareSearch, trySchedule }[request.call](request.source) };
+    if ('call' in request) {
+      // A search has its own workers and shows no stack, while each refused connection would capture one.
+      Error.stackTraceLimit = 0;
+      return { result: await { prepareSearch, trySchedule }[request.call](request.source) };
+    }
     return { future: await simulateFuture(request) };
   } catch (error) {
     const { code = 'SIMULATION_FAILED', advice = null } = error as { code?: string; advice?: string | null };

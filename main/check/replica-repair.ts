@@ -134,7 +134,7 @@ export class ReplicationFixPlanner {
     const settings: Record<string, string> = {};
     if (minimum !== (loweredMinimum ?? minInSyncReplicas) && minInSyncReplicas !== null)
       settings['min.insync.replicas'] = String(minimum);
-    if (allowsUncleanElection === true && minInSyncReplicas === 1) settings['unclean.leader.election.enable'] = 'false';
+    if (allowsUncleanElection === true) settings['unclean.leader.election.enable'] = 'false';
     return { loweredMinimum, moves, settings };
   }
 

@@ -201,11 +201,15 @@ export class StepRunner {
   facts(baseline: DrillObservations['baseline'] = emptyClientCounters, progress?: ClientProgress): DrillObservations {
     const { clock, recording, clients, world } = this.#options;
     const lastFault = this.#lastFault;
+    const { producer, group, copier, registrar } = this.#clientFacts;
     let roles: BrokerRoleResolutionContext | undefined;
     // Most conditions read only a client's counters. Building the view for each poll took 7 % of a simulated run.
     const getRoles = (): BrokerRoleResolutionContext => (roles ??= this.roles());
     return {
-      ...this.#clientFacts,
+      producer,
+      group,
+      copier,
+      registrar,
       nowMs: clock.nowMs,
       lastFault,
       baseline,

@@ -3,7 +3,7 @@
 import { capitalize } from '../core/format.ts';
 import { asYamlMap } from '../serde/yaml/edit-yaml.ts';
 import { printDrill } from '../what-if/print-drill.ts';
-import { describeFailures, waitFor, writeFailureSteps } from './failures.ts';
+import { describeFailures, writeSequenceSteps } from './failures.ts';
 import type { Schedule } from './schedules.ts';
 import type { Subject } from './subject.ts';
 import { parseMeasureKey, isDurationKey } from '../contract/measures.ts';
@@ -19,11 +19,7 @@ export function writeCaseDrill(subject: Subject, schedule: Schedule, measure?: s
     ...(!isLimited && { [measure]: isDurationKey(measure) ? patience.recoveryMs / 2 : 0 }),
     ...subject.limits,
   };
-  const waitForClients = (withinMs: number) => waitFor({ clientsWork: true }, withinMs);
-  const steps = schedule.flatMap((failure, index) => [
-    ...writeFailureSteps(subject, failure),
-    waitForClients(index === schedule.length - 1 ? patience.recoveryMs : patience.shrinkMs),
-  ]);
+  const steps = writeSequenceSteps(subject, schedule);
   const cluster = asYamlMap(file['cluster']);
   const configs = { ...asYamlMap(cluster['configs']), ...stalledFetcherConfigs };
   return printDrill({
@@ -31,7 +27,7 @@ export function writeCaseDrill(subject: Subject, schedule: Schedule, measure?: s
     title: capitalize(describeFailures(subject, schedule) || 'nothing fails'),
     ...file,
     ...(steps.some((step) => 'hold' in step) && { cluster: { ...cluster, configs } }),
-    steps: [{ wait: '500ms' }, waitForClients(patience.recoveryMs), ...steps],
+    steps,
     expect: Object.fromEntries(Object.entries(limits).map(([key, atMost]) => [key, atMost && { atMost }])),
   });
 }

@@ -4,26 +4,50 @@ import { formatList } from '../core/format.ts';
 import type { YamlMap } from '../serde/yaml/edit-yaml.ts';
 import type { Subject, SubjectNode } from './subject.ts';
 
-const predicates = {
-  restart: 'is shut down for a restart',
-  slowRestart: 'is shut down for a restart while its links are slow',
-  kill: 'is killed',
-  powerOff: 'loses power',
-  freeze: 'freezes',
-  isolate: 'is cut off from the other nodes',
-  cutIn: 'stops receiving from the other nodes',
-  cutOut: 'stops sending to the other nodes',
-  loseFollowers: 'stops replicating to its followers',
-  loseResponses: 'loses its responses to clients for 1.5 s',
-  slowLinks: 'gets slow links',
-  wipe: 'returns with an empty disk',
-} as const;
+/** A failure makes replicas fall behind, removes them, or destroys their data. Some disturb only the clients. */
+export type Effect = 'behind' | 'removed' | 'destroyed' | 'none';
 
-export type FailureKind = keyof typeof predicates;
-/** The target is a node's id or a rack's name. */
-export type Failure = { readonly kind: FailureKind; readonly target: number | string };
+const definitions = {
+  restart: { effect: 'removed', predicate: 'is shut down for a restart' },
+  slowRestart: { effect: 'removed', predicate: 'is shut down for a restart while its links are slow' },
+  kill: { effect: 'removed', predicate: 'is killed' },
+  loseResponses: { effect: 'none', predicate: 'loses its responses to clients for 1.5 s' },
+  isolate: { effect: 'removed', predicate: 'is cut off from the other nodes' },
+  loseFollowers: { effect: 'behind', predicate: 'stops replicating to its followers' },
+  powerOff: { effect: 'destroyed', predicate: 'loses power' },
+  wipe: { effect: 'destroyed', predicate: 'returns with an empty disk' },
+  freeze: { effect: 'removed', predicate: 'freezes' },
+  cutIn: { effect: 'removed', predicate: 'stops receiving from the other nodes' },
+  cutOut: { effect: 'removed', predicate: 'stops sending to the other nodes' },
+  slowLinks: { effect: 'behind', predicate: 'gets slow links' },
+} as const satisfies Record<string, { effect: Effect; predicate: string }>;
+
+export type FailureKind = keyof typeof definitions;
+export type Failure = {
+  readonly kind: FailureKind;
+  /** A node's id or a rack's name. */
+  readonly target: number | string;
+  /** The failure comes this much later than usual, so that it meets other requests in flight. */
+  readonly delayMs?: number;
+  /** The target is started again after the last failure, while the others are still down. */
+  readonly returnsFirst?: true;
+};
+
+/** A result shows its first sequence, so the failures that are most common and depend least on timing come first. */
+export const failureKinds = Object.keys(definitions) as readonly FailureKind[];
+export const cutKinds: readonly FailureKind[] = ['isolate', 'cutIn', 'cutOut'];
+
+export const effectOf = ({ kind }: Pick<Failure, 'kind'>): Effect => definitions[kind].effect;
+
+/** Whether the target stays away until a repair. */
+export const staysAway = (failure: Failure): boolean => effectOf(failure) === 'removed' || failure.kind === 'powerOff';
+
+/** An emptied broker soon copies its replicas again, so several disks must fail at the same time to do more harm. */
+const areSimultaneous = (failures: readonly Failure[]): boolean =>
+  failures.length > 1 && failures.every(({ kind }) => kind === 'wipe');
 
 const burstRate = 1000;
+const burstLeadMs = 40;
 /** Replication lags, but an acknowledgement still arrives before a write counts as slow. */
 const slowLinkDelay = '40ms';
 
@@ -41,37 +65,61 @@ function nameTarget(subject: Subject, failure: Failure): string {
 
 /** Returns a clause such as "broker 2 is killed and then broker 1 loses power". */
 export function describeFailures(subject: Subject, failures: readonly Failure[]): string {
+  if (areSimultaneous(failures))
+    return `brokers ${formatList(failures.map(({ target }) => target))} return with empty disks at the same time`;
   const clauses = failures.map((failure, index) =>
     [
       ...(index === 0 ? [] : ['then']),
       ...(failure.target === failures[index - 1]?.target ? [] : [nameTarget(subject, failure)]),
-      predicates[failure.kind],
+      definitions[failure.kind].predicate,
     ].join(' '),
   );
-  return formatList(clauses);
+  const returns = listReturning(subject, failures).map((name) => `${name} returns first`);
+  return formatList([...clauses, ...returns]);
 }
 
-export const waitFor = (condition: YamlMap, withinMs: number): YamlMap => ({
+const listReturning = (subject: Subject, failures: readonly Failure[]): string[] =>
+  failures.filter(({ returnsFirst }) => returnsFirst).map((failure) => nameTarget(subject, failure));
+
+/** Returns the steps of a sequence of failures. The last one waits for the clients to recover. */
+export function writeSequenceSteps(subject: Subject, failures: readonly Failure[]): YamlMap[] {
+  const { shrinkMs, recoveryMs } = subject.patience;
+  const stages: YamlMap[][] = areSimultaneous(failures)
+    ? [[{ wipe: failures.map((failure) => nameTarget(subject, failure)) }]]
+    : failures.map((failure) => writeFailureSteps(subject, failure));
+  for (const name of listReturning(subject, failures)) stages.at(-1)?.push({ start: name });
+  const waitForClients = (withinMs: number) => waitFor({ clientsWork: true }, withinMs);
+  return [
+    { wait: '500ms' },
+    waitForClients(recoveryMs),
+    ...stages.flatMap((steps, index) => [
+      ...steps,
+      waitForClients(index === stages.length - 1 ? recoveryMs : shrinkMs),
+    ]),
+  ];
+}
+
+const waitFor = (condition: YamlMap, withinMs: number): YamlMap => ({
   wait: { ...condition, orAfter: `${withinMs / 1000}s` },
 });
 
 /** Returns the steps that cause a failure, and wait until the cluster has noticed it or never will. */
-export function writeFailureSteps(subject: Subject, failure: Failure): YamlMap[] {
+function writeFailureSteps(subject: Subject, failure: Failure): YamlMap[] {
   const { fenceMs, shrinkMs } = subject.patience;
   const of = nameTarget(subject, failure);
   const nodes = listTargetNodes(subject, failure);
   const noticed = nodes.some(({ isBroker }) => isBroker) ? waitFor({ fenced: of }, fenceMs) : { wait: `${fenceMs}ms` };
   switch (failure.kind) {
     case 'restart':
-      return duringBurst(subject, { stop: of });
+      return duringBurst(subject, failure, { stop: of });
     case 'slowRestart':
       // On fast links, a handover loses records only if a batch arrives within a few milliseconds of it.
-      return [{ delay: { of, by: slowLinkDelay } }, ...duringBurst(subject, { stop: of })];
+      return [{ delay: { of, by: slowLinkDelay } }, ...duringBurst(subject, failure, { stop: of })];
     case 'kill':
     case 'freeze':
       return [{ [failure.kind]: of }, noticed];
     case 'powerOff':
-      return [...duringBurst(subject, { powerOff: of }), noticed];
+      return [...duringBurst(subject, failure, { powerOff: of }), noticed];
     case 'isolate':
       return [{ cutOff: of }, noticed];
     case 'cutIn':
@@ -94,10 +142,11 @@ export function writeFailureSteps(subject: Subject, failure: Failure): YamlMap[]
   }
 }
 
-function duringBurst({ burstRates }: Subject, step: YamlMap): YamlMap[] {
+function duringBurst({ burstRates }: Subject, { delayMs = 0 }: Failure, step: YamlMap): YamlMap[] {
   const setRates = (to?: number) =>
     Object.entries(burstRates).map(([of, rate]) => ({ rate: { of, perSecond: to ?? rate } }));
-  return setRates().length === 0 ? [step] : [...setRates(burstRate), { wait: '40ms' }, step, ...setRates()];
+  if (setRates().length === 0 && delayMs === 0) return [step];
+  return [...setRates(burstRate), { wait: `${burstLeadMs + delayMs}ms` }, step, ...setRates()];
 }
 
 /** The leader must keep its controller. If brokers are the voters, a cut would take that too, so only fetches hang. */

@@ -33,10 +33,12 @@ const reportedMeasures = new Map<MeasureName, { readonly kind: HarmKind; readonl
   ['copiesLost', { kind: 'lost', describe: ({ value }) => `never copies ${plural(value, 'record')}` }],
   ['duplicated', { kind: 'duplicated', describe: ({ value }) => `writes ${plural(value, 'duplicate')}` }],
   ['copiesDuplicated', { kind: 'duplicated', describe: ({ value }) => `writes ${plural(value, 'duplicate')}` }],
-  ['writesUnavailableMs', { kind: 'writes', describe: () => 'cannot write to a partition' }],
-  ['copiesUnavailableMs', { kind: 'writes', describe: () => 'cannot copy its records' }],
-  ['readsUnavailableMs', { kind: 'reads', describe: () => 'cannot read a partition' }],
-  ['commitsUnavailableMs', { kind: 'reads', describe: () => 'cannot commit its offsets' }],
+  ['failed', { kind: 'failed', describe: ({ value }) => `gives up on ${plural(value, 'record')}` }],
+  ['skipped', { kind: 'skipped', describe: ({ value }) => `never processes ${plural(value, 'record')}` }],
+  ['writesUnavailableMs', { kind: 'writes', describe: () => 'cannot write to a partition until a repair' }],
+  ['copiesUnavailableMs', { kind: 'writes', describe: () => 'cannot copy its records until a repair' }],
+  ['readsUnavailableMs', { kind: 'reads', describe: () => 'cannot read a partition until a repair' }],
+  ['commitsUnavailableMs', { kind: 'reads', describe: () => 'cannot commit its offsets until a repair' }],
 ]);
 
 const rowOf = ({ measure }: Harm) => assertDefined(reportedMeasures.get(measure), `the row of ${measure}`);
@@ -60,9 +62,13 @@ export function judgeRun({ verdict, steps }: Pick<DrillRunRecord, 'verdict' | 's
 
   const lastingKeys = findLastingKeys(verdict, wait);
   const isLastingPause = ({ kind, name }: Harm): boolean => kind === 'unresolved' && lastingKeys.has(name);
+  // Every producer gives up if its pause lasts long enough, so those sends are reported as the pause.
+  const failsInPause = ({ measure, client }: Harm): boolean =>
+    measure === 'failed' && lastingKeys.has(formatMeasureKey('writesUnavailableMs', client));
   const harms = listHarms(verdict)
     .filter(({ measure }) => reportedMeasures.has(measure))
-    .filter((harm) => harm.kind === 'records' || isLastingPause(harm));
+    .filter((harm) => harm.kind === 'records' || isLastingPause(harm))
+    .filter((harm) => !failsInPause(harm));
   const hasLastingHarm = harms.some(({ name }) => lastingKeys.has(name));
   return {
     harms,
@@ -120,5 +126,5 @@ function findUncounted({ measures }: DrillVerdict): string | null {
 function findUnexplainedWait({ miss }: DrillStepRecord, hasLastingHarm: boolean): string | null {
   if (miss?.kind !== 'unmetWait') return null;
   if (hasLastingHarm || miss.hasOnlyOfflinePartition) return null;
-  return `the clients neither recovered nor stopped (${miss.lastSeen})`;
+  return `the clients did not recover, but no measure shows a lasting pause (${miss.lastSeen})`;
 }

@@ -26,6 +26,8 @@ export type Search = {
   readonly failuresMax: number;
   /** The listed schedules in their order, followed by those that were added to shorten a case. */
   readonly trials: readonly Trial[];
+  /** The number of listed schedules, which does not change during the search. */
+  readonly listedCount: number;
   /** The schedules beyond the limit of their column. */
   readonly omitted: readonly Schedule[];
 };
@@ -64,6 +66,7 @@ export async function runSearch(from: string | Search, options: SearchOptions): 
   const snapshot = (): Search => ({
     subject,
     failuresMax,
+    listedCount: listed.length,
     omitted: omitted.filter((schedule) => !outcomes.has(keyOf(schedule))),
     trials: [...listed, ...added.toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))].map((schedule) => ({
       schedule,
@@ -78,7 +81,7 @@ export async function runSearch(from: string | Search, options: SearchOptions): 
       if (signal?.aborted) return;
       outcomes.set(keyOf(schedule), outcome);
       // A case must need all of its failures. That is tested, and not inferred from a symmetric schedule.
-      for (const shorter of outcome.harms.length > 0 ? listShorterSchedules(schedule) : []) {
+      for (const shorter of mayBeCase(schedule, outcome) ? listShorterSchedules(schedule) : []) {
         if (outcomes.has(keyOf(shorter))) continue;
         outcomes.set(keyOf(shorter), null);
         added.push(shorter);
@@ -91,3 +94,7 @@ export async function runSearch(from: string | Search, options: SearchOptions): 
   await Promise.all(simulators.map(work));
   return snapshot();
 }
+
+/** Three failures pause nearly every design, so only their harm to records is worth the runs that shorten them. */
+const mayBeCase = (schedule: Schedule, { harms }: Outcome): boolean =>
+  harms.some(({ kind }) => kind === 'records' || columnOf(schedule) !== 'three');

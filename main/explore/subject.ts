@@ -6,7 +6,7 @@ import { isKeyOf } from '../contract/measures.ts';
 /** A case opens as a simulated drill with this seed, and so repeats what the search saw. */
 export const searchSeed = 1;
 
-export const harmKinds = ['lost', 'duplicated', 'writes', 'reads'] as const;
+export const harmKinds = ['lost', 'duplicated', 'writes', 'reads', 'failed', 'skipped'] as const;
 export type HarmKind = (typeof harmKinds)[number];
 
 export type SubjectNode = {
@@ -32,26 +32,45 @@ export type Patience = {
   readonly recoveryMs: number;
 };
 
+export type FixChange = {
+  /** `brokers` means that brokers must be added, on which the changes of topics then depend. */
+  readonly scope: 'topic' | 'client' | 'cluster' | 'brokers';
+  readonly sentence: string;
+  /** The settings as the user would paste them into a client's configuration. */
+  readonly snippet?: string;
+  /** A cost that the simulation does not measure, such as disk space. */
+  readonly cost?: string;
+};
+
 export type Subject = {
   readonly name: string;
+  readonly title: string;
   /** The drill's cluster, topics and clients, with every replica placed. */
   readonly file: YamlMap;
   readonly nodes: readonly SubjectNode[];
-  /** The partitions that clients use, including that of the offsets topic. */
+  /** The partitions that clients use, including those of the offsets topic and the transaction log. */
   readonly partitions: readonly SubjectPartition[];
   /** The rates of the producers that may briefly send faster, to have requests in flight when a broker goes down. */
   readonly burstRates: Readonly<Record<string, number>>;
+  /** Whether a client can be harmed merely because a request is in flight when a leader changes. */
+  readonly hasRaces: boolean;
   readonly patience: Patience;
   /** The harms that the clients can show. Without a group, for example, reads cannot stop. */
   readonly testedHarms: readonly HarmKind[];
   /** The drill's upper limits, by measure. */
   readonly limits: Readonly<Record<string, number>>;
+  /** The measures of the other expectations, which describe the drill's own steps. */
+  readonly ignoredMeasures: readonly string[];
   /** The reasons why the search cannot confirm some of the limits, by measure. It can still break them. */
   readonly doubts: Readonly<Record<string, string>>;
-  /** One sentence for each assumption and reduction. */
+  /** Whether a group refreshes its metadata more often than in the drill, and so leaves an isolated leader sooner. */
+  readonly hasShortenedMetadataAge: boolean;
+  /** One sentence for each assumption that could change the verdict. */
+  readonly caveats: readonly string[];
+  /** One sentence for each other assumption and reduction. */
   readonly notes: readonly string[];
   /** The drill with the changes that the checks recommend, or null if they recommend none. */
-  readonly fix: { readonly changes: readonly string[]; readonly source: string } | null;
+  readonly fix: { readonly changes: readonly FixChange[]; readonly source: string } | null;
 };
 
 /** Whether a limit holds or breaks regardless of the load, the timeouts and the length of an outage. */

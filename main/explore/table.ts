@@ -1,7 +1,6 @@
-// Turns the trials of a search into the table and the sentences that the page and the terminal share.
+// Turns the trials of a search into its full table, which has a cell for each kind of harm and number of failures.
 
-import { formatList, plural } from '../core/format.ts';
-import { formatMeasureValue } from '../wording/measure-words.ts';
+import { plural } from '../core/format.ts';
 import { describeFailures } from './failures.ts';
 import {
   columnOf,
@@ -13,28 +12,24 @@ import {
   type Schedule,
 } from './schedules.ts';
 import { schedulesPerColumnMax, type Search, type Trial } from './search.ts';
-import { harmKinds, isQualitativeLimit, type HarmKind, type Subject } from './subject.ts';
-import { isKeyOf, pauseMeasures } from '../contract/measures.ts';
+import { harmKinds, type HarmKind, type Subject } from './subject.ts';
 import { classifyHarm, describeConsequence } from './outcome.ts';
+import type { Harm } from '../results/timeline/rank-harms.ts';
 
 export const harmLabels: Readonly<Record<HarmKind, string>> = {
   lost: 'Records lost',
   duplicated: 'Records duplicated',
-  writes: 'Writes stop',
-  reads: 'Reads or commits stop',
-};
-const harmVerbs: Readonly<Record<HarmKind, string>> = {
-  lost: 'lose records',
-  duplicated: 'duplicate records',
-  writes: 'stop writes',
-  reads: 'stop reads or commits',
+  writes: 'Writes paused until a repair',
+  reads: 'Reads or commits paused until a repair',
+  failed: 'Sends failed in a failover',
+  skipped: 'Records skipped by a group',
 };
 export const columnLabels: Readonly<Record<Column, string>> = {
   restart: 'A planned restart',
   one: 'One failure',
   rack: 'One rack',
   two: 'Two failures',
-  three: 'Known sequences of three',
+  three: 'Three failures',
 };
 
 export const needsFewerSentence = 'Fewer failures already do this.';
@@ -53,9 +48,12 @@ export type Cell = {
   readonly cases: readonly Case[];
   /** Whether the cell is harmful only through schedules that do the same harm without one of their failures. */
   readonly needsFewer: boolean;
-  /** The counts in words, such as "none in 52 schedules". */
+  /** The counts in words, such as "none in 52 sequences". */
   readonly summary: string;
 };
+
+export const describeCase = (subject: Subject, schedule: Schedule, harm: Harm): string =>
+  `If ${describeFailures(subject, schedule)}, ${describeConsequence(harm)}.`;
 
 export const listCells = (search: Search): Cell[] =>
   harmKinds.flatMap((harm) => columns.map((column) => buildCell(search, harm, column)));
@@ -90,7 +88,7 @@ function buildCell(search: Search, harm: HarmKind, column: Column): Cell {
         ? {
             schedule,
             measure: own.name,
-            sentence: `If ${describeFailures(subject, schedule)}, ${describeConsequence(own)}.`,
+            sentence: describeCase(subject, schedule, own),
           }
         : [],
     ),
@@ -102,7 +100,7 @@ function buildCell(search: Search, harm: HarmKind, column: Column): Cell {
 function describeCounts(counts: Pick<Cell, 'harmful' | 'harmless' | 'failed' | 'pending'>): string {
   const { harmful, harmless, failed, pending } = counts;
   const parts = [
-    harmful + harmless > 0 && `${harmful > 0 ? `${harmful} of` : 'none in'} ${plural(harmful + harmless, 'schedule')}`,
+    harmful + harmless > 0 && `${harmful > 0 ? `${harmful} of` : 'none in'} ${plural(harmful + harmless, 'sequence')}`,
     failed > 0 && `${failed} could not run`,
     pending > 0 && `${pending} not tried`,
   ];
@@ -115,98 +113,23 @@ function explainEmptyCell({ subject, failuresMax }: Search, harm: HarmKind, colu
   return column === 'rack' ? 'no racks to test' : 'too few replicas';
 }
 
-export const describeProgress = ({ trials }: Search): string =>
-  `${trials.filter(({ outcome }) => outcome !== null).length} of ${plural(trials.length, 'schedule')} simulated`;
+export function describeProgress({ trials, listedCount }: Search): string {
+  const done = trials.slice(0, listedCount).filter(({ outcome }) => outcome !== null).length;
+  const isFinished = trials.every(({ outcome }) => outcome !== null);
+  const added = trials.length - listedCount;
+  const shorter = isFinished && added > 0 ? `, and ${plural(added, 'shorter variant')}` : '';
+  return `${done} of ${plural(listedCount, 'sequence')} of failures simulated${shorter}`;
+}
 
-/** A fix is offered only once there is a harm to fix. */
-export const findOfferedFix = ({ subject, trials }: Search): Subject['fix'] =>
-  trials.some(({ outcome }) => outcome?.harms.length) ? subject.fix : null;
-
-/** Returns the subject's notes, preceded by one sentence for each reason why schedules did not run. */
-export function listSearchNotes({ subject, trials, omitted }: Search): string[] {
+/** Returns one sentence for each reason why schedules did not run. */
+export function explainGaps({ subject, trials, omitted }: Search): string[] {
   const failed = trials.filter(({ outcome }) => typeof outcome?.problem === 'string');
   const [first] = failed;
   const notes = [
     first !== undefined &&
-      `${plural(failed.length, 'schedule')} could not run to a result. In the first, ${describeFailures(subject, first.schedule)}: ${first.outcome?.problem}.`,
+      `${plural(failed.length, 'sequence')} could not run to a result. In the first, ${describeFailures(subject, first.schedule)}: ${first.outcome?.problem}.`,
     omitted.length > 0 &&
-      `A column has a limit of ${schedulesPerColumnMax} schedules, which left out ${omitted.length}.`,
+      `A column has a limit of ${schedulesPerColumnMax} sequences, which left out ${omitted.length}.`,
   ];
-  return [...notes.filter((note) => note !== false), ...subject.notes];
-}
-
-export type LimitResult = {
-  readonly measure: string;
-  readonly atMost: number;
-  readonly state: 'broken' | 'kept' | 'undecided';
-  readonly sentence: string;
-  /** The shortest schedule that breaks the limit. */
-  readonly schedule: Schedule | null;
-};
-
-export function checkLimits({ subject, trials, omitted }: Search): LimitResult[] {
-  return Object.entries(subject.limits).map(([measure, atMost]) => {
-    const limit = `The limit of ${formatMeasureValue(measure, atMost)} for ${measure}`;
-    const valueOf = ({ outcome }: Trial) => outcome?.measures[measure] ?? null;
-    const hasStop = ({ outcome }: Trial) => Object.values(outcome?.measures ?? {}).includes(Infinity);
-    const [breach] = trials
-      .filter((trial) => (valueOf(trial) ?? 0) > atMost)
-      .sort((one, other) => one.schedule.length - other.schedule.length);
-    if (breach !== undefined) {
-      const value = valueOf(breach) === Infinity ? 'until a repair' : formatMeasureValue(measure, valueOf(breach));
-      const includesStop = hasStop(breach) && valueOf(breach) !== Infinity && !isQualitativeLimit(measure, atMost);
-      const sentence = `${limit} is broken (${value}${includesStop ? ', in a run with a stop' : ''}) if ${describeFailures(subject, breach.schedule)}.`;
-      return { measure, atMost, state: 'broken', sentence, schedule: breach.schedule };
-    }
-    const doubt = subject.doubts[measure];
-    if (doubt !== undefined)
-      return {
-        measure,
-        atMost,
-        state: 'undecided',
-        sentence: `${limit} is undecided, because ${doubt}.`,
-        schedule: null,
-      };
-    // Most measures keep growing while a client is stopped, so the time of the repair would decide them.
-    const isFinal = isQualitativeLimit(measure, atMost) || isKeyOf(measure, ...pauseMeasures, 'offlineMs', 'failed');
-    const kept = trials.filter(
-      (trial) => valueOf(trial) !== null && trial.outcome?.problem === null && (isFinal || !hasStop(trial)),
-    ).length;
-    const unknown = trials.length + omitted.length - kept;
-    const parts = [
-      kept > 0 && `held in ${plural(kept, 'schedule')}`,
-      unknown > 0 && `was not measured in ${plural(unknown, 'schedule')}`,
-    ];
-    const sentence = `${limit} ${formatList(parts.filter((part) => part !== false))}.`;
-    return { measure, atMost, state: unknown > 0 ? 'undecided' : 'kept', sentence, schedule: null };
-  });
-}
-
-/** Compares the searches before and after a fix. A harm counts as gone only if every schedule of its cell ran. */
-export function describeFixEffects(before: Search, after: Search): { gains: string[]; costs: string[] } {
-  const describe = (harmed: Search, spared: Search, [all, some]: readonly [string, string]): string[] => {
-    const sparedCells = listCells(spared);
-    const sparedOutcomes = new Map(spared.trials.map(({ schedule, outcome }) => [keyOf(schedule), outcome]));
-    const changes = listCells(harmed).flatMap(({ harm, column, harmful, cases }, index) => {
-      const other = sparedCells[index];
-      if (harmful === 0 || !other || other.harmless === 0) return [];
-      if (other.harmful + other.failed + other.pending === 0) return { harm, column, words: all };
-      const isSpared = ({ schedule }: Case) => {
-        const outcome = sparedOutcomes.get(keyOf(schedule));
-        return outcome?.problem === null && outcome.harms.every((each) => classifyHarm(each) !== harm);
-      };
-      return cases.some(isSpared) ? { harm, column, words: some } : [];
-    });
-    return harmKinds.flatMap((harm) =>
-      [all, some].flatMap((words) => {
-        const own = changes.filter((each) => each.harm === harm && each.words === words);
-        const where = formatList(own.map(({ column }) => columnLabels[column].toLowerCase()));
-        return own.length === 0 ? [] : `With ${where}, ${words} ${harmVerbs[harm]}.`;
-      }),
-    );
-  };
-  return {
-    gains: describe(before, after, ['the schedules no longer', 'some schedules no longer']),
-    costs: describe(after, before, ['some schedules now', 'further schedules']),
-  };
+  return notes.filter((note) => note !== false);
 }

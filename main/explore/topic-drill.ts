@@ -10,7 +10,12 @@ import { withPresetDefinition } from '../what-if/drill-variants.ts';
 import { printDrill } from '../what-if/print-drill.ts';
 import { choosePartitions, sortWeakestFirst } from './choose-partitions.ts';
 
-export type TopicDrill = { readonly source: string; readonly notes: readonly string[] };
+export type TopicDrill = {
+  readonly source: string;
+  /** The assumptions that could change the verdict, and the other ones. */
+  readonly caveats: readonly string[];
+  readonly notes: readonly string[];
+};
 type Notes = (string | false | null)[];
 
 const brokersMax = 9;
@@ -29,6 +34,7 @@ export function writeTopicDrill(
   if (['majority', 'diskless', 'unreported'].includes(topic.replicationRule ?? ''))
     throw new Error(`${name} does not use Apache Kafka’s replication, which is all that the search can simulate`);
   const notes: Notes = [];
+  const caveats: Notes = [];
   const rackOf = (id: number) => shape.brokers.find((broker) => broker.id === id)?.rack ?? null;
   const all = topic.partitions.map(listReplicas);
   const factor = all.reduce((least, { length }) => Math.min(least, length), Infinity);
@@ -50,7 +56,7 @@ export function writeTopicDrill(
   if (placements.length === 0)
     throw new Error(`${name} needs more than the ${brokersMax} brokers that a drill can have`);
   const hasRacks = brokerIds.some((id) => rackOf(id) !== null);
-  const { controllerIds, keys } = copyQuorum(shape, brokerIds, hasRacks, notes);
+  const { controllerIds, keys } = copyQuorum(shape, brokerIds, hasRacks, caveats);
   const { numberOf, renumbering } = numberNodes(brokerIds, controllerIds);
   const defaults = shape.brokers.find(({ settings }) => settings !== null)?.settings ?? {};
   const drillTopic = name.slice(0, topicNameLengthMax);
@@ -64,7 +70,7 @@ export function writeTopicDrill(
       ...(shape.isElrEnabled !== true && { eligibleLeaderReplicas: false }),
       ...(coordinators.length > 0 && { offsetsReplicas: coordinators.map(numberOf) }),
       configs: offsets
-        ? copySettings(offsets, notes)
+        ? copySettings(offsets, caveats)
         : {
             'min.insync.replicas': defaults['min.insync.replicas'] ?? 1,
             'offsets.topic.replication.factor': Math.min(
@@ -76,7 +82,7 @@ export function writeTopicDrill(
     topics: {
       [drillTopic]: {
         replicas: placements.map((ids) => ids.map(numberOf)),
-        configs: { ...copySettings(topic, notes), ...copyFlushSettings(topic) },
+        configs: { ...copySettings(topic, caveats), ...copyFlushSettings(topic) },
       },
     },
     producers: { writer: { topic: drillTopic, preset: preset.name } },
@@ -90,6 +96,8 @@ export function writeTopicDrill(
     shape.brokers.length > brokerIds.length &&
       `The copy has ${brokerIds.length} of the ${shape.brokers.length} brokers, which hold ${placements.length} of the partitions.`,
     all.some(({ length }) => length > factor) && 'All partitions have as many replicas as the least replicated one.',
+  );
+  caveats.push(
     topic.partitions.some(({ move, replicas, inSyncReplicas }) => move || inSyncReplicas.length < replicas.length) &&
       'The copy starts with all replicas in sync and no reassignment, unlike the cluster.',
     hasRacks &&
@@ -100,6 +108,7 @@ export function writeTopicDrill(
   );
   return {
     source: printDrill(withPresetDefinition(file, preset.name, preset.definition)),
+    caveats: caveats.filter((note) => typeof note === 'string'),
     notes: notes.filter((note) => typeof note === 'string'),
   };
 }

@@ -68,8 +68,15 @@ expect: { lost: 0, duplicated: 0, reordered: 0, failed: 0 }
 `;
 }
 
+/** The changed lines in the syntax of the user's library, and the settings that result from them. */
+type ProducerFix = { readonly lines: readonly string[]; readonly settings: ProducerSettings };
+
 /** Writes the drill that _Find what breaks it_ searches. Three controllers keep the quorum out of the producer's result. */
-export const writeSearchDrill = (settings: ProducerSettings, topic: ProofCandidate['topic']): string =>
+export const writeSearchDrill = (
+  settings: ProducerSettings,
+  topic: ProofCandidate['topic'],
+  fix: ProducerFix | null,
+): string =>
   printDrill({
     name: 'your-producer',
     title: 'Your producer',
@@ -81,6 +88,13 @@ export const writeSearchDrill = (settings: ProducerSettings, topic: ProofCandida
     producers: { writer: { topic: 'your-topic', preset: 'yours' } },
     groups: { reader: { topic: 'your-topic' } },
     steps: [{ wait: '1s' }],
+    ...(fix && {
+      remedy: {
+        say: fix.lines.join('\n'),
+        change: { presets: { yours: toPresetDefinition(fix.settings) } },
+        expect: {},
+      },
+    }),
   });
 
 const harms = [

@@ -43,6 +43,7 @@ export class ProofService {
     const done = this.#startDrill(writeProofDrill(candidates), (run, world, signal) =>
       this.#finish({ run, world, signal }, candidates, risks),
     );
+    const producerFix = recommended && fix?.lines.length ? { lines: fix.lines, settings: recommended } : null;
     this.#view = {
       phase: 'faults',
       runId: null,
@@ -50,7 +51,7 @@ export class ProofService {
       problem: null,
       sides: [],
       notImitated,
-      searchDrill: writeSearchDrill(given, topic),
+      searchDrill: writeSearchDrill(given, topic, producerFix),
     };
     done.then(
       ({ runId }) => this.#update({ phase: 'ended', runId }),

@@ -67,7 +67,7 @@ export function applyRemedy(source: string): string | null {
   return file?.remedy === undefined ? null : updateYaml(source, withRemedy(file));
 }
 
-function withRemedy({ remedy, ...file }: EditedDrill): EditedDrill {
+export function withRemedy({ remedy, ...file }: EditedDrill): EditedDrill {
   if (remedy === undefined) return file;
   const changed = mergeChange(omit<unknown>(file, ['teaches', 'predict']), remedy.change);
   return { ...requireEditedDrill(changed), expect: remedy.expect };

@@ -5,7 +5,7 @@ import { measureTable } from '../../contract/measures.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { assertDefined } from '../../core/assert.ts';
 import { formatList, formatPeriod } from '../../core/format.ts';
-import { offsetsTopic } from '../../core/internal-topics.ts';
+import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import { describeNodeCounts, listNodes } from '../../core/nodes.ts';
 import { listBrokerConfigWarnings } from '../../drills/broker-config-warnings.ts';
 import { chooseEligibleLeaderReplicas } from '../../drills/drill-engine.ts';
@@ -19,19 +19,11 @@ import { harmKinds, searchSeed, type Subject, type SubjectNode } from '../../exp
 import { formatBrokers } from '../../results/episodes/episode-words.ts';
 import { asYamlMap, readYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
 import { omit } from '../../what-if/drill-variants.ts';
-import { printDrill } from '../../what-if/print-drill.ts';
 import * as clients from './search-clients.ts';
 import { planSearchFix } from './search-fix.ts';
 import { simulateDrill } from './simulate-drill.ts';
-
-const keptSections = ['cluster', 'topics', 'presets', 'producers', 'groups', 'copiers'];
-
-const planFile = (file: YamlMap, wait: unknown = 1): DrillPlan =>
-  planDrill(printDrill({ name: 'search', title: 'Search', ...file, steps: [{ wait }] }), 'the drill');
-const withCluster = (file: YamlMap, keys: YamlMap): YamlMap => ({
-  ...file,
-  cluster: { ...asYamlMap(file['cluster']), ...keys },
-});
+import { mapSection, planFile, withBrokerConfigs, withCluster, withSettings, keepDesign } from './design-file.ts';
+import type { DrillRunRecord } from '../../contract/drill-views.ts';
 
 export async function trySchedule(source: string): Promise<Outcome> {
   return judgeRun(await simulateDrill({ plan: planDrill(source, 'the schedule'), seed: searchSeed }));
@@ -45,7 +37,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
   if (given.producers.length === 0) throw refuse('it has no producer, so no failure could show a harm');
   if (given.registrars.length > 0) throw refuse('it needs the schema registry, which cannot be simulated');
   const notes: Notes = [];
-  const limits = listUpperLimits(given, notes);
+  const limits = listUpperLimits(given);
   const original = asYamlMap(readYamlMap(source));
   const design = extractDesign(original, given, notes);
   const view = await startCluster(design, given, refuse);
@@ -57,8 +49,10 @@ export async function prepareSearch(source: string): Promise<Subject> {
   const isLight = clients.listDemandingLimits(limits).load.length === 0;
   const written = new Set([...plan.producers.map(({ topic }) => topic), ...plan.copiers.map(({ to }) => to)]);
   const hasReaders = plan.groups.some(({ topic }) => written.has(topic));
+  const racing = clients.listRacingProducers(plan);
   const subject: Subject = {
     name: given.name,
+    title: given.title,
     file,
     nodes,
     partitions: [
@@ -69,27 +63,48 @@ export async function prepareSearch(source: string): Promise<Subject> {
       ),
       ...(plan.offsetsReplicas ? [{ family: offsetsTopic, replicas: plan.offsetsReplicas }] : []),
     ],
-    burstRates: Object.fromEntries(
-      plan.producers.flatMap(({ name, rate, settings }) =>
-        isLight && !settings.enableIdempotence ? [[name, rate]] : [],
-      ),
-    ),
+    burstRates: Object.fromEntries(isLight ? racing.map(({ name, rate }) => [name, rate]) : []),
+    hasRaces: racing.length > 0,
     patience,
-    testedHarms: harmKinds.filter((harm) => harm !== 'reads' || hasReaders),
+    testedHarms: harmKinds.filter((harm) => hasReaders || (harm !== 'reads' && harm !== 'skipped')),
     limits,
+    ignoredMeasures: given.expectations.map(({ measure }) => measure).filter((measure) => !(measure in limits)),
     doubts: clients.findDoubts(plan, limits),
-    notes: [...describeSearch(plan, patience), ...notes].filter((note) => typeof note === 'string'),
-    fix: planSearchFix(
-      { ...omit(original, ['teaches', 'predict', 'remedy', 'outage']), ...placed },
-      planFile(placed),
-      view,
+    hasShortenedMetadataAge: plan.groups.some(
+      ({ settings }, index) => settings.metadataMaxAgeMs !== given.groups[index]?.settings.metadataMaxAgeMs,
     ),
+    caveats: [...listBrokerConfigWarnings(given), ...clients.listClientCaveats(given)],
+    notes: [...describeSearch(plan, patience), ...notes].filter((note) => typeof note === 'string'),
+    fix: planSearchFix({ ...original, ...placed }),
   };
-  const { harms, problem } = await trySchedule(writeCaseDrill(subject, []));
+  const undisturbed = await simulateWithView(planDrill(writeCaseDrill(subject, []), 'the drill'));
+  const { harms, problem } = judgeRun(undisturbed.run);
   const obstacle = harms[0] === undefined ? problem : describeConsequence(harms[0]);
   if (obstacle !== null) throw refuse(`even without a failure, ${obstacle}; run the drill to see why`);
-  return subject;
+  // A drill cannot place the transaction log, but every schedule begins like this run.
+  const ofTransactions = listReplicas(undisturbed.view, transactionsTopic).map((replicas) => ({
+    family: transactionsTopic,
+    replicas,
+  }));
+  return { ...subject, partitions: [...subject.partitions, ...ofTransactions] };
 }
+
+/** Returns the run, and the cluster as it is at its end. */
+async function simulateWithView(plan: DrillPlan): Promise<{ run: DrillRunRecord; view: ClusterView }> {
+  let readView: (() => ClusterView) | undefined;
+  const run = await simulateDrill({
+    plan,
+    seed: searchSeed,
+    onStart: (_, cluster) => (readView = () => cluster.view()),
+  });
+  return { run, view: assertDefined(readView, 'the view of a started cluster')() };
+}
+
+const listReplicas = ({ partitions }: ClusterView, name: string): number[][] =>
+  partitions
+    .filter(({ topic }) => topic === name)
+    .sort((one, other) => one.partition - other.partition)
+    .map(({ replicas }) => replicas.map(({ brokerId }) => brokerId));
 
 type Notes = (string | false | null)[];
 
@@ -101,29 +116,25 @@ function describeSearch(plan: DrillPlan, { recoveryMs }: Subject['patience']): N
     plan.eligibleLeaderReplicas === false
       ? 'The cluster has no eligible leader replicas, like one created before Kafka 4.1.'
       : 'The cluster has eligible leader replicas, like one created with Kafka 4.1 or later.',
-    brokers < 3 && 'Two in-sync replicas and a spare would take three brokers, which no fix adds.',
     offsetsReplicas !== undefined && `The offsets topic has one partition, on ${formatBrokers(offsetsReplicas)}.`,
-    `Every schedule is simulated once, with clients that behave like Java’s. Links have a delay of ${linkDelayMs} ms, and a host without power closes ${deadHosts === 'silent' ? 'no connection' : 'its connections'}.`,
-    `A failure lasts until its repair. “Stop” means that a client had not recovered by itself after ${formatPeriod(recoveryMs)}, which allows for the timeouts of a failover.`,
+    `Every sequence is simulated with clients that behave like Java’s. Links have a delay of ${linkDelayMs} ms, and a host without power closes ${deadHosts === 'silent' ? 'no connection' : 'its connections'}.`,
+    `A failure lasts until its repair. A client counts as paused until that repair if it has not recovered after ${formatPeriod(recoveryMs)}, which allows for the timeouts of a failover. A paused producer also fails its sends in the end.`,
     (controllers === 0 || voters !== undefined) &&
       brokers > 1 &&
-      'Stalled replication represents a lasting fault, such as a blocked port. A single stuck fetch would end after replica.socket.timeout.ms, so its cases raise that setting.',
+      'Stalled replication represents a lasting fault, such as a blocked port. A single stuck fetch would end after replica.socket.timeout.ms, so those sequences raise that setting.',
     plan.groups.length > 0 && 'Duplicates are extra copies in the log, and not records that a group reads again.',
   ];
 }
 
 /** An expectation that demands some harm describes the drill's steps, which the search ignores. */
-function listUpperLimits({ expectations }: DrillPlan, notes: Notes): Subject['limits'] {
-  const limits = Object.fromEntries(
+function listUpperLimits({ expectations }: DrillPlan): Subject['limits'] {
+  return Object.fromEntries(
     expectations.flatMap(({ measure, bound }) => {
       const { atLeast = 0, atMost } = typeof bound === 'number' ? { atLeast: bound, atMost: bound } : bound;
       const isOfIncident = measureTable.get(measure)?.scope === 'incident';
       return atMost === undefined || atLeast > 0 || isOfIncident ? [] : [[measure, atMost]];
     }),
   );
-  const ignored = expectations.map(({ measure }) => measure).filter((measure) => !(measure in limits));
-  notes.push(ignored.length > 0 && `Only upper limits are checked, which leaves out ${formatList(ignored)}.`);
-  return limits;
 }
 
 /** Keeps the cluster and the clients, and makes the failures as harsh as real ones unless the file decides otherwise. */
@@ -133,13 +144,12 @@ function extractDesign(original: YamlMap, plan: DrillPlan, notes: Notes): YamlMa
   const needsRacks = plan.racks !== undefined && (plan.controllers ?? 0) > 0;
   const harsh = { linkDelay: '2ms', deadHosts: 'silent', ...(needsRacks && { controllerRacks: 'spread' }) };
   notes.push(
-    ...listBrokerConfigWarnings(plan),
     needsRacks &&
       plan.controllerRacks === undefined &&
       'The controllers are assumed to be in the brokers’ racks in turn.',
     plan.producers.some(({ settings }) => settings.compressionType === 'zstd') && 'Producers use lz4 in place of zstd.',
   );
-  const sections = Object.fromEntries(Object.entries(original).filter(([key]) => keptSections.includes(key)));
+  const sections = keepDesign(original);
   return {
     cluster: { ...harsh, ...cluster, ...(eligibleLeaderReplicas !== undefined && { eligibleLeaderReplicas }) },
     ...omit(sections, ['cluster']),
@@ -152,7 +162,6 @@ async function startCluster(
   given: DrillPlan,
   refuse: (reason: string) => Error,
 ): Promise<ClusterView> {
-  let readView: (() => ClusterView) | undefined;
   const idle = { cluster: design['cluster'], topics: design['topics'] };
   // Only a group makes the cluster create its offsets topic.
   const plan =
@@ -162,13 +171,10 @@ async function startCluster(
           { ...idle, groups: { first: { topic: given.topics[0]?.name } } },
           { groupStable: { of: 'first', members: 1 } },
         );
-  const { verdict } = await simulateDrill({
-    plan: { ...plan, name: given.name, configs: { ...plan.configs, 'offsets.topic.num.partitions': '1' } },
-    seed: searchSeed,
-    onStart: (_, cluster) => (readView = () => cluster.view()),
-  });
-  if (verdict?.failure) throw refuse(verdict.failure);
-  return assertDefined(readView, 'the view of a started cluster')();
+  const configs = { ...plan.configs, 'offsets.topic.num.partitions': '1' };
+  const { run, view } = await simulateWithView({ ...plan, name: given.name, configs });
+  if (run.verdict?.failure) throw refuse(run.verdict.failure);
+  return view;
 }
 
 function describeNodes(view: ClusterView, plan: DrillPlan): SubjectNode[] {
@@ -185,34 +191,30 @@ function describeNodes(view: ClusterView, plan: DrillPlan): SubjectNode[] {
 }
 
 /** A case names brokers by their numbers, which must have the same roles when it runs on real brokers. */
-function placeReplicas(file: YamlMap, plan: DrillPlan, { partitions, quorum }: ClusterView): YamlMap {
-  const replicasOf = (name: string) =>
-    partitions
-      .filter(({ topic }) => topic === name)
-      .sort((one, other) => one.partition - other.partition)
-      .map(({ replicas }) => replicas.map(({ brokerId }) => brokerId));
-  const [offsetsReplicas] = replicasOf(offsetsTopic);
+function placeReplicas(file: YamlMap, plan: DrillPlan, view: ClusterView): YamlMap {
+  const [offsetsReplicas] = listReplicas(view, offsetsTopic);
   return withCluster(
-    clients.mapSection(file, 'topics', plan.topics, ({ configs = {} }, { name }) => ({
-      replicas: replicasOf(name),
+    mapSection(file, 'topics', plan.topics, ({ configs = {} }, { name }) => ({
+      replicas: listReplicas(view, name),
       configs,
     })),
-    { activeController: quorum.leaderId, ...(offsetsReplicas && { offsetsReplicas }) },
+    { activeController: view.quorum.leaderId, ...(offsetsReplicas && { offsetsReplicas }) },
   );
 }
 
 function reduce(placed: YamlMap, nodes: readonly SubjectNode[], limits: Subject['limits'], notes: Notes): YamlMap {
   const demanding = clients.listDemandingLimits(limits);
   const plan = planFile(placed);
-  let file = clients.mapSection(placed, 'copiers', plan.copiers, (copier) => omit(copier, ['atStart']));
-  file = clients.mapSection(file, 'producers', plan.producers, (producer, { settings, keys }) =>
-    clients.withSettings(
+  let file = mapSection(placed, 'copiers', plan.copiers, (copier) => omit(copier, ['atStart']));
+  file = mapSection(file, 'producers', plan.producers, (producer, { settings, keys }) =>
+    withSettings(
       { ...omit(producer, ['atStart']), ...(keys === 'none' && { keys: clients.evenKeyCount }) },
       settings.compressionType === 'zstd' ? { 'compression.type': 'lz4' } : {},
     ),
   );
+  if (plan.copiers.length > 0) file = withBrokerConfigs(file, { 'transaction.state.log.num.partitions': 1 });
   if (demanding.load.length === 0) {
-    file = clients.mapSection(file, 'topics', plan.topics, (topic, { name, replicas: all = [] }) => {
+    file = mapSection(file, 'topics', plan.topics, (topic, { name, replicas: all = [] }) => {
       const { replicas, note } = choosePartitions(
         name,
         all,
@@ -226,11 +228,11 @@ function reduce(placed: YamlMap, nodes: readonly SubjectNode[], limits: Subject[
   if (demanding.timeouts.length === 0) file = clients.shortenTimeouts(file, plan);
   notes.push(
     demanding.load.length === 0
-      ? `Each partition gets a few records per second, which take no time to process.${plan.producers.some(({ settings }) => !settings.enableIdempotence) ? ' Producers without idempotence send 1,000 per second during a shutdown or power loss.' : ''} Production would lose or duplicate other numbers.`
-      : `The drill keeps its load for the limit on ${formatList(demanding.load)}. A high rate slows the search, and a low one can miss a race.`,
+      ? `Each partition gets a few records per second, which take no time to process.${clients.listRacingProducers(plan).length > 0 ? ' Where a request in flight matters, producers send 1,000 per second during a shutdown or power loss.' : ''} Production would lose or duplicate other numbers.`
+      : `The drill keeps its load for the expectation on ${formatList(demanding.load)}. A high rate slows the search, and a low one can miss a race.`,
     demanding.timeouts.length === 0
       ? 'The timeouts are shortened, so production would pause for longer.'
-      : `The drill keeps its timeouts for the limit on ${formatList(demanding.timeouts)}.`,
+      : `The drill keeps its timeouts for the expectation on ${formatList(demanding.timeouts)}.`,
     plan.producers.some(({ keys }) => keys === 'none') &&
       'All records get keys, so that every partition is tested. Without keys, Java’s producer leaves a partition without a leader only after it has given it batch.size bytes.',
     'Clients refresh their metadata often. With the default, one can stay with an isolated leader for five minutes or more.',

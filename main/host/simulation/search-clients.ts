@@ -7,6 +7,9 @@ import { isQualitativeLimit, type Patience, type Subject } from '../../explore/s
 import { asYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
 import { omit } from '../../what-if/drill-variants.ts';
 import { isKeyOf, pauseMeasures, type MeasureName } from '../../contract/measures.ts';
+import { formatPeriod } from '../../core/format.ts';
+import { ampleRetries, ampleTimeoutMs } from '../../presets/producer-config/judge.ts';
+import { mapSection, withSettings } from './design-file.ts';
 
 const shortRequestTimeoutMs = 1500;
 const shortMetadataAgeMs = 2000;
@@ -41,21 +44,57 @@ export function listDemandingLimits(limits: Subject['limits']): { timeouts: stri
   return { timeouts, load };
 }
 
-/** Explains which limits a short simulated schedule cannot confirm. `plan` has the load with which the schedules run. */
-export function findDoubts({ topics, producers, groups }: DrillPlan, limits: Subject['limits']): Subject['doubts'] {
-  const partitionsOf = (topic: string) => topics.find(({ name }) => name === topic)?.partitions ?? 1;
-  const slow = groups.find(({ topic, members, workPerRecordMs }) => {
-    const rate = producers.reduce((sum, each) => sum + (each.topic === topic ? each.rate : 0), 0);
-    return rate * workPerRecordMs >= 1000 * Math.min(members, partitionsOf(topic));
+const countPartitions = ({ topics }: DrillPlan, topic: string): number =>
+  topics.find(({ name }) => name === topic)?.partitions ?? 1;
+
+const findSlowGroup = (plan: DrillPlan) =>
+  plan.groups.find(({ topic, members, workPerRecordMs }) => {
+    const rate = plan.producers.reduce((sum, each) => sum + (each.topic === topic ? each.rate : 0), 0);
+    return rate * workPerRecordMs >= 1000 * Math.min(members, countPartitions(plan, topic));
   });
+
+/** Describes the weaknesses of the drill's own clients that short runs with short timeouts can hide. */
+export function listClientCaveats(plan: DrillPlan): string[] {
+  const caveats: string[] = [];
+  const slow = findSlowGroup(plan);
+  if (slow !== undefined)
+    caveats.push(
+      `“${slow.name}” is slower than its producers, so it skips records once retention overtakes it, even without a failure. The simulated runs may be too short to show that.`,
+    );
+  for (const { name, settings } of plan.producers) {
+    const { retries, deliveryTimeoutMs } = settings;
+    const risk = 'A failover with Kafka’s default timeouts can take longer, so raise';
+    if (deliveryTimeoutMs < ampleTimeoutMs)
+      caveats.push(
+        `“${name}” gives up on a record after ${formatPeriod(deliveryTimeoutMs)}. ${risk} delivery.timeout.ms.`,
+      );
+    if (retries > 0 && retries < ampleRetries)
+      caveats.push(`“${name}” gives up on a record after ${retries + 1} attempts. ${risk} retries.`);
+  }
+  return caveats;
+}
+
+/** Lists the producers whose records can be lost, duplicated or failed if they are in flight when a leader changes. */
+export const listRacingProducers = ({ producers, copiers }: DrillPlan) =>
+  producers.filter(
+    ({ topic, settings }) =>
+      !settings.enableIdempotence || copiers.some(({ from, mode }) => from === topic && mode !== 'exactly-once'),
+  );
+
+/** Explains which limits a short simulated schedule cannot confirm. `plan` has the load with which the schedules run. */
+export function findDoubts(plan: DrillPlan, limits: Subject['limits']): Subject['doubts'] {
+  const slow = findSlowGroup(plan);
   const [demanding] = listDemandingLimits(limits).load;
-  const sparse = producers.find(({ topic, rate }) => rate < denseRatePerPartition * partitionsOf(topic));
+  const sparse = plan.producers.find(({ topic, rate }) => rate < denseRatePerPartition * countPartitions(plan, topic));
   const explain = (measure: string, atMost: number): string | undefined => {
     if (isKeyOf(measure, 'latencyP99Ms')) return 'a simulation does not measure latency';
     if (isKeyOf(measure, 'skipped', 'maxLag', 'drainMs', 'readDelayMs'))
       return slow && `“${slow.name}” is slower than its producers, and its lag grows even without a failure`;
     if (demanding === undefined || !isQualitativeLimit(measure, atMost)) return undefined;
-    return sparse && `“${sparse.name}” sends too rarely to meet every race; search without the limit on ${demanding}`;
+    return (
+      sparse &&
+      `“${sparse.name}” sends too rarely to meet every race; try again without the expectation on ${demanding}`
+    );
   };
   return Object.fromEntries(
     Object.entries(limits).flatMap(([measure, atMost]) => {
@@ -65,27 +104,10 @@ export function findDoubts({ topics, producers, groups }: DrillPlan, limits: Sub
   );
 }
 
-/** Changes each entry of a section, given its plan. */
-export function mapSection<Plan extends { readonly name: string }>(
-  file: YamlMap,
-  section: string,
-  plans: readonly Plan[],
-  change: (entry: YamlMap, plan: Plan) => YamlMap,
-): YamlMap {
-  const entries = plans.map((plan) => [plan.name, change(asYamlMap(asYamlMap(file[section])[plan.name]), plan)]);
-  return plans.length === 0 ? file : { ...file, [section]: Object.fromEntries(entries) };
-}
-
-/** The added settings come last, because they must override another spelling of the same key. */
-export const withSettings = (client: YamlMap, settings: YamlMap): YamlMap => ({
-  ...client,
-  settings: { ...omit(asYamlMap(client['settings']), Object.keys(settings)), ...settings },
-});
-
 export function reduceLoad(file: YamlMap, plan: DrillPlan): YamlMap {
   const withoutWork = mapSection(file, 'groups', plan.groups, (group) => omit(group, ['workPerRecord']));
   return mapSection(withoutWork, 'producers', plan.producers, (producer, { topic }) => {
-    const partitions = plan.topics.find(({ name }) => name === topic)?.partitions ?? 1;
+    const partitions = countPartitions(plan, topic);
     const rate = Math.max(rateMin, partitions * recordsPerPartitionAndSecond);
     return { ...producer, rate, keys: evenKeyCount };
   });
@@ -110,26 +132,35 @@ export function shortenTimeouts(file: YamlMap, plan: DrillPlan): YamlMap {
  */
 export function shortenMetadataAge(file: YamlMap, plan: DrillPlan, limits: Subject['limits']): YamlMap {
   const readLimitsMs = Object.entries(limits).flatMap(([measure, limit]) =>
-    isKeyOf(measure, 'readsUnavailableMs', 'readDelayMs') ? limit : [],
+    isKeyOf(measure, 'readsUnavailableMs', 'readDelayMs', 'copiesUnavailableMs') ? limit : [],
   );
   const ageMs = Math.ceil(
     Math.max(shortMetadataAgeMs, ...readLimitsMs.map((ms) => 2 * ms), findPatience(plan).requestMs),
   );
   const shorten = (client: YamlMap, ownMs = Infinity) =>
     withSettings(client, { 'metadata.max.age.ms': Math.min(ownMs, ageMs) });
-  const changed = mapSection(file, 'producers', plan.producers, (each, own) => shorten(each, own.metadataMaxAgeMs));
+  const withCopiers = mapSection(file, 'copiers', plan.copiers, (copier, { metadataMaxAgeMs }) => ({
+    ...copier,
+    metadataMaxAge: `${Math.min(metadataMaxAgeMs, ageMs)}ms`,
+  }));
+  const changed = mapSection(withCopiers, 'producers', plan.producers, (each, own) =>
+    shorten(each, own.metadataMaxAgeMs),
+  );
   return mapSection(changed, 'groups', plan.groups, (each, { settings }) => shorten(each, settings.metadataMaxAgeMs));
 }
 
-export function findPatience({ profile, configs, engine, producers, groups }: DrillPlan): Patience {
+export function findPatience({ profile, configs, engine, producers, groups, copiers }: DrillPlan): Patience {
   const {
     'broker.session.timeout.ms': sessionMs = 0,
     'controller.quorum.fetch.timeout.ms': quorumMs = 0,
     'replica.lag.time.max.ms': lagMs = 0,
   } = resolveBrokerTimeouts(profile, configs, engine);
-  const requestMs = Math.max(...[...producers, ...groups].map(({ settings }) => settings.requestTimeoutMs));
+  const requestMs = Math.max(
+    ...[...producers, ...groups].map(({ settings }) => settings.requestTimeoutMs),
+    ...copiers.map(({ requestTimeoutMs }) => requestTimeoutMs),
+  );
   const ageMs = Math.max(
-    ...producers.map(({ metadataMaxAgeMs = 0 }) => metadataMaxAgeMs),
+    ...[...producers, ...copiers].map(({ metadataMaxAgeMs = 0 }) => metadataMaxAgeMs),
     ...groups.map(({ settings }) => settings.metadataMaxAgeMs),
   );
   const groupMs = Math.max(

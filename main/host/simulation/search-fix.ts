@@ -2,94 +2,209 @@
 
 import { ReplicationFixPlanner, type RepairedTopic } from '../../check/replica-repair.ts';
 import { replicationDefaults } from '../../cluster/supervisor/topology.ts';
-import type { ClusterView } from '../../contract/views.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
-import { formatList } from '../../core/format.ts';
-import { offsetsTopic } from '../../core/internal-topics.ts';
+import { formatList, plural } from '../../core/format.ts';
+import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import type { DrillPlan } from '../../drills/drill-plan.ts';
 import { firstControllerId, listVoterIds } from '../../drills/drill-quorum.ts';
-import type { Subject } from '../../explore/subject.ts';
-import { retriesMax } from '../../presets/producer-presets.ts';
+import type { FixChange, Subject } from '../../explore/subject.ts';
+import { toPresetDefinition } from '../../presets/preset-definition.ts';
+import { checkProducerConfig, formatProducerSettings } from '../../presets/producer-config/producer-config.ts';
 import { asYamlMap, type YamlMap } from '../../serde/yaml/edit-yaml.ts';
-import { omit } from '../../what-if/drill-variants.ts';
+import { omit, withRemedy } from '../../what-if/drill-variants.ts';
+import { requireEditedDrill } from '../../what-if/edited-drill.ts';
 import { printDrill } from '../../what-if/print-drill.ts';
-import { mapSection, withSettings } from './search-clients.ts';
+import { mapSection, planFile, withBrokerConfigs, withCluster, withSettings } from './design-file.ts';
 
+/** Returns the file with one part of the fix, and adds that part to `changes`. */
+type FixStep = (file: YamlMap, plan: DrillPlan, changes: FixChange[]) => YamlMap;
+
+const minimumKey = 'min.insync.replicas';
 const uncleanKey = 'unclean.leader.election.enable';
+const brokersMax = 9;
+/** Two in-sync replicas and a spare need this many brokers, and this many racks to survive the loss of one. */
+const soundCount = 3;
 
-/** `file` and `plan` place every replica, and `view` shows their running cluster. */
-export function planSearchFix(file: YamlMap, plan: DrillPlan, view: ClusterView): Subject['fix'] {
-  const changes: string[] = [];
-  const withProducers = mapSection(file, 'producers', plan.producers, (producer, { name, settings }) => {
-    if (settings.enableIdempotence) return producer;
-    const fixed = {
-      ...(settings.acks !== 'all' && { acks: 'all' }),
-      'enable.idempotence': true,
-      ...(settings.retries < retriesMax && { retries: retriesMax }),
-      ...(settings.maxInFlightRequestsPerConnection > 5 && { 'max.in.flight.requests.per.connection': 5 }),
-    };
-    changes.push(`Set ${formatSettings(fixed)} for “${name}”.`);
-    return withSettings(producer, fixed);
-  });
-  const fixed = fixQuorum(fixReplication(withProducers, plan, view, changes), plan, changes);
-  return changes.length === 0 ? null : { changes, source: printDrill(fixed) };
+/** `original` must place every replica. */
+export function planSearchFix(original: YamlMap): Subject['fix'] {
+  const steps: readonly FixStep[] = [
+    applyOwnProducerFix,
+    fixProducers,
+    fixCopiers,
+    addBrokers,
+    fixReplication,
+    fixTransactionLog,
+    fixQuorum,
+    fixElections,
+  ];
+  const changes: FixChange[] = [];
+  let file = original;
+  for (const step of steps) file = step(file, planFile(file), changes);
+  if (changes.length === 0) return null;
+  return { changes, source: printDrill(omit(file, ['teaches', 'predict', 'remedy', 'outage'])) };
 }
 
-const formatSettings = (settings: YamlMap): string =>
-  formatList(Object.entries(settings).map((pair) => pair.join('=')));
+const listAssignments = (settings: YamlMap): string[] => Object.entries(settings).map((pair) => pair.join('='));
+const formatSettings = (settings: YamlMap): string => formatList(listAssignments(settings));
 
-function fixReplication(file: YamlMap, plan: DrillPlan, view: ClusterView, changes: string[]): YamlMap {
+/** The drill of _Prove it_ carries its fix, which is written for the user's own client library. */
+function applyOwnProducerFix(file: YamlMap, _plan: DrillPlan, changes: FixChange[]): YamlMap {
+  const drill = requireEditedDrill(file);
+  if (drill.remedy === undefined || !('presets' in drill.remedy.change)) return file;
+  const { say } = drill.remedy;
+  changes.push({
+    scope: 'client',
+    sentence: `Change the producer’s settings: ${say.replaceAll('\n', ' ')}`,
+    snippet: say,
+  });
+  return withRemedy(drill);
+}
+
+function fixProducers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
+  return mapSection(file, 'producers', plan.producers, (producer, { name, settings }) => {
+    if (settings.enableIdempotence) return producer;
+    const { recommended } = checkProducerConfig({ text: formatProducerSettings(settings), library: 'java' });
+    if (recommended === null) return producer;
+    const before: YamlMap = toPresetDefinition(settings);
+    const after = Object.entries(toPresetDefinition(recommended));
+    const fixed = Object.fromEntries(after.filter(([key, value]) => before[key] !== value));
+    changes.push({
+      scope: 'client',
+      sentence: `Set ${formatSettings(fixed)} for the producer “${name}”.`,
+      snippet: listAssignments(fixed).join('\n'),
+      ...('acks' in fixed && { cost: 'Each write waits for the followers.' }),
+    });
+    return withSettings(producer, fixed);
+  });
+}
+
+function fixCopiers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
+  return mapSection(file, 'copiers', plan.copiers, (copier, { name, mode }) => {
+    if (mode === 'exactly-once') return copier;
+    changes.push({
+      scope: 'client',
+      sentence: `Let “${name}” write its copies and its offsets in one transaction (mode: exactly-once).`,
+      cost: 'Each batch of copies waits for its transaction.',
+    });
+    return { ...copier, mode: 'exactly-once' };
+  });
+}
+
+/** Returns the cluster's racks, followed by as many new ones as it takes to have three. */
+function completeRacks({ racks = [], controllerRacks = [] }: DrillPlan): string[] {
+  return [...new Set([...racks, ...controllerRacks, 'third-site', 'another-site'])].slice(0, soundCount);
+}
+
+/** Adds brokers only if no placement on the existing ones keeps two replicas after the loss of a broker or rack. */
+function addBrokers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
+  const { brokers, racks, controllerRacks } = plan;
+  if (racks === undefined) {
+    if (brokers >= soundCount) return file;
+    changes.push({
+      scope: 'brokers',
+      sentence: `Add ${plural(soundCount - brokers, 'broker')}${describeVoting(plan)}.`,
+    });
+    return withCluster(keepDefaults(file, plan), { brokers: soundCount });
+  }
+  const survivesEachRack = racks.every((lost) => racks.filter((rack) => rack !== lost).length >= 2);
+  const added = completeRacks(plan).filter((rack) => !racks.includes(rack));
+  if (survivesEachRack || brokers + added.length > brokersMax) return file;
+  const sentence = `Add a broker in ${added.length === 1 ? 'a third rack' : 'each of two more racks'}${brokers < soundCount ? describeVoting(plan) : ''}.`;
+  changes.push({ scope: 'brokers', sentence });
+  return withCluster(keepDefaults(file, plan), {
+    brokers: brokers + added.length,
+    racks: [...racks, ...added],
+    ...(controllerRacks && { controllerRacks }),
+  });
+}
+
+const describeVoting = ({ controllers = 0, voters }: DrillPlan): string =>
+  controllers === 0 && voters === undefined ? ', and let every broker vote in the quorum' : '';
+
+const resolveConfigs = ({ brokers, configs }: DrillPlan): Record<string, string> => ({
+  ...replicationDefaults(brokers),
+  ...configs,
+});
+
+/** A drill's defaults follow its number of brokers, but new brokers change no setting of a real cluster. */
+const keepDefaults = (file: YamlMap, plan: DrillPlan): YamlMap =>
+  plan.brokers >= soundCount ? file : withBrokerConfigs(file, resolveConfigs(plan));
+
+function listTopics(plan: DrillPlan): RepairedTopic[] {
   const offsets = plan.offsetsReplicas ? [{ name: offsetsTopic, replicas: [plan.offsetsReplicas], configs: {} }] : [];
-  const topics = [...plan.topics, ...offsets].map(({ name, replicas: lists = [], configs }): RepairedTopic => {
-    const settings: Record<string, string> = { ...replicationDefaults(plan.brokers), ...plan.configs, ...configs };
+  return [...plan.topics, ...offsets].map(({ name, replicas: lists = [], configs }) => {
+    const settings: Record<string, string> = { ...resolveConfigs(plan), ...configs };
     return {
       name,
-      minInSyncReplicas: Number(settings['min.insync.replicas']),
+      minInSyncReplicas: Number(settings[minimumKey]),
       allowsUncleanElection: isBooleanSettingTrue(settings[uncleanKey] ?? 'false'),
       partitions: lists.map((replicas, partition) => ({ partition, replicas, leader: replicas[0] ?? -1, move: null })),
     };
   });
-  const brokers = view.brokers.map(({ id, rack }) => ({ id, rack, isFenced: false }));
-  const planner = new ReplicationFixPlanner({ brokers, topics });
-  const repairs = new Map(
-    topics.map((topic) => {
-      const { moves, settings, loweredMinimum } = planner.repair(topic);
-      const minimum = settings['min.insync.replicas'] ?? String(loweredMinimum ?? topic.minInSyncReplicas);
-      const configs = {
-        ...(Number(minimum) !== topic.minInSyncReplicas && { 'min.insync.replicas': minimum }),
-        ...omit(settings, ['min.insync.replicas']),
-      };
-      const isSpread = new Set(plan.racks).size > 1;
-      if (moves[0])
-        changes.push(
-          `Give ${topic.name} ${moves[0].replicas.length} replicas${isSpread ? ', spread over the racks' : ''}.`,
-        );
-      if (Object.keys(configs).length > 0) changes.push(`Set ${formatSettings(configs)} on ${topic.name}.`);
-      const replicas = topic.partitions.map(
-        (each) => (moves.find(({ partition }) => partition === each.partition) ?? each).replicas,
-      );
-      return [topic.name, { replicas, minimum, configs }];
-    }),
+}
+
+function repairTopic(planner: ReplicationFixPlanner, topic: RepairedTopic, plan: DrillPlan, changes: FixChange[]) {
+  const { moves, settings, loweredMinimum } = planner.repair(topic);
+  const minimum = Number(settings[minimumKey] ?? loweredMinimum ?? topic.minInSyncReplicas);
+  const changed = {
+    ...(minimum !== topic.minInSyncReplicas && { [minimumKey]: minimum }),
+    ...omit(settings, [minimumKey]),
+  };
+  const factor = moves[0]?.replicas.length;
+  if (factor !== undefined) {
+    const spread = new Set(plan.racks).size > 1 ? ', spread over the racks' : '';
+    const grows = topic.partitions.some(({ replicas }) => replicas.length < factor);
+    changes.push({
+      scope: 'topic',
+      sentence: `Give ${topic.name} ${factor} replicas${spread}.`,
+      ...(grows && { cost: 'The new replicas need disk space and bandwidth.' }),
+    });
+  }
+  if (Object.keys(changed).length > 0)
+    changes.push({ scope: 'topic', sentence: `Set ${formatSettings(changed)} on ${topic.name}.` });
+  const replicas = topic.partitions.map(
+    (each) => (moves.find(({ partition }) => partition === each.partition) ?? each).replicas,
   );
   // A drill sets the minimum of the offsets topic through the brokers' default, so each topic must state its own.
+  return { replicas, configs: { ...changed, [minimumKey]: minimum } };
+}
+
+function fixReplication(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
+  const topics = listTopics(plan);
+  const brokers = Array.from({ length: plan.brokers }, (_, index) => ({
+    id: index + 1,
+    rack: plan.racks?.[index] ?? null,
+    isFenced: false,
+  }));
+  const planner = new ReplicationFixPlanner({ brokers, topics });
+  const repairs = new Map(topics.map((topic) => [topic.name, repairTopic(planner, topic, plan, changes)]));
   const withTopics = mapSection(file, 'topics', plan.topics, (topic, { name }) => {
-    const { replicas, minimum, configs } = repairs.get(name) ?? {};
-    return {
-      replicas,
-      configs: { ...asYamlMap(topic['configs']), ...configs, 'min.insync.replicas': Number(minimum) },
-    };
+    const { replicas, configs } = assertDefined(repairs.get(name), `the repair of ${name}`);
+    return { replicas, configs: { ...asYamlMap(topic['configs']), ...configs } };
   });
-  const [cluster, ofOffsets] = [asYamlMap(file['cluster']), repairs.get(offsetsTopic)];
+  const ofOffsets = repairs.get(offsetsTopic);
   if (ofOffsets === undefined) return withTopics;
-  const configs = {
-    ...omit(asYamlMap(cluster['configs']), ['offsets.topic.replication.factor']),
-    ...ofOffsets.configs,
-  };
-  return { ...withTopics, cluster: { ...cluster, offsetsReplicas: ofOffsets.replicas[0], configs } };
+  const placed = withCluster(withTopics, { offsetsReplicas: ofOffsets.replicas[0] });
+  return withBrokerConfigs(placed, ofOffsets.configs, ['offsets.topic.replication.factor']);
+}
+
+function fixTransactionLog(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
+  if (plan.copiers.length === 0) return file;
+  const factorKey = 'transaction.state.log.replication.factor';
+  const inSyncKey = 'transaction.state.log.min.isr';
+  const configs = resolveConfigs(plan);
+  const [factor, minimum] = [Number(configs[factorKey]), Number(configs[inSyncKey])];
+  // Two racks need two replicas each.
+  const neededFactor = new Set(plan.racks).size === 2 ? 4 : soundCount;
+  if (factor >= neededFactor && minimum >= 2 && minimum < factor) return file;
+  const fixedFactor = Math.max(factor, neededFactor);
+  changes.push({ scope: 'topic', sentence: `Give ${transactionsTopic} ${fixedFactor} replicas and ${minimumKey}=2.` });
+  return withBrokerConfigs(file, { [factorKey]: fixedFactor, [inSyncKey]: 2 });
 }
 
 /** As in the check, a quorum needs three voters, and fewer than half of them in each rack. */
-function fixQuorum(file: YamlMap, plan: DrillPlan, changes: string[]): YamlMap {
+function fixQuorum(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
   const voterIds = listVoterIds(plan);
   const voters = voterIds.length;
   const voterRacks = voterIds.flatMap(
@@ -98,10 +213,20 @@ function fixQuorum(file: YamlMap, plan: DrillPlan, changes: string[]): YamlMap {
   const hasRacks = new Set(plan.racks).size > 1;
   const needsRack =
     hasRacks && voterRacks.some((rack) => 2 * voterRacks.filter((each) => each === rack).length >= voters);
-  if (plan.brokers === 1 || (voters >= 3 && !needsRack)) return file;
-  const controllerRacks = [...new Set([...(plan.racks ?? []), 'third-site', 'another-site'])].slice(0, 3);
+  if (voters >= 3 && !needsRack) return file;
   const controllers = (plan.controllers ?? 0) <= 3 ? 3 : Math.max(5, plan.controllers ?? 0);
-  changes.push(`Run ${controllers} dedicated controllers${hasRacks ? ' in three racks' : ''}.`);
-  const cluster = omit(asYamlMap(file['cluster']), ['activeController', 'voters']);
-  return { ...file, cluster: { ...cluster, controllers, ...(hasRacks && { controllerRacks }) } };
+  const sentence = `Run ${controllers} dedicated controllers${hasRacks ? ' in three racks' : ''}.`;
+  changes.push({ scope: 'cluster', sentence });
+  const keys = { controllers, ...(hasRacks && { controllerRacks: completeRacks(plan) }) };
+  return withCluster(file, keys, ['activeController', 'voters']);
+}
+
+function fixElections(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
+  if (plan.eligibleLeaderReplicas !== false) return file;
+  changes.push({
+    scope: 'cluster',
+    sentence:
+      'Turn on eligible leader replicas (the feature eligible.leader.replicas.version=1), which needs Kafka 4.0 or later.',
+  });
+  return withCluster(file, { eligibleLeaderReplicas: true });
 }

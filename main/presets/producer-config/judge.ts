@@ -139,8 +139,8 @@ export function describeRisks(risks: readonly ProducerRisk[], values: SettingVal
 }
 
 /** A leader change on a cluster with Kafka's default timeouts can outlast fewer retries or a shorter timeout. */
-const ampleRetries = 100;
-const ampleTimeoutMs = 30_000;
+export const ampleRetries = 100;
+export const ampleTimeoutMs = 30_000;
 
 export function describeSafety(library: Library, values: SettingValues, topic: Topic): string {
   const conditions = [

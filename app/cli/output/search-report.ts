@@ -1,0 +1,55 @@
+// Formats the result of `drill explore`, in the same order as the app.
+
+import type { ComparisonCell } from '../../../main/explore/comparison.ts';
+import { unavoidableHeading, type SearchReport } from '../../../main/explore/report.ts';
+import { columnLabels, harmLabels } from '../../../main/explore/table.ts';
+import { formatTable } from './table.ts';
+
+const verdictMarks = { unsafe: '✗', weak: '!', sound: '✓', undecided: '?' };
+const cellMarks = { avoidable: '✗', unavoidable: '·', clean: '✓', unknown: '?' };
+const limitMarks = { broken: '✗', kept: '✓', undecided: '?' };
+
+const listSentences = (items: readonly { readonly sentence: string }[]): string[] =>
+  items.map(({ sentence }) => sentence);
+const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+const section = (heading: string, lines: readonly string[]): string[] =>
+  lines.length === 0 ? [] : [`${heading}:`, ...indent(lines)];
+const joinParagraphs = (...paragraphs: readonly string[][]): string =>
+  paragraphs.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n');
+
+/** Formats the verdict and the fix, which are known before the fix has been simulated. */
+export function formatAnswer({ subject, verdict, warnings, caveats }: SearchReport): string {
+  return joinParagraphs(
+    [`${verdictMarks[verdict.state]} ${verdict.sentence}`, ...indent([...listSentences(warnings), ...caveats])],
+    section('Fix', listSentences(subject.fix?.changes ?? [])),
+  );
+}
+
+export function formatEvidence(report: SearchReport): string {
+  const { subject, costs, limits, unavoidable, notes, progress } = report;
+  return joinParagraphs(
+    [formatComparison(report)],
+    section('Cost of the fix', costs),
+    section(
+      'Expectations',
+      limits.map(({ state, sentence }) => `${limitMarks[state]} ${sentence}`),
+    ),
+    section(unavoidableHeading, listSentences(unavoidable)),
+    [`${subject.name}: ${progress}`, formatFullTable(report)],
+    section('Assumptions', notes),
+  );
+}
+
+function formatComparison({ subject, comparison }: SearchReport): string {
+  const format = (cell: ComparisonCell | null): string[] => (cell ? [`${cellMarks[cell.state]} ${cell.text}`] : []);
+  const rows = comparison.map(({ label, now, fixed }) => [label, ...format(now), ...format(fixed)]);
+  return formatTable(['', 'Now', ...(subject.fix ? ['With the fix'] : [])], rows);
+}
+
+function formatFullTable({ subject, cells, columns }: SearchReport): string {
+  const rows = subject.testedHarms.map((harm) => {
+    const shown = cells.filter((cell) => cell.harm === harm && columns.includes(cell.column));
+    return [harmLabels[harm], ...shown.map(({ summary }) => summary)];
+  });
+  return formatTable(['', ...columns.map((column) => columnLabels[column])], rows);
+}

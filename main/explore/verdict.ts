@@ -1,0 +1,51 @@
+// Answers in one sentence whether a design is sound. A harm is stated as soon as one trial shows it, but its absence only
+// when every sequence of up to two failures has run.
+
+import type { Finding } from './findings.ts';
+import { columnOf, failureCounts, type Column, type Schedule } from './schedules.ts';
+import type { Search } from './search.ts';
+import type { HarmKind } from './subject.ts';
+
+export type Verdict = {
+  /** `weak` means that no sequence showed an avoidable harm, although the check knows a fix. */
+  readonly state: 'unsafe' | 'weak' | 'sound' | 'undecided';
+  readonly sentence: string;
+};
+
+const causes: Readonly<Record<Column, string>> = {
+  restart: 'A planned restart',
+  one: 'One failure',
+  rack: 'The failure of one rack',
+  two: 'Two failures',
+  three: 'Three failures',
+};
+const consequences: Readonly<Record<HarmKind, string>> = {
+  lost: 'lose acknowledged records',
+  skipped: 'make a group skip records',
+  duplicated: 'duplicate records',
+  writes: 'pause writes until the cluster is whole again',
+  failed: 'make sends fail',
+  reads: 'pause reads or commits until the cluster is whole again',
+};
+
+function describeAbsence(failuresMax: number): string {
+  if (failuresMax === failureCounts.restart) return 'No planned restart that we tried loses a record.';
+  if (failuresMax === failureCounts.one) return 'No single failure that we tried loses a record.';
+  return 'No two failures that we tried lose a record.';
+}
+
+/** `worst` is the worst avoidable finding, and `hasCaveats` whether an assumption or an expectation may still call for a change. */
+export function decideVerdict(search: Search, worst: Finding | undefined, hasCaveats: boolean): Verdict {
+  const { subject, trials, listedCount, omitted, failuresMax } = search;
+  if (worst !== undefined) {
+    const consequence = worst.kind === 'lost' && worst.harm.acks === '0' ? 'lose records' : consequences[worst.kind];
+    return { state: 'unsafe', sentence: `${causes[columnOf(worst.schedule)]} can ${consequence}.` };
+  }
+  const counts = (schedule: Schedule): boolean => columnOf(schedule) !== 'three';
+  const unjudged = trials.slice(0, listedCount).filter(({ outcome }) => outcome?.problem !== null);
+  if (omitted.some(counts) || unjudged.some(({ schedule }) => counts(schedule)))
+    return { state: 'undecided', sentence: 'There is no verdict, because some sequences of failures have no result.' };
+  const absence = describeAbsence(failuresMax);
+  if (subject.fix !== null) return { state: 'weak', sentence: `${absence} The design still has a known weakness.` };
+  return { state: 'sound', sentence: hasCaveats ? absence : `${absence} Nothing to change.` };
+}
