@@ -10,7 +10,7 @@ export const pauseMsMin = 250;
 export const announcedPauseMsMin = 1000;
 
 /**
- * A reader is paused once it has waited this long without progress on a partition. A drill's clients measure their own
+ * A consumer is paused once it has waited this long without progress on a partition. A drill's clients measure their own
  * waits (`PauseMeter`). The waits of other groups come from the brokers' Fetch responses (`GroupStalls`).
  *
  * The watch applies this threshold to its canary's writes as well. A healthy but distant cluster can take longer than

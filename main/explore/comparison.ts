@@ -36,7 +36,12 @@ const clauses: Readonly<Record<HarmKind, string>> = {
   failed: 'sends fail',
   reads: 'consumers pause',
 };
-const describeHarms = (kinds: readonly HarmKind[]): string => formatList(kinds.map((kind) => clauses[kind]));
+
+function describeHarms(kinds: readonly HarmKind[]): string {
+  if (!kinds.includes('writes') || !kinds.includes('reads')) return formatList(kinds.map((kind) => clauses[kind]));
+  const others = kinds.filter((kind) => kind !== 'writes' && kind !== 'reads');
+  return formatList([...others.map((kind) => clauses[kind]), 'clients pause']);
+}
 
 function rowOf(schedule: Schedule): keyof typeof rowLabels | null {
   if (mayDestroyLastCopy(schedule)) return null;

@@ -3,12 +3,19 @@ import type { Outcome } from './outcome.ts';
 import { listSchedules } from './schedules.ts';
 import { runSearch, type Search, type SearchSimulator } from './search.ts';
 import type { Subject } from './subject.ts';
-import { checkLimits, describeFixEffects, listCells, listSearchNotes } from './table.ts';
+import { checkLimits } from './limits.ts';
+import { buildSearchReport } from './report.ts';
+import { listCells } from './table.ts';
 import { listHarms } from '../results/timeline/rank-harms.ts';
 
 const subject: Subject = {
   name: 'design',
+  title: 'A design',
   file: {},
+  hasRaces: false,
+  hasShortenedMetadataAge: false,
+  ignoredMeasures: [],
+  caveats: [],
   nodes: [
     ...[1, 2, 3].map((id) => ({ id, rack: null, isBroker: true, quorumRole: 'none' as const })),
     { id: 101, rack: null, isBroker: false, quorumRole: 'active' },
@@ -51,7 +58,7 @@ test('only one of two equal followers is killed, unless one of them coordinates 
 
 test('a cell without a harm counts its schedules, and one without a test gives the reason', async () => {
   const result = await search(never);
-  expect(cellOf(result, 'restart')?.summary).toBe('none in 5 schedules');
+  expect(cellOf(result, 'restart')?.summary).toBe('none in 5 sequences');
   expect(cellOf(result, 'rack')?.summary).toBe('no racks to test');
   expect(cellOf(result, 'one', 'reads')?.summary).toBe('no group to test');
   expect(checkLimits(result)).toMatchObject([{ state: 'kept' }]);
@@ -68,8 +75,11 @@ test('a pair is no case if one of its failures suffices, even one that was skipp
 
 test('a schedule that could not run is counted as such, and leaves the limit undecided', async () => {
   const result = await search(never, /stop: broker 1/);
-  expect(cellOf(result, 'restart')?.summary).toBe('none in 3 schedules, 2 could not run');
-  expect(listSearchNotes(result)[0]).toContain('out of memory');
+  expect(cellOf(result, 'restart')?.summary).toBe('none in 3 sequences, 2 could not run');
+  expect(buildSearchReport(result)).toMatchObject({
+    verdict: { state: 'undecided' },
+    caveats: [expect.stringContaining('out of memory')],
+  });
   expect(checkLimits(result)).toMatchObject([{ state: 'undecided' }]);
 });
 
@@ -81,24 +91,40 @@ test('a canceled search claims only what ran, and continues on more simulators t
     signal: abort.signal,
     onProgress: ({ trials }) => trials[0]?.outcome && abort.abort(),
   });
-  expect(cellOf(partial, 'restart')?.summary).toBe('none in 1 schedule, 4 not tried');
+  expect(cellOf(partial, 'restart')?.summary).toBe('none in 1 sequence, 4 not tried');
   expect(checkLimits(partial)).toMatchObject([{ state: 'undecided' }]);
   expect(await runSearch(partial, { simulators: [simulator, simulator, simulator] })).toEqual(
     await search(/powerOff: broker 1/),
   );
 });
 
-test('a fix gains a cell only if its schedules ran, and a new harm is a cost', async () => {
-  const before = await search(/stop: broker 1/);
-  expect(describeFixEffects(before, await search(/wipe/))).toEqual({
-    gains: ['With a planned restart, the schedules no longer lose records.'],
-    costs: ['With one failure, some schedules now lose records.'],
-  });
-  expect(describeFixEffects(before, await search(never, /stop: broker 1/)).gains).toEqual([]);
+test('a search of two failures continues to the same result as one of three', async () => {
+  const simulators = [fake(/kill: broker 3/)] as const;
+  const ofTwo = await runSearch('', { simulators, failuresMax: 2 });
+  expect(await runSearch(ofTwo, { simulators })).toEqual(await search(/kill: broker 3/));
+});
+
+const withFix = (result: Search): Search => ({ ...result, subject: { ...subject, fix: { changes: [], source: '' } } });
+
+test('a row is clean with the fix only if its sequences ran, and a new harm is a cost', async () => {
+  const before = withFix(await search(/stop: broker 1/));
+  const { verdict, comparison, costs } = buildSearchReport(before, await search(/freeze/));
+  expect(verdict).toEqual({ state: 'unsafe', sentence: 'A planned restart can lose acknowledged records.' });
+  expect(comparison[0]).toMatchObject({ now: { state: 'avoidable' }, fixed: { state: 'clean' } });
+  expect(costs).toEqual(['If one node fails, records are lost.']);
+  expect(buildSearchReport(before, await search(never, /stop: broker 1/)).comparison[0]?.fixed?.state).toBe('unknown');
+});
+
+test('a design has nothing to change only if it has neither a fix nor a doubtful assumption', async () => {
+  const result = await search(never);
+  const absence = 'No two failures that we tried lose a record.';
+  expect(buildSearchReport(result).verdict.sentence).toBe(`${absence} Nothing to change.`);
+  expect(buildSearchReport(result, null, { caveats: ['A guess.'], notes: [] }).verdict.sentence).toBe(absence);
+  expect(buildSearchReport(withFix(result)).verdict.state).toBe('weak');
 });
 
 test('a limit on the lag is undecided if reads had stopped, because a later repair would raise the lag', () => {
   const outcome = { harms: [], measures: { maxLag: 10, readsUnavailableMs: Infinity }, problem: null };
-  const result = { subject: { ...subject, limits: { maxLag: 500 } }, failuresMax: 1, omitted: [] };
+  const result = { subject: { ...subject, limits: { maxLag: 500 } }, failuresMax: 1, listedCount: 1, omitted: [] };
   expect(checkLimits({ ...result, trials: [{ schedule: [], outcome }] })).toMatchObject([{ state: 'undecided' }]);
 });

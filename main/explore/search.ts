@@ -41,7 +41,7 @@ export type SearchOptions = {
 };
 
 /**
- * Searches the text of a drill, or continues a search that was aborted. Throws if the drill is invalid, cannot be
+ * Searches the text of a drill, or continues a search that was aborted or had fewer failures. Throws if the drill is invalid, cannot be
  * simulated, or has clients that are harmed without any failure.
  */
 export async function runSearch(from: string | Search, options: SearchOptions): Promise<Search> {
@@ -60,8 +60,8 @@ export async function runSearch(from: string | Search, options: SearchOptions): 
     (hasRoom ? listed : omitted).push(schedule);
   }
   const outcomes = new Map<string, Outcome | null>(listed.map((schedule) => [keyOf(schedule), null]));
+  const added = trials.map(({ schedule }) => schedule).filter((schedule) => !outcomes.has(keyOf(schedule)));
   for (const { schedule, outcome } of trials) outcomes.set(keyOf(schedule), outcome);
-  const added = trials.slice(listed.length).map(({ schedule }) => schedule);
   const queue = [...added, ...listed].filter((schedule) => outcomes.get(keyOf(schedule)) === null);
   const snapshot = (): Search => ({
     subject,

@@ -3,9 +3,15 @@
 import { expect, test } from 'vitest';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { writeCaseDrill } from '../../main/explore/case-drill.ts';
-import { columnOf, failureCounts, listShorterSchedules, type Schedule } from '../../main/explore/schedules.ts';
+import {
+  columnOf,
+  failureCounts,
+  listShorterSchedules,
+  type Schedule,
+  listSchedules,
+} from '../../main/explore/schedules.ts';
 import { runSearch } from '../../main/explore/search.ts';
-import { checkLimits, listCells } from '../../main/explore/table.ts';
+import { checkLimits } from '../../main/explore/limits.ts';
 import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
 import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.ts';
@@ -21,15 +27,10 @@ async function listHarms(source: string, schedule: Schedule) {
 
 test.each(knownCases)(
   'a search finds the case of $name, which needs each of its failures',
-  async ({ source, harm, measure, schedule }) => {
-    const column = columnOf(schedule);
-    const search = await runSearch(source, {
-      simulators: [{ prepareSearch, trySchedule }],
-      failuresMax: failureCounts[column],
-    });
-    const cell = listCells(search).find((each) => each.harm === harm && each.column === column);
-    expect(cell?.cases.map((each) => each.schedule)).toContainEqual(schedule);
-    expect(search.trials.flatMap(({ outcome }) => outcome?.problem ?? [])).toEqual([]);
+  async ({ source, measure, schedule }) => {
+    const listed = listSchedules(await prepareSearch(source), failureCounts[columnOf(schedule)]);
+    expect(listed).toContainEqual(schedule);
+    expect(await listHarms(source, schedule)).toContain(measure);
     for (const shorter of listShorterSchedules(schedule))
       expect(await listHarms(source, shorter)).not.toContain(measure);
   },

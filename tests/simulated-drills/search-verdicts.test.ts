@@ -1,0 +1,104 @@
+// Holds the verdicts and the fixes of _Find what breaks it_ to designs whose weaknesses are known.
+
+import { readFileSync } from 'node:fs';
+import { expect, test, vi } from 'vitest';
+import { writeCaseDrill } from '../../main/explore/case-drill.ts';
+import { listFindings } from '../../main/explore/findings.ts';
+import { buildSearchReport } from '../../main/explore/report.ts';
+import { columnOf, listSchedules, type Schedule } from '../../main/explore/schedules.ts';
+import { runSearch } from '../../main/explore/search.ts';
+import { prepareSearch, trySchedule } from '../../main/host/simulation/prepare-search.ts';
+import { writeSearchDrill } from '../../main/preset-trials/proof-drill.ts';
+import { requireRunnable } from '../../main/presets/preset-catalog.ts';
+import { attack } from './opponent/attack.ts';
+import { generateDesign } from './opponent/designs.ts';
+import { findMisses } from './opponent/find-misses.ts';
+import { design, withGroup } from './search-cases.ts';
+
+vi.setConfig({ testTimeout: 900_000 });
+
+const read = (name: string) => readFileSync(new URL(`designs/${name}.yaml`, import.meta.url), 'utf8');
+const search = (source: string, failuresMax: number) =>
+  runSearch(source, { simulators: [{ prepareSearch, trySchedule }], failuresMax });
+const nameKinds = (schedule: Schedule) =>
+  schedule.map(({ kind, returnsFirst }) => (returnsFirst ? 'stale' : kind)).join(' ');
+
+/** Runs only those of the listed sequences that have the given kinds of failure. */
+async function searchOnly(source: string, kinds: string) {
+  const subject = await prepareSearch(source);
+  const trials = [];
+  for (const schedule of listSchedules(subject, 3).filter((each) => nameKinds(each) === kinds))
+    trials.push({ schedule, outcome: await trySchedule(writeCaseDrill(subject, schedule)) });
+  expect(trials).not.toEqual([]);
+  return buildSearchReport({ subject, trials, failuresMax: 3, listedCount: trials.length, omitted: [] });
+}
+
+test.each([
+  ['kafka39', 'loseFollowers powerOff', 'Two failures can lose', 'broken', 'Turn on eligible leader replicas'],
+  ['budget', 'isolate', 'One failure can lose', 'undecided', 'Set acks=all and enable.idempotence=true'],
+  ['restart', 'restart', 'A planned restart can duplicate', 'broken', 'Set enable.idempotence=true'],
+  ['rack', 'kill powerOff', 'Two failures can lose', 'broken', 'Add a broker in a third rack'],
+  ['flush', 'kill wipe', 'Two failures can lose', 'broken', 'Give orders 3 replicas'],
+  ['unclean', 'stale kill kill', 'Three failures can lose', 'broken', 'unclean.leader.election.enable=false'],
+  ['retries', 'kill', 'One failure can make sends fail', 'broken', 'retries=2147483647'],
+  ['skip', 'wipe', 'One failure can make a group skip', 'broken', 'Give __consumer_offsets 3 replicas'],
+  ['txlog-rf1', 'restart', 'A planned restart can pause writes', 'kept', 'Give __transaction_state 3 replicas'],
+])('the design %s is unsafe with “%s”, and its fix is not', async (name, kinds, verdict, state, change) => {
+  const report = await searchOnly(read(name), kinds);
+  const { fix } = report.subject;
+  expect(report.verdict.sentence).toContain(verdict);
+  expect(report.limits[0]?.state).toBe(state);
+  expect(fix?.changes[0]?.sentence).toContain(change);
+  expect(await searchOnly(fix?.source ?? '', kinds)).toMatchObject({ verdict: { state: 'sound' }, isComplete: true });
+});
+
+test('the reference design suffers the harm that counts as unavoidable, and no other', async () => {
+  const result = await search(design({ cluster: 'racks: [a, b, c], offsetsReplicas: [1, 2, 3]', extra: withGroup }), 3);
+  expect(buildSearchReport(result)).toMatchObject({
+    verdict: { state: 'sound', sentence: 'No two failures that we tried lose a record. Nothing to change.' },
+    warnings: [],
+    isComplete: true,
+  });
+  expect(listFindings(result.trials).map(({ kind, schedule }) => `${kind} ${columnOf(schedule)}`)).toEqual(
+    expect.arrayContaining(['lost three', 'writes one', 'writes two', 'reads one', 'reads two']),
+  );
+});
+
+test.each(['isolate', 'loseFollowers powerOff'])('a sound exactly-once pipeline passes “%s”', async (kinds) => {
+  const { verdict, limits } = await searchOnly(read('exactly-once'), kinds);
+  expect([verdict, ...limits].map(({ state }) => state)).toEqual(['sound', 'kept', 'kept']);
+});
+
+test.each([
+  ['“billing” is slower than its producers', read('retention')],
+  ['gives up on a record after 5 s', design({ preset: 'durable, settings: { delivery.timeout.ms: 5000 }' })],
+])('the caveat “%s” stands beside the verdict', async (caveat, source) => {
+  expect((await prepareSearch(source)).caveats).toEqual([expect.stringContaining(caveat)]);
+});
+
+test('a drill whose expectations are all exact counts is not checked', async () => {
+  expect((await searchOnly(design({ extra: 'expect: { lost: 5 }' }), 'restart')).checksNothing).toBe(true);
+});
+
+test('a producer gets the fix of Prove it, in the syntax of its library', async () => {
+  const text = "from confluent_kafka import Producer\np = Producer({'acks': 1, 'retries': 3})";
+  const { given, recommended, fix } = requireRunnable({ text });
+  const lines = fix?.lines ?? [];
+  const source = writeSearchDrill(
+    given,
+    { replicas: 3, minInSyncReplicas: 2 },
+    { lines, settings: recommended ?? given },
+  );
+  const subject = await prepareSearch(source);
+  expect(lines).toHaveLength(2);
+  expect(subject.fix?.changes).toMatchObject([{ snippet: lines.join('\n') }]);
+  expect((await prepareSearch(subject.fix?.source ?? '')).fix).toBeNull();
+});
+
+test('random sequences on a generated design do no harm that the search misses', async () => {
+  const generated = generateDesign(98_004);
+  const attacks = [];
+  for (let seed = 1; seed <= 8; seed++) attacks.push(await attack(generated, seed));
+  expect(attacks.flatMap(({ harms }) => harms)).not.toEqual([]);
+  expect(await findMisses(generated, attacks)).toEqual([]);
+});
