@@ -259,7 +259,11 @@ export class Copier {
   /** Copies one batch from each partition. Returns false if there was nothing to read. */
   async #copyOneRound(): Promise<boolean> {
     // An isolated leader returns no error, so only the age of the metadata leads the copier to its successor.
-    if (this.#options.runtime.clock.monotonicMs() >= this.#metadataExpiryMs) await this.#refreshMetadata();
+    if (this.#options.runtime.clock.monotonicMs() >= this.#metadataExpiryMs) {
+      // Java picks any idle broker, so it does not keep requesting the isolated one's outdated metadata.
+      this.#client.passOverPreferred();
+      await this.#refreshMetadata();
+    }
     let any = false;
     for (const [partition, position] of [...this.#positions]) {
       if (this.#state !== 'running') return any;

@@ -90,6 +90,7 @@ export function writeSequenceSteps(subject: Subject, failures: readonly Failure[
   for (const name of listReturning(subject, failures)) stages.at(-1)?.push({ start: name });
   const waitForClients = (withinMs: number) => waitFor({ clientsWork: true }, withinMs);
   return [
+    ...subject.startSteps,
     { wait: '500ms' },
     waitForClients(recoveryMs),
     ...stages.flatMap((steps, index) => [
@@ -115,11 +116,11 @@ function writeFailureSteps(subject: Subject, failure: Failure): YamlMap[] {
     case 'slowRestart':
       // On fast links, a handover loses records only if a batch arrives within a few milliseconds of it.
       return [{ delay: { of, by: slowLinkDelay } }, ...duringBurst(subject, failure, { stop: of })];
-    case 'kill':
     case 'freeze':
-      return [{ [failure.kind]: of }, noticed];
+      return [{ freeze: of }, noticed];
+    case 'kill':
     case 'powerOff':
-      return [...duringBurst(subject, failure, { powerOff: of }), noticed];
+      return [...duringBurst(subject, failure, { [failure.kind]: of }), noticed];
     case 'isolate':
       return [{ cutOff: of }, noticed];
     case 'cutIn':

@@ -12,6 +12,7 @@ const subject: Subject = {
   name: 'design',
   title: 'A design',
   file: {},
+  startSteps: [],
   hasRaces: false,
   hasShortenedMetadataAge: false,
   ignoredMeasures: [],

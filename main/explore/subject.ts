@@ -47,6 +47,8 @@ export type Subject = {
   readonly title: string;
   /** The drill's cluster, topics and clients, with every replica placed. */
   readonly file: YamlMap;
+  /** The steps that start the producers, unless they start with the drill. */
+  readonly startSteps: readonly YamlMap[];
   readonly nodes: readonly SubjectNode[];
   /** The partitions that clients use, including those of the offsets topic and the transaction log. */
   readonly partitions: readonly SubjectPartition[];

@@ -60,8 +60,13 @@ test('the reference design suffers the harm that counts as unavoidable, and no o
     isComplete: true,
   });
   expect(listFindings(result.trials).map(({ kind, schedule }) => `${kind} ${columnOf(schedule)}`)).toEqual(
-    expect.arrayContaining(['lost three', 'writes one', 'writes two', 'reads one', 'reads two']),
+    expect.arrayContaining(['lost three', 'writes one', 'writes two', 'reads two']),
   );
+});
+
+test('stalled replication also pauses the reference design’s group if it hits the coordinator', async () => {
+  const source = design({ cluster: 'racks: [a, b, c], offsetsReplicas: [2, 3, 1]', extra: withGroup });
+  expect((await searchOnly(source, 'loseFollowers')).unavoidable.map(({ harm }) => harm)).toEqual(['writes', 'reads']);
 });
 
 test.each(['isolate', 'loseFollowers powerOff'])('a sound exactly-once pipeline passes “%s”', async (kinds) => {

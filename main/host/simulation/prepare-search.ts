@@ -53,7 +53,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
   const subject: Subject = {
     name: given.name,
     title: given.title,
-    file,
+    ...clients.startGroupsFirst(file, plan),
     nodes,
     partitions: [
       ...plan.topics.flatMap(({ name, replicas: lists = [] }) =>
@@ -228,7 +228,7 @@ function reduce(placed: YamlMap, nodes: readonly SubjectNode[], limits: Subject[
   if (demanding.timeouts.length === 0) file = clients.shortenTimeouts(file, plan);
   notes.push(
     demanding.load.length === 0
-      ? `Each partition gets a few records per second, which take no time to process.${clients.listRacingProducers(plan).length > 0 ? ' Where a request in flight matters, producers send 1,000 per second during a shutdown or power loss.' : ''} Production would lose or duplicate other numbers.`
+      ? `Each partition gets a few records per second, which take no time to process.${clients.listRacingProducers(plan).length > 0 ? ' Where a request in flight matters, producers send 1,000 per second while a node goes down.' : ''} Production would lose or duplicate other numbers.`
       : `The drill keeps its load for the expectation on ${formatList(demanding.load)}. A high rate slows the search, and a low one can miss a race.`,
     demanding.timeouts.length === 0
       ? 'The timeouts are shortened, so production would pause for longer.'

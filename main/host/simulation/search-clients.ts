@@ -113,6 +113,20 @@ export function reduceLoad(file: YamlMap, plan: DrillPlan): YamlMap {
   });
 }
 
+/** A group that starts at the latest offset skips what was written before it joined, which is no effect of a failure. */
+export function startGroupsFirst(file: YamlMap, plan: DrillPlan): Pick<Subject, 'file' | 'startSteps'> {
+  const groups = plan.groups.filter(({ offsetReset }) => offsetReset === 'latest');
+  if (groups.length === 0) return { file, startSteps: [] };
+  return {
+    file: mapSection(file, 'producers', plan.producers, (producer) => ({ ...producer, atStart: false })),
+    startSteps: [
+      ...groups.map(({ name, members }) => ({ wait: { groupStable: { of: name, members } } })),
+      { wait: '500ms' },
+      ...plan.producers.map(({ name }) => ({ startProducer: name })),
+    ],
+  };
+}
+
 export function shortenTimeouts(file: YamlMap, plan: DrillPlan): YamlMap {
   const cluster = asYamlMap(file['cluster']);
   const configs = omit(asYamlMap(cluster['configs']), Object.keys(brokerConfigProfiles.laptop));

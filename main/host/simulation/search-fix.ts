@@ -35,8 +35,8 @@ export function planSearchFix(original: YamlMap): Subject['fix'] {
     addBrokers,
     fixReplication,
     fixTransactionLog,
-    fixQuorum,
     fixElections,
+    fixQuorum,
   ];
   const changes: FixChange[] = [];
   let file = original;

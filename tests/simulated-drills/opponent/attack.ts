@@ -89,10 +89,14 @@ export async function attack(design: Design, seed: number): Promise<Attack> {
       ...(isRepaired || isBrief ? end : []).map((step) => ({ step, atMs: endMs })),
     ];
   });
+  // Such a group must join first, or it skips records without any failure.
+  const startsAtEnd = design.file.groups?.billing.offsetReset === 'latest';
   const source = stringify(
     {
       ...design.file,
+      ...(startsAtEnd && { producers: { app: { ...design.file.producers.app, atStart: false } } }),
       steps: [
+        ...(startsAtEnd ? [{ wait: '1.5s' }, { startProducer: 'app' }] : []),
         { wait: { clientsWork: true } },
         ...timed.map(({ step, atMs }) => ({ ...step, after: `${atMs}ms`, optional: true })),
         { wait: `${Math.max(...timed.map(({ atMs }) => atMs)) + (isRepaired ? 500 : 3500)}ms` },
