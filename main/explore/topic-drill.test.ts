@@ -5,8 +5,8 @@ import { planDrill } from '../drills/plan-drill.ts';
 import { writeTopicDrill } from './topic-drill.ts';
 
 function copy(shape: Partial<ClusterShape>) {
-  const { source, notes } = writeTopicDrill(buildTestClusterShape(shape), 'orders', { name: 'leader-only' });
-  return { plan: planDrill(source, 'the copy'), notes: notes.join(' ') };
+  const { source, notes, caveats } = writeTopicDrill(buildTestClusterShape(shape), 'orders', { name: 'leader-only' });
+  return { plan: planDrill(source, 'the copy'), notes: notes.join(' '), caveats: caveats.join(' ') };
 }
 
 test('the copy keeps the placement, the leaders, the controllers’ racks and the offsets topic', () => {
@@ -58,14 +58,14 @@ test.each([
   expect(copy({ isElrEnabled, topics: [buildTestTopic('orders')] }).plan.eligibleLeaderReplicas).toBe(expected);
 });
 
-test('whatever could not be read is stated', () => {
-  const { notes } = copy({
+test('whatever could not be read is stated beside the verdict', () => {
+  const { caveats } = copy({
     quorum: null,
     isElrEnabled: null,
     topics: [{ ...buildTestTopic('orders'), minInSyncReplicas: null }],
   });
   for (const part of ['The quorum could not be read', 'The minimum ISR of orders is unknown', 'may lack'])
-    expect(notes).toContain(part);
+    expect(caveats).toContain(part);
 });
 
 test('a topic with another kind of replication is refused', () => {

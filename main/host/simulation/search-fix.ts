@@ -51,14 +51,14 @@ const formatSettings = (settings: YamlMap): string => formatList(listAssignments
 /** The drill of _Prove it_ carries its fix, which is written for the user's own client library. */
 function applyOwnProducerFix(file: YamlMap, _plan: DrillPlan, changes: FixChange[]): YamlMap {
   const drill = requireEditedDrill(file);
-  if (drill.remedy === undefined || !('presets' in drill.remedy.change)) return file;
+  if (drill.remedy === undefined || Object.keys(drill.remedy.change).join() !== 'presets') return file;
   const { say } = drill.remedy;
   changes.push({
     scope: 'client',
     sentence: `Change the producer’s settings: ${say.replaceAll('\n', ' ')}`,
     snippet: say,
   });
-  return withRemedy(drill);
+  return { ...file, presets: withRemedy(drill).presets };
 }
 
 function fixProducers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMap {
