@@ -13,6 +13,7 @@ import { buildCheckReport } from './check-report.ts';
 import { summarizeCheck, summarizeOutage } from './check-summary.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
 import { readCheckInput } from './read-evidence.ts';
+import { ReplicationFixPlanner } from './replica-repair.ts';
 
 export class CheckEndpointHandlers {
   readonly #clock: Clock;
@@ -38,6 +39,7 @@ export class CheckEndpointHandlers {
   handlers(): Pick<EndpointHandlers, keyof CheckEndpointOutputs> {
     return {
       'check.shape': ({ controllerRacks }) => this.#readShape(controllerRacks),
+      'check.planFix': ({ topics }) => this.#planFix(topics),
       'check.run': ({ observeMs, controllerRacks, readGroups }) => this.#check(observeMs, controllerRacks, readGroups),
       'check.report': async ({ clusterName, without, controllerRacks }) => ({
         html:
@@ -55,6 +57,12 @@ export class CheckEndpointHandlers {
     return this.#withClient(async (client) =>
       withControllerRacks((await readClusterSnapshot(client, this.#clock)).shape, racks),
     );
+  }
+
+  async #planFix(names: readonly string[]): Promise<CheckEndpointOutputs['check.planFix']> {
+    const shape = await this.#readShape(undefined);
+    const topics = shape.topics.filter(({ name }) => names.includes(name));
+    return { shape, fix: new ReplicationFixPlanner(shape).fix('', topics) };
   }
 
   #check(

@@ -20,6 +20,7 @@ export type ImpactOnCluster = 'none' | 'change' | 'loss';
 const effects = {
   'cluster.snapshot': 'none',
   'check.shape': 'none',
+  'check.planFix': 'none',
   'check.run': 'none',
   'check.report': 'none',
   'checkpoints.list': 'none',

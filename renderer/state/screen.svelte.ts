@@ -1,6 +1,7 @@
 // UI state of a cluster's page: collapsed topics, selections and open dialogs. Most filters are stored in the URL
 // instead.
 
+import { SvelteSet } from 'svelte/reactivity';
 import type { ReplicaMove } from '../../main/contract/findings.ts';
 import { eventFamilies, type EventFamily } from '../../main/results/timeline/journal-sentences.ts';
 import type { DataLossPrompt } from './data-loss-prompts.ts';
@@ -46,6 +47,8 @@ export class ClusterUiState {
   topicsToDelete = $state.raw<readonly string[]>([]);
   /** The topics or the broker that the open reassignment dialog applies to, or null if the dialog is closed. */
   move = $state.raw<ReassignmentDialogTarget | null>(null);
+  /** The topics to which a confirmed fix is being applied. */
+  readonly topicsBeingFixed = new SvelteSet<string>();
   /** The open question about an action that can destroy records. */
   dataLoss = $state.raw<(DataLossPrompt & { answer(isConfirmed: boolean): void }) | null>(null);
 

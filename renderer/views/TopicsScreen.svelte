@@ -3,10 +3,12 @@
   component, so that a topic's page stays mounted when the user switches between its messages and its other tabs.
 -->
 <script lang="ts">
+  import { toDisplayableError } from '../engine/engine-link.ts';
   import PartitionPage from '../features/partition/PartitionPage.svelte';
   import TopicList from '../features/topics/TopicList.svelte';
   import TopicPage from '../features/topics/TopicPage.svelte';
   import { getModel, getPage } from '../state/context.ts';
+  import RefusalBox from '../ui/RefusalBox.svelte';
   import MessagesScreen from './MessagesScreen.svelte';
 
   const { router } = getPage();
@@ -21,7 +23,18 @@
   {#if topic === undefined}
     {#if isMessages}<MessagesScreen />{:else}<TopicList />{/if}
   {:else if partition === undefined || !/^\d+$/.test(partition)}
-    {#key topic}<TopicPage {topic} />{/key}
+    {#key topic}
+      <TopicPage {topic}>
+        {#snippet search(id)}
+          <!-- The tab is loaded on demand, because it includes the YAML parser. -->
+          {#await import('../features/explore/TopicSearch.svelte') then { default: TopicSearch }}
+            <TopicSearch {topic} topicId={id} />
+          {:catch error}
+            <RefusalBox refusal={toDisplayableError(error)} />
+          {/await}
+        {/snippet}
+      </TopicPage>
+    {/key}
   {:else}
     {#key `${topic}/${topicId}/${partition}`}<PartitionPage {topic} partition={Number(partition)} />{/key}
   {/if}

@@ -3,18 +3,29 @@
   import { toDisplayableError } from '../engine/engine-link.ts';
   import { getPage } from '../state/context.ts';
   import RefusalBox from '../ui/RefusalBox.svelte';
+  import { searchTabId } from '../state/topic-search.svelte.ts';
 
   const { hasCluster }: { hasCluster: boolean } = $props();
   const { router } = getPage();
+  const isSearch = $derived(router.route.path[1] === 'search');
+  const topic = $derived(isSearch ? router.query('topic') : '');
+
+  // The search of a topic is a tab of that topic, but links can also name it by this address.
+  $effect(() => {
+    if (topic === '') return;
+    const preset = router.query('preset');
+    const query = { tab: searchTabId, ...(preset !== '' && { preset }) };
+    router.reopen({ ...router.route, screen: 'topics', path: [topic], query });
+  });
 </script>
 
-{#if router.route.path[1] === 'search'}
+{#if isSearch && topic === ''}
   {#await import('../features/explore/SearchPage.svelte') then { default: SearchPage }}
     <SearchPage />
   {:catch error}
     <RefusalBox refusal={toDisplayableError(error)} />
   {/await}
-{:else}
+{:else if !isSearch}
   {#await import('../features/what-if/WhatIfPage.svelte') then { default: WhatIfPage }}
     <WhatIfPage {hasCluster} />
   {:catch error}

@@ -1,10 +1,10 @@
-// Searches for the failures that harm a topic, plays a case, and searches again with the fix.
+// Searches for the failures that harm a topic, plays one of them, and applies the fix.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { startMockService } from '../../main/check/mock-service.test-kit.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { expectAccessible } from '../support/accessible.ts';
-import { TestCluster } from '../support/cluster.ts';
+import { expectAccessibleInBothThemes } from '../support/accessible.ts';
+import { createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
 
 const test = base.extend<{ app: TestCluster }>({
@@ -15,13 +15,149 @@ const test = base.extend<{ app: TestCluster }>({
   },
 });
 const timeout = 300_000;
-test.setTimeout(600_000);
+test.setTimeout(900_000);
 
-const lostRow = (page: Page) => page.getByRole('row', { name: /^Records lost/ });
+test.use({ viewport: { width: 1100, height: 700 } });
 
-test('a search of an external topic can be canceled, and its case runs on real brokers', async ({ app, page }) => {
+const verdictOf = (page: Page) => page.getByRole('group', { name: 'Verdict' });
+const fixOf = (page: Page) => page.getByRole('group', { name: 'Fix' });
+const tabOf = (page: Page) => page.getByRole('tab', { name: 'Find what breaks it' });
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+async function withClient<Result>(
+  app: TestCluster,
+  use: (client: WebSocketApiClient) => Promise<Result>,
+): Promise<Result> {
+  const client = await WebSocketApiClient.connect(app.uiUrl);
+  return use(client).finally(() => client.close());
+}
+
+async function createPayments(
+  app: TestCluster,
+  replicationFactor: number,
+  configs: Record<string, string>,
+): Promise<void> {
+  await withClient(app, (client) =>
+    client.request('topic.create', { topic: 'payments', partitions: 3, replicationFactor, configs }),
+  );
+  await app.untilMetadataPropagated();
+}
+
+async function readPayments(app: TestCluster) {
+  await app.untilMetadataPropagated();
+  const { topics } = await withClient(app, (client) => client.request('check.shape', {}));
+  return topics.find(({ name }) => name === 'payments');
+}
+
+async function alterPayments(app: TestCluster, set: Record<string, string>): Promise<void> {
+  await withClient(app, (client) =>
+    client.request('topic.alterConfigs', { topic: 'payments', set, unset: [], validateOnly: false }),
+  );
+  await app.untilMetadataPropagated();
+}
+
+test('three clicks fix an unsafe topic, and the result survives a relaunch until the topic changes', async ({
+  page,
+}) => {
+  const directory = createTemporaryDirectory();
+  const launch = () =>
+    TestCluster.start(
+      'app',
+      '--json',
+      '--no-open',
+      '--no-demo',
+      '--cluster-port',
+      '0',
+      '--data',
+      `${directory.path}/cluster`,
+    );
+  let app = await launch();
+  try {
+    await createPayments(app, 3, { 'min.insync.replicas': '1' });
+    await page.goto(`${app.uiUrl}#/topics/payments`);
+    await tabOf(page).click();
+    await expect(tabOf(page)).toContainText('running');
+    await expect(verdictOf(page)).toContainText('Two failures can lose acknowledged records.', { timeout });
+    await expect(page.getByRole('table', { name: 'Summary' })).toBeInViewport({ ratio: 1 });
+    await click(page, 'Apply to payments…');
+    await expect(page.getByRole('dialog')).toContainText('min.insync.replicas of payments changes from 1 to 2.');
+    await click(page, 'Apply');
+    await expect(verdictOf(page)).toContainText('Nothing to change.', { timeout });
+    expect(await readPayments(app)).toMatchObject({ minInSyncReplicas: 2 });
+    const time = await page.getByText(/^Simulated at/).innerText({ timeout });
+    const readPreferences = () =>
+      withClient(app, (client) => client.request('preferences.read', { scope: { workspace: null } }));
+    await expect.poll(async () => JSON.stringify(await readPreferences())).toContain('Nothing to change.');
+
+    await page.goto('about:blank');
+    await app.down();
+    app = await launch();
+    await page.goto(`${app.uiUrl}#/drills/what-if/search?topic=payments&fix=yes`);
+    await expect(verdictOf(page)).toContainText('Sound');
+    await expect(page.getByText(time)).toBeVisible();
+    await expect(tabOf(page)).not.toContainText('running');
+
+    const [warning] = await page.getByRole('paragraph').filter({ hasText: 'Watch it' }).allInnerTexts();
+    await page.getByRole('button', { name: 'Watch it' }).first().click();
+    const headline = page.getByRole('region', { name: 'Verdict' });
+    await expect(headline.getByRole('paragraph').first()).toHaveText(String(warning).replace('Watch it', ''), {
+      timeout,
+    });
+    await expect(headline).not.toContainText(/Passed|expect/);
+    await page.getByRole('link', { name: 'What breaks it' }).click();
+    await expect(verdictOf(page)).toContainText('Sound');
+
+    await alterPayments(app, { 'unclean.leader.election.enable': 'true' });
+    await expect(page.getByRole('note')).toContainText('This result is out of date');
+    await expect(verdictOf(page)).not.toContainText('Sound');
+    await click(page, 'Run again');
+    const apply = page.getByRole('button', { name: 'Apply to payments…' });
+    await expect(apply).toBeVisible({ timeout });
+    await alterPayments(app, { 'min.insync.replicas': '3' });
+    await expect(page.getByRole('note')).toContainText('This result is out of date');
+    await expect(apply).toBeHidden();
+  } finally {
+    await app.down();
+    directory.remove();
+  }
+});
+
+test('Check links to the tab, refuses an outdated fix, and applies a reassignment with its settings', async ({
+  app,
+  page,
+}) => {
+  await createPayments(app, 1, { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'true' });
+  await page.goto(`${app.uiUrl}#/check?finding=single-replica`);
+  await click(page, 'Find what breaks payments');
+  await expect(tabOf(page)).toHaveAttribute('aria-selected', 'true');
+  await page.goBack();
+  // Reloading ends the search, which this test does not need.
+  await page.reload();
+  await click(page, 'Apply to payments…');
+  await alterPayments(app, { 'min.insync.replicas': '2' });
+  await click(page, 'Apply');
+  await expect(page.getByText('so nothing was applied')).toBeVisible();
+
+  await page.reload();
+  await click(page, 'Apply to payments…');
+  await expect(page.getByRole('dialog')).toContainText(
+    /from 2 to 1.*3 replicas for 3 partitions.*from 1 to 2.*from true to false/,
+  );
+  await click(page, 'Apply');
+  await expect(page.getByText('The fix was applied to payments.')).toBeVisible({ timeout });
+  const payments = await readPayments(app);
+  expect(payments).toMatchObject({ minInSyncReplicas: 2, allowsUncleanElection: false });
+  expect(payments?.partitions.map(({ replicas }) => replicas.length)).toEqual([3, 3, 3]);
+});
+
+test('a read-only connection gets the commands, and a sequence of its search runs on real brokers', async ({
+  app,
+  page,
+}) => {
   const brokers = [1, 2, 3].map((id) => ({ id }));
-  const topics = [{ name: 'orders', partitions: [{ leader: 1, replicas: [1, 2, 3] }] }];
+  const topics = [
+    { name: 'orders', settings: { 'min.insync.replicas': '1' }, partitions: [{ leader: 1, replicas: [1, 2, 3] }] },
+  ];
   const mock = await startMockService({ brokers, voters: [101], topics }, () => ({
     ...nodeRuntime(),
     host: '127.0.0.1',
@@ -37,22 +173,18 @@ test('a search of an external topic can be canceled, and its case runs on real b
     });
     await client.request('workspaces.start', { id });
     client.close();
-    await page.goto(`${app.uiUrl}#/@${id}/topics/orders?tab=partitions`);
-    await page.getByRole('button', { name: 'Find what breaks it' }).click();
-    await page.getByLabel('Producer preset').selectOption('leader-only');
-    const found = lostRow(page).getByRole('button', {
-      name: /^If broker 1 is cut off from the other nodes, “writer” loses/,
-    });
-    await expect(found).toBeVisible({ timeout });
-    await page.getByRole('button', { name: 'Cancel' }).click();
-    await expect(lostRow(page)).toContainText('not tried');
-    await expectAccessible(page, 'search');
-    const count = /loses (\d+)/.exec(await found.innerText())?.[1];
-    await found.click();
-    await expect(page.getByTestId('verdict')).toContainText(`lost ${count} acknowledged`);
-    await page.getByRole('link', { name: 'What breaks it' }).click();
-    await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible();
-    await found.click();
+    await page.goto(`${app.uiUrl}#/@${id}/drills/what-if/search?topic=orders&preset=leader-only`);
+    await expect(page.getByLabel('Producer preset')).toHaveValue('leader-only');
+    await expect(page.getByRole('region', { name: 'Commands' })).toContainText(
+      '--topic orders --add-config min.insync.replicas=2',
+      { timeout },
+    );
+    await expect(page.getByRole('button', { name: /^Apply/ })).toHaveCount(0);
+    const loss = verdictOf(page).getByRole('paragraph').filter({ hasText: '“writer” loses' });
+    await loss.getByRole('button', { name: 'Watch it' }).click({ timeout });
+    // Reloading ends the search, which would take the cores from the real brokers.
+    await page.reload();
+    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/If .*“writer” loses/, { timeout });
     await page.getByRole('button', { name: 'Run on real brokers' }).click();
     await expect(page.getByTestId('verdict')).toContainText('The run on real brokers', { timeout });
   } finally {
@@ -60,21 +192,34 @@ test('a search of an external topic can be canceled, and its case runs on real b
   }
 });
 
-test('a search of a drill offers the fix, and shows what it gains', async ({ app, page }) => {
+test('a drill’s search can be canceled and continued, checks its expectations, and simulates its fix', async ({
+  app,
+  page,
+}) => {
   const source = `name: single
 title: One broker
 cluster: { brokers: 1 }
 topics: { orders: {} }
 producers: { app: { topic: orders, preset: no-idempotence } }
-steps: [wait: 1s]`;
+steps: [wait: 1s]
+expect: { duplicated: 0 }`;
   await page.goto(`${app.uiUrl}#/drills?source=${encodeURIComponent(source)}`);
-  await page.getByRole('button', { name: 'Find what breaks it' }).click();
-  const duplicates = page.getByRole('row', { name: /^Records duplicated/ });
-  await expect(duplicates).toContainText(/“app” writes \d+ duplicate/, { timeout });
-  const fix = page.getByRole('group', { name: 'Fix' });
-  await expect(fix).toContainText('Set enable.idempotence=true for “app”.');
-  await fix.getByRole('button', { name: 'Search with the fix' }).click();
-  await expect(fix).toContainText(/Gains. .*the schedules no longer duplicate records/, { timeout });
-  await expect(duplicates).toContainText('Before the fix');
-  await expect(lostRow(page)).toContainText('If broker 1 loses power');
+  // A simulator with an empty script never responds, so the search cannot end before it is canceled.
+  await page.route('**/simulator.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+  await click(page, 'Find what breaks it');
+  await click(page, 'Cancel');
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await click(page, 'Continue');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('One broker', { timeout });
+  await expect(fixOf(page)).toContainText('enable.idempotence=true');
+  await expect(fixOf(page).getByRole('button', { name: 'Copy the settings' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Expectations' })).toContainText(/✗.*not met if.*Watch it/, { timeout });
+  await expect(page.getByRole('row', { name: /^One node fails/ }).getByRole('cell')).toHaveText(
+    [/Records are lost/, /Nothing is lost/],
+    { timeout },
+  );
+  await page.getByText(/^All results/).click();
+  await expect(page.getByRole('row', { name: /^Records duplicated/ })).toContainText(/“app” writes \d+ duplicate/);
+  await expect(page.getByRole('columnheader', { name: 'One rack' })).toHaveCount(0);
+  await expectAccessibleInBothThemes(page, 'search', 'main');
 });

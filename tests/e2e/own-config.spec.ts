@@ -46,9 +46,13 @@ test('a Spring file with acks=1 loses records, its fix does not, and no secret i
   await expect(page.getByRole('button', { name: 'Run again' })).toBeVisible();
   await page.goBack();
   await own.getByRole('link', { name: 'Find what breaks it' }).click();
-  await expect(page.getByRole('row', { name: /^Records lost/ })).toContainText('“writer” loses', { timeout: 120_000 });
-  await page.getByRole('button', { name: 'Cancel' }).click();
-  await page.goBack();
+  await expect(page.getByRole('group', { name: 'Verdict' })).toContainText('“writer” loses', { timeout: 120_000 });
+  await expect(page.getByRole('group', { name: 'Fix' })).toContainText(/acks: ["']?all/);
+  // Free the cores for the rest of the test, unless the search has already ended.
+  await page
+    .getByRole('button', { name: 'Cancel' })
+    .evaluateAll((buttons) => buttons.forEach((each) => each.dispatchEvent(new Event('click', { bubbles: true }))));
+  await page.getByRole('main').getByRole('link', { name: 'Presets' }).click();
 
   await click('Check the fixed settings');
   await expect(own.getByRole('status').first()).toContainText('Safe');

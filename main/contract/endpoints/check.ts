@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import type { ClusterShape } from '../cluster-shape.ts';
-import type { CheckReport } from '../findings.ts';
+import type { CheckReport, CheckFindingFix } from '../findings.ts';
 import { controllerRacksSchema } from '../controller-racks.ts';
 
 export const checkSampleIntervalMsMax = 15 * 60_000;
@@ -11,6 +11,8 @@ const controllerRacks = v.optional(controllerRacksSchema);
 
 export const checkEndpointInputs = {
   'check.shape': v.object({ controllerRacks }),
+  /** Plans the changes that make the topics fault tolerant, without making them. Missing topics are skipped. */
+  'check.planFix': v.object({ topics: v.array(v.string()) }),
   /**
    * Runs every check. To see whether groups advance and how fast disks fill, the cluster is usually sampled
    * twice, `observeMs` apart.
@@ -39,6 +41,8 @@ export const checkEndpointInputs = {
 
 export type CheckEndpointOutputs = {
   'check.shape': ClusterShape;
+  /** `shape` is the reading of the cluster on which the plan is based. */
+  'check.planFix': { readonly shape: ClusterShape; readonly fix: CheckFindingFix };
   'check.run': CheckReport;
   'check.report': { readonly html: string };
 };

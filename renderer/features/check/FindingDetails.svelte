@@ -1,7 +1,7 @@
 <!-- Shows one finding of the check, with its consequences, the suggested fix and the affected resources. -->
 <script lang="ts">
   import type { OutageTarget } from '../../../main/contract/outage-views.ts';
-  import { checkNames, type CheckFinding } from '../../../main/contract/findings.ts';
+  import { checkNames, type CheckFinding, type CheckId } from '../../../main/contract/findings.ts';
   import { explainWhyRehearsalUnavailable } from '../../../main/contract/rehearsal-views.ts';
   import { describeOutageTarget } from '../../../main/wording/check-words.ts';
   import { getPage } from '../../state/context.ts';
@@ -13,9 +13,12 @@
   import { severityStyles } from './check-styles.ts';
   import { listResourcesAffectedByFinding } from './subjects.ts';
   import SubjectTable from './SubjectTable.svelte';
+  import TopicChoice from './TopicChoice.svelte';
   import { formatOutageTargetsParameter } from './what-if-address.ts';
+  import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
+  import { isSearchable, searchTabId } from '../../state/topic-search.svelte.ts';
 
-  const { finding }: { finding: CheckFinding } = $props();
+  const { finding, shape, onapplied }: { finding: CheckFinding; shape: ClusterShape; onapplied: () => void } = $props();
   const { router } = getPage();
 
   const level = $derived(severityStyles[finding.level]);
@@ -26,6 +29,18 @@
   const targets = $derived.by((): OutageTarget[] => {
     const { brokers = [], rack = null } = finding.outage ?? {};
     return rack === null ? brokers.map((id) => ({ kind: 'broker', id })) : [{ kind: 'rack', name: rack }];
+  });
+
+  /** The checks of a topic's replication, whose findings a simulation can demonstrate. */
+  const simulatedChecks: readonly CheckId[] = [
+    'single-replica',
+    'restart-stops-writes',
+    'rack-loss',
+    'single-copy-acks',
+  ];
+  const searchableTopics = $derived.by(() => {
+    const affected = new Set(simulatedChecks.includes(finding.check) ? finding.affected.topics : []);
+    return shape.topics.filter((topic) => affected.has(topic.name) && isSearchable(topic)).map(({ name }) => name);
   });
 </script>
 
@@ -38,20 +53,29 @@
       <h2>{finding.title}</h2>
     </header>
     <p class="consequence">{finding.consequence}</p>
-    {#if targets.length > 0}
+    {#if targets.length > 0 || searchableTopics.length > 0}
       <div class="outage-actions">
-        <Button
-          size="small"
-          onclick={() => router.go('check', [], { tab: 'what-if', without: formatOutageTargetsParameter(targets) })}
-        >
-          Show the impact of losing {formatList(targets.map(describeOutageTarget))}
-        </Button>
-        <RehearseButton subject={{ findingId: finding.id }} />
+        {#if targets.length > 0}
+          <Button
+            size="small"
+            onclick={() => router.go('check', [], { tab: 'what-if', without: formatOutageTargetsParameter(targets) })}
+          >
+            Show the impact of losing {formatList(targets.map(describeOutageTarget))}
+          </Button>
+          <RehearseButton subject={{ findingId: finding.id }} />
+        {/if}
+        <TopicChoice
+          topics={searchableTopics}
+          labelOf={(topic) => `Find what breaks ${topic}`}
+          menuLabel="Find what breaks a topic"
+          overflowHint="each topic’s page has this tab"
+          onchoose={(topic) => router.go('topics', [topic], { tab: searchTabId })}
+        />
       </div>
     {:else}
       <p class="not-rehearsable">{explainWhyRehearsalUnavailable(finding)}</p>
     {/if}
-    <FindingFix {finding} />
+    <FindingFix {finding} {shape} {onapplied} />
   </div>
   <SubjectTable lists={listResourcesAffectedByFinding(finding)} />
 </article>

@@ -3,62 +3,49 @@
   that apply the fix.
 -->
 <script lang="ts">
+  import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
   import type { CheckFinding } from '../../../main/contract/findings.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
-  import CopyButton from '../../ui/CopyButton.svelte';
-  import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import HangingDialog from '../transactions/HangingDialog.svelte';
-  import { findSuggestedReassignment, buildFixScript, buildTopicConfigLinks } from './fix-steps.ts';
+  import { confirmAndApplyFix } from './apply-fix.ts';
+  import { findSuggestedReassignment, listFixedTopics, listFixSteps } from './fix-steps.ts';
+  import FixCommands from './FixCommands.svelte';
+  import TopicChoice from './TopicChoice.svelte';
 
-  const { finding }: { finding: CheckFinding } = $props();
-  const { router, screen } = getPage();
+  const { finding, shape, onapplied }: { finding: CheckFinding; shape: ClusterShape; onapplied: () => void } = $props();
+  const page = getPage();
+  const { screen } = page;
   const model = getModel();
-  const shownLinesMax = 50;
-  const shownCharactersPerLineMax = 400;
-  const menuItemsMax = 15;
 
-  const script = $derived(buildFixScript(finding.fix.commands, model.current.facts.bootstrap));
-  const shownScript = $derived(
-    script
-      .split('\n', shownLinesMax)
-      .map((line) => (line.length > shownCharactersPerLineMax ? `${line.slice(0, shownCharactersPerLineMax)}…` : line))
-      .join('\n'),
-  );
-  const reassignment = $derived(findSuggestedReassignment(finding));
+  const reassignment = $derived(findSuggestedReassignment(finding.fix));
   const abortsTransaction = $derived(finding.fix.actions.some(({ kind }) => kind === 'abort-transaction'));
-  const configLinks = $derived(buildTopicConfigLinks(finding));
-  const settingItems = $derived(
-    configLinks.slice(0, menuItemsMax).map(({ label, screen: name, path, query }) => ({
-      kind: 'action' as const,
-      label,
-      run: () => router.go(name, path, query),
-    })),
-  );
-  const overflowItem = $derived<MenuItem>({
-    kind: 'action',
-    label: `${formatCount(configLinks.length - menuItemsMax)} more`,
-    blocked: 'the commands change all of them',
-    run: () => undefined,
-  });
+  const isReadOnly = $derived(model.current.facts.external?.isReadOnly === true);
+  const topics = $derived(isReadOnly ? [] : listFixedTopics(finding.fix.actions));
+  const isApplying = $derived(topics.some((topic) => screen.topicsBeingFixed.has(topic)));
   let hangingOpen = $state(false);
+
+  async function apply(topic: string): Promise<void> {
+    const steps = listFixSteps(shape, finding.fix.actions, topic);
+    if (await confirmAndApplyFix(page, { shape, steps })) onapplied();
+  }
 </script>
 
 <section aria-label="Fix">
   <h3>Fix</h3>
   <p>{finding.fix.text}</p>
-  {#if reassignment !== null || abortsTransaction || configLinks.length > 0}
+  {#if reassignment !== null || abortsTransaction || topics.length > 0}
     <div class="buttons">
+      <TopicChoice
+        {topics}
+        labelOf={(topic) => `Apply to ${topic}…`}
+        menuLabel="Apply to a topic"
+        overflowHint="the commands change all of them"
+        disabled={isApplying}
+        onchoose={(topic) => void apply(topic)}
+      />
       {#if reassignment !== null}
         <Button size="small" onclick={() => (screen.move = reassignment)}>Move replicas…</Button>
-      {/if}
-      {#if configLinks.length > 1}
-        <Menu items={configLinks.length > menuItemsMax ? [...settingItems, overflowItem] : settingItems}>
-          {#snippet trigger({ props })}<Button {...props} size="small">Change topic configs</Button>{/snippet}
-        </Menu>
-      {:else}
-        {#each settingItems as { label, run } (label)}<Button size="small" onclick={run}>{label}</Button>{/each}
       {/if}
       {#if abortsTransaction}
         <Button size="small" onclick={() => (hangingOpen = true)}>Abort hanging transactions…</Button>
@@ -66,17 +53,8 @@
       {/if}
     </div>
   {/if}
-  {#if finding.fix.commands.length > 0}
-    <div class="commands">
-      <!-- A scrollable region must be focusable, so that it can be scrolled with the keyboard. -->
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre class="mono" tabindex="0" role="region" aria-label="Commands" data-no-terms>{shownScript}</pre>
-      <CopyButton text={script} label="Copy the commands" />
-    </div>
-    {#if shownScript !== script}
-      <p class="caption">The commands are shortened here. The copy button copies them in full.</p>
-    {/if}
-  {/if}
+  {#if isApplying}<p role="status">Applying the fix…</p>{/if}
+  {#if finding.fix.commands.length > 0}<FixCommands commands={finding.fix.commands} />{/if}
 </section>
 
 <style>
@@ -97,23 +75,5 @@
     display: flex;
     flex-wrap: wrap;
     gap: 8px;
-  }
-  .commands {
-    display: flex;
-    align-items: start;
-    gap: 4px;
-  }
-  pre {
-    flex: 1;
-    min-width: 0;
-    max-height: 120px;
-    margin: 0;
-    padding: 8px;
-    overflow: auto;
-    font-size: var(--size-table);
-    line-height: 17px;
-    background: var(--surface-0);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-control);
   }
 </style>

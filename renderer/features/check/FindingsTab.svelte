@@ -78,7 +78,7 @@
       {/each}
       <p class="coverage">{@render coverage()}</p>
     </nav>
-    {#key selected.id}<FindingDetails finding={selected} />{/key}
+    {#key selected.id}<FindingDetails finding={selected} shape={report.shape} onapplied={() => onrecheck?.()} />{/key}
   </div>
 {/if}
 

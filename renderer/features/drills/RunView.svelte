@@ -35,6 +35,7 @@
   import { findReplayStartMs } from '../stage/replay-stage.ts';
 
   type Props = Pick<ComponentProps<typeof Replay>, 'fork' | 'ontarget'> &
+    Pick<ComponentProps<typeof VerdictHead>, 'lead'> &
     Pick<ComponentProps<typeof RunActions>, 'change' | 'onbranch'> & {
       run: DrillRunRecord;
       comparison: ComponentProps<typeof RunComparison> | null;
@@ -45,7 +46,7 @@
       tools?: Snippet<[{ replay: Replay | undefined; title: string; name: string }]> | undefined;
       children?: Snippet;
     };
-  const { run, comparison, place, change, onbranch, note, tools, children, ...stage }: Props = $props();
+  const { run, lead = null, comparison, place, change, onbranch, note, tools, children, ...stage }: Props = $props();
 
   const otherSide = $derived(comparison?.sides.findLast(({ isShown }) => !isShown));
   const other = $derived(otherSide?.run ?? null);
@@ -137,19 +138,19 @@
   {#if comparison}
     <RunComparison {...comparison}>{@render charts(run.samples, true)}</RunComparison>
   {:else if run.verdict}
-    <VerdictHead verdict={run.verdict} />
+    <VerdictHead verdict={run.verdict} {lead} />
   {/if}
   {@render note?.()}
   <div class="panes">
     <div>
       <Replay bind:this={replay} {...stage} {run} {atMs} initialTopic={decisive.topic} {startMs} onseek={seek}>
-        {@render tools?.({ replay, title: sentence || run.title, name: run.drill })}
+        {@render tools?.({ replay, title: lead?.sentence || sentence || run.title, name: run.drill })}
       </Replay>
     </div>
     <RunActions {run} {atMs} {change} {onbranch} onseek={seek} />
   </div>
   {#if run.verdict}<OriginalResult verdict={run.verdict} />{/if}
-  {#if comparison && run.verdict}<VerdictHead verdict={run.verdict} />{:else}
+  {#if comparison && run.verdict}<VerdictHead verdict={run.verdict} {lead} />{:else}
     <section class="main-chart" aria-label="Main chart">
       {#if mainChart === 'records' && run.verdict}
         <LedgerChart verdict={run.verdict} />

@@ -12,27 +12,41 @@
   } from '../../../main/wording/verdict-headline.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import ClientTimeline from './ClientTimeline.svelte';
+  import { listHarms } from '../../../main/wording/harms.ts';
 
-  const { verdict }: { verdict: DrillVerdict } = $props();
+  type Props = {
+    verdict: DrillVerdict;
+    /** The statement that the run was opened to demonstrate, and its measure. It replaces the headline. */
+    lead?: { readonly sentence: string; readonly measure: string } | null;
+  };
+  const { verdict, lead: requestedLead = null }: Props = $props();
+  /** A run that did not finish demonstrates nothing. */
+  const lead = $derived(verdict.failure === null ? requestedLead : null);
+  const leadHarm = $derived(
+    lead && listHarms(verdict).find(({ name, measure }) => [name, measure].includes(lead.measure)),
+  );
 
   const unbreakablePhrase = /(\d[\d.,]* (?:ms|s|min)\b|broker \d+)/;
   const toneShapes = { ok: 'disc', degraded: 'half', lost: 'cross' } as const;
   const headline = $derived(buildDrillResultHeadline(verdict));
   const { status, parts, unmet, output } = $derived(headline);
-  const tone = $derived(findHeadlineTone(headline));
-  const sentence = $derived(parts.map(({ text }) => text).join(''));
-  const cause = $derived(describeLeadingCause(verdict, headline));
+  const tone = $derived(leadHarm?.tone ?? findHeadlineTone(headline));
+  const ownSentence = $derived(parts.map(({ text }) => text).join(''));
+  const sentence = $derived(lead?.sentence ?? ownSentence);
+  const cause = $derived(leadHarm?.cause ?? describeLeadingCause(verdict, headline));
   /** The lesson that the drill teaches, shown only if the drill passed and was not an incident. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>
 
 <section aria-label="Verdict">
-  <strong
-    class:failed={!verdict.passed}
-    data-tip={verdict.passed && !verdict.incident
-      ? 'Every expectation of the drill held. Some drills expect records to be lost.'
-      : undefined}>{status}</strong
-  >
+  {#if lead === null || !verdict.passed}
+    <strong
+      class:failed={!verdict.passed}
+      data-tip={verdict.passed && !verdict.incident
+        ? 'Every expectation of the drill held. Some drills expect records to be lost.'
+        : undefined}>{status}</strong
+    >
+  {/if}
   <div>
     <p class="sentence">
       {#if tone === 'ok' || tone === 'degraded' || tone === 'lost'}
@@ -47,6 +61,7 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <pre tabindex="0" aria-label="Output">{output}</pre>
     {/if}
+    {#if lead && !verdict.passed}<p>{ownSentence}</p>{/if}
     {#each unmet as text}<p>{text}</p>{/each}
     {#if cause}<p>{cause}</p>{/if}
     <div class="below">

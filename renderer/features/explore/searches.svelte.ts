@@ -1,14 +1,24 @@
-// A search in web workers. Recent ones are kept, so that the table is still there after a visit to one of its cases.
+// A search and the search of its fix, in web workers. Recent ones are kept, so that they outlive a visit to another screen.
 
+import { SvelteMap } from 'svelte/reactivity';
 import type { ErrorResponse } from '../../../main/contract/contract.ts';
 import { setBounded } from '../../../main/core/set-bounded.ts';
 import { RemoteSimulator, type SearchResponse } from '../../../main/explore/remote-simulator.ts';
-import { runSearch, simulatorsMax, type Search } from '../../../main/explore/search.ts';
+import { runSearch, simulatorsMax, type Search, type SearchOptions } from '../../../main/explore/search.ts';
 import { simulatorFile } from '../../../main/what-if/playable-page.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
+import { writeCaseDrill } from '../../../main/explore/case-drill.ts';
+import { buildSearchReport, chooseFixFailures } from '../../../main/explore/report.ts';
+import { failureCounts, keyOf, type Schedule } from '../../../main/explore/schedules.ts';
+import type { Subject } from '../../../main/explore/subject.ts';
+import type { TopicDrill } from '../../../main/explore/topic-drill.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { runningSearch } from '../../state/topic-search.svelte.ts';
+import { toSearchResult, type SearchResult } from './search-result.ts';
+import type { Design } from './topic-design.ts';
 
 const keptSearchesMax = 8;
-const searches = new Map<string, SearchRun>();
+const searches = new SvelteMap<string, SearchRun>();
 
 const createSimulator = (): RemoteSimulator =>
   new RemoteSimulator(
@@ -21,15 +31,40 @@ const createSimulator = (): RemoteSimulator =>
     (refusal) => Object.assign(new Error(refusal.message), { refusal }),
   );
 
+/** The topic that a search's drill was copied from. */
+type SearchedTopic = {
+  readonly key: string;
+  readonly design: Design;
+  save(result: SearchResult, endedWallMs: number): void;
+};
+type Workers = Pick<SearchOptions, 'simulators'> & { readonly signal: AbortSignal };
+
 export class SearchRun {
-  search = $state.raw<Search | null>(null);
   refusal = $state.raw<ErrorResponse | null>(null);
+  /** A `waiting` search has given way to another one, and continues when it is shown again. */
   state = $state<'waiting' | 'running' | 'canceled' | 'ended'>('waiting');
-  readonly #source: string;
+  endedWallMs = $state<number | null>(null);
+  /** The search that made progress last. */
+  active = $state.raw<{ readonly search: Search; readonly isOfFix: boolean } | null>(null);
+  readonly topic: SearchedTopic | null;
+  readonly #drill: TopicDrill;
+  readonly #caseDrills = new Map<string, string>();
+  #search = $state.raw<Search | null>(null);
+  #fixed = $state.raw<Search | null>(null);
+  #fixProblem = $state<string | null>(null);
   #abort = new AbortController();
 
-  constructor(source: string) {
-    this.#source = source;
+  constructor(drill: TopicDrill, topic: SearchedTopic | null = null) {
+    this.#drill = drill;
+    this.topic = topic;
+  }
+
+  buildResult(): SearchResult | null {
+    const search = this.#search;
+    if (search === null) return null;
+    const report = buildSearchReport(search, this.#fixed, this.#drill);
+    const caveats = this.#fixProblem === null ? report.caveats : [...report.caveats, this.#fixProblem];
+    return toSearchResult({ ...report, caveats }, (schedule) => this.#writeDrill(search.subject, schedule));
   }
 
   /** Starts the search or continues it. Any other search must wait, because each one uses all cores. */
@@ -40,28 +75,73 @@ export class SearchRun {
     const simulators = [createSimulator(), ...Array.from({ length }, createSimulator)] as const;
     const close = (): void => simulators.forEach((each) => each.close());
     signal.addEventListener('abort', close);
-    [this.state, this.refusal] = ['running', null];
+    this.state = 'running';
+    this.refusal = null;
+    runningSearch.topicKey = this.topic?.key ?? null;
     try {
-      await runSearch(this.search ?? this.#source, {
-        simulators,
-        signal,
-        onProgress: (search) => (this.search = search),
-      });
+      // The verdict and the comparison need only two failures, so both come before the sequences of three.
+      for (const failuresMax of [failureCounts.two, failureCounts.three]) {
+        const search = await this.#advance(this.#search ?? this.#drill.source, failuresMax, false, {
+          simulators,
+          signal,
+        });
+        await this.#searchFix(search, { simulators, signal });
+      }
+      this.endedWallMs = Date.now();
+      const result = this.buildResult();
+      if (result !== null) this.topic?.save(result, this.endedWallMs);
     } catch (error) {
       if (!signal.aborted) this.refusal = toDisplayableError(error);
     }
-    close();
-    if (!signal.aborted) this.state = 'ended';
+    if (!signal.aborted) this.cancel('ended');
   }
 
-  cancel(state: 'canceled' | 'waiting' = 'canceled'): void {
-    if (this.state === 'running') this.state = state;
+  /** Stops the workers of a running search, and leaves it in `state`. */
+  cancel(state: 'canceled' | 'waiting' | 'ended' = 'canceled'): void {
+    if (this.state !== 'running') return;
+    this.state = state;
+    runningSearch.topicKey = null;
     this.#abort.abort();
+  }
+
+  /** Runs the sequences that have no outcome yet. Throws if the search is canceled. */
+  async #advance(from: Search | string, failuresMin: number, isOfFix: boolean, workers: Workers): Promise<Search> {
+    const failuresMax = typeof from === 'string' ? failuresMin : Math.max(failuresMin, from.failuresMax);
+    const onProgress = (search: Search): void => {
+      this.active = { search, isOfFix };
+      if (isOfFix) this.#fixed = search;
+      else this.#search = search;
+    };
+    const search = await runSearch(from, { ...workers, failuresMax, onProgress });
+    workers.signal.throwIfAborted();
+    return search;
+  }
+
+  /** A fix that cannot be simulated does not invalidate the verdict, so the search continues without it. */
+  async #searchFix(search: Search, workers: Workers): Promise<void> {
+    const { fix } = search.subject;
+    if (fix === null || this.#fixProblem !== null) return;
+    try {
+      await this.#advance(this.#fixed ?? fix.source, chooseFixFailures(search), true, workers);
+    } catch (error) {
+      workers.signal.throwIfAborted();
+      this.#fixProblem = `The fix could not be simulated: ${errorMessage(error)}.`;
+    }
+  }
+
+  /** The result is built after every sequence, so each of its drills is printed only once. */
+  #writeDrill(subject: Subject, schedule: Schedule): string {
+    const drill = this.#caseDrills.get(keyOf(schedule)) ?? writeCaseDrill(subject, schedule);
+    this.#caseDrills.set(keyOf(schedule), drill);
+    return drill;
   }
 }
 
-export function findSearchRun(source: string): SearchRun {
-  const run = searches.get(source) ?? new SearchRun(source);
-  setBounded(searches, source, run, keptSearchesMax);
-  return run;
+export const findSearchRun = (key: string): SearchRun | null => searches.get(key) ?? null;
+
+/** Starts a search, in place of any earlier one with the same key. */
+export function startSearchRun(key: string, run: SearchRun): void {
+  void run.start();
+  searches.delete(key);
+  setBounded(searches, key, run, keptSearchesMax);
 }

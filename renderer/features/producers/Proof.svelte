@@ -90,7 +90,9 @@
       {#if !isCurrent}<span class="quiet">Before your last change:</span>{/if}
       <b>{proof.summary}</b>
       {#if proof.runId !== null}<a href={router.href('drills', ['runs', proof.runId])}>Watch the replay</a>{/if}
-      <a href={router.href('drills', ['what-if', 'search'], { drill: proof.searchDrill })}>Find what breaks it</a>
+      <a href={router.href('drills', ['what-if', 'search'], { drill: proof.searchDrill, from: 'presets' })}
+        >Find what breaks it</a
+      >
     </p>
     <table class="plain-table">
       <thead>

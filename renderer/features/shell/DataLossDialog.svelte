@@ -1,4 +1,4 @@
-<!-- Asks for confirmation before an action that can destroy records. -->
+<!-- Asks for confirmation before an action that can destroy records, and before a fix is applied. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import Dialog from '../../ui/Dialog.svelte';
@@ -10,7 +10,12 @@
 
 {#if screen.dataLoss}
   <Dialog bind:open={() => true, () => answer(false)} title={screen.dataLoss.title} width={440}>
-    <DialogForm onsubmit={() => answer(true)} onclose={() => answer(false)} submit={screen.dataLoss.submit} danger>
+    <DialogForm
+      onsubmit={() => answer(true)}
+      onclose={() => answer(false)}
+      submit={screen.dataLoss.submit}
+      danger={!screen.dataLoss.isSafe}
+    >
       <ul class="consequences">
         {#each screen.dataLoss.consequences as consequence (consequence)}<li>{consequence}</li>{/each}
       </ul>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Send from '@lucide/svelte/icons/send';
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { getModel, getPage } from '../../state/context.ts';
   import { hasNoLeaderInMetadata } from '../../state/matrix-rows.ts';
   import { formatRateSum } from '../../state/rate-sum.ts';
@@ -35,9 +35,12 @@
   import type { ConfigEdit } from './topic-configs.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
   import { getTopicUiState } from '../messages/unfinished-work.ts';
+  import { keyOfTopic, runningSearch, searchTabId } from '../../state/topic-search.svelte.ts';
 
-  const { topic }: { topic: string } = $props();
-  const { clusterPreferences, router, screen, actions } = getPage();
+  /** `search` renders the tab "Find what breaks it" for a topic id. */
+  const { topic, search }: { topic: string; search: Snippet<[string]> } = $props();
+  const page = getPage();
+  const { clusterPreferences, router, screen, actions } = page;
   const model = getModel();
   const isReadOnly = $derived(model.current.facts.external?.isReadOnly === true);
 
@@ -51,8 +54,10 @@
     const named = router.route.screen === 'topics' ? router.query('tab') : '';
     // Producers and groups used to have a tab each, and links still name them.
     if (['clients', 'producers', 'groups'].includes(named)) return 'clients';
+    if (named === searchTabId && !view?.internal) return named;
     return named === '' ? 'messages' : named === 'configs' ? named : 'partitions';
   });
+  const isSearching = $derived(view !== undefined && runningSearch.topicKey === keyOfTopic(page, view));
   // The messages have one address, under which their query is remembered.
   $effect(() => {
     if (tab === 'messages' && router.route.screen === 'topics' && router.route.path[0] === topic)
@@ -211,11 +216,6 @@
   {/snippet}
   {#snippet actions()}
     {#if view}
-      {#if !view.internal}
-        <Button size="small" onclick={() => router.go('drills', ['what-if', 'search'], { topic })}
-          >Find what breaks it</Button
-        >
-      {/if}
       {#if tab === 'messages'}
         <Button
           size="small"
@@ -250,11 +250,15 @@
         { id: 'partitions', label: 'Partitions', count: view.partitionCount },
         { id: 'configs', label: 'Configs' },
         { id: 'clients', label: 'Groups and producers' },
+        ...(view.internal
+          ? []
+          : [{ id: searchTabId, label: 'Find what breaks it', count: isSearching ? 'running' : undefined }]),
       ]}
       onchange={showTab}
     >
       {#if tab === 'messages'}<MessageBrowser bind:this={browser} {topic} {isNewTopic} />
       {:else if tab === 'configs'}<ConfigsTab {topic} bind:edit={configEdit} />
+      {:else if tab === searchTabId}{@render search(view.topicId)}
       {:else if tab === 'clients'}
         <PanelHead title="Groups" />
         <TopicGroupsTab {topic} {groups} />

@@ -35,6 +35,8 @@
     note?: Snippet<[Future]>;
     exports?: readonly MenuItem[];
     tools?: ComponentProps<typeof RunView>['tools'];
+    /** The headline of the original run. A branch has its own. */
+    lead?: ComponentProps<typeof RunView>['lead'];
     onbranched?: () => void;
   };
   const {
@@ -46,6 +48,7 @@
     note: remark,
     exports = [],
     tools,
+    lead = null,
     onbranched,
   }: Props = $props();
 
@@ -142,6 +145,7 @@
     bind:this={view}
     run={shown.run}
     {comparison}
+    lead={shown.fork ? null : lead}
     {fork}
     {tools}
     place={{ query: (name) => query[name] ?? '', setQuery: (changes) => (query = { ...query, ...changes }) }}

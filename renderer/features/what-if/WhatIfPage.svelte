@@ -77,6 +77,9 @@
     const query = Object.fromEntries(new URLSearchParams(router.query('search')));
     return { label: 'What breaks it', href: router.href('drills', ['what-if', 'search'], query) };
   });
+  const lead = $derived(
+    router.query('headline') === '' ? null : { sentence: router.query('headline'), measure: router.query('measure') },
+  );
   /** An external cluster cannot start a temporary one, so a running local cluster does that in its place. */
   const isExternal = $derived(Boolean(cluster.model?.facts.external));
   const local = $derived(
@@ -137,6 +140,7 @@
   <SimulatedDrills
     {futures}
     {drills}
+    {lead}
     presets={presets.value}
     exports={[{ kind: 'action', label: 'Playable page', hint: 'HTML', run: () => void savePlayablePage() }]}
     onbranched={keepBranch}

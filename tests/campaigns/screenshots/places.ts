@@ -229,8 +229,8 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await dialog.getByLabel('Name').press('Enter');
       await dialog.waitFor({ state: 'hidden' });
       await navigateToHash(page, '#/topics/payments');
-      await page.getByRole('button', { name: 'Find what breaks it' }).click();
-      await page.getByText(/^(\d+) of \1 schedules simulated/).waitFor({ timeout: 600_000 });
+      await page.getByRole('tab', { name: 'Find what breaks it' }).click();
+      await page.getByText(/^Simulated at/).waitFor({ timeout: 600_000 });
     },
   },
   {

@@ -1,0 +1,81 @@
+<!--
+  Offers to apply a search's fix, or shows its commands on a read-only connection. The steps are planned for the real
+  cluster, because the simulated copy has other broker ids and fewer partitions.
+-->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { CheckEndpointOutputs } from '../../../main/contract/endpoints/check.ts';
+  import { getModel, getPage } from '../../state/context.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
+  import { formatList } from '../../text/format.ts';
+  import Button from '../../ui/Button.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import {
+    findSuggestedReassignment,
+    findTopic,
+    listFixedTopics,
+    listFixSteps,
+    type FixPlan,
+  } from '../check/fix-steps.ts';
+  import FixCommands from '../check/FixCommands.svelte';
+
+  const { topics, onapply }: { topics: string[]; onapply: (plan: FixPlan) => Promise<void> } = $props();
+  const { cluster, screen } = getPage();
+  const model = getModel();
+
+  const planned = new RequestState<CheckEndpointOutputs['check.planFix']>();
+  const plan = (): Promise<void> => planned.load(cluster.bridge.request('check.planFix', { topics }));
+  onMount(() => void plan());
+
+  const fixedTopics = $derived(listFixedTopics(planned.value?.fix.actions ?? []));
+  let isBusy = $state(false);
+
+  /** Plans again first, because a broker may have gone down since the tab was opened. */
+  async function apply(): Promise<void> {
+    isBusy = true;
+    await plan();
+    if (planned.value !== null && planned.refusal === null) {
+      const { shape, fix } = planned.value;
+      const steps = listFixedTopics(fix.actions).flatMap((topic) => listFixSteps(shape, fix.actions, topic));
+      if (steps.length > 0) await onapply({ shape, steps });
+    }
+    isBusy = false;
+  }
+</script>
+
+{#if planned.refusal}<div><RefusalBox refusal={planned.refusal} onretry={plan} /></div>
+{:else if planned.value}
+  {@const { shape, fix } = planned.value}
+  {@const reassignment = findSuggestedReassignment(fix)}
+  {#if fixedTopics.length === 0}
+    <Button size="small" onclick={() => void plan()}>Check again</Button>
+    <div>The fix cannot be applied from here now. {fix.text}</div>
+  {:else if model.current.facts.external?.isReadOnly}
+    <div>
+      This connection is read-only. To change {formatList(fixedTopics)}, run:
+      <FixCommands commands={fix.commands} />
+    </div>
+  {:else}
+    <!-- The reassignment can be made separately only if no setting must change before it. -->
+    {#if fix.actions[0]?.kind === 'move-replicas'}
+      <Button
+        look="quiet"
+        tip="Only reassigns, with a choice of brokers and a throttle"
+        onclick={() => (screen.move = reassignment)}>Move replicas…</Button
+      >
+    {/if}
+    <Button look="primary" disabled={isBusy} onclick={() => void apply()}>Apply to {formatList(fixedTopics)}…</Button>
+  {/if}
+  {#each topics.filter((topic) => findTopic(shape, topic) === undefined) as topic (topic)}
+    <div>The cluster does not report {topic}. If it does not exist yet, change the brokers’ defaults for it.</div>
+  {/each}
+{/if}
+
+<style>
+  div {
+    --commands-height: 56px;
+    width: 100%;
+    font-size: var(--size-table);
+    color: var(--text-2);
+  }
+</style>

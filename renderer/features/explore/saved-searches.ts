@@ -1,0 +1,51 @@
+// Keeps the last finished search of each topic and preset in the cluster's preferences. Each is a separate entry, so that
+// two open pages do not overwrite each other's results.
+
+import * as v from 'valibot';
+import type { PreferenceStore } from '../../state/preference-store.svelte.ts';
+import { searchResultSchema } from './search-result.ts';
+
+/** The results share the preferences' size limit with the user's own entries, and must leave most of it to them. */
+export const savedSearchLimits = { entriesMax: 30, charactersMax: 1_000_000 } as const;
+const prefix = 'search.';
+const latestDateMs = 8.64e15;
+
+const savedSearchSchema = v.object({
+  topic: v.string(),
+  topicId: v.string(),
+  preset: v.string(),
+  design: v.record(v.string(), v.nullable(v.string())),
+  endedWallMs: v.pipe(v.number(), v.minValue(0), v.maxValue(latestDateMs)),
+  result: searchResultSchema,
+});
+
+export type SavedSearch = v.InferOutput<typeof savedSearchSchema>;
+type Target = Pick<SavedSearch, 'topic' | 'topicId' | 'preset'>;
+
+const nameOf = ({ topic, preset }: Target): string => `${prefix}${topic} ${preset}`;
+const readEntry = (store: PreferenceStore, name: string) =>
+  store.get<SavedSearch | null>(name, savedSearchSchema, null);
+
+/** Returns null if the entry is missing or invalid, or belongs to an earlier topic of the same name. */
+export function readSavedSearch(store: PreferenceStore, target: Target): SavedSearch | null {
+  const saved = readEntry(store, nameOf(target));
+  return saved?.topicId === target.topicId ? saved : null;
+}
+
+/** Removes the oldest results beyond the limits. A result that exceeds them by itself is not saved. */
+export function saveSearch(store: PreferenceStore, search: SavedSearch): void {
+  const { entriesMax, charactersMax } = savedSearchLimits;
+  const ownName = nameOf(search);
+  let characters = JSON.stringify(search).length;
+  if (characters > charactersMax) return store.set(ownName, null);
+  const newestFirst = store
+    .namesStartingWith(prefix)
+    .filter((name) => name !== ownName)
+    .map((name) => ({ name, saved: readEntry(store, name) }))
+    .sort((one, other) => (other.saved?.endedWallMs ?? 0) - (one.saved?.endedWallMs ?? 0));
+  for (const [index, { name, saved }] of newestFirst.entries()) {
+    characters += JSON.stringify(saved).length;
+    if (saved === null || index + 1 >= entriesMax || characters > charactersMax) store.set(name, null);
+  }
+  store.set(ownName, search);
+}

@@ -1,0 +1,91 @@
+// The part of a search's report that the page shows and saves. Each sequence carries its drill as text, so a saved result
+// does not depend on how the search represents failures.
+
+import * as v from 'valibot';
+import type { SearchReport } from '../../../main/explore/report.ts';
+import type { Schedule } from '../../../main/explore/schedules.ts';
+import type { Subject } from '../../../main/explore/subject.ts';
+import { columnLabels, harmLabels, type Case } from '../../../main/explore/table.ts';
+import { asYamlMap, readYamlMap, type YamlMap } from '../../../main/serde/yaml/edit-yaml.ts';
+
+const listOf = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
+const texts = listOf(v.string());
+const statement = v.object({ sentence: v.string(), measure: v.string(), drill: v.nullable(v.string()) });
+const comparisonCell = v.object({
+  state: v.picklist(['clean', 'unavoidable', 'avoidable', 'unknown']),
+  text: v.string(),
+});
+const tableCell = v.object({ summary: v.string(), needsFewer: v.boolean(), shortest: v.nullable(statement) });
+
+export const searchResultSchema = v.object({
+  title: v.string(),
+  verdict: v.object({ state: v.picklist(['unsafe', 'weak', 'sound', 'undecided']), sentence: v.string() }),
+  warnings: listOf(statement),
+  caveats: texts,
+  changes: listOf(
+    v.object({
+      scope: v.picklist(['topic', 'client', 'cluster', 'brokers']),
+      sentence: v.string(),
+      snippet: v.optional(v.string()),
+    }),
+  ),
+  fixesOffsetsTopic: v.boolean(),
+  comparison: listOf(v.object({ label: v.string(), now: comparisonCell, fixed: v.nullable(comparisonCell) })),
+  costs: texts,
+  expectations: listOf(v.object({ ...statement.entries, state: v.picklist(['broken', 'kept', 'undecided']) })),
+  unavoidable: listOf(statement),
+  table: v.object({ columns: texts, rows: listOf(v.object({ label: v.string(), cells: listOf(tableCell) })) }),
+  notes: texts,
+  progress: v.string(),
+});
+
+export type SearchResult = v.InferOutput<typeof searchResultSchema>;
+/** A sentence of the result, with the drill that demonstrates it if there is one. */
+export type Statement = v.InferOutput<typeof statement>;
+
+export function toSearchResult(report: SearchReport, writeDrill: (schedule: Schedule) => string): SearchResult {
+  const { subject, verdict, caveats, comparison, costs, columns, notes, progress } = report;
+  const toStatement = ({ sentence, measure, schedule }: Case | SearchReport['limits'][number]): Statement => ({
+    sentence,
+    measure,
+    drill: schedule && writeDrill(schedule),
+  });
+  const rows = subject.testedHarms.map((harm) => ({
+    label: harmLabels[harm],
+    cells: report.cells
+      .filter((cell) => cell.harm === harm && columns.includes(cell.column))
+      .map(({ summary, needsFewer, cases: [first] }) => ({
+        summary,
+        needsFewer,
+        shortest: first ? toStatement(first) : null,
+      })),
+  }));
+  return {
+    title: subject.title,
+    verdict,
+    warnings: report.warnings.map(toStatement),
+    caveats,
+    changes: subject.fix?.changes ?? [],
+    fixesOffsetsTopic: fixesOffsetsTopic(subject),
+    comparison,
+    costs,
+    expectations: report.limits.map((limit) => ({ ...toStatement(limit), state: limit.state })),
+    unavoidable: report.unavoidable.map(toStatement),
+    table: { columns: columns.map((column) => columnLabels[column]), rows },
+    notes,
+    progress,
+  };
+}
+
+function fixesOffsetsTopic({ file, fix }: Subject): boolean {
+  return fix !== null && keyOfOffsetsTopic(file) !== keyOfOffsetsTopic(readYamlMap(fix.source) ?? file);
+}
+
+/** A drill configures the offsets topic through the brokers' defaults. */
+function keyOfOffsetsTopic(file: YamlMap): string {
+  const cluster = asYamlMap(file['cluster']);
+  const configs = asYamlMap(cluster['configs']);
+  return [cluster['offsetsReplicas'], configs['min.insync.replicas'], configs['unclean.leader.election.enable']].join(
+    ' ',
+  );
+}
