@@ -60,17 +60,8 @@ test('three clicks fix an unsafe topic, and the result survives a relaunch until
   page,
 }) => {
   const directory = createTemporaryDirectory();
-  const launch = () =>
-    TestCluster.start(
-      'app',
-      '--json',
-      '--no-open',
-      '--no-demo',
-      '--cluster-port',
-      '0',
-      '--data',
-      `${directory.path}/cluster`,
-    );
+  const options = ['--json', '--no-open', '--no-demo', '--cluster-port', '0', '--data', `${directory.path}/cluster`];
+  const launch = () => TestCluster.startWith({ HIGHWATER_HOME: `${directory.path}/home` }, 'app', ...options);
   let app = await launch();
   try {
     await createPayments(app, 3, { 'min.insync.replicas': '1' });
@@ -141,13 +132,32 @@ test('Check links to the tab, refuses an outdated fix, and applies a reassignmen
   await page.reload();
   await click(page, 'Apply to payments…');
   await expect(page.getByRole('dialog')).toContainText(
-    /from 2 to 1.*3 replicas for 3 partitions.*from 1 to 2.*from true to false/,
+    /from 2 to 1.*3 partitions.*to 3 replicas.*from 1 to 2.*from true to false/,
   );
   await click(page, 'Apply');
   await expect(page.getByText('The fix was applied to payments.')).toBeVisible({ timeout });
   const payments = await readPayments(app);
   expect(payments).toMatchObject({ minInSyncReplicas: 2, allowsUncleanElection: false });
   expect(payments?.partitions.map(({ replicas }) => replicas.length)).toEqual([3, 3, 3]);
+});
+
+test('the fix includes the offsets topic if that is weak too', async ({ page }) => {
+  const configs = ['--config', 'offsets.topic.replication.factor=2', '--config', 'offsets.topic.num.partitions=3'];
+  const app = await TestCluster.app('--no-demo', '--offsets-topic', ...configs);
+  try {
+    await createPayments(app, 3, { 'min.insync.replicas': '1' });
+    await page.goto(`${app.uiUrl}#/topics/payments?tab=what-breaks-it`);
+    await page.getByRole('button', { name: 'Apply to __consumer_offsets and payments…' }).click({ timeout });
+    await expect(page.getByRole('dialog')).toContainText(
+      '3 partitions of __consumer_offsets will be reassigned to 3 replicas.',
+    );
+    await click(page, 'Apply');
+    await expect(page.getByText('The fix was applied')).toBeVisible({ timeout });
+    await expect(verdictOf(page)).toContainText(/Simulating|Sound/, { timeout });
+    await expect(fixOf(page)).toBeHidden();
+  } finally {
+    await app.down();
+  }
 });
 
 test('a read-only connection gets the commands, and a sequence of its search runs on real brokers', async ({
@@ -184,7 +194,10 @@ test('a read-only connection gets the commands, and a sequence of its search run
     await loss.getByRole('button', { name: 'Watch it' }).click({ timeout });
     // Reloading ends the search, which would take the cores from the real brokers.
     await page.reload();
-    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/If .*“writer” loses/, { timeout });
+    // The headline is the search's sentence, whereas the second count is measured by this run.
+    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/“writer” loses ([\d,]+) .*\1 lost/, {
+      timeout,
+    });
     await page.getByRole('button', { name: 'Run on real brokers' }).click();
     await expect(page.getByTestId('verdict')).toContainText('The run on real brokers', { timeout });
   } finally {
@@ -210,7 +223,7 @@ expect: { duplicated: 0 }`;
   await click(page, 'Cancel');
   await page.unrouteAll({ behavior: 'ignoreErrors' });
   await click(page, 'Continue');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('One broker', { timeout });
+  await expect(page.getByRole('heading', { name: 'One broker' })).toBeVisible({ timeout });
   await expect(fixOf(page)).toContainText('enable.idempotence=true');
   await expect(fixOf(page).getByRole('button', { name: 'Copy the settings' })).toBeVisible();
   await expect(page.getByRole('group', { name: 'Expectations' })).toContainText(/✗.*not met if.*Watch it/, { timeout });

@@ -87,10 +87,16 @@ export class TestCluster {
    * Runs a `highwater` command that starts a cluster, such as `app --json`, and waits for the line of JSON that it
    * prints when ready.
    */
-  static async start(...all: string[]): Promise<TestCluster> {
+  static start(...all: string[]): Promise<TestCluster> {
+    return TestCluster.startWith({}, ...all);
+  }
+
+  /** Like `start`, with additional environment variables. */
+  static async startWith(variables: Record<string, string>, ...all: string[]): Promise<TestCluster> {
+    const env = { ...process.env, ...variables };
     const supervisor = stopsThroughStdin
-      ? spawn(process.execPath, [cliPath, ...all, '--with-stdin'])
-      : spawn(process.execPath, [cliPath, ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
+      ? spawn(process.execPath, [cliPath, ...all, '--with-stdin'], { env })
+      : spawn(process.execPath, [cliPath, ...all], { env, stdio: ['ignore', 'pipe', 'pipe'] });
     const output = { text: '' };
     supervisor.stderr?.on('data', (chunk: Buffer) => (output.text += chunk.toString()));
     const line = await new Promise<string>((resolve, reject) => {

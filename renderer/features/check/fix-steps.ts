@@ -73,7 +73,9 @@ export function promptForFix({ steps }: FixPlan, current: ClusterShape): DataLos
   const risks = topics.flatMap((topic) => listRisks(current, topic, steps));
   const consequences = steps.flatMap((step) => describeStep(current, step));
   if (steps.slice(0, -1).some(({ kind }) => kind === 'move'))
-    consequences.push('Each step waits for the one before it, so keep this window open until the replicas have moved.');
+    consequences.push(
+      'This order keeps writes available. Each step waits for the one before it, so keep the app open until the replicas have moved.',
+    );
   return {
     title: `Apply the fix to ${formatList(topics)}?`,
     consequences: [...new Set([...consequences, ...risks])],
@@ -102,7 +104,7 @@ function describeStep(shape: ClusterShape, step: FixStep): string[] {
   const size = isSizeKnown ? formatBytes(bytes) : 'an unknown amount of data';
   const brokers = `${brokerIds.size === 1 ? 'broker' : 'brokers'} ${formatList([...brokerIds].sort((one, other) => one - other))}`;
   return [
-    `${step.topic} gets ${factors.join(' or ')} replicas for ${plural(step.moves.length, 'partition')}. This copies ${size} to ${brokers}, without a throttle.`,
+    `${plural(step.moves.length, 'partition')} of ${step.topic} will be reassigned to ${factors.join(' or ')} replicas. This copies ${size} to ${brokers}, without a throttle.`,
   ];
 }
 

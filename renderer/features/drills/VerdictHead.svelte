@@ -33,7 +33,7 @@
   const tone = $derived(leadHarm?.tone ?? findHeadlineTone(headline));
   const ownSentence = $derived(parts.map(({ text }) => text).join(''));
   const sentence = $derived(lead?.sentence ?? ownSentence);
-  const cause = $derived(leadHarm?.cause ?? describeLeadingCause(verdict, headline));
+  const cause = $derived(lead ? leadHarm?.cause : describeLeadingCause(verdict, headline));
   /** The lesson that the drill teaches, shown only if the drill passed and was not an incident. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>

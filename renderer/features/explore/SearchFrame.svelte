@@ -7,6 +7,7 @@
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import type { SearchRun } from './searches.svelte.ts';
+  import { failureCounts } from '../../../main/explore/schedules.ts';
 
   type Props = { run: SearchRun | null; endedWallMs: number | null; controls?: Snippet; children: Snippet };
   const { run, endedWallMs, controls, children }: Props = $props();
@@ -20,7 +21,8 @@
   const progress = $derived.by(() => {
     if (!run?.active) return 'Preparing the simulation';
     const { search, isOfFix } = run.active;
-    return `${describeProgress(search)}${isOfFix ? ' with the fix' : ''}`;
+    const stage = search.failuresMax === failureCounts.three ? 'Up to three failures' : 'Up to two failures';
+    return `${stage}: ${describeProgress(search)}${isOfFix ? ' with the fix' : ''}`;
   });
 </script>
 
@@ -33,7 +35,7 @@
         label="Sequences of failures"
         done={trials.filter(({ outcome }) => outcome !== null).length}
         of={trials.length}
-        text="{run.state === 'canceled' ? 'Canceled: ' : ''}{progress}"
+        text="{run.state === 'canceled' ? 'Canceled. ' : ''}{progress}"
       />
     {:else if endedWallMs !== null}<span role="status">Simulated at {formatDateTimeWithoutMillis(endedWallMs)}</span
       >{/if}
