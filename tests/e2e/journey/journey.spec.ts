@@ -80,6 +80,8 @@ for (const [kind, prefix] of [
     };
 
     test('every screen and detail tab opens without an error', async ({ page, journey }) => {
+      // Opening "Find what breaks it" starts a simulation, which would occupy every core for the rest of this test.
+      await page.route('**/simulator.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
       await open(page, journey, 'settings');
       const visit = async (address: string) => {
         await navigateToHash(page, `${prefix}${address}`);
