@@ -58,12 +58,7 @@ export function buildSearchReport(
   const avoidable = keepFirstOfEachKind(findings.filter(({ isAvoidable }) => isAvoidable));
   const others = findings.filter(({ kind }) => avoidable.every((each) => each.kind !== kind));
   const limits = checkLimits(search);
-  const assumptions = [...subject.caveats, ...copy.caveats];
-  const verdict = decideVerdict(
-    search,
-    avoidable[0],
-    assumptions.length > 0 || limits.some(({ state }) => state === 'broken'),
-  );
+  const verdict = decideVerdict(search, { worst: avoidable[0], limits, hasGuesses: copy.caveats.length > 0 });
   const checksNothing = limits.length === 0 && subject.ignoredMeasures.length > 0;
   const ignored = describeIgnored(subject);
   const comparison = compareWithFix(search, fixed);
@@ -72,7 +67,7 @@ export function buildSearchReport(
     subject,
     verdict,
     warnings: avoidable.map(toCase),
-    caveats: [...explainGaps(search), ...assumptions, ...(checksNothing ? ignored : [])],
+    caveats: [...explainGaps(search), ...subject.caveats, ...copy.caveats, ...(checksNothing ? ignored : [])],
     comparison,
     costs: [...listSimulatedCosts(comparison), ...knownCosts],
     unavoidable: keepFirstOfEachKind(others).map(toCase),

@@ -124,6 +124,12 @@ test('a design has nothing to change only if it has neither a fix nor a doubtful
   expect(buildSearchReport(withFix(result)).verdict.state).toBe('weak');
 });
 
+test('a broken expectation is never under a green verdict, even if the reference design breaks it too', async () => {
+  const { verdict, warnings } = buildSearchReport(await search(/(powerOff:[^]*){3}/));
+  expect(warnings).toEqual([]);
+  expect(verdict).toMatchObject({ state: 'weak', sentence: expect.stringContaining('is not met') });
+});
+
 test('a limit on the lag is undecided if reads had stopped, because a later repair would raise the lag', () => {
   const outcome = { harms: [], measures: { maxLag: 10, readsUnavailableMs: Infinity }, problem: null };
   const result = { subject: { ...subject, limits: { maxLag: 500 } }, failuresMax: 1, listedCount: 1, omitted: [] };

@@ -35,6 +35,7 @@ export type Patience = {
 export type FixChange = {
   /** `brokers` means that brokers must be added, on which the changes of topics then depend. */
   readonly scope: 'topic' | 'client' | 'cluster' | 'brokers';
+  readonly topic?: string;
   readonly sentence: string;
   /** The settings as the user would paste them into a client's configuration. */
   readonly snippet?: string;
@@ -67,7 +68,7 @@ export type Subject = {
   readonly doubts: Readonly<Record<string, string>>;
   /** Whether a group refreshes its metadata more often than in the drill, and so leaves an isolated leader sooner. */
   readonly hasShortenedMetadataAge: boolean;
-  /** One sentence for each assumption that could change the verdict. */
+  /** The design's known weaknesses that the fix does not cover, and that the simulation may not show. */
   readonly caveats: readonly string[];
   /** One sentence for each other assumption and reduction. */
   readonly notes: readonly string[];

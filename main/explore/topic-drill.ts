@@ -98,6 +98,8 @@ export function writeTopicDrill(
     all.some(({ length }) => length > factor) && 'All partitions have as many replicas as the least replicated one.',
   );
   caveats.push(
+    topic.replicationRule !== undefined &&
+      'The copy replicates as Kafka 3.7 and later do. Older brokers refuse every write with acks=all if the minimum ISR exceeds the number of replicas.',
     topic.partitions.some(({ move, replicas, inSyncReplicas }) => move || inSyncReplicas.length < replicas.length) &&
       'The copy starts with all replicas in sync and no reassignment, unlike the cluster.',
     hasRacks &&

@@ -5,9 +5,10 @@ import type { Finding } from './findings.ts';
 import { columnOf, failureCounts, type Column, type Schedule } from './schedules.ts';
 import type { Search } from './search.ts';
 import type { HarmKind } from './subject.ts';
+import type { LimitResult } from './limits.ts';
 
 export type Verdict = {
-  /** `weak` means that no sequence showed an avoidable harm, although the check knows a fix. */
+  /** `weak` means that no sequence showed an avoidable harm, but a weakness is known or an expectation is not met. */
   readonly state: 'unsafe' | 'weak' | 'sound' | 'undecided';
   readonly sentence: string;
 };
@@ -34,8 +35,15 @@ function describeAbsence(failuresMax: number): string {
   return 'No two failures that we tried lose a record.';
 }
 
-/** `worst` is the worst avoidable finding, and `hasCaveats` whether an assumption or an expectation may still call for a change. */
-export function decideVerdict(search: Search, worst: Finding | undefined, hasCaveats: boolean): Verdict {
+type Evidence = {
+  /** The worst avoidable finding. */
+  readonly worst: Finding | undefined;
+  readonly limits: readonly LimitResult[];
+  /** Whether something about the cluster had to be guessed. */
+  readonly hasGuesses: boolean;
+};
+
+export function decideVerdict(search: Search, { worst, limits, hasGuesses }: Evidence): Verdict {
   const { subject, trials, listedCount, omitted, failuresMax } = search;
   if (worst !== undefined) {
     const consequence = worst.kind === 'lost' && worst.harm.acks === '0' ? 'lose records' : consequences[worst.kind];
@@ -46,6 +54,10 @@ export function decideVerdict(search: Search, worst: Finding | undefined, hasCav
   if (omitted.some(counts) || unjudged.some(({ schedule }) => counts(schedule)))
     return { state: 'undecided', sentence: 'There is no verdict, because some sequences of failures have no result.' };
   const absence = describeAbsence(failuresMax);
-  if (subject.fix !== null) return { state: 'weak', sentence: `${absence} The design still has a known weakness.` };
-  return { state: 'sound', sentence: hasCaveats ? absence : `${absence} Nothing to change.` };
+  if (subject.fix !== null || subject.caveats.length > 0)
+    return { state: 'weak', sentence: `${absence} The design still has a known weakness.` };
+  if (limits.some(({ state }) => state === 'broken'))
+    return { state: 'weak', sentence: `${absence} However, an expectation of the drill is not met.` };
+  const isCertain = !hasGuesses && limits.every(({ state }) => state === 'kept');
+  return { state: 'sound', sentence: isCertain ? `${absence} Nothing to change.` : absence };
 }

@@ -73,7 +73,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
     hasShortenedMetadataAge: plan.groups.some(
       ({ settings }, index) => settings.metadataMaxAgeMs !== given.groups[index]?.settings.metadataMaxAgeMs,
     ),
-    caveats: [...listBrokerConfigWarnings(given), ...clients.listClientCaveats(given)],
+    caveats: [...listBrokerConfigWarnings(given), ...clients.listClientCaveats(given), ...listRackCaveats(given)],
     notes: [...describeSearch(plan, patience), ...notes].filter((note) => typeof note === 'string'),
     fix: planSearchFix({ ...original, ...placed }),
   };
@@ -107,6 +107,11 @@ const listReplicas = ({ partitions }: ClusterView, name: string): number[][] =>
     .map(({ replicas }) => replicas.map(({ brokerId }) => brokerId));
 
 type Notes = (string | false | null)[];
+
+function listRackCaveats({ racks }: DrillPlan): string[] {
+  if (new Set(racks).size !== 2) return [];
+  return ['With two racks, two failures can reach every replica. Only a replica in a third rack prevents that.'];
+}
 
 function describeSearch(plan: DrillPlan, { recoveryMs }: Subject['patience']): Notes {
   const { brokers, controllers = 0, voters, activeController, offsetsReplicas, linkDelayMs = 0, deadHosts } = plan;

@@ -157,12 +157,13 @@ function repairTopic(planner: ReplicationFixPlanner, topic: RepairedTopic, plan:
     const grows = topic.partitions.some(({ replicas }) => replicas.length < factor);
     changes.push({
       scope: 'topic',
+      topic: topic.name,
       sentence: `Give ${topic.name} ${factor} replicas${spread}.`,
       ...(grows && { cost: 'The new replicas need disk space and bandwidth.' }),
     });
   }
   if (Object.keys(changed).length > 0)
-    changes.push({ scope: 'topic', sentence: `Set ${formatSettings(changed)} on ${topic.name}.` });
+    changes.push({ scope: 'topic', topic: topic.name, sentence: `Set ${formatSettings(changed)} on ${topic.name}.` });
   const replicas = topic.partitions.map(
     (each) => (moves.find(({ partition }) => partition === each.partition) ?? each).replicas,
   );
@@ -199,7 +200,11 @@ function fixTransactionLog(file: YamlMap, plan: DrillPlan, changes: FixChange[])
   const neededFactor = new Set(plan.racks).size === 2 ? 4 : soundCount;
   if (factor >= neededFactor && minimum >= 2 && minimum < factor) return file;
   const fixedFactor = Math.max(factor, neededFactor);
-  changes.push({ scope: 'topic', sentence: `Give ${transactionsTopic} ${fixedFactor} replicas and ${minimumKey}=2.` });
+  changes.push({
+    scope: 'topic',
+    topic: transactionsTopic,
+    sentence: `Give ${transactionsTopic} ${fixedFactor} replicas and ${minimumKey}=2.`,
+  });
   return withBrokerConfigs(file, { [factorKey]: fixedFactor, [inSyncKey]: 2 });
 }
 

@@ -4,9 +4,8 @@
 import * as v from 'valibot';
 import type { SearchReport } from '../../../main/explore/report.ts';
 import type { Schedule } from '../../../main/explore/schedules.ts';
-import type { Subject } from '../../../main/explore/subject.ts';
 import { columnLabels, harmLabels, type Case } from '../../../main/explore/table.ts';
-import { asYamlMap, readYamlMap, type YamlMap } from '../../../main/serde/yaml/edit-yaml.ts';
+import { offsetsTopic } from '../../../main/core/internal-topics.ts';
 
 const listOf = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 const texts = listOf(v.string());
@@ -66,7 +65,7 @@ export function toSearchResult(report: SearchReport, writeDrill: (schedule: Sche
     warnings: report.warnings.map(toStatement),
     caveats,
     changes: subject.fix?.changes ?? [],
-    fixesOffsetsTopic: fixesOffsetsTopic(subject),
+    fixesOffsetsTopic: subject.fix?.changes.some(({ topic }) => topic === offsetsTopic) ?? false,
     comparison,
     costs,
     expectations: report.limits.map((limit) => ({ ...toStatement(limit), state: limit.state })),
@@ -75,17 +74,4 @@ export function toSearchResult(report: SearchReport, writeDrill: (schedule: Sche
     notes,
     progress,
   };
-}
-
-function fixesOffsetsTopic({ file, fix }: Subject): boolean {
-  return fix !== null && keyOfOffsetsTopic(file) !== keyOfOffsetsTopic(readYamlMap(fix.source) ?? file);
-}
-
-/** A drill configures the offsets topic through the brokers' defaults. */
-function keyOfOffsetsTopic(file: YamlMap): string {
-  const cluster = asYamlMap(file['cluster']);
-  const configs = asYamlMap(cluster['configs']);
-  return [cluster['offsetsReplicas'], configs['min.insync.replicas'], configs['unclean.leader.election.enable']].join(
-    ' ',
-  );
 }
