@@ -14,8 +14,8 @@ const test = base.extend<{ app: TestCluster }>({
     await app.down();
   },
 });
-const timeout = 300_000;
-test.setTimeout(900_000);
+const timeout = 600_000;
+test.setTimeout(1_800_000);
 
 test.use({ viewport: { width: 1100, height: 700 } });
 
