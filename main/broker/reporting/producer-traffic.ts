@@ -98,6 +98,8 @@ const turnedSilenceMs = 2000;
  */
 const lateMs = 500;
 const lateChecks = 4;
+/** While a request is pending, a running broker reports much more often than this. */
+const suspendedMsMin = 1000;
 /** No client is expected to send records again, or to fail them, while their request is younger than this. */
 const resendMsMin = 1000;
 /** Batches with gaps or ids share a receipt for this long, which is too short to lose a partition and lead it again. */
@@ -419,7 +421,9 @@ export class ProducerTraffic implements ResponseObserver {
     }
     const isError = kind === 'retriable' || kind === 'rejected';
     const error = !isError ? null : errorCode === null ? 'connection closed' : errorName(errorCode);
-    const mayBeClosed = kind === 'waiting' && !path.isReading;
+    // A broker that was frozen or blocked has not yet read what happened to its connections in that time.
+    const wasSuspended = atMs - Math.max(this.#checkedMs, receivedMs) >= suspendedMsMin;
+    const mayBeClosed = kind === 'waiting' && (!path.isReading || wasSuspended);
     const details = { error, ...flags, ...(mayBeClosed && { mayBeClosed }), ids };
     const stored = kind === 'abandoned' && errorCode === ErrorCode.NONE ? ({ isStored: true } as const) : {};
     state.latest = { kind, partition, records, receivedMs, atMs, ...details, ...stored };

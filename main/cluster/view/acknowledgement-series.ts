@@ -16,6 +16,8 @@ type OpenGap = Pick<MutableGap, 'obstacle' | 'requests' | 'presentMs' | 'slowest
 
 const correctableGapsMax = 20;
 const doubtfulTimesMax = 200;
+/** For this long after a pause, acknowledgements follow the producer's backlog and retries instead of its rhythm. */
+const backlogMs = 1000;
 
 const createOpenGap = (): OpenGap => ({
   obstacle: null,
@@ -32,6 +34,7 @@ export class AcknowledgementSeries {
   #latestBrokerId: number | null = null;
   #open = createOpenGap();
   #obstructedUntilMs = -Infinity;
+  #backlogUntilMs = -Infinity;
   readonly #correctableGaps: MutableGap[] = [];
   /** The times of the acknowledgements that have left, but may not have been read. */
   readonly #doubtfulTimesMs: number[] = [];
@@ -94,7 +97,8 @@ export class AcknowledgementSeries {
     if (gap !== null) this.#correctableGaps.push(gap);
     if (this.#correctableGaps.length > correctableGapsMax) this.#correctableGaps.shift();
 
-    if (this.#latestBrokerId !== null && isUndisturbed) {
+    if (gap !== null && gap.usualIntervalMs !== null && !isUndisturbed) this.#backlogUntilMs = atMs + backlogMs;
+    if (this.#latestBrokerId !== null && isUndisturbed && atMs >= this.#backlogUntilMs) {
       this.usualInterval.add(atMs - this.#latestMs);
       if (batches > 1) this.usualInterval.add((lastAtMs - atMs) / (batches - 1));
     }

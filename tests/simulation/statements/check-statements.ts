@@ -10,6 +10,8 @@ export type Truth = {
   readonly plan: WriterPlan;
   readonly lost: number;
   readonly duplicated: number;
+  /** The duplicates that were in the log until a later failure of the act destroyed them. A result may count them. */
+  readonly destroyedDuplicates: number;
   /** The writes since the act began, and whether each is in the log. */
   readonly writes: readonly (Write & { readonly isStored: boolean })[];
   readonly hasRetried: boolean;
@@ -39,6 +41,9 @@ const reportIntervalMs = 100;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
+const countMost = (truth: Truth, figure: Count['figure']): number =>
+  figure === 'lost' ? truth.lost : truth.duplicated + truth.destroyedDuplicates;
+
 function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Findings): void {
   const { plan, writes } = truth;
   const check = (figure: string, intervals: readonly (Interval | null)[], [least, most]: readonly [number, number]) => {
@@ -56,7 +61,7 @@ function checkClient(truth: Truth, rows: readonly ClientResult[], findings: Find
     const width = check(
       figure,
       rows.map((row) => row[figure]),
-      [truth[figure], truth[figure]],
+      [truth[figure], countMost(truth, figure)],
     );
     if (plan.role === 'writer') findings.counts.push({ figure, truth: truth[figure], width });
   }
@@ -129,7 +134,8 @@ function checkHeadlines(
     const counts = summaries.map((summary) => readCount(summary, noun) ?? [0, unknown.test(summary) ? Infinity : 0]);
     const [least, most] = [sum(counts.map(([value = 0]) => value)), sum(counts.map(([, value = 0]) => value))];
     const truth = sum(truths.map((each) => each[figure]));
-    if (truth < least || truth > most) problems.push(`headline: ${truth} ${figure}`);
+    if (sum(truths.map((each) => countMost(each, figure))) < least || truth > most)
+      problems.push(`headline: ${truth} ${figure}`);
   }
   const writes = truths.flatMap((truth) => truth.writes);
   if (writes.some(({ outcome, isStored }) => outcome === 'rejected' && !isStored) && !/rejected/.test(text))

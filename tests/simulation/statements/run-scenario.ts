@@ -22,7 +22,13 @@ export type ScenarioOutcome = Findings & {
 const recoveryMsMax = 200_000;
 
 /** Causes a failure, waits, and repairs it. It is added to `done` unless its broker has already failed. */
-async function cause(cluster: SimulatedCluster, runtime: Runtime, failure: Failure, done: Failure[]): Promise<void> {
+async function cause(
+  cluster: SimulatedCluster,
+  runtime: Runtime,
+  failure: Failure,
+  done: Failure[],
+  beforeDataLoss: () => void,
+): Promise<void> {
   const { supervisor } = cluster;
   const attempt = async (action: () => Promise<unknown>): Promise<boolean> => {
     try {
@@ -60,6 +66,7 @@ async function cause(cluster: SimulatedCluster, runtime: Runtime, failure: Failu
   );
   if (alive.length === 0) return;
   done.push(failure);
+  if (['power', 'wipe', 'torn'].includes(failure.kind)) beforeDataLoss();
   await Promise.all(alive.map((id) => attempt(() => actions[failure.kind](id))));
   await pause(runtime.clock, failure.forMs);
   for (const id of alive)
@@ -160,7 +167,11 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
     for (const writer of writers) writer.hasRetried = false;
     if (act === scenario.acts.at(-1)) scheduleEnds([...writers, ...readers], runtime);
     const [known, done] = [cluster.view().results?.length ?? 0, [] as Failure[]];
-    await cluster.settle(Promise.all(act.failures.map((failure) => cause(cluster, runtime, failure, done))));
+    const earlierCopies: (typeof start.copies)[] = [];
+    const beforeDataLoss = () => void earlierCopies.push(witness.countCopies());
+    await cluster.settle(
+      Promise.all(act.failures.map((failure) => cause(cluster, runtime, failure, done, beforeDataLoss))),
+    );
     if (!(await recover(cluster))) {
       outcome.problems.push('the cluster did not recover, or a result did not become final');
       break;
@@ -184,6 +195,10 @@ export async function runScenario(seed: number, scenario: Scenario): Promise<Sce
           (total, { id }) => total + Math.max(0, (copies.get(id) ?? 1) - (start.copies.get(id) ?? 1)),
           0,
         ),
+        destroyedDuplicates: writes.reduce((total, { id }) => {
+          const kept = Math.max(copies.get(id) ?? 1, start.copies.get(id) ?? 1);
+          return total + Math.max(0, ...earlierCopies.map((each) => (each.get(id) ?? 0) - kept));
+        }, 0),
         writes: writes.slice(before?.sent, after?.sent).map((write) => ({ ...write, isStored: copies.has(write.id) })),
       };
     });
