@@ -383,7 +383,7 @@ export const commands = {
       failures: valueOption('N', 'explore: the most failures in one sequence, from 0 to 3 (default 3)'),
       save: valueOption(
         'DIR',
-        'explore: saves the harmful sequences and the fix as drills, in a new or empty directory',
+        'explore: saves the reported sequences and the fix as drills, in a new or empty directory',
       ),
       level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),
       incidents: flagOption('list: lists the incidents instead, including the answers'),

@@ -132,8 +132,8 @@ function listFiles({ subject, warnings: [worst], cells, limits }: SearchReport):
 }
 
 function describeFiles(names: readonly string[], directory: string | undefined): string {
-  if (names.length === 0) return 'There is no harmful sequence and no fix to save.';
-  if (directory === undefined) return '--save DIR writes the harmful sequences and any fix as drills.';
+  if (names.length === 0) return 'There is nothing to save.';
+  if (directory === undefined) return '--save DIR writes the sequences above and any fix as drills.';
   const pathOf = (name: string) => quotePath(join(directory, name));
   const lines = [`Saved ${plural(names.length, 'drill')} in ${directory}.`];
   const sequence = names.find((name) => name !== fixedFile);

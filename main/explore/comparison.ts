@@ -5,11 +5,12 @@ import { keepFirstOfEachKind, listFindings, mayDestroyLastCopy, stallsReplicatio
 import { columnOf, type Schedule } from './schedules.ts';
 import type { Search } from './search.ts';
 import type { HarmKind } from './subject.ts';
+import type { MeasureName } from '../contract/measures.ts';
 
 export type ComparisonCell = {
   /** `unavoidable` means that the reference design suffers all of the harm too. */
   readonly state: 'clean' | 'unavoidable' | 'avoidable' | 'unknown';
-  readonly harms: readonly HarmKind[];
+  readonly harms: readonly { readonly kind: HarmKind; readonly measure: MeasureName }[];
   readonly text: string;
 };
 export type ComparisonRow = {
@@ -28,19 +29,25 @@ const rowLabels = {
   three: 'Three brokers fail but keep their data',
 } as const;
 
-const clauses: Readonly<Record<HarmKind, string>> = {
+const recordClauses: Readonly<Partial<Record<HarmKind, string>>> = {
   lost: 'records are lost',
   skipped: 'records are skipped',
   duplicated: 'records are duplicated',
-  writes: 'writes pause',
   failed: 'sends fail',
-  reads: 'consumers pause',
 };
+const pausedWork: readonly (readonly [MeasureName, string])[] = [
+  ['writesUnavailableMs', 'writes'],
+  ['copiesUnavailableMs', 'copiers'],
+  ['readsUnavailableMs', 'reads'],
+  ['commitsUnavailableMs', 'commits'],
+];
 
-function describeHarms(kinds: readonly HarmKind[]): string {
-  if (!kinds.includes('writes') || !kinds.includes('reads')) return formatList(kinds.map((kind) => clauses[kind]));
-  const others = kinds.filter((kind) => kind !== 'writes' && kind !== 'reads');
-  return formatList([...others.map((kind) => clauses[kind]), 'clients pause']);
+function describeHarms(harms: ComparisonCell['harms']): string {
+  const ofRecords = new Set(harms.flatMap(({ kind }) => recordClauses[kind] ?? []));
+  const paused = pausedWork.filter(([name]) => harms.some(({ measure }) => measure === name)).map(([, work]) => work);
+  const clauses = ofRecords.size > 0 ? [formatList([...ofRecords])] : [];
+  if (paused.length > 0) clauses.push(`${formatList(paused)} pause`);
+  return clauses.join(', and ');
 }
 
 function rowOf(schedule: Schedule): keyof typeof rowLabels | null {
@@ -49,14 +56,15 @@ function rowOf(schedule: Schedule): keyof typeof rowLabels | null {
 }
 
 function buildCell(search: Search | null, row: string): ComparisonCell {
-  if (search === null) return { state: 'unknown', harms: [], text: 'No result yet' };
+  if (search === null) return { state: 'unknown', harms: [], text: 'Not simulated' };
   const trials = search.trials.filter(({ schedule }) => rowOf(schedule) === row);
   if (trials.length === 0) return { state: 'unknown', harms: [], text: 'Does not apply' };
   const findings = listFindings(trials);
-  const harms = keepFirstOfEachKind(findings).map(({ kind }) => kind);
+  const harms = [...new Map(findings.map(({ kind, harm: { measure } }) => [measure, { kind, measure }])).values()];
   if (findings.some(({ isAvoidable }) => isAvoidable))
     return { state: 'avoidable', harms, text: capitalize(describeHarms(harms)) };
-  if (trials.some(({ outcome }) => outcome === null)) return { state: 'unknown', harms, text: 'No result yet' };
+  if (trials.some(({ outcome }) => outcome === null))
+    return { state: 'unknown', harms, text: 'Not completely simulated' };
   const isPartial = search.omitted.some((schedule) => rowOf(schedule) === row);
   if (isPartial || trials.some(({ outcome }) => outcome?.problem !== null))
     return { state: 'unknown', harms, text: 'Some sequences have no result' };
@@ -84,7 +92,7 @@ export function compareWithFix(search: Search, fixed: Search | null): Comparison
 /** Returns a sentence for each situation in which only the fixed design suffers some harm. */
 export function listSimulatedCosts(rows: readonly ComparisonRow[]): string[] {
   return rows.flatMap(({ label, now, fixed }) => {
-    const added = fixed?.harms.filter((kind) => !now.harms.includes(kind)) ?? [];
+    const added = fixed?.harms.filter(({ measure }) => now.harms.every((each) => each.measure !== measure)) ?? [];
     if (added.length === 0 || now.state === 'unknown') return [];
     return `If ${label.toLowerCase()}, ${describeHarms(added)}.`;
   });

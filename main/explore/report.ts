@@ -58,8 +58,13 @@ export function buildSearchReport(
   const avoidable = keepFirstOfEachKind(findings.filter(({ isAvoidable }) => isAvoidable));
   const others = findings.filter(({ kind }) => avoidable.every((each) => each.kind !== kind));
   const limits = checkLimits(search);
-  const verdict = decideVerdict(search, { worst: avoidable[0], limits, hasGuesses: copy.caveats.length > 0 });
   const checksNothing = limits.length === 0 && subject.ignoredMeasures.length > 0;
+  const verdict = decideVerdict(search, {
+    worst: avoidable[0],
+    checksNothing,
+    limits,
+    hasGuesses: copy.caveats.length > 0,
+  });
   const ignored = describeIgnored(subject);
   const comparison = compareWithFix(search, fixed);
   const knownCosts = new Set(subject.fix?.changes.flatMap(({ cost }) => cost ?? []));
@@ -84,6 +89,6 @@ export function buildSearchReport(
 function describeIgnored({ ignoredMeasures }: Subject): string[] {
   if (ignoredMeasures.length === 0) return [];
   return [
-    `What the drill expects of ${formatList(ignoredMeasures)} was not checked. An expectation must be 0 or { atMost: N } to apply to other failures than the drill’s own.`,
+    `Only expectations of 0 or { atMost: N } are checked here. These are left out: ${formatList(ignoredMeasures)}.`,
   ];
 }

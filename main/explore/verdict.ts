@@ -24,9 +24,9 @@ const consequences: Readonly<Record<HarmKind, string>> = {
   lost: 'lose acknowledged records',
   skipped: 'make a group skip records',
   duplicated: 'duplicate records',
-  writes: 'pause writes until the cluster is whole again',
+  writes: 'pause writes for as long as it lasts',
   failed: 'make sends fail',
-  reads: 'pause reads or commits until the cluster is whole again',
+  reads: 'pause reads or commits for as long as it lasts',
 };
 
 function describeAbsence(failuresMax: number): string {
@@ -38,26 +38,34 @@ function describeAbsence(failuresMax: number): string {
 type Evidence = {
   /** The worst avoidable finding. */
   readonly worst: Finding | undefined;
+  readonly checksNothing: boolean;
   readonly limits: readonly LimitResult[];
   /** Whether something about the cluster had to be guessed. */
   readonly hasGuesses: boolean;
 };
 
-export function decideVerdict(search: Search, { worst, limits, hasGuesses }: Evidence): Verdict {
+export function decideVerdict(search: Search, { worst, checksNothing, limits, hasGuesses }: Evidence): Verdict {
   const { subject, trials, listedCount, omitted, failuresMax } = search;
   if (worst !== undefined) {
     const consequence = worst.kind === 'lost' && worst.harm.acks === '0' ? 'lose records' : consequences[worst.kind];
     return { state: 'unsafe', sentence: `${causes[columnOf(worst.schedule)]} can ${consequence}.` };
   }
   const counts = (schedule: Schedule): boolean => columnOf(schedule) !== 'three';
-  const unjudged = trials.slice(0, listedCount).filter(({ outcome }) => outcome?.problem !== null);
-  if (omitted.some(counts) || unjudged.some(({ schedule }) => counts(schedule)))
+  const needed = trials.slice(0, listedCount).filter(({ schedule }) => counts(schedule));
+  if (needed.some(({ outcome }) => outcome === null))
+    return { state: 'undecided', sentence: 'There is no verdict, because the simulation has not run to its end.' };
+  if (omitted.some(counts) || needed.some(({ outcome }) => outcome?.problem !== null))
     return { state: 'undecided', sentence: 'There is no verdict, because some sequences of failures have no result.' };
   const absence = describeAbsence(failuresMax);
   if (subject.fix !== null || subject.caveats.length > 0)
-    return { state: 'weak', sentence: `${absence} The design still has a known weakness.` };
+    return { state: 'weak', sentence: `${absence} The design still has a known weakness, which is addressed below.` };
   if (limits.some(({ state }) => state === 'broken'))
     return { state: 'weak', sentence: `${absence} However, an expectation of the drill is not met.` };
-  const isCertain = !hasGuesses && limits.every(({ state }) => state === 'kept');
+  if (checksNothing)
+    return { state: 'undecided', sentence: `${absence} However, none of the drill’s expectations could be checked.` };
+  const isFinished = trials.every(({ outcome }) => outcome !== null);
+  if (isFinished && limits.some(({ state }) => state === 'undecided'))
+    return { state: 'undecided', sentence: `${absence} However, an expectation of the drill is undecided.` };
+  const isCertain = !hasGuesses && failuresMax >= failureCounts.two && limits.every(({ state }) => state === 'kept');
   return { state: 'sound', sentence: isCertain ? `${absence} Nothing to change.` : absence };
 }

@@ -49,7 +49,11 @@ test.each([
   expect(report.verdict.sentence).toContain(verdict);
   expect(report.limits[0]?.state).toBe(state);
   expect(fix?.changes[0]?.sentence).toContain(change);
-  expect(await searchOnly(fix?.source ?? '', kinds)).toMatchObject({ verdict: { state: 'sound' }, isComplete: true });
+  expect(await searchOnly(fix?.source ?? '', kinds)).toMatchObject({
+    warnings: [],
+    subject: { fix: null },
+    isComplete: true,
+  });
 });
 
 test('the reference design suffers the harm that counts as unavoidable, and no other', async () => {
@@ -82,7 +86,8 @@ test.each([
 });
 
 test('a drill whose expectations are all exact counts is not checked', async () => {
-  expect((await searchOnly(design({ extra: 'expect: { lost: 5 }' }), 'restart')).checksNothing).toBe(true);
+  const report = await searchOnly(design({ cluster: '', extra: 'expect: { lost: 5 }' }), 'restart');
+  expect(report).toMatchObject({ checksNothing: true, verdict: { state: 'undecided' } });
 });
 
 test('a producer gets the fix of Prove it, in the syntax of its library', async () => {

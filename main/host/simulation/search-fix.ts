@@ -22,6 +22,7 @@ type FixStep = (file: YamlMap, plan: DrillPlan, changes: FixChange[]) => YamlMap
 
 const minimumKey = 'min.insync.replicas';
 const uncleanKey = 'unclean.leader.election.enable';
+const nodeCost = 'You must run more nodes.';
 const brokersMax = 9;
 /** Two in-sync replicas and a spare need this many brokers, and this many racks to survive the loss of one. */
 const soundCount = 3;
@@ -104,6 +105,7 @@ function addBrokers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlM
     changes.push({
       scope: 'brokers',
       sentence: `Add ${plural(soundCount - brokers, 'broker')}${describeVoting(plan)}.`,
+      cost: nodeCost,
     });
     return withCluster(keepDefaults(file, plan), { brokers: soundCount });
   }
@@ -111,7 +113,7 @@ function addBrokers(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlM
   const added = completeRacks(plan).filter((rack) => !racks.includes(rack));
   if (survivesEachRack || brokers + added.length > brokersMax) return file;
   const sentence = `Add a broker in ${added.length === 1 ? 'a third rack' : 'each of two more racks'}${brokers < soundCount ? describeVoting(plan) : ''}.`;
-  changes.push({ scope: 'brokers', sentence });
+  changes.push({ scope: 'brokers', sentence, cost: nodeCost });
   return withCluster(keepDefaults(file, plan), {
     brokers: brokers + added.length,
     racks: [...racks, ...added],
@@ -158,7 +160,9 @@ function repairTopic(planner: ReplicationFixPlanner, topic: RepairedTopic, plan:
     changes.push({
       scope: 'topic',
       topic: topic.name,
-      sentence: `Give ${topic.name} ${factor} replicas${spread}.`,
+      sentence: grows
+        ? `Give ${topic.name} ${factor} replicas${spread}.`
+        : `Move replicas of ${topic.name}, so that they are spread over the racks.`,
       ...(grows && { cost: 'The new replicas need disk space and bandwidth.' }),
     });
   }
@@ -221,7 +225,7 @@ function fixQuorum(file: YamlMap, plan: DrillPlan, changes: FixChange[]): YamlMa
   if (voters >= 3 && !needsRack) return file;
   const controllers = (plan.controllers ?? 0) <= 3 ? 3 : Math.max(5, plan.controllers ?? 0);
   const sentence = `Run ${controllers} dedicated controllers${hasRacks ? ' in three racks' : ''}.`;
-  changes.push({ scope: 'cluster', sentence });
+  changes.push({ scope: 'cluster', sentence, cost: nodeCost });
   const keys = { controllers, ...(hasRacks && { controllerRacks: completeRacks(plan) }) };
   return withCluster(file, keys, ['activeController', 'voters']);
 }
@@ -231,7 +235,7 @@ function fixElections(file: YamlMap, plan: DrillPlan, changes: FixChange[]): Yam
   changes.push({
     scope: 'cluster',
     sentence:
-      'Turn on eligible leader replicas (the feature eligible.leader.replicas.version=1), which needs Kafka 4.0 or later.',
+      'Turn on eligible leader replicas (the feature eligible.leader.replicas.version=1), so that a replica that lost records cannot lead while a complete one exists. If your Kafka is older than 4.0, upgrade it first.',
   });
   return withCluster(file, { eligibleLeaderReplicas: true });
 }

@@ -72,6 +72,11 @@ export function promptForFix({ steps }: FixPlan, current: ClusterShape): DataLos
   const topics = [...new Set(steps.map(({ topic }) => topic))];
   const risks = topics.flatMap((topic) => listRisks(current, topic, steps));
   const consequences = steps.flatMap((step) => describeStep(current, step));
+  const changes = steps.flatMap((step) => (step.kind === 'set' ? step.changes : []));
+  if (changes.some(({ name, before, after }) => name === minInSyncConfig && Number(after) > Number(before)))
+    consequences.push('Writes with acks=all pause whenever fewer replicas than that minimum are in sync.');
+  if (changes.length > 0)
+    consequences.push('The values are set on the topic, where they override the brokers’ defaults.');
   if (steps.slice(0, -1).some(({ kind }) => kind === 'move'))
     consequences.push(
       'This order keeps writes available. Each step waits for the one before it, so keep the app open until the replicas have moved.',

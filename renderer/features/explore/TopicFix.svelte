@@ -73,7 +73,7 @@
 
 <style>
   div {
-    --commands-height: 56px;
+    --commands-height: 112px;
     width: 100%;
     font-size: var(--size-table);
     color: var(--text-2);
