@@ -35,10 +35,10 @@ const reportedMeasures = new Map<MeasureName, { readonly kind: HarmKind; readonl
   ['copiesDuplicated', { kind: 'duplicated', describe: ({ value }) => `writes ${plural(value, 'duplicate')}` }],
   ['failed', { kind: 'failed', describe: ({ value }) => `gives up on ${plural(value, 'record')}` }],
   ['skipped', { kind: 'skipped', describe: ({ value }) => `never processes ${plural(value, 'record')}` }],
-  ['writesUnavailableMs', { kind: 'writes', describe: () => 'cannot write to a partition until a repair' }],
-  ['copiesUnavailableMs', { kind: 'writes', describe: () => 'cannot copy its records until a repair' }],
-  ['readsUnavailableMs', { kind: 'reads', describe: () => 'cannot read a partition until a repair' }],
-  ['commitsUnavailableMs', { kind: 'reads', describe: () => 'cannot commit its offsets until a repair' }],
+  ['writesUnavailableMs', { kind: 'writes', describe: () => 'cannot write to a partition' }],
+  ['copiesUnavailableMs', { kind: 'writes', describe: () => 'cannot copy its records' }],
+  ['readsUnavailableMs', { kind: 'reads', describe: () => 'cannot read a partition' }],
+  ['commitsUnavailableMs', { kind: 'reads', describe: () => 'cannot commit its offsets' }],
 ]);
 
 const rowOf = ({ measure }: Harm) => assertDefined(reportedMeasures.get(measure), `the row of ${measure}`);

@@ -11,7 +11,7 @@ import type { HarmKind, Subject } from './subject.ts';
 import { describeCase, describeProgress, explainGaps, listCells, type Case, type Cell } from './table.ts';
 import { decideVerdict, type Verdict } from './verdict.ts';
 
-export const unavoidableHeading = 'Also true of three replicas in three racks on Kafka 4.3';
+export const unavoidableHeading = 'Even three replicas in three racks on Kafka 4.3 do not prevent this';
 
 export type ReportedCase = Case & { readonly harm: HarmKind };
 

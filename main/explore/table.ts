@@ -52,8 +52,10 @@ export type Cell = {
   readonly summary: string;
 };
 
-export const describeCase = (subject: Subject, schedule: Schedule, harm: Harm): string =>
-  `If ${describeFailures(subject, schedule)}, ${describeConsequence(harm)}.`;
+export function describeCase(subject: Subject, schedule: Schedule, harm: Harm): string {
+  const end = columnOf(schedule) === 'restart' ? ' until that node is back' : ' until a repair';
+  return `If ${describeFailures(subject, schedule)}, ${describeConsequence(harm)}${harm.kind === 'records' ? '' : end}.`;
+}
 
 export const listCells = (search: Search): Cell[] =>
   harmKinds.flatMap((harm) => columns.map((column) => buildCell(search, harm, column)));

@@ -38,11 +38,17 @@ test.each([
   ['budget', 'isolate', 'One failure can lose', 'undecided', 'Set acks=all and enable.idempotence=true'],
   ['restart', 'restart', 'A planned restart can duplicate', 'broken', 'Set enable.idempotence=true'],
   ['rack', 'kill powerOff', 'Two failures can lose', 'broken', 'Add a broker in a third rack'],
-  ['flush', 'kill wipe', 'Two failures can lose', 'broken', 'Give orders 3 replicas'],
+  ['flush', 'kill wipe', 'Two failures can lose', 'broken', 'Give the topic orders 3 replicas'],
   ['unclean', 'stale kill kill', 'Three failures can lose', 'broken', 'unclean.leader.election.enable=false'],
   ['retries', 'kill', 'One failure can make sends fail', 'broken', 'retries=2147483647'],
-  ['skip', 'wipe', 'One failure can make a group skip', 'broken', 'Give __consumer_offsets 3 replicas'],
-  ['txlog-rf1', 'restart', 'A planned restart can pause writes', 'kept', 'Give __transaction_state 3 replicas'],
+  ['skip', 'wipe', 'One failure can make a group skip', 'broken', 'Give the topic __consumer_offsets 3 replicas'],
+  [
+    'txlog-rf1',
+    'restart',
+    'A planned restart can pause writes',
+    'kept',
+    'Give the topic __transaction_state 3 replicas',
+  ],
 ])('the design %s is unsafe with “%s”, and its fix is not', async (name, kinds, verdict, state, change) => {
   const report = await searchOnly(read(name), kinds);
   const { fix } = report.subject;

@@ -110,7 +110,7 @@ type Notes = (string | false | null)[];
 
 function listRackCaveats({ racks }: DrillPlan): string[] {
   if (new Set(racks).size !== 2) return [];
-  return ['With two racks, two failures can reach every replica. Only a replica in a third rack prevents that.'];
+  return ['With two racks, two failures can hit every replica. Only a replica in a third rack prevents that.'];
 }
 
 function describeSearch(plan: DrillPlan, { recoveryMs }: Subject['patience']): Notes {

@@ -161,7 +161,7 @@ function repairTopic(planner: ReplicationFixPlanner, topic: RepairedTopic, plan:
       scope: 'topic',
       topic: topic.name,
       sentence: grows
-        ? `Give ${topic.name} ${factor} replicas${spread}.`
+        ? `Give the topic ${topic.name} ${factor} replicas${spread}.`
         : `Move replicas of ${topic.name}, so that they are spread over the racks.`,
       ...(grows && { cost: 'The new replicas need disk space and bandwidth.' }),
     });
@@ -207,7 +207,7 @@ function fixTransactionLog(file: YamlMap, plan: DrillPlan, changes: FixChange[])
   changes.push({
     scope: 'topic',
     topic: transactionsTopic,
-    sentence: `Give ${transactionsTopic} ${fixedFactor} replicas and ${minimumKey}=2.`,
+    sentence: `Give the topic ${transactionsTopic} ${fixedFactor} replicas and ${minimumKey}=2.`,
   });
   return withBrokerConfigs(file, { [factorKey]: fixedFactor, [inSyncKey]: 2 });
 }
