@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decodeTextFile } from '../serde/file-text.ts';
-import { DrillFileError, parseDrillFile } from './drill-file.ts';
+import { DrillFileError, parseDrillFile } from './parse-drill-file.ts';
 import { planDrill } from './plan-drill.ts';
 
 const drill = `name: my-drill

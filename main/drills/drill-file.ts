@@ -1,12 +1,11 @@
-// The schema and parser of YAML drill files. docs/drill.schema.json is generated from the schema. References to topics,
+// The schema of YAML drill files. docs/drill.schema.json is generated from the schema. References to topics,
 // clients and brokers are checked later, in plan-drill.ts.
 
 import * as v from 'valibot';
 import { consumerPropertyNames } from '../clients/consumer-settings.ts';
 import { clusterSchema, engine } from './cluster-schema.ts';
-import { defaultPresetName, resolveTopicSize } from '../contract/drill-defaults.ts';
+import { defaultPresetName } from '../contract/drill-defaults.ts';
 import { drillChartKinds } from '../contract/drill-views.ts';
-import { drillFileCharactersMax } from '../contract/drill-source.ts';
 import {
   configsSchema,
   positiveIntegerSchema,
@@ -25,7 +24,6 @@ import { operatorSteps, outageSchema } from './operator-step-schemas.ts';
 import { disturbStepSchema, programUnderTestSchema } from './program-schema.ts';
 import { incidentCauseKinds } from '../contract/incident-views.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
-import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../serde/yaml/yaml-file.ts';
 
 /** Kafka's rules for topic names, with a lower length limit that leaves room for the run's prefix. */
 const topicName = v.pipe(
@@ -574,30 +572,5 @@ export type DrillFileWaitCondition = v.InferOutput<typeof wait>;
 export const actionNames = Object.keys(actions);
 export const isActionName = (key: string): boolean => Object.hasOwn(allActions, key);
 
-/** An invalid drill file. The error lists the problems that were found. */
-export class DrillFileError extends InvalidFileError {
-  readonly code = 'BAD_DRILL';
-  readonly advice = 'highwater drill new writes a commented example';
-  constructor(sourceName: string, problems: readonly string[]) {
-    super(`${sourceName} is not a valid drill file`, problems);
-  }
-}
-
 /** The location of a value in a drill file, such as `['steps', 3, 'kill']`. */
 export type DrillFileValuePath = YamlPath;
-
-/** Parses and validates a drill file. `sourceName` names the file in errors. Throws DrillFileError. */
-export function parseDrillFile(source: string, sourceName: string): ParsedYamlFile<DrillFile> {
-  const parsed = parseYamlFile(source, {
-    schema: drillFileSchema,
-    subject: 'a drill',
-    charactersMax: drillFileCharactersMax,
-    toError: (problems) => new DrillFileError(sourceName, problems),
-  });
-  for (const each of Object.values(parsed.file.topics)) {
-    if (each.replicas === undefined) continue;
-    const { partitions, replicationFactor } = resolveTopicSize(each);
-    Object.assign(each, { partitions, replicationFactor });
-  }
-  return parsed;
-}

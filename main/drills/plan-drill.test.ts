@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { DrillFileError } from './drill-file.ts';
+import { DrillFileError } from './parse-drill-file.ts';
 import { planDrill } from './plan-drill.ts';
 
 const catalog = fileURLToPath(new URL('./catalog/', import.meta.url));

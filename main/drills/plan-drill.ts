@@ -3,7 +3,7 @@
 import { replicationDefaults } from '../cluster/supervisor/topology.ts';
 import { rackOfBroker } from '../contract/drill-defaults.ts';
 import { incidentCauses, type IncidentTargetKind } from '../contract/incident-views.ts';
-import { DrillFileError, parseDrillFile, type DrillFileValuePath, type DrillFileWaitCondition } from './drill-file.ts';
+import { DrillFileError, parseDrillFile } from './parse-drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
 import { listVoterIds } from './drill-quorum.ts';
 import { DrillReferenceValidator, type DrillProblemReporter } from './planning/drill-names.ts';
@@ -15,6 +15,7 @@ import { planWaitCondition } from './planning/waits.ts';
 import type { BrokerRole } from './roles.ts';
 import { parseDurationMs } from './drill-values.ts';
 import { planConsumerGroups } from './planning/groups.ts';
+import type { DrillFileValuePath, DrillFileWaitCondition } from './drill-file.ts';
 
 const linkDelayMsMax = 200;
 

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { DrillShape } from '../../main/contract/drill-grammar.ts';
 import { buildScenarioDrill, drillScenarios } from '../../main/snippets/drill-scenarios.ts';
 import { probeFaultKinds } from '../../main/contract/moment-kinds.ts';
-import { actionNames, DrillFileError } from '../../main/drills/drill-file.ts';
+import { DrillFileError } from '../../main/drills/parse-drill-file.ts';
 import { buildDrillGrammar } from '../../main/drills/drill-grammar.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { assignProblems, problemsAt } from '../../main/wording/drill-problems.ts';
@@ -33,6 +33,7 @@ import {
   withSection,
 } from '../../renderer/features/drills/builder/drill-forms.ts';
 import { listNames, memberShape, renameEverywhere } from '../../renderer/features/drills/builder/drill-names.ts';
+import { actionNames } from '../../main/drills/drill-file.ts';
 
 const grammar = buildDrillGrammar();
 const catalog = new URL('../../main/drills/catalog/', import.meta.url);

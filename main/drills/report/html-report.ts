@@ -16,7 +16,7 @@ import {
 import { buildDrillCharts, chooseMainChart } from '../../results/timeline/run-charts.ts';
 import { buildDrillTimelineLanes, timelineInputFromRun } from '../../results/timeline/run-lanes.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
-import { parseDrillFile } from '../drill-file.ts';
+import { parseDrillFile } from '../parse-drill-file.ts';
 import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
 import { incidentCss, incidentHtml } from './incident-html.ts';
