@@ -7,7 +7,7 @@ import { errorMessage } from '../../main/core/error-message.ts';
 import { plural } from '../../main/core/format.ts';
 import { stripTerminalCodes } from '../../main/core/terminal-codes.ts';
 import type { DrillPlan } from '../../main/drills/drill-plan.ts';
-import { writeCaseDrill } from '../../main/explore/case-drill.ts';
+import { writeCaseDrill, writeBreachDrill } from '../../main/explore/case-drill.ts';
 import { buildSearchReport, chooseFixFailures, type SearchReport } from '../../main/explore/report.ts';
 import { failureCounts } from '../../main/explore/schedules.ts';
 import { runSearch, type Search } from '../../main/explore/search.ts';
@@ -125,7 +125,7 @@ function listFiles({ subject, warnings: [worst], cells, limits }: SearchReport):
     if (cases[0]) files.set(`${harm}-${column}.yaml`, writeCaseDrill(subject, cases[0].schedule, cases[0].measure));
   }
   for (const { measure, schedule } of limits) {
-    if (schedule) files.set(`limit-${measure}.yaml`, writeCaseDrill(subject, schedule));
+    if (schedule) files.set(`limit-${measure}.yaml`, writeBreachDrill(subject, schedule, measure));
   }
   if (subject.fix) files.set(fixedFile, subject.fix.source);
   return files;

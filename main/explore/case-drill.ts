@@ -6,10 +6,20 @@ import { printDrill } from '../what-if/print-drill.ts';
 import { describeFailures, writeSequenceSteps } from './failures.ts';
 import type { Schedule } from './schedules.ts';
 import type { Subject } from './subject.ts';
-import { parseMeasureKey, isDurationKey } from '../contract/measures.ts';
+import { parseMeasureKey, isDurationKey, isKeyOf } from '../contract/measures.ts';
 
 /** Held fetches represent a lasting fault, so a follower must not give up on one. */
 const stalledFetcherConfigs = { 'replica.socket.timeout.ms': 600_000 };
+
+const repairDelayMsMax = 360_000;
+
+/** Delays the repair until a lasting pause has broken the limit on `measure`, which the search does not wait for. */
+export function writeBreachDrill(subject: Subject, schedule: Schedule, measure: string): string {
+  const { patience, limits } = subject;
+  const limitMs = isDurationKey(measure) ? (limits[measure] ?? 0) : 0;
+  const delayMs = Math.min(repairDelayMsMax, isKeyOf(measure, 'failed') ? patience.deliveryMs : limitMs);
+  return writeCaseDrill({ ...subject, patience: { ...patience, recoveryMs: patience.recoveryMs + delayMs } }, schedule);
+}
 
 /** Adds a limit on `measure` unless the subject has one, so that a saved case is a regression test. */
 export function writeCaseDrill(subject: Subject, schedule: Schedule, measure?: string): string {

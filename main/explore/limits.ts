@@ -48,6 +48,8 @@ const needsRepair = ({ outcome }: Trial): boolean => Object.values(outcome?.meas
 
 function describeBreach(trial: Trial, limit: Limit): string {
   const value = valueOf(trial, limit);
+  if (value === Infinity && isKeyOf(limit.measure, 'failed'))
+    return 'writes pause, so sends would fail once their delivery timeout expires';
   if (value === Infinity) return 'it grows until a repair';
   const dependsOnRepair = needsRepair(trial) && !isQualitativeLimit(limit.measure, limit.atMost);
   return `${formatMeasureValue(limit.measure, value)}${dependsOnRepair ? ', in a run that needed a repair' : ''}`;

@@ -23,7 +23,7 @@ const subject: Subject = {
   ],
   partitions: [{ family: 'orders', replicas: [1, 2, 3] }],
   burstRates: {},
-  patience: { fenceMs: 1, shrinkMs: 1, requestMs: 1, recoveryMs: 1 },
+  patience: { fenceMs: 1, shrinkMs: 1, requestMs: 1, deliveryMs: 1, recoveryMs: 1 },
   testedHarms: ['lost', 'duplicated', 'writes'],
   limits: { lost: 0 },
   doubts: {},

@@ -28,6 +28,8 @@ export type Patience = {
   readonly fenceMs: number;
   readonly shrinkMs: number;
   readonly requestMs: number;
+  /** A paused producer starts to fail its sends after this time. */
+  readonly deliveryMs: number;
   /** A client that has not recovered after this time needs a repair. */
   readonly recoveryMs: number;
 };

@@ -19,7 +19,7 @@ import type { Harm } from '../results/timeline/rank-harms.ts';
 export const harmLabels: Readonly<Record<HarmKind, string>> = {
   lost: 'Records lost',
   duplicated: 'Records duplicated',
-  writes: 'Writes paused until a repair',
+  writes: 'Writes or copiers paused until a repair',
   reads: 'Reads or commits paused until a repair',
   failed: 'Sends failed in a failover',
   skipped: 'Records skipped by a group',

@@ -29,6 +29,11 @@ const consequences: Readonly<Record<HarmKind, string>> = {
   reads: 'pause reads or commits for as long as it lasts',
 };
 
+function describeRisk({ kind, harm }: Finding): string {
+  if (harm.measure === 'copiesUnavailableMs') return 'pause a copier for as long as it lasts';
+  return kind === 'lost' && harm.acks === '0' ? 'lose records' : consequences[kind];
+}
+
 function describeAbsence(failuresMax: number): string {
   if (failuresMax === failureCounts.restart) return 'No planned restart that we tried loses a record.';
   if (failuresMax === failureCounts.one) return 'No single failure that we tried loses a record.';
@@ -47,8 +52,7 @@ type Evidence = {
 export function decideVerdict(search: Search, { worst, checksNothing, limits, hasGuesses }: Evidence): Verdict {
   const { subject, trials, listedCount, omitted, failuresMax } = search;
   if (worst !== undefined) {
-    const consequence = worst.kind === 'lost' && worst.harm.acks === '0' ? 'lose records' : consequences[worst.kind];
-    return { state: 'unsafe', sentence: `${causes[columnOf(worst.schedule)]} can ${consequence}.` };
+    return { state: 'unsafe', sentence: `${causes[columnOf(worst.schedule)]} can ${describeRisk(worst)}.` };
   }
   const counts = (schedule: Schedule): boolean => columnOf(schedule) !== 'three';
   const needed = trials.slice(0, listedCount).filter(({ schedule }) => counts(schedule));

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { writeCaseDrill } from '../../main/explore/case-drill.ts';
+import { writeCaseDrill, writeBreachDrill } from '../../main/explore/case-drill.ts';
 import { listFindings } from '../../main/explore/findings.ts';
 import { buildSearchReport } from '../../main/explore/report.ts';
 import { columnOf, listSchedules, type Schedule } from '../../main/explore/schedules.ts';
@@ -14,6 +14,7 @@ import { attack } from './opponent/attack.ts';
 import { generateDesign } from './opponent/designs.ts';
 import { findMisses } from './opponent/find-misses.ts';
 import { design, withGroup } from './search-cases.ts';
+import { simulateFuture } from '../../main/host/simulation/simulate-future.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
@@ -45,7 +46,7 @@ test.each([
   [
     'txlog-rf1',
     'restart',
-    'A planned restart can pause writes',
+    'A planned restart can pause a copier',
     'kept',
     'Give the topic __transaction_state 3 replicas',
   ],
@@ -89,6 +90,16 @@ test.each([
   ['gives up on a record after 5 s', design({ preset: 'durable, settings: { delivery.timeout.ms: 5000 }' })],
 ])('the caveat “%s” stands beside the verdict', async (caveat, source) => {
   expect((await prepareSearch(source)).caveats).toEqual([expect.stringContaining(caveat)]);
+});
+
+test.each([
+  ['failed', 0],
+  ['writesUnavailableMs', 20_000],
+])('the drill for a broken expectation on %s breaks it too', async (measure, atMost) => {
+  const subject = await prepareSearch(design({ minimum: 3, extra: `expect: { ${measure}: { atMost: ${atMost} } }` }));
+  const source = writeBreachDrill(subject, [{ kind: 'restart', target: 2 }], measure);
+  const { run } = await simulateFuture({ source, seed: 1 });
+  expect(run.verdict.measures[measure]).toBeGreaterThan(atMost);
 });
 
 test('a drill whose expectations are all exact counts is not checked', async () => {

@@ -188,6 +188,7 @@ export function findPatience({ profile, configs, engine, producers, groups, copi
     fenceMs: Math.ceil(1.2 * sessionMs + 2 * quorumMs),
     shrinkMs,
     requestMs,
+    deliveryMs: Math.max(...producers.map(({ settings }) => settings.deliveryTimeoutMs)),
     recoveryMs: Math.ceil(recoveryMs / 1000) * 1000,
   };
 }

@@ -23,6 +23,7 @@ type FixStep = (file: YamlMap, plan: DrillPlan, changes: FixChange[]) => YamlMap
 const minimumKey = 'min.insync.replicas';
 const uncleanKey = 'unclean.leader.election.enable';
 const nodeCost = 'You must run more nodes.';
+const uncleanCost = 'A partition stays offline until a complete replica returns, instead of losing records.';
 const brokersMax = 9;
 /** Two in-sync replicas and a spare need this many brokers, and this many racks to survive the loss of one. */
 const soundCount = 3;
@@ -167,7 +168,12 @@ function repairTopic(planner: ReplicationFixPlanner, topic: RepairedTopic, plan:
     });
   }
   if (Object.keys(changed).length > 0)
-    changes.push({ scope: 'topic', topic: topic.name, sentence: `Set ${formatSettings(changed)} on ${topic.name}.` });
+    changes.push({
+      scope: 'topic',
+      topic: topic.name,
+      sentence: `Set ${formatSettings(changed)} on ${topic.name}.`,
+      ...(uncleanKey in changed && { cost: uncleanCost }),
+    });
   const replicas = topic.partitions.map(
     (each) => (moves.find(({ partition }) => partition === each.partition) ?? each).replicas,
   );

@@ -6,6 +6,7 @@ import type { SearchReport } from '../../../main/explore/report.ts';
 import type { Schedule } from '../../../main/explore/schedules.ts';
 import { columnLabels, harmLabels, type Case } from '../../../main/explore/table.ts';
 import { offsetsTopic } from '../../../main/core/internal-topics.ts';
+import { writeBreachDrill } from '../../../main/explore/case-drill.ts';
 
 const listOf = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 const texts = listOf(v.string());
@@ -44,10 +45,10 @@ export type Statement = v.InferOutput<typeof statement>;
 
 export function toSearchResult(report: SearchReport, writeDrill: (schedule: Schedule) => string): SearchResult {
   const { subject, verdict, caveats, comparison, costs, columns, notes, progress } = report;
-  const toStatement = ({ sentence, measure, schedule }: Case | SearchReport['limits'][number]): Statement => ({
+  const toStatement = ({ sentence, measure, schedule }: Case): Statement => ({
     sentence,
     measure,
-    drill: schedule && writeDrill(schedule),
+    drill: writeDrill(schedule),
   });
   const rows = subject.testedHarms.map((harm) => ({
     label: harmLabels[harm],
@@ -68,7 +69,12 @@ export function toSearchResult(report: SearchReport, writeDrill: (schedule: Sche
     fixesOffsetsTopic: subject.fix?.changes.some(({ topic }) => topic === offsetsTopic) ?? false,
     comparison,
     costs,
-    expectations: report.limits.map((limit) => ({ ...toStatement(limit), state: limit.state })),
+    expectations: report.limits.map(({ sentence, measure, state, schedule }) => ({
+      sentence,
+      measure,
+      state,
+      drill: schedule && writeBreachDrill(subject, schedule, measure),
+    })),
     unavoidable: report.unavoidable.map(toStatement),
     table: { columns: columns.map((column) => columnLabels[column]), rows },
     notes,
