@@ -54,8 +54,12 @@ test('a kill by hand leaves a result that can be replayed, saved and run as a dr
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('region', { name: 'Stage' })).toContainText('Broker 1:');
   await expect(dialog.getByRole('region', { name: 'Stage' })).not.toContainText(/killed/i);
-  await dialog.getByRole('button', { name: 'Next event' }).click();
-  await expect(dialog.getByRole('region', { name: 'Stage' })).toContainText(/killed/i);
+  // On a busy machine, the demo can pause before the kill, which is an event too.
+  const showNextEvent = async (): Promise<string | null> => {
+    await dialog.getByRole('button', { name: 'Next event' }).click();
+    return dialog.getByRole('region', { name: 'Stage' }).textContent();
+  };
+  await expect.poll(showNextEvent, eventually).toMatch(/killed/i);
   const save = async (name: string): Promise<Buffer> => {
     const download = page.waitForEvent('download', { timeout: 600_000 });
     await dialog.getByRole('button', { name }).click();
