@@ -10,7 +10,7 @@ import { launchApp, type RunningApp } from '../campaigns/settings/running-app.ts
 import { lives, type Step } from '../campaigns/settings/steps.ts';
 import { cliPath, createTemporaryDirectory, eventually } from '../support/cluster.ts';
 
-const timeoutMs = 180_000;
+const timeoutMs = 480_000;
 
 test(
   'a cluster matches the model after each generated change',

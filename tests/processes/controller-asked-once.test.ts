@@ -47,13 +47,16 @@ async function holdResponses(
   };
   const faults = async (): Promise<readonly ActiveFault[]> => (await fetchRunningClusterView(dataDir)).faults;
   while (!isDone()) {
-    const { id } = await sendRequestToRunningCluster(dataDir, 'fault.add', { fault });
+    // A response that is to be dropped must not be released first.
+    const mustDrop = (counts.late + counts.lost) % lostOneIn === lostOneIn - 1;
+    const forMs = mustDrop ? 120_000 : fault.forMs;
+    const { id } = await sendRequestToRunningCluster(dataDir, 'fault.add', { fault: { ...fault, forMs } });
     let isLost = false;
     await eventually(
       'the answer went on or was lost',
       async () => {
         const activeFault = (await faults()).find((each) => each.id === id);
-        if (activeFault?.held !== undefined && !isLost && (counts.late + counts.lost) % lostOneIn === lostOneIn - 1) {
+        if (activeFault?.held !== undefined && !isLost && mustDrop) {
           isLost = true;
           await sendRequestToRunningCluster(dataDir, 'fault.drop', { faultId: id });
         }
@@ -84,11 +87,11 @@ test('a forwarded admin request is not retried, and the client receives either t
   );
   let isDone = false;
   const counts = { late: 0, lost: 0 };
-  const holdLoop = holdResponses(ready.dataDir, controller, counts, () => isDone);
+  const holdLoop = holdResponses(ready.dataDir, controller, counts, () => isDone).finally(() => (isDone = true));
   const admins: TopicAdminWorkload[] = [];
   // Keep sending rounds of requests until more than five responses have been delayed. On a fast machine, one round is
   // not enough.
-  for (let topics = topicsEach; admins.length === 0 || counts.late <= 5; topics = 5) {
+  for (let topics = topicsEach; admins.length === 0 || (counts.late <= 5 && !isDone); topics = 5) {
     const round = senders.map((send, index) => new TopicAdminWorkload(send, `admin-${admins.length + index}`));
     admins.push(...round);
     await Promise.all(round.map((admin) => admin.run(topics)));

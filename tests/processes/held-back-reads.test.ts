@@ -16,6 +16,7 @@ groups:
   g: { topic: t }
 steps:
   - wait: { consumed: { by: g, more: 10 } }
+  - wait: { inSync: { of: t, size: 3 } }
   - ${fail}: broker 3
   - wait: 3s
   - ${repair}: broker 3
