@@ -29,8 +29,10 @@ export default defineConfig({
   // Use one worker by default. The tests start real clusters, which distort each other's timing on a machine with few
   // cores.
   workers: 1,
-  timeout: 180_000,
-  expect: { timeout: 30_000 },
+  // Each assertion and action has its own deadline, which ends a test that hangs. The deadline of the whole test is
+  // generous, because a journey of a hundred steps takes several times as long beside the process tests as alone.
+  timeout: 600_000,
+  expect: { timeout: 60_000 },
   forbidOnly: true,
   retries: 0,
   reporter: [['line']],
@@ -57,6 +59,7 @@ export default defineConfig({
   ],
   use: {
     browserName: 'chromium',
+    actionTimeout: 180_000,
     viewport: { width: 1280, height: 800 },
     // Disable animations, which are expensive without a GPU.
     contextOptions: { reducedMotion: 'reduce' },

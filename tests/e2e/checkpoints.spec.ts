@@ -8,7 +8,6 @@ test('restoring a checkpoint names the connected clients, removes a later topic,
   cluster,
   page,
 }) => {
-  test.setTimeout(150_000);
   const kafka = createKafkaJsClient(cluster.ready.bootstrap, 'checkout');
   const restarted = { timeout: 60_000 };
   const openCheckpoints = async () => {

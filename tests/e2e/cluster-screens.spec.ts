@@ -33,7 +33,6 @@ const test = base.extend<{ app: Page }, { cluster: TestCluster }>({
 });
 
 test.describe.configure({ mode: 'serial' });
-test.setTimeout(150_000);
 
 test('an offset reset is refused while the group has members, and an empty group can be reset and deleted', async ({
   app,

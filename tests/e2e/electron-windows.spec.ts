@@ -22,7 +22,6 @@ let app: RunningDesktopApp;
 let page: Page;
 
 test.describe.configure({ mode: 'serial' });
-test.setTimeout(120_000);
 
 test.beforeAll(async ({}, testInfo) => {
   mkdirSync(userData);

@@ -30,7 +30,7 @@ test('imports every record of a large file exactly once when the import is stopp
   page,
   browser,
 }) => {
-  test.setTimeout(120_000 + lines);
+  test.setTimeout(test.info().timeout + lines);
   const folder = mkdtempSync(join(tmpdir(), 'highwater-import-'));
   const file = join(folder, 'orders.jsonl');
   await pipeline(Readable.from(orders()), createWriteStream(file));

@@ -20,7 +20,6 @@ const pictures = process.env['HIGHWATER_SCREENSHOTS'];
 
 /** The test's deadline grows with each screen, so that it detects a hang however many screens there are. */
 const timeoutPerScreenMs = 30_000;
-test.setTimeout(300_000);
 
 test('the search finds text that is cut, leaves its box or overlaps', async ({ page }) => {
   await page.setContent(`

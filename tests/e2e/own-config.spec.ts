@@ -25,7 +25,6 @@ const springFile = `spring:
 `;
 
 test('a Spring file with acks=1 loses records, its fix does not, and no secret is stored', async ({ app, page }) => {
-  test.setTimeout(180_000);
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
   const own = page.getByRole('region', { name: 'Your configuration' });
   await page.goto(app.uiUrl);

@@ -18,8 +18,6 @@ const test = base.extend<object, { app: TestCluster }>({
   ],
 });
 
-test.setTimeout(120_000);
-
 test('killing a leader shows a new leader and a smaller ISR, and restarting the broker restores the ISR', async ({
   app,
   page,
@@ -56,7 +54,7 @@ test('killing a leader shows a new leader and a smaller ISR, and restarting the 
   await expect.poll(fetchPartition).toMatchObject({ leader: shown, isr: expect.not.arrayContaining([leader]) });
 
   await cluster.brokerAction(leader, 'Start');
-  await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/, { timeout: 30_000 });
+  await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/);
   await expect.poll(() => cluster.brokerPid(leader)).not.toBe(pid);
   await expect(cluster.workloadCounts()).toHaveAttribute('data-tip', /failed 0,/);
   await admin.disconnect();

@@ -17,8 +17,6 @@ const test = base.extend<object, { cluster: TestCluster }>({
   ],
 });
 
-test.setTimeout(150_000);
-
 test('kafkajs sees a reassignment made in the UI, and the throttle is removed afterwards', async ({
   cluster,
   page,

@@ -30,8 +30,6 @@ const test = base.extend<{ sender: Sender }, { cluster: TestCluster }>({
   },
 });
 
-test.setTimeout(150_000);
-
 /** Starts a producer that sends one record at a time, waiting for each acknowledgement. */
 async function startSender(bootstrap: string, clientId = 'parcel-service'): Promise<Sender> {
   const producer = createKafkaJsClient(bootstrap, clientId).producer();
