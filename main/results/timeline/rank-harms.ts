@@ -199,6 +199,18 @@ function listBacklogs(evidence: HarmEvidence): Harm[] {
     }));
 }
 
+/** Lists the highest lag of each group. Some lag is normal, so it matters only to a drill that is about lag. */
+export function listLagPeaks(evidence: HarmEvidence): Harm[] {
+  return listMeasured(evidence, 'maxLag')
+    .sort((one, other) => other.value - one.value)
+    .map((each) => ({
+      ...each,
+      kind: 'pause',
+      tone: 'degraded',
+      predicate: `fell ${plural(each.value, 'record')} behind`,
+    }));
+}
+
 function isNotable({ measure, value }: Harm, pauses: readonly Harm[]): boolean {
   if (measure === 'commitsUnavailableMs') return value >= coordinatorWaitMsMin;
   if (measure !== 'offlineMs') return true;

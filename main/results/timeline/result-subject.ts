@@ -1,0 +1,139 @@
+// Chooses the one thing that a result is about. Its headline, its cause and its replay all follow from this choice.
+
+import { type ClientOutage, type DrillStepRecord, type DrillVerdict, isWaitStep } from '../../contract/drill-views.ts';
+import type { ClientActivity, EpisodeFailure } from '../../contract/episode-views.ts';
+import { type MeasureName, parseMeasureKey } from '../../contract/measures.ts';
+import { pauseMsMin } from '../../core/pauses.ts';
+import { findCauses } from '../episodes/episode-words.ts';
+import { type Harm, type HarmEvidence, listHarms, listLagPeaks } from './rank-harms.ts';
+
+export type SubjectEvidence = HarmEvidence & Partial<Pick<DrillVerdict, 'expectations' | 'episodes' | 'lostRecords'>>;
+
+export type ResultSubject = {
+  /** Null if no client was affected. */
+  readonly harm: Harm | null;
+  /** The remaining harms, worst first. */
+  readonly others: readonly Harm[];
+  readonly client: string | null;
+  /** A name such as `orders-0`. Null if the evidence does not single out a partition. */
+  readonly partition: string | null;
+  /** The failure that led to the harm, or the first failure of a run without harm. Null if none did. */
+  readonly failure: EpisodeFailure | null;
+  /** The time of that failure, or else of the step that disturbed the run. Null if neither is known. */
+  readonly causeAtMs: number | null;
+};
+
+type SubjectOptions = {
+  readonly steps?: readonly DrillStepRecord[] | undefined;
+  /** The key of the measure that the run was opened to demonstrate. */
+  readonly measure?: string | undefined;
+};
+
+export function chooseResultSubject(evidence: SubjectEvidence, options: SubjectOptions = {}): ResultSubject {
+  const harms = listHarms(evidence);
+  const harm = chooseHarm(harms, evidence, options.measure) ?? null;
+  const gap = harm === null ? undefined : findGap(harm, evidence);
+  const failure = findFailure(harm, gap, evidence) ?? null;
+  return {
+    harm,
+    others: harms.filter((each) => each !== harm),
+    client: harm?.client ?? null,
+    partition: findPartition(harm, gap, evidence) ?? null,
+    failure,
+    causeAtMs: failure?.atMs ?? findDisturbingStep(options.steps ?? [])?.startMs ?? null,
+  };
+}
+
+/** Whether a key such as `lost` or `lost.checkout` measures a harm. A partition without an owner is not read. */
+function isMeasuredBy(harm: Harm, key: string): boolean {
+  const { name, client } = parseMeasureKey(key);
+  const measure = name === 'unownedMs' ? 'readsUnavailableMs' : name;
+  return harm.measure === measure && (client === null || client === harm.client);
+}
+
+/**
+ * In order of preference: the requested harm, one that failed an expectation, a loss, one that the drill sets out to
+ * show, and the worst of the rest.
+ */
+function chooseHarm(harms: readonly Harm[], evidence: SubjectEvidence, requested?: string): Harm | undefined {
+  const { expectations = [] } = evidence;
+  const candidates = [...harms, ...listLagPeaks(evidence)];
+  const findMeasured = (keys: readonly { readonly measure: string }[]): Harm | undefined =>
+    candidates.find((harm) => keys.some(({ measure }) => isMeasuredBy(harm, measure)));
+  return (
+    findMeasured(requested === undefined ? [] : [{ measure: requested }]) ??
+    findMeasured(expectations.filter(({ passed }) => !passed)) ??
+    harms.find(({ tone }) => tone === 'lost') ??
+    findMeasured(expectations.filter(({ expected }) => !expected.startsWith('at most'))) ??
+    findWorst(harms)
+  );
+}
+
+/** Readers also wait while nothing is written, so their pause leads only if it is much longer than the producer's. */
+function findWorst(harms: readonly Harm[]): Harm | undefined {
+  const [worst] = harms;
+  if (worst?.kind !== 'pause' || worst.measure === 'resultsUnavailableMs') return worst;
+  return harms.find(({ measure, value }) => measure === 'writesUnavailableMs' && value >= worst.value / 2) ?? worst;
+}
+
+/** The kind of pause that is a harm, or during which the harm arises. */
+const pausedActivities: Partial<Record<MeasureName, ClientActivity>> = {
+  writesUnavailableMs: 'writes',
+  failed: 'writes',
+  failedButWritten: 'writes',
+  unsent: 'writes',
+  duplicated: 'writes',
+  reordered: 'writes',
+  readsUnavailableMs: 'reads',
+  readDelayMs: 'reads',
+  skipped: 'reads',
+  deliveredAgain: 'reads',
+  crashes: 'reads',
+  copiesUnavailableMs: 'results',
+  resultsUnavailableMs: 'results',
+};
+
+function findGap({ client, measure }: Harm, { gaps = [] }: SubjectEvidence): ClientOutage | undefined {
+  const own = gaps.filter((gap) => gap.client === client && gap.kind === pausedActivities[measure]);
+  return own.sort((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs))[0];
+}
+
+function findPartition(
+  harm: Harm | null,
+  gap: ClientOutage | undefined,
+  evidence: SubjectEvidence,
+): string | undefined {
+  const { lostRecords = [], episodes = [] } = evidence;
+  if (harm?.measure === 'lost') {
+    const record = lostRecords.find(({ producer }) => producer === harm.client);
+    return record && `${record.topic}-${record.partition}`;
+  }
+  if (harm !== null && harm.client !== null) return gap?.partition || undefined;
+  const outages = episodes.flatMap((episode) => episode.outages);
+  const lengthsMs = outages.map(({ fromMs, toMs }) => (toMs ?? Infinity) - fromMs);
+  const election = episodes.flatMap(({ elections }) => elections).find(({ of }) => of !== 'quorum');
+  return outages[lengthsMs.indexOf(Math.max(...lengthsMs))]?.partition ?? election?.of;
+}
+
+function findFailure(
+  harm: Harm | null,
+  gap: ClientOutage | undefined,
+  { episodes = [], producers }: SubjectEvidence,
+): EpisodeFailure | undefined {
+  const failures = episodes.flatMap((episode) => findCauses(episode.failures));
+  // A pause counts from the sending of its first record, which can be just before the failure.
+  if (gap !== undefined) return failures.findLast(({ atMs }) => atMs <= gap.fromMs + pauseMsMin);
+  if (harm?.measure !== 'lost') return failures[0];
+
+  // Records are lost to the failure that follows their acknowledgement, or else to one that had isolated their leader.
+  const episode = episodes.find(({ clients }) =>
+    clients.some(({ client, lost }) => client === harm.client && (lost?.count ?? 0) > 0),
+  );
+  const suspects = episode === undefined ? failures : findCauses(episode.failures);
+  const lastLostMs = producers.find(({ producer }) => producer === harm.client)?.lostByTime?.at(-1)?.[0] ?? 0;
+  return suspects.find(({ atMs }) => atMs >= lastLostMs - pauseMsMin) ?? suspects.at(-1);
+}
+
+function findDisturbingStep(steps: readonly DrillStepRecord[]): DrillStepRecord | undefined {
+  return steps.find(({ kind }) => kind === 'fault') ?? steps.find((step) => !isWaitStep(step));
+}
