@@ -122,9 +122,9 @@ for (const folder of scenario === null ? ['main', 'app'] : ['renderer/dev']) {
     debounceTimer = setTimeout(() => void restart(), 100);
   });
 }
-for (const signal of ['SIGINT', 'SIGTERM'])
-  process.once(signal, async () => {
-    await stop();
-    await vite.close();
-    process.exit(0);
-  });
+async function quit() {
+  await stop();
+  await vite.close();
+  process.exit(0);
+}
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void quit());
