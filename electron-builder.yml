@@ -95,9 +95,10 @@ mac:
     - { ext: [yaml, yml], name: Drill, role: Editor, rank: Alternate }
 win:
   target: [nsis]
+  # This must name a directory, because electron-builder does not sign a resource that is a single file.
   extraResources:
-    - from: ${env.HIGHWATER_EXECUTABLES}/highwater-win32-${arch}.exe
-      to: command/highwater.exe
+    - from: ${env.HIGHWATER_EXECUTABLES}/command-win32-${arch}
+      to: command
 nsis:
   # Uninstalling keeps clusters and settings. Users delete those in the app.
   deleteAppDataOnUninstall: false

@@ -21,6 +21,7 @@ import { serialize } from 'node:v8';
 import { gzipSync } from 'node:zlib';
 import { inject } from 'postject';
 import { root } from '../root.mjs';
+import { removeWindowsSignature } from './windows-executable.mjs';
 
 const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 const isWindows = process.platform === 'win32';
@@ -92,6 +93,7 @@ try {
   // Injecting the files invalidates the executable's code signature. Remove the signature now and sign again
   // afterwards, because Apple silicon runs only signed code.
   if (isMac) execFileSync('codesign', ['--remove-signature', target]);
+  if (isWindows) writeFileSync(target, removeWindowsSignature(readFileSync(target)));
   const options = { sentinelFuse: fuse, ...(isMac ? { machoSegmentName: 'NODE_SEA' } : {}) };
   await inject(target, 'NODE_SEA_BLOB', readFileSync(config.output), options);
   if (isMac) execFileSync('codesign', ['--sign', '-', target]);

@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { root } from '../root.mjs';
+import { stageWindowsExecutables } from './windows-executable.mjs';
 
 /**
  * Returns the electron-builder options that depend on the build environment.
@@ -80,6 +81,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   if (!env.HIGHWATER_EXECUTABLES) run('build/releasing/binary.mjs', '--built');
   // electron-builder prepends the project's directory before it expands the variable.
   env.HIGHWATER_EXECUTABLES = relative(root, resolve(root, env.HIGHWATER_EXECUTABLES || 'release'));
+  stageWindowsExecutables(resolve(root, env.HIGHWATER_EXECUTABLES));
   for (const cpu of ['arm64', 'x64']) {
     if (process.platform === 'darwin' && given.includes(`--${cpu}`)) addNativePackages(root, 'darwin', cpu);
   }

@@ -111,7 +111,7 @@ async function startInstalled(
   return app;
 }
 
-test('an installed app downloads an update, notifies the user, and installs the update on exit', async () => {
+test('an installed app downloads an update, notifies the user, and installs the update on exit @signals', async () => {
   const appImage = join(temporary.path, 'Highwater-0.1.0.AppImage');
   const autostart = join(temporary.path, 'autostart', 'highwater.desktop');
   writeAutostartEntry(autostart, appImage);

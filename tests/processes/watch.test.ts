@@ -60,7 +60,10 @@ test('invalid options and a missing confirmation are usage errors', async () => 
   expect(await listTopics()).not.toContain('highwater-watch');
 });
 
-test('check --wait refuses while a broker is down, and Ctrl-C leaves a complete result', async () => {
+/** Windows cannot send a signal that the process can handle. */
+const testWithSignals = test.skipIf(process.platform === 'win32');
+
+testWithSignals('check --wait refuses while a broker is down, and Ctrl-C leaves a complete result', async () => {
   const junit = join(directory.path, 'watch.xml');
   const child = spawn(process.execPath, [cliPath, 'watch', ...loginAs('admin'), '--yes', '--json', '--junit', junit]);
   const output = { stdout: '', stderr: '' };
