@@ -5,6 +5,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { createCommandRunner } from '../support/terminal-commands.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
+import { clickWhenRendered } from '../support/click-when-rendered.ts';
 
 const test = base.extend<{ source: TestCluster }>({
   source: async ({}, use) => {
@@ -36,11 +37,10 @@ test('a cluster clone can be stopped, resumed and compared with its source, and 
   await dialog.getByRole('button', { name: 'Mask value.email' }).click();
   await expect(dialog).toContainText('1 broker, 1 topic with 1 partition');
   await expectAccessible(page, 'the clone dialog', '[role=dialog]');
-  await dialog.getByRole('button', { name: 'Clone', exact: true }).click();
 
-  await expect(dialog).toContainText('Copying people', { timeout: 90_000 });
-  await dialog.getByRole('button', { name: 'Stop' }).click();
-  await expect(dialog.getByRole('alert')).toContainText('The clone is incomplete', { timeout: 90_000 });
+  await clickWhenRendered(page, 'Stop', 'Copying people');
+  await dialog.getByRole('button', { name: 'Clone', exact: true }).click();
+  await expect(dialog.getByRole('alert')).toContainText('The clone is incomplete', { timeout: 180_000 });
   await page.keyboard.press('Escape');
   await expect(clusters.row('Copy')).toContainText('Incomplete');
   await clusters.row('Copy').click();

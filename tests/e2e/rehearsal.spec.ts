@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
+import { clickWhenRendered } from '../support/click-when-rendered.ts';
 
 const rehearsalMs = 240_000;
 
@@ -56,8 +57,8 @@ test('rehearsing a broker failure takes a single-replica partition offline unles
     await page.getByRole('button', { name: 'Report' }).click();
     expect((await download).suggestedFilename()).toMatch(/^rehearsal-.*\.html$/);
 
+    await clickWhenRendered(page, 'Cancel');
     await page.getByRole('button', { name: 'Run again' }).click();
-    await page.getByRole('button', { name: 'Cancel' }).click();
     await expect(page.getByText('The rehearsal was cancelled')).toBeVisible({ timeout: rehearsalMs });
   } finally {
     await cluster.down();

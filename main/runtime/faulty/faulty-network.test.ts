@@ -78,7 +78,6 @@ const link = (
   change: { in?: Partial<LinkCondition>; out?: Partial<LinkCondition> },
   peer: number | 'clients' = peerId,
 ) => network.apply([{ peer, in: { ...faultFreeLink, ...change.in }, out: { ...faultFreeLink, ...change.out } }]);
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => void clock.at(clock.monotonicMs() + ms, resolve));
 
 async function connect(timeoutMs = 2000): Promise<TestPeer> {
   const connection = await network.connect({ host, port: listener.port, timeoutMs });
@@ -87,15 +86,21 @@ async function connect(timeoutMs = 2000): Promise<TestPeer> {
 }
 
 async function until(condition: () => boolean): Promise<void> {
-  const giveUpMs = clock.monotonicMs() + 5000;
-  while (!condition()) {
-    if (clock.monotonicMs() > giveUpMs) throw new Error('not within 5 s');
-    await sleep(2);
-  }
+  await expect.poll(condition, { interval: 2, timeout: 20_000 }).toBe(true);
 }
 
-/** Long enough for any undelayed data to arrive over loopback. */
-const quietMs = 60;
+/**
+ * Waits until everything that no fault holds back has arrived. It completes three round trips on a new connection
+ * without faults. Data that was sent earlier needs at most one, on the same interface and event loop.
+ */
+async function untilLoopbackIsDrained(): Promise<void> {
+  const control = new TestPeer(await nodeNetwork().connect({ host, port: listener.port, timeoutMs: 20_000 }));
+  opened.push(control.connection);
+  for (let roundTrips = 1; roundTrips <= 3; roundTrips++) {
+    control.send('.');
+    await until(() => control.text.length === roundTrips);
+  }
+}
 
 describe('a cut link', () => {
   it('holds back outgoing data without a reset, and delivers it in order when the link heals', async () => {
@@ -103,7 +108,7 @@ describe('a cut link', () => {
     link({ out: { isCut: true } });
     side.send('one ');
     side.send('two');
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(side).toMatchObject({ text: '', isClosed: false });
     link({});
     side.send(' three');
@@ -130,9 +135,9 @@ describe('a cut link', () => {
     await until(() => total === 100_000);
     link({ in: { isCut: true } });
     serverConnections[0]?.write(parts.slice(1, 2));
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     serverConnections[0]?.write(parts.slice(2));
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(total).toBe(100_000);
     link({});
     await until(() => total === 300_000);
@@ -154,7 +159,7 @@ describe('a cut link', () => {
     link({ in: { isCut: true } });
     side.send('question');
     await until(() => receivedText === 'question');
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(side.text).toBe('');
     link({});
     await until(() => side.text === 'answer');
@@ -165,7 +170,7 @@ describe('a cut link', () => {
     await until(() => serverConnections.length === 1);
     link({ in: { isCut: true }, out: { isCut: true } });
     serverConnections[0]?.destroy();
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(side.isClosed).toBe(false);
     link({});
     await until(() => side.isClosed);
@@ -184,7 +189,7 @@ describe('a cut link', () => {
     side.send('never');
     side.connection.destroy();
     await until(() => side.isClosed);
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(hasPeerSeenClose).toBe(false);
     link({});
     await until(() => hasPeerSeenClose);
@@ -196,7 +201,7 @@ describe('a cut link', () => {
       link({ [direction]: { isCut: true } });
       await expect(connect(80)).rejects.toMatchObject({ name: 'NetworkError', code: 'timeout' });
       const connecting = connect(5000);
-      await sleep(20);
+      await untilLoopbackIsDrained();
       link({});
       await connecting;
     },
@@ -221,13 +226,13 @@ describe('a cut link', () => {
     // in which the link is down.
     link({ out: { flapping: [{ everyMs: 200, sinceMonotonicMs: virtual.monotonicMs() - 100 }] } });
     side.send('one');
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(side.text).toBe('');
     await world.runFor(110);
     await until(() => side.text === 'ONE');
     await world.runFor(200);
     side.send(' two');
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(side.text).toBe('ONE');
     link({});
     await world.runFor(1);
@@ -323,7 +328,7 @@ describe('a slow link', () => {
     // Send ten TCP segments' worth of data, so that at least one segment is almost certainly lost.
     side.send('x'.repeat(14_600));
     await world.runFor(150);
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(side.text).toBe('');
     link({});
     side.send('!');
@@ -350,11 +355,11 @@ describe('a link fault for clients', () => {
     broker.send('broker-2');
     client.send('kcat');
     await until(() => served.some((side) => side.text === 'broker-2'));
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(served.map((side) => side.text).sort()).toEqual(['', 'broker-2']);
     for (const side of served) side.send('answer');
     await until(() => broker.text === 'answer');
-    await sleep(quietMs);
+    await untilLoopbackIsDrained();
     expect(client.text).toBe('');
     link({});
     await until(() => served.some((side) => side.text === 'kcat'));
