@@ -33,7 +33,7 @@ export const clusterSchema = v.strictObject({
   controllerRacks: advanced(
     'Racks of the controllers',
     v.optional(scalarOrObjectSchema(v.picklist(['spread']), rackList)),
-    { valueLabel: 'Controller rack', hint: '“spread” takes the brokers’ racks in turn' },
+    { valueLabel: 'Controller rack', hint: '“spread” takes the brokers’ racks in turn', initial: 'spread' },
   ),
   /** The brokers that vote in the quorum. By default, all do, or none if there are dedicated controllers. */
   voters: advanced(
@@ -49,10 +49,11 @@ export const clusterSchema = v.strictObject({
     v.optional(v.pipe(v.array(positiveIntegerSchema), v.minLength(1, 'a partition needs a replica'))),
     { valueLabel: 'Broker', hint: 'the coordinator first' },
   ),
-  linkDelay: advanced('Delay between nodes', v.optional(durationSchema, 0)),
+  linkDelay: advanced('Delay between nodes', v.optional(durationSchema, 0), { initial: '2ms' }),
   /** `closing` is the default only because files without this key have always run that way. */
   deadHosts: advanced('Connections after a power loss', v.optional(v.picklist(['closing', 'silent']), 'closing'), {
     optionLabels: { closing: 'Close at once', silent: 'Go silent' },
+    initial: 'silent',
   }),
   profile: advanced('Timeouts', v.optional(v.picklist(['laptop', 'kafka']), 'laptop'), {
     optionLabels: { laptop: 'Short', kafka: 'Kafka’s defaults' },

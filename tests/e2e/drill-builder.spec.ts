@@ -46,7 +46,9 @@ test('the forms start with working values, write units, and show errors at their
   const submit = (name: string) => dialog.getByRole('button', { name, exact: true }).click();
   const addStep = async (action: string, fill?: () => Promise<void>) => {
     await click('Add step');
-    await dialog.getByLabel('Action').selectOption({ label: action });
+    await dialog.getByLabel('Filter steps').fill(action);
+    await page.keyboard.press('Enter');
+    await expect(dialog.getByRole('radio', { name: action, exact: true })).toBeChecked();
     await fill?.();
     await submit('Add step');
     await expect(dialog).toBeHidden();
@@ -181,8 +183,10 @@ test('a freeze drill with the default steps passes at once, and leaves nothing i
   const dialog = page.getByRole('dialog');
   const addStep = async (action: string) => {
     await page.getByRole('button', { name: 'Add step' }).click();
-    await dialog.getByLabel('Action').selectOption({ label: action });
-    await dialog.getByLabel(action === 'Wait' ? 'Action' : 'Target', { exact: true }).press('Control+Enter');
+    await dialog.getByLabel('Filter steps').fill(action);
+    await page.keyboard.press('Enter');
+    await expect(dialog.getByRole('radio', { name: action, exact: true })).toBeChecked();
+    await dialog.getByLabel(action === 'Wait' ? 'Filter steps' : 'Target', { exact: true }).press('Control+Enter');
     await expect(dialog).toBeHidden();
   };
   await page.goto(`${app.uiUrl}#/drills`);
@@ -199,7 +203,7 @@ test('a freeze drill with the default steps passes at once, and leaves nothing i
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Passed', { timeout: 120_000 });
 
   await navigateToHash(page, '#/topics');
-  await expect(page.getByText(/of drills hidden/)).toBeVisible();
+  await expect(page.getByText(/^\d+ hidden topics?$/)).toBeVisible();
   await expect(page.getByRole('link', { name: 'drill-payments' })).toBeHidden();
   await navigateToHash(page, '#/topics?filter=drill');
   await expect(page.getByRole('link', { name: 'drill-payments' })).toBeVisible();

@@ -25,6 +25,8 @@ import { completeDrill } from '../../renderer/features/drills/builder/complete-d
 import {
   describeAlternative,
   describeLimit,
+  describeSettings,
+  filterSteps,
   initialValue,
   joinDuration,
   limitShape,
@@ -277,4 +279,23 @@ test('an edit in the editor or the builder keeps the line endings of the file', 
   expect(keepLineEndings('a: 1\r\n', 'a: 1\nb: 2\n')).toBe('a: 1\r\nb: 2\r\n');
   expect(keepLineEndings('a: 1\r\n', 'a: 2\r\n')).toBe('a: 2\r\n');
   expect(keepLineEndings('a: 1\n', 'a: 1\nb: 2\n')).toBe('a: 1\nb: 2\n');
+});
+
+test('six steps are offered at first, and the filter finds every step by its label and by its key', () => {
+  const scope = { grammar, file: {}, presetNames: [] };
+  const shape = memberShape(memberShape(grammar.file, 'steps'), 0) ?? { kind: 'scalar' };
+  const steps = listAlternatives(scope, shape).map((field) => describeAlternative(scope, field));
+  const labelsFor = (filter: string) => filterSteps(steps, filter).map(({ label }) => label);
+  expect(labelsFor(' ')).toEqual(['Wait', 'Kill', 'Start', 'Restart', 'Cut off', 'Heal']);
+  expect(labelsFor('network')).toContain('Lose packets');
+  expect(labelsFor('no such step')).toEqual([]);
+  for (const { label, value } of steps) expect([labelsFor(label)[0], labelsFor(value)[0]]).toEqual([label, label]);
+});
+
+test.each(drillScenarios)('the new drill "$title" lists an advanced setting only once it is changed', (scenario) => {
+  const file = readYamlMap(buildScenarioDrill('new', scenario, { racks: ['a', 'b', 'c'], controllers: 0 }));
+  const cluster = asYamlMap(file?.['cluster']);
+  const shape = memberShape(grammar.file, 'cluster');
+  expect(describeSettings(shape, cluster)).toBe('Brokers: 3 · Racks: a, b, c');
+  expect(describeSettings(shape, { ...cluster, deadHosts: 'closing' })).toContain('Connections after a power loss');
 });

@@ -156,7 +156,7 @@
       submit: oldName === null ? `Add ${noun}` : 'Apply',
       nameShape: shape.key,
       name: firstName,
-      label: isLimit ? 'Limit' : noun,
+      label: isLimit ? 'Expected value' : noun,
       shape: isLimit ? (name) => limitShape(scope, name) : shape.value,
       value: oldName === null ? initial : entries[oldName],
       async save(value, name) {
@@ -183,7 +183,8 @@
     form = {
       title: isNew ? 'New step' : `Step ${index + 1}`,
       submit: isNew ? 'Add step' : 'Apply',
-      label: 'Action',
+      label: 'Step',
+      isStep: true,
       shape,
       value: isNew ? initialValue(scope, shape) : steps[index],
       save: (step) =>

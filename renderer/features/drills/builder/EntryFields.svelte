@@ -9,6 +9,7 @@
     readonly nameShape?: DrillShape;
     readonly name?: string;
     readonly label: string;
+    readonly isStep?: boolean;
     /** The shape of an expectation's limit depends on its name. */
     readonly shape: DrillShape | ((name: string) => DrillShape);
     readonly value: unknown;
@@ -68,6 +69,7 @@
   {@render nested({
     shape,
     label: form.label,
+    isStep: form.isStep === true,
     value,
     problems: problems.filter((each) => !isAboutName(each)),
     onchange: change,

@@ -8,6 +8,8 @@
     /** The problems at or below this value, without its path. */
     readonly problems: readonly string[];
     readonly isRequired?: boolean;
+    /** True for a whole step, which has too many alternatives for a drop-down list. */
+    readonly isStep?: boolean;
     readonly fallback?: string | undefined;
     /** Receives undefined if the value is to be left out of the file. */
     readonly onchange: (value: unknown) => void;
@@ -36,6 +38,7 @@
   } from './drill-forms.ts';
   import { listValues, replaceEntry, type DrillScope } from './drill-names.ts';
   import DurationInput from './DurationInput.svelte';
+  import StepPicker from './StepPicker.svelte';
   import TargetStage from './TargetStage.svelte';
 
   /** `nested` renders this component for a member of the value. Importing it here would be an import cycle. */
@@ -49,6 +52,7 @@
     value,
     problems,
     isRequired = true,
+    isStep = false,
     fallback,
     onchange,
     nested,
@@ -78,7 +82,7 @@
 
   function isShown({ key, group, isAdvanced, shape: member }: DrillField): boolean {
     if (group || (key === 'as' && !takesAlias && !(key in map))) return false;
-    const isSet = (key in map || key in openedWith) && map[key] !== (member.initial ?? null);
+    const isSet = [map, openedWith].some((values) => key in values && values[key] !== (member.initial ?? null));
     return !isAdvanced || showsAll || isSet || problemsOf(key).length > 0;
   }
 
@@ -152,7 +156,13 @@
 {/snippet}
 
 {#if shape.kind === 'fields'}
-  {#if alternatives.length > 0 || shape.shortLabel || isShort || !isRequired}
+  {#if isStep}
+    <StepPicker
+      steps={alternatives.map((field) => describeAlternative(scope, field))}
+      chosen={chosen?.key}
+      onchoose={setForm}
+    />
+  {:else if alternatives.length > 0 || shape.shortLabel || isShort || !isRequired}
     <Field {label}>
       {#snippet control(props)}
         <select

@@ -5,6 +5,7 @@ import { formatMeasureLabel, formatMeasureValue } from '../../../../main/wording
 import { asYamlMap, formatYamlValue, isYamlMap, type YamlMap } from '../../../../main/serde/yaml/edit-yaml.ts';
 import { listAliases, listValues, memberShape, type DrillScope } from './drill-names.ts';
 import { isDurationKey, parseMeasureKey } from '../../../../main/contract/measures.ts';
+import { containsEveryWord } from '../../../text/word-search.ts';
 
 export type FormOption = {
   readonly value: string;
@@ -34,14 +35,29 @@ export function describeAlternative(scope: DrillScope, { key, label, group, shap
   return { value: key, label: missing ? `${label} (needs a ${missing})` : label, group, isDisabled: Boolean(missing) };
 }
 
-/** Summarizes the settings of a topic, a client or the cluster in the words of its form. */
+const commonSteps = ['wait', 'kill', 'start', 'restart', 'cutOff', 'heal'];
+
+/** Returns the steps whose label, key or group matches, with the best match first. An empty filter gives the common steps. */
+export function filterSteps(steps: readonly FormOption[], filter: string): FormOption[] {
+  const text = filter.trim().toLowerCase();
+  if (text === '') return commonSteps.flatMap((key) => steps.filter(({ value }) => value === key));
+  const exact = steps.filter(({ label, value }) => label.toLowerCase() === text || value.toLowerCase() === text);
+  const byLabel = steps.filter(({ label }) => containsEveryWord(label, text));
+  const related = steps.filter(({ label, value, group = '' }) => containsEveryWord(`${label} ${value} ${group}`, text));
+  return [...new Set([...exact, ...byLabel, ...related])];
+}
+
+/**
+ * Summarizes the settings of a topic, a client or the cluster in the words of its form. Like the form, it leaves out the
+ * advanced settings that have the value with which a new drill starts.
+ */
 export function describeSettings(shape: DrillShape | undefined, value: unknown): string {
   const format = (each: unknown): string =>
     typeof each === 'object' ? formatYamlValue(each).replaceAll(/^[{[] ?| ?[}\]]$/g, '') : String(each);
   return (shape?.kind === 'fields' ? shape.fields : [])
-    .flatMap(({ key, label, hint, shape: member }) => {
+    .flatMap(({ key, label, hint, isAdvanced, shape: member }) => {
       const given = asYamlMap(value)[key];
-      if (given === undefined) return [];
+      if (given === undefined || (isAdvanced && given === member.initial)) return [];
       const text = (member.kind === 'choice' && member.optionLabels?.[format(given)]) || format(given);
       return `${label}: ${text}${member.kind === 'number' && hint ? ` ${hint}` : ''}`;
     })
