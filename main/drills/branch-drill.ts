@@ -61,8 +61,8 @@ export function branchDrill(
   const atMs = change.kind === 'act' ? change.atMs : (record?.startMs ?? 0);
   const isAction = record !== undefined && !isWaitStep(record);
   const obstacle =
-    change.kind === 'act' ? explainNoAction(records, atMs) : isAction ? null : 'the run has no such action';
-  if (obstacle !== null) throw new ClusterError('BAD_BRANCH', `no branch can begin here: ${obstacle}`);
+    change.kind === 'act' ? explainNoAction(records, atMs) : isAction ? null : 'the run has no such step';
+  if (obstacle !== null) throw new ClusterError('BAD_BRANCH', `no what-if can begin here: ${obstacle}`);
 
   const schedule = readSchedule(file, records, atMs);
   const before = schedule.actions.find(({ index }) => index === record?.index);
@@ -73,7 +73,7 @@ export function branchDrill(
   const endMs = before?.atMs === after.atMs ? schedule.endMs : Math.max(schedule.endMs, after.atMs + futureMsMin);
   const text = print(withSchedule(file, { ...schedule, actions, endMs }));
   const position = schedule.past.length + actions.indexOf(after);
-  const name = quoteStep(assertDefined(planDrill(text, 'the branch').steps[position], 'the changed step').text);
+  const name = quoteStep(assertDefined(planDrill(text, 'the what-if').steps[position], 'the changed step').text);
   const opening = {
     skip: `without the ${name}`,
     delay: `with the ${name} ${formatFaultDuration(Math.round(after.atMs - atMs))} later`,
@@ -106,7 +106,7 @@ function readSchedule({ steps }: EditedDrill, records: readonly DrillStepRecord[
   const first = inFileOrder.find(
     (each) => 'after' in stepOf(each) || each.startMs >= forkMs || (each.endMs ?? Infinity) > forkMs,
   );
-  if (first === undefined) throw new ClusterError('BAD_BRANCH', 'no branch can begin here: the run performed no step');
+  if (first === undefined) throw new ClusterError('BAD_BRANCH', 'no what-if can begin here: the run performed no step');
   const actions = records
     .filter((each) => positionOf(each) >= positionOf(first) && (!isWaitStep(each) || each.isSkipped))
     .map((each) => ({ index: each.index, atMs: each.startMs, step: withRecordedBrokers(stepOf(each), each) }));

@@ -237,8 +237,8 @@ const wait = v.strictObject({
   writesResume: choice('Producers', 'Writes to resume', v.optional(producerName)),
   writesStall: choice(
     'Producers',
-    'Writes to stall',
-    v.optional(v.strictObject({ by: producerName, for: field('Length of the stall', durationSchema) })),
+    'Writes to pause',
+    v.optional(v.strictObject({ by: producerName, for: field('Length of the pause', durationSchema) })),
   ),
   newLeader: choice('Partitions', 'A new leader', v.optional(partition)),
   leader: choice(

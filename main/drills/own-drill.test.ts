@@ -55,7 +55,7 @@ test('commands are listed with quotes and visible control characters', () => {
 });
 
 test('an expectation without a limit is rejected', () => {
-  expect(() => planDrill(programDrill('recordsLost: {}'), 'mine')).toThrow('expect.recordsLost: has no limit');
+  expect(() => planDrill(programDrill('recordsLost: {}'), 'mine')).toThrow('expect.recordsLost: expects nothing');
 });
 
 test('a misspelled measure is reported without a second complaint about its limit', () => {

@@ -28,7 +28,7 @@ export class RemoteSimulator implements SearchSimulator {
   readonly trySchedule: SearchSimulator['trySchedule'] = (source) => this.#call({ call: 'trySchedule', source });
 
   /** Ends the worker, and rejects the call in progress. */
-  close(reason = 'the search was canceled'): void {
+  close(reason = 'the simulation was canceled'): void {
     this.#worker?.terminate();
     this.#worker = null;
     this.#finish?.({ refusal: { code: 'SIMULATION_FAILED', message: reason, advice: null } });

@@ -131,7 +131,7 @@ export function explainGaps({ subject, trials, omitted }: Search): string[] {
     first !== undefined &&
       `${plural(failed.length, 'sequence')} could not run to a result. In the first, ${describeFailures(subject, first.schedule)}: ${first.outcome?.problem}.`,
     omitted.length > 0 &&
-      `A column has a limit of ${schedulesPerColumnMax} sequences, which left out ${omitted.length}.`,
+      `${plural(omitted.length, 'sequence was', 'sequences were')} not tried, because at most ${schedulesPerColumnMax} of each kind are simulated.`,
   ];
   return notes.filter((note) => note !== false);
 }

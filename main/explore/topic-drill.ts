@@ -30,9 +30,9 @@ export function writeTopicDrill(
 ): TopicDrill {
   const topic = shape.topics.find((each) => each.name === name);
   if (topic === undefined || topic.partitions.length === 0) throw new Error(`the cluster reports no topic ${name}`);
-  if (topic.isInternal) throw new Error(`${name} is an internal topic; search a topic that your clients write to`);
+  if (topic.isInternal) throw new Error(`${name} is an internal topic; choose a topic that your clients write to`);
   if (['majority', 'diskless', 'unreported'].includes(topic.replicationRule ?? ''))
-    throw new Error(`${name} does not use Apache Kafka’s replication, which is all that the search can simulate`);
+    throw new Error(`${name} does not use Apache Kafka’s replication, which is all that Highwater can simulate`);
   const notes: Notes = [];
   const caveats: Notes = [];
   const rackOf = (id: number) => shape.brokers.find((broker) => broker.id === id)?.rack ?? null;

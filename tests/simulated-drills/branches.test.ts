@@ -117,7 +117,7 @@ test('a repair that does not fit is reported, and the run still heals the broker
   ]);
   expect(run.events.map(({ entry }) => entry.kind)).toContain('process.resumed');
   expect(() => planDrill(source.replace('wait: 200ms', '{ wait: 1s, after: 1s }'), 'own')).toThrow(
-    'belongs to an action',
+    'cannot be used with a wait',
   );
 });
 

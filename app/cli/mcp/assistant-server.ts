@@ -132,7 +132,8 @@ function addReadTools(server: McpServer, options: McpServerOptions): void {
   server.registerTool(
     'describe_cluster',
     {
-      description: 'Brokers, controller, and partitions that have no leader or too few replicas.',
+      description:
+        'Brokers, controller, and partitions that have no leader or too few replicas. Internal topics are included.',
       inputSchema: z.strictObject(clusterParameter),
       annotations: readOnlyAnnotations,
     },

@@ -52,7 +52,7 @@ export function planExpectations({ file, names, problem }: DrillPlanningContext)
     };
     if (typeof given !== 'object') return { measure, bound: toNumber(given) };
     if (given.atLeast === undefined && given.atMost === undefined)
-      problem(path, 'has no limit, so any value would pass: write a number, `{ atMost: N }` or `{ atLeast: N }`');
+      problem(path, 'expects nothing, so any value would pass: write a number, `{ atMost: N }` or `{ atLeast: N }`');
     const bound: ExpectedValueOrRange = {
       ...(given.atLeast === undefined ? {} : { atLeast: toNumber(given.atLeast) }),
       ...(given.atMost === undefined ? {} : { atMost: toNumber(given.atMost) }),

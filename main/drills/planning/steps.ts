@@ -48,8 +48,8 @@ function planStep(step: DrillFileStep, path: DrillFileValuePath, planning: Drill
     problem(
       path,
       given.length > 1
-        ? `a step must have one action, but this one has ${given.join(' and ')}: write two steps`
-        : 'a step needs an action, such as kill, freeze, cutOff, heal or wait',
+        ? `a step must do one thing, but this one has ${given.join(' and ')}: write two steps`
+        : 'a step needs a key that says what it does, such as kill, freeze, cutOff, heal or wait',
     );
     return null;
   }
@@ -72,7 +72,7 @@ function planStep(step: DrillFileStep, path: DrillFileValuePath, planning: Drill
   }
   for (const key of ['after', 'optional'] as const) {
     if (step[key] !== undefined && (action.kind === 'wait' || action.kind === 'pause'))
-      problem([...path, key], `\`${key}\` belongs to an action, not to a wait; \`orAfter\` limits a wait`);
+      problem([...path, key], `\`${key}\` cannot be used with a wait; \`orAfter\` limits a wait`);
   }
   if (step.ends === true && action.kind !== 'fault')
     problem([...path, 'ends'], '`ends` belongs to a fault, such as cutOff');

@@ -26,7 +26,7 @@ import { mapSection, planFile, withBrokerConfigs, withCluster, withSettings, kee
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 
 export async function trySchedule(source: string): Promise<Outcome> {
-  return judgeRun(await simulateDrill({ plan: planDrill(source, 'the schedule'), seed: searchSeed }));
+  return judgeRun(await simulateDrill({ plan: planDrill(source, 'the sequence of failures'), seed: searchSeed }));
 }
 
 /** Throws if the drill is invalid, cannot be simulated, or has clients that are harmed without any failure. */
@@ -34,7 +34,7 @@ export async function prepareSearch(source: string): Promise<Subject> {
   const given = planDrill(source, 'the drill');
   const refuse = (reason: string) => new ClusterError('BAD_DRILL', `${given.name} cannot be searched: ${reason}`);
   if (given.programs.length > 0) throw refuse('its program is a real process; use the probe for that');
-  if (given.producers.length === 0) throw refuse('it has no producer, so no failure could show a harm');
+  if (given.producers.length === 0) throw refuse('it has no producer, so no failure could lose or delay a record');
   if (given.registrars.length > 0) throw refuse('it needs the schema registry, which cannot be simulated');
   const notes: Notes = [];
   const limits = listUpperLimits(given);
@@ -234,7 +234,7 @@ function reduce(placed: YamlMap, nodes: readonly SubjectNode[], limits: Subject[
   notes.push(
     demanding.load.length === 0
       ? `Each partition gets a few records per second, which take no time to process.${clients.listRacingProducers(plan).length > 0 ? ' Where a request in flight matters, producers send 1,000 per second while a node goes down.' : ''} Production would lose or duplicate other numbers.`
-      : `The drill keeps its load for the expectation on ${formatList(demanding.load)}. A high rate slows the search, and a low one can miss a race.`,
+      : `The drill keeps its load for the expectation on ${formatList(demanding.load)}. A high rate slows the simulation, and a low one can miss a race.`,
     demanding.timeouts.length === 0
       ? 'The timeouts are shortened, so production would pause for longer.'
       : `The drill keeps its timeouts for the expectation on ${formatList(demanding.timeouts)}.`,

@@ -102,7 +102,7 @@ test('only blocked producers, recent errors and readers of unavailable partition
   });
   const { clients, topics } = select(graph, { isAffectedOnly: true });
   expect(clients.map(({ name, problem }) => [name, problem?.text])).toEqual([
-    ['blocked', 'blocked 3.0 s'],
+    ['blocked', 'paused 3.0 s'],
     ['failing', 'MESSAGE_TOO_LARGE'],
     ['starved', 'cannot read 1 partition'],
   ]);

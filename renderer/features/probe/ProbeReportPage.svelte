@@ -75,7 +75,7 @@
   {#snippet actions()}
     {#if report && report.findings.length + warnings.length > 0}
       <Button
-        tip="The clearest case as a drill file: it fails until the program is fixed"
+        tip="The clearest sequence of failures as a drill file: it fails until the program is fixed"
         onclick={() => void save('drill')}>Save as a drill</Button
       >
     {/if}

@@ -46,10 +46,10 @@ export function listProducerWrites(
 export function findProducerProblem(writes: ProducerWrites, nowMs: number): ClientProblem | null {
   const { live, blockedMs, lastError } = writes;
   if (live?.staleLeaders) return { tone: 'lost', text: 'writes to an old leader' };
-  if (blockedMs > 0) return { tone: 'lost', text: `blocked ${formatDuration(blockedMs)}` };
+  if (blockedMs > 0) return { tone: 'lost', text: `paused ${formatDuration(blockedMs)}` };
   const lastBlockedMs = live?.lastBlockedMs ?? null;
   const bound = nameLastBlockBound(live ?? {});
-  if (lastBlockedMs !== null) return { tone: 'degraded', text: `was blocked ${bound}${formatDuration(lastBlockedMs)}` };
+  if (lastBlockedMs !== null) return { tone: 'degraded', text: `was paused ${bound}${formatDuration(lastBlockedMs)}` };
   return lastError !== null && nowMs - lastError.atMs < errorShownMs
     ? { tone: 'degraded', text: lastError.name }
     : null;
