@@ -58,6 +58,8 @@
   import WaitingScreen from './views/WaitingScreen.svelte';
   import { getFailureRecorder } from './state/failure-recorder.ts';
   import { isDrillResource } from '../main/core/own-clients.ts';
+  import { buildWorkspaceMenu } from './features/workspaces/workspace-menu.ts';
+  import { countBrokerReplicas, findHiddenResources } from './state/hidden-topics.ts';
 
   const { owners, workspace }: { owners: AppState; workspace: string | null } = $props();
   // The props never change during this component's lifetime, so they are read untracked.
@@ -87,7 +89,8 @@
       notices,
       () => owners.router.route.screen === 'cluster',
       () => controllerIdsOf(ownCluster.model?.facts ?? {}),
-      (loss, ids) => ownScreen.confirmDataLoss(ownCluster.model && promptForDiskLoss(loss, ids, ownCluster.model)),
+      (loss, ids) =>
+        ownScreen.confirmDataLoss(ownCluster.model && promptForDiskLoss(loss, ids, ownCluster.model, hidden)),
     );
     const drills = new DrillProgressTracker(link, owners.kept);
     const probes = new ProbeProgressTracker(link);
@@ -145,8 +148,14 @@
     topics: hidesDrills ? allTopics.filter(({ topic }) => !isDrillResource(topic)) : allTopics,
     groups: hidesDrills ? allGroups.filter(({ groupId }) => !isDrillResource(groupId)) : allGroups,
   });
+  const hidden = $derived(findHiddenResources(allTopics, { hidesInternal: !preferences.showInternal, hidesDrills }));
+  const replicaCountsOf = $derived(countBrokerReplicas(cluster.model?.partitions ?? new Map(), hidden));
 
   setModel({
+    get hidden() {
+      return hidden;
+    },
+    replicaCountsOf: (brokerId) => replicaCountsOf(brokerId),
     get listed() {
       return listed;
     },
@@ -229,7 +238,7 @@
     <ConnectionBar />
     {#if showsClusterList || (cluster.model && !isStopped)}
       {#if !showsClusterList}
-        <ClusterHeader />
+        <ClusterHeader menu={thisWorkspace ? buildWorkspaceMenu(thisWorkspace, page.workspaceActions) : []} />
         <CourseBar />
         <OnCallBar />
         <GenerationBar />

@@ -3,7 +3,7 @@
 
 import type { MenuItemConstructorOptions } from 'electron';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { listSidebarEntries } from '../../renderer/state/sidebar.ts';
+import { listSidebarEntries, type SidebarEntry } from '../../renderer/state/sidebar.ts';
 import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 import { clusterStatusOf, formatClusterStatus } from './cluster-watch.ts';
 
@@ -122,7 +122,12 @@ export function buildAppMenuTemplate(
 /** Returns the sidebar's entries with their labels and in their order. The main ones are numbered. */
 function goItems(actions: MenuActions): MenuItemConstructorOptions[] {
   const { main, more } = listSidebarEntries({ isExternal: false, hasConnect: true });
-  const items = [...main, ...more.filter(({ screen }) => screen !== 'settings')].map(({ screen, label }, index) => ({
+  const entries: SidebarEntry[] = [
+    ...main,
+    ...more.filter(({ screen }) => screen !== 'settings'),
+    { screen: 'workspaces' },
+  ];
+  const items = entries.map(({ screen, label }, index) => ({
     id: `go-${screen}`,
     label: label ?? screenDefinitions.find(({ name }) => name === screen)?.label ?? screen,
     ...(index < main.length && { accelerator: `CmdOrCtrl+${index + 1}` }),

@@ -113,6 +113,8 @@ export type WorkspaceMetrics = {
   readonly brokersUp: number;
   readonly brokerCount: number;
   readonly topicCount: number;
+  /** The number of those topics that drills created. Absent if there are none, and for an external cluster. */
+  readonly drillTopicCount?: number;
   readonly messagesInPerSecond: number | null;
   /** True if some leaders do not respond. The message rate excludes the partitions of those leaders. */
   readonly isRatePartial?: boolean;

@@ -36,7 +36,7 @@ test('groups interleaved events by kind', () => {
     ['partition.isrShrunk', 2],
     ['partition.leaderElected', 2],
   ]);
-  expect(bursts.map(describeEventBurst).slice(1)).toEqual([
+  expect(bursts.map((burst) => describeEventBurst(burst)).slice(1)).toEqual([
     'Broker 2 left the ISR of 2 partitions.',
     '2 partitions have a new leader: broker 1 took 1 and broker 3 took 1.',
   ]);
@@ -46,7 +46,7 @@ test('a new epoch of the same leader is not described as a change of leaders', (
   const events = [elected(0, 2), elected(1, 2), elected(2, 3)].map((entry, index) =>
     buildTestJournalEvent(index, index, entry),
   );
-  expect(groupEventsIntoBursts(events, allFamilies).map(describeEventBurst)).toEqual([
+  expect(groupEventsIntoBursts(events, allFamilies).map((burst) => describeEventBurst(burst))).toEqual([
     '2 partitions keep their leaders after a change of their replicas.',
     expect.stringMatching(/^Broker 3 leads \S+ after broker 2/),
   ]);
@@ -57,7 +57,7 @@ test('counts a partition once if a burst has several events for it', () => {
     groupEventsIntoBursts(
       entries.map((entry, index) => buildTestJournalEvent(index, index, entry)),
       allFamilies,
-    ).map(describeEventBurst);
+    ).map((burst) => describeEventBurst(burst));
   const rejoined = (brokerId: number): JournalEntry => ({
     kind: 'partition.isrExpanded',
     topic: 'orders',
@@ -152,7 +152,9 @@ test('a burst mentions internal partitions only if it has no others', () => {
     const events = topics.map((topic, partition) =>
       buildTestJournalEvent(partition, 0, { ...shrunk, topic, partition }),
     );
-    return groupEventsIntoBursts(events, allFamilies).map(describeEventBurst).join();
+    return groupEventsIntoBursts(events, allFamilies)
+      .map((burst) => describeEventBurst(burst))
+      .join();
   };
   expect(describe('__consumer_offsets', 'a', 'b')).toBe('Broker 2 left the ISR of 2 partitions.');
   expect(describe('__consumer_offsets', '__transaction_state')).toBe('Broker 2 left the ISR of 2 internal partitions.');
@@ -193,7 +195,8 @@ test('lists a granted vote and a denied vote as separate entries', () => {
 
 test('a short pause is described as a recovery only if a failure preceded it', () => {
   const pause = buildTestJournalEvent(1, 900, { kind: 'client.recovered', client: 'producer', unavailableMs: 400 });
-  const describe = (...events: (typeof pause)[]) => groupEventsIntoBursts(events, allFamilies).map(describeEventBurst);
+  const describe = (...events: (typeof pause)[]) =>
+    groupEventsIntoBursts(events, allFamilies).map((burst) => describeEventBurst(burst));
   expect(describe(pause)).toEqual(['A write took 400 ms.']);
   expect(describe(buildTestJournalEvent(0, 0, killed), pause)).toContain('The demo’s writes resumed after 400 ms.');
 });

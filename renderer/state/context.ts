@@ -18,6 +18,7 @@ import type { SavedSchemas } from './schemas.svelte.ts';
 import type { ClusterUiState } from './screen.svelte.ts';
 import type { WorkspaceActions } from './workspace-actions.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
+import type { BrokerReplicaCounts, HiddenResources } from './hidden-topics.ts';
 
 /** State that survives a switch between workspaces. */
 export type AppState = {
@@ -52,4 +53,6 @@ export const [getModel, setModel] = createContext<{
   readonly current: ClusterModel;
   /** The topics and groups for lists. They include finished drills only if internal topics are shown. */
   readonly listed: Pick<ClusterModel, 'topics' | 'groups'>;
+  readonly hidden: HiddenResources;
+  readonly replicaCountsOf: (brokerId: number) => BrokerReplicaCounts;
 }>();

@@ -4,11 +4,11 @@
 import { listLastCopies } from '../../main/contract/partition-health.ts';
 import { findRecordLoss, recordLossTexts, type SettingChange } from '../../main/core/config-losses.ts';
 import { partitionName } from '../../main/core/ids.ts';
-import { isInternalOrSchemasTopic } from '../../main/core/internal-topics.ts';
-import { formatList, plural } from '../text/format.ts';
+import { formatList } from '../text/format.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { EngineTransport } from '../../main/contract/contract.ts';
 import { minInSyncConfig, toMinInSyncChange, warnAboutChange } from '../../main/predictions/predict-change.ts';
+import { describeSplitCount, findHiddenResources, splitCount } from './hidden-topics.ts';
 
 export type DataLossPrompt = {
   readonly title: string;
@@ -56,12 +56,17 @@ export function promptForDiskLoss(
   loss: DiskLoss,
   brokerIds: readonly number[],
   model: ClusterModel,
+  hidden = findHiddenResources(model.topics),
 ): DataLossPrompt | null {
   const atRisk = listLastCopies(brokerIds, [...model.partitions.values()].flat(), model.brokers);
-  const example = atRisk.find(({ topic }) => !isInternalOrSchemasTopic(topic)) ?? atRisk[0];
+  const example = atRisk.find(({ topic }) => !hidden.hasTopic(topic)) ?? atRisk[0];
   if (example === undefined) return null;
   const name = partitionName(example.topic, example.partition);
-  const partitions = atRisk.length === 1 ? name : `${plural(atRisk.length, 'partition')}, such as ${name}`;
+  const count = splitCount(
+    atRisk.map(({ topic }) => topic),
+    hidden.hasTopic,
+  );
+  const partitions = atRisk.length === 1 ? name : `${describeSplitCount(count, 'partition')}, including ${name}`;
   const brokers = `${brokerIds.length === 1 ? 'broker' : 'brokers'} ${formatList(brokerIds)}`;
   return {
     title: loss === 'power' ? `Power off ${brokers}?` : `Replace the disk of ${brokers}?`,

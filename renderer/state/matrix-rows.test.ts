@@ -5,7 +5,6 @@ import {
   replicaLag,
   isLeaderless,
   buildReplicaMatrixRows,
-  partitionTotalText,
   topicLayoutCacheKey,
   findPreferredLeaderElectionCandidates,
   describeMatrixSearch,
@@ -117,10 +116,6 @@ test('the empty-list message names the text filter and the health filter', () =>
   expect(emptyListTitle('topic', 'orders', 'all')).toBe('No topic matches “orders”');
   expect(emptyListTitle('partition', 'orders', 'offline')).toBe('Nothing without a leader matches “orders”');
   expect(emptyListTitle('partition', '', 'offline')).toBe('Every partition has a leader');
-});
-
-test('partitionTotalText shows "6 of 56" when some partitions are hidden', () => {
-  expect([partitionTotalText(6, 56), partitionTotalText(56, 56)]).toEqual(['6 of 56', '56']);
 });
 
 test('describeMatrixSearch counts an internal topic as searched if the filter includes it', () => {

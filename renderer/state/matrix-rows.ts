@@ -3,7 +3,7 @@
 
 import { isUnderReplicated } from '../../main/contract/partition-health.ts';
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
-import { formatCount, plural } from '../text/format.ts';
+import { plural } from '../text/format.ts';
 import { sumKnownRates, type TotalRecordRate } from './rate-sum.ts';
 
 export type ReplicaMatrixRow =
@@ -24,14 +24,6 @@ export function emptyListTitle(kind: 'topic' | 'partition', filter: string, cond
   if (filter !== '')
     return `Nothing ${condition === 'offline' ? 'without a leader' : 'under-replicated'} matches “${filter}”`;
   return condition === 'offline' ? 'Every partition has a leader' : 'Every replica is in sync';
-}
-
-/**
- * Formats the partition count on the "All" filter, for example `6 of 56` while internal topics are hidden. The total is
- * shown because other counts on the screen include internal partitions.
- */
-export function partitionTotalText(shown: number, total: number): string {
-  return shown === total ? formatCount(total) : `${formatCount(shown)} of ${formatCount(total)}`;
 }
 
 export type ReplicaMatrixRowOptions = {

@@ -157,7 +157,12 @@ const screenList = [
     needsLocal: 'Drills run only on local clusters: they kill, freeze and cut off brokers.',
     parts: [
       { label: 'On call', hint: 'Diagnose and fix an unknown failure', path: ['on-call'] },
-      { label: 'Rewind a drill', hint: 'Act differently in a simulation, or try a remedy', path: ['what-if'] },
+      {
+        label: 'What-if of a drill',
+        hint: 'Change a step in a simulation, or try a fix',
+        words: 'rewind',
+        path: ['what-if'],
+      },
       { label: 'Probe your program', hint: 'Find the faults that break it', path: ['probe'] },
     ],
   },
@@ -233,7 +238,7 @@ const screenList = [
   {
     name: 'settings',
     label: 'Settings',
-    hint: 'Appearance, cluster details and client code',
+    hint: 'Appearance and cluster details',
     words: 'preferences theme dark mode time zone',
     key: 's',
     parts: [

@@ -1,18 +1,20 @@
 import { expect, test } from 'vitest';
 import { parseRouteHash } from './route.ts';
 import { screenDefinitions } from './screen-list.ts';
-import { findCurrentTab, findSidebarEntry, listSidebarEntries } from './sidebar.ts';
+import { chooseScreenAfterSwitch, findCurrentTab, findSidebarEntry, listSidebarEntries } from './sidebar.ts';
 
 test.each([
   { isExternal: false, unlisted: 'watch' },
   { isExternal: true, unlisted: 'drills' },
-])('six entries and the menu lead to every screen except $unlisted', ({ isExternal, unlisted }) => {
+])('the entries and the menu lead to every screen of a cluster except $unlisted', ({ isExternal, unlisted }) => {
   const { main, more } = listSidebarEntries({ isExternal, hasConnect: true });
   const listed = [...main, ...more].map(({ screen }) => screen);
   const names = screenDefinitions.map(({ name }) => name);
-  expect(main).toHaveLength(6);
+  expect(main.length).toBeLessThanOrEqual(8);
+  expect(main.map(({ screen }) => screen)).toEqual(expect.arrayContaining(['check', 'learn']));
   expect(new Set(listed).size).toBe(listed.length);
   expect(names.filter((name) => !listed.includes(findSidebarEntry(parseRouteHash(`#/${name}`)).screen))).toEqual([
+    'workspaces',
     unlisted,
   ]);
 });
@@ -35,8 +37,19 @@ test.each([
   ['#/@dev/requests?client=shop', 'events', 'Requests'],
   ['#/producers?tab=presets', 'producers', undefined],
   ['#/producers?tab=transactions', 'events', 'Transactions'],
-  ['#/drills/on-call', 'drills', undefined],
+  ['#/drills/on-call', 'learn', 'On call'],
+  ['#/drills/runs', 'drills', undefined],
 ])('%s belongs to the sidebar entry %s and the tab %s', (hash, entry, tab) => {
   const route = parseRouteHash(hash);
   expect([findSidebarEntry(route).screen, findCurrentTab(route)?.label]).toEqual([entry, tab]);
+});
+
+test.each([
+  ['#/topics/orders', 'topics'],
+  ['#/brokers/2', 'brokers'],
+  ['#/drills/on-call', 'cluster'],
+  ['#/connectors', 'cluster'],
+  ['#/workspaces', 'cluster'],
+])('switching from %s to an external cluster without Kafka Connect opens the %s screen', (hash, screen) => {
+  expect(chooseScreenAfterSwitch(parseRouteHash(hash), { isExternal: true, hasConnect: false })).toBe(screen);
 });

@@ -1,6 +1,7 @@
 // The sidebar's entries. An entry with tabs combines several screens, each of which keeps its own URL and shortcut.
 
 import type { Route, RouteQuery, ScreenName } from './route.ts';
+import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 
 export type ScreenTab = {
   readonly label: string;
@@ -16,6 +17,13 @@ export type SidebarEntry = {
   readonly hint?: string;
   readonly tabs?: readonly ScreenTab[];
 };
+
+type ClusterKind = { readonly isExternal: boolean; readonly hasConnect: boolean };
+
+export const clusterKindOf = (workspace: WorkspaceView | null): ClusterKind => ({
+  isExternal: workspace?.settings.kind === 'external',
+  hasConnect: workspace?.connect !== undefined,
+});
 
 /** The entries that differ from their screen's definition. */
 const customEntries: readonly SidebarEntry[] = [
@@ -42,14 +50,14 @@ const customEntries: readonly SidebarEntry[] = [
   },
   {
     screen: 'learn',
-    hint: 'The course, the labs and the glossary',
+    hint: 'The course, the labs, on-call exercises and the glossary',
     tabs: [
       { label: 'Course', screen: 'learn' },
       { label: 'Labs', screen: 'labs' },
+      { label: 'On call', screen: 'drills', path: ['on-call'] },
       { label: 'Glossary', screen: 'learn', path: ['glossary'] },
     ],
   },
-  { screen: 'workspaces', label: 'All clusters' },
 ];
 
 const entryOf = (screen: ScreenName): SidebarEntry =>
@@ -59,26 +67,20 @@ const entryOf = (screen: ScreenName): SidebarEntry =>
  * Returns the entries that are always visible, and those of the "More" menu. A local cluster leads with experiments,
  * and an external one with an operator's tasks.
  */
-export function listSidebarEntries(cluster: {
-  readonly isExternal: boolean;
-  readonly hasConnect: boolean;
-}): Readonly<Record<'main' | 'more', readonly SidebarEntry[]>> {
+export function listSidebarEntries(cluster: ClusterKind): Readonly<Record<'main' | 'more', readonly SidebarEntry[]>> {
   const main: ScreenName[] = cluster.isExternal
-    ? ['cluster', 'topics', 'groups', 'check', 'watch', 'events']
-    : ['cluster', 'topics', 'groups', 'producers', 'drills', 'events'];
-  const more: ScreenName[] = [
-    'check',
-    'producers',
-    'schemas',
-    'connectors',
-    'access',
-    'quorum',
-    'learn',
-    'workspaces',
-    'settings',
-  ];
+    ? ['cluster', 'topics', 'groups', 'check', 'watch', 'events', 'learn']
+    : ['cluster', 'topics', 'groups', 'producers', 'drills', 'events', 'check', 'learn'];
+  const more: ScreenName[] = ['producers', 'schemas', 'connectors', 'access', 'quorum', 'settings'];
   const isInMenu = (name: ScreenName): boolean => !main.includes(name) && (name !== 'connectors' || cluster.hasConnect);
   return { main: main.map(entryOf), more: more.filter(isInMenu).map(entryOf) };
+}
+
+/** Returns the screen to open in another cluster: the current one if that cluster's sidebar has it too. */
+export function chooseScreenAfterSwitch(route: Route, cluster: ClusterKind): ScreenName {
+  const { main, more } = listSidebarEntries(cluster);
+  const entry = findSidebarEntry({ ...route, path: [], query: {} });
+  return [...main, ...more].some(({ screen }) => screen === entry.screen) ? route.screen : 'cluster';
 }
 
 export function findSidebarEntry(route: Route): SidebarEntry {

@@ -1,9 +1,15 @@
 // Labels and glyphs for the state and kind of a workspace, and the actions that each state allows.
 
-import { displayedClusterState, losesDataOnStop, type WorkspaceView } from '../../main/contract/workspace-views.ts';
+import {
+  displayedClusterState,
+  losesDataOnStop,
+  type WorkspaceMetrics,
+  type WorkspaceView,
+} from '../../main/contract/workspace-views.ts';
 import { environmentStyles } from '../text/external-words.ts';
 import type { StatusStyle } from './status-styles.ts';
 import { clusterStatusStyles } from './status-styles.ts';
+import type { ClusterStatus } from './cluster-status.ts';
 
 const cloneStatusStyles: Readonly<Record<NonNullable<WorkspaceView['clone']>, StatusStyle>> = {
   building: { word: 'Cloning', shape: 'clock', tone: 'degraded', meaning: 'The clone is being built.' },
@@ -14,6 +20,29 @@ const cloneStatusStyles: Readonly<Record<NonNullable<WorkspaceView['clone']>, St
     meaning: 'The clone is not finished and cannot be started.',
   },
 };
+
+const unknownStatusStyle: StatusStyle = {
+  word: 'Unknown',
+  shape: 'ring',
+  tone: 'muted',
+  meaning: 'The page has no current report of this cluster.',
+};
+
+/**
+ * Returns a cluster's state for the sidebar. `openStatus` is the status in the header, which only the open cluster has.
+ * For any other external cluster, only the connection is known, so it is not shown in the color of a healthy cluster.
+ */
+export function sidebarStatusStyle(
+  workspace: WorkspaceView,
+  page: { readonly isConnected: boolean; readonly openStatus: ClusterStatus | null },
+): StatusStyle {
+  if (!page.isConnected) return unknownStatusStyle;
+  const isRunning = workspace.state === 'running' && workspace.clone === undefined;
+  if (isRunning && page.openStatus !== null) return clusterStatusStyles[page.openStatus];
+  const style = workspaceStatusStyle(workspace);
+  if (workspace.settings.kind === 'local' || style.tone !== 'ok') return style;
+  return { ...style, tone: 'muted', meaning: 'Open the cluster to see whether it is healthy.' };
+}
 
 export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
   const { state, figures, problem, runBy } = workspace;
@@ -29,7 +58,7 @@ export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
   if (workspace.settings.kind === 'external') return connectionStatusStyle(workspace);
   switch (state) {
     case 'running':
-      return clusterStatusStyles[figures === null ? 'ready' : displayedClusterState(figures)];
+      return figures === null ? unknownStatusStyle : clusterStatusStyles[displayedClusterState(figures)];
     case 'starting':
       return { ...clusterStatusStyles.starting, meaning: workspace.progress ?? clusterStatusStyles.starting.meaning };
     case 'stopping':
@@ -125,4 +154,9 @@ export function workspaceActionDisabledReason(
   if (verb === 'duplicate') return null;
   if (verb === 'delete') return isAdopted ? 'given on the command line' : null;
   return isActive ? 'stop it first' : null;
+}
+
+/** Returns the words that follow a cluster's number of topics if it includes some that the Topics screen hides. */
+export function describeDrillTopics({ drillTopicCount }: WorkspaceMetrics): string {
+  return drillTopicCount === undefined ? '' : ` (${drillTopicCount} from drills)`;
 }

@@ -24,6 +24,7 @@
   import RefusalBox from '../ui/RefusalBox.svelte';
   import { saveFile } from '../ui/save-file.ts';
   import Tabs from '../ui/Tabs.svelte';
+  import type { OutageRehearsalView } from '../../main/contract/rehearsal-views.ts';
 
   const { cluster, clusterPreferences, router } = getPage();
   const model = getModel();
@@ -63,6 +64,12 @@
     return () => clearTimeout(timer);
   });
 
+  const showsRehearsal = $derived(router.route.path[0] === 'rehearsal');
+  const lastRehearsal = new RequestState<OutageRehearsalView | null>();
+  $effect(() => {
+    if (!showsRehearsal) untrack(() => void lastRehearsal.load(cluster.bridge.request('rehearsal.get', {})));
+  });
+
   const saving = new RequestState<void>();
   /**
    * Saves an HTML report. It contains the outage prediction if one is open on the "What if" tab, and the findings
@@ -81,7 +88,7 @@
   }
 </script>
 
-{#if router.route.path[0] === 'rehearsal'}
+{#if showsRehearsal}
   <main><RehearsalPage /></main>
 {:else}
   <main aria-busy={activeRequest.value === null && activeRequest.refusal === null}>
@@ -93,7 +100,9 @@
         {#if readWallMs !== undefined}<span>read at {formatDateTimeWithoutMillis(readWallMs)}</span>{/if}
       {/snippet}
       {#snippet actions()}
-        <Button size="small" look="quiet" onclick={() => router.go('check', ['rehearsal'])}>Last rehearsal</Button>
+        {#if lastRehearsal.value !== null || lastRehearsal.refusal !== null}
+          <Button size="small" look="quiet" onclick={() => router.go('check', ['rehearsal'])}>Last rehearsal</Button>
+        {/if}
         <Button
           size="small"
           tip="One HTML file that opens without Highwater"

@@ -20,6 +20,7 @@
   import RefusalBox from '../ui/RefusalBox.svelte';
   import Tabs from '../ui/Tabs.svelte';
   import WhatIfScreen from './WhatIfScreen.svelte';
+  import ScreenHead from '../features/shell/ScreenHead.svelte';
 
   const { cluster, drills: feed, router, appPreferences } = getPage();
   const library = new RequestState(cluster.responses.last('drill.list', {}));
@@ -27,9 +28,7 @@
 
   const firstSegment = $derived(router.route.path[0] ?? '');
   const secondSegment = $derived(router.route.path[1] ?? '');
-  const tab = $derived(
-    firstSegment === 'runs' || firstSegment === 'on-call' || firstSegment === 'probe' ? firstSegment : 'library',
-  );
+  const tab = $derived(firstSegment === 'runs' || firstSegment === 'probe' ? firstSegment : 'library');
   const running = $derived(feed.isRunning);
 
   onMount(() => {
@@ -62,9 +61,12 @@
 </script>
 
 <main>
-  <h1 class="visually-hidden">Drills</h1>
+  {#if firstSegment !== 'on-call'}<h1 class="visually-hidden">Drills</h1>{/if}
   {#if firstSegment === 'run' && feed.run !== null}
     {#if feed.run.onCall}<OnCallRun run={feed.run} onCall={feed.run.onCall} />{:else}<LiveRun run={feed.run} />{/if}
+  {:else if firstSegment === 'on-call'}
+    <ScreenHead title="Learn" />
+    <OnCallStart busy={running} />
   {:else if firstSegment === 'what-if'}
     <WhatIfScreen hasCluster />
   {:else if firstSegment === 'runs' && secondSegment !== ''}
@@ -76,7 +78,6 @@
       label="Drills"
       tabs={[
         { id: 'library', label: 'Library', count: library.value?.length },
-        { id: 'on-call', label: 'On call' },
         { id: 'probe', label: 'Your program' },
         {
           id: 'runs',
@@ -88,8 +89,7 @@
       onchange={(id) => router.go('drills', id === 'library' ? [] : [id])}
     >
       {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
-      {#if tab === 'on-call'}<OnCallStart busy={running} />
-      {:else if tab === 'probe'}<ProbeTab />
+      {#if tab === 'probe'}<ProbeTab />
       {:else if tab === 'runs'}<RunList runs={runs.value ?? []} />
       {:else if library.value}<DrillLibrary
           drills={library.value}

@@ -10,7 +10,7 @@
   import { eventsMaxOf } from '../../main/contract/event-retention.ts';
   import type { JournalEvent } from '../../main/contract/views.ts';
   import { schemasTopic } from '../../main/core/internal-topics.ts';
-  import { describeEventBurst } from '../features/events/burst-sentences.ts';
+  import { describeEventBurst, listNotableEvents } from '../features/events/burst-sentences.ts';
   import EventInspector from '../features/events/EventInspector.svelte';
   import {
     formatEventsAsCsv,
@@ -112,7 +112,8 @@
   {@const reading = eventStyleOf(row.event.entry)}
   <StateGlyph shape={eventToneStyles[reading.tone].shape} tone={eventToneStyles[reading.tone].tone} size={10} />
   <span class="truncate kind {reading.tone}">{reading.label}</span>
-  {#if row.burst.events.length > 1}<span class="caption">×{formatCount(row.burst.events.length)}</span>{/if}
+  {@const count = listNotableEvents(row.burst, model.hidden.hasTopic).length}
+  {#if count > 1}<span class="caption">×{formatCount(count)}</span>{/if}
 {/snippet}
 {#snippet sinceCell(row: Row)}
   {#if row.sinceMs !== null}<span class="since">+{formatDuration(row.sinceMs)}</span>{/if}
@@ -206,7 +207,7 @@
             label: 'Description',
             width: 320,
             grow: true,
-            text: (row) => describeEventBurst(row.burst),
+            text: (row) => describeEventBurst(row.burst, model.hidden.hasTopic),
           },
           {
             id: 'source',

@@ -103,7 +103,7 @@
   {:else if search !== '' || filter.isAffectedOnly}
     <EmptyState title={filter.isAffectedOnly ? 'No affected client was found' : `Nothing matches “${search}”`}>
       {filter.isAffectedOnly
-        ? 'Clients are listed here while they are blocked, get errors or fall behind.'
+        ? 'Clients are listed here while they are paused, get errors or fall behind.'
         : 'The filter searches topic names, client ids and group ids.'}
       {#if !feed.isAvailable}{feed.unavailableReason}{/if}
       {#snippet actions()}<Button look="primary" onclick={clearFilter}>Show everything</Button>{/snippet}

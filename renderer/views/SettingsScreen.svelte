@@ -1,8 +1,7 @@
-<!-- The Settings screen: appearance, cluster details and client code snippets. -->
+<!-- The Settings screen: appearance and cluster details. -->
 <script lang="ts">
   import { formatBrokerEngine } from '../../main/core/broker-engine.ts';
   import type { SecuredListenerView } from '../../main/contract/views.ts';
-  import Snippets from '../features/settings/Snippets.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import type { Density, Theme } from '../state/preferences.svelte.ts';
   import { formatDateTime } from '../text/date-time.ts';
@@ -144,10 +143,6 @@
           </dd>
         {/if}
       </dl>
-    </section>
-    <section aria-labelledby="settings-snippets">
-      <h2 id="settings-snippets">Connect a client</h2>
-      <Snippets chosen={(name) => router.query(name)} onchoose={(changes) => router.setQuery(changes)} />
     </section>
   </div>
 </main>

@@ -11,7 +11,7 @@ test('restoring a checkpoint names the connected clients, removes a later topic,
   const kafka = createKafkaJsClient(cluster.ready.bootstrap, 'checkout');
   const restarted = { timeout: 60_000 };
   const openCheckpoints = async () => {
-    await page.getByRole('button', { name: /switch to another/ }).click();
+    await page.getByRole('button', { name: /show its menu/ }).click();
     await page.getByRole('menuitem', { name: 'Checkpoints…' }).click();
   };
   await createTopic(kafka, 'early', 1);

@@ -252,7 +252,7 @@ test('the Quorum and Events screens show the elections that follow killing the a
   await expect(app.getByRole('contentinfo')).toContainText('3 of 3 brokers up');
 });
 
-test('the Producers screen benchmarks a producer config preset, and the Settings screen shows client code for the cluster', async ({
+test('the Producers screen benchmarks a producer config preset, and a dialog shows client code for the cluster', async ({
   app,
   cluster,
 }) => {
@@ -273,7 +273,7 @@ test('the Producers screen benchmarks a producer config preset, and the Settings
   const rate = presets
     .getByRole('row', { name: /^Measure Durable/ })
     .getByRole('cell')
-    .nth(1);
+    .nth(6);
   await expect(rate).toHaveText(/^\s*([\d,]{2,}|[\d.]+ k)\s*$/, { timeout: 60_000 });
   await presets.getByRole('button', { name: /^Durable/ }).click();
   await expect(presets).toContainText('Records per batch');
@@ -281,10 +281,12 @@ test('the Producers screen benchmarks a producer config preset, and the Settings
   await expectAccessible(app);
 
   await openFromMore(app, 'Settings');
+  await app.getByRole('button', { name: 'Connect a client' }).click();
   await app.getByRole('button', { name: 'Go', exact: true }).click();
   const code = app.getByLabel('Code for Go');
   await expect(code).toContainText('kgo.AllISRAcks()');
   await expect(code).toContainText(`"${cluster.ready.bootstrap.split(',')[0] ?? ''}"`);
+  await app.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await app.getByRole('button', { name: 'Light', exact: true }).click();
   await expect(app.locator('html')).toHaveAttribute('data-theme', 'light');
   await expectAccessible(app);

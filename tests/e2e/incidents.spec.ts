@@ -40,8 +40,7 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await expect(page.getByRole('row', { name: /max\.message\.bytes/ }).first()).toBeVisible();
   await expect(page.getByRole('row', { name: /Drill/ })).toHaveCount(0);
   // The "On call" tab leads to the diagnosis form.
-  await openScreen(page, 'Drills');
-  await page.getByRole('tab', { name: 'On call' }).click();
+  await openScreen(page, 'Learn', 'On call');
 
   const diagnosis = page.getByRole('region', { name: 'Diagnosis' });
   await diagnosis.getByLabel('What is the cause?').selectOption('A topic setting was changed');

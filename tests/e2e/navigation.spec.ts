@@ -16,11 +16,25 @@ test.use({ viewport: { width: 1100, height: 730 } });
 
 test('a narrow window names the main tasks, and each is one click from the first screen', async ({ page, url }) => {
   await page.goto(`${url}#/cluster`);
-  const sidebar = page.getByRole('navigation', { name: 'Screens' });
+  const sidebar = page.getByRole('navigation', { name: 'Sidebar' });
   await expect(sidebar.locator('.item')).toHaveText(
-    ['Cluster', 'Topics', 'Groups and lag', 'Presets', 'Drills', 'Activity', 'More', 'New cluster'],
+    [
+      'Cluster',
+      'Topics',
+      'Groups and lag',
+      'Presets',
+      'Drills',
+      'Activity',
+      'Check',
+      'Learn',
+      'More',
+      'Clusters',
+      'New cluster',
+      'Connect cluster',
+    ],
     { useInnerText: true },
   );
+  await expect(sidebar.getByRole('link', { name: 'fixture Ready' })).toBeInViewport({ ratio: 1 });
   await page.getByRole('link', { name: 'Partitions and replicas' }).click();
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toBeVisible();
   await sidebar.getByRole('button', { name: 'New cluster' }).click();

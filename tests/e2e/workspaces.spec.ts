@@ -7,7 +7,7 @@ import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
-import { openClusterList, openScreen } from './pages/navigation.ts';
+import { openClusterList, openScreen, switchToCluster } from './pages/navigation.ts';
 
 const test = base.extend<{ url: string }>({
   url: async ({}, use) => {
@@ -66,8 +66,7 @@ test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ 
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toContainText('invoices');
 
   // The topic must not appear in the other cluster.
-  await page.getByRole('button', { name: /switch to another/ }).click();
-  await page.getByRole('menuitem', { name: /^Ephemeral cluster/ }).click();
+  await switchToCluster(page, 'Ephemeral cluster');
   await expect(page.getByRole('banner')).toContainText('local, ephemeral');
   await expect(page.getByRole('region', { name: 'Brokers and partitions' })).toBeVisible();
   await expect(page.getByText('invoices')).toHaveCount(0);

@@ -42,6 +42,7 @@ import { ProducerUpdates } from './producer-updates.ts';
 import { activeControllerOf, buildQuorumView } from './quorum-view.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
 import { buildTopicView } from './topic-view.ts';
+import { isDrillResource } from '../../core/own-clients.ts';
 
 type ClusterFacts = Omit<
   ClusterView,
@@ -134,7 +135,7 @@ export class ClusterViewBuilder {
   }
 
   /** Returns the topic count and message rate, excluding internal topics as the Topics screen does. */
-  userTopicMetrics(): Pick<WorkspaceMetrics, 'topicCount' | 'isRatePartial'> & {
+  userTopicMetrics(): Pick<WorkspaceMetrics, 'topicCount' | 'drillTopicCount' | 'isRatePartial'> & {
     readonly messagesInPerSecond: number;
   } {
     let messagesInPerSecond = 0;
@@ -144,7 +145,13 @@ export class ClusterViewBuilder {
       messagesInPerSecond += buildPartitionView(partition, this.#brokers).messagesInPerSecond ?? 0;
     }
     const topicCount = [...this.#topics.values()].filter(({ internal }) => !internal).length;
-    return { topicCount, messagesInPerSecond, ...(this.#hasUnreachableLeader ? { isRatePartial: true } : {}) };
+    const drillTopicCount = [...this.#topics.keys()].filter(isDrillResource).length;
+    return {
+      topicCount,
+      ...(drillTopicCount > 0 ? { drillTopicCount } : {}),
+      messagesInPerSecond,
+      ...(this.#hasUnreachableLeader ? { isRatePartial: true } : {}),
+    };
   }
 
   get #hasUnreachableLeader(): boolean {

@@ -4,12 +4,12 @@
 -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { planBrokerAddition } from '../../../main/core/replica-spread.ts';
+  import { describeSplitCount, splitCount } from '../../state/hidden-topics.ts';
 
   const { screen, actions } = getPage();
   const model = getModel();
@@ -18,17 +18,18 @@
 
   const brokers = $derived(model.current.brokers);
   const racks = $derived([...new Set(brokers.flatMap((broker) => broker.rack ?? []))].sort());
-  const moveCount = $derived.by(() => {
+  const movedTopics = $derived.by(() => {
     const placements = [...model.current.partitions.values()].flat().map(({ topic, partition, replicas }) => ({
       topic,
       partition,
       replicas: replicas.map(({ brokerId }) => brokerId),
     }));
-    return planBrokerAddition(placements, { id: -1, rack: rack.trim() || null }, brokers).length;
+    return planBrokerAddition(placements, { id: -1, rack: rack.trim() || null }, brokers).map(({ topic }) => topic);
   });
   const note = $derived.by(() => {
-    if (shouldMoveReplicas && moveCount > 0)
-      return `About ${plural(moveCount, 'replica moves', 'replicas move')} to it from the others, and its share of the leaders. Clients are not interrupted.`;
+    const replicas = describeSplitCount(splitCount(movedTopics, model.hidden.hasTopic), 'replica');
+    if (shouldMoveReplicas && movedTopics.length > 0)
+      return `About ${replicas} ${movedTopics.length === 1 ? 'moves' : 'move'} to it from the others, and its share of the leaders. Clients are not interrupted.`;
     if (shouldMoveReplicas && racks.length > 0 && rack.trim() === '')
       return 'Without a rack it gets no replicas, because no move may leave a partition in fewer racks.';
     return 'It stays empty until topics are created or replicas are moved to it.';

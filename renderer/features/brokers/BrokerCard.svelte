@@ -47,8 +47,9 @@
 </script>
 
 {#snippet replicas()}
+  {@const counts = model.replicaCountsOf(broker.id)}
   <span class="whole-words"
-    >leads&nbsp;{formatCount(broker.leaderCount)} of&nbsp;{formatCount(broker.replicaCount)} replicas</span
+    >leads&nbsp;{formatCount(counts.leaders.shown)} of&nbsp;{formatCount(counts.replicas.shown)} replicas</span
   >
 {/snippet}
 
@@ -64,7 +65,7 @@
     {/if}
     <Menu
       heading="Broker {broker.id}"
-      notes={() => formatBrokerLossImpact(model.current, broker.id)}
+      notes={() => formatBrokerLossImpact(model.current, broker.id, model.hidden)}
       items={buildBrokerMenu(broker, actions, screen)}
     >
       {#snippet trigger({ props })}

@@ -19,6 +19,7 @@
   import BrokerLoggers from './BrokerLoggers.svelte';
   import BrokerLogFile from './BrokerLogFile.svelte';
   import BrokerMetrics from './BrokerMetrics.svelte';
+  import { describeSplitCount } from '../../state/hidden-topics.ts';
 
   const { broker }: { broker: BrokerView } = $props();
   const { router, screen, actions: clusterActions } = getPage();
@@ -32,6 +33,7 @@
    * they rerun only when a different broker is shown.
    */
   const brokerId = $derived(broker.id);
+  const counts = $derived(model.replicaCountsOf(brokerId));
 </script>
 
 <PageHead title="Broker {broker.id}" crumbs={[{ label: 'Brokers', href: router.href('brokers') }]}>
@@ -42,14 +44,14 @@
     {#if broker.isController}<span>active controller</span>{/if}
     <span class="mono">{broker.host}:{broker.port}</span>
     {#if broker.pid !== null}<span>pid {broker.pid}</span>{/if}
-    <span>{plural(broker.leaderCount, 'leader')}, {plural(broker.replicaCount, 'replica')}</span>
+    <span>{plural(counts.leaders.shown, 'leader')}, {describeSplitCount(counts.replicas, 'replica')}</span>
     {#if isResponsive && !isExternal}<span>{formatBytes(broker.residentBytes)} resident</span>{/if}
   {/snippet}
   {#snippet actions()}
     <Menu
       items={buildBrokerMenu(broker, clusterActions, screen)}
       heading="Broker {broker.id}"
-      notes={() => formatBrokerLossImpact(model.current, broker.id)}
+      notes={() => formatBrokerLossImpact(model.current, broker.id, model.hidden)}
     >
       {#snippet trigger({ props })}<Button {...props} size="small">Actions</Button>{/snippet}
     </Menu>

@@ -21,6 +21,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { buildBrokerMenu } from './broker-menu.ts';
   import FleetProgress from './FleetProgress.svelte';
+  import { formatSplitCount } from '../../state/hidden-topics.ts';
 
   const { actions: clusterActions, router, screen } = getPage();
   const model = getModel();
@@ -56,27 +57,27 @@
     {
       id: 'leaders',
       label: 'Leaders',
-      width: 76,
+      width: 124,
       align: 'end',
-      text: (broker) => formatCount(broker.leaderCount),
+      text: (broker) => formatSplitCount(model.replicaCountsOf(broker.id).leaders),
       sortBy: (broker) => broker.leaderCount,
     },
     {
       id: 'replicas',
       label: 'Replicas',
-      width: 80,
+      width: 132,
       align: 'end',
-      text: (broker) => formatCount(broker.replicaCount),
+      text: (broker) => formatSplitCount(model.replicaCountsOf(broker.id).replicas),
       sortBy: (broker) => broker.replicaCount,
     },
     {
       id: 'disk',
       label: 'Disk use',
-      width: 130,
+      width: 90,
       align: 'end',
       text: (broker) => formatBytes(disk.get(broker.id) ?? null),
       sortBy: (broker) => disk.get(broker.id) ?? null,
-      tip: 'The logs of its replicas, without other files; sampled. The bar compares the brokers.',
+      tip: 'The logs of its replicas, hidden ones included, without other files; sampled',
     },
     {
       id: 'messages',
@@ -152,7 +153,7 @@
 <ScreenHead title="Brokers">
   {#snippet facts()}
     <span>{formatCount(activeCount)} of {plural(rows.length, 'broker')} active</span>
-    <span data-tip="How far the highest leader count exceeds an even share; exact"
+    <span data-tip="How far the highest leader count exceeds an even share, hidden partitions included; exact"
       >leader skew {formatPercent(skew)}</span
     >
   {/snippet}

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { totalBytesText } from '../topics/deletion-sums.ts';
-  import { plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import ChangeWarnings from '../topics/ChangeWarnings.svelte';
+  import { describeSplitCount } from '../../state/hidden-topics.ts';
 
   const { screen, actions } = getPage();
   const model = getModel();
@@ -43,9 +43,9 @@
   >
     <ul class="consequences">
       <li>
-        {plural(broker?.replicaCount ?? 0, 'replica')} ({totalBytesText(brokerReplicas)}) {broker?.replicaCount === 1
-          ? 'moves'
-          : 'move'} to the other brokers first; clients are not interrupted.
+        {describeSplitCount(model.replicaCountsOf(brokerId ?? -1).replicas, 'replica')} ({totalBytesText(
+          brokerReplicas,
+        )}) {broker?.replicaCount === 1 ? 'moves' : 'move'} to the other brokers first; clients are not interrupted.
       </li>
       <li>Then the broker is stopped and its files are deleted.</li>
     </ul>

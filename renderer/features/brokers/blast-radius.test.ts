@@ -4,6 +4,7 @@ import { predictBrokerLossImpact } from './blast-radius.ts';
 import { type ClusterModel, buildClusterModel } from '../../state/cluster-model.ts';
 import { buildTestPartitionView, buildTestClusterView, buildTestTopicView } from '../../state/fixtures.test-data.ts';
 
+const count = (shown: number, hidden = 0) => ({ shown, hidden });
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, process, registration: 'active' }) as BrokerView;
 const node = (id: number): QuorumView['nodes'][number] => ({
@@ -41,15 +42,14 @@ function cluster(brokers: readonly BrokerView[]): ClusterModel {
 
 test('counts the partitions and records that losing a broker would affect', () => {
   expect(predictBrokerLossImpact(cluster([broker(1), broker(2), broker(3)]), 1)).toEqual({
-    moved: 1,
-    movedInternal: 0,
-    leaderless: 0,
-    mayBeLeaderless: 1,
-    writesRefused: 2,
-    groupsStopped: 1,
-    shrunk: 5,
+    moved: count(1),
+    leaderless: count(0),
+    mayBeLeaderless: count(1),
+    writesRefused: count(2),
+    groupsStopped: count(1),
+    shrunk: count(5),
     uncommitted: 7,
-    groups: 1,
+    groups: count(1),
     isController: true,
     losesMajority: false,
   });
@@ -57,7 +57,11 @@ test('counts the partitions and records that losing a broker would affect', () =
 
 test('predicts that the quorum loses its majority if one of three voters is down and another fails', () => {
   const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
-  expect(predictBrokerLossImpact(model, 3)).toMatchObject({ losesMajority: true, moved: 0, leaderless: 5 });
+  expect(predictBrokerLossImpact(model, 3)).toMatchObject({
+    losesMajority: true,
+    moved: count(0),
+    leaderless: count(5),
+  });
 });
 
 test('computes the quorum majority over all voters, including voters that are down', () => {
@@ -88,7 +92,11 @@ test('losing a dedicated controller affects only the quorum, and losing a broker
   }));
   const quorum = { ...facts.quorum, leaderId: 101, voterIds: [101, 102, 103] };
   const model = { ...combined, facts: { ...facts, controllers, quorum } };
-  expect(predictBrokerLossImpact(model, 101)).toMatchObject({ isController: true, losesMajority: true, shrunk: 0 });
+  expect(predictBrokerLossImpact(model, 101)).toMatchObject({
+    isController: true,
+    losesMajority: true,
+    shrunk: count(0),
+  });
   expect(predictBrokerLossImpact(model, 103)).toBeNull();
   expect(predictBrokerLossImpact(model, 1)).toMatchObject({ isController: false, losesMajority: false });
 });
@@ -96,5 +104,5 @@ test('losing a dedicated controller affects only the quorum, and losing a broker
 test('counts the leaders of internal topics separately', () => {
   const topics = [buildTestTopicView('__consumer_offsets', 1, true)];
   const model = { ...cluster([broker(1), broker(2), broker(3)]), topics };
-  expect(predictBrokerLossImpact(model, 2)).toMatchObject({ moved: 3, movedInternal: 1, shrunk: 5 });
+  expect(predictBrokerLossImpact(model, 2)).toMatchObject({ moved: count(3, 1), shrunk: count(5, 1) });
 });

@@ -24,6 +24,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 import { describeBrokerLossImpact } from './blast-sentences.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 import { buildFaultMenu, failRequestsLabel } from './fault-menu.ts';
+import type { HiddenResources } from '../../state/hidden-topics.ts';
 
 export const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = {
   kill: Skull,
@@ -38,8 +39,12 @@ export const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: numbe
  * Returns the sentences about the impact of losing the broker, which the menu shows above its actions. There are none
  * if the broker is already down, paused or shutting down.
  */
-export function formatBrokerLossImpact(model: ClusterModel, brokerId: number): readonly string[] {
-  const radius = predictBrokerLossImpact(model, brokerId);
+export function formatBrokerLossImpact(
+  model: ClusterModel,
+  brokerId: number,
+  hidden: HiddenResources,
+): readonly string[] {
+  const radius = predictBrokerLossImpact(model, brokerId, hidden);
   return radius === null ? [] : ['Impact if it goes down:', ...describeBrokerLossImpact(radius)];
 }
 

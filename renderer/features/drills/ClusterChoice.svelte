@@ -47,7 +47,7 @@
     The drill runs on a temporary cluster, which is removed afterwards.
     {reason === null ? 'Your clients are not affected.' : `It cannot use this cluster, because ${reason}.`}
   {:else if choice === 'simulation'}
-    The drill runs on simulated brokers within seconds. You can then rewind it, and act differently.
+    The drill runs on simulated brokers within seconds. You can then try what-ifs from any moment.
   {:else if placement.refusal}
     The cluster for this drill could not be determined: {placement.refusal.message}
   {/if}

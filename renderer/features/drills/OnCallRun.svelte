@@ -73,7 +73,7 @@
   }
 </script>
 
-<PageHead title="On call" crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
+<PageHead title="On call" crumbs={[{ label: 'Learn', href: router.href('learn') }]}>
   {#snippet facts()}<span>for {formatMinutesAndSeconds(run.elapsedMs)}</span>{/snippet}
   {#snippet actions()}
     <Button

@@ -181,7 +181,7 @@
         {:else}
           {@const { burst } = row}
           {@const event = burst.events[0]}
-          {@const count = listNotableEvents(burst).length}
+          {@const count = listNotableEvents(burst, model.hidden.hasTopic).length}
           {@const reading = eventStyleOf(event.entry)}
           {@const eventStyle = eventToneStyles[reading.tone]}
           <!-- svelte-ignore a11y_click_events_have_key_events -->
@@ -205,7 +205,7 @@
                 >{/if}
               <time datetime={new Date(event.wallMs).toISOString()}>{formatTime(event.wallMs)}</time>
             </div>
-            <div class="sentence">{describeEventBurst(burst)}</div>
+            <div class="sentence">{describeEventBurst(burst, model.hidden.hasTopic)}</div>
           </div>
         {/if}
       {/each}

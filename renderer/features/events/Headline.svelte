@@ -39,7 +39,7 @@
   const model = getModel();
 
   const ageMs = $derived(findDisplayedAgeMs(model.current, isSteady(model.current) ? 0 : cluster.extrapolatedMs));
-  const status = $derived(buildClusterStatusSummary(model.current, ageMs));
+  const status = $derived(buildClusterStatusSummary(model.current, ageMs, model.hidden));
   const latest = $derived(drills.isRunning ? null : findFailureResult(model.current, cluster.recorder, ageMs));
   const results = $derived(listResults(model.current.facts));
   const dismissedMs = $derived(clusterPreferences.get('dismissedFailure', v.number(), -1));

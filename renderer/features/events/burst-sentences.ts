@@ -12,9 +12,10 @@ import {
   eventStyleOf,
   describeJournalEvent,
 } from '../../../main/results/timeline/journal-sentences.ts';
+import { nameHiddenPartition } from '../../state/hidden-topics.ts';
 
 /** A pause this long is an outage even if no failure preceded it. */
-const outageMsMin = 2000;
+export const outageMsMin = 2000;
 
 /** Whether the workload reported a short pause without any recent failure, as it does on a busy machine. */
 export function isSlowWrite({ events: [{ entry }], sinceFaultMs }: EventBurst): boolean {
@@ -27,26 +28,28 @@ const isInternal = ({ entry }: JournalEvent): boolean => 'topic' in entry && isI
 export const isInternalRoutine = ({ events }: EventBurst): boolean =>
   events.every((event) => isInternal(event) && eventStyleOf(event.entry).tone !== 'bad');
 
-/** Leaves out the internal partitions of a burst that also concerns the user's, as the stage and the result do. */
-export function listNotableEvents({ events }: EventBurst): EventBurst['events'] {
-  const [own, ...others] = events.filter((event) => !isInternal(event));
+type TopicTest = (topic: string) => boolean;
+
+/** Leaves out the hidden partitions of a burst that also concerns visible ones. */
+export function listNotableEvents({ events }: EventBurst, isHidden: TopicTest): EventBurst['events'] {
+  const [own, ...others] = events.filter(({ entry }) => !('topic' in entry && isHidden(entry.topic)));
   return own === undefined ? events : [own, ...others];
 }
 
-export function describeEventBurst(burst: EventBurst): string {
+export function describeEventBurst(burst: EventBurst, isHidden: TopicTest = isInternalOrSchemasTopic): string {
   const { entry } = burst.events[0];
   const { kind } = entry;
   if (entry.kind === 'client.recovered' && isSlowWrite(burst))
     return `A write took ${formatDuration(entry.unavailableMs)}.`;
-  const shown = listNotableEvents(burst);
-  if (shown.length < burst.events.length) return describeEventBurst({ ...burst, events: shown });
+  const shown = listNotableEvents(burst, isHidden);
+  if (shown.length < burst.events.length) return describeEventBurst({ ...burst, events: shown }, isHidden);
   // Keep only the latest event per partition, except for ISR changes, because each ISR change may name a different
   // broker.
   const isIsrChange = kind === 'partition.isrShrunk' || kind === 'partition.isrExpanded';
   const [first = burst.events[0], ...rest] = isIsrChange ? burst.events : keepLatestPerPartition(burst.events);
   return rest.length === 0
     ? describeJournalEvent(first)
-    : nameControllers(summarizeBurst([first, ...rest]), first.controllerIds);
+    : nameControllers(summarizeBurst([first, ...rest], isHidden), first.controllerIds);
 }
 
 /** Removes each event that is followed by another for the same partition. Events without a partition are all kept. */
@@ -56,9 +59,11 @@ function keepLatestPerPartition(events: readonly JournalEvent[]): readonly Journ
   return [...new Map(events.map((event, index) => [keyOf(event, index), event])).values()];
 }
 
-function summarizeBurst(events: EventBurst['events']): string {
+function summarizeBurst(events: EventBurst['events'], isHidden: TopicTest): string {
   const [{ entry: first }] = events;
-  const noun = isInternal(events[0]) && first.kind !== 'coordinator.loaded' ? 'internal partition' : 'partition';
+  const topics = events.flatMap(({ entry }) => ('topic' in entry ? [entry.topic] : []));
+  const noun =
+    topics.every(isHidden) && first.kind !== 'coordinator.loaded' ? nameHiddenPartition(topics) : 'partition';
   const partitions = plural(keepLatestPerPartition(events).length, noun);
   switch (first.kind) {
     case 'partition.leaderElected':

@@ -17,6 +17,7 @@ import {
   summarizePartitions,
   type TopicHealthSummary,
 } from '../../state/matrix-rows.ts';
+import { findHiddenResources, type HiddenResources, nameHiddenPartition } from '../../state/hidden-topics.ts';
 
 export type ClusterStatusSummary = {
   readonly sentence: string;
@@ -49,7 +50,11 @@ const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
  * Builds the headline for the cluster's current state. `extrapolatedMs` is the time since the last cluster update, and
  * is added to the reported duration of a write outage.
  */
-export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: number): ClusterStatusSummary {
+export function buildClusterStatusSummary(
+  model: ClusterModel,
+  extrapolatedMs: number,
+  hidden = findHiddenResources(model.topics),
+): ClusterStatusSummary {
   const { facts, brokers } = model;
   if (model.facts.external?.isRouteDown === true)
     return errorSummary('The tunnel is down, not necessarily the cluster. The page shows the last known state.');
@@ -59,11 +64,13 @@ export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: n
   if (facts.state === 'failed') return errorSummary('The cluster is not running.');
   const counts = countPartitions(model.partitions.values());
   const { offline, underReplicated, refusing } = counts;
-  // Internal partitions are mentioned only if none of the user's is affected.
+  // Hidden partitions are mentioned only if no visible one is affected.
   const partitionsThatAre = (state: keyof typeof counts, one = '', many = one): string => {
-    const lists = model.topics.flatMap(({ topic, internal }) => (internal ? [] : [model.partitions.get(topic) ?? []]));
-    const own = countPartitions(lists)[state];
-    const subject = own > 0 ? plural(own, 'partition') : plural(counts[state], 'internal partition');
+    const affected = [...model.partitions].filter(([, list]) => summarizePartitions(list)[state] > 0);
+    const shown = affected.filter(([topic]) => !hidden.hasTopic(topic));
+    const own = countPartitions(shown.map(([, list]) => list))[state];
+    const noun = own > 0 ? 'partition' : nameHiddenPartition(affected.map(([topic]) => topic));
+    const subject = plural(own || counts[state], noun);
     return `${subject} ${(own || counts[state]) === 1 ? one : many}`;
   };
   const down = listClusterNodes(model).filter((broker) => !isBrokerUp(broker));
@@ -85,7 +92,7 @@ export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: n
       ...errorSummary(`The demo has written nothing for ${formatDuration(blockedMs)}.${downBrokersText}`),
       screenReaderText: `The demo can’t write.${downBrokersText}`,
     };
-  const waiting = countUnreachablePartitions(model);
+  const waiting = countUnreachablePartitions(model, hidden);
   if (waiting > 0)
     return errorSummary(`Clients cannot reach the leader of ${plural(waiting, 'partition')}.${downBrokersText}`);
   if (lacksController(facts)) {
@@ -102,14 +109,14 @@ export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: n
   const episode = facts.results?.at(-1)?.episode;
   if (episode?.endMs === null && (model.events.at(-1)?.monotonicMs ?? 0) > facts.monotonicMs - sampleDelayMsMax)
     return warningSummary('The cluster has not fully recovered.');
-  const moves = computeReassignmentProgress(
-    [...model.partitions.values()].filter((list) => summarizePartitions(list).moving > 0).flat(),
-  );
+  const ofMovingTopics = [...model.partitions.values()].filter((list) => summarizePartitions(list).moving > 0).flat();
+  const moves = computeReassignmentProgress(ofMovingTopics);
   if (moves.obstacle !== undefined) return warningSummary(moves.obstacle);
   if (moves.partitions > 0) {
+    const hiddenMoves = computeReassignmentProgress(ofMovingTopics.filter(({ topic }) => hidden.hasTopic(topic)));
     const screenReaderText = 'All brokers are up. Partitions are moving.';
     return {
-      sentence: `All brokers are up. ${describeReassignmentProgress(moves)}.`,
+      sentence: `All brokers are up. ${describeReassignmentProgress(moves, hiddenMoves.partitions)}.`,
       tone: 'good',
       screenReaderText,
     };
@@ -136,13 +143,13 @@ function isQuorumLost(model: ClusterModel): boolean {
   return !running.some((id) => reachedBy(id).length > voterIds.length / 2);
 }
 
-/** Counts the user's partitions whose leader is dead, frozen or cut off from the clients, and not yet replaced. */
-function countUnreachablePartitions(model: ClusterModel): number {
+/** Counts the visible partitions whose leader is dead, frozen or cut off from the clients, and not yet replaced. */
+function countUnreachablePartitions(model: ClusterModel, hidden: HiddenResources): number {
   if (model.facts.external !== null) return 0;
   const unreachable = model.brokers.filter((broker) => isSilent(broker) || isCut(model, broker.id, 'clients'));
   if (unreachable.length === 0) return 0;
   return model.topics
-    .flatMap(({ topic, internal }) => (internal ? [] : (model.partitions.get(topic) ?? [])))
+    .flatMap(({ topic }) => (hidden.hasTopic(topic) ? [] : (model.partitions.get(topic) ?? [])))
     .filter(({ leader }) => unreachable.some(({ id }) => id === leader)).length;
 }
 

@@ -23,7 +23,7 @@ function rowsOf(entries: readonly JournalEntry[], opened: string[] = []): string
       cause: null,
       entry,
     } as const;
-    return { key: event.id, events: [event], sinceFaultMs: null };
+    return { key: event.id, events: [event], sinceFaultMs: entries[0] === frozen ? at : null };
   });
   const isStartup = createStartupEventTest(bursts.map(({ events }) => events[0]));
   return collapseRoutineEvents(bursts.toReversed(), isStartup, new Set(opened)).map(({ key }) => key);
@@ -80,4 +80,12 @@ test.each([
     };
   });
   expect(collapseRoutineEvents(bursts.toReversed(), () => false, new Set())).toMatchObject([{ kind: 'fold', storms }]);
+});
+
+test('collapses the demo’s short pauses, except for the longest one after each failure', () => {
+  const pauses = (...lengths: number[]) =>
+    lengths.map((unavailableMs) => ({ kind: 'client.recovered', unavailableMs }) as JournalEntry);
+  expect(rowsOf([frozen, ...pauses(260, 270, 900, 300, 400)])).toEqual(['fold-4', '3', 'fold-1', '0']);
+  expect(rowsOf([frozen, ...pauses(900), frozen, ...pauses(400, 300, 300)])).toEqual(['fold-4', '3', '2', '1', '0']);
+  expect(rowsOf([frozen, ...pauses(5000, 3000, 3000)])).toEqual(['3', '2', '1', '0']);
 });

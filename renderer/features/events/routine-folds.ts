@@ -3,8 +3,8 @@
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
 import { eventStyleOf } from '../../../main/results/timeline/journal-sentences.ts';
-import { type EventBurst, findExpiredSessionMs } from '../../state/bursts.ts';
-import { isSlowWrite } from './burst-sentences.ts';
+import { BrokerFaultTracker, type EventBurst, findExpiredSessionMs } from '../../state/bursts.ts';
+import { isSlowWrite, outageMsMin } from './burst-sentences.ts';
 import { describeRebalanceStorms } from './rebalance-storms.ts';
 
 export type EventListRow =
@@ -62,6 +62,23 @@ function isRoutine(event: JournalEvent, isStartup: EventTest): boolean {
 }
 
 /**
+ * Returns the demo's short pauses, except for the longest one after each failure. On a busy machine, they would push the
+ * failure out of view. `bursts` are ordered oldest first.
+ */
+function findRepeatedRecoveries(bursts: readonly EventBurst[]): ReadonlySet<EventBurst> {
+  const faults = new BrokerFaultTracker();
+  const pausesByFailure: { burst: EventBurst; durationMs: number }[][] = [[]];
+  for (const burst of bursts) {
+    const [{ entry }] = burst.events;
+    if (faults.isFault(entry)) pausesByFailure.push([]);
+    if (entry.kind === 'client.recovered' && burst.sinceFaultMs !== null)
+      pausesByFailure.at(-1)?.push({ burst, durationMs: entry.unavailableMs });
+  }
+  const repeated = pausesByFailure.flatMap((pauses) => pauses.toSorted((a, b) => b.durationMs - a.durationMs).slice(1));
+  return new Set(repeated.filter(({ durationMs }) => durationMs < outageMsMin).map(({ burst }) => burst));
+}
+
+/**
  * Builds the rows of the event list, collapsing consecutive routine entries into one expandable row. `bursts` are
  * groups of related events, newest first. A collapsed row is expanded if `opened` contains the key of any of its
  * bursts.
@@ -83,6 +100,7 @@ export function collapseRoutineEvents(
     else if (entry.kind === 'quorum.prospective') waiting.add(source);
     else if (/^(fault\.|process\.|quorum\.leaderElected)/.test(entry.kind)) waiting.clear();
   }
+  const recoveries = findRepeatedRecoveries(bursts.toReversed());
   const stormOf = describeRebalanceStorms(bursts.toReversed().flatMap(({ events }) => events));
   const endRun = (): void => {
     const isFolded = run.length > 1;
@@ -93,7 +111,8 @@ export function collapseRoutineEvents(
     run = [];
   };
   for (const burst of bursts) {
-    if (isRoutine(burst.events[0], isStartup) || isSlowWrite(burst) || retries.has(burst)) run.push(burst);
+    if (isRoutine(burst.events[0], isStartup) || isSlowWrite(burst) || retries.has(burst) || recoveries.has(burst))
+      run.push(burst);
     else {
       endRun();
       add(burst, false);

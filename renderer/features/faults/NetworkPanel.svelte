@@ -42,9 +42,12 @@
   const networkFaultCount = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
   const conditionAt = $derived((link: NetworkLink) => getLinkConditionAfterEdits(faults, draft, link));
 
-  const predictionLines = $derived(
-    describePredictedNetworkFaultEffects(predictNetworkEffects(model.current, conditionAt), controllerIds),
-  );
+  const predictionLines = $derived.by(() => {
+    const hiddenPartitions = new Map([...model.current.partitions].filter(([topic]) => model.hidden.hasTopic(topic)));
+    const ofAll = predictNetworkEffects(model.current, conditionAt);
+    const ofHidden = predictNetworkEffects({ ...model.current, partitions: hiddenPartitions }, conditionAt);
+    return describePredictedNetworkFaultEffects(ofAll, controllerIds, ofHidden);
+  });
   const noFaultsPreset = {
     label: 'No network faults',
     hint: 'resets every link',

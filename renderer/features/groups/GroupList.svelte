@@ -106,7 +106,8 @@
 <PageHead title="Consumer groups">
   {#snippet facts()}<span>{plural(model.listed.groups.length, 'group')}</span>{#if hiddenCount > 0 && text === ''}<a
         class="caption"
-        href={router.href('groups', [], { q: 'drill-' })}>{hiddenCount} of drills hidden</a
+        href={router.href('groups', [], { q: 'drill-' })}
+        data-tip="Show the groups of finished drills">{plural(hiddenCount, 'hidden group')}</a
       >{/if}{/snippet}
   {#snippet actions()}
     {#if quickRejoin !== undefined}

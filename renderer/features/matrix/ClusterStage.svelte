@@ -76,7 +76,7 @@
     heading={typeof target === 'object'
       ? linkName(target)
       : `${typeof target === 'number' ? 'Broker' : 'Rack'} ${target}`}
-    notes={() => (typeof target === 'number' ? formatBrokerLossImpact(model.current, target) : [])}
+    notes={() => (typeof target === 'number' ? formatBrokerLossImpact(model.current, target, model.hidden) : [])}
     {items}
     {anchor}
     bind:open={isMenuOpen}

@@ -140,7 +140,7 @@
   }
 
   const menuNotes = (): readonly string[] =>
-    menuTarget ? formatBrokerLossImpact(model.current, menuTarget.brokerId) : [];
+    menuTarget ? formatBrokerLossImpact(model.current, menuTarget.brokerId, model.hidden) : [];
   const menuItems = $derived.by((): readonly MenuItem[] => {
     if (!menuTarget) return [];
     const { topic, partition: number, brokerId } = menuTarget;

@@ -12,7 +12,7 @@
   const filter = $derived(router.query('filter').trim());
   const condition = $derived(parseHealthFilter(router.query('show')));
   const starting = $derived(model.current.facts.state === 'starting');
-  const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
+  const hiddenCount = $derived(model.current.topics.filter(({ topic }) => model.hidden.hasTopic(topic)).length);
   const isFiltered = $derived(filter !== '' || condition !== 'all');
 </script>
 
@@ -42,8 +42,8 @@
       <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button>
       <StartWorkload />
     </div>
-    {#if internalCount > 0 && !preferences.showInternal}<p class="caption">
-        {plural(internalCount, 'internal topic')} hidden.
+    {#if hiddenCount > 0}<p class="caption">
+        {plural(hiddenCount, 'hidden topic')}
       </p>{/if}
   {/if}
 </div>

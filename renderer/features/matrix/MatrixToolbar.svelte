@@ -1,45 +1,41 @@
 <!-- The partition table's toolbar, with its filters and the Network and Create topic buttons. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import {
-    type HealthFilter,
-    parseHealthFilter,
-    partitionTotalText,
-    summarizePartitions,
-  } from '../../state/matrix-rows.ts';
+  import { type HealthFilter, parseHealthFilter, summarizePartitions } from '../../state/matrix-rows.ts';
   import { formatCount } from '../../text/format.ts';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented, { type SegmentedControlOption } from '../../ui/Segmented.svelte';
   import Switch from '../../ui/Switch.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import ClusterButtons from './ClusterButtons.svelte';
+  import { emptySplitCount, formatSplitCount } from '../../state/hidden-topics.ts';
 
   const { preferences, router } = getPage();
   const model = getModel();
 
   const choices = $derived.by((): readonly SegmentedControlOption<HealthFilter>[] => {
-    let shown = 0;
-    let all = 0;
-    let underReplicated = 0;
-    let offline = 0;
-    const listed = new Set(model.listed.topics.map(({ topic }) => topic));
-    for (const { topic, internal } of model.current.topics) {
-      const partitions = model.current.partitions.get(topic) ?? [];
+    const [all, underReplicated, offline] = [emptySplitCount(), emptySplitCount(), emptySplitCount()];
+    for (const [topic, partitions] of model.current.partitions) {
       const summary = summarizePartitions(partitions);
-      all += partitions.length;
-      if (listed.has(topic) && (!internal || preferences.showInternal)) shown += partitions.length;
-      underReplicated += summary.underReplicated;
-      offline += summary.offline;
+      const part = model.hidden.hasTopic(topic) ? 'hidden' : 'shown';
+      all[part] += partitions.length;
+      underReplicated[part] += summary.underReplicated;
+      offline[part] += summary.offline;
     }
     return [
-      { value: 'all', label: 'All', count: partitionTotalText(shown, all) },
+      { value: 'all', label: 'All', count: formatCount(all.shown) },
       {
         value: 'under-replicated',
         label: 'Under-replicated',
-        count: formatCount(underReplicated),
-        alarm: underReplicated > 0 ? 'degraded' : null,
+        count: formatSplitCount(underReplicated),
+        alarm: underReplicated.shown + underReplicated.hidden > 0 ? 'degraded' : null,
       },
-      { value: 'offline', label: 'No leader', count: formatCount(offline), alarm: offline > 0 ? 'lost' : null },
+      {
+        value: 'offline',
+        label: 'No leader',
+        count: formatSplitCount(offline),
+        alarm: offline.shown + offline.hidden > 0 ? 'lost' : null,
+      },
     ];
   });
 </script>
@@ -60,7 +56,7 @@
   <Switch
     label="Internal"
     checked={preferences.showInternal}
-    tip="Show __consumer_offsets and other internal topics (I)"
+    tip="Show the hidden topics: internal ones, and those of finished drills (I)"
     onchange={(checked) => (preferences.showInternal = checked)}
   />
   <ClusterButtons view="table" />

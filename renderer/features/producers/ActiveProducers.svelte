@@ -110,7 +110,7 @@
     meta={isExternal
       ? 'Kafka does not report them to clients. A partition’s page lists the ids of its idempotent producers.'
       : isMeasuring
-        ? 'paused while presets are measured'
+        ? 'Your producers keep running. This list returns after the measurement.'
         : feed.isAvailable
           ? feed.scopeText
           : 'clients that have written since this screen was opened'}

@@ -28,12 +28,9 @@
 
   const results = $derived(measurement?.results ?? []);
   const hasKill = $derived(results.some((result) => result.kill !== null));
-  // Measurements take the place of the less important settings, which the details still show.
-  const settingNames = $derived(
-    results.length > 0
-      ? ['acks']
-      : ['acks', 'enable.idempotence', 'retries', 'linger.ms', 'batch.size', 'compression.type'],
-  );
+  const settingNames = ['acks', 'enable.idempotence', 'retries', 'linger.ms', 'batch.size', 'compression.type'];
+  /** The measurements take the place of the summaries, because the settings explain them. */
+  const isMeasured = $derived(results.length > 0);
   const metrics = $derived(
     results.length === 0 ? [] : performanceMetricRows.filter(({ id }) => ['rate', 'p50', 'p99'].includes(id)),
   );
@@ -60,9 +57,10 @@
         <button
           type="button"
           aria-expanded={isOpen}
+          data-tip={isMeasured ? preset.summary : undefined}
           onclick={() => router.setQuery({ preset: isOpen ? null : preset.name })}
         >
-          <Chevron size={14} /><b>{preset.title}</b><span>{preset.summary}</span>
+          <Chevron size={14} /><b>{preset.title}</b>{#if !isMeasured}<span>{preset.summary}</span>{/if}
         </button>
       </div>
     </th>
@@ -99,7 +97,7 @@
 {/snippet}
 
 <div role="region" aria-label="Presets side by side">
-  <table class="plain-table">
+  <table class="plain-table" class:isMeasured>
     <thead>
       <tr>
         <th scope="col">Preset</th>
@@ -148,6 +146,11 @@
     padding-left: 8px;
     text-align: right;
     white-space: nowrap;
+  }
+  .isMeasured .figure,
+  .isMeasured .preset td:not(.verdict) {
+    width: auto;
+    padding-left: 0;
   }
   .preset td.verdict {
     width: 200px;

@@ -81,3 +81,9 @@ it('formats setting values with readable units', () => {
   expect(formatProducerSetting('batch.size', '65536')).toBe('64 KiB');
   expect(formatProducerSetting('linger.ms', '5')).toBe('5 ms');
 });
+
+it('states that no record was lost beside the reordered ones', () => {
+  const clean = result('a', 1);
+  const reordered = { ...clean, kill: clean.kill && { ...clean.kill, reordered: 557 } };
+  expect(describeLeaderKillOutcome(reordered, false)?.text).toBe('557 reordered, none lost in this run');
+});

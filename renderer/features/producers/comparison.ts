@@ -134,7 +134,7 @@ export const failoverMetricRows: readonly MetricRow[] = [
   },
   {
     id: 'silence',
-    label: 'Longest stall',
+    label: 'Longest pause',
     tip: 'Longest time without an acknowledgement from a partition after the kill; exact',
     value: (result) => result.kill?.longestSilenceMs ?? null,
     text: (value) => (value === 0 ? unknownValueText : formatDuration(value)),
@@ -251,7 +251,8 @@ export function describeLeaderKillOutcome(
     kill.duplicated > 0 ? `${formatCount(kill.duplicated)} duplicated` : '',
     kill.reordered > 0 ? `${formatCount(kill.reordered)} reordered` : '',
   ].filter(Boolean);
-  if (harm.length > 0) return { tone: kill.lost > 0 ? 'lost' : 'degraded', text: harm.join(', ') };
+  if (kill.lost > 0) return { tone: 'lost', text: harm.join(', ') };
+  if (harm.length > 0) return { tone: 'degraded', text: `${harm.join(', ')}, none lost in this run` };
   if (kill.failed > 0) return { tone: 'degraded', text: `${formatCount(kill.failed)} failed, none lost silently` };
   const text = 'Nothing lost, duplicated or reordered';
   return isSafe ? { tone: 'ok', text } : { tone: 'degraded', text: `${text} this time, by chance` };

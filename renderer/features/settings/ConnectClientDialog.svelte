@@ -7,18 +7,27 @@
   import Dialog from '../../ui/Dialog.svelte';
   import Snippets from './Snippets.svelte';
 
-  const { clusterPreferences, screen } = getPage();
+  const { clusterPreferences, router, screen } = getPage();
   const entry = 'connectClient';
   const schema = v.record(v.string(), v.string());
   const choices = $derived(clusterPreferences.get(entry, schema, {}));
+  /** The dialog has an address, whose other parameters take precedence over the remembered choices. */
+  const isAddressed = $derived(router.route.screen === 'settings' && router.query('section') === 'snippets');
+
+  function setOpen(isOpen: boolean): void {
+    screen.connectClientOpen = isOpen;
+    if (!isOpen && isAddressed) router.setQuery({ section: null });
+  }
+
+  function choose(changes: Readonly<Record<string, string>>): void {
+    clusterPreferences.update(entry, schema, {}, (stored) => ({ ...stored, ...changes }));
+    if (isAddressed) router.setQuery(changes);
+  }
 </script>
 
-<Dialog bind:open={screen.connectClientOpen} title="Connect a client" width={880}>
+<Dialog bind:open={() => screen.connectClientOpen || isAddressed, setOpen} title="Connect a client" width={880}>
   <div class="body">
-    <Snippets
-      chosen={(name) => choices[name] ?? ''}
-      onchoose={(changes) => clusterPreferences.update(entry, schema, {}, (stored) => ({ ...stored, ...changes }))}
-    />
+    <Snippets chosen={(name) => (isAddressed && router.query(name)) || (choices[name] ?? '')} onchoose={choose} />
   </div>
 </Dialog>
 

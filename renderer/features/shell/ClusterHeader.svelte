@@ -8,8 +8,10 @@
   import { clusterStatusStyles, timingProfileDescriptions } from '../../state/status-styles.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import WorkspaceSwitch from './WorkspaceSwitch.svelte';
+  import ClusterName from './ClusterName.svelte';
+  import type { MenuItem } from '../../ui/Menu.svelte';
 
+  const { menu }: { menu: readonly MenuItem[] } = $props();
   const { screen, cluster } = getPage();
   const model = getModel();
   const facts = $derived(model.current.facts);
@@ -26,8 +28,9 @@
 </script>
 
 <header class="header" class:old={cluster.freshness === 'disconnected'}>
-  <WorkspaceSwitch
+  <ClusterName
     {name}
+    items={menu}
     tip="Cluster id {facts.clusterId}&#10;{facts.dataDir ?? 'not on this machine'}{facts.ephemeral
       ? '\nNothing is kept when it stops'
       : ''}"
@@ -40,9 +43,8 @@
       data-tip="Time from the start command until every broker was unfenced and visible to clients (exact)"
       >ready in {formatDuration(facts.readyMs)}</span
     >{/if}
-  {#if facts.engine !== undefined}<span
+  {#if facts.engine !== undefined && facts.engine.name !== 'highwater'}<span
       class="profile"
-      class:spare={facts.engine.name === 'highwater'}
       data-tip="The program that this cluster’s brokers run">{formatBrokerEngine(facts.engine)}</span
     >{/if}
   {#if facts.profile !== null}<span class="profile" data-tip={timingProfileDescriptions[facts.profile]}

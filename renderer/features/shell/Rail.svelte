@@ -1,5 +1,6 @@
-<!-- The sidebar with links to the screens, with the less common ones in a menu. -->
+<!-- The sidebar with the screens of the open cluster, and the user's clusters. -->
 <script lang="ts">
+  import Cable from '@lucide/svelte/icons/cable';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Plus from '@lucide/svelte/icons/plus';
   import Search from '@lucide/svelte/icons/search';
@@ -7,20 +8,23 @@
   import Monitor from '@lucide/svelte/icons/monitor';
   import Sun from '@lucide/svelte/icons/sun';
   import { getPage } from '../../state/context.ts';
-  import { findSidebarEntry, listSidebarEntries, type SidebarEntry } from '../../state/sidebar.ts';
+  import { clusterKindOf, findSidebarEntry, listSidebarEntries, type SidebarEntry } from '../../state/sidebar.ts';
   import Menu from '../../ui/Menu.svelte';
+  import RailClusters from './RailClusters.svelte';
   import { screens } from './screens.ts';
 
-  const { preferences, screen, router, workspaces, workspaceActions } = getPage();
+  const { drills, preferences, screen, router, workspaces, workspaceActions } = getPage();
   const themeNames = { system: 'system', dark: 'dark', light: 'light' } as const;
 
   const workspace = $derived(workspaces.find(router.route.workspace));
-  const hasConnect = $derived(workspace?.connect !== undefined);
-  const isExternal = $derived(workspace?.settings.kind === 'external');
-  const entries = $derived(listSidebarEntries({ isExternal, hasConnect }));
+  const entries = $derived(listSidebarEntries(clusterKindOf(workspace)));
   const withDefinition = (entry: SidebarEntry) =>
     screens.filter(({ name }) => name === entry.screen).map((definition) => ({ ...definition, ...entry }));
-  const current = $derived(findSidebarEntry(router.route).screen);
+  /** An on-call exercise runs at the same address as any other drill. */
+  const showsOnCall = $derived(
+    router.route.screen === 'drills' && router.route.path[0] === 'run' && drills.run?.onCall,
+  );
+  const current = $derived(showsOnCall ? 'learn' : findSidebarEntry(router.route).screen);
   const moreItems = $derived(
     entries.more.flatMap(withDefinition).map(({ name, label, key, icon }) => ({
       kind: 'action' as const,
@@ -31,13 +35,13 @@
     })),
   );
 
-  function createCluster(): void {
+  function addCluster(kind: 'create' | 'connect'): void {
     router.go('workspaces');
-    workspaceActions.open({ kind: 'create' });
+    workspaceActions.open({ kind });
   }
 </script>
 
-<nav class="rail" aria-label="Screens">
+<nav class="rail" aria-label="Sidebar">
   <div class="brand">
     <svg class="logo" viewBox="0 0 32 32" width="22" height="22" role="img" aria-label="Highwater">
       <path d="M4 13h6v15H4zM13 13h6v15h-6zM22 13h6v15h-6z" fill="var(--accent)" />
@@ -46,23 +50,46 @@
     </svg>
     <span class="name" aria-hidden="true">Highwater</span>
   </div>
-  {#each entries.main.flatMap(withDefinition) as { name, label, hint, key, icon: Icon } (name)}
-    <a
-      class="item"
-      class:current={current === name}
-      href={router.href(name)}
-      aria-current={current === name ? 'page' : undefined}
-      data-tip="{hint} (G {key.toUpperCase()})"><Icon size={16} />{label}</a
-    >
-  {/each}
-  <Menu items={moreItems} align="start">
-    {#snippet trigger({ props })}
-      <button {...props} type="button" class="item" class:current={entries.more.some((each) => each.screen === current)}
-        ><Ellipsis size={16} />More</button
+  <nav aria-label="Screens">
+    {#each entries.main.flatMap(withDefinition) as { name, label, hint, key, icon: Icon } (name)}
+      <a
+        class="item"
+        class:current={current === name}
+        href={router.href(name)}
+        aria-current={current === name ? 'page' : undefined}
+        data-tip="{hint} (G {key.toUpperCase()})"><Icon size={16} />{label}</a
       >
-    {/snippet}
-  </Menu>
-  <button type="button" class="item last" onclick={createCluster}><Plus size={16} />New cluster</button>
+    {/each}
+    <Menu items={moreItems} align="start">
+      {#snippet trigger({ props })}
+        <button
+          {...props}
+          type="button"
+          class="item"
+          class:current={entries.more.some((each) => each.screen === current)}><Ellipsis size={16} />More</button
+        >
+      {/snippet}
+    </Menu>
+  </nav>
+  <nav class="list" aria-label="Clusters">
+    <a
+      class="item heading"
+      class:current={current === 'workspaces'}
+      href={router.href('workspaces')}
+      aria-current={current === 'workspaces' ? 'page' : undefined}
+      data-tip="Start, stop, copy and delete clusters (G W)">Clusters</a
+    >
+    <RailClusters />
+    <button type="button" class="item" data-tip="Create a cluster on this machine" onclick={() => addCluster('create')}
+      ><Plus size={16} />New cluster</button
+    >
+    <button
+      type="button"
+      class="item"
+      data-tip="Connect to a Kafka cluster that already runs"
+      onclick={() => addCluster('connect')}><Cable size={16} />Connect cluster</button
+    >
+  </nav>
   <div class="tools">
     <button
       type="button"
@@ -104,8 +131,20 @@
     padding: 0 4px 14px;
     font-weight: 600;
   }
-  .last {
-    margin-top: auto;
+  .rail > nav {
+    display: flex;
+    flex-direction: column;
+    gap: inherit;
+  }
+  .list {
+    flex: 1 1 0;
+    min-height: 140px;
+    margin-top: 4px;
+    padding-top: 4px;
+    border-top: 1px solid var(--line);
+  }
+  .heading {
+    font-weight: 600;
   }
   .item {
     display: flex;
@@ -148,16 +187,18 @@
   }
   @media (max-width: 1180px) {
     .rail {
+      gap: 0;
       padding-inline: 4px;
     }
-    .name {
+    .name,
+    .list .item > :global(svg) {
       display: none;
     }
     .item {
       flex-direction: column;
-      gap: 3px;
+      gap: 2px;
       height: auto;
-      padding: 7px 2px;
+      padding: 4px 2px;
       font-size: var(--size-caption);
       line-height: 13px;
       text-align: center;
@@ -165,6 +206,7 @@
     }
     .brand {
       justify-content: center;
+      padding-bottom: 8px;
     }
     .tools {
       gap: 0;

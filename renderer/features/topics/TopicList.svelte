@@ -23,6 +23,7 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import StartWorkload from '../workload/StartWorkload.svelte';
   import { sizeLabelAndTooltip } from './size-label.ts';
+  import { formatSplitCount, hiddenTopicsTip, splitCount } from '../../state/hidden-topics.ts';
 
   const { screen, preferences, router } = getPage();
   const model = getModel();
@@ -34,7 +35,7 @@
   const words = $derived(filter.toLowerCase().split(/\s+/).filter(Boolean));
   const matching = $derived(rows.filter((row) => words.every((word) => row.topic.toLowerCase().includes(word))));
   const unhidden = $derived(
-    new Set(model.listed.topics.flatMap(({ topic, internal }) => (internal && !preferences.showInternal ? [] : topic))),
+    new Set(model.current.topics.flatMap(({ topic }) => (model.hidden.hasTopic(topic) ? [] : topic))),
   );
   const listedRows = $derived(
     // A search includes internal topics even if the "Internal" switch is off.
@@ -50,18 +51,23 @@
 
   let sort = $state<TableSortOrder | null>({ column: 'topic', descending: false });
 
+  function formatTopicCount(counted: readonly TopicRow[]): string {
+    const names = counted.map(({ topic }) => topic);
+    return formatSplitCount(splitCount(names, (topic) => words.length === 0 && !unhidden.has(topic)));
+  }
+
   const choices = $derived<readonly SegmentedControlOption<HealthFilter>[]>([
     { value: 'all', label: 'All', count: formatCount(listedRows.length) },
     {
       value: 'under-replicated',
       label: 'Under-replicated',
-      count: formatCount(underReplicated.length),
+      count: formatTopicCount(underReplicated),
       alarm: underReplicated.length > 0 ? 'degraded' : null,
     },
     {
       value: 'offline',
       label: 'No leader',
-      count: formatCount(offline.length),
+      count: formatTopicCount(offline),
       alarm: offline.length > 0 ? 'lost' : null,
     },
   ]);
@@ -192,8 +198,9 @@
       )}
       {partitionCount === 1 ? 'partition' : 'partitions'}</span
     >
-    {#if hiddenInternalCount > 0 && condition === 'all' && words.length === 0}<span class="caption"
-        >{hiddenInternalCount} internal{model.listed.topics.length < rows.length ? ' or of drills' : ''} hidden</span
+    {#if hiddenInternalCount > 0 && condition === 'all' && words.length === 0}<span
+        class="caption"
+        data-tip={hiddenTopicsTip}>{plural(hiddenInternalCount, 'hidden topic')}</span
       >{/if}
   {/snippet}
   {#snippet actions()}

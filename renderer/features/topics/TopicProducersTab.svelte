@@ -29,7 +29,7 @@
       label: 'Records /s',
       width: 96,
       align: 'end',
-      text: (row) => (row.blockedMs > 0 && !row.perSecond ? 'blocked' : formatRate(row.perSecond)),
+      text: (row) => (row.blockedMs > 0 && !row.perSecond ? 'paused' : formatRate(row.perSecond)),
       sortBy: (row) => row.perSecond,
     },
     {

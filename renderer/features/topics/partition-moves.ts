@@ -3,7 +3,8 @@
 import { findMoveObstacle } from '../../../main/contract/partition-health.ts';
 import type { PartitionView } from '../../../main/contract/views.ts';
 import { partitionName } from '../../../main/core/ids.ts';
-import { formatPercent, plural } from '../../text/format.ts';
+import { formatPercent } from '../../text/format.ts';
+import { describeSplitCount } from '../../state/hidden-topics.ts';
 
 export type ReassignmentProgress = {
   readonly partitions: number;
@@ -36,6 +37,7 @@ export function computeReassignmentProgress(partitions: Iterable<PartitionView>)
 }
 
 /** Formats the progress, for example “3 partitions moving, 62 %”. */
-export function describeReassignmentProgress({ partitions, share }: ReassignmentProgress): string {
-  return `${plural(partitions, 'partition')} moving${share === null ? '' : `, ${formatPercent(share)}`}`;
+export function describeReassignmentProgress({ partitions, share }: ReassignmentProgress, hidden = 0): string {
+  const subject = describeSplitCount({ shown: partitions - hidden, hidden }, 'partition');
+  return `${subject} moving${share === null ? '' : `, ${formatPercent(share)}`}`;
 }

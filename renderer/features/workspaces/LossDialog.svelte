@@ -6,7 +6,7 @@
   import { formatBytes, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
-  import { workspaceActionDisabledReason } from '../../state/workspace-words.ts';
+  import { describeDrillTopics, workspaceActionDisabledReason } from '../../state/workspace-words.ts';
 
   const { workspace, verb }: { workspace: WorkspaceView; verb: 'stop' | 'reset' | 'delete' } = $props();
   const { workspaceActions, router } = getPage();
@@ -31,7 +31,10 @@
     const bytes = size.value === null ? 'All files' : `${formatBytes(size.value.bytes)} of files`;
     const data = `${bytes} (topics, groups and logs of ${plural(settings.brokers, 'broker')}; indexes at their preallocated size) are removed from ${dataDir ?? ''}.`;
     const { figures } = workspace;
-    const topics = figures === null ? [] : [`${plural(figures.topicCount, 'topic')} with all records and groups.`];
+    const topics =
+      figures === null
+        ? []
+        : [`${plural(figures.topicCount, 'topic')}${describeDrillTopics(figures)} with all records and groups.`];
     const lines: Readonly<Record<typeof verb, readonly string[]>> = {
       stop: [data, ...topics, 'It is ephemeral: the next start creates an empty cluster with a new cluster id.'],
       reset: [

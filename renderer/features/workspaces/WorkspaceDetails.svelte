@@ -15,6 +15,7 @@
   import { timingProfileDescriptions } from '../../state/status-styles.ts';
   import { protocolDescriptions } from '../../text/external-words.ts';
   import {
+    describeDrillTopics,
     environmentBadge,
     workspaceActionDisabledReason,
     workspaceStatusStyle,
@@ -75,7 +76,7 @@
         value: `${brokersUp} of ${brokerCount}`,
         tone: brokersUp < brokerCount ? 'lost' : undefined,
       },
-      { key: 'Topics', value: `${topicCount}` },
+      { key: 'Topics', value: `${topicCount}${describeDrillTopics(figures)}` },
       ...rates,
       ...(residentBytes === null
         ? []

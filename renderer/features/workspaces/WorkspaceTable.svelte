@@ -41,8 +41,9 @@
       label: 'Topics',
       width: 64,
       align: 'end',
-      text: (row) => (row.figures === null ? unknownValueText : `${row.figures.topicCount}`),
-      sortBy: (row) => row.figures?.topicCount ?? null,
+      text: (row) => orUnknown(countOwnTopics(row), String),
+      sortBy: countOwnTopics,
+      tip: 'Without internal topics and the topics of drills',
     },
     {
       id: 'rate',
@@ -76,6 +77,9 @@
     },
   ];
 
+  function countOwnTopics({ figures }: WorkspaceView): number | null {
+    return figures === null ? null : figures.topicCount - (figures.drillTopicCount ?? 0);
+  }
   function brokersText({ figures, settings }: WorkspaceView): string {
     if (figures !== null) return `${figures.brokersUp} of ${figures.brokerCount}`;
     return settings.kind === 'local' ? `0 of ${settings.brokers}` : unknownValueText;

@@ -5,7 +5,7 @@ import type { JournalEvent } from '../../../main/contract/views.ts';
 import { assertDefined } from '../../../main/core/assert.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 import { listProcessTree } from '../benchmarks/processes.ts';
-import { openScreen } from '../../e2e/pages/navigation.ts';
+import { openScreen, switchToCluster } from '../../e2e/pages/navigation.ts';
 import { agrees, until, type AppSession } from './app-session.ts';
 import { fetchMetadata } from './clients.ts';
 
@@ -160,7 +160,6 @@ export class Actions {
 
   async #open(name: string): Promise<void> {
     const { page } = this.#session.parts;
-    await page.getByRole('button', { name: /switch to another/ }).click();
-    await page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).click();
+    await switchToCluster(page, name);
   }
 }

@@ -1,4 +1,4 @@
-// Opens screens the way a user does: through the sidebar, a screen's tabs or the cluster switcher.
+// Opens screens the way a user does: through the sidebar or a screen's tabs.
 
 import type { Page } from '@playwright/test';
 
@@ -20,6 +20,10 @@ export async function chooseTopicAction(page: Page, name: string): Promise<void>
 }
 
 export async function openClusterList(page: Page): Promise<void> {
-  await page.getByRole('button', { name: /switch to another$/ }).click();
-  await page.getByRole('menuitem', { name: /^All clusters/ }).click();
+  await page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: 'Clusters', exact: true }).click();
+}
+
+export async function switchToCluster(page: Page, name: string): Promise<void> {
+  await page.getByRole('navigation', { name: 'Clusters' }).getByText(name, { exact: true }).click();
+  await page.getByRole('button', { name: `Cluster ${name}, show its menu` }).waitFor();
 }

@@ -1,6 +1,7 @@
 // Page object for the Clusters screen. The code calls each cluster in that list a workspace.
 
 import { expect, type Locator, type Page } from '@playwright/test';
+import { openClusterList } from './navigation.ts';
 
 export class WorkspacesPage {
   readonly page: Page;
@@ -17,13 +18,12 @@ export class WorkspacesPage {
   /** Waits until a new cluster or connection has opened, and then returns to the list. */
   async returnFrom(name: string): Promise<void> {
     await this.expectOpen(name);
-    await this.page.getByRole('button', { name: `Cluster ${name}, switch to another` }).click();
-    await this.page.getByRole('menuitem', { name: /^All clusters/ }).click();
+    await openClusterList(this.page);
     await this.row(name).click();
   }
 
   async expectOpen(name: string): Promise<void> {
-    await expect(this.page.getByRole('button', { name: `Cluster ${name}, switch to another` })).toBeVisible({
+    await expect(this.page.getByRole('button', { name: `Cluster ${name}, show its menu` })).toBeVisible({
       timeout: 90_000,
     });
   }
