@@ -21,7 +21,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { buildBrokerMenu } from './broker-menu.ts';
   import FleetProgress from './FleetProgress.svelte';
-  import { formatSplitCount } from '../../state/hidden-topics.ts';
+  import { formatSplitCount, hiddenTopicsTip } from '../../state/hidden-topics.ts';
 
   const { actions: clusterActions, router, screen } = getPage();
   const model = getModel();
@@ -58,6 +58,7 @@
       id: 'leaders',
       label: 'Leaders',
       width: 124,
+      tip: hiddenTopicsTip,
       align: 'end',
       text: (broker) => formatSplitCount(model.replicaCountsOf(broker.id).leaders),
       sortBy: (broker) => broker.leaderCount,
@@ -66,6 +67,7 @@
       id: 'replicas',
       label: 'Replicas',
       width: 132,
+      tip: hiddenTopicsTip,
       align: 'end',
       text: (broker) => formatSplitCount(model.replicaCountsOf(broker.id).replicas),
       sortBy: (broker) => broker.replicaCount,

@@ -208,6 +208,10 @@
       justify-content: center;
       padding-bottom: 8px;
     }
+    /* Without their icons, the buttons would look like the names of clusters. */
+    .list button {
+      color: var(--accent-text);
+    }
     .tools {
       gap: 0;
     }

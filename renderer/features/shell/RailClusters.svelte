@@ -48,7 +48,16 @@
   .clusters {
     position: relative;
     overflow: hidden auto;
-    scrollbar-width: thin;
+    scrollbar-width: auto;
+    scrollbar-color: auto;
+  }
+  /* A styled scrollbar is always visible, so it shows that there are more clusters, and it leaves room for their names. */
+  .clusters::-webkit-scrollbar {
+    width: 4px;
+  }
+  .clusters::-webkit-scrollbar-thumb {
+    border-radius: 2px;
+    background: var(--line-strong);
   }
   a {
     position: relative;

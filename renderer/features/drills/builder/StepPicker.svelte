@@ -80,7 +80,7 @@
     display: flex;
     flex-wrap: wrap;
     gap: 6px;
-    max-height: 190px;
+    max-height: 204px;
     overflow-y: auto;
   }
   span {
