@@ -387,6 +387,9 @@ export const commands = {
       ),
       level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),
       incidents: flagOption('list: lists the incidents instead, including the answers'),
+      details: flagOption(
+        'run, incident: also prints every figure, election and note, and the ids of affected records',
+      ),
       report: valueOption('FILE.html', 'saves a report, replacing an existing file'),
       junit: valueOption('FILE', 'saves the verdict as JUnit XML'),
       journal: valueOption('FILE', 'saves the run for "drill replay"'),

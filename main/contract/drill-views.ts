@@ -453,8 +453,12 @@ export type DrillVerdict = {
   readonly hadLongerOutage?: readonly string[];
   /** The repairs with which the drill cleaned up, such as `start broker 1`. Absent if there were none. */
   readonly repairs?: readonly string[];
+  /** When the clean-up began. Absent if there was none, and in runs saved by earlier versions. */
+  readonly cleanUpAtMs?: number;
   /** Sentences about the assumptions and limits of the drill that bear on this result. */
   readonly assumptions?: readonly string[];
+  /** The assumptions that change the meaning of this result. Absent in runs saved by earlier versions. */
+  readonly keyAssumptions?: readonly string[];
   readonly producers: readonly ProducerVerdict[];
   readonly groups: readonly GroupVerdict[];
   /** The first 200 episodes of the run. Absent in runs saved by earlier Highwater versions. */

@@ -20,6 +20,7 @@ import type { DrillEnvironment } from './drill-environment.ts';
 import { DrillClients } from './drill-clients.ts';
 import { readFinalLogs } from '../clients/read-topic.ts';
 import { computeVerdict } from './verdict/verdict.ts';
+import { verdictText } from './report/verdict-text.ts';
 
 const plan = planDrill(
   `name: loads
@@ -246,13 +247,12 @@ test('the verdict lists the shortened producer timeouts that expired during a ne
   world.cutBoth(1, 50);
   await world.runUntil(() => shop.sendErrorCounts.size > 0, 20_000);
   expect(listSettings()).toEqual(['request.timeout.ms']);
-  const verdict = { ...verdictOf(cutPlan, clients, []), gaps: [], measures: { writesUnavailableMs: 1600 } };
+  const verdict = { ...verdictOf(cutPlan, clients, []), gaps: [], measures: { 'writesUnavailableMs.shop': 1600 } };
   const producers = verdict.producers.map((each) => ({ ...each, unavailableMs: 1600 }));
-  expect(
-    buildDrillResultHeadline({ ...verdict, producers })
-      .parts.map(({ text }) => text)
-      .join(''),
-  ).toContain('for 1.6 s (with request.timeout.ms shortened from 30 s to 1.5 s)');
+  expect(buildDrillResultHeadline({ ...verdict, producers }).notes.join()).toContain('used short timeouts');
+  expect(verdictText({ ...verdict, producers })).toContain(
+    'for 1.6 s (with request.timeout.ms shortened from 30 s to 1.5 s)',
+  );
   await world.runUntil(() => shop.failed > 0, 60_000);
   expect(listSettings()).toEqual(['request.timeout.ms', 'delivery.timeout.ms']);
 });

@@ -20,8 +20,8 @@ const uncountedClause = 'not all records were counted in both';
 const recordWords: Readonly<Record<string, string>> = confirmedMeasures;
 const outageWords: Readonly<Record<string, string>> = {
   offlineMs: 'offline',
-  writesUnavailableMs: 'blocked',
-  readsUnavailableMs: 'stalled',
+  writesUnavailableMs: 'paused',
+  readsUnavailableMs: 'paused',
 };
 
 export function formatAgreement(subject: string, kind: AgreementKind, clauses: readonly string[]): string {
@@ -50,7 +50,7 @@ export function describeFinding(finding: Finding): string | null {
 }
 
 function describeFigure({ kind, real, simulated }: FigureComparison): string | null {
-  if (real.clients?.length === 0) return `${real.liveName ? `“${real.liveName}”` : 'a harmed client'} was left out`;
+  if (real.clients?.length === 0) return `${real.liveName ? `“${real.liveName}”` : 'an affected client'} was left out`;
   const isDuration = isDurationKey(real.measure);
   if (simulated === null || isUnknown(real))
     return isDuration ? `it is unknown how long ${describeOutage(real)}` : uncountedClause;

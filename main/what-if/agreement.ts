@@ -43,7 +43,8 @@ export function compareWithLiveFailure(simulated: DrillVerdict): Agreement | nul
   if (original === undefined) return null;
   const subject = 'the live failure';
   if (failure !== null) return declineComparison(subject, 'the simulation did not finish');
-  if (original.harms === undefined) return declineComparison(subject, 'this drill does not list all of its harms');
+  if (original.harms === undefined)
+    return declineComparison(subject, 'this drill does not list all of its losses and pauses');
 
   const totals = original.harms.filter(({ measure, clients }) => clients === undefined && measure in confirmedMeasures);
   const figures = original.harms.map((harm) => compareFigure(harm, simulated));

@@ -175,7 +175,7 @@ const withoutWaits = (file: EditedDrill): string =>
   );
 
 export const nameDrillSetting = ({ kind, of }: DrillSetting): string =>
-  kind === 'remedy' ? 'the remedy' : `${kind} of ${of}`;
+  kind === 'remedy' ? 'the fix' : `${kind} of ${of}`;
 
 export type SettingChange = { readonly setting: DrillSetting; readonly before: string | null };
 

@@ -88,9 +88,9 @@ export function scheduleActions(all: readonly TimedAction[], endMs: number) {
       { wait: `${Math.ceil(durationMs / 1000)}s` },
     ],
     leftOut: [
-      all.length > actionsMax && `Only the first ${actionsMax} actions are repeated.`,
+      all.length > actionsMax && `Only the first ${actionsMax} steps are repeated.`,
       gapsMs.some((gapMs) => gapMs > gapMsMax) &&
-        `Long periods without an action are shortened to ${formatPeriod(gapMsMax)}.`,
+        `Long periods without a step are shortened to ${formatPeriod(gapMsMax)}.`,
     ],
   };
 }

@@ -5,6 +5,7 @@ import type { DrillVerdict, OriginalHarm } from '../contract/drill-views.ts';
 import { isDurationKey } from '../contract/measures.ts';
 import { isUnknown, type Interval } from '../core/interval.ts';
 import type { Harm, HarmEvidence } from '../wording/harms.ts';
+import { findStatedValue } from '../wording/pause-lengths.ts';
 
 export type AgreementKind = 'agrees' | 'differs' | 'unknown';
 export type Side = 'real' | 'simulated';
@@ -39,16 +40,18 @@ function isClose(measure: string, one: number, other: number): boolean {
   return larger <= smaller * factor + slack;
 }
 
-export function compareFigure(real: OriginalHarm, { measures }: DrillVerdict): FigureComparison {
-  const simulated = readSimulatedFigure(real, measures);
-  const kind = simulated === null ? 'unknown' : judgeInterval(real.measure, real, simulated);
+export function compareFigure(real: OriginalHarm, verdict: DrillVerdict): FigureComparison {
+  const measured = readSimulatedFigure(real, (key) => verdict.measures[key] ?? null);
+  const kind = measured === null ? 'unknown' : judgeInterval(real.measure, real, measured);
+  // A difference must show the figure that was judged. Otherwise a pause keeps the length that its result states.
+  const simulated = kind === 'differs' ? measured : readSimulatedFigure(real, (key) => findStatedValue(verdict, key));
   return { type: 'figure', kind, real, simulated };
 }
 
 /** A live client has one copy in the drill for each of its topics. Their counts add up, while their pauses overlap. */
-function readSimulatedFigure({ measure, clients }: OriginalHarm, measures: DrillVerdict['measures']): number | null {
-  if (clients === undefined) return measures[measure] ?? null;
-  const values = clients.flatMap((client) => measures[`${measure}.${client}`] ?? []);
+function readSimulatedFigure({ measure, clients }: OriginalHarm, read: (key: string) => number | null): number | null {
+  if (clients === undefined) return read(measure);
+  const values = clients.flatMap((client) => read(`${measure}.${client}`) ?? []);
   if (values.length === 0 || values.length < clients.length) return null;
   return isDurationKey(measure) ? Math.max(...values) : values.reduce((sum, value) => sum + value);
 }

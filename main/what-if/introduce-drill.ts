@@ -7,7 +7,7 @@ export function introduceDrill(source: string, isBranched = false): string {
   return [
     'Highwater simulates a Kafka cluster in this page.',
     isBranched && typeof situation === 'string' ? `The original run: ${situation}` : situation,
-    isYamlMap(outage) && 'The drill simplifies a published report, and its remedy is our choice.',
+    isYamlMap(outage) && 'The drill simplifies a published report, and its fix is our choice.',
     !(isYamlMap(cluster) && cluster['profile'] === 'kafka') &&
       'The default timeouts here are much shorter than Kafka’s, so a real cluster would take longer to notice a failure.',
   ]

@@ -6,6 +6,7 @@ import { listHarms } from '../wording/harms.ts';
 import { formatMeasureLabel, formatMeasureValue } from '../wording/measure-words.ts';
 import { buildDrillResultHeadline, splitRunFailure } from '../wording/verdict-headline.ts';
 import { parseMeasureKey, isDurationKey } from '../contract/measures.ts';
+import { findStatedValue } from '../wording/pause-lengths.ts';
 
 type NamedMeasure = readonly [measure: string, noun: string];
 
@@ -29,7 +30,8 @@ const consumerMeasures: readonly NamedMeasure[] = [
   ['copiesDuplicated', 'extra copies'],
   ['deliveredAgain', 'records read again'],
   ['unownedMs', 'the longest time without a consumer'],
-  ['readsUnavailableMs', 'the longest stall of reads'],
+  ['readsUnavailableMs', 'the longest pause of reads'],
+  ['commitsUnavailableMs', 'the longest time unable to commit'],
   ['copiesUnavailableMs', 'the longest pause of a copier'],
   ['maxLag', 'the highest lag'],
   ['drainMs', 'the time to drain the lag'],
@@ -42,8 +44,9 @@ type Figure = { readonly value: number | null; readonly text: string };
 
 const toMeasure = (name: string): string => parseMeasureKey(name).name;
 
-function readFigure({ measures, unresolvedMs = {} }: DrillVerdict, name: string): Figure {
-  const value = measures[name] ?? null;
+function readFigure(verdict: DrillVerdict, name: string): Figure {
+  const { unresolvedMs = {} } = verdict;
+  const value = findStatedValue(verdict, name);
   const measure = toMeasure(name);
   if (!isDurationKey(measure)) return { value, text: formatMeasureValue(name, value) };
   const lasted = Object.entries(unresolvedMs).flatMap(([key, ms]) =>
@@ -82,7 +85,7 @@ function rankFigures(verdicts: readonly DrillVerdict[]) {
         (measure === 'deleted' && most - least < most / 100) ||
         (isDurationKey(measure) && most - least < Math.max(ms, share * most)));
     const noun =
-      measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or blocked writes' : nouns.get(measure);
+      measure === 'writesUnavailableMs' && areWritesSlow ? 'the time with slow or paused writes' : nouns.get(measure);
     const label = noun === undefined ? formatMeasureLabel(measure) : capitalize(noun.replace(/^the /, ''));
     const isPartlyUnknown = measure !== 'drainMs' && values.length > 0 && values.length < figures.length;
     return { measure, noun: noun ?? `“${label}”`, label, figures, differs: most > least && !isNoise, isPartlyUnknown };

@@ -146,7 +146,8 @@ export function buildDrillClientLanes(verdict: DrillVerdict): ClientLanes {
     const caveat = each.unavailableMs > 0 ? formatWaitCaveat(each) : '';
     return caveat === '' ? [] : `“${each.producer}” ran ${caveat.slice(2, -1)}.`;
   });
-  return { ...layout, note: [layout.note, ...caveats].join(' ').trim() };
+  // The end of the axis counts from the first failure, so its label would read as another length of the longest pause.
+  return { ...layout, axis: [layout.axis[0], ''], note: [layout.note, ...caveats].join(' ').trim() };
 }
 
 function describeDrillLane(

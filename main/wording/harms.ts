@@ -2,24 +2,20 @@
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { capitalize } from '../core/format.ts';
-import { type HarmEvidence, listHarms } from '../results/timeline/rank-harms.ts';
+import { type Harm, type HarmEvidence, listHarms } from '../results/timeline/rank-harms.ts';
 import { isKeyOf } from '../contract/measures.ts';
 
 export * from '../results/timeline/rank-harms.ts';
 
-/** Returns one paragraph for each harm. A cause that several harms share is stated once. */
-export function describeHarms(verdict: HarmEvidence): readonly string[] {
-  return listHarms(verdict).map(({ subject, predicate, cause }, index, all) => {
-    const text = `${capitalize(subject)} ${predicate}`;
-    if (cause === null) return `${text}.`;
-    return all[index - 1]?.cause === cause ? `${text}, for the same reason.` : `${text}. ${cause}`;
-  });
-}
+/** Returns a sentence without its period, such as "Producer “shop” gave up on 3 records". */
+export const describeHarm = ({ subject, predicate }: Harm): string => `${capitalize(subject)} ${predicate}`;
 
 /** Names the outcome of a run whose expectations all held. A loss is as expected only if an expectation covers it. */
 export function classifyPass(
   verdict: HarmEvidence & Pick<DrillVerdict, 'expectations' | 'isOutage'>,
-): 'Passed' | 'As expected' | 'Passed despite a loss' | 'No expectations' | 'Reproduced' | 'Remedied' {
+): 'Passed' | 'As expected' | 'Passed despite a loss' | 'Finished' | 'Reproduced' | 'Fixed' {
+  // Every run is checked for violations. Without an expectation of its own, it had nothing to pass.
+  if (verdict.expectations.every(({ measure }) => measure === 'violations')) return 'Finished';
   const harms = listHarms(verdict);
   // An outage's drill demands a harm, whereas its remedy only sets limits.
   const demandsHarm = verdict.expectations.some(
@@ -35,6 +31,5 @@ export function classifyPass(
     return losses.every(({ measure, name }) => expected.includes(measure) || expected.includes(name))
       ? 'As expected'
       : 'Passed despite a loss';
-  if (expected.every((measure) => measure === 'violations')) return 'No expectations';
-  return verdict.isOutage ? 'Remedied' : 'Passed';
+  return verdict.isOutage ? 'Fixed' : 'Passed';
 }

@@ -103,9 +103,14 @@ export function describeShortenedTimeouts(timeouts: readonly ShortenedTimeout[] 
   return `The timeouts of this run are short. With Kafka’s defaults, ${formatList(effects)}.`;
 }
 
-/** Returns the sentences that state how far a result applies to production. */
-export function listCaveats({ assumptions = [], shortTimeouts }: DrillVerdict): readonly string[] {
-  return [...assumptions, describeShortenedTimeouts(shortTimeouts) ?? []].flat();
+/** Returns the notes on how far a result applies to production, except those that are shown without being requested. */
+export function listGeneralNotes(verdict: DrillVerdict): readonly string[] {
+  const { assumptions = [], keyAssumptions = assumptions, shortTimeouts, isSimulated } = verdict;
+  return [
+    assumptions.filter((each) => !keyAssumptions.includes(each)),
+    describeShortenedTimeouts(shortTimeouts) ?? [],
+    isSimulated ? simulationNote : [],
+  ].flat();
 }
 
 /**

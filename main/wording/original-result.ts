@@ -2,12 +2,14 @@
 
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { formatCount, formatDuration } from '../core/format.ts';
+import { formatPauseLength } from './pause-lengths.ts';
 
 export type OriginalComparisonRow = { readonly label: string; readonly original: string; readonly drill: string };
 
 /** Returns two rows for each producer that both the original and the run had. */
-export function compareWithOriginal({ original, producers, measures }: DrillVerdict): readonly OriginalComparisonRow[] {
-  return producers.flatMap(({ producer, lost, unavailableMs }) => {
+export function compareWithOriginal(verdict: DrillVerdict): readonly OriginalComparisonRow[] {
+  const { original, producers, measures } = verdict;
+  return producers.flatMap(({ producer, lost }) => {
     const before = original?.producers[producer];
     if (before === undefined) return [];
     const pauseMs = before.pauseMs ?? before.pauseAtLeastMs;
@@ -22,7 +24,7 @@ export function compareWithOriginal({ original, producers, measures }: DrillVerd
       {
         label: `Write pause of ${producer}`,
         original: pauseMs === undefined ? 'unknown' : bound + formatDuration(pauseMs),
-        drill: formatDuration(unavailableMs),
+        drill: formatPauseLength(verdict, `writesUnavailableMs.${producer}`),
       },
     ];
   });

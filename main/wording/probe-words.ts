@@ -148,7 +148,7 @@ function describeLongestPause(pauseMs: number): string {
 function describeRollingRestart(moments: readonly ProbeFaultResult[]): string {
   const { longestPauseMs, stoodStill, outcome } = moments.find(({ moment }) => moment.disturbance === 'rolling') ?? {};
   if (longestPauseMs === undefined || outcome === 'undecided') return '';
-  if (stoodStill === true) return 'After a rolling restart, it stalled until it was restarted.';
+  if (stoodStill === true) return 'After a rolling restart, it was paused until it was restarted.';
   return longestPauseMs === 0
     ? 'Its results did not pause for over 0.5 s during a rolling restart.'
     : `Its longest pause during a rolling restart was ${formatDuration(longestPauseMs)}.`;

@@ -4,10 +4,11 @@
 import type { DrillVerdict } from '../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../contract/incident-views.ts';
 import { classifyWriteOutage, findWorstProducer } from '../results/timeline/client-gaps.ts';
-import { formatCount, formatDuration, unknownValueText } from '../core/format.ts';
+import { formatCount, formatDuration } from '../core/format.ts';
 import { pauseMsMin } from '../core/pauses.ts';
-import { listHarms, findUnresolvedLengthMs } from './harms.ts';
+import { listHarms } from './harms.ts';
 import { formatMeasureLabel } from './measure-words.ts';
+import { formatPauseLength } from './pause-lengths.ts';
 
 export type SummaryStatistic = {
   readonly label: string;
@@ -31,11 +32,7 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
       tone: value !== null && value > 0 ? (lossMeasures.has(name) ? 'lost' : 'degraded') : undefined,
     };
   };
-  const duration = (name: string, value = measure(name)): string => {
-    const lastedMs = findUnresolvedLengthMs(verdict, name);
-    if (lastedMs !== null) return `≥ ${formatDuration(lastedMs)}`;
-    return value === null ? unknownValueText : formatDuration(value);
-  };
+  const duration = (name: string): string => formatPauseLength(verdict, name);
   const worst = findWorstProducer(verdict.producers);
   const areWritesSlow = worst !== undefined && classifyWriteOutage(worst) === 'slow';
   const ofProducers = (): readonly SummaryStatistic[] => [
@@ -49,8 +46,8 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
     count('duplicated', 'Duplicated', 'In the log more than once'),
     count('reordered', 'Out of send order', 'Stored in a partition after a record that was sent later'),
     {
-      label: areWritesSlow ? 'Writes slow for' : 'Longest wait',
-      value: duration('writesUnavailableMs', worst?.unavailableMs),
+      label: areWritesSlow ? 'Writes slow for' : 'Writes paused for',
+      value: duration('writesUnavailableMs'),
       tip: `Longest period after the fault in which a partition’s records failed or waited over ${formatDuration(pauseMsMin)}`,
     },
   ];
@@ -71,7 +68,7 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
             tip: 'Longest time after the fault in which the program had input and produced no result',
           },
         ]),
-    count('standstills', 'Stalled', 'Times that the program stopped processing until it was restarted'),
+    count('standstills', 'Stopped processing', 'Times that the program stopped processing until it was restarted'),
   ];
   const hasPrograms = verdict.measures['handled'] !== undefined;
   const usual: readonly SummaryStatistic[] = [
@@ -84,7 +81,7 @@ export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly Sum
             ? [count('overtaken', 'Out of key order', 'Read after a newer record with the same key')]
             : []),
           {
-            label: 'Reads stalled for',
+            label: 'Reads paused for',
             value: duration('readsUnavailableMs'),
             tip: 'Longest time after the fault in which a group waited for a partition and read nothing from it',
           },

@@ -1,20 +1,19 @@
 import { expect, test } from 'vitest';
-import type { DrillVerdict, ElectionRecord, ProducerVerdict } from '../contract/drill-views.ts';
+import type { DrillVerdict, ProducerVerdict } from '../contract/drill-views.ts';
 import type { IncidentReport } from '../contract/incident-views.ts';
-import { buildDrillResultHeadline } from './verdict-headline.ts';
+import { buildDrillResultHeadline, type ResultLead } from './verdict-headline.ts';
 
-/**
- * Builds the one-sentence summary of a drill's result and flattens it to `status | sentence | failed assertions`. A
- * colored part of the sentence is written as `[color: text]`, as in `[ok: writes were not blocked]`.
- */
-function headline(changes: Partial<DrillVerdict>): string {
-  const { status, parts, unmet } = buildDrillResultHeadline({
+const quick = { producer: 'quick', acks: '1', failed: 0, unavailableMs: 0 } as ProducerVerdict;
+
+/** Flattens a headline to `status | tone | sentence | other lines | failed expectations`. */
+function headline(changes: Partial<DrillVerdict>, lead?: ResultLead): string {
+  const verdict = {
     passed: true,
     summary: '',
     failure: null,
     expectations: [],
-    measures: { lost: 0 },
-    producers: [{ producer: 'quick', acks: '1' } as ProducerVerdict],
+    measures: { lost: 0, writesUnavailableMs: 0 },
+    producers: [quick],
     groups: [],
     elections: [],
     gaps: [],
@@ -22,122 +21,83 @@ function headline(changes: Partial<DrillVerdict>): string {
     violations: [],
     questions: [],
     ...changes,
-  });
-  const sentence = parts.map(({ text, tone }) => (tone === 'muted' ? text : `[${tone}: ${text}]`)).join('');
-  return [status, sentence, ...unmet].join(' | ');
+  };
+  const { status, tone, sentence, others, unmet } = buildDrillResultHeadline(verdict, lead);
+  return [status, tone, sentence, ...others.map((each) => each.sentence), ...unmet].join(' | ');
 }
 
-test("a drill's summary sentence shows lost records in red even if the drill expected the loss and passed", () => {
+const fails = (measure: string, expected: string, actual: number) => ({
+  passed: false,
+  expectations: [{ measure, expected, actual, passed: false }],
+});
+
+test('a loss is red under any status, and a run without expectations has not passed', () => {
   const measures = { lost: 61, 'lost.quick': 61, 'lost.safe': 0 };
-  const sentence = '[lost: Producer “quick” (acks=1) lost 61 acknowledged records], and [ok: writes were not blocked].';
+  const sentence = 'lost | Producer “quick” (acks=1) lost 61 acknowledged records.';
   const expecting = (measure: 'lost.quick' | 'lost.safe') => [
     { measure, actual: measures[measure], expected: '', passed: true },
   ];
   expect(headline({ measures, expectations: expecting('lost.quick') })).toBe(`As expected | ${sentence}`);
   expect(headline({ measures, expectations: expecting('lost.safe') })).toBe(`Passed despite a loss | ${sentence}`);
+  expect(headline({ measures })).toBe(`Finished | ${sentence}`);
 });
 
-test('the headline shows an outage in amber and names the new leader of a single partition', () => {
-  const gaps = [{ client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 }] as const;
-  const elections = [{ of: 'payments-0', leader: 2, decidedAtMs: 1500 } as ElectionRecord];
-  expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps, elections })).toBe(
-    'No expectations | [degraded: Writes to 1 partition were blocked for 39.5 s during the failover to broker 2], and [ok: no acknowledged record was lost].',
+test('a pause names only the partitions that had its length, and late acknowledgements are not a pause', () => {
+  const gap = { client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 } as const;
+  const producer = { ...quick, unavailableMs: 39_500 };
+  const paused = { measures: { lost: 0, 'writesUnavailableMs.quick': 39_500 }, producers: [producer] };
+  expect(headline({ ...paused, gaps: [gap, { ...gap, partition: 'payments-1', toMs: 2000 }] })).toBe(
+    'Finished | degraded | Producer “quick” was paused on payments-0 for 39.5 s. | No acknowledged record was lost.',
   );
-  const twoPartitions = [...gaps, { ...gaps[0], partition: 'payments-1' }];
-  expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps: twoPartitions, elections })).toContain(
-    'Writes to 2 partitions were blocked for up to 39.5 s during the failover]',
-  );
+  expect(headline({ ...paused, gaps: [gap, { ...gap, partition: 'payments-1' }] })).toContain('on 2 partitions');
+  expect(headline({ ...paused, producers: [{ ...producer, latencyMaxMs: 900 }] })).toContain('slowed down for 39.5 s');
 });
 
-test("a drill's summary sentence reports unmeasured losses as unmeasured, not as zero", () => {
-  expect(headline({ measures: { lost: null } })).toContain('| Losses were not measured');
-  expect(headline({ passed: false, failure: 'the run was stopped' })).toBe(
-    'Failed | [lost: The run did not finish: the run was stopped].',
-  );
+test('unmeasured losses are not reported as zero', () => {
+  expect(headline({ measures: { lost: null } })).toBe('Finished | muted | Losses were not measured.');
+  expect(headline({ measures: { lost: null, 'failed.quick': 2 } })).toContain('| Losses were not measured.');
 });
 
-test('the headline of a failed drill starts with the first failed expectation, and lists the others', () => {
-  const expectations = [
-    { measure: 'elections', expected: 'at least 1', actual: 0, passed: false },
-    { measure: 'skipped', expected: '0', actual: 2, passed: false },
-  ];
-  expect(headline({ passed: false, expectations })).toBe(
-    'Failed | [lost: Partition elections: 0, expected at least 1]; [ok: no acknowledged record was lost], and ' +
-      '[ok: writes were not blocked]. | Never processed by the group: 2, expected 0',
+test('neither good news nor an assertion is the headline of a failed drill', () => {
+  expect(headline(fails('elections', 'at least 1', 0))).toBe(
+    'Failed | lost | The run did not meet the drill’s expectations. | ' +
+      'No acknowledged record was lost, and writes were not paused. | Partition elections: 0, expected at least 1',
   );
 });
 
-test('a failed expectation does not repeat a figure that the headline reports', () => {
+test('the effect that failed an expectation leads, and the others follow', () => {
   const measures = { lost: 322, 'lost.quick': 322, 'failed.quick': 4, failed: 4 };
-  const fails = (measure: string, expected: string, actual: number) => ({
-    passed: false,
-    expectations: [{ measure, expected, actual, passed: false }],
-  });
-  expect(headline({ ...fails('lost', '0', 322), measures })).toBe(
-    'Failed | [lost: Producer “quick” (acks=1) lost 322 acknowledged records (expected 0)], and [degraded: it gave up on 4 records].',
+  expect(headline({ ...fails('failed', '0', 4), measures })).toContain(
+    '| Producer “quick” gave up on 4 records. | Producer “quick” (acks=1) lost 322 acknowledged records. |',
   );
-  expect(headline({ ...fails('failed.quick', '0', 4), measures })).toBe(
-    'Failed | [lost: Producer “quick” gave up on 4 records (expected 0)], and [lost: it lost 322 acknowledged records].',
+});
+
+test('a requested sentence leads only if the run shows its effect', () => {
+  const lead = { sentence: '“reader” cannot commit its offsets.', measure: 'commitsUnavailableMs.reader' };
+  expect(headline({ measures: { lost: 0, [lead.measure]: 18_200 } }, lead)).toContain(
+    `degraded | ${lead.sentence} | Group “reader” was unable to commit offsets for 18.2 s.`,
   );
-  expect(headline(fails('lost', 'at least 1', 0))).toBe(
-    'Failed | [lost: No acknowledged record was lost (expected at least 1)], and [ok: writes were not blocked].',
-  );
-  expect(
-    headline({
-      ...fails('writesUnavailableMs', 'at most 500 ms', 900),
-      measures: { lost: 0, writesUnavailableMs: 900 },
-    }),
-  ).toBe(
-    'Failed | [lost: Writes were blocked for 900 ms (expected at most 500 ms)], and [ok: no acknowledged record was lost].',
-  );
+  expect(headline({}, lead)).not.toContain('reader');
 });
 
 test("an incident's headline names the cause and the time that the clients needed to recover", () => {
   const times = { brokeAtMs: 0, feltAtMs: 100, wellAtMs: 8100, onCall: { diagnosedAtMs: 5000 } };
   const incident = { cause: 'broker-hangs', at: ['3'], ...times } as unknown as IncidentReport;
   expect(headline({ incident })).toBe(
-    'Found and fixed | Broker 3 is hung, and [degraded: the clients needed 8.1 s to recover].',
-  );
-});
-
-test('late acknowledgements are reported as slow writes, with the number of partitions', () => {
-  const gap = { client: 'shop', kind: 'writes', partition: 'orders-0', fromMs: 0, toMs: 14_100 } as const;
-  const producers = [{ producer: 'shop', failed: 0, latencyMaxMs: 900, unavailableMs: 14_100 } as ProducerVerdict];
-  const gaps = [gap, { ...gap, partition: 'orders-3', toMs: 9000 }];
-  expect(headline({ measures: { lost: 0, writesUnavailableMs: 14_100 }, gaps, producers })).toContain(
-    'Writes to 2 partitions were slow for up to 14.1 s',
+    'Found and fixed | degraded | Broker 3 is hung, and the clients needed 8.1 s to recover.',
   );
 });
 
 test('the headline is not green if a program produced no results or a partition was offline', () => {
-  const measures = {
-    handled: 90,
-    recordsLost: 0,
-    resultsUnavailableMs: 26_000,
-    'resultsUnavailableMs.invoicer': 26_000,
-  };
-  expect(headline({ producers: [], measures: { ...measures, offlineMs: 17_000 } })).toBe(
-    'No expectations | [degraded: “invoicer” produced no results for 26.0 s], [degraded: a partition was offline for 17.0 s], and [ok: no record was lost].',
+  const measures = { handled: 90, recordsLost: 0, offlineMs: 17_000 };
+  expect(headline({ producers: [], measures })).toContain('degraded | A partition was offline for 17.0 s.');
+  expect(headline({ producers: [], measures: { ...measures, 'resultsUnavailableMs.invoicer': 26_000 } })).toBe(
+    'Finished | degraded | “invoicer” was paused for 26.0 s. | No record was lost.',
   );
 });
 
 test('the headline of an unfinished run has only the first line of the failure', () => {
   expect(headline({ failure: 'the program exited with code 1\nits last output:\n  at main (service.js:3)' })).toBe(
-    'Failed | [lost: The run did not finish: the program exited with code 1].',
-  );
-});
-
-test.each([
-  [1200, '[degraded: writes of “in-three” were blocked for 1.2 s], and [ok: no acknowledged record was lost]'],
-  [0, '[ok: no acknowledged record was lost], and [ok: writes of “in-three” were not blocked]'],
-])('a drill that contrasts two producers reports both pauses if the shorter one is %i ms', (unavailableMs, clause) => {
-  const producers = [
-    { producer: 'in-two', failed: 0, unavailableMs: 9700 },
-    { producer: 'in-three', failed: 0, unavailableMs },
-  ] as ProducerVerdict[];
-  const measure = 'writesUnavailableMs.in-two';
-  const expectations = [{ measure, expected: 'at least 6,000 ms', actual: 9700, passed: true }];
-  expect(headline({ producers, expectations, measures: { lost: 0, [measure]: 9700 } })).toContain(
-    `[degraded: Writes of “in-two” were blocked for 9.7 s], ${clause}.`,
+    'Failed | lost | The run did not finish: the program exited with code 1.',
   );
 });

@@ -212,8 +212,8 @@ export function describeWatchOutcome(
     add('ok', `no ${observationGaps.length > 0 ? 'observed ' : ''}pause reached ${threshold}`);
   const name = (list: readonly CommitStall[]): string => formatGroups([...new Set(list.map(({ groupId }) => groupId))]);
   const hung = stalls.filter(({ hasResumed }) => !hasResumed);
-  if (hung.length > 0) add('lost', `${name(hung)} stalled and did not resume`);
-  else if (stalls.length > 0) add('degraded', `${name(stalls)} stalled and resumed`);
+  if (hung.length > 0) add('lost', `${name(hung)} paused and did not resume`);
+  else if (stalls.length > 0) add('degraded', `${name(stalls)} paused and resumed`);
   if (!hasRecovered && observationGaps.at(-1)?.toMs !== null) add('degraded', 'the cluster had not recovered');
   const parts = clauses.flatMap((clause, index): Sentence[] =>
     index === 0
@@ -247,7 +247,7 @@ export function buildWatchStatistics({ measures }: Pick<DrillVerdict, 'measures'
     figure('duplicated', 'Duplicated', 'degraded'),
     figure('writesUnavailableMs', 'Longest write pause', 'degraded'),
     figure('readsUnavailableMs', 'Longest read pause', 'degraded'),
-    figure('stalledGroups', 'Stalled groups', 'degraded'),
+    figure('stalledGroups', 'Paused groups', 'degraded'),
     figure('isrRecoveryMs', 'Longest ISR recovery'),
   ];
 }

@@ -174,7 +174,7 @@ test('a library drill with another preset continues past a wait that can no long
   await page.getByRole('button', { name: 'Run and compare' }).click();
   const comparison = page.getByRole('region', { name: 'Comparison' });
   await expect(comparison).toContainText(/lost records fell from \d+ to 0/, { timeout: 90_000 });
-  await expect(page.getByRole('list', { name: 'Actions' })).toContainText(/Kill broker \d/);
+  await expect(page.getByRole('list', { name: 'Course of the run' })).toContainText(/Kill broker \d/);
   await page.setViewportSize({ width: 1100, height: 760 });
   await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });
 });

@@ -46,7 +46,7 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await expectAccessible(page, 'live');
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
-  await expect(verdict).toContainText('Correct: No (');
+  await expect(verdict).toContainText('Correct: No');
   await expect(verdict).toContainText('drill-payments-0');
   await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/no acknowledged record was lost/i);
   // On a busy machine, working off the backlog takes longer than the election, so most of the outage is slow writes.

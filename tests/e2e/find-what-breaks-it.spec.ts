@@ -195,7 +195,7 @@ test('a read-only connection gets the commands, and a sequence of its search run
     // Reloading ends the search, which would take the cores from the real brokers.
     await page.reload();
     // The headline is the search's sentence, whereas the second count is measured by this run.
-    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/“writer” loses ([\d,]+) .*\1 lost/, {
+    await expect(page.getByTestId('verdict')).toContainText(/“writer” loses ([\d,]+) .*\1 lost/s, {
       timeout,
     });
     await page.getByRole('button', { name: 'Run on real brokers' }).click();

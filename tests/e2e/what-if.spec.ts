@@ -40,11 +40,11 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
   await page.getByRole('button', { name: /^Skip: Force an unclean election/ }).click();
   await expect(outcomes).toContainText(waitedInstead);
   await expectAccessible(page, 'branch');
-  const steps = page.getByRole('list', { name: 'Actions' });
+  const steps = page.getByRole('list', { name: 'Course of the run' });
   await expect(steps.getByRole('deletion')).toContainText('Force an unclean');
   await page.getByRole('radio', { name: /^Original/ }).check();
   await expect(steps.getByRole('button', { name: /^Skip: Force an unclean/ })).toBeVisible();
-  await page.getByRole('radio', { name: /^This branch/ }).check();
+  await page.getByRole('radio', { name: /^Changed/ }).check();
 
   await page.getByRole('button', { name: 'Run on real brokers' }).click();
   // The records must agree, and a difference in them is stated first. Pauses depend on the speed of the machine.
@@ -60,14 +60,14 @@ test('waits instead of electing uncleanly, confirms that on real brokers, and sh
   await page.getByRole('link', { name: 'Open that run' }).click();
   await page.getByRole('button', { name: 'What if…' }).click();
   await expect(outcomes).toContainText(sameRecords);
-  await expect(page.getByRole('button', { name: 'Undo the branch' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Undo the what-if' })).toBeHidden();
 
   const requests: string[] = [];
   await page.goto('about:blank');
   page.on('request', (request) => requests.push(request.url().replace(/:.*/, '')));
   await page.goto(pathToFileURL(info.outputPath('page.html')).href);
   await expect(outcomes).toContainText(waitedInstead);
-  await page.getByRole('button', { name: 'Undo the branch' }).click();
+  await page.getByRole('button', { name: 'Undo the what-if' }).click();
   await expect(steps.getByRole('button', { name: /^Skip: Force an unclean/ })).toBeVisible();
   expect(requests.filter((scheme) => scheme !== 'file' && scheme !== 'blob')).toEqual([]);
   expect(problems).toEqual([]);
@@ -82,22 +82,22 @@ test('an outage offers its remedy on both engines, and Runs keeps the branch aft
     await page.getByRole('radio', { name: engine }).check();
     await page.getByRole('button', { name: 'Run it' }).click();
     await expect(outcomesOf(page)).toContainText(/^\s*Reproduced\s*Producer “mirror” gave up/, { timeout: 90_000 });
-    await page.getByRole('button', { name: 'Try the remedy' }).click();
-    await expect(outcomes).toHaveText(['Reproduced', 'Remedied'], { timeout: 90_000 });
+    await page.getByRole('button', { name: 'Try the fix' }).click();
+    await expect(outcomes).toHaveText(['Reproduced', 'Fixed'], { timeout: 90_000 });
     await expect(page.getByRole('button', { name: 'Export' })).toBeInViewport({ ratio: 1 });
   }
   await navigateToHash(page, '#/drills/runs');
   const rows = page.getByRole('grid', { name: 'Runs' }).getByRole('row');
-  await expect(rows).toHaveText([/Outcome/, /Remedied.*Simulated/, /Remedied/, /Reproduced/]);
+  await expect(rows).toHaveText([/Outcome/, /Fixed.*Simulated/, /Fixed/, /Reproduced/]);
   await page.reload();
   await rows.filter({ hasText: 'Simulated' }).click();
-  await expect(outcomes).toHaveText(['Reproduced', 'Remedied']);
+  await expect(outcomes).toHaveText(['Reproduced', 'Fixed']);
 });
 
 test('the released page breaks a broker and a link, branches again, and changes a preset', async ({ page }) => {
   await page.goto(new URL('../../dist/highwater-drills.html', import.meta.url).href);
   const outcomes = outcomesOf(page);
-  await expect(outcomes).toContainText('no acknowledged record was lost');
+  await expect(outcomes).toContainText('No acknowledged record was lost');
   await page.getByRole('button', { name: 'Change drill' }).click();
   await expect(page.getByRole('menuitem')).toHaveCount(12);
   await page.keyboard.press('Escape');
@@ -113,7 +113,7 @@ test('the released page breaks a broker and a link, branches again, and changes 
     .first()
     .click();
   await page.getByRole('menuitem', { name: /^Slow down/ }).click();
-  await expect(page.getByRole('radio', { name: /^Previous branch/ })).toBeVisible();
+  await expect(page.getByRole('radio', { name: /^Previous change/ })).toBeVisible();
   await expect(page.getByRole('radio', { name: 'Original' })).toBeVisible();
 
   await page.getByRole('button', { name: 'Change one thing…' }).click();
@@ -144,7 +144,7 @@ test('simulates while the cluster is stopped, can be canceled, and gives the run
   await expect(clusters.row('Spare')).toContainText('Stopped');
   await navigateToHash(page, '#/@spare/drills');
   await page.getByRole('button', { name: 'Simulate a drill' }).click();
-  await expect(outcomesOf(page)).toContainText('no acknowledged record was lost');
+  await expect(outcomesOf(page)).toContainText('No acknowledged record was lost');
   await expect(page.getByRole('button', { name: 'Run on real brokers' })).toBeDisabled();
 
   const endless = '{ name: long, title: Long, topics: { t: {} }, steps: [wait: 600m] }';

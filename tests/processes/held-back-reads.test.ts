@@ -58,8 +58,7 @@ test.each([
   const verdict = run.verdict ?? expect.fail('the run has no verdict');
   expect(verdict.failure).toBeNull();
   expect(verdict.measures['readsUnavailableMs']).toBeGreaterThanOrEqual(stallMs);
-  // The expectation has a clause of its own if the headline also reports blocked writes.
-  expect(buildDrillResultHeadline(verdict).parts[0]?.text).toMatch(
-    /^(Longest time with a partition’s reads|Reads|“g” was( still)?) stalled.*expected 0/,
-  );
+  const { sentence, unmet } = buildDrillResultHeadline(verdict);
+  expect(sentence).toMatch(/group “g” was paused/i);
+  expect(unmet).toEqual([expect.stringMatching(/reads paused: .*expected 0/)]);
 });

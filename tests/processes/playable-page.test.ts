@@ -39,7 +39,7 @@ test('a simulated broker that gives up its registration does not end the command
   const steps = '[kill: broker 1, freeze: broker 2, freeze: broker 3, { start: broker 1, optional: true }, wait: 2s]';
   writeFileSync(file('alone.yaml'), `{ name: alone, title: Alone, topics: { t: {} }, steps: ${steps} }`);
   const { stdout, stderr } = await runHighwaterCli('drill', 'run', file('alone.yaml'), '--engine', 'simulation');
-  expect(stdout).toMatch(/! Start broker 1 → this did not succeed[^]*PASSED/);
+  expect(stdout).toMatch(/! Start broker 1 → this did not succeed[^]*FINISHED/);
   expect(stderr).toBe('');
 });
 

@@ -71,8 +71,9 @@ expect:
     ]);
     for (const measure of ['offlineMs', 'repairWaitMs', 'resultsUnavailableMs'])
       expect(verdict.measures[measure], measure).toBeGreaterThan(14_500);
-    const headline = buildDrillResultHeadline(verdict).parts.map(({ text }) => text);
-    expect(headline.join('')).toMatch(/“invoicer” produced no results( from orders-\d)? for \d+\.\d s/);
+    const headline = buildDrillResultHeadline(verdict);
+    const sentences = [headline, ...headline.others].map(({ sentence }) => sentence);
+    expect(sentences.join(' ')).toMatch(/“invoicer” was paused for \d+\.\d s/);
     expect(renderHtmlReport(run)).toMatch(/no results \d+\.\d s/);
   },
 );

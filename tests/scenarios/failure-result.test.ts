@@ -133,7 +133,7 @@ function withProducer(run: DrillRunRecord, at: (sinceKillMs: number) => Partial<
 test('the result names a producer that is still blocked, even after the cluster has recovered', () => {
   const { result } = watch(withProducer(load('leader-crash'), (ms) => ({ blockedMs: Math.max(0, ms) })));
   expect(result?.episode.endMs).not.toBeNull();
-  expect(result?.ongoing).toMatch(/^Some writes from “shop” have been blocked for [\d.]+ s\.$/);
+  expect(result?.ongoing).toMatch(/^Some writes from “shop” have been paused for [\d.]+ s\.$/);
   expect(result?.sentences.join(' ')).not.toMatch(/paused/);
 });
 

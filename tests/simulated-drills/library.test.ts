@@ -9,13 +9,13 @@ import { findDecisiveMoment } from '../../main/results/timeline/decisive-moment.
 import { buildDrillResultHeadline } from '../../main/wording/verdict-headline.ts';
 import { ReplayStageBuilder } from '../../renderer/features/stage/replay-stage.ts';
 import { listSimulatedPlans, planRemedy } from './library.ts';
-import { describeHarms } from '../../main/wording/harms.ts';
+import { withNewCauses } from '../../main/wording/subject-words.ts';
 
 const plans = listSimulatedPlans().flatMap((plan) => [plan, ...planRemedy(plan)]);
 
 /** Lists the steps (marked with `>`) and the expectations too, so that a reader can judge the statements by them. */
 function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
-  const { status, parts } = buildDrillResultHeadline(verdict);
+  const { status, sentence, cause, others, notes } = buildDrillResultHeadline(verdict);
   const { topic } = findDecisiveMoment(run);
   const replay = new ReplayStageBuilder(run);
   const captions = [...replay.stops(topic), run.elapsedMs]
@@ -26,8 +26,10 @@ function formatTranscript(run: DrillRunRecord, verdict: DrillVerdict): string {
     text: `> ${text}${typeof brokerId === 'number' ? ` [${brokerId}]` : ''}`,
   }));
   return [
-    `${status}: ${parts.map(({ text }) => text).join('')}`,
-    ...describeHarms(verdict).map((harm) => `- ${harm}`),
+    `${status}: ${sentence}`,
+    ...(cause === null ? [] : [cause]),
+    ...withNewCauses(others, cause).map((line) => `- ${line}`),
+    ...notes,
     ...verdict.expectations.map(({ measure, actual, expected }) => `  ${measure}: ${actual}, expected ${expected}`),
     '',
     ...[...steps, ...captions]
@@ -43,7 +45,7 @@ test.each(plans.map((plan) => [plan.name, plan] as const))(
     const run = await simulateDrill({ plan, seed: 1 });
     const verdict = run.verdict ?? expect.fail('the run has no verdict');
     expect(verdict.passed, verdict.summary).toBe(true);
-    if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Remedied: ');
+    if (plan.outage) expect(verdict.summary).toContain(/^remedy:/m.test(run.source) ? 'Reproduced: ' : 'Fixed: ');
     await expect(formatTranscript(run, verdict)).toMatchFileSnapshot(`transcripts/${name}.txt`);
   },
 );

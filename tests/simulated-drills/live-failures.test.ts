@@ -50,5 +50,5 @@ test('the what-if of a replaced disk loses the records of an idle topic', async 
 test('the what-if of a rack with two replicas of a partition blocks writes until the rack returns', async () => {
   const verdict = await expectSameHarms(1, { ...uneven, kind: 'kill', victims: [1, 4] });
   const measures = { ...verdict.measures, 'writesUnavailableMs.shop': 960 };
-  expect(compareWithLiveFailure({ ...verdict, measures })?.sentence).toMatch(/differs: “shop” was blocked .* 960 ms/);
+  expect(compareWithLiveFailure({ ...verdict, measures })?.sentence).toMatch(/differs: “shop” was paused .* 960 ms/);
 }, 120_000);

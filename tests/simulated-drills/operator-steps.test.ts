@@ -169,11 +169,7 @@ test('the remedy of an outage removes its harm, and the comparison names both', 
     definition: undefined,
   });
   expect(planDrill(branch.source, 'the branch').steps).toEqual(planDrill(changed, 'the remedy').steps);
-  expect(
-    buildDrillResultHeadline(before)
-      .parts.map(({ text }) => text)
-      .join(''),
-  ).toMatch(/“mailer” read 2\d\d records again/);
+  expect(buildDrillResultHeadline(before).sentence).toMatch(/“mailer” read 2\d\d records again/);
   const opening = describeSettingChange(assertDefined(findSingleChange(source, changed), 'the change'));
   expect(describeRunDifference(before, after, opening)).toMatch(
     /^With a reset to the latest position, records read again fell from 2\d\d to 0/,

@@ -55,7 +55,7 @@ steps: [${awaitCopies}, stop: transaction coordinator of job, wait: 10s, start: 
   expect(measures['copiesUnavailableMs.job']).toBeGreaterThan(10_000);
   expect(measures['copiesUnavailableMs.job']).toBeLessThan(13_000);
   expect(text).toMatch(
-    /“job” was paused for 1\d\.\d s\. Its partition of __transaction_state had fewer in-sync replicas/,
+    /“job” was paused for 1\d\.\d s after broker \d was shut down\.\nIts partition of __transaction_state had fewer in-sync replicas/,
   );
 });
 
@@ -67,8 +67,8 @@ test('an undisturbed copier has no pause', async () => {
 test('an outage at the end does not hide a longer one before it', async () => {
   const { text } = await simulate(`cluster: { brokers: 1 }
 steps: [wait: 1s, freeze: broker 1, wait: 9s, resume: broker 1, wait: 6s, kill: broker 1, wait: 2s]`);
-  expect(text).toMatch(/“shop” was blocked for [12]\.\d s, until the clean-up \(start broker 1\)/);
-  expect(text).toMatch(/“shop” had earlier been blocked for (8|9|10)\.\d s/);
+  expect(text).toMatch(/“shop” was paused for [12]\.\d s, until the clean-up \(start broker 1\)/);
+  expect(text).toMatch(/“shop” had earlier been paused on orders-0 for (8|9|10)\.\d s/);
 });
 
 test('a run saved by version 0.7.0 gets the typed facts that its sentences hold', async () => {

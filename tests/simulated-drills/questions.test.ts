@@ -74,7 +74,7 @@ describe('the consumer', () => {
         },
       );
       expect(measures).toMatchObject({ deliveredAgain: 0, skipped: 0, violations: 0 });
-      expect(text).toMatch(/Passed despite a loss.*became the leader without them, in an unclean election/s);
+      expect(text).toMatch(/^FINISHED .*became the leader without them in an unclean election/s);
     },
   );
 
@@ -152,7 +152,7 @@ describe('the answer', () => {
       cluster: 'configs: { offsets.topic.replication.factor: 1 }',
       group: '',
     });
-    expect(text).toMatch(/without a working coordinator for [\d.]+ s, until the clean-up.*has only one replica/);
+    expect(text).toMatch(/unable to commit offsets for [\d.]+ s, until the clean-up.*\n?.*has only one replica/);
   });
 
   test('names records that failed but were written, and counts their outage as one', async () => {
@@ -177,7 +177,7 @@ describe('the answer', () => {
       producer: 'rate: 100, valueBytes: 1000, settings: { buffer.memory: 65536 }',
     });
     expect(Number(measures['sent']) + Number(measures['unsent'])).toBeGreaterThan(495);
-    expect(text).toMatch(/could not send \d+ records. Its buffer.memory was full/);
+    expect(text).toMatch(/could not send \d+ records.*\sIts buffer.memory was full/);
   });
 });
 

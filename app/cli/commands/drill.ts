@@ -25,7 +25,7 @@ import { DrillLibrary, difficultyLevels } from '../../../main/drills/drill-libra
 import type { DrillPlan } from '../../../main/drills/drill-plan.ts';
 import { chooseIncident } from '../../../main/drills/choose-incident.ts';
 import { parseSavedRun } from '../../../main/drills/run-file.ts';
-import { formatDrillRunLog, verdictText } from '../../../main/drills/report/verdict-text.ts';
+import { briefVerdictText, formatDrillRunLog, verdictText } from '../../../main/drills/report/verdict-text.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import type { SimulatedDrillOptions } from '../../../main/host/simulation/simulate-drill.ts';
 import { readBuiltFile, simulateWithScript } from '../../../main/host/simulator-script.ts';
@@ -196,9 +196,9 @@ function requirePlayable(plan: DrillPlan, { values }: ArgumentsOf<'drill'>): voi
  * it even if a file cannot be written.
  */
 function reportResult(record: DrillRunRecord, parsed: ArgumentsOf<'drill'>): number {
+  const format = parsed.values.details === true ? verdictText : briefVerdictText;
   if (parsed.values.json === true) console.log(JSON.stringify(summarizeRun(record)));
-  else if (record.verdict !== null)
-    console.log(`\n${verdictText(record.verdict)}\n\nEngine: ${formatRunEngine(record)}`);
+  else if (record.verdict !== null) console.log(`\n${format(record.verdict)}\n\nEngine: ${formatRunEngine(record)}`);
   writeRunFiles(record, parsed);
   return record.verdict?.passed === true ? 0 : 1;
 }

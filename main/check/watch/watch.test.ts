@@ -275,7 +275,7 @@ test.each([false, true])('the wait for recovery lasts until a stall is named (fa
   expect(result.outcome).toBe(failsOnStall ? 'failed' : 'passed');
   expect(renderJunitReport([run])).toContain('Group billing stopped committing');
   expect(result.stalls).toMatchObject([{ groupId: 'billing', hasResumed: false, partitions: ['orders-0'], lag: 6 }]);
-  expect(verdict.summary).toContain('group billing stalled and did not resume');
+  expect(verdict.summary).toContain('group billing paused and did not resume');
 });
 
 test('the next watch deletes the topic of a killed watch, but neither a running watch’s nor a lookalike', async () => {

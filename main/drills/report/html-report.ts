@@ -7,12 +7,7 @@ import type { DrillRunRecord, DrillVerdict } from '../../contract/drill-views.ts
 import { renderReportPage, formatReportTime } from '../../wording/report-page.ts';
 import { escapeMarkup as text } from '../../wording/escape-markup.ts';
 import { formatDuration, plural } from '../../core/format.ts';
-import {
-  extractCopierMeasures,
-  formatMeasureLabel,
-  formatMeasureValue,
-  sumRecordCounts,
-} from '../../wording/measure-words.ts';
+import { extractCopierMeasures, formatMeasureLabel, sumRecordCounts } from '../../wording/measure-words.ts';
 import { buildDrillCharts, chooseMainChart } from '../../results/timeline/run-charts.ts';
 import { buildDrillTimelineLanes, timelineInputFromRun } from '../../results/timeline/run-lanes.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
@@ -32,6 +27,7 @@ import {
 } from './verdict-html.ts';
 import { formatDrillRunLog } from './verdict-text.ts';
 import { renderWatchHtml, watchCss } from './watch-report.ts';
+import { findStatedValue, formatCheckedValue } from '../../wording/pause-lengths.ts';
 
 const style = `
 table{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums}th,td{text-align:right;padding:4px 8px;border-bottom:1px solid var(--line)}
@@ -65,7 +61,7 @@ ${headlineHtml(verdict)}${renderWatchHtml(verdict, verdict.watch)}
 <details><summary>Full log</summary><pre>${text(formatDrillRunLog(run))}</pre></details>`;
     return renderReportPage({ title: run.title, kind: 'watch report', style, body, scriptSha256: player?.sha256 });
   }
-  const body = `<p class="soft">${text(run.drill)} · ${verdict?.isSimulated ? 'simulated' : formatReportTime(run.startedWallMs)} · ${text(describeNodeCounts(run.brokers, run.snapshot.controllers?.length))} · ${text(formatRunEngine(run))} · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
+  const body = `<p class="soft">${text(run.drill)} · ${verdict?.isSimulated ? 'simulated' : formatReportTime(run.startedWallMs)} · ${text(describeNodeCounts(run.brokers, run.snapshot.controllers?.length))} · ${text(formatRunEngine(run))} · profile ${text(run.profile)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
 ${verdict === null ? '<p>No verdict.</p>' : headlineHtml(verdict)}
 ${verdict?.rehearsal ? renderOutageRehearsalHtml(verdict.rehearsal) : ''}
 ${renderReplayHtml(run, player)}
@@ -76,10 +72,10 @@ ${aboutHtml(run)}
 ${keyEventsHtml(run)}
 <h2>Timeline</h2><div class="wide">${renderTimelineSvg(run, lanes)}</div>${legendHtml(lanes)}
 <h2>More charts</h2>${chartsHtml(false)}
-${clientOutagesHtml(run)}
 ${rebalancesHtml(run)}
 <details${verdict?.passed === true ? '' : ' open'}><summary>Details</summary>
 ${verdict === null ? '' : verdictHtml(verdict)}
+${clientOutagesHtml(run)}
 <h2>Steps</h2>${stepsTable(run)}</details>
 <details><summary>Full log</summary><pre>${text(formatDrillRunLog(run))}</pre></details>
 ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
@@ -132,15 +128,15 @@ function verdictHtml(verdict: DrillVerdict): string {
   const isRead = verdict.measures['lost'] !== null;
   const producers = verdict.producers.map(
     (each) =>
-      `<tr>${cells([each.producer, each.preset, each.acks, each.sent, each.acknowledged, each.failed, ...Object.values(sumRecordCounts([each], verdict.measures)).map((count) => (isRead ? count : null)), each.unavailableMs, each.latencyP99Ms])}</tr>`,
+      `<tr>${cells([each.producer, each.preset, each.acks, each.sent, each.acknowledged, each.failed, ...Object.values(sumRecordCounts([each], verdict.measures)).map((count) => (isRead ? count : null)), findStatedValue(verdict, `writesUnavailableMs.${each.producer}`), each.latencyP99Ms])}</tr>`,
   );
   const groups = verdict.groups.map(
     (each) =>
-      `<tr>${cells([each.group, each.assignor, each.consumed, each.deliveredAgain, each.maxLag, each.drainMs, each.unavailableMs, each.rebalances, each.unownedMs])}</tr>`,
+      `<tr>${cells([each.group, each.assignor, each.consumed, each.deliveredAgain, each.maxLag, each.drainMs, findStatedValue(verdict, `readsUnavailableMs.${each.group}`), each.rebalances, each.unownedMs])}</tr>`,
   );
   const copiers = extractCopierMeasures(verdict.measures).map(
     (each) =>
-      `<tr>${cells([each.client, each.copies, each.copiesLost, each.copiesDuplicated, each.workedAgain, each.fenced, each.pauseMs])}</tr>`,
+      `<tr>${cells([each.client, each.copies, each.copiesLost, each.copiesDuplicated, each.workedAgain, each.fenced, findStatedValue(verdict, `copiesUnavailableMs.${each.client}`)])}</tr>`,
   );
   const elections = verdict.elections.map(
     (each) =>
@@ -148,7 +144,7 @@ function verdictHtml(verdict: DrillVerdict): string {
   );
   const expectations = verdict.expectations.map(
     ({ measure, expected, actual, passed }) =>
-      `<tr><td>${passed ? '✓ met' : '<span class="bad">✗ not met</span>'}</td><td class="text">${text(formatMeasureLabel(measure))}</td><td>${text(formatMeasureValue(measure, actual))}</td><td>${text(expected)}</td></tr>`,
+      `<tr><td>${passed ? '✓ met' : '<span class="bad">✗ not met</span>'}</td><td class="text">${text(formatMeasureLabel(measure))}</td><td>${text(formatCheckedValue(verdict, measure, actual))}</td><td>${text(expected)}</td></tr>`,
   );
   const questions = verdict.questions.map(
     ({ ask, actual, because, predicted }) =>
@@ -163,7 +159,7 @@ function verdictHtml(verdict: DrillVerdict): string {
   return `<h2>Expectations</h2>${table(['', { words: 'what' }, 'seen', 'expected'], expectations)}
 ${questions.length === 0 ? '' : `<h2>Predictions</h2>${table(['question', { words: 'predicted' }, { words: 'happened' }, { words: 'because' }], questions)}`}
 ${producers.length === 0 ? '' : `<h2>Producers</h2>${table(['producer', 'preset', 'acks', 'sent', 'acknowledged', 'failed', 'lost', 'duplicated', 'reordered', 'longest wait, ms', 'p99, ms'], producers)}`}
-${groups.length === 0 ? '' : `<h2>Groups</h2>${table(['group', 'assignor', 'read', 'again', 'highest lag', 'drained, ms', 'reads stalled, ms', 'rebalances', 'unassigned, ms'], groups)}`}
+${groups.length === 0 ? '' : `<h2>Groups</h2>${table(['group', 'assignor', 'read', 'again', 'highest lag', 'drained, ms', 'reads paused, ms', 'rebalances', 'unassigned, ms'], groups)}`}
 ${copiers.length === 0 ? '' : `<h2>Copy programs</h2>${table(['program', 'copies', 'not copied', 'extra copies', 'processed again', 'fenced', 'paused, ms'], copiers)}`}
 ${elections.length === 0 ? '' : `<h2>Elections</h2>${table(['of', 'epoch', 'leader', 'kind', 'detection, ms', 'vote, ms', 'metadata, ms', 'clients, ms', 'refused, ms', 'total, ms'], elections)}`}
 ${replicasHtml(verdict)}

@@ -29,7 +29,7 @@ ${list('Fixes applied to the clone', result.appliedFixes)}${list('Differences fr
 }
 
 export function renderOutageRehearsalText(verdict: DrillVerdict, result: OutageRehearsalResult): string {
-  const { status, parts, unmet } = buildDrillResultHeadline(verdict);
+  const { status, sentence, others, unmet } = buildDrillResultHeadline(verdict);
   const rows = buildOutageComparisonRows(result).flatMap(({ label, predicted, observed, responses, differences }) => [
     label,
     `  predicted  ${predicted}`,
@@ -39,7 +39,8 @@ export function renderOutageRehearsalText(verdict: DrillVerdict, result: OutageR
   const list = (title: string, items: readonly string[]): string[] =>
     items.length === 0 ? [] : ['', `${title}:`, ...items.map((item) => `  ${item}`)];
   return [
-    `${status}: ${parts.map((part) => part.text).join('')}`,
+    `${status}: ${sentence}`,
+    ...others.map((each) => each.sentence),
     ...unmet,
     '',
     ...rows,

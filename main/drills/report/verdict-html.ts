@@ -6,16 +6,16 @@ import { findLongestElectionOutage, layOutElectionPhases } from '../../results/t
 import { describeEpisodes } from '../../results/episodes/episode-words.ts';
 import { formatDuration } from '../../core/format.ts';
 import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../results/timeline/ledger-bars.ts';
-import { listCaveats, simulationNote } from '../../wording/measure-words.ts';
+import { listGeneralNotes } from '../../wording/measure-words.ts';
 import { suggestNextDrill } from '../../course/next-step.ts';
 import { buildDrillSummaryStatistics, type SummaryStatistic } from '../../wording/verdict-figures.ts';
-import { buildDrillResultHeadline, findHeadlineTone } from '../../wording/verdict-headline.ts';
+import { buildDrillResultHeadline } from '../../wording/verdict-headline.ts';
 import { isProbeTrialId } from '../run-file.ts';
-import { describeHarms } from '../../wording/harms.ts';
+import { withNewCauses } from '../../wording/subject-words.ts';
 
 export const verdictCss = `
 .is-ok{color:var(--ok)}.is-degraded{color:var(--warn)}.is-lost{color:var(--bad)}i.is-muted{color:var(--soft)}
-.verdict{display:flex;align-items:flex-start;gap:12px;margin:16px 0 20px}.verdict p{margin:0;overflow-wrap:anywhere}
+.verdict{display:flex;align-items:flex-start;gap:12px;margin:16px 0 20px}.verdict ul{margin:6px 0;padding-left:18px}.verdict p{margin:0;overflow-wrap:anywhere}
 .status{flex:none;padding:2px 10px;border:1px solid;border-radius:4px}.sentence{font-size:18px;font-weight:600}
 .sentence i{display:inline-block;width:10px;height:10px;margin-right:8px;border-radius:50%;background:currentColor}
 .tiles{display:flex;flex-wrap:wrap;gap:8px 32px;margin:12px 0;padding:10px 16px;background:var(--panel);border-radius:4px}
@@ -26,17 +26,19 @@ export const verdictCss = `
 .next{margin:32px 0;padding:12px 16px;background:var(--panel);border-radius:4px}.next h2,.next p{margin:0}`;
 
 export function headlineHtml(verdict: DrillVerdict): string {
-  const headline = buildDrillResultHeadline(verdict);
-  const { status, parts, unmet, output = null } = headline;
-  const { passed, incident, teaches } = verdict;
-  const sentence = parts.map((part) => text(part.text));
+  const { status, sentence, tone, cause, others, unmet, notes, output } = buildDrillResultHeadline(verdict);
+  const { passed, incident, teaches, original } = verdict;
+  const lesson = passed && !incident && teaches !== undefined ? [teaches] : [];
+  const lines = withNewCauses(others, cause).map((line) => `<li>${text(line)}</li>`);
   const remarks = [
-    ...(output === null ? [] : [`<pre>${text(output)}</pre>`]),
-    ...unmet.map((each) => `<p>${text(each)}</p>`),
-    ...(verdict.isSimulated ? [`<p class="soft">${simulationNote}</p>`] : []),
-    ...(passed && !incident && teaches !== undefined ? [`<p class="soft">${text(teaches)}</p>`] : []),
+    cause === null ? '' : `<p>${text(cause)}</p>`,
+    output === null ? '' : `<pre>${text(output)}</pre>`,
+    ...unmet.map((each) => `<p class="is-lost">${text(each)}</p>`),
+    lines.length === 0 ? '' : `<ul>${lines.join('')}</ul>`,
+    ...[...lesson, ...notes, ...(original?.leftOut ?? [])].map((each) => `<p class="soft">${text(each)}</p>`),
   ];
-  return `<div class="verdict"><b class="status${passed ? '' : ' is-lost'}">${text(status)}</b><div><p class="sentence"><i class="is-${findHeadlineTone(headline)}" aria-hidden="true"></i>${sentence.join('')}</p>${remarks.join('')}</div></div>`;
+  const badge = status === 'Finished' ? '' : `<b class="status${passed ? '' : ' is-lost'}">${text(status)}</b>`;
+  return `<div class="verdict">${badge}<div><p class="sentence"><i class="is-${tone}" aria-hidden="true"></i>${text(sentence)}</p>${remarks.join('')}</div></div>`;
 }
 
 export function renderRecordOutcomeChartHtml(verdict: DrillVerdict): string {
@@ -59,13 +61,13 @@ export function renderSummaryStatisticsHtml(figures: readonly SummaryStatistic[]
 }
 
 export function verdictDetailsHtml(verdict: DrillVerdict): string {
-  const harms = describeHarms(verdict).map((harm) => `<p>${text(harm)}</p>`);
-  const caveats = listCaveats(verdict).map((caveat) => `<p class="soft">${text(caveat)}</p>`);
-  return `<h2>Results</h2>${harms.join('')}${renderSummaryStatisticsHtml(buildDrillSummaryStatistics(verdict))}${episodesHtml(verdict)}${phasesHtml(verdict)}${caveats.join('')}`;
+  const notes = listGeneralNotes(verdict).map((note) => `<p class="soft">${text(note)}</p>`);
+  const figures = renderSummaryStatisticsHtml(buildDrillSummaryStatistics(verdict));
+  return `<details><summary>All figures and notes</summary>${figures}${episodesHtml(verdict)}${phasesHtml(verdict)}${notes.join('')}</details>`;
 }
 
-function episodesHtml({ episodes }: DrillVerdict): string {
-  const items = describeEpisodes(episodes).map(({ period, cluster, clients }) => {
+function episodesHtml({ episodes, cleanUpAtMs }: DrillVerdict): string {
+  const items = describeEpisodes(episodes, cleanUpAtMs).map(({ period, cluster, clients }) => {
     const costs = clients.map((each) => `<p class="is-${each.tone}">${text(each.text)}</p>`);
     return `<li><p><span class="soft">${text(period)}:</span> ${text(cluster.join(' '))}</p>${costs.join('')}</li>`;
   });

@@ -1,19 +1,17 @@
 // Renders the result of a drill (pass or fail, with its measurements) and its event log as terminal text.
 
 import { formatRunEngine } from '../../wording/run-engine.ts';
-import type { DrillRunRecord, DrillVerdict, ElectionRecord } from '../../contract/drill-views.ts';
+import type { DrillRunRecord, DrillVerdict, ElectionRecord, ExpectationResult } from '../../contract/drill-views.ts';
 import { classifyWriteOutage } from '../../results/timeline/client-gaps.ts';
 import { describeEpisodes } from '../../results/episodes/episode-words.ts';
 import { durationOf } from '../../results/episodes/periods.ts';
-import { splitRunFailure } from '../../wording/verdict-headline.ts';
+import { buildDrillResultHeadline } from '../../wording/verdict-headline.ts';
 import { compareWithOriginal } from '../../wording/original-result.ts';
 import { plural, formatCount } from '../../core/format.ts';
 import {
-  formatMeasureValue,
   formatWaitCaveat,
   describeRecordCounts,
-  listCaveats,
-  simulationNote,
+  listGeneralNotes,
   sumRecordCounts,
   unverifiedText,
   extractCopierMeasures,
@@ -21,29 +19,83 @@ import {
 import { formatIncidentReport } from '../../incidents/incident-text.ts';
 import { DrillCommentaryGenerator } from '../../wording/drill-commentary-generator.ts';
 import { renderWatchText } from './watch-report.ts';
-import { describeHarms } from '../../wording/harms.ts';
+import { formatCheckedValue, formatPauseLength } from '../../wording/pause-lengths.ts';
+import { withNewCauses } from '../../wording/subject-words.ts';
+import { formatMeasureKey, type MeasureName } from '../../contract/measures.ts';
 
 const ms = (value: number | null) => (value === null ? '–' : `${value} ms`);
 
+/** Returns the result with each fact once. `verdictText` adds the figures behind it. */
+export function briefVerdictText(verdict: DrillVerdict): string {
+  const { expectations, failure } = verdict;
+  const failed = expectations.filter(({ passed }) => !passed);
+  const isJudged = failure === null && expectations.some(({ measure }) => measure !== 'violations');
+  const tally = `${expectations.length - failed.length} of ${plural(expectations.length, 'expectation')} held. `;
+  return joinParagraphs([
+    ...listOpeningParagraphs(verdict),
+    verdict.original?.leftOut ?? [],
+    failed.map((each) => formatExpectation(verdict, each)),
+    failed.some(({ measure }) => measure === 'violations') ? listViolations(verdict) : [],
+    [`${isJudged ? tally : ''}Add --details for all figures and notes.`],
+  ]);
+}
+
 export function verdictText(verdict: DrillVerdict): string {
   if (verdict.watch) return renderWatchText(verdict, verdict.watch);
-  const lines = [
-    `${verdict.passed ? 'PASSED' : verdict.disturbance === undefined ? 'FAILED' : 'DISTURBED'}  ${verdict.summary}`,
-    '',
+  const episodes = describeEpisodes(verdict.episodes, verdict.cleanUpAtMs).map(({ period, cluster, clients }) => [
+    `${period}: ${cluster.join(' ')}`,
+    ...clients.map(({ text }) => `  ${text}`),
+  ]);
+  const questions = verdict.questions.map(({ ask, actual, because, predicted }) => {
+    const prediction = predicted === null ? '' : ` Your prediction: ${predicted}.`;
+    return `  ? ${ask} ${actual} (${because}).${prediction}`;
+  });
+  return joinParagraphs([
+    ...listOpeningParagraphs(verdict),
+    ...episodes,
+    listFigures(verdict),
+    listGeneralNotes(verdict),
+    [...verdict.expectations.map((each) => formatExpectation(verdict, each)), ...questions, ...listViolations(verdict)],
+  ]);
+}
+
+type Paragraph = readonly string[];
+
+function joinParagraphs(paragraphs: readonly Paragraph[]): string {
+  return paragraphs
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
+}
+
+function listOpeningParagraphs(verdict: DrillVerdict): Paragraph[] {
+  const { status, sentence, cause, others, notes, output } = buildDrillResultHeadline(verdict);
+  const outcome = status === 'Finished' || status === 'Disturbed' ? status : verdict.passed ? 'Passed' : 'Failed';
+  const qualifiers = `${verdict.isSimulated ? 'Simulated. ' : ''}${status === outcome ? '' : `${status}. `}`;
+  const comparison = compareWithOriginal(verdict).map(
+    ({ label, original, drill }) => `  ${label}: ${original} originally, ${drill} in this drill`,
+  );
+  return [
+    [`${outcome.toUpperCase()}  ${qualifiers}${sentence}`, ...(cause === null ? [] : [cause])],
+    output === null ? [] : [output],
+    withNewCauses(others, cause).map((line) => `• ${line}`),
+    notes,
+    verdict.original ? [`Original failure: ${verdict.original.summary}`, ...comparison] : [],
+    verdict.incident ? [formatIncidentReport(verdict.incident)] : [],
   ];
-  const output = verdict.failure === null ? null : splitRunFailure(verdict.failure).output;
-  if (output !== null) lines.push(output, '');
-  const harms = describeHarms(verdict);
-  if (harms.length > 0) lines.push(...harms.map((harm) => `• ${harm}`), '');
-  for (const { period, cluster, clients } of describeEpisodes(verdict.episodes))
-    lines.push(`${period}: ${cluster.join(' ')}`, ...clients.map(({ text }) => `  ${text}`), '');
-  if (verdict.original) {
-    const rows = compareWithOriginal(verdict).map(
-      ({ label, original, drill }) => `  ${label}: ${original} originally, ${drill} in this drill`,
-    );
-    lines.push(`Original failure: ${verdict.original.summary}`, ...rows, '');
-  }
-  if (verdict.incident) lines.push(formatIncidentReport(verdict.incident), '');
+}
+
+function formatExpectation(verdict: DrillVerdict, { measure, expected, actual, passed }: ExpectationResult): string {
+  return `  ${passed ? '✓' : '✗'} ${measure}: ${formatCheckedValue(verdict, measure, actual)} (expected ${expected})`;
+}
+
+const listViolations = ({ violations }: DrillVerdict): Paragraph =>
+  violations.slice(0, 10).map((each) => `  ! ${each}`);
+
+function listFigures(verdict: DrillVerdict): Paragraph {
+  const lines: string[] = [];
+  const pause = (measure: MeasureName, client: string): string =>
+    formatPauseLength(verdict, formatMeasureKey(measure, client));
   const isRead = verdict.measures['lost'] !== null;
   for (const each of verdict.producers) {
     const deliveryText = isRead
@@ -53,7 +105,7 @@ export function verdictText(verdict: DrillVerdict): string {
     lines.push(
       `producer ${each.producer} (${each.preset}, acks=${each.acks}): ${each.sent} sent, ${each.acknowledged} acknowledged, ` +
         `${each.failed} failed, ${deliveryText}; ` +
-        `writes ${classifyWriteOutage(each)} for ${ms(each.unavailableMs)}${formatWaitCaveat(each)}` +
+        `writes ${classifyWriteOutage(each) === 'slow' ? 'slow' : 'paused'} for ${pause('writesUnavailableMs', each.producer)}${formatWaitCaveat(each)}` +
         (verdict.isSimulated ? '' : `; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`),
     );
   }
@@ -64,14 +116,14 @@ export function verdictText(verdict: DrillVerdict): string {
         : `drained in ${ms(each.drainMs)}`;
     lines.push(
       `group ${each.group} (${each.assignor}): ${each.consumed} read, ${each.deliveredAgain} delivered again; ` +
-        `highest lag ${each.maxLag}${each.maxLag === 0 ? '' : `, ${drained}`}; reads stalled for ${ms(each.unavailableMs)}; ` +
+        `highest lag ${each.maxLag}${each.maxLag === 0 ? '' : `, ${drained}`}; reads paused for ${pause('readsUnavailableMs', each.group)}; ` +
         `${plural(each.rebalances, 'rebalance')}, ${plural(each.partitionsMoved, 'partition')} moved, unassigned for ${ms(each.unownedMs)}`,
     );
   }
-  for (const { client, copies, copiesLost, copiesDuplicated, pauseMs } of extractCopierMeasures(verdict.measures)) {
+  for (const { client, copies, copiesLost, copiesDuplicated } of extractCopierMeasures(verdict.measures)) {
     lines.push(
       `copier ${client}: ${formatCount(copies)} copied, ${formatCount(copiesLost)} not copied, ` +
-        `${formatCount(copiesDuplicated)} duplicated; paused for ${ms(pauseMs)}`,
+        `${formatCount(copiesDuplicated)} duplicated; paused for ${pause('copiesUnavailableMs', client)}`,
     );
   }
   for (const each of verdict.elections) lines.push(electionText(each));
@@ -81,18 +133,7 @@ export function verdictText(verdict: DrillVerdict): string {
     ...(truncatedRecords === null ? [] : [`${plural(truncatedRecords, 'record')} truncated`]),
   ];
   if (replication.length > 0) lines.push(replication.join('; '));
-  lines.push(...listCaveats(verdict));
-  if (verdict.isSimulated) lines.push(simulationNote);
-  lines.push('');
-  for (const { measure, expected, actual, passed } of verdict.expectations) {
-    lines.push(`  ${passed ? '✓' : '✗'} ${measure}: ${formatMeasureValue(measure, actual)} (expected ${expected})`);
-  }
-  for (const { ask, actual, because, predicted } of verdict.questions) {
-    const predictionText = predicted === null ? '' : ` Your prediction: ${predicted}.`;
-    lines.push(`  ? ${ask} ${actual} (${because}).${predictionText}`);
-  }
-  for (const violation of verdict.violations.slice(0, 10)) lines.push(`  ! ${violation}`);
-  return lines.join('\n');
+  return lines;
 }
 
 function electionText(each: ElectionRecord): string {
@@ -101,7 +142,7 @@ function electionText(each: ElectionRecord): string {
     `noticed ${ms(each.detectionMs)}`,
     ...(each.voteMs === null ? [] : [`vote ${ms(each.voteMs)}`]),
     `metadata ${ms(each.metadataMs)}`,
-    ...(each.of === 'quorum' ? [] : [`clients ${ms(each.discoveryMs)}`]),
+    ...(each.of === 'quorum' ? [] : [`next write ${ms(each.discoveryMs)} later`]),
     ...((each.refusedMs ?? null) === null
       ? []
       : [`refused for lack of in-sync replicas ${ms(each.refusedMs ?? null)}`]),

@@ -8,23 +8,33 @@ import { deltasMax, eventsMax } from '../cluster-recording.ts';
 import { marksMax } from '../drill-clients.ts';
 import type { DrillAction } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
-import { describeKafkaDifferences } from './kafka-differences.ts';
+import { describeKafkaDifferences, describeRollingRestart } from './kafka-differences.ts';
 import { describeLibrdkafka } from './librdkafka.ts';
 import type { DrillMeasures } from './measures.ts';
+import type { DrillVerdict } from '../../contract/drill-views.ts';
 
 const largeValueBytes = 1000;
 
-export function listAssumptions(evidence: DrillVerdictInput, measures: DrillMeasures): string[] {
-  const sentences = [
+export function listAssumptions(
+  evidence: DrillVerdictInput,
+  measures: DrillMeasures,
+): Pick<DrillVerdict, 'assumptions' | 'keyAssumptions'> {
+  const key = [
     ...listBrokerConfigWarnings(evidence.plan).map((warning) => `Warning: ${warning}`),
+    describeRollingRestart(evidence),
+    describePadding(evidence),
+    ...describeScenery(evidence, measures),
+    ...describeLimits(evidence),
+  ];
+  const general = [
     ...(evidence.plan.original?.leftOut ?? []),
     ...describeClients(evidence, measures),
     ...describeKafkaDifferences(evidence, measures),
     describeLibrdkafka(evidence, measures),
-    ...describeScenery(evidence, measures),
-    ...describeLimits(evidence),
+    evidence.steps.at(-1)?.isCleanUp === true && 'The totals of each client include the drill’s clean-up.',
   ];
-  return [...new Set(sentences.filter((sentence) => sentence !== false))];
+  const distinct = (sentences: readonly (string | false)[]) => [...new Set(sentences.filter((each) => each !== false))];
+  return { assumptions: distinct([...key, ...general]), keyAssumptions: distinct(key) };
 }
 
 function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMeasures): (string | false)[] {
@@ -60,9 +70,6 @@ function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMe
           !enableIdempotence && acks !== 0 && measures[`${retries === 0 ? 'failed' : 'duplicated'}.${name}`] === 0,
       ) &&
       'Without idempotence, a request that is in flight when its leader fails can be duplicated by a retry, or fail without one. A run may escape that by chance.',
-    plan.producers.some(
-      ({ valueBytes, settings }) => valueBytes >= largeValueBytes && settings.compressionType !== 'none',
-    ) && 'The padding of valueBytes compresses to almost nothing. Set compression.type to none where sizes matter.',
     shortened.length > 0 && `For its consumers, ${formatList([...new Set(shortened)])}.`,
     plan.steps.some(
       ({ action }) => action.kind === 'recreateTopic' && plan.groups.some(({ topic }) => topic === action.topic),
@@ -71,6 +78,14 @@ function describeClients({ plan, clients }: DrillVerdictInput, measures: DrillMe
     addsPartitions &&
       'A client notices new partitions at its next metadata refresh, by default within 5 minutes. A group with auto.offset.reset=latest skips their first records if a producer notices them earlier.',
   ];
+}
+
+function describePadding({ plan }: DrillVerdictInput): string | false {
+  return (
+    plan.producers.some(
+      ({ valueBytes, settings }) => valueBytes >= largeValueBytes && settings.compressionType !== 'none',
+    ) && 'The padding of valueBytes compresses to almost nothing. Set compression.type to none where sizes matter.'
+  );
 }
 
 function describeScenery({ plan, snapshot }: DrillVerdictInput, measures: DrillMeasures): (string | false)[] {
@@ -106,9 +121,8 @@ function describeScenery({ plan, snapshot }: DrillVerdictInput, measures: DrillM
   ];
 }
 
-function describeLimits({ deltas, isJournalComplete, clients, failure, steps }: DrillVerdictInput): (string | false)[] {
+function describeLimits({ deltas, isJournalComplete, clients, failure }: DrillVerdictInput): (string | false)[] {
   return [
-    steps.at(-1)?.isCleanUp === true && 'The totals of each client include the drill’s clean-up.',
     ...[...clients.groups].map(
       ([name, group]) =>
         failure === null &&

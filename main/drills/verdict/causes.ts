@@ -4,19 +4,22 @@ import { maxBlockMs } from '../../clients/client-producer.ts';
 import type { ConsumerIncident } from '../../clients/consumer/group-member-options.ts';
 import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
-import { capitalize, formatList, formatPeriod, plural } from '../../core/format.ts';
-import { findLongestRepairWait, formatBrokers } from '../../results/episodes/episode-words.ts';
+import { formatList, formatPeriod, plural } from '../../core/format.ts';
+import { findLongestRepairWait } from '../../results/episodes/episode-words.ts';
 import type { DrillAction } from '../drill-plan.ts';
 import {
   describePollTimeout,
   describeRepairWait,
   explainCoordinatorWait,
   explainCopierPause,
+  explainLag,
   explainReadDelay,
   explainReadStall,
   explainWritePause,
   type Findings,
 } from './pause-causes.ts';
+import type { CopierWorkload } from '../../clients/copier-load.ts';
+import { explainLoss } from './loss-causes.ts';
 
 /** The sentences about each measure. A sentence whose evidence is missing is false. */
 type Explanations = Readonly<Record<string, readonly (string | false)[]>>;
@@ -27,24 +30,23 @@ export function explainHarms(findings: Findings): Record<string, string> {
   const causes: Record<string, string> = {};
   const add = (suffix: string, explanations: Explanations): void => {
     for (const [measure, sentences] of Object.entries(explanations)) {
-      const text = sentences.filter((sentence) => sentence !== false).join(' ');
+      const text = joinSentences(sentences.filter((sentence) => sentence !== false));
       if ((measures[measure + suffix] ?? 0) > 0 && text !== '') causes[measure + suffix] = text;
     }
   };
   for (const [name, producer] of clients.producers) add(`.${name}`, explainProducer(producer, findings));
   for (const [name, group] of clients.groups) add(`.${name}`, explainGroup(group, findings));
-  for (const [name, copier] of clients.copiers) {
-    const { plan } = copier;
-    add(`.${name}`, {
-      copiesUnavailableMs: explainCopierPause(copier, findings),
-      copiesLost: [plan.mode === 'at-most-once' && 'It commits its offsets before it writes the copies.'],
-      copiesDuplicated: [plan.mode === 'at-least-once' && 'It writes the copies before it commits its offsets.'],
-      workedAgain: ['Work outside Kafka is repeated for every record whose offset was not committed.'],
-    });
-  }
+  for (const [name, copier] of clients.copiers) add(`.${name}`, explainCopier(copier, findings));
   const wait = findLongestRepairWait(episodes);
   add('', { offlineMs: [wait !== null && describeRepairWait(wait.reason)] });
   return causes;
+}
+
+/** Makes one sentence of two simple ones. Longer causes are easier to read as they are. */
+function joinSentences(sentences: readonly string[]): string {
+  const [first = '', second = ''] = sentences;
+  if (sentences.length !== 2 || sentences.some((each) => each.includes(', '))) return sentences.join(' ');
+  return `${first.slice(0, -1)}, and ${second.charAt(0).toLowerCase()}${second.slice(1)}`;
 }
 
 function explainProducer(producer: PacedProducer, findings: Findings): Explanations {
@@ -65,6 +67,7 @@ function explainProducer(producer: PacedProducer, findings: Findings): Explanati
       failureCounts.has('closed') && 'The drill closed the producer while it was still retrying.',
     ],
     failedButWritten: ['The leader had stored the batch, but no acknowledgement reached the producer in time.'],
+    deleted: ['The topic was deleted and created again.'],
     unsent: ['Its buffer.memory was full, which blocks an application in send().'],
     duplicated: [!settings.enableIdempotence && 'It retried writes that were already stored, and idempotence is off.'],
     reordered: [
@@ -74,50 +77,29 @@ function explainProducer(producer: PacedProducer, findings: Findings): Explanati
   };
 }
 
-function explainLoss(
-  { plan }: PacedProducer,
-  { lostRecords, events, originMs, prefix, deltas }: Findings,
-): (string | false)[] {
-  const lost = lostRecords.filter(({ producer }) => producer === plan.name);
-  const partitions = new Set(lost.map(({ partition }) => partition));
-  const isAffected = (each: { readonly topic: string; readonly partition: number }) =>
-    each.topic === prefix + plan.topic && partitions.has(each.partition);
-  const leaders = new Set(
-    deltas.flatMap(({ delta }) => delta.partitions?.filter(isAffected) ?? []).map(({ leader }) => leader),
+function explainCopier(copier: CopierWorkload, findings: Findings): Explanations {
+  const { name, mode } = copier.plan;
+  const steps = findings.plan.steps.flatMap(({ action }) =>
+    'copier' in action && action.copier === name ? action.kind : [],
   );
-  const later = events.flatMap(({ entry, monotonicMs }) =>
-    monotonicMs - originMs >= (lost[0]?.acknowledgedAtMs ?? Infinity) ? entry : [],
-  );
-  const listLeaders = (kind: 'process.wiped' | 'process.powerLost') =>
-    later.flatMap((entry) => (entry.kind === kind && leaders.has(entry.brokerId) ? entry.brokerId : []));
-  const [wiped, powerless] = [listLeaders('process.wiped'), listLeaders('process.powerLost')];
-  const unclean = later.flatMap((entry) =>
-    entry.kind === 'partition.leaderElected' && entry.unclean && isAffected(entry) ? entry.leader : [],
-  );
-  const { acks } = plan.settings;
-  // The failure of a disk explains a loss only if no replica with the records could take over.
-  const hadNoSuccessor = acks === 'all' || unclean.length > 0;
-  const wasAlone = lost.some(({ partition, acknowledgedAtMs }) => {
-    const state = deltas
-      .flatMap(({ atMs, delta }) => (atMs <= acknowledgedAtMs ? (delta.partitions ?? []) : []))
-      .findLast((each) => isAffected(each) && each.partition === partition);
-    return state?.inSyncMin === 1 && state.inSyncReplicas.length === 1 && state.replicas.length > 1;
-  });
-  return [
-    acks === 'all' && wasAlone && 'With min.insync.replicas=1, the leader acknowledged records that no follower had.',
-    hadNoSuccessor && wiped.length > 0 && `${capitalize(formatBrokers(wiped))} returned with an empty disk.`,
-    hadNoSuccessor &&
-      powerless.length > 0 &&
-      `${capitalize(formatBrokers(powerless))} lost power before they were flushed to disk.`,
-    unclean.length > 0 &&
-      (unclean.every((id) => [...wiped, ...powerless].includes(id))
-        ? `No replica was known to be complete, so ${formatBrokers(unclean)} became the leader without them.`
-        : `${capitalize(formatBrokers(unclean))} became the leader without them, in an unclean election.`),
-    acks === 1 &&
-      unclean.length === 0 &&
-      'With acks=1, a leader acknowledged them alone, and the next leader did not have them.',
-    acks === 0 && 'With acks=0, a record counts as written as soon as it is sent.',
-  ];
+  const hadZombie = steps.join().includes('freezeCopier,startCopier,thawCopier') && mode !== 'exactly-once';
+  const zombie =
+    hadZombie && 'A frozen process resumed beside its replacement, and only transactions would have fenced it.';
+  return {
+    copiesUnavailableMs: explainCopierPause(copier, findings),
+    copiesLost: [
+      mode === 'at-most-once' &&
+        'It commits its offsets before it writes the copies, so a crash in between skips records.',
+    ],
+    copiesDuplicated: [
+      zombie ||
+        (mode === 'at-least-once' &&
+          'It writes the copies before it commits its offsets, so a crash in between repeats records.'),
+    ],
+    workedAgain: [
+      zombie || 'It was interrupted before it committed their offsets, and Kafka cannot undo work in other systems.',
+    ],
+  };
 }
 
 function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explanations {
@@ -134,6 +116,7 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
     (each) => 'keys' in each && typeof each.keys === 'object' && (each.keys.suffixes ?? 1) > 1,
   );
   const outOfRange = `Its position was no longer in the log, so it followed auto.offset.reset=${offsetReset}.`;
+  const partition = hasStep('recreateTopic') ? 'the recreated topic' : 'their partition';
   const pollTimeout = describePollTimeout(group.plan);
   const { skippedAtStart } = group.observations;
   const hasChangedOwner =
@@ -141,7 +124,7 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
   return {
     skipped: [
       saw('startedAtEnd') &&
-        `It had no committed offset for ${hasStep('addPartitions') ? 'the new partitions' : 'their partition'}, and auto.offset.reset=latest starts at the end.`,
+        `It had no committed offset for ${hasStep('addPartitions') ? 'the new partitions' : partition}, and auto.offset.reset=latest starts at the end.`,
       logs.some((log) => log.topic === prefix + topic && log.logStartOffset > 0) &&
         saw('outOfRange') &&
         'Retention deleted records before the group had read them.',
@@ -151,13 +134,13 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
         'It took the recreated topic for a truncated log, and continued at its end.',
       worksInBackground &&
         hasStep('crashMember') &&
-        'Auto-commit covered records that still waited for the worker thread when the consumer crashed.',
-      hasStep('resetOffsets') && 'Its offsets were reset.',
+        'A consumer crashed after auto-commit had committed records that were still waiting for its worker thread.',
+      hasStep('resetOffsets') && 'Its committed offsets were reset.',
       skippedAtStart > 0 &&
-        `It first joined after ${plural(skippedAtStart, 'record')} had been written, which auto.offset.reset=latest skips without any failure.`,
+        `It first joined after ${plural(skippedAtStart, 'record')} had been written, and auto.offset.reset=latest starts at the end of the log.`,
     ],
     deliveredAgain: [
-      hasStep('resetOffsets') && 'Its offsets were reset.',
+      hasStep('resetOffsets') && 'Its committed offsets were reset.',
       saw('outOfRange') && offsetReset === 'earliest' && outOfRange,
       saw('pollTimeout') && `${pollTimeout}, and could not commit its work.`,
       hasChangedOwner &&
@@ -165,11 +148,13 @@ function explainGroup(group: ConsumerGroupWorkload, findings: Findings): Explana
     ],
     overtaken: [
       hasStep('addPartitions') && 'The new partition count moved keys to other partitions.',
-      splitsKeys && 'Suffixes spread the records of one key over several partitions.',
+      splitsKeys &&
+        'The producer added suffixes to its keys, which spread the records of one key over several partitions.',
     ],
     crashes: ['Every consumer that took over the partition met the same record, and could not process it.'],
     readsUnavailableMs: explainReadStall(group, findings),
     commitsUnavailableMs: explainCoordinatorWait(group, findings),
+    maxLag: explainLag(group, findings),
     readDelayMs: [explainReadDelay(group, findings)],
   };
 }

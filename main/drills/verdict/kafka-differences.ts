@@ -7,14 +7,10 @@ import type { DrillVerdictInput } from './evidence.ts';
 import type { DrillMeasures } from './measures.ts';
 
 export function describeKafkaDifferences(evidence: DrillVerdictInput, measures: DrillMeasures): (string | false)[] {
-  return [
-    describeRollingRestart(evidence),
-    ...describeElections(evidence, measures),
-    ...describeProducers(evidence, measures),
-  ];
+  return [...describeElections(evidence, measures), ...describeProducers(evidence, measures)];
 }
 
-function describeRollingRestart({ plan, events }: DrillVerdictInput): string | false {
+export function describeRollingRestart({ plan, events }: DrillVerdictInput): string | false {
   if (!plan.steps.some(({ action }) => action.kind === 'rollingRestart' && action.downtimeMs === undefined))
     return false;
   const awayMs = findLongestRestartMs(events);

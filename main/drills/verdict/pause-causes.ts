@@ -4,7 +4,7 @@ import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import type { ClientOutage, LostRecord, ProducerWait } from '../../contract/drill-views.ts';
 import type { Episode, RepairWait, EpisodeFailure } from '../../contract/episode-views.ts';
-import { capitalize, formatPeriod } from '../../core/format.ts';
+import { capitalize, formatPeriod, plural } from '../../core/format.ts';
 import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
 import { formatBrokers, repairWaitReasons } from '../../results/episodes/episode-words.ts';
@@ -12,10 +12,11 @@ import { clipPeriods, durationOf } from '../../results/episodes/periods.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { DrillMeasures } from './measures.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
-import { describeFault } from '../../core/fault-text.ts';
 import type { CopierWorkload } from '../../clients/copier-load.ts';
 import { listTimesWithin, lengthOf } from '../../clients/pause-meter.ts';
 import type { PartitionView } from '../../contract/views.ts';
+import { joinCauses, listCauses } from '../../results/episodes/failure-causes.ts';
+import { formatMeasureValue } from '../../wording/measure-words.ts';
 
 export type Findings = DrillVerdictInput & {
   readonly measures: DrillMeasures;
@@ -58,19 +59,15 @@ function orActiveFaults(sentences: (string | false)[], pause: Pause, { episodes 
   const active = episodes.flatMap(({ failures }) => failures).filter(isActive);
   const downIds = active.flatMap(({ kind, brokerId }) => (downKinds.has(kind) ? (brokerId ?? []) : []));
   // A fault of a broker that is down affects no client.
-  const faults = active.flatMap((each) =>
-    each.kind === 'fault' && !downIds.includes(each.fault.brokerId) ? each.fault : [],
-  );
-  const [first, ...others] = faults;
-  if (first === undefined) return sentences;
-  if (downIds.length > 0 && faults.every(({ kind }) => kind === 'bandwidth')) {
+  const faults = active.flatMap((each) => (each.kind === 'fault' && !downIds.includes(each.brokerId) ? each : []));
+  if (faults.length === 0) return sentences;
+  if (downIds.length > 0 && faults.every(({ fault }) => fault.kind === 'bandwidth')) {
     const survivors = formatBrokers(faults.map(({ brokerId }) => brokerId));
     return [
       `${capitalize(survivors)} had limited bandwidth, and also carried the traffic of ${formatBrokers(downIds)}.`,
     ];
   }
-  const more = others.length === 0 ? '' : ` and ${others.length} more`;
-  return [`This was during the fault “${describeFault(first)}”${more}.`];
+  return [`${capitalize(joinCauses(listCauses(faults)))} at the time.`];
 }
 
 function hasOneReplica({ partition, fromMs }: ClientOutage, findings: Findings): boolean {
@@ -114,9 +111,10 @@ export function explainWritePause(
   const waitsFor = (reason: ProducerWait['reason']) => gap.waits?.filter((wait) => wait.reason === reason) ?? [];
   const offline = explainOfflinePartition(gap, findings);
   const hasTimedOut = expiredTimeouts.has('request.timeout.ms') && gap.isSlow !== true;
-  const timedOut = hasTimedOut
-    ? waitsFor('response').find(({ fromMs, toMs }) => toMs - fromMs >= requestTimeoutMs * 0.9)
-    : undefined;
+  // A timeout explains the length of a pause only if the pause ended soon after it.
+  const timedOut = waitsFor('response').findLast(
+    (wait) => hasTimedOut && lengthOf(wait) >= requestTimeoutMs * 0.9 && gap.toMs - wait.toMs < lengthOf(gap) / 3,
+  );
   const hasShrunk = findings.events.some(
     ({ entry, monotonicMs }) =>
       entry.kind === 'partition.isrShrunk' &&
@@ -128,19 +126,19 @@ export function explainWritePause(
   const moved = findings.deltas
     .flatMap(({ atMs, delta }) => (atMs >= gap.fromMs && atMs <= gap.toMs ? (delta.partitions ?? []) : []))
     .find(({ move }) => move !== undefined);
+  const hasAwaitedFollower = offline === false && acks === 'all' && hasShrunk && isMainPart(waitsFor('response'), gap);
+  const wasRefused = offline === false ? waitsFor('refused').length > 0 : isMainPart(waitsFor('refused'), gap);
+  const shortage = 'had fewer in-sync replicas than min.insync.replicas requires';
   const sentences = orActiveFaults(
     [
+      wasRefused && !hasAwaitedFollower && `The leader refused writes while it ${shortage}.`,
       offline,
       offline === false && hasQuota && 'It had a quota, which makes brokers delay it.',
       offline === false && failureCounts.has('rejected') && 'The broker rejected its records.',
-      offline === false &&
-        acks === 'all' &&
-        hasShrunk &&
-        isMainPart(waitsFor('response'), gap) &&
-        'With acks=all, the leader waited for a follower until that left the ISR.',
-      waitsFor('refused').length > 0 &&
-        'No write could succeed while fewer replicas were in sync than min.insync.replicas requires.',
+      hasAwaitedFollower &&
+        `With acks=all, the leader waited until a follower left the ISR${wasRefused ? `, and then ${shortage}` : ''}.`,
       timedOut !== undefined &&
+        !hasAwaitedFollower &&
         `The producer waited for broker ${timedOut.brokerId} until its request.timeout.ms of ${formatPeriod(requestTimeoutMs)} expired.`,
     ],
     gap,
@@ -148,7 +146,7 @@ export function explainWritePause(
   );
   return [
     ...sentences,
-    offline === false && moved !== undefined && `Meanwhile, a reassignment was copying ${moved.topic}.`,
+    offline === false && moved !== undefined && `A reassignment was copying the topic ${moved.topic}.`,
   ];
 }
 
@@ -189,7 +187,7 @@ export function explainReadStall(
       reason === 'hung' && 'A consumer stopped processing, but kept its partitions.',
       reason === 'unowned' &&
         (hasCrash && sessionMs !== undefined
-          ? `A crashed consumer keeps its partitions until its session timeout of ${formatPeriod(sessionMs)} expires.`
+          ? `A consumer crashed, and the group waits for its session timeout of ${formatPeriod(sessionMs)} before it reassigns the partitions.`
           : isAdded
             ? `The group had not yet taken on the new partition ${gap.partition}.`
             : `No consumer was assigned ${gap.partition}.`),
@@ -205,6 +203,37 @@ export function explainReadStall(
     gap,
     findings,
   );
+}
+
+/** A broker counts as saturated once it uses this share of its bandwidth. */
+const saturatedShare = 0.8;
+
+/** Explains a group's highest lag by a pause during which most of it built up, or else by a lack of capacity. */
+export function explainLag(group: ConsumerGroupWorkload, findings: Findings): (string | false)[] {
+  const { name, topic, workPerRecordMs } = group.plan;
+  const { measures, samples, plan } = findings;
+  const maxLag = measures[`maxLag.${name}`] ?? 0;
+  const peak = samples.findLast(({ groups }) => groups[name]?.lag === maxLag);
+  if (peak === undefined) return [];
+  const start = samples.findLast(({ atMs, groups }) => atMs < peak.atMs && (groups[name]?.lag ?? 0) <= maxLag / 4);
+  const rise = { fromMs: start?.atMs ?? 0, toMs: peak.atMs };
+  const gap = findLongestGap(findings, name, 'reads');
+  if (gap !== undefined && isMainPart([gap], rise)) return explainReadStall(group, findings);
+
+  const keys = plan.producers.find((each) => each.topic === topic)?.keys;
+  const hotKeys = typeof keys === 'object' && (keys.suffixes ?? 1) === 1 ? (keys.hot ?? []) : [];
+  if (hotKeys.length === 0) return orActiveFaults([], rise, findings);
+  const formatShare = (share: number): string => formatMeasureValue('busiestLinkShare', share);
+  const hotShare = hotKeys.reduce((sum, { share }) => sum + share, 0);
+  const skew = `${formatShare(hotShare)} of the records had ${plural(hotKeys.length, 'hot key')}`;
+  const busiest = measures['busiestLinkShare'] ?? 0;
+  const idlest = measures['idlestLinkShare'] ?? null;
+  if (busiest >= saturatedShare && idlest !== null)
+    return [
+      `${skew}, and one broker used ${formatShare(busiest)} of its bandwidth while another used ${formatShare(idlest)}.`,
+    ];
+  const overload = `${skew}, and the consumer of their partitions needed ${formatPeriod(workPerRecordMs)} per record.`;
+  return orActiveFaults([workPerRecordMs > 0 && overload], rise, findings);
 }
 
 /** Replication is the cause of a delay only if it is not already given as the cause of the group's longest pause. */
@@ -322,7 +351,6 @@ function explainCoordinator(
     return `${move}, and a silent broker holds a request for its request.timeout.ms of ${formatPeriod(client.requestTimeoutMs)}.`;
   }
   return (
-    after.inSyncReplicas.length < before.inSyncReplicas.length &&
-    `${subject} waited for a follower until that left the ISR.`
+    after.inSyncReplicas.length < before.inSyncReplicas.length && `${subject} waited until a follower left the ISR.`
   );
 }

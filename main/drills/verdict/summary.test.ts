@@ -30,18 +30,18 @@ const summary = (measures: Readonly<Record<string, number | null>>, ...expected:
 
 test('mentions records that consumers skipped or duplicated, even if the logs are complete', () => {
   expect(summary({ skipped: 98, 'skipped.mailer': 98, 'skipped.audit': 0 })).toBe(
-    'Passed despite a loss: “mailer” never processed 98 records; 705 acknowledged, 0 lost, 0 duplicated, 0 reordered.',
+    'No expectations: group “mailer” never processed 98 records; 705 acknowledged, 0 lost, 0 duplicated, 0 reordered.',
   );
   expect(
     summary({ 'copiesDuplicated.least': 1, 'copiesLost.most': 7, 'crashes.billing': 1, 'overtaken.x': null }),
   ).toBe(
-    'Passed despite a loss: “most” never copied 7 records; 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; billing: 1 crash; least: 1 extra copy.',
+    'No expectations: copier “most” never copied 7 records; 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; billing: 1 crash; least: 1 extra copy.',
   );
 });
 
 test('the summary reports "As expected" only if the drill has an expectation', () => {
   const measures = { 'workedAgain.billing': 35 };
-  expect(summary(measures)).toMatch(/^No expectations: “billing” repeated its work for 35 records; 705 /);
+  expect(summary(measures)).toMatch(/^No expectations: copier “billing” repeated its work for 35 records; 705 /);
   expect(summary(measures, ['workedAgain.billing', 35])).toMatch(/^As expected: /);
 });
 

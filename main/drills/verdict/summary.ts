@@ -21,6 +21,11 @@ import { isKeyOf } from '../../contract/measures.ts';
 /** The summary names this many failed expectations and counts the rest. Every report lists them all below it. */
 const namedExpectationsMax = 2;
 
+const summaryOpenings: Partial<Record<ReturnType<typeof classifyPass>, string>> = {
+  Passed: 'As expected',
+  Finished: 'No expectations',
+};
+
 export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
@@ -56,7 +61,7 @@ export function summarizeVerdict(
     ...(pauseMs === 0 || isPauseNamed ? [] : [describeLongestResultPause(pauseMs, episodes)]),
   ].join('; ');
   const outcome = incident === null ? null : describeIncidentOutcome(incident);
-  if (broken.length === 0) return `${outcome ?? (pass === 'Passed' ? 'As expected' : pass)}: ${counted}.`;
+  if (broken.length === 0) return `${outcome ?? summaryOpenings[pass] ?? pass}: ${counted}.`;
   const reasons = named.map(
     ({ measure, expected, actual }) =>
       `${formatMeasureLabel(measure)}: ${formatMeasureValue(measure, actual)}, expected ${expected}`,

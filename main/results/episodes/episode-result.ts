@@ -75,7 +75,7 @@ export function describeOpenBlocks({ blocks, isPartial }: OpenBlocks): string {
   );
   const durationMs = largestInterval([...blocks.values()]);
   const verb = durationMs.least > 0 ? 'have' : 'may have';
-  return `${isPartial ? 'Some writes' : 'Writes'} from ${formatClients(clients)} ${verb} been blocked for ${formatPause(durationMs)}.`;
+  return `${isPartial ? 'Some writes' : 'Writes'} from ${formatClients(clients)} ${verb} been paused for ${formatPause(durationMs)}.`;
 }
 
 export function describeEpisodeResult(

@@ -7,6 +7,7 @@ import type {
   ElectionRecord,
   Episode,
   EpisodeFailure,
+  Period,
   RecordList,
   RepairWait,
 } from '../../contract/episode-views.ts';
@@ -14,7 +15,7 @@ import { faultKindDefinition } from '../../core/fault-kinds.ts';
 import { describeFault } from '../../core/fault-text.ts';
 import type { Fault } from '../../core/faults.ts';
 import { capitalize, formatCount, formatDuration, formatList, plural } from '../../core/format.ts';
-import { aftermathMs } from '../../core/pauses.ts';
+import { aftermathMs, pauseMsMin } from '../../core/pauses.ts';
 import { durationOf, largestOf } from './periods.ts';
 
 export type EpisodeDescription = {
@@ -52,8 +53,8 @@ export const quorumLostText =
   'The quorum is lost: too few voters remain to elect a controller, so no leader can be replaced.';
 
 const pauseTexts: Readonly<Record<ClientActivity, string>> = {
-  writes: 'had writes blocked or slow',
-  reads: 'had reads stalled',
+  writes: 'had writes paused or slow',
+  reads: 'had reads paused',
   results: 'produced no results',
 };
 
@@ -72,13 +73,16 @@ export function formatBrokers(ids: readonly number[]): string {
 }
 
 /** Describes the episodes that had a failure, an outage or an effect on a client. Times count from the origin. */
-export function describeEpisodes(episodes: readonly Episode[] = []): readonly EpisodeDescription[] {
+export function describeEpisodes(
+  episodes: readonly Episode[] = [],
+  cleanUpAtMs = Infinity,
+): readonly EpisodeDescription[] {
   return episodes.flatMap((episode) => {
     const { startMs, endMs, failures, outages } = episode;
-    const clients = episode.clients.flatMap((cost) => describeCost(cost, endMs) ?? []);
+    const clients = episode.clients.flatMap((cost) => describeCost(cost, endMs, cleanUpAtMs) ?? []);
     if (failures.length + outages.length + clients.length === 0) return [];
     const period = `${seconds(startMs)} to ${endMs === null ? 'the end of the run' : seconds(endMs)}`;
-    const sentences = [...describeFailures(failures), ...describeRecovery(episode)];
+    const sentences = [...describeFailures(failures), ...describeRecovery(episode, cleanUpAtMs)];
     return [
       { startMs, period, cluster: sentences.map((each) => nameControllers(each, episode.controllerIds)), clients },
     ];
@@ -179,19 +183,26 @@ export function findUncleanReturns({ elections, outages }: Episode): readonly El
   );
 }
 
-function describeRecovery(episode: Episode): readonly string[] {
+/** The result has already stated the length of such a period up to the clean-up. Its full length would be a second one. */
+function lastsUntil({ fromMs, toMs }: Period, cleanUpAtMs: number): boolean {
+  return toMs !== null && toMs >= Math.floor(cleanUpAtMs) && fromMs <= cleanUpAtMs - pauseMsMin;
+}
+
+function describeRecovery(episode: Episode, cleanUpAtMs: number): readonly string[] {
   const { outages, offlineMs, elections, quorumLosses, uncleanElections } = episode;
   const sentences: string[] = [];
   const countPartitions = (list: typeof outages): number => new Set(list.map(({ partition }) => partition)).size;
   if (outages.length > 0) {
     const count = countPartitions(outages);
     const duration = offlineMs === null ? '' : ` for ${count > 1 ? 'up to ' : ''}${formatDuration(offlineMs)}`;
-    sentences.push(`${plural(count, 'partition')} ${count === 1 ? 'was' : 'were'} offline${duration}.`);
+    const end = outages.every((each) => lastsUntil(each, cleanUpAtMs)) ? ' until the clean-up' : duration;
+    sentences.push(`${plural(count, 'partition')} ${count === 1 ? 'was' : 'were'} offline${end}.`);
   }
   const wait = findLongestRepairWait([episode]);
   const quorumLossMs = largestOf((quorumLosses ?? []).map((loss) => durationOf(loss, loss.fromMs))) ?? 0;
   if (wait !== null) {
-    const duration = wait.toMs === null ? '' : ` for ${formatDuration(wait.toMs - wait.fromMs)}`;
+    const duration =
+      wait.toMs === null || lastsUntil(wait, cleanUpAtMs) ? '' : ` for ${formatDuration(wait.toMs - wait.fromMs)}`;
     sentences.push(`No replica could take over${duration}, because ${repairWaitReasons[wait.reason]}.`);
   } else if (quorumLossMs > 0) sentences.push(`The quorum had no majority for ${formatDuration(quorumLossMs)}.`);
   const leaders = findTakeovers(episode);
@@ -230,22 +241,27 @@ function formatInputPartition({ activity, longestPause }: ClientCost): string {
   return activity === 'results' && longestPause?.partition ? ` from ${longestPause.partition}` : '';
 }
 
-function describePause(cost: ClientCost, episodeEndMs: number | null): readonly string[] {
+function describePause(cost: ClientCost, episodeEndMs: number | null, cleanUpAtMs: number): readonly string[] {
   const { activity, pauseMs, longestPause, isPauseContinued } = cost;
   if (pauseMs === null || pauseMs === 0) return [];
   const text = pauseTexts[activity] + formatInputPartition(cost);
   // An earlier episode has reported the duration of this pause, and a second figure would read as a second pause.
   if (isPauseContinued === true) return [`still ${text}`];
+  if (longestPause !== null && lastsUntil(longestPause, cleanUpAtMs)) return [`${text} until the clean-up`];
   const toMs = longestPause?.toMs ?? null;
   const isLate = toMs !== null && episodeEndMs !== null && toMs > episodeEndMs + lateRecoveryMs;
   return [`${text} for ${formatDuration(pauseMs)}${isLate ? ` (until ${seconds(toMs)})` : ''}`];
 }
 
-function describeCost(cost: ClientCost, episodeEndMs: number | null): EpisodeDescription['clients'][number] | null {
+function describeCost(
+  cost: ClientCost,
+  episodeEndMs: number | null,
+  cleanUpAtMs: number,
+): EpisodeDescription['clients'][number] | null {
   const { client, activity, lost, repeated } = cost;
   const hasLost = lost !== null && lost.count > 0;
   const effects = [
-    ...describePause(cost, episodeEndMs),
+    ...describePause(cost, episodeEndMs, cleanUpAtMs),
     ...(hasLost ? [`lost ${plural(lost.count, 'record')} (${formatIds(lost)})`] : []),
     ...(repeated === null || repeated.count === 0
       ? []

@@ -72,6 +72,17 @@ export function listCauses(failures: readonly EpisodeFailure[]): readonly string
   return actions.map((action) => describeAction(action[0], action));
 }
 
+/** Describes one failure together with those of its kind that were then in effect, as in "brokers 1 and 2 were killed". */
+export function describeActionOf(failure: EpisodeFailure, failures: readonly EpisodeFailure[]): string {
+  const together = failures.filter(
+    (each) =>
+      each.atMs <= failure.atMs + actionMs &&
+      (each.repairedAtMs ?? Infinity) >= failure.atMs &&
+      isSameAction(failure, each),
+  );
+  return describeAction(failure, together);
+}
+
 export function joinCauses(causes: readonly string[]): string {
   if (causes.length <= actionsNamedMax) return causes.join(', then ');
   return `${causes.slice(0, actionsNamedMax - 1).join(', then ')}, followed by ${plural(causes.length - actionsNamedMax + 1, 'other failure')}`;

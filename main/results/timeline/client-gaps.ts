@@ -40,7 +40,7 @@ const slowWriteThresholdMs = 2000;
  * The fraction of a duration that another must reach for a label to treat the two as equal. Overlapping outages are
  * drawn as one bar, so an outage's duration may match neither the bar's width nor that of the other outages.
  */
-const coveredShareMin = 0.9;
+export const coveredShareMin = 0.9;
 
 /**
  * Returns the periods in which any of the given clients could not write or read, depending on `kind`. They are in time

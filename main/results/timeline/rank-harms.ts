@@ -1,14 +1,14 @@
 // Lists what a run did to its clients, worst first, each with its cause.
 
-import type { DrillVerdict } from '../../contract/drill-views.ts';
-import { type MeasureName, formatMeasureKey, listClientValues } from '../../contract/measures.ts';
+import type { ClientOutage, DrillVerdict } from '../../contract/drill-views.ts';
+import { type MeasureName, formatMeasureKey, listClientValues, measureTable } from '../../contract/measures.ts';
 import { formatDuration, plural, formatList } from '../../core/format.ts';
 import { pauseMsMin } from '../../core/pauses.ts';
-import { classifyWriteOutage } from './client-gaps.ts';
+import { classifyWriteOutage, coveredShareMin } from './client-gaps.ts';
 import type { StatusColor } from './lane-types.ts';
 
 export type Harm = {
-  readonly measure: MeasureName;
+  readonly measure: HarmMeasure;
   /** Null for a harm to the whole run. */
   readonly client: string | null;
   /** The key in the verdict's measures, such as `lost.checkout`. */
@@ -37,11 +37,7 @@ export type HarmEvidence = Pick<
  * The measures that count harm to clients, most severe first. Each `text` returns the rest of a clause that starts with
  * the client's name, as in "billing never processed 3 records".
  */
-const failureMeasures: readonly (readonly [
-  measure: MeasureName,
-  tone: StatusColor,
-  text: (count: number) => string,
-])[] = [
+const failureMeasures = [
   ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
   ['schemasLost', 'lost', (count) => `lost ${plural(count, 'registered schema')}`],
   ['recordsLost', 'lost', (count) => `left ${plural(count, 'record')} without a result`],
@@ -63,21 +59,23 @@ const failureMeasures: readonly (readonly [
   ['crashes', 'degraded', (count) => `crashed ${plural(count, 'time')}`],
   ['recordsReplayed', 'degraded', (count) => `replayed ${plural(count, 'committed record')}`],
   ['exits', 'degraded', (count) => `exited ${plural(count, 'time')}`],
-  ['standstills', 'degraded', (count) => `stalled ${plural(count, 'time')}`],
+  ['standstills', 'degraded', (count) => `stopped processing ${plural(count, 'time')}`],
   ['deliveredAgain', 'degraded', (count) => `read ${plural(count, 'record')} again`],
   ['deleted', 'degraded', (count) => `had ${plural(count, 'record')} deleted with the topic`],
   ['workedAgain', 'degraded', (count) => `repeated its work for ${plural(count, 'record')}`],
-];
+] as const satisfies readonly (readonly [measure: MeasureName, tone: StatusColor, text: (count: number) => string])[];
 
 /** The state during each kind of outage, which follows "was". */
-const outageMeasures: readonly (readonly [measure: MeasureName, state: string])[] = [
+const outageMeasures = [
   ['offlineMs', 'offline'],
-  ['resultsUnavailableMs', 'without results'],
-  ['writesUnavailableMs', 'blocked'],
-  ['readsUnavailableMs', 'stalled'],
+  ['resultsUnavailableMs', 'paused'],
+  ['writesUnavailableMs', 'paused'],
+  ['readsUnavailableMs', 'paused'],
   ['copiesUnavailableMs', 'paused'],
-  ['commitsUnavailableMs', 'without a working coordinator'],
-];
+  ['commitsUnavailableMs', 'unable to commit offsets'],
+] as const satisfies readonly (readonly [measure: MeasureName, state: string])[];
+
+export type HarmMeasure = (typeof failureMeasures | typeof outageMeasures)[number][0] | 'readDelayMs' | 'maxLag';
 
 /** A shorter wait for the coordinator only delays a commit, which a consumer does not notice. */
 const coordinatorWaitMsMin = 3000;
@@ -98,7 +96,7 @@ export function listHarms(evidence: HarmEvidence): readonly Harm[] {
 type Measured = Omit<Harm, 'kind' | 'tone' | 'predicate'>;
 
 /** Returns an entry for each client whose value of a measure is above zero. */
-function listMeasured({ measures, producers, causes = {} }: HarmEvidence, measure: MeasureName): Measured[] {
+function listMeasured({ measures, producers, causes = {} }: HarmEvidence, measure: HarmMeasure): Measured[] {
   const values =
     measure === 'offlineMs'
       ? [{ client: null, value: measures[measure] ?? null }]
@@ -109,6 +107,8 @@ function listMeasured({ measures, producers, causes = {} }: HarmEvidence, measur
     const facts = { measure, client, name, value, cause: causes[name] ?? null };
     if (client === null) return [{ ...facts, subject: 'a partition' }];
     const acks = producers.find(({ producer }) => producer === client)?.acks;
+    const kind = measureTable.get(measure)?.clientKind;
+    if (kind === 'group' || kind === 'copier') return [{ ...facts, subject: `${kind} “${client}”` }];
     if (acks === undefined) return [{ ...facts, subject: `“${client}”` }];
     const setting = measure === 'lost' ? ` (acks=${acks})` : '';
     return [{ ...facts, acks, subject: `producer “${client}”${setting}` }];
@@ -128,14 +128,18 @@ function listRecordHarms(evidence: HarmEvidence): Harm[] {
 
 function listOutages(evidence: HarmEvidence): Harm[] {
   const { unresolvedMs = {}, hadLongerOutage = [], repairs } = evidence;
-  const end = repairs === undefined ? 'the drill ended' : `the clean-up (${formatList(repairs)})`;
+  // Several repairs would make the sentence too long, and the run's steps list them.
+  const repair = repairs?.length === 1 ? ` (${formatList(repairs)})` : '';
+  const end = repairs === undefined ? 'the drill ended' : `the clean-up${repair}`;
   const harms: Harm[] = [];
   for (const [measure, usualState] of outageMeasures) {
     for (const each of listMeasured(evidence, measure)) {
-      const state = describeWriteState(each, evidence) ?? usualState;
+      const state = describeState(each, evidence) ?? usualState;
       const lastedMs = unresolvedMs[each.name];
       if (lastedMs !== undefined) {
-        const predicate = `was ${state} for ${formatDuration(lastedMs)}, until ${end}`;
+        // The partitions in `state` are those of the longest pause.
+        const lastState = hadLongerOutage.includes(each.name) ? usualState : state;
+        const predicate = `was ${lastState} for ${formatDuration(lastedMs)}, until ${end}`;
         harms.push({ ...each, kind: 'unresolved', tone: 'degraded', lastedMs, predicate });
       }
       if (lastedMs === undefined || hadLongerOutage.includes(each.name)) {
@@ -152,25 +156,30 @@ function describeLength({ measure, client, value }: Measured, { producers }: Har
   const producer = producers.find((each) => each.producer === client);
   if (measure !== 'writesUnavailableMs' || producer === undefined) return formatDuration(value);
   const pause = formatDuration(producer.unavailableMs);
-  return value - producer.unavailableMs < pauseMsMin
-    ? pause
-    : `${pause} (paused or slow for ${formatDuration(value)} in all)`;
+  const restMs = value - producer.unavailableMs;
+  if (restMs < pauseMsMin) return pause;
+  const restState = classifyWriteOutage(producer) === 'slow' ? 'paused or slow' : 'slow';
+  return `${pause}, and ${restState} for another ${formatDuration(restMs)}`;
 }
 
-/** Returns the state of a producer that was only slow or that gave up on records, and null for any other client. */
-function describeWriteState(
-  { measure, client, value }: Measured,
-  { producers, gaps = [] }: HarmEvidence,
-): string | null {
-  const producer = producers.find((each) => each.producer === client);
-  if (measure !== 'writesUnavailableMs' || producer === undefined) return null;
-  if (classifyWriteOutage(producer) === 'slow') return 'slowed down';
-  if (producer.failed === 0) return null;
-  // The producer may have kept writing to its other partitions.
-  const longGaps = gaps.filter((gap) => gap.client === client && gap.toMs - gap.fromMs >= value / 2);
-  const partitions = [...new Set(longGaps.map(({ partition }) => partition))];
-  if (partitions.length > 1) return `unable to write to ${plural(partitions.length, 'partition')}`;
-  return `unable to write to ${partitions[0] ?? 'a partition'}`;
+/** Returns the state of a producer or a reading group with its partitions, since it may have kept using the others. */
+function describeState({ measure, client }: Measured, { producers, gaps = [] }: HarmEvidence): string | null {
+  if (measure !== 'writesUnavailableMs' && measure !== 'readsUnavailableMs') return null;
+  const producer = measure === 'writesUnavailableMs' ? producers.find((each) => each.producer === client) : undefined;
+  if (producer !== undefined && classifyWriteOutage(producer) === 'slow') return 'slowed down';
+  const own = gaps.filter((gap) => gap.client === client);
+  const [longest] = own.toSorted((one, other) => other.toMs - other.fromMs - (one.toMs - one.fromMs));
+  const concurrent = own.filter((gap) => longest !== undefined && coversMostOf(gap, longest));
+  const partitions = [...new Set(concurrent.map(({ partition }) => partition))];
+  const place = partitions.length > 1 ? plural(partitions.length, 'partition') : partitions[0];
+  if (producer !== undefined && producer.failed > 0) return `unable to write to ${place ?? 'a partition'}`;
+  return place === undefined ? null : `paused on ${place}`;
+}
+
+/** The share is that of a chart's label, so that both count the same partitions. */
+function coversMostOf(gap: ClientOutage, longest: ClientOutage): boolean {
+  const overlaps = gap.fromMs <= longest.toMs && gap.toMs >= longest.fromMs;
+  return overlaps && gap.toMs - gap.fromMs >= (longest.toMs - longest.fromMs) * coveredShareMin;
 }
 
 /** Every pause delays reads too, so a delay is a harm only if it has a cause of its own. */

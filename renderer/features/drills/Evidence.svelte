@@ -4,13 +4,9 @@
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';
-  import {
-    extractCopierMeasures,
-    formatMeasureLabel,
-    formatMeasureValue,
-    sumRecordCounts,
-  } from '../../../main/wording/measure-words.ts';
+  import { extractCopierMeasures, formatMeasureLabel, sumRecordCounts } from '../../../main/wording/measure-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { formatCheckedValue, formatPauseLength } from '../../../main/wording/pause-lengths.ts';
 
   type Props = { verdict: DrillVerdict; onseek?: (atMs: number) => void };
   const { verdict, onseek }: Props = $props();
@@ -25,7 +21,7 @@
     Lost: 'Acknowledged, and missing when the logs were read back',
     Duplicated: 'Additional copies of a record in the log',
     'Out of send order': 'Records stored in a partition after a record that was sent later',
-    'Longest wait': 'Longest time that a partition’s records waited for a response or failed, after the fault',
+    'Paused or slow for': 'Longest time that a partition’s records waited for a response or failed, after the fault',
     p99: 'From send to acknowledgement, 99th percentile',
   };
   const groupHeaders = {
@@ -33,7 +29,7 @@
     'Read again': 'Records that the group had already received',
     'Highest lag': 'Records that the group had not read yet, after the fault',
     'Drained in': 'Time from the peak lag until almost no lag was left',
-    'Reads stalled for': 'Longest time that a partition was offline, or had new records and the group read none',
+    'Reads paused for': 'Longest time that a partition was offline, or had new records and the group read none',
     Rebalances: 'Rebalances after the first disruption',
     Moved: 'Partitions that moved to another member',
     'Unassigned for': 'Longest time that a partition had no member',
@@ -51,7 +47,8 @@
     Noticed: 'From the fault until the broker was fenced, or a voter detected the loss of the active controller',
     Vote: 'Until a new active controller was elected',
     Metadata: 'Until the new leader acted on the decision',
-    Clients: 'Until a producer got its first response from the new leader',
+    'Next write':
+      'Until a producer got its first response from the new leader, including any time in which it sent nothing',
     Refused: 'The new leader rejected writes: too few replicas were in sync',
     Total: 'From the fault to the first acknowledgement',
   };
@@ -90,7 +87,7 @@
             <td class="end" class:bad={each.lost > 0}>{formatCount(counts.lost)}</td>
             <td class="end" class:degraded={each.duplicated > 0}>{formatCount(counts.duplicated)}</td>
             <td class="end" class:degraded={each.reordered > 0}>{formatCount(counts.reordered)}</td>
-            <td class="end">{ms(each.unavailableMs)}</td>
+            <td class="end">{formatPauseLength(verdict, `writesUnavailableMs.${each.producer}`)}</td>
             <td class="end">{ms(each.latencyP99Ms)}</td>
           </tr>
         {/each}
@@ -115,7 +112,7 @@
             <td class="end">{formatCount(each.deliveredAgain)}</td>
             <td class="end">{formatCount(each.maxLag)}</td>
             <td class="end">{ms(each.drainMs)}</td>
-            <td class="end">{ms(each.unavailableMs)}</td>
+            <td class="end">{formatPauseLength(verdict, `readsUnavailableMs.${each.group}`)}</td>
             <td class="end">{each.rebalances}</td>
             <td class="end">{each.partitionsMoved}</td>
             <td class="end">{ms(each.unownedMs)}</td>
@@ -140,7 +137,7 @@
             <td class="end" class:degraded={(each.copiesDuplicated ?? 0) > 0}>{formatCount(each.copiesDuplicated)}</td>
             <td class="end" class:degraded={(each.workedAgain ?? 0) > 0}>{formatCount(each.workedAgain)}</td>
             <td class="end">{formatCount(each.fenced)}</td>
-            <td class="end">{ms(each.pauseMs)}</td>
+            <td class="end">{formatPauseLength(verdict, `copiesUnavailableMs.${each.client}`)}</td>
           </tr>
         {/each}
       </tbody>
@@ -187,7 +184,7 @@
       <li>
         <StateGlyph shape={each.passed ? 'disc' : 'cross'} tone={each.passed ? 'muted' : 'lost'} />
         <span>{formatMeasureLabel(each.measure)}</span>
-        <strong>{formatMeasureValue(each.measure, each.actual)}</strong>
+        <strong>{formatCheckedValue(verdict, each.measure, each.actual)}</strong>
         <span class="because">{each.passed ? 'as expected:' : 'expected'} {each.expected}</span>
       </li>
     {/each}

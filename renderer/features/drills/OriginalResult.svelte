@@ -11,6 +11,7 @@
   <section aria-label="Live failure">
     <p>
       <b>Live failure</b>{verdict.original.summary}
+      {verdict.original.leftOut?.join(' ')}
       {#if !verdict.original.harms && Object.values(verdict.original.producers).some(({ lost = 0 }) => lost > 0)}
         The number of lost records depends on how many partitions the failed broker led, which can differ in this drill.
       {/if}

@@ -64,9 +64,8 @@
 <Button onclick={edit}>Edit</Button>
 <Button disabled={drills.isRunning} onclick={() => void confirmOrStart(null).catch(reportFailure)}>Run again</Button>
 {#if !run.verdict?.incident}
-  <Button
-    tip="Rewind this drill in the simulation, and act differently"
-    onclick={() => openSimulation(router, run.source, run)}>What if…</Button
+  <Button tip="Simulate this drill, and change its steps" onclick={() => openSimulation(router, run.source, run)}
+    >What if…</Button
   >
 {/if}
 <ConfirmPrograms bind:open={isConfirming} bind:folder {commands} onconfirm={() => start().catch(reportFailure)} />

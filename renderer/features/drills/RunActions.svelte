@@ -45,18 +45,18 @@
   }
 </script>
 
-<aside aria-label="Actions of the drill">
+<aside aria-label="Course of the drill">
   <header>
-    <h2>Actions</h2>
+    <h2>Steps</h2>
     {#if settings.length > 0}<Button size="small" onclick={() => (isChanging = true)}>Change one thing…</Button>{/if}
   </header>
   {#if remedy}
     <p>
-      <Button look="primary" disabled={change?.isBusy} onclick={() => void tryRemedy(remedy)}>Try the remedy</Button>
+      <Button look="primary" disabled={change?.isBusy} onclick={() => void tryRemedy(remedy)}>Try the fix</Button>
       Run the drill again with {remedy.of}.
     </p>
   {/if}
-  <ol aria-label="Actions">
+  <ol aria-label="Course of the run">
     {#each actions as { index, startMs, text, state, detail } (index)}
       <li aria-current={index === current?.index ? 'step' : undefined}>
         <time>{(startMs / 1000).toFixed(1)} s</time>
@@ -80,7 +80,7 @@
       </li>
     {/each}
   </ol>
-  {#if onbranch}<p>To add an action, move to any moment and click a broker or a link.</p>{/if}
+  {#if onbranch}<p>To add a step, move to any moment and click a broker or a link.</p>{/if}
 </aside>
 {#if isChanging && change}<ChangeOneThing {...change} {settings} onclose={() => (isChanging = false)} />{/if}
 

@@ -84,9 +84,7 @@
         isDisturbed: run.verdict?.disturbance !== undefined,
       })}{#if shown !== 'passed'}<span>{runStateLabels[shown]}</span>{/if}<span
         >{(run.elapsedMs / 1000).toFixed(1)} s</span
-      ><span>{formatRunEngine(run)}</span><span
-        >{#if probeId === undefined}seed {run.seed}{/if}</span
-      >{/if}
+      ><span>{formatRunEngine(run)}</span>{/if}
   {/snippet}
   {#snippet actions()}
     <select

@@ -68,7 +68,7 @@
   const failureMs = $derived(run.verdict?.episodes?.[0]?.startMs);
   const startMs = $derived(failureMs === undefined || place.query('at') ? undefined : findReplayStartMs(failureMs));
   const headline = $derived(run.verdict && buildDrillResultHeadline(run.verdict));
-  const sentence = $derived(headline?.parts.map(({ text }) => text).join(''));
+  const sentence = $derived(headline?.sentence);
   const outages = $derived(reconstructOutages(run.marks, run.verdict?.elections ?? []));
   const awaitedElection = $derived(findOutageAt(outages, atMs)?.election ?? null);
 
@@ -189,13 +189,15 @@
     {/if}
     {@render charts(run.samples, false)}
   </ZoomArea>
-  <Waterfall {outages} lengthMs={run.elapsedMs} onseek={seek} />
-  <details open={run.verdict?.passed !== true}>
+  <details open={run.verdict?.failure !== null}>
     <summary>Details <span>Clients, elections, expectations and steps</span></summary>
+    <Waterfall {outages} lengthMs={run.elapsedMs} onseek={seek} />
     <div class="columns">
       {#if run.verdict}<Evidence verdict={run.verdict} onseek={seek} />{/if}
       <section>
-        <h2>Steps</h2>
+        <h2>
+          Steps{#if run.source !== ''}, with seed {run.seed}{/if}
+        </h2>
         <StepList steps={run.steps} onseek={seek} />
       </section>
     </div>

@@ -6,57 +6,66 @@
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { findLongestElectionOutage, layOutElectionPhases } from '../../../main/results/timeline/election-phases.ts';
   import { describeEpisodes } from '../../../main/results/episodes/episode-words.ts';
-  import { listCaveats, simulationNote } from '../../../main/wording/measure-words.ts';
+  import { listGeneralNotes } from '../../../main/wording/measure-words.ts';
   import { buildDrillSummaryStatistics } from '../../../main/wording/verdict-figures.ts';
   import { formatDuration } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tiles from '../../ui/Tiles.svelte';
-  import { describeHarms } from '../../../main/wording/harms.ts';
+  import { buildDrillClientLanes } from '../../../main/wording/client-lanes.ts';
+  import { buildDrillResultHeadline } from '../../../main/wording/verdict-headline.ts';
+  import ClientTimeline from './ClientTimeline.svelte';
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 
-  const episodes = $derived(describeEpisodes(verdict.episodes));
+  const episodes = $derived(describeEpisodes(verdict.episodes, verdict.cleanUpAtMs));
   const outage = $derived(findLongestElectionOutage(verdict));
-  const harms = $derived(describeHarms(verdict));
-  const caveats = $derived([...listCaveats(verdict), ...(verdict.isSimulated ? [simulationNote] : [])].join(' '));
+  const explained = $derived(buildDrillResultHeadline(verdict).others.filter(({ cause }) => cause !== null));
+  const notes = $derived(listGeneralNotes(verdict).join(' '));
+  const hasPredicted = $derived(verdict.questions.some(({ predicted }) => predicted !== null));
 </script>
 
+{#snippet questions()}
+  <dl>
+    {#each verdict.questions as question (question.ask)}
+      {@const isRight = question.predicted === question.actual}
+      <div>
+        <dt>{question.ask}</dt>
+        <dd>
+          {#if question.predicted !== null}
+            <StateGlyph shape={isRight ? 'disc' : 'half'} tone={isRight ? 'ok' : 'degraded'} size={10} />
+            {isRight ? 'Correct:' : `You predicted “${question.predicted}”. Actual:`}
+          {/if}
+          <strong data-tip={question.because}>{question.actual}</strong>
+        </dd>
+      </div>
+    {/each}
+  </dl>
+{/snippet}
+
 <section aria-label="Results">
-  <Tiles label="Client results compared with the logs" tiles={buildDrillSummaryStatistics(verdict)} />
-  {#if harms.length > 0}
-    <ol aria-label="Harms and causes">
-      {#each harms as harm (harm)}<li class="episode">{harm}</li>{/each}
-    </ol>
-  {/if}
-  {#if episodes.length > 0}
-    <ol aria-label="Episodes">
-      {#each episodes as { startMs, period, cluster, clients } (startMs)}
-        <li class="episode">
-          <p><span class="because">{period}:</span> {cluster.join(' ')}</p>
-          {#each clients as { text } (text)}<p>{text}</p>{/each}
-        </li>
-      {/each}
-    </ol>
-  {/if}
-  {#if verdict.questions.length > 0 || outage !== null}<div class="why">
-      {#if verdict.questions.length > 0}
-        <dl>
-          {#each verdict.questions as question (question.ask)}
-            {@const isRight = question.predicted === question.actual}
-            <div>
-              <dt>{question.ask}</dt>
-              <dd>
-                {#if question.predicted !== null}
-                  <StateGlyph shape={isRight ? 'disc' : 'half'} tone={isRight ? 'ok' : 'degraded'} size={10} />
-                  {isRight ? 'Correct:' : `You predicted “${question.predicted}”. Actual:`}
-                {/if}
-                <strong>{question.actual}</strong> <span class="because">({question.because})</span>
-              </dd>
-            </div>
-          {/each}
-        </dl>
-      {/if}
-      {#if outage !== null}
+  {#if hasPredicted}<div class="why">{@render questions()}</div>{/if}
+  <details>
+    <summary>All figures and notes</summary>
+    <Tiles label="Client results compared with the logs" tiles={buildDrillSummaryStatistics(verdict)} />
+    <div class="lanes"><ClientTimeline timeline={buildDrillClientLanes(verdict)} /></div>
+    {#if explained.length > 0}
+      <ol aria-label="Other causes">
+        {#each explained as { sentence, cause }, index (index)}<li class="episode">{sentence} {cause}</li>{/each}
+      </ol>
+    {/if}
+    {#if episodes.length > 0}
+      <ol aria-label="Episodes">
+        {#each episodes as { startMs, period, cluster, clients } (startMs)}
+          <li class="episode">
+            <p><span class="because">{period}:</span> {cluster.join(' ')}</p>
+            {#each clients as { text } (text)}<p>{text}</p>{/each}
+          </li>
+        {/each}
+      </ol>
+    {/if}
+    {#if verdict.questions.length > 0 && !hasPredicted}<div class="why">{@render questions()}</div>{/if}
+    {#if outage !== null}
+      <div class="why">
         <figure>
           <figcaption>
             {outage.title}: {formatDuration(outage.ms)}
@@ -74,14 +83,25 @@
             {/each}
           </ul>
         </figure>
-      {/if}
-    </div>{/if}
-  {#if caveats !== ''}<p class="timeouts because">{caveats}</p>{/if}
+      </div>
+    {/if}
+    {#if notes !== ''}<p class="timeouts because">{notes}</p>{/if}
+  </details>
 </section>
 
 <style>
   section {
-    border-top: 1px solid var(--line);
+    border-block: 1px solid var(--line);
+  }
+  summary {
+    padding: 10px 16px;
+    font-size: var(--size-table);
+    font-weight: 600;
+    cursor: pointer;
+  }
+  .lanes {
+    max-width: 720px;
+    padding: 8px 16px;
   }
   ol {
     display: grid;

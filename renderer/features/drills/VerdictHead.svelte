@@ -4,42 +4,29 @@
 -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { buildDrillClientLanes } from '../../../main/wording/client-lanes.ts';
-  import {
-    buildDrillResultHeadline,
-    describeLeadingCause,
-    findHeadlineTone,
-  } from '../../../main/wording/verdict-headline.ts';
+  import type { StatusColor } from '../../../main/results/timeline/lane-types.ts';
+  import { buildDrillResultHeadline, type ResultLead } from '../../../main/wording/verdict-headline.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import ClientTimeline from './ClientTimeline.svelte';
-  import { listHarms } from '../../../main/wording/harms.ts';
 
-  type Props = {
-    verdict: DrillVerdict;
-    /** The statement that the run was opened to demonstrate, and its measure. It replaces the headline. */
-    lead?: { readonly sentence: string; readonly measure: string } | null;
-  };
-  const { verdict, lead: requestedLead = null }: Props = $props();
-  /** A run that did not finish demonstrates nothing. */
-  const lead = $derived(verdict.failure === null ? requestedLead : null);
-  const leadHarm = $derived(
-    lead && listHarms(verdict).find(({ name, measure }) => [name, measure].includes(lead.measure)),
-  );
+  const { verdict, lead = null }: { verdict: DrillVerdict; lead?: ResultLead | null } = $props();
 
   const unbreakablePhrase = /(\d[\d.,]* (?:ms|s|min)\b|broker \d+)/;
   const toneShapes = { ok: 'disc', degraded: 'half', lost: 'cross' } as const;
-  const headline = $derived(buildDrillResultHeadline(verdict));
-  const { status, parts, unmet, output } = $derived(headline);
-  const tone = $derived(leadHarm?.tone ?? findHeadlineTone(headline));
-  const ownSentence = $derived(parts.map(({ text }) => text).join(''));
-  const sentence = $derived(lead?.sentence ?? ownSentence);
-  const cause = $derived(lead ? leadHarm?.cause : describeLeadingCause(verdict, headline));
+  const headline = $derived(buildDrillResultHeadline(verdict, lead));
+  const { status, sentence, tone, cause, others, unmet, notes, output } = $derived(headline);
+  const showsStatus = $derived(!verdict.passed || (lead === null && status !== 'Finished'));
   /** The lesson that the drill teaches, shown only if the drill passed and was not an incident. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>
 
+{#snippet glyph(color: StatusColor, size: number)}
+  {#if color === 'ok' || color === 'degraded' || color === 'lost'}
+    <StateGlyph shape={toneShapes[color]} tone={color} {size} />
+  {/if}
+{/snippet}
+
 <section aria-label="Verdict">
-  {#if lead === null || !verdict.passed}
+  {#if showsStatus}
     <strong
       class:failed={!verdict.passed}
       data-tip={verdict.passed && !verdict.incident
@@ -49,25 +36,26 @@
   {/if}
   <div>
     <p class="sentence">
-      {#if tone === 'ok' || tone === 'degraded' || tone === 'lost'}
-        <StateGlyph shape={toneShapes[tone]} {tone} size={14} />
-      {/if}
+      {@render glyph(tone, 14)}
       {#each sentence.split(unbreakablePhrase) as piece, index (index)}<span class:unbroken={index % 2 === 1}
           >{piece}</span
         >{/each}
     </p>
+    {#if cause}<p>{cause}</p>{/if}
     {#if output}
       <!-- A scrollable region must be focusable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <pre tabindex="0" aria-label="Output">{output}</pre>
     {/if}
-    {#if lead && !verdict.passed}<p>{ownSentence}</p>{/if}
-    {#each unmet as text}<p>{text}</p>{/each}
-    {#if cause}<p>{cause}</p>{/if}
-    <div class="below">
-      <ClientTimeline timeline={buildDrillClientLanes(verdict)} />
-      {#if lesson !== undefined}<p class="lesson">{lesson}</p>{/if}
-    </div>
+    {#each unmet as text}<p class="failed">{text}</p>{/each}
+    {#if others.length > 0}
+      <ul aria-label="Other effects">
+        {#each others as other, index (index)}
+          <li data-tip={other.cause}>{@render glyph(other.tone, 10)} {other.sentence}</li>
+        {/each}
+      </ul>
+    {/if}
+    {#if lesson !== undefined || notes.length > 0}<p class="notes">{lesson} {notes.join(' ')}</p>{/if}
   </div>
 </section>
 
@@ -121,18 +109,22 @@
   .unbroken {
     white-space: nowrap;
   }
-  .below {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 24px;
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(340px, 100%), 1fr));
+    column-gap: 16px;
+    max-width: 1000px;
   }
-  .below > :global(div) {
-    flex: 0 1 600px;
+  li :global(svg) {
+    display: inline;
+    margin-right: 2px;
   }
-  .lesson {
-    flex: 1 1 260px;
+  ul,
+  .notes {
     font-size: var(--size-table);
+    line-height: 17px;
+  }
+  .notes {
     color: var(--text-2);
   }
 </style>

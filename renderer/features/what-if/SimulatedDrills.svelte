@@ -78,9 +78,7 @@
     if (!parent || !latest) return null;
     // Beside a live failure, "Original" could mean either that failure or its simulation.
     const isOfLiveFailure = futures.path[0]?.run.verdict.original !== undefined;
-    const names = isOfLiveFailure
-      ? { first: 'Simulated', parent: 'Previous change', latest: 'Changed' }
-      : { first: 'Original', parent: 'Previous branch', latest: 'This branch' };
+    const names = { first: isOfLiveFailure ? 'Simulated' : 'Original', parent: 'Previous change', latest: 'Changed' };
     const sides = futures.path.flatMap((future, index) => {
       const name = index === 0 ? names.first : future === latest ? names.latest : future === parent && names.parent;
       return name ? { name, run: future.run, isShown: future === shown } : [];
@@ -103,7 +101,7 @@
   }
 
   function saveDrillFile(): void {
-    if (shown) saveFile(`${shown.run.drill}${shown.fork ? '-branch' : ''}.yaml`, 'text/yaml', writeBranchFile(shown));
+    if (shown) saveFile(`${shown.run.drill}${shown.fork ? '-what-if' : ''}.yaml`, 'text/yaml', writeBranchFile(shown));
   }
 
   let isMenuOpen = $state(false);
@@ -131,7 +129,7 @@
     {/if}
     {#if shown}
       {#if futures.isSimulating}<Button onclick={() => futures.cancel()}>Cancel simulating</Button>
-      {:else if parent}<Button onclick={() => futures.goBack()}>Undo the branch</Button>{/if}
+      {:else if parent}<Button onclick={() => futures.goBack()}>Undo the what-if</Button>{/if}
       {@render buttons?.(shown)}
       <Menu items={[{ kind: 'action', label: 'Drill file', hint: 'YAML', run: saveDrillFile }, ...exports]}>
         {#snippet trigger({ props })}<Button {...props}>Export</Button>{/snippet}

@@ -95,7 +95,7 @@
     const [session, parent, latest] = [futures.session, ...futures.path.slice(-2)];
     if (!session || !parent || !latest) return;
     const { verdict, elapsedMs } = latest.run;
-    const status = verdict.isOutage || !verdict.passed ? buildDrillResultHeadline(verdict).status : 'Branch';
+    const status = verdict.isOutage || !verdict.passed ? buildDrillResultHeadline(verdict).status : 'What-if';
     const summary = `Simulated. ${describeTrade(parent, latest)}`;
     const state = verdict.passed ? 'passed' : 'failed';
     saveBranch(appPreferences, { session, state, status, summary, elapsedMs, startedWallMs: Date.now() });
@@ -152,7 +152,7 @@
       <Button
         disabled={!(hasCluster || (isExternal && local)) || isStarting || feed.isRunning}
         tip={hasCluster || (isExternal && local)
-          ? 'Runs this future on a temporary cluster, and compares the outcomes'
+          ? 'Runs these steps on a temporary cluster, and compares the outcomes'
           : `Start ${isExternal ? 'a local' : 'this'} cluster first`}
         onclick={() => (isExternal && local ? continueLocally(local.id) : void runOnRealBrokers(future))}
         >{isStarting ? 'Starting…' : 'Run on real brokers'}</Button
@@ -160,5 +160,5 @@
     {/snippet}
     {#snippet note(future)}<RealityCheck {future} runId={findRealRunId(future)} />{/snippet}
   </SimulatedDrills>
-{:else if branchId !== '' && appPreferences.isLoaded}<EmptyState title="This branch is not saved here" />
+{:else if branchId !== '' && appPreferences.isLoaded}<EmptyState title="This what-if is not saved here" />
 {:else if leading.refusal}<RefusalBox refusal={leading.refusal} />{/if}

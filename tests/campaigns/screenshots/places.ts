@@ -210,7 +210,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await page.getByRole('radio', { name: 'Simulated' }).check();
       await page.getByRole('button', { name: 'Run it' }).click();
       await page.getByRole('button', { name: /^Skip: Force an unclean election/ }).click();
-      await page.getByRole('radio', { name: /^This branch/ }).waitFor();
+      await page.getByRole('radio', { name: /^Changed/ }).waitFor();
     },
     after: async (page) => {
       await navigateToHash(page, '#/drills/leader-crash');

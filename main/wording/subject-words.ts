@@ -1,0 +1,118 @@
+// Turns the subject of a result into sentences, along with the good news and the notes that belong beside it.
+
+import type { DrillVerdict } from '../contract/drill-views.ts';
+import { isDurationKey } from '../contract/measures.ts';
+import { capitalize, formatDuration, plural } from '../core/format.ts';
+import { nameControllers } from '../core/nodes.ts';
+import { describeActionOf, joinCauses, listCauses } from '../results/episodes/failure-causes.ts';
+import type { StatusColor } from '../results/timeline/lane-types.ts';
+import type { ResultSubject } from '../results/timeline/result-subject.ts';
+import { describeHarm, type Harm } from './harms.ts';
+import { unverifiedText } from './measure-words.ts';
+
+export type Statement = { readonly sentence: string; readonly tone: StatusColor; readonly cause: string | null };
+
+export const toStatement = (harm: Harm): Statement => ({
+  sentence: `${describeHarm(harm)}.`,
+  tone: harm.tone,
+  cause: harm.cause,
+});
+
+/** Returns each sentence with its cause, unless the headline or an earlier line has stated that cause. */
+export function withNewCauses(statements: readonly Statement[], headlineCause: string | null): string[] {
+  const stated = new Set([null, headlineCause]);
+  return statements.map(({ sentence, cause }) => {
+    if (stated.has(cause)) return sentence;
+    stated.add(cause);
+    return `${sentence} ${cause}`;
+  });
+}
+
+export function describeSubject(verdict: DrillVerdict, { harm, failure }: ResultSubject): Statement {
+  if (harm === null) return describeUneventfulRun(verdict);
+  const trigger = describeTrigger(verdict, harm, failure);
+  if (trigger === null) return toStatement(harm);
+  // A predicate that has a second clause, such as "until the clean-up", cannot take another at its end.
+  const sentence = harm.predicate.includes(', ')
+    ? `After ${trigger}, ${harm.subject} ${harm.predicate}.`
+    : `${describeHarm(harm)} after ${trigger}.`;
+  return { ...toStatement(harm), sentence };
+}
+
+/** Returns a clause such as "broker 1 was killed", unless the cause names it or the harm may have another origin. */
+function describeTrigger(
+  { episodes = [] }: DrillVerdict,
+  harm: Harm,
+  failure: ResultSubject['failure'],
+): string | null {
+  if (failure === null || failure.kind === 'client') return null;
+  const episode = episodes.find(({ failures }) => failures.includes(failure));
+  if (episode === undefined) return null;
+  // A count covers the whole run, and only a producer's records are traced to the failures of brokers.
+  const isOnlyEpisode = episodes.every((each) => each === episode || each.failures.length === 0);
+  if (!isDurationKey(harm.measure) && !(isOnlyEpisode && harm.acks !== undefined)) return null;
+  const isDiskLoss = harm.measure === 'lost' && episode.failures.some(({ kind }) => kind === 'wiped');
+  const clause = nameControllers(describeActionOf(failure, episode.failures), episode.controllerIds);
+  return isDiskLoss || harm.cause?.toLowerCase().includes(clause.toLowerCase()) ? null : clause;
+}
+
+function describeUneventfulRun(verdict: DrillVerdict): Statement {
+  const { producers, measures, episodes = [] } = verdict;
+  const { text, tone } = describeSafety(verdict);
+  const keptWriting = producers.length > 0 && measures['writesUnavailableMs'] === 0;
+  const causes = listCauses(episodes.flatMap(({ failures }) => failures).filter(({ kind }) => kind !== 'client'));
+  const cause = `During the run, ${nameControllers(joinCauses(causes), episodes[0]?.controllerIds)}.`;
+  return {
+    sentence: `${capitalize(text)}${keptWriting ? ', and writes were not paused' : ''}.`,
+    tone,
+    cause: causes.length === 0 ? null : cause,
+  };
+}
+
+function describeSafety({ measures, producers }: DrillVerdict): { readonly text: string; readonly tone: StatusColor } {
+  const hasOnlyPrograms = producers.length === 0 && 'handled' in measures;
+  const lost = measures[hasOnlyPrograms ? 'recordsLost' : 'lost'] ?? null;
+  if (producers.length === 0 && !hasOnlyPrograms && measures['verifyFailures'] === 0)
+    return { text: 'the verify command passed', tone: 'ok' };
+  if (lost === null) return { text: 'losses were not measured', tone: 'muted' };
+  if (lost > 0) return { text: `${plural(lost, 'record')} ${lost === 1 ? 'was' : 'were'} lost`, tone: 'lost' };
+  return { text: `no ${producers.length === 0 ? '' : 'acknowledged '}record was lost`, tone: 'ok' };
+}
+
+/** States which records were safe in a run that had these harms. */
+export function describeSafeRecords(verdict: DrillVerdict, harms: readonly Harm[]): Statement[] {
+  if (harms.some(({ measure }) => measure === 'lost')) {
+    return verdict.producers
+      .filter(({ producer }) => verdict.measures[`lost.${producer}`] === 0)
+      .map(({ producer, acks }) => ({
+        sentence: `Producer “${producer}” (acks=${acks}) lost none.`,
+        tone: 'ok',
+        cause: null,
+      }));
+  }
+  const { text, tone } = describeSafety(verdict);
+  // Beside skipped or deleted records, "no record was lost" would read as a contradiction.
+  const lacksRecords = harms.some((harm) => harm.tone === 'lost' || harm.measure === 'deleted');
+  return lacksRecords && tone !== 'muted' ? [] : [{ sentence: `${capitalize(text)}.`, tone, cause: null }];
+}
+
+/** States the latency of a drill that is about latency. */
+export function describeLatency({ chart, measures }: DrillVerdict): Statement[] {
+  if (chart !== 'latency') return [];
+  const latencyMs = measures['latencyP99Ms'] ?? null;
+  const sentence = `The p99 latency was ${latencyMs === null ? 'not measured' : formatDuration(latencyMs)}.`;
+  return [{ sentence, tone: 'muted', cause: null }];
+}
+
+/** Returns the notes without which a reader could draw a wrong conclusion from this result. */
+export function listKeyNotes(verdict: DrillVerdict, harms: readonly Harm[]): readonly string[] {
+  const { producers, shortTimeouts = [], assumptions = [], keyAssumptions = assumptions } = verdict;
+  const unverified = producers.reduce((sum, each) => sum + (each.unverified ?? 0), 0);
+  const hasShortTimeouts = shortTimeouts.length > 0 || producers.some((each) => each.shortenedTimeouts !== undefined);
+  const hasPause = harms.some(({ measure }) => isDurationKey(measure));
+  return [
+    ...keyAssumptions,
+    unverified > 0 && `${plural(unverified, 'record')} remained ${unverifiedText}.`,
+    hasShortTimeouts && hasPause && 'This run used short timeouts. With Kafka’s defaults, pauses can be longer.',
+  ].filter((note) => note !== false);
+}
