@@ -51,16 +51,19 @@ function describeTrigger(
   // A count covers the whole run, and only a producer's records are traced to the failures of brokers.
   const isOnlyEpisode = episodes.every((each) => each === episode || each.failures.length === 0);
   if (!isDurationKey(harm.measure) && !(isOnlyEpisode && harm.acks !== undefined)) return null;
+  // A loss often takes two failures, and naming only one of them would mislead.
+  const clauses = harm.measure === 'lost' ? listCauses(episode.failures) : [describeActionOf(failure, episode.failures)];
   const isDiskLoss = harm.measure === 'lost' && episode.failures.some(({ kind }) => kind === 'wiped');
-  const clause = nameControllers(describeActionOf(failure, episode.failures), episode.controllerIds);
-  return isDiskLoss || harm.cause?.toLowerCase().includes(clause.toLowerCase()) ? null : clause;
+  const isInCause = clauses.some((clause) => harm.cause?.toLowerCase().includes(clause.toLowerCase()));
+  if (isDiskLoss || isInCause || clauses.length > 2) return null;
+  return nameControllers(joinCauses(clauses), episode.controllerIds);
 }
 
 function describeUneventfulRun(verdict: DrillVerdict): Statement {
   const { producers, measures, episodes = [] } = verdict;
   const { text, tone } = describeSafety(verdict);
   const keptWriting = producers.length > 0 && measures['writesUnavailableMs'] === 0;
-  const causes = listCauses(episodes.flatMap(({ failures }) => failures).filter(({ kind }) => kind !== 'client'));
+  const causes = episodes.flatMap(({ failures }) => listCauses(failures.filter(({ kind }) => kind !== 'client')));
   const cause = `During the run, ${nameControllers(joinCauses(causes), episodes[0]?.controllerIds)}.`;
   return {
     sentence: `${capitalize(text)}${keptWriting ? ', and writes were not paused' : ''}.`,

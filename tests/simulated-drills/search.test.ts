@@ -62,7 +62,7 @@ test('a minimum of 1 loses records when the brokers are the voters, and the case
   expect(verdict.measures['lost']).toBe(measures['lost']);
   expect(JSON.stringify(verdict.causes)).not.toContain('broker -1');
   expect(verdict.causes?.['lost.app']).toMatch(
-    /^The leader acknowledged .* alone \(min.insync.replicas=1\).* lost power .* no replica/,
+    /^The leader acknowledged .* alone \(min.insync.replicas=1\).* lost power .* continued without/,
   );
   const [partition] = new ReplayStageBuilder(run).at(findDecisiveMoment(run).atMs, 'orders').partitions;
   expect(partition?.replicas[0]).toMatchObject({ role: 'leader', logEndOffset: 0 });

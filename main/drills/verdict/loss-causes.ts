@@ -95,12 +95,12 @@ function describeTraces(traces: readonly Trace[], acks: Acks): string | null {
   const staleLeaders = traces.flatMap((trace) => trace.staleLeaders);
   const diskFailures = [
     wiped.length > 0 && `${formatBrokers(wiped)} returned with an empty disk`,
-    powerless.length > 0 && `${formatBrokers(powerless)} lost power before the records were flushed to disk`,
+    powerless.length > 0 && `${formatBrokers(powerless)} lost power before flushing to disk`,
   ].filter((clause) => clause !== false);
   const succession =
     staleLeaders.length > 0
       ? `${formatBrokers(staleLeaders)} became the leader without them in an unclean election`
-      : 'no replica that still had the records took over';
+      : 'the partition continued without the records';
   if (diskFailures.length > 0) return `${formatList(diskFailures)}, and ${succession}`;
   if (staleLeaders.length > 0) return succession;
   if (acks === 1) return 'with acks=1, a leader acknowledged them alone, and the next leader did not have them';

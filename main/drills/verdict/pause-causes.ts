@@ -139,6 +139,7 @@ export function explainWritePause(
         `With acks=all, the leader waited until a follower left the ISR${wasRefused ? `, and then ${shortage}` : ''}.`,
       timedOut !== undefined &&
         !hasAwaitedFollower &&
+        !lacksQuorum(findings.episodes, gap) &&
         `The producer waited for broker ${timedOut.brokerId} until its request.timeout.ms of ${formatPeriod(requestTimeoutMs)} expired.`,
     ],
     gap,
@@ -225,7 +226,7 @@ export function explainLag(group: ConsumerGroupWorkload, findings: Findings): (s
   if (hotKeys.length === 0) return orActiveFaults([], rise, findings);
   const formatShare = (share: number): string => formatMeasureValue('busiestLinkShare', share);
   const hotShare = hotKeys.reduce((sum, { share }) => sum + share, 0);
-  const skew = `${formatShare(hotShare)} of the records had ${plural(hotKeys.length, 'hot key')}`;
+  const skew = `Just ${plural(hotKeys.length, 'key')} had ${formatShare(hotShare)} of the records`;
   const busiest = measures['busiestLinkShare'] ?? 0;
   const idlest = measures['idlestLinkShare'] ?? null;
   if (busiest >= saturatedShare && idlest !== null)

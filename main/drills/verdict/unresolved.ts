@@ -11,6 +11,9 @@ import { type FinishedPeriod, lengthOf } from '../../clients/pause-meter.ts';
 /** A group is behind once its lag exceeds what its producers send in this time. */
 const backlogMsMin = 2000;
 
+/** Samples are taken ten times per second. */
+const sampleGapMsMax = 100;
+
 /** An outage with the key of its measure. It never ends if only the producers' stop at the last step ended it. */
 type Outage = FinishedPeriod & { readonly key: string };
 
@@ -91,7 +94,7 @@ function listCoordinatorWaits({ clients, originMs }: DrillVerdictInput): Outage[
 }
 
 /** Any backlog drains once the producers stop. One that came and went within a moment would have drained anyway. */
-function listBacklogs({ clients, samples }: DrillVerdictInput, stepsEndMs: number): Outage[] {
+function listBacklogs({ clients, samples, repairs = [] }: DrillVerdictInput, stepsEndMs: number): Outage[] {
   const backlogs: Outage[] = [];
   for (const [name, group] of clients.groups) {
     const producers = [...clients.producers.values()].filter(({ plan }) => plan.topic === group.plan.topic);
@@ -100,6 +103,8 @@ function listBacklogs({ clients, samples }: DrillVerdictInput, stepsEndMs: numbe
     const fromMs = caughtUp.findLast(({ atMs }) => atMs <= stepsEndMs)?.atMs;
     const drainedMs = caughtUp.find(({ atMs }) => atMs > stepsEndMs)?.atMs ?? Infinity;
     if (rate === 0 || fromMs === undefined || drainedMs - fromMs < backlogMsMin) continue;
+    // The last step can end between two samples, as soon as the group has caught up.
+    if (drainedMs - stepsEndMs < sampleGapMsMax && repairs.length === 0) continue;
     backlogs.push({ key: formatMeasureKey('drainMs', name), fromMs, toMs: Infinity });
   }
   return backlogs;

@@ -40,7 +40,7 @@ export function chooseResultSubject(evidence: SubjectEvidence, options: SubjectO
     client: harm?.client ?? null,
     partition: findPartition(harm, gap, evidence) ?? null,
     failure,
-    causeAtMs: failure?.atMs ?? findDisturbingStep(options.steps ?? [])?.startMs ?? null,
+    causeAtMs: failure?.atMs ?? findDisturbingStep(harm, options.steps ?? [])?.startMs ?? null,
   };
 }
 
@@ -134,6 +134,8 @@ function findFailure(
   return suspects.find(({ atMs }) => atMs >= lastLostMs - pauseMsMin) ?? suspects.at(-1);
 }
 
-function findDisturbingStep(steps: readonly DrillStepRecord[]): DrillStepRecord | undefined {
-  return steps.find(({ kind }) => kind === 'fault') ?? steps.find((step) => !isWaitStep(step));
+/** The load alone can build up a lag. The other steps of such a drill are then attempts to drain it. */
+function findDisturbingStep(harm: Harm | null, steps: readonly DrillStepRecord[]): DrillStepRecord | undefined {
+  const fault = steps.find(({ kind }) => kind === 'fault');
+  return fault ?? (harm?.measure === 'maxLag' ? undefined : steps.find((step) => !isWaitStep(step)));
 }

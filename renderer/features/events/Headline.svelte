@@ -164,7 +164,7 @@
       >
         {#if failure?.episode.failures.some(isRepeatable)}<Button
             size="small"
-            tip="Rewind this failure in the simulation, and act differently"
+            tip="Simulate this failure, and change its steps"
             onclick={async () => openSimulation(page.router, await writeDrill(failure, 'my-failure'))}>What if…</Button
           >{/if}
         <SaveRecording {replay} {title} name="failure" />
