@@ -5,6 +5,7 @@ import { assertDefined } from '../../main/core/assert.ts';
 import { planDrill } from '../../main/drills/plan-drill.ts';
 import { briefVerdictText, verdictText } from '../../main/drills/report/verdict-text.ts';
 import { simulateDrill } from '../../main/host/simulation/simulate-drill.ts';
+import { library } from './library.ts';
 
 async function simulate(sections: string) {
   const run = await simulateDrill({ plan: planDrill(`name: text\ntitle: Text\n${sections}`, 'text.yaml'), seed: 1 });
@@ -13,8 +14,8 @@ async function simulate(sections: string) {
   return { verdict, brief: briefVerdictText(verdict), full: verdictText(verdict) };
 }
 
-test('a loss with two causes counts the records of each, and lists their ids only on request', async () => {
-  const { verdict, brief, full } = await simulate(`cluster: { brokers: 2, controllers: 1 }
+test('a loss with two causes counts the records of each', async () => {
+  const { verdict, brief } = await simulate(`cluster: { brokers: 2, controllers: 1 }
 topics: { t: { leadBy: broker 1, configs: { min.insync.replicas: 1, unclean.leader.election.enable: true } } }
 producers: { p: { topic: t, preset: leader-only, rate: 20 } }
 steps:
@@ -36,9 +37,15 @@ steps:
   expect(counts.reduce((sum, count) => sum + count)).toBe(verdict.measures['lost']);
   expect(brief).toMatch(/^FINISHED .*unclean election.*acks=1/s);
   expect(verdict.passed).toBe(true);
-  for (const detail of ['p#', 'election of t-0', 'Java client']) {
-    expect(full).toContain(detail);
-    expect(brief).not.toContain(detail);
+});
+
+test('duplicates are stated once, and their ids and the general notes only on request', async () => {
+  const run = await simulateDrill({ plan: library.find('lost-answers'), seed: 1 });
+  const verdict = assertDefined(run.verdict, 'the verdict');
+  expect(briefVerdictText(verdict).match(/duplicate|more than once/g)).toHaveLength(1);
+  for (const detail of ['plain#', 'Java client']) {
+    expect(verdictText(verdict)).toContain(detail);
+    expect(briefVerdictText(verdict)).not.toContain(detail);
   }
 });
 

@@ -271,7 +271,7 @@ it('the report starts with the summary and the main chart, and ends by suggestin
   const order = [
     'class="sentence"',
     'Acknowledged per second',
-    '<h2>Results',
+    '<summary>All figures and notes',
     '<h2>Timeline',
     'Latency, p99',
     '<h2>Next',
