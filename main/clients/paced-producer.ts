@@ -10,6 +10,7 @@ import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
 import { createKeyGenerator, type KeyGenerator, stripHotKeySuffix } from './keys.ts';
 import { ProducerWaitTracker } from './producer/wait-tracker.ts';
 import type { FailureReason } from './producer/producer-batch.ts';
+import { ProducerTargetTracker } from './producer/target-tracker.ts';
 
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
@@ -58,6 +59,7 @@ export class PacedProducer {
   /** The offset after the latest acknowledged record, by partition. */
   readonly acknowledgedEnds = new Map<number, number>();
   readonly waits = new ProducerWaitTracker();
+  readonly #targets = new ProducerTargetTracker();
   readonly #options: PacedProducerOptions;
   #producer: BatchingProducer;
   /** The `close()` promises of the old producers that `restart()` replaced. */
@@ -113,7 +115,10 @@ export class PacedProducer {
       onTimeout: (setting) => this.expiredTimeouts.add(setting),
       onWait: (partition, state) => {
         // After a restart, the old producer runs beside the new one for a moment.
-        if (producer === this.#producer) this.waits.update(partition, state, this.#nowMs);
+        if (producer !== this.#producer) return;
+        const nowMs = this.#nowMs;
+        this.waits.update(partition, state, nowMs);
+        if (state !== null) this.#targets.update(partition, state.brokerId, nowMs);
       },
     });
     return producer;
@@ -218,6 +223,7 @@ export class PacedProducer {
     const latencies = this.#recentLatencies.sort((a, b) => a - b);
     const at = (share: number) =>
       latencies[Math.min(latencies.length - 1, Math.floor(latencies.length * share))] ?? null;
+    const newTargets = this.#targets.takeChanges(nowMs);
     const sample: ProducerSample = {
       acknowledged: this.#acknowledged,
       acknowledgedPerSecond: Math.round((this.#acknowledged - this.#sampledCount) / seconds),
@@ -228,6 +234,7 @@ export class PacedProducer {
       pending: this.sentRecords.length - this.#acknowledged - this.#failed,
       topic: this.#options.topic,
       acks: String(this.plan.settings.acks),
+      ...(newTargets.length > 0 && { newTargets }),
     };
     this.#recentLatencies = [];
     this.#sampledMs = nowMs;
@@ -310,6 +317,7 @@ export class PacedProducer {
     }
     if (event.type === 'refreshed') {
       const { leader, isNew } = event;
+      if (isNew) this.#targets.update(event.partition, leader, base.atMs);
       if (isNew)
         addMark({
           ...base,

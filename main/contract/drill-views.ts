@@ -145,7 +145,12 @@ export type ProducerSample = {
   readonly acks?: string;
   /** The replaced leaders that still acknowledge the producer's writes. Absent if there are none. */
   readonly staleLeaders?: NonNullable<ProducerView['staleLeaders']>;
+  /** The changes of the producer's targets since the previous sample, in order. Absent if there were none. */
+  readonly newTargets?: readonly ProducerTarget[];
 };
+
+/** The broker to which a producer has been sending a partition's records since `agoMs` before the sample. */
+export type ProducerTarget = { readonly partition: number; readonly brokerId: number; readonly agoMs: number };
 
 export type GroupSample = {
   readonly consumed: number;
@@ -451,6 +456,8 @@ export type DrillVerdict = {
   readonly unresolvedMs?: Readonly<Record<string, number>>;
   /** The keys of `unresolvedMs` whose measure is the length of an earlier outage, which was longer and did end. */
   readonly hadLongerOutage?: readonly string[];
+  /** The periods in which a member of a group had no working coordinator. Absent if there were none. */
+  readonly commitPauses?: readonly Pick<ClientOutage, 'client' | 'fromMs' | 'toMs'>[];
   /** The repairs with which the drill cleaned up, such as `start broker 1`. Absent if there were none. */
   readonly repairs?: readonly string[];
   /** When the clean-up began. Absent if there was none, and in runs saved by earlier versions. */

@@ -55,7 +55,9 @@ test('an action in the middle of a wait can be branched again, and repeats from 
 test('without the last start, the outage lasts until the visible clean-up', async () => {
   const parent = await unclean;
   const waited = await branch(parent, { kind: 'skip', index: findStep(parent, 'Force').index });
-  expect(waited.run.verdict.measures['writesUnavailableMs']).toBeLessThan(3000);
+  // The old leader is down for about ten seconds.
+  expect(waited.run.verdict.measures['writesUnavailableMs']).toBeGreaterThan(9000);
+  expect(waited.run.verdict.measures['writesUnavailableMs']).toBeLessThan(12_000);
   const { run } = await branch(waited, { kind: 'skip', index: findStep(waited, 'Start broker').index });
   expect(
     listActions(run.steps)

@@ -14,7 +14,7 @@ topics:
 producers:
   checkout: { topic: payments, preset: durable, rate: 300 }
 predict:
-  - ask: Do writes stop while there is no active controller?
+  - ask: Do writes pause while there is no active controller?
     measure: writesUnavailableMs
     answers: [{ say: 'No', upTo: 500 }, { say: For a moment, upTo: 3000 }, { say: 'Yes' }]
   - ask: How long does it take to elect a new controller?

@@ -6,7 +6,7 @@ situation: All three dedicated controllers die. Later, the leader of a partition
 story: >
   All three controllers are killed. The brokers keep their last metadata, so writes with acks=all, reads and transactions
   continue for longer than a broker session lasts. Then the leader of payments dies. No controller can fence it or elect
-  a follower, so writes stop although two in-sync replicas are alive. They resume once two controllers have returned.
+  a follower, so writes pause although two in-sync replicas are alive. They resume once two controllers have returned.
 level: advanced
 tags: [quorum, controller, availability]
 cluster: { controllers: 3 }

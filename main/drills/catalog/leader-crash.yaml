@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../docs/drill.schema.json
 name: leader-crash
 title: A leader dies
-teaches: With acks=all, no acknowledged record is lost. Writes stop only until a follower takes over.
+teaches: With acks=all, no acknowledged record is lost. Writes pause only until a follower takes over.
 situation: The leader of a partition with three replicas is killed while a producer writes with acks=all.
 story: >
   One broker leads payments-0 and two others follow it. The leader's process is killed with SIGKILL, so it can't shut
@@ -24,7 +24,7 @@ predict:
   - ask: Is an acknowledged record lost?
     measure: lost
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
-  - ask: How long are writes blocked?
+  - ask: How long are writes paused?
     measure: writesUnavailableMs
     answers:
       - { say: less than 0.5 s, upTo: 500 }

@@ -13,7 +13,7 @@ outage:
   source: https://www.honeycomb.io/blog/incident-report-exercises-cleanups-and-evacuations
   leavesOut: >-
     Honeycomb's partitions stayed offline for hours, its ingestion went into overload, and the recovery took days. Here the
-    brokers return at once with their old ids. The cluster's size, its settings and the remedy are this drill's own.
+    brokers return at once with their old ids. The cluster's size, its settings and the fix are this drill's own.
 level: advanced
 tags: [outage, racks, durability, loss]
 cluster: { controllers: 1, racks: [a, b, c] }

@@ -13,7 +13,7 @@ outage:
   leavesOut: >-
     Parse.ly's overloaded brokers failed in turn, whereas these only fall behind. The drill also leaves out the wrong
     host names that stopped the producers during the repair. Its rates and its numbers of brokers, including
-    the remedy's six, are its own.
+    the fix's six, are its own.
 level: basic
 chart: lag
 tags: [outage, network, lag]

@@ -11,8 +11,8 @@ story: >
 outage:
   source: https://status.rollbar.com/incidents/j8lv6pbks1j9
   leavesOut: >-
-    Only the action comes from the report. There, a coordinator hung, and consuming failed while key topics still took
-    writes. The saturated link, the slow writes and the remedy are this drill's own, and its fetches are scaled down.
+    Only the reassignment comes from the report. There, a coordinator hung, and consuming failed while key topics still took
+    writes. The saturated link, the slow writes and the fix are this drill's own, and its fetches are scaled down.
 level: advanced
 tags: [outage, reassignment, network]
 cluster:

@@ -12,8 +12,8 @@ outage:
   source: https://github.com/confluentinc/librdkafka/issues/3255
   leavesOut: >-
     The source is a bug report and not the review of an outage. Its consumer kept running and could not notice the new topic, and other
-    clients stall or keep their old offsets. This drill's consumer is restarted, and
-    it has read all of the old topic. The remedy is this drill's own.
+    clients pause or keep their old offsets. This drill's consumer is restarted, and
+    it has read all of the old topic. The fix is this drill's own.
 level: basic
 tags: [outage, consumer, offsets]
 topics:

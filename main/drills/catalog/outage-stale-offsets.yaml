@@ -8,12 +8,12 @@ story: >
   sent its emails again. Here, a mailer has handled every request when its offsets are set to the start of the topic,
   which is also where auto.offset.reset=earliest sends a group whose offsets are lost. Kafka breaks no guarantee, and no
   client sees an error. The latest position is safe only because the topic is quiet and the group has no lag. Otherwise
-  it would skip records, and only a consumer that recognizes its earlier work avoids both harms.
+  it would skip records, and only a consumer that recognizes its earlier work avoids both skipped and repeated records.
 outage:
   source: https://infoq.com/news/2016/06/linkedin-kafka-debugging
   leavesOut: >-
     At LinkedIn, no operator reset the offsets. Bugs in the brokers of that time loaded an old offset or removed the
-    current one, and the reset has the same effect. The remedy is this drill's own.
+    current one, and the reset has the same effect. The fix is this drill's own.
 level: basic
 tags: [outage, consumer, offsets]
 topics:

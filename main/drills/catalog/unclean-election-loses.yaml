@@ -31,6 +31,8 @@ steps:
   - electUnclean: payments-0
   - wait: { leader: { of: payments-0, is: behind } }
   - wait: { writesResume: checkout }
+  # The old leader stays down for a while. Without the unclean election, writes would be paused for all of that time.
+  - wait: 8s
   - start: last
   - wait: { inSync: { of: payments, size: 2 } }
 expect:

@@ -21,14 +21,18 @@ export function findUnresolvedOutages(
   evidence: DrillVerdictInput,
   gaps: readonly ClientOutage[],
   offline: readonly PartitionPeriod[],
-): Pick<DrillVerdict, 'unresolvedMs' | 'hadLongerOutage' | 'repairs'> {
+): Pick<DrillVerdict, 'unresolvedMs' | 'hadLongerOutage' | 'repairs' | 'commitPauses'> {
   const { stepsEndMs, repairs = [] } = evidence;
   const unresolvedMs: Record<string, number> = {};
   if (stepsEndMs === undefined) return { unresolvedMs };
+  const commitPauses = listCommitPauses(evidence);
   const outages = [
     ...offline.map(({ fromMs, toMs }) => ({ key: 'offlineMs', fromMs, toMs })),
     ...listPauses(evidence, gaps, stepsEndMs),
-    ...listCoordinatorWaits(evidence),
+    ...commitPauses.map(({ client, ...period }) => ({
+      ...period,
+      key: formatMeasureKey('commitsUnavailableMs', client),
+    })),
     ...listBacklogs(evidence, stepsEndMs),
   ];
   // Without a clean-up, a client that recovers a moment later has done so by itself.
@@ -46,6 +50,7 @@ export function findUnresolvedOutages(
     unresolvedMs,
     ...(hadLongerOutage.length > 0 && { hadLongerOutage }),
     ...(repairs.length > 0 && { repairs }),
+    ...(commitPauses.length > 0 && { commitPauses }),
   };
 }
 
@@ -83,10 +88,10 @@ function findLastingRejections(
   return found;
 }
 
-function listCoordinatorWaits({ clients, originMs }: DrillVerdictInput): Outage[] {
+function listCommitPauses({ clients, originMs }: DrillVerdictInput): NonNullable<DrillVerdict['commitPauses']> {
   return [...clients.groups].flatMap(([name, { observations }]) =>
     observations.coordinatorWaits.map(({ fromMs, toMs }) => ({
-      key: formatMeasureKey('commitsUnavailableMs', name),
+      client: name,
       fromMs: fromMs - originMs,
       toMs: toMs - originMs,
     })),
